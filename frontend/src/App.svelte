@@ -38,7 +38,7 @@
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
   import { route } from './state/route.svelte';
-  import { site } from './state/server';
+  import { inClass, site } from './state/server';
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
@@ -166,6 +166,7 @@
 <KeysDialog />
 <BlankScreen />
 <Access />
+{#if inClass && access.isKnown}{#await import('./site/class/InClass.svelte') then { default: InClass }}<InClass link={inClass} />{/await}{/if}
 {#if store.lesson && access.isKnown}{#await import('./teaching/LessonFollower.svelte') then { default: LessonFollower }}<LessonFollower />{/await}{/if}
 
 <style>

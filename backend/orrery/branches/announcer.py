@@ -33,7 +33,7 @@ class Announcer:
         branches = self._branches()
         views = self._views()
         known = {view.id: (view.state, view.name, view.clients, view.progress) for view in views}
-        changed = [branch for branch in branches.values() if known[branch.id] != self._known.get(branch.id)]
+        changed = [branches[key] for key, now in known.items() if now != self._known.get(key)]
         self._known = known
         urgent = {MAIN, *(branch.id for branch in changed), *(branch.parent for branch in changed)}
         told = [branch for branch in branches.values() if len(branches) <= FEW or branch.id in urgent]

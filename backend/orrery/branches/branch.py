@@ -81,6 +81,14 @@ class Branch:
         if self.writing is not None:
             await asyncio.wait((self.writing,))
 
+    def check_reached(self, t_ns: int) -> None:
+        """Raises ValueError if no branch can start there."""
+        if not self.begun_ns <= t_ns <= self.now_ns:
+            raise ValueError(localized(
+                "a branch can only start at a moment that its parent has reached",
+                "브랜치는 이미 지나온 순간에서만 만들 수 있습니다.",
+            ))
+
     def why_not_ready(self) -> str:
         """The progress of its replay, or why it has stopped."""
         if self.state != "making":

@@ -47,7 +47,10 @@ class NotReady(LookupError):
 class RunManager:
     """Branches by id. `store` keeps their runs; `address` is the server's; `checkpoint_memory`: bytes for copies of
     earlier instants on each machine; `run_memory`: bytes for one run. `on_branches_ended` is called when a page may
-    have to show another run, and `on_silence` when the process of a branch stops answering, or answers again."""
+    have to show another run, `on_silence` when the process of a branch stops answering, or answers again, and
+    `on_change` when anything about a branch has changed."""
+
+    _count = 0  # the number in the last id
 
     def __init__(
         self, seed: int, config: ClusterConfig, store: RunStore, pace: Mode = "cinematic", address: str = "",
@@ -62,12 +65,12 @@ class RunManager:
         self.is_continued = False  # this server continues one that has crashed
         self.is_voting = False  # a class votes: nobody may run ahead in a branch of their own
         self.store = store
-        self._count = 0
         self._clients = MAIN
         self._announced_s = 0.0
         self.processes = processes or RunProcesses()
         self.on_branches_ended: Callable[[], object] = lambda: None
         self.on_silence: Callable[[], object] = lambda: None
+        self.on_change: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
         self._announcer = Announcer(lambda: self.branches, self.views, self._settings_of)
         plugins = sources_of(config.scheduler_plugins)
@@ -163,7 +166,7 @@ class RunManager:
         for known in left.branches:
             with contextlib.suppress(LookupError, OSError, ValueError):  # without those that were deleted meanwhile
                 self.branches[known.id] = restored(known, self.store.take(known.run))
-        self._count = max((int(branch_id[1:]) for branch_id in self.branches if branch_id != MAIN), default=0)
+        self._count = max([self._count, *(int(branch_id[1:]) for branch_id in self.branches if branch_id != MAIN)])
         self._clients = left.clients if left.clients in self.branches else MAIN
         main = self.branches.get(MAIN)
         if main is None:
@@ -209,11 +212,7 @@ class RunManager:
         parent = self.known(branch_id or MAIN)
         if parent.state != "failed":  # even then it has a past
             parent = self.find(parent.id)
-        if not parent.begun_ns <= t_ns <= parent.now_ns:
-            raise ValueError(localized(
-                "a branch can only start at a moment that its parent has reached",
-                "브랜치는 이미 지나온 순간에서만 만들 수 있습니다.",
-            ))
+        parent.check_reached(t_ns)
         branch = self._add(name, parent.seed, parent=parent.id, forked_ns=t_ns)
         folder = branch.folder
         branch.has_own_cluster, branch.is_private, branch.is_new = parent.has_own_cluster, parent.is_private, True
@@ -395,6 +394,7 @@ class RunManager:
         """Tells all runs about the branches, for their viewers."""
         self._announced_s = time.monotonic()
         self._announcer.announce()
+        self.on_change()
         self._keep_state()
 
     def _settings_of(self, branch: Branch) -> dict[str, object]:

@@ -28,6 +28,8 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
         others = " or ".join(f"http://{hosts.for_clients(name)}:{options.port}" for name in names)
         click.echo(f"Other machines can connect{f' at {others}' if others else ''}. Everyone who does can {rights}.",
                    err=True)
+    if options.is_class and options.worker is None:
+        click.echo("Students' clusters run on this machine. For a large class, add --in-browser.", err=True)
     if options.is_class:
         click.echo("For kubectl: download the kubeconfig of your branch at the top of the page.", err=True)
     else:

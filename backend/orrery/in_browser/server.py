@@ -20,6 +20,7 @@ from orrery.host.refusals import Refusal
 from orrery.in_browser.exchanges import HOST, PageSocket, answer
 from orrery.in_browser.keeping import KeptFiles
 from orrery.in_browser.settings import SiteSettings
+from orrery.in_browser.student import OneStudent, StudentDesk, StudentRuns
 from orrery.in_browser.tasks import RunTasks
 from orrery.kernel import localized
 from orrery.web.access.hosts import HostNames
@@ -41,25 +42,28 @@ class PageEnd(Protocol):
 
 
 class BrowserServer:
-    """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit."""
+    """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit. `student`:
+    the person's id, if the page belongs to a class's server."""
 
-    def __init__(self, settings: str, folder: str, page: PageEnd) -> None:
+    def __init__(self, settings: str, folder: str, page: PageEnd, student: str = "") -> None:
         gc.freeze()
         gc.enable()
         collect_rarely()
         ignore_ended_clusters()
         given, data = SiteSettings.model_validate_json(settings), Path(folder)
         store = RunStore(data, DATA_BYTES)
-        self._page = page
-        self._manager = manager = RunManager(
+        self._page, self._has_main = page, not student
+        self._manager = manager = (StudentRuns if student else RunManager)(
             given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(), run_memory=TAB_BYTES
         )
         classroom = ClassroomFile(data / "lessons.json")
         self._conductor = Conductor(manager, Shelf(given.lessons), classroom, has_class=False)
-        self._desk = ExerciseDesk(manager, self._conductor)
+        own = StudentDesk(manager, self._conductor, student, data / "exercises") if student else None
+        self._desk = own or ExerciseDesk(manager, self._conductor)
         self._app = create_api(
-            manager, hosts=HostNames(HOST), people=People(is_class=False), kubeconfig=_no_kubeconfig,
-            conductor=self._conductor, desk=self._desk,
+            manager, hosts=HostNames(HOST), people=OneStudent(student) if student else People(is_class=False),
+            kubeconfig=_no_kubeconfig, conductor=self._conductor, desk=self._desk,
+            first=own.router() if own is not None else None,
         )
         self._kept = KeptFiles(data)
         self._sockets: dict[str, PageSocket] = {}
@@ -69,7 +73,7 @@ class BrowserServer:
         """Returns when the cluster is live: a new one, or that of the last visit."""
         manager = self._manager
         await manager.start()
-        while manager.branches[MAIN].state != "ready":
+        while self._has_main and manager.branches[MAIN].state != "ready":
             self._page.restoring(manager.branches[MAIN].progress)
             await asyncio.sleep(LOOK_S)
         self._conductor.resume(new=False)

@@ -109,6 +109,12 @@ class SilentBranches(Model):
     branches: tuple[str, ...]
 
 
+class BranchList(Model):
+    """For a page that is away: the branches that are everybody's or its person's, whenever they have changed."""
+    type: Literal["branches"] = "branches"
+    branches: tuple[BranchView, ...]
+
+
 class Hello(Model):
     """Page to server, first frame: the last frame that it has, to continue after a lost connection."""
     type: Literal["hello"] = "hello"
@@ -116,6 +122,7 @@ class Hello(Model):
     seq: int | None = None
     branch: str = "main"
     packs: bool = False         # it also takes frames as binary messages, compressed with zlib
+    is_away: bool = False       # it shows a run from elsewhere: it gets the lesson and the branches, but no run
 
 
 class PageVisibility(Model):
@@ -125,5 +132,5 @@ class PageVisibility(Model):
 
 
 ServerFrame = Annotated[
-    RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState, Field(discriminator="type")
+    RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList, Field(discriminator="type")
 ]

@@ -7,6 +7,9 @@ from pydantic import Field
 from orrery.records.base import Model, Words
 from orrery.records.exercises import Aid, ExerciseTopic
 
+# Of an attempt that a browser has reported as solved: its replay is waiting, or has not solved it.
+ReplayCheck = Literal["", "waiting", "differs"]
+
 
 class ExerciseCard(Model):
     """An exercise, and how far the person who asks has come in it."""
@@ -85,7 +88,7 @@ class ResumeRequest(Model):
 
 
 class RosterRow(Model):
-    """`student`: a number, never a name. `branch`: "" while its run has no process."""
+    """`student`: a number, never a name. `branch`: "" while its run has no process on the server."""
     student: int
     name: str                   # that the student has given, if any; only the presenter window shows it
     branch: str
@@ -93,6 +96,8 @@ class RosterRow(Model):
     is_passed: bool
     has_broken_rule: bool
     hints_used: int
+    is_in_browser: bool
+    check: ReplayCheck
 
 
 class RosterGoal(Model):

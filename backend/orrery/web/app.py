@@ -5,7 +5,7 @@
 
 from collections.abc import Awaitable, Callable
 
-from fastapi import FastAPI, Request, Response, WebSocket
+from fastapi import APIRouter, FastAPI, Request, Response, WebSocket
 from fastapi.responses import PlainTextResponse
 from starlette.exceptions import HTTPException
 
@@ -14,11 +14,12 @@ from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.seats import alias_of
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
-from orrery.web import exercises, lessons
+from orrery.web import browsers, exercises, lessons
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
@@ -37,19 +38,22 @@ POLICY = (
     "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; "
     "connect-src 'self' ws: wss:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
 )
+WORKER = "/static/build/assets/worker-"  # it runs a student's cluster, in WebAssembly
+WORKER_POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'"
 
 
 def create_api(
     manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
-    conductor: Conductor | None = None, desk: ExerciseDesk | None = None,
+    conductor: Conductor | None = None, desk: ExerciseDesk | None = None, in_browsers: BrowserAttempts | None = None,
+    first: APIRouter | None = None,
 ) -> FastAPI:
-    """`kubeconfig` gets the name by which the client has reached this server, and a branch."""
+    """`kubeconfig` gets the name by which the client has reached this server, and a branch. `first`: further routes."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
     app.state.manager = manager
     privacy = Privacy(lambda branch_id: manager.branches.get(branch_id))
     viewers = Viewers(manager, MAX_VIEWERS, privacy)
     manager.on_branches_ended = viewers.branch_ended
-    manager.on_silence = viewers.tell_silence
+    manager.on_silence, manager.on_change = viewers.tell_silence, viewers.tell_branches
 
     def owner_of(branch_id: str) -> str | None:
         branch = manager.branches.get(branch_id or MAIN)
@@ -64,7 +68,8 @@ def create_api(
     @app.middleware("http")
     async def answer(request: Request, call_next: Callable[[Request], Awaitable[Response]]) -> Response:
         response = await guard.serve(request, call_next)
-        response.headers.setdefault("content-security-policy", POLICY)
+        is_worker = request.url.path.startswith(WORKER)
+        response.headers.setdefault("content-security-policy", WORKER_POLICY if is_worker else POLICY)
         response.headers.setdefault("x-content-type-options", "nosniff")
         response.headers.setdefault("referrer-policy", "no-referrer")
         if is_https(request):  # behind a proxy
@@ -92,9 +97,12 @@ def create_api(
         return text
 
     _add_sockets(app, guard, viewers, terminals)
+    if first is not None:
+        app.include_router(first)
     app.include_router(access_router(manager, guard, viewers))
     app.include_router(lessons.router(conductor, viewers))
     app.include_router(exercises.router(manager, desk, people))
+    app.include_router(browsers.router(manager, in_browsers or BrowserAttempts(manager, desk), people))
     app.include_router(router(manager, conductor.shelf))
     add_error_answers(app)
     if hosts.public_url is not None:

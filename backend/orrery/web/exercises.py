@@ -9,7 +9,6 @@ from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import list_for, roster_of
 from orrery.exercises.hand_in import read_hand_in
-from orrery.host.refusals import Refusal
 from orrery.records.student_work import (
     ExerciseList,
     ExerciseReply,
@@ -21,19 +20,14 @@ from orrery.records.student_work import (
     Roster,
 )
 from orrery.run.documents import MAX_LINK, to_code, to_text
-from orrery.web.access.branch_limits import check_place, owner_for
-from orrery.web.access.guard import PAUSED_FOR_VOTE
-from orrery.web.access.people import People, Person, person_of
+from orrery.web.access.branch_limits import check_no_vote, check_place, owner_for
+from orrery.web.access.people import People, person_of
 from orrery.web.api.forwarding import branch_of
 from orrery.web.reading import read_in_thread
 
 
 def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter:
     api = APIRouter(prefix="/api")
-
-    def check_no_vote(person: Person) -> None:
-        if owner_for(person) and manager.is_voting:
-            raise Refusal(403, PAUSED_FOR_VOTE, "role")
 
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
@@ -62,7 +56,7 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
         if asked.action == "prepare":
             await desk.expect(key)
             return ExerciseReply(branch="")
-        check_no_vote(person)
+        check_no_vote(manager, person)
         if asked.action in ("begin-exam", "end-exam"):
             await (desk.begin_exam if asked.action == "begin-exam" else desk.end_exam)(student, asked.exam)
             people.enrol(person)
@@ -97,7 +91,7 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
         person = person_of(request)
         read = await read_in_thread(read_hand_in, asked.text)
-        check_no_vote(person)
+        check_no_vote(manager, person)
         try:
             await desk.resume(owner_for(person), read)
         finally:

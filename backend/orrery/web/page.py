@@ -13,13 +13,14 @@ from orrery import __version__
 from orrery.web.access.guard import Guard
 from orrery.web.lessons import give_voter_cookie
 from orrery.web.page_files import PageFiles
+from orrery.web.worker_files import WorkerFiles
 
 ENTRY = "src/main.ts"
 TEMPLATES = Path(__file__).parent / "templates"
 
 
-def add_page(app: FastAPI) -> None:
-    """To an application of `create_api`."""
+def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
+    """To an application of `create_api`. With `worker`, students' clusters run in their browsers."""
     static, templates = static_folder(), Jinja2Templates(TEMPLATES)
     guard: Guard = app.state.guard
 
@@ -27,7 +28,7 @@ def add_page(app: FastAPI) -> None:
     async def page(request: Request) -> Response:
         language, theme = preferences(request)
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme, "files": "."}
-        response = templates.TemplateResponse(request, "page.html", known)
+        response = templates.TemplateResponse(request, "page.html", known | {"worker": worker and worker.path})
         guard.give_token(request, response)
         if guard.people.is_class:
             give_voter_cookie(request, response)
@@ -38,6 +39,8 @@ def add_page(app: FastAPI) -> None:
         """A short address of the explain view."""
         return RedirectResponse("./#/explain")
 
+    if worker is not None:
+        app.get(worker.path + "{name:path}")(worker.send)
     app.mount("/static", PageFiles(directory=static), name="static")
 
 

@@ -19,6 +19,7 @@ from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import MAX_BYTES, RunStore
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.seats import student_in
 from orrery.classroom.teaching import ClassroomFile
@@ -37,6 +38,7 @@ from orrery.web.kubeconfig import kubeconfig, person_name
 from orrery.web.page import add_page
 from orrery.web.pki import Credentials, credentials, person_certificate, state_folder
 from orrery.web.streams.protocol import StreamProtocol
+from orrery.web.worker_files import WorkerFiles
 
 CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
 MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser
@@ -66,6 +68,7 @@ class ServerOptions:
     new: bool = False  # do not continue a run after a crash
     lessons: tuple[Lesson, ...] = ()  # besides the built-in ones
     public_url: PublicUrl | None = None  # where people open the page, behind a proxy
+    worker: WorkerFiles | None = None  # for students' clusters that run in their browsers
 
 
 class _Server(uvicorn.Server):
@@ -107,9 +110,13 @@ async def serve(
     people = People(is_class=options.is_class, on_secret=on_secret, file=state_folder() / f"class-{options.port}.json")
     classroom = ClassroomFile(state_folder() / f"lessons-{options.port}.json")
     conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
-    desk = ExerciseDesk(manager, conductor)
-    app = create_api(manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk)
-    add_page(app)
+    desk = ExerciseDesk(manager, conductor, in_browsers=options.worker is not None)
+    in_browsers = BrowserAttempts(manager, desk)
+    app = create_api(
+        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk,
+        in_browsers=in_browsers,
+    )
+    add_page(app, options.worker)
     page = _page_server(app, options)
     gateway = Gateway(
         desk.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
@@ -139,7 +146,7 @@ async def serve(
     conductor.resume(new=options.new)
     desk.load()
     await etcd.update()
-    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run())]
+    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run(), in_browsers.run())]
     serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:
         await _started(servers, serving)

@@ -4,6 +4,8 @@ If a page is too slow, and more than MAX_WAITING batches wait for it, they are d
 
 A page in the background still counts as watched for HIDDEN_S, because a lecturer may type a command in another window
 and come back. After that it no longer slows down real clients.
+
+A page that is *away* shows a run from elsewhere, as that of a student whose cluster runs in the browser does.
 """
 
 import asyncio
@@ -18,7 +20,7 @@ from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches, PageBatch
 from orrery.branches.run_manager import RunManager
 from orrery.records.access import PresenterView
-from orrery.records.frames import Hello, PageVisibility, SilentBranches
+from orrery.records.frames import BranchList, Hello, PageVisibility, SilentBranches
 from orrery.records.lessons import LessonState
 from orrery.web.access.people import ClassRole, Person
 from orrery.web.access.privacy import Privacy
@@ -41,6 +43,8 @@ class Viewer:
         self.person = person
         self.branch = ""  # that it asks for
         self.lesson = NO_LESSON  # what it was told last
+        self.branches: object = None  # the same, if it is away
+        self.is_away = False
         self._waiting: list[PageBatch] = []
         self._woken = asyncio.Event()
         self._feed: Batches | None = None
@@ -140,6 +144,24 @@ class Viewers:
                 viewer.lesson = text
                 viewer.tell("lesson", text)
 
+    def tell_branches(self, *viewers: Viewer) -> None:
+        """Tells those of these pages, or of all, that are away about the branches that concern them."""
+        away = [(each, each.person) for each in viewers or self._viewers if each.is_away and each.person is not None]
+        views = self._manager.views() if away else ()
+        owners = {view.owner for view in views}
+
+        @cache
+        def list_for(owner: str) -> tuple[object, str]:
+            own = tuple(view for view in views if view.owner in ("", owner) or view.id == self._privacy.presented)
+            known = [(view.id, view.name, view.state, view.progress, view.message) for view in own]
+            return known, BranchList(branches=own).model_dump_json()
+
+        for viewer, person in away:
+            known, text = list_for(person.id if person.id in owners else "")
+            if known != viewer.branches:
+                viewer.branches = known
+                viewer.tell("branches", text)
+
     def tell_silence(self) -> None:
         """Tells all pages which branches do not answer."""
         text = self._silent().model_dump_json()
@@ -158,12 +180,15 @@ class Viewers:
         if hello is None:
             return
         viewer = Viewer(person)
+        if hello.is_away:
+            viewer.is_away, viewer.lesson = True, ""  # it has no snapshot that would tell it that there is no lesson
+            self.tell_branches(viewer)
         self.tell_lesson(viewer)
         if self._presented:
             viewer.tell("presenter", self._presented)
         self._viewers.append(viewer)
         listening = asyncio.ensure_future(_until_closed(socket, viewer))
-        playing = asyncio.ensure_future(self._play(socket, viewer, hello))
+        playing = asyncio.ensure_future(_tell(socket, viewer) if hello.is_away else self._play(socket, viewer, hello))
         try:
             await asyncio.wait((listening, playing), return_when=asyncio.FIRST_COMPLETED)
         finally:
@@ -217,6 +242,14 @@ class Viewers:
         while (feed := self._manager.feed(branch)) is None:
             await asyncio.sleep(BEGIN_S)
         return feed
+
+
+async def _tell(socket: WebSocket, viewer: Viewer) -> None:
+    with suppress(WebSocketDisconnect):
+        while True:
+            await viewer.take_batches()
+            for notice in viewer.take_notices():
+                await socket.send_text(notice)
 
 
 async def _send_snapshot(socket: WebSocket, feed: Batches, hello: Hello) -> int:

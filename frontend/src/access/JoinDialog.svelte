@@ -4,7 +4,9 @@
   import { attempt } from '../shell/actions';
   import { show, whenReady } from '../shell/branches';
   import { currentPlace } from '../shell/place';
+  import { toasts } from '../shell/toasts.svelte';
   import { api, apiOf } from '../state/api';
+  import { inClass } from '../state/server';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import type { BranchView } from '../wire';
@@ -19,13 +21,16 @@
     busy = true;
     wrong = '';
     access.following = false;
-    const made = await attempt(api.ownBranch(name.trim(), store.live ? null : Math.round(store.ns)), (sentence) => (wrong = sentence));
+    const made = await attempt(api.ownBranch(name.trim(), store.live ? null : Math.round(store.ns)), (sentence) => (access.joining ? (wrong = sentence) : toasts.say(sentence, true)));
     busy = false;
     if (!made) return;
     access.joining = false;
     await attempt(access.load());
     await attempt(open(made));
   }
+
+  // The dialog would cover the progress of the download.
+  $effect(() => void (busy && inClass?.awaited && (access.joining = false)));
 
   /** Shows the new branch and plays it. */
   async function open(made: BranchView): Promise<void> {

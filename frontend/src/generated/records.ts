@@ -1,11 +1,11 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 00f0ca5b08f59034b8f1e3389363ab1dd7b28e4942837d2edf3937dbcd958e41
+// schema sha256 057c602561e9cc5c1806a4aa999d0d5272fc07609333ab8b7cb1206604734997
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ServerFrame".
  */
-export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState;
+export type ServerFrame = RecordSnapshot | Batch | PresenterView | SilentBranches | LessonState | BranchList;
 
 export interface Records {
   [k: string]: unknown;
@@ -247,6 +247,28 @@ export interface Arrow {
   target: string;
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+}
+/**
+ * The inputs of an attempt in a browser, and how far it has come.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AttemptReport".
+ */
+export interface AttemptReport {
+  attempt: string;
+  progress: string;
+}
+/**
+ * POST /api/browser/report. `takes`: from now on the attempt is this browser's. Otherwise the answer is 409 if it
+ * continues elsewhere.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AttemptReportRequest".
+ */
+export interface AttemptReportRequest {
+  holder: string;
+  report: AttemptReport;
+  takes: boolean;
 }
 /**
  * An API server behind the load balancer.
@@ -2388,6 +2410,16 @@ export interface PlaybackSegment {
   wall_ms: number;
 }
 /**
+ * For a page that is away: the branches that are everybody's or its person's, whenever they have changed.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BranchList".
+ */
+export interface BranchList {
+  branches: BranchView[];
+  type: "branches";
+}
+/**
  * POST /api/branch: renames a branch, closes it, or connects real clients to it.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2397,6 +2429,39 @@ export interface BranchRequest {
   action: "rename" | "close" | "attach";
   id: string;
   name?: string;
+}
+/**
+ * POST /api/browser/branch?branch=, with a `JoinRequest`: the run up to that instant, as the text of a file. It is
+ * "" if only a server can play it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BrowserBranch".
+ */
+export interface BrowserBranch {
+  text: string;
+}
+/**
+ * An exercise without its solutions. `attempt` and `progress`: "" if the student has not begun it. `is_held`: the
+ * attempt is that of the browser which asks, so that this may know more of it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BrowserTask".
+ */
+export interface BrowserTask {
+  attempt: string;
+  exercise: string;
+  is_held: boolean;
+  progress: string;
+}
+/**
+ * POST /api/browser/task, which changes nothing and answers with a `BrowserTask`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BrowserTaskRequest".
+ */
+export interface BrowserTaskRequest {
+  exercise: string;
+  holder: string;
 }
 /**
  * POST /api/chaos: faults that come by themselves, or their end.
@@ -2789,15 +2854,17 @@ export interface RosterGoal {
   text: Words;
 }
 /**
- * `student`: a number, never a name. `branch`: "" while its run has no process.
+ * `student`: a number, never a name. `branch`: "" while its run has no process on the server.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "RosterRow".
  */
 export interface RosterRow {
   branch: string;
+  check: "" | "waiting" | "differs";
   has_broken_rule: boolean;
   hints_used: number;
+  is_in_browser: boolean;
   is_passed: boolean;
   met: string[];
   name: string;
@@ -3018,6 +3085,7 @@ export interface HandInRequest {
  */
 export interface Hello {
   branch?: string;
+  is_away?: boolean;
   packs?: boolean;
   run?: string | null;
   seq?: number | null;
@@ -3913,6 +3981,16 @@ export interface SequenceStep {
 export interface SilentBranches {
   branches: string[];
   type: "silent";
+}
+/**
+ * POST /api/roster/show: replays an attempt from a browser for the projector. Answers with an `ExerciseReply`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ShowStudentRequest".
+ */
+export interface ShowStudentRequest {
+  exercise: string;
+  student: number;
 }
 /**
  * GET /api/story/flow/<flow> and GET /api/story/why: at most ten lines, oldest first.

@@ -6,6 +6,7 @@
   import { saveLinked } from '../saving/serverFile';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
+  import { inClass, isInBrowser } from '../state/server';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
@@ -56,7 +57,8 @@
         {@const { word, icon, need, run, isOn } = COMMANDS[id]}
         <button class="list-row" data-testid={id} data-need={need} aria-pressed={isOn?.()} onclick={run}><Icon name={icon} />{t(word)}</button>
       {/each}
-      {#if access.view.is_class}
+      {#if inClass}{#await import('../site/class/MoveButton.svelte') then { default: MoveButton }}<MoveButton look="list-row" />{/await}{/if}
+      {#if access.view.is_class && !isInBrowser(currentBranch.id)}
         <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
       {/if}
     </Dropdown>

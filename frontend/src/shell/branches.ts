@@ -1,6 +1,7 @@
 /** Branches: acting in the past creates one, and a link or file is opened as one. */
 import { type Api, apiOf, api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
+import { isInBrowser } from '../state/server';
 import { store } from '../state/store.svelte';
 import { clockText } from '../text/format';
 import { localize, t } from '../text/index.svelte';
@@ -57,7 +58,10 @@ export async function openStored(run: string): Promise<void> {
 }
 
 /** Waits for a new branch; its progress is on the screen meanwhile. */
-export async function whenReady({ id }: BranchView): Promise<BranchView> {
+export async function whenReady(made: BranchView): Promise<BranchView> {
+  const { id } = made;
+  // A worker tells nothing while it boots a cluster.
+  if (isInBrowser(id) && !store.branches.some((each) => each.id === id)) store.follow([...store.branches.filter((each) => isInBrowser(each.id)), made]);
   newBranches.await(id);
   try {
     for (let missingMs = 0; missingMs < MISSING_MS; missingMs += LOOK_MS) {

@@ -1,10 +1,13 @@
 <!-- What a static site is doing until its cluster is live, and why it has stopped. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { t } from '../text/index.svelte';
   import { presenter } from '../views/scenes/presenter.svelte';
   import type { SiteLink } from './link.svelte';
 
-  const { site }: { site: SiteLink } = $props();
+  /** `starting`: the sentence until the cluster is live and while it `isBusy`, with `children` beside it. `warning`: one for the time after that. */
+  const { site, starting, isBusy = false, warning = '', children }: { site: SiteLink; starting?: string; isBusy?: boolean; warning?: string; children?: Snippet } = $props();
+  const problem = $derived(warning || (site.unsaved && t('site.unsaved', { reason: site.unsaved })));
   const now = $derived(site.state);
   let read = $state('');
   const sceneIsOver = $derived(!presenter.starting && presenter.record !== undefined && presenter.record.state !== 'playing');
@@ -24,15 +27,16 @@
       <button class="button primary" onclick={() => location.reload()}>{t(now.phase === 'failed' ? 'site.again' : 'site.here')}</button>
     </p>
   </div>
-{:else if now.phase !== 'live'}
-  <p class="note low aligned gap-12 pad-6-16" role="status" data-testid="site-loading">
-    <span>{t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')}</span>
+{:else if now.phase !== 'live' || isBusy}
+  <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} role="status" data-testid="site-loading">
+    <span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')}</span>
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
+    {@render children?.()}
   </p>
-{:else if site.unsaved && site.unsaved !== read}
+{:else if problem && problem !== read}
   <p class="note low aligned gap-12 pad-6-16" role="alert" data-testid="site-unsaved">
-    <span>{t('site.unsaved', { reason: site.unsaved })}</span>
-    <button class="button small rigid" onclick={() => (read = site.unsaved)}>{t('toast.close')}</button>
+    <span>{problem}</span>
+    <button class="button small rigid" onclick={() => (read = problem)}>{t('toast.close')}</button>
   </p>
 {/if}
 

@@ -50,17 +50,21 @@ export class SiteLink {
   /** In a frame of another page, the cluster starts with a click, and is not kept. */
   readonly isEmbedded = window.top !== window;
   private readonly storage = `orrery ${new URL('.', location.href).pathname}`;
+  private readonly isDesk: boolean;
+  private readonly student: Promise<string> | undefined;
   private readonly prefix: string;
-  private readonly port: { postMessage(message: ToWorker): void };
+  private readonly port: { postMessage(message: ToWorker): void; terminate?(): void };
   private readonly requests = new Map<string, (reply: Response | null) => void>();
   private readonly sockets = new Map<string, WorkerSocket>();
   private count = 0;
 
-  /** `files`: the address of the site's files. `isDesk`: the presenter's window uses the worker of the main one. */
+  /** `files`: the address of the site's files. `isDesk`: the presenter's window uses the worker of the main one.
+   * `student`: the person's id, if the page belongs to a class's server. */
   constructor(
     private readonly files: string,
-    private readonly isDesk: boolean,
+    { isDesk = false, student }: { isDesk?: boolean; student?: Promise<string> },
   ) {
+    [this.isDesk, this.student] = [isDesk, student];
     const port = isDesk ? new BroadcastChannel(channelName(this.storage)) : new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
     port.onmessage = ({ data }: MessageEvent<FromWorker>) => this.take(data);
     if (port instanceof Worker) port.onerror = (event) => this.change({ phase: 'failed', reason: event.message || 'Worker' });
@@ -77,7 +81,14 @@ export class SiteLink {
   start(): void {
     if (this.state.phase !== 'waiting') return;
     this.state = { phase: 'loading', share: 0 };
-    this.port.postMessage({ kind: 'start', files: this.files, storage: this.isEmbedded ? null : this.storage });
+    const begin = (student: string) => this.port.postMessage({ kind: 'start', files: this.files, storage: this.isEmbedded ? null : this.storage, student });
+    if (!this.student) begin('');
+    this.student?.then(begin, (error: Error) => this.change({ phase: 'failed', reason: error.message }));
+  }
+
+  stop(): void {
+    this.port.terminate?.();
+    this.change({ phase: 'failed', reason: '' });
   }
 
   fetch(address: string, { method = 'GET', body = '' }: { method?: string; body?: string }): Promise<Response> {
@@ -130,7 +141,7 @@ export class SiteLink {
     if (this.isDesk) {
       this.sockets.forEach((socket) => socket.end(LOST, ''));
       this.sockets.clear();
-    } else if (state.phase === 'live' && !this.isEmbedded) {
+    } else if (state.phase === 'live' && !this.isEmbedded && !this.student) {
       // Only a secure page has it. Without it the site works too, but not offline.
       void navigator.serviceWorker?.register('./service-worker.js').catch(() => undefined);
     }

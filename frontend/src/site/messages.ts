@@ -1,7 +1,7 @@
 /** What the page of a static site and its worker tell each other. An `id` names one request or websocket. */
 
 export type ToWorker =
-  | { kind: 'start'; files: string; storage: string | null }
+  | { kind: 'start'; files: string; storage: string | null; student: string }
   | { kind: 'request'; id: string; method: string; address: string; body: string }
   | { kind: 'open'; id: string; address: string }
   | { kind: 'send'; id: string; text: string }

@@ -14,9 +14,11 @@ interface BrowserServer {
   changes(): PyProxy;
 }
 
-const DATA = '/data';
 const SAVE_MS = 500;
 const DESK = 'desk'; // the ids of the presenter's window begin with this
+
+/** A browser keeps the files of one student: the next one at this computer must not find them. */
+const folderOf = (student: string) => (student ? `/data-${student}` : '/data');
 
 let server: BrowserServer | null = null;
 let desk: BroadcastChannel | null = null;
@@ -37,7 +39,7 @@ function stop(state: SiteState): void {
 }
 
 function take(message: ToWorker): void {
-  if (message.kind === 'start') void start(message.files, message.storage).catch(fail);
+  if (message.kind === 'start') void start(message.files, message.storage, message.student).catch(fail);
   else if (!server) early.push(message);
   else if (message.kind === 'request') server.request(message.id, message.method, message.address, message.body);
   else if (message.kind === 'open') server.open(message.id, message.address);
@@ -51,7 +53,7 @@ function fail(error: unknown): void {
 }
 
 /** Null if the browser keeps nothing for this page. */
-async function restore(python: PyodideAPI, storage: string): Promise<KeptFiles | null> {
+async function restore(python: PyodideAPI, storage: string, student: string): Promise<KeptFiles | null> {
   let kept: KeptFiles;
   try {
     kept = await KeptFiles.open(storage);
@@ -59,7 +61,10 @@ async function restore(python: PyodideAPI, storage: string): Promise<KeptFiles |
     tell({ kind: 'unsaved', reason: reasonOf(error) });
     return null;
   }
-  for (const [path, contents] of await kept.take()) {
+  const files = await kept.take();
+  const others = files.filter(([path]) => !path.startsWith(`${folderOf(student)}/`));
+  if (others.length > 0) await kept.save(others.map(([path]) => [path, undefined]));
+  for (const [path, contents] of files.filter((file) => !others.includes(file))) {
     python.FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
     python.FS.writeFile(path, contents);
   }
@@ -82,19 +87,19 @@ async function keepSaving(kept: KeptFiles, from: BrowserServer): Promise<void> {
   }
 }
 
-async function start(files: string, storage: string | null): Promise<void> {
+async function start(files: string, storage: string | null, student: string): Promise<void> {
   let percent = -1;
   const { python, settings, fetchRest } = await startPython(files, (share) => {
     if (percent !== (percent = Math.floor(share * 100))) tellState({ phase: 'loading', share });
   });
   tellState({ phase: 'starting' });
-  const kept = storage === null ? null : await restore(python, storage);
-  const made = python.pyimport('orrery.in_browser.server').BrowserServer(settings, DATA, {
+  const kept = storage === null ? null : await restore(python, storage, student);
+  const made = python.pyimport('orrery.in_browser.server').BrowserServer(settings, folderOf(student), {
     restoring: (share: number) => tellState({ phase: 'restoring', share }),
     reply: (id: string, status: number, headers: string, body: PyProxy) => tell({ kind: 'reply', id, status, headers: JSON.parse(headers), body: body.toJs() }),
     text: (id: string, text: string) => tell({ kind: 'text', id, text }),
     closed: (id: string, code: number, reason: string) => tell({ kind: 'closed', id, code, reason }),
-  }) as BrowserServer;
+  }, student) as BrowserServer;
   await made.start();
   server = made;
   if (storage !== null) desk = new BroadcastChannel(channelName(storage));

@@ -121,6 +121,7 @@ export function apiOf(branch?: string) {
     handIn: (request: HandInRequest) => call<HandInReply>('POST', '/api/exercises/hand-in', request),
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),
+    showStudent: (exercise: string, student: number) => call<ExerciseReply>('POST', '/api/roster/show', { exercise, student }),
     record: (request: RecordRequest) => call<RecordedLesson>('POST', '/api/record', request),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
     chapter: (number: number) => call<ChapterText>('GET', `/api/recording/${number}`),

@@ -17,7 +17,7 @@ import { currentBranch } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
 import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
-import { openSocket, takesPacked } from './server';
+import { isInBrowser, openSocket, takesPacked } from './server';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
 /** May return how many milliseconds its next frame can wait; what moves returns 0. */
@@ -152,15 +152,15 @@ export class Store {
     this.socket = new FrameSocket({
       hello: () => {
         this.silent = []; // the server says it again
-        this.awaitsLesson = true;
-        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: takesPacked };
+        this.awaitsLesson = !isInBrowser(currentBranch.id);
+        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: takesPacked(currentBranch.id) };
       },
       frame: (frame) => this.take(frame),
       state: (state) => {
         if (this.connection !== state) this.connection = state;
         if (state === 'lost') this.lost = true;
       },
-    }, () => openSocket('/ws', currentBranch.id === 'main'));
+    }, () => openSocket('/ws', currentBranch.id));
     this.socket.open();
     document.addEventListener('visibilitychange', this.tellSeen);
     this.tellSeen();
@@ -179,6 +179,7 @@ export class Store {
     }
     if (frame.type === 'presenter') this.presented = frame;
     else if (frame.type === 'silent') this.silent = frame.branches;
+    else if (frame.type === 'branches') this.follow(frame.branches, false);
     else if (frame.type === 'snapshot') this.begin(frame);
     else if (frame.type === 'batch') this.goOn(frame);
   }
@@ -294,10 +295,11 @@ export class Store {
     if (batch.digest && this.run) this.run = { ...this.run, digest: batch.digest };
   }
 
-  /** Takes the list of branches, and notices when the run on the screen continues. */
-  private follow(branches: readonly BranchView[]): void {
+  /** Takes the list of the server's branches or of those in this browser, and notices when the run on the screen continues. */
+  follow(branches: readonly BranchView[], inBrowser = branches.some(({ id }) => isInBrowser(id))): void {
     const before = this.branch;
-    this.branches = branches;
+    const others = this.branches.filter(({ id }) => isInBrowser(id) !== inBrowser);
+    this.branches = inBrowser ? [...others, ...branches] : [...branches, ...others];
     const { branch } = this;
     if (branch?.state !== 'ready') return;
     if (before?.state === 'making' && before.id === branch.id) this.change = { kind: 'continued', restarted: this.lost };

@@ -2,9 +2,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Icon from '../parts/Icon.svelte';
+  import { attempt } from '../shell/actions';
   import { toasts } from '../shell/toasts.svelte';
+  import { apiOf } from '../state/api';
   import { localize, t } from '../text/index.svelte';
   import { plain } from '../views/exercises/markup';
+  import type { RosterRow } from '../wire';
   import ClassProgress from './ClassProgress.svelte';
   import { projector } from './projector.svelte';
   import { liveRoster } from './roster.svelte';
@@ -19,9 +22,15 @@
   /** Whose cluster was asked for. Undo and restart give that student another branch. */
   let visited = $state.raw<{ exercise: string; student: number } | null>(null);
   const branch = $derived(all.find(({ id }) => id === visited?.exercise)?.rows.find(({ student }) => student === visited?.student)?.branch);
+  let replaying = $state(0);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  function show(exercise: string, student: number, at: string): void {
+  /** A cluster in a browser is shown as a copy, which the server replays first. */
+  async function show(exercise: string, { student, branch, is_in_browser }: RosterRow): Promise<void> {
+    replaying = student;
+    const at = is_in_browser ? (await attempt(apiOf('main').showStudent(exercise, student)))?.branch : branch;
+    replaying = 0;
+    if (!at) return;
     visited = { exercise, student };
     projector.ask(at);
     clearTimeout(timer);
@@ -68,11 +77,12 @@
                     <span class="disc text-16" class:text-ok={isMet} style:--hue={isMet ? 'var(--ok)' : null} role="img" aria-label="{index + 1}: {t(isMet ? 'exercise.goal.met' : 'exercise.goal.unmet')}">{#if isMet}<Icon name="tick" size={1} />{:else}{index + 1}{/if}</span>
                   {/each}
                   {#if row.is_passed}<b class="text-ok">{t('exercise.card.passed')}</b>{:else if row.has_broken_rule}<b class="text-red">{t('roster.broken')}</b>{/if}
+                  {#if row.check}<span class={row.check === 'differs' ? 'text-red' : 'muted'} title={t(`roster.${row.check}Hint`)} data-testid="roster-check">{t(`roster.${row.check}`)}</span>{/if}
                 </span>
               </td>
               <td>{row.hints_used}</td>
               <td>
-                <button class="button small" disabled={!row.branch} aria-pressed={row.branch !== '' && row.branch === projector.shown} aria-label="{t('roster.show')}: {name}" title={t(row.branch ? 'roster.showHint' : 'roster.away')} data-testid="roster-show" onclick={() => show(roster.id, row.student, row.branch)}><Icon name="projector" size={1.1} />{t('roster.show')}</button>
+                <button class="button small" disabled={!(row.branch || row.is_in_browser) || replaying !== 0} aria-pressed={projector.shown !== '' && visited?.exercise === roster.id && visited.student === row.student} aria-label="{t('roster.show')}: {name}" title={t(row.is_in_browser ? 'roster.showCopy' : row.branch ? 'roster.showHint' : 'roster.away')} data-testid="roster-show" onclick={() => show(roster.id, row)}><Icon name="projector" size={1.1} />{t(replaying === row.student ? 'inspect.loading' : 'roster.show')}</button>
               </td>
             </tr>
           {/each}

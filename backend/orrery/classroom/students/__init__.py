@@ -7,6 +7,7 @@ catalogue  the exercises and exams that can be opened
 kept       attempts on the disk, with their progress
 seats      the branches in which attempts play, for as long as they are used
 prepared   processes with a prepared exercise, whose copies become attempts
+browsers   attempts that run in students' browsers
 exams      each student's clock in an exam
 overview   the list for a student, and the roster for the presenter
 """

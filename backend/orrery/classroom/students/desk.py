@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import Counter
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import asynccontextmanager
 from functools import cached_property
 from typing import Any
@@ -15,9 +15,9 @@ from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
 from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of, exercises_of
 from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts
-from orrery.classroom.students.prepared import VARIANTS, PreparedClusters
+from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
 from orrery.classroom.students.seats import Seats, student_in
-from orrery.exercises.hand_in import HandIn
+from orrery.exercises.hand_in import HandedAttempt, HandIn
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
 from orrery.host.refusals import NO_HELP_IN_EXAM, cannot_answer
@@ -31,12 +31,18 @@ from orrery.run.documents import RunDocument
 TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
 NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
+IN_A_BROWSER = localized(
+    "this exercise runs in your browser: choose 'Move to the server' on the page",
+    "이 실습은 브라우저에서 실행 중입니다. 페이지에서 '서버로 옮기기'를 누르세요.",
+)
 
 
 class ExerciseDesk:
-    """`check_place` raises an error if a student cannot have another branch now."""
+    """`check_place` raises an error if a student cannot have another branch now. `in_browsers`: most attempts run
+    elsewhere."""
 
-    def __init__(self, manager: RunManager, conductor: Conductor) -> None:
+    def __init__(self, manager: RunManager, conductor: Conductor, *, in_browsers: bool = False) -> None:
+        self._expected = VARIANTS if conductor.has_class and not in_browsers else 1
         self._manager, self._conductor = manager, conductor
         self.attempts = KeptAttempts(manager.store)
         self.seats = Seats(manager, self.attempts)
@@ -65,7 +71,7 @@ class ExerciseDesk:
                 await asyncio.sleep(TIDY_EVERY_S)
                 self.seats.tidy()
                 if (exercise := self._next_of_lesson()) is not None:
-                    self.prepared.expect(exercise, VARIANTS if self._conductor.has_class else 1)
+                    self.prepared.expect(exercise, self._expected)
                 self.prepared.tidy()
         finally:
             self.prepared.close()
@@ -82,13 +88,16 @@ class ExerciseDesk:
             self.prepared.expect(exercise)
 
     async def open(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
-        async with self._turn(key.student):
+        async with self.turn(key.student):
             attempt = self.attempts.get(key)
             if attempt is not None and not attempt.folder.path.exists():  # another server has replaced it
                 self.attempts.load()
                 attempt = self.attempts.get(key)
             if attempt is None or not attempt.folder.path.exists():
                 return await self._begin(key, None, check_place)
+            if attempt.label.holder:
+                handed = await asyncio.to_thread(attempt.handed)
+                return await self.continue_from(key, handed, attempt.progress.help, check_place)
             if (known := self.seats.branch_of(attempt)) is not None and known.state == "failed" and not known.pages:
                 self._manager.remove(known.id)  # to try again
             if self.seats.branch_of(attempt) is None:
@@ -102,12 +111,33 @@ class ExerciseDesk:
             self._follow(attempt, None)
             return branch
 
+    async def continue_from(
+        self, key: AttemptKey, handed: HandedAttempt, taken: TakenHelp, check_place: Callable[[], object]
+    ) -> Branch:
+        """Moves an attempt here by its inputs. The caller has the student's turn."""
+        exercise, earlier = (await self.catalogue()).exercise(key.exercise), self.attempts.get(key)
+        if self.seats.branch_of(earlier) is None:
+            self._make_room(key.student, check_place)
+        run = await self.prepared.resumed(exercise, handed, taken)
+        try:
+            branch = self._make(key, name_of(exercise), handed.seed, earlier, lambda new: new.create(run.document))
+            branch.prepared = run.process
+            await self._adopt(key, branch, earlier, is_resumed=earlier is not None and earlier.label.is_resumed)
+        finally:
+            run.process.end()
+        return branch
+
+    async def replayed(self, attempt: KeptAttempt) -> PreparedRun:
+        """From its inputs alone. The caller ends the process."""
+        exercise = (await self.catalogue()).exercise(attempt.key.exercise)
+        return await self.prepared.resumed(exercise, await asyncio.to_thread(attempt.handed), attempt.progress.help)
+
     async def restart(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
-        async with self._turn(key.student):
+        async with self.turn(key.student):
             return await self._begin(key, self.attempts.get(key), check_place)
 
     async def undo(self, key: AttemptKey, t_ns: int, check_place: Callable[[], object]) -> Branch:
-        async with self._turn(key.student):
+        async with self.turn(key.student):
             earlier = self._begun(key)
             self._check_time(key)
             source, folder = self.seats.branch_of(earlier), earlier.folder
@@ -130,7 +160,7 @@ class ExerciseDesk:
             return branch
 
     async def copy(self, key: AttemptKey, goal: str, check_place: Callable[[], object]) -> Branch:
-        async with self._turn(key.student):
+        async with self.turn(key.student):
             attempt = self._begun(key)
             check_place()
             source = self._wake(attempt)
@@ -158,7 +188,7 @@ class ExerciseDesk:
             ))
         if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
             raise ValueError(NO_HELP_IN_EXAM)
-        async with self._turn(attempt.key.student):
+        async with self.turn(attempt.key.student):
             attempt = self._begun(attempt.key)
             own = self._wake(attempt)
             await self.seats.ready(own)
@@ -190,7 +220,7 @@ class ExerciseDesk:
         """One that is running goes on."""
         catalogue = await self.catalogue()
         lesson, is_once = catalogue.exam(exam), catalogue.has_one_sitting(student, exam)
-        async with self._turn(student):
+        async with self.turn(student):
             if not self.clocks.begin(student, exam, sum(one.minutes for one in lesson.parts), has_one_sitting=is_once):
                 return
             for attempt in self.attempts.of(student):
@@ -200,7 +230,7 @@ class ExerciseDesk:
             self.prepared.expect(first)
 
     async def end_exam(self, student: str, exam: str) -> None:
-        async with self._turn(student):
+        async with self.turn(student):
             end_s = self.clocks.end(student, exam)
             for attempt in self.attempts.of(student):
                 if attempt.key.exam == exam and attempt.branch is not None:
@@ -210,19 +240,14 @@ class ExerciseDesk:
     # -- hand-ins
 
     async def hand_in(self, student: str, name: str, exam: str) -> HandIn:
-        async with self._turn(student):
+        async with self.turn(student):
             own = [each for each in self.attempts.of(student) if each.key.exam == exam]
             if not own:
                 raise ValueError(localized(
                     "there is nothing to hand in: begin an exercise first",
                     "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
                 ))
-            for branch in filter(None, map(self.seats.branch_of, own)):
-                if branch.problem:
-                    raise ValueError(localized(
-                        "your last actions are not saved yet: {problem}",
-                        "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.problem,
-                    ))
+            self.check_saved(own)
             attempts = await asyncio.to_thread(lambda: tuple(map(KeptAttempt.handed, own)))
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
@@ -232,21 +257,30 @@ class ExerciseDesk:
                 runs_on_s=sitting.runs_on_s, attempts=attempts,
             )
 
+    def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:
+        for branch in filter(None, map(self.seats.branch_of, attempts)):
+            if branch.problem:
+                raise ValueError(localized(
+                    "your last actions are not saved yet: {problem}",
+                    "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.problem,
+                ))
+
     async def resume(self, student: str, hand_in: HandIn) -> None:
         """Its attempts replace the student's. One that cannot be continued does not stop the others."""
         catalogue, problems = await self.catalogue(), []
         for name, handed in {each.exercise: each for each in hand_in.attempts}.items():
             key = AttemptKey(student, name)
             try:
-                async with self._turn(student):
+                async with self.turn(student):
                     exercise, earlier = catalogue.exercise(name), self.attempts.get(key)
                     self.attempts.check_room(key)
                     run = await self.prepared.resumed(exercise, handed, _help_of(earlier))
+                    run.process.end()
                     folder = self._manager.store.new_folder()
                     try:
                         await asyncio.to_thread(folder.create, run.document)
                         _play_in_real_time(folder)
-                        self.attempts.add(key, _name_of(exercise), folder, run.progress, is_resumed=True)
+                        self.attempts.add(key, name_of(exercise), folder, run.progress, is_resumed=True)
                     finally:
                         self._manager.store.release(folder)
                     if earlier is not None:
@@ -262,7 +296,7 @@ class ExerciseDesk:
     # -- details
 
     @asynccontextmanager
-    async def _turn(self, student: str) -> AsyncIterator[None]:
+    async def turn(self, student: str) -> AsyncIterator[None]:
         if self._waiting[student] >= MOST_WAITING:
             raise ValueError(localized(
                 "your earlier requests are not finished: wait a moment",
@@ -284,7 +318,7 @@ class ExerciseDesk:
         prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
         if self.seats.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
-        branch = self._make(key, _name_of(exercise), run.document.seed, earlier, lambda new: new.create(run.document))
+        branch = self._make(key, name_of(exercise), run.document.seed, earlier, lambda new: new.create(run.document))
         branch.prepared = run.process
         (await self._adopt(key, branch, earlier, is_resumed=False)).prepared = prepared
         return branch
@@ -332,6 +366,8 @@ class ExerciseDesk:
         self._manager.announce()
 
     def _wake(self, attempt: KeptAttempt) -> Branch:
+        if attempt.label.holder:
+            raise ValueError(IN_A_BROWSER)
         try:
             return self.seats.wake(attempt, self._ends_s(attempt.key))
         except LookupError:
@@ -348,6 +384,8 @@ class ExerciseDesk:
         attempt = self.attempts.get(key)
         if attempt is None:
             raise ValueError(NOT_BEGUN)
+        if attempt.label.holder:
+            raise ValueError(IN_A_BROWSER)
         return attempt
 
     def _check_time(self, key: AttemptKey) -> None:
@@ -366,7 +404,7 @@ class ExerciseDesk:
         return next(filter(None, (section.steps[0].step.exercise for section in ahead)), None)
 
 
-def _name_of(exercise: Exercise) -> str:
+def name_of(exercise: Exercise) -> str:
     title = in_both(exercise.title)
     return exercise.id if "${{" in title.en + title.ko else " / ".join(dict.fromkeys((title.ko, title.en)))[:80]
 

@@ -2,6 +2,8 @@
 
     attempt.json   whose attempt it is; such a run is neither listed nor deleted with old runs
     progress.json  how far it has come, so that lists and hand-ins need no replay
+
+An attempt that runs in a student's browser has an empty run, and its inputs in handed.json.
 """
 
 import logging
@@ -23,8 +25,9 @@ from orrery.host.private_files import replace_file
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.records.base import Model
+from orrery.records.student_work import ReplayCheck
 
-PROGRESS = "progress.json"
+PROGRESS, HANDED = "progress.json", "handed.json"
 KEPT_S = 30 * 24 * 3600.0  # after its last use, for a member of a class, whose cookie lasts as long
 MOST_ATTEMPTS, MOST_OF_ONE = 10_000, 200
 
@@ -39,7 +42,7 @@ class AttemptKey(NamedTuple):
 
 class AttemptLabel(Model):
     """`number`: the student's, for the roster. `name`: of its branch. `is_resumed`: it comes from a hand-in.
-    `begun_s`: unlike `created_s`, it stays through undo and restart."""
+    `begun_s`: unlike `created_s`, it stays through undo and restart. `holder`: the browser in which it runs, if any."""
 
     key: AttemptKey
     number: int
@@ -48,11 +51,13 @@ class AttemptLabel(Model):
     is_resumed: bool = False
     created_s: float = Field(default_factory=time.time)
     begun_s: float = 0.0
+    holder: str = ""
 
 
 class _Progress(Model):
     progress: AttemptProgress
     opened_s: float
+    check: ReplayCheck = ""
 
 
 class KeptAttempt:
@@ -61,6 +66,7 @@ class KeptAttempt:
     def __init__(self, label: AttemptLabel, folder: RunFolder, progress: AttemptProgress) -> None:
         self.label, self.key, self.folder, self.progress = label, label.key, folder, progress
         self.opened_s = label.created_s
+        self.check: ReplayCheck = ""
         self.branch: Branch | None = None
         self.prepared: PreparedCluster | None = None
 
@@ -68,11 +74,29 @@ class KeptAttempt:
         """If it cannot be written, the run has it too."""
         self.progress = progress
         with suppress(OSError):
-            text = _Progress(progress=progress, opened_s=self.opened_s).model_dump_json()
+            text = _Progress(progress=progress, opened_s=self.opened_s, check=self.check).model_dump_json()
             replace_file(self.folder.path / PROGRESS, text.encode(), is_synced=False)
+
+    @staticmethod
+    def write_inputs(folder: RunFolder, handed: HandedAttempt) -> None:
+        """Of an attempt in a browser. Raises OSError."""
+        replace_file(folder.path / HANDED, handed.model_dump_json().encode())
+
+    def note_report(self, handed: HandedAttempt, progress: AttemptProgress) -> None:
+        """What its browser has told. The same inputs are not checked again. Raises OSError."""
+        is_known = False
+        with suppress(OSError, ValueError):
+            is_known = self.progress != AttemptProgress() and handed == self.handed()
+        self.opened_s = time.time()
+        if not is_known:
+            self.write_inputs(self.folder, handed)
+            self.check = "" if progress.passed_at is None else "waiting"
+        self.note(self.progress if is_known and progress.passed_at is not None else progress)
 
     def handed(self) -> HandedAttempt:
         """From its files. Raises OSError and ValueError."""
+        if self.label.holder:
+            return HandedAttempt.model_validate_json((self.folder.path / HANDED).read_bytes())
         run = self.folder.outline()
         inputs = [item for item in self.folder.inputs() if item.time_ns <= run.until_ns]
         until = self.progress.passed_at or RunPlace(run.until_ns, run.until_steps, len(inputs))
@@ -115,14 +139,15 @@ class KeptAttempts:
             ))
 
     def add(
-        self, key: AttemptKey, name: str, folder: RunFolder, progress: AttemptProgress, *, is_resumed: bool
+        self, key: AttemptKey, name: str, folder: RunFolder, progress: AttemptProgress, *, is_resumed: bool,
+        holder: str = "",
     ) -> KeptAttempt:
         """Makes a run the attempt; the earlier one becomes an ordinary run. Raises OSError."""
         own, earlier = self.of(key.student), self.get(key)
         number = own[0].label.number if own else 1 + max((each.label.number for each in self), default=0)
         label = AttemptLabel(
             key=key, number=number if key.student else 0, name=name, seed=folder.header().run.seed,
-            is_resumed=is_resumed, begun_s=earlier.label.begun_s if earlier is not None else time.time(),
+            is_resumed=is_resumed, holder=holder, begun_s=earlier.label.begun_s if earlier is not None else time.time(),
         )
         attempt = KeptAttempt(label, folder, progress)
         attempt.note(progress)
@@ -155,5 +180,5 @@ def _read(folder: RunFolder) -> KeptAttempt | None:
     attempt = KeptAttempt(label, folder, AttemptProgress())
     with suppress(OSError, ValueError):  # it is written again when the attempt is opened
         known = _Progress.model_validate_json((folder.path / PROGRESS).read_bytes())
-        attempt.progress, attempt.opened_s = known.progress, known.opened_s
+        attempt.progress, attempt.opened_s, attempt.check = known.progress, known.opened_s, known.check
     return attempt

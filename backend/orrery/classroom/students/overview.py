@@ -68,7 +68,8 @@ def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, names: Mapping[s
 
 
 def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:
-    return -sum(bool(row.branch) and not row.is_passed for row in roster.rows), -len(roster.rows), roster.id
+    at_work = sum((bool(row.branch) or row.is_in_browser) and not row.is_passed for row in roster.rows)
+    return -at_work, -len(roster.rows), roster.id
 
 
 def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
@@ -86,7 +87,7 @@ def _row(desk: ExerciseDesk, attempt: KeptAttempt, names: Mapping[str, str]) -> 
     return RosterRow(
         student=attempt.label.number, name=names[attempt.key.student], branch=branch.id if branch is not None else "",
         met=progress.met, is_passed=progress.passed_at is not None, has_broken_rule=progress.has_broken_rule,
-        hints_used=progress.help.count,
+        hints_used=progress.help.count, is_in_browser=bool(attempt.label.holder), check=attempt.check,
     )
 
 

@@ -61,7 +61,7 @@ class PreparedClusters:
         self._manager = manager
         self._kept: list[PreparedCluster] = []
         self._turns = asyncio.Semaphore(AT_ONCE)
-        self._resuming = asyncio.Lock()
+        self._resuming = asyncio.Semaphore(AT_ONCE)
         self._expected: tuple[Exercise, int] | None = None
         self._spare: asyncio.Task[ProcessLink] | None = None
         self._spare_needed_s = -KEPT_S
@@ -89,11 +89,9 @@ class PreparedClusters:
         return found, await asyncio.shield(found.task)
 
     async def resumed(self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp) -> PreparedRun:
-        """One at a time; its process has ended. Raises ValueError."""
+        """A few at a time. The caller ends its process. Raises ValueError."""
         async with self._resuming:
-            run = await self._prepare(exercise, handed.seed, handed, taken)
-        run.process.end()
-        return run
+            return await self._prepare(exercise, handed.seed, handed, taken)
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""

@@ -32,6 +32,7 @@ from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
 if TYPE_CHECKING:
     from orrery.remote.machines import ClusterProcesses
     from orrery.web.access.public_url import PublicUrl
+    from orrery.web.worker_files import WorkerFiles
 
 FILE_DESCRIPTORS = 16_384
 MAX_EXIT_S = 1.5  # from the signal to the end
@@ -43,6 +44,9 @@ MAX_EXIT_S = 1.5  # from the signal to the end
 @seed_option
 @click.option("--class", "is_class", is_flag=True,
               help="For a class: others can watch and act in branches of their own. Only you can change the main run.")
+@click.option("--in-browser", is_flag=True,
+              help="With --class: students' clusters run in their own browsers, so that hundreds can take part. "
+              "It needs what 'orrery site' needs.")
 @lessons_option
 @click.option("--host", help="The address to listen on. With 0.0.0.0 other machines can connect.  "
               "[default: 127.0.0.1; with --class 0.0.0.0]")
@@ -83,7 +87,7 @@ def command(
     pace: Literal["cinematic", "real-time", "fastest"], data: Path | None, no_data: bool, data_limit: int,
     run_memory: int | None,
     checkpoint_memory: int | None, ray: str | None, new: bool, open_page: bool, lessons: tuple[Path, ...],
-    public_url: "PublicUrl | None",
+    public_url: "PublicUrl | None", in_browser: bool,
 ) -> None:
     """Start the server: the page, the Kubernetes API and each etcd member have a port of their own.
 
@@ -107,6 +111,8 @@ def command(
     """
     if sys.platform == "win32":
         raise click.ClickException("the server needs Linux or macOS: on Windows, start it in WSL.")
+    if in_browser and not is_class:
+        raise click.UsageError("--in-browser is for a class: add --class, or write a site with 'orrery site'.")
     host = host or ("0.0.0.0" if is_class else "127.0.0.1")
     first_process = None if ray else first_process_of_runs()
     cluster_config = read_config(config, plugins)
@@ -122,6 +128,7 @@ def command(
         run_memory=run_memory,
         checkpoint_memory=checkpoint_memory, first_process=first_process,
         lessons=tuple(map(checked_lesson, lessons)), public_url=public_url,
+        worker=_worker_files() if in_browser else None,
     )
     page = _OpenOnce(open_page)
 
@@ -152,6 +159,21 @@ def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ..
             raise click.UsageError(f"{option} and --etcd-ports both name port {taken}: change one of them.")
     _check_free(host, port, "--port")
     _check_free(host, kube_port, "--kube-port")
+
+
+def _worker_files() -> "WorkerFiles":
+    from orrery.cluster import default_config
+    from orrery.in_browser.settings import SiteSettings
+    from orrery.run.documents import new_run
+    from orrery.site.parts import SiteError
+    from orrery.site.worker_files import worker_files
+    from orrery.web.worker_files import WorkerFiles
+
+    settings = SiteSettings(run=new_run(1, default_config(), 0))
+    try:
+        return WorkerFiles(worker_files(settings, lambda text: click.echo(text, err=True)))
+    except SiteError as error:
+        raise click.ClickException(f"--in-browser: {str(error).rstrip('.')}.") from None
 
 
 def _run(serving: Coroutine[object, object, None]) -> None:

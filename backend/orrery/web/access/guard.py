@@ -11,6 +11,7 @@ from starlette.websockets import WebSocket
 from orrery.host.refusals import Refusal, refuse
 from orrery.kernel import localized
 from orrery.machinery.yaml import parse_json
+from orrery.web.access.branch_limits import PAUSED_FOR_VOTE
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.log import is_logged, note, outline_of_body
 from orrery.web.access.people import MAX_SOCKETS, ClassRole, People, Person
@@ -24,7 +25,7 @@ MAX_BODY = 1 << 20
 LARGER_BODIES = {
     "/api/open": 32 << 20, "/api/exercises/resume": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20,
 }  # these contain files
-NOT_LOGGED = ("/api/lesson/vote",)  # votes are anonymous
+NOT_LOGGED = ("/api/lesson/vote", "/api/browser/report")  # votes are anonymous, and reports come all the time
 COOKIE = "orrery-person"
 COOKIE_S = 30 * 24 * 3600
 
@@ -39,7 +40,6 @@ REFUSALS = {
         "지금은 보기만 할 수 있습니다. 직접 해 보려면 위의 '내 브랜치 만들기'를 누르세요.",
     ),
 }  # for actions in a branch of others
-PAUSED_FOR_VOTE = localized("your branch is paused while the class votes", "투표하는 동안에는 내 브랜치가 멈춥니다.")
 
 
 class Guard:

@@ -64,6 +64,11 @@ ROUTES: Mapping[str, Need] = {
     "POST /api/exercises/hand-in": Need.LOOK,
     "POST /api/exercises/resume": Need.LOOK,
     "GET /api/roster": Need.PRESENT,
+    # Clusters in students' browsers
+    "POST /api/browser/task": Need.LOOK,
+    "POST /api/browser/report": Need.LOOK,
+    "POST /api/browser/branch": Need.LOOK,
+    "POST /api/roster/show": Need.PRESENT,
     # What does not depend on a run
     "GET /api/keywords": Need.LOOK,
     "GET /api/atlas": Need.LOOK,
@@ -124,9 +129,12 @@ ROUTES: Mapping[str, Need] = {
     "GATEWAY etcd": Need.LOCAL,
 }
 
+# Only the server in a student's browser has these.
+IN_A_BROWSER = {"POST /api/own/{action}": Need.LOOK, "GET /api/own/{subject}": Need.LOOK}
+
 _PATTERNS = [
     (method, re.compile(re.sub(r"\{path\}", ".+", re.sub(r"\{(?!path)\w+\}", "[^/]+", path))), need)
-    for (method, path), need in ((key.split(), need) for key, need in ROUTES.items())
+    for (method, path), need in ((key.split(), need) for key, need in {**ROUTES, **IN_A_BROWSER}.items())
 ]
 
 

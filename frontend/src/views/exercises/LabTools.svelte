@@ -6,8 +6,10 @@
   import Icon from '../../parts/Icon.svelte';
   import { saveLinked } from '../../saving/serverFile';
   import { attempt } from '../../shell/actions';
+  import MoveButton from '../../site/class/MoveButton.svelte';
   import { type Api, apiOf } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
+  import { isInBrowser } from '../../state/server';
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -60,6 +62,7 @@
     <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens="above-end">
       {#snippet face()}<Icon name="ellipsis" />{/snippet}
       {@render others('list-row')}
+      <MoveButton look="list-row" />
     </Dropdown>
   {:else}{@render others('button rigid')}{/if}
 </div>
@@ -78,13 +81,17 @@
 </Dialog>
 <Dialog bind:open={dialogs.kubectl} title={t('exercise.kubectl')} width={38} testid="kubectl-dialog">
   <div class="grid gap-12 above-6 leading-wide one-column">
-    <p>{t('exercise.kubectlHow')}</p>
-    <p><Marked text={USE} copies /></p>
-    <p class="muted">{t('exercise.kubectlNote')}</p>
+    {#if isInBrowser(currentBranch.id)}<p>{t('class.kubectl')}</p>{:else}
+      <p>{t('exercise.kubectlHow')}</p>
+      <p><Marked text={USE} copies /></p>
+      <p class="muted">{t('exercise.kubectlNote')}</p>
+    {/if}
   </div>
   {#snippet actions()}
     <button class="button" onclick={() => (dialogs.kubectl = false)}>{t('toast.close')}</button>
-    <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+    {#if isInBrowser(currentBranch.id)}<MoveButton look="button primary" />{:else}
+      <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
+    {/if}
   {/snippet}
 </Dialog>
 {#if dialogs.handIn}<HandInDialog exam={attempts.examOf(record.exercise)?.id} bind:open={dialogs.handIn} />{/if}

@@ -58,9 +58,9 @@ class Attempts {
     route.set({ view: 'exercise', part: id, choice: null });
   }
 
-  async open(id: string): Promise<void> {
+  async open(id: string, say: (sentence: string) => void = this.fail): Promise<void> {
     this.problem = '';
-    if (await this.move({ action: 'open', exercise: id }, this.fail)) this.entries += 1;
+    if (await this.move({ action: 'open', exercise: id }, say)) this.entries += 1;
   }
 
   async restart(id: string): Promise<void> {

@@ -140,7 +140,7 @@ export class Shell {
   private connect(): void {
     this.branch = currentBranch.id;
     const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id });
-    const socket = openSocket(`/ws/terminal?${query.toString()}`);
+    const socket = openSocket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
     socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
     socket.onclose = (event) => {

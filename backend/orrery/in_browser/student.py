@@ -1,0 +1,111 @@
+"""The server in the browser of a student in a class. It has only that student's branches and attempts: the main run,
+the lesson and the exercises are on the class's server, and the page carries what is needed between the two."""
+
+import hashlib
+from pathlib import Path
+
+from fastapi import APIRouter
+
+from orrery.branches.branch import MAIN, Branch
+from orrery.branches.feed import Batches
+from orrery.branches.run_manager import RunManager
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.students.catalogue import ExerciseCatalogue
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.kept import AttemptKey
+from orrery.exercises.hand_in import HandedAttempt
+from orrery.exercises.progress import AttemptProgress
+from orrery.host.private_files import make_folder, replace_file
+from orrery.lessons.format import Exercise
+from orrery.records.browser_work import AttemptReport, BrowserTask
+from orrery.records.student_work import ExerciseReply, ExerciseRequest
+from orrery.records.time import BranchView
+from orrery.run.documents import new_run
+from orrery.web.access.people import ClassRole, People, Person
+
+
+class StudentRuns(RunManager):
+    """The main branch only has the list of the others: it never plays, and no page hears of it."""
+
+    _count = 1_000_000  # the page tells these branches from the server's by their long ids
+
+    async def begin(self, seed: int | None = None) -> Branch:
+        main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed)
+        main.state, self.branches = "stored", {MAIN: main} | self.branches
+        self.announce()
+        return main
+
+    def wake(self, branch: Branch) -> None:
+        if branch.id != MAIN:
+            super().wake(branch)
+
+    def views(self) -> tuple[BranchView, ...]:
+        return tuple(branch.view(clients=False) for branch in self.branches.values() if branch.id != MAIN)
+
+    def feed(self, branch_id: str) -> Batches | None:
+        return super().feed(branch_id) if branch_id in self.branches else None
+
+
+class OneStudent(People):
+    """`student`: their id on the class's server."""
+
+    def __init__(self, student: str) -> None:
+        super().__init__(is_class=True)
+        self._student = Person(student, ClassRole.PARTICIPANT, "", self._clock())
+
+    def find(self, token: str, address: str) -> Person:
+        return self._student
+
+
+class StudentDesk(ExerciseDesk):
+    """It knows the exercises that it was given, which it keeps in `folder`."""
+
+    def __init__(self, manager: RunManager, conductor: Conductor, student: str, folder: Path) -> None:
+        super().__init__(manager, conductor)
+        self._student, self._folder = student, folder
+        make_folder(folder)
+        kept = (Exercise.model_validate_json(path.read_bytes()) for path in sorted(folder.glob("*.json")))
+        self._given = {each.id: each for each in kept}
+
+    async def catalogue(self) -> ExerciseCatalogue:
+        return ExerciseCatalogue(self._given, {}, frozenset())
+
+    def router(self) -> APIRouter:
+        api = APIRouter(prefix="/api/own")
+
+        @api.post("/take")
+        async def take(task: BrowserTask) -> ExerciseReply:
+            exercise = Exercise.model_validate_json(task.exercise)
+            self._given[exercise.id] = exercise
+            name = hashlib.sha256(exercise.id.encode()).hexdigest()[:16]
+            replace_file(self._folder / f"{name}.json", task.exercise.encode())
+            key = AttemptKey(self._student, exercise.id)
+            if not task.attempt or (task.is_held and self.attempts.get(key) is not None):
+                return ExerciseReply(branch=(await self.open(key, lambda: None)).id)
+            handed = HandedAttempt.model_validate_json(task.attempt)
+            progress = AttemptProgress.model_validate_json(task.progress)
+            async with self.turn(key.student):
+                return ExerciseReply(branch=(await self.continue_from(key, handed, progress.help, lambda: None)).id)
+
+        @api.post("/drop")
+        async def drop(asked: ExerciseRequest) -> None:
+            """The attempt continues elsewhere."""
+            async with self.turn(self._student):
+                if (attempt := self.attempts.get(AttemptKey(self._student, asked.exercise))) is not None:
+                    self.seats.drop(attempt)
+
+        @api.get("/attempts")
+        async def attempts() -> dict[str, str]:
+            """For each exercise whose attempt has a branch: a text that changes with every action and goal."""
+            return {
+                each.key.exercise: f"{each.folder.id} {(each.folder.path / 'inputs').stat().st_size} {each.progress!r}"
+                for each in self.seats.playing(self._student)
+            }
+
+        @api.get("/report")
+        async def report(exercise: str) -> AttemptReport:
+            attempt = self._begun(AttemptKey(self._student, exercise))
+            handed, progress = attempt.handed(), attempt.progress
+            return AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json())
+
+        return api

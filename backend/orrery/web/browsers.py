@@ -1,0 +1,79 @@
+"""The routes for students' clusters that run in their browsers (see `orrery.records.browser_work`)."""
+
+import asyncio
+from itertools import takewhile
+
+from fastapi import APIRouter, Request
+
+from orrery.branches.branch import Branch
+from orrery.branches.run_manager import RunManager
+from orrery.classroom.students.browsers import BrowserAttempts
+from orrery.classroom.students.kept import AttemptKey
+from orrery.host.refusals import Refusal
+from orrery.kernel import localized
+from orrery.records.access import JoinRequest
+from orrery.records.browser_work import (
+    AttemptReportRequest,
+    BrowserBranch,
+    BrowserTask,
+    BrowserTaskRequest,
+    ShowStudentRequest,
+)
+from orrery.records.student_work import ExerciseReply
+from orrery.run.documents import InputDocument, to_text
+from orrery.web.access.branch_limits import check_no_vote, owner_for
+from orrery.web.access.people import People, person_of
+from orrery.web.api.forwarding import branch_of
+
+MOST_INPUTS = 20_000  # of a run that a browser repeats
+
+
+def router(manager: RunManager, attempts: BrowserAttempts, people: People) -> APIRouter:
+    api = APIRouter(prefix="/api")
+
+    def student_of(request: Request) -> str:
+        if not (student := owner_for(person_of(request))):
+            raise Refusal(403, localized(
+                "the presenter's clusters run on the server", "발표자의 클러스터는 서버에서 실행됩니다."
+            ), "role")
+        return student
+
+    @api.post("/browser/task")
+    async def task(asked: BrowserTaskRequest, request: Request) -> BrowserTask:
+        check_no_vote(manager, person_of(request))
+        found = await attempts.task(AttemptKey(student_of(request), asked.exercise), asked.holder)
+        people.enrol(person_of(request))
+        return found
+
+    @api.post("/browser/report")
+    async def report(asked: AttemptReportRequest, request: Request) -> None:
+        await attempts.keep(student_of(request), asked)
+        people.enrol(person_of(request))
+
+    @api.post("/browser/branch")
+    async def own_branch(asked: JoinRequest, request: Request, branch: str = "") -> BrowserBranch:
+        student_of(request)
+        here = branch_of(manager, branch)
+        t_ns = here.now_ns if asked.t_ns is None else asked.t_ns
+        here.check_reached(t_ns)
+        text = await asyncio.to_thread(_run_until, here, t_ns, asked.name)
+        people.join(person_of(request), asked.name)
+        return BrowserBranch(text=text)
+
+    @api.post("/roster/show")
+    async def show(asked: ShowStudentRequest) -> ExerciseReply:
+        return ExerciseReply(branch=(await attempts.show(asked.exercise, asked.student)).id)
+
+    return api
+
+
+def _run_until(branch: Branch, t_ns: int, name: str) -> str:
+    """ "" if the run is private, very long, or needs the server's scheduler plugins."""
+    run = branch.folder.header().run
+    if branch.is_private or run.cluster().scheduler_plugins or branch.folder.journal().intact > MOST_INPUTS:
+        return ""
+    inputs = tuple(
+        InputDocument(steps=each.steps, time_ns=each.time_ns, kind=each.kind, payload=each.payload)
+        for each in takewhile(lambda each: each.time_ns <= t_ns, branch.folder.inputs())
+    )
+    return to_text(run.model_copy(update={"name": name, "inputs": inputs, "until_ns": t_ns}))

@@ -1,0 +1,92 @@
+"""A class whose clusters run in the students' browsers."""
+
+import classroom
+import pytest
+from browser_stage import Stage
+from classroom import Member
+
+from orrery.cli.commands.serve import _worker_files
+
+pytestmark = pytest.mark.long
+START_S = 180
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory, bundle):
+    _worker_files()  # the first time takes longer than a test waits for a server
+    live = classroom.start(tmp_path_factory.mktemp("class"), "--in-browser")
+    yield live
+    live.close()
+
+
+@pytest.fixture(scope="module")
+def presenter(server):
+    return Member(server, presents=True)
+
+
+def student_at(chromium, server, address: str) -> Stage:
+    context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720})
+    context.set_default_timeout(START_S * 1000)
+    student = Stage(context.new_page(), server, False)
+    student.page.goto(f"{server.address}/{address}")
+    return student
+
+
+def type_line(student: Stage, line: str) -> None:
+    student.page.locator("[data-testid=lab][aria-busy=false] [data-testid=terminal-tab] .ready").wait_for()
+    student.page.locator("[data-testid=lab] .xterm").click()
+    student.page.keyboard.type(f"{line}\n")
+
+
+def row_of(presenter: Member) -> dict:
+    return presenter.http.get("/api/roster").json()["exercises"][0]["rows"][-1]
+
+
+def move(student: Stage, said: str) -> None:
+    student.part("tools").click()
+    student.page.locator("header [data-testid=move-cluster]").click()
+    student.page.get_by_text(said).wait_for()
+
+
+def test_an_exercise_runs_in_the_browser_moves_and_is_checked(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercise/run-this-pod")
+    pod = student.part("task").get_by_role("button").first.inner_text()
+    type_line(student, f"kubectl label pod {pod} seen=yes")
+    student.expect(lambda: "seen=yes" in student.shown("exercise-undo"))
+    assert row_of(presenter)["is_in_browser"] and len(presenter.http.get("/api/branches").json()) == 1
+
+    move(student, "now runs on the server")
+    assert row_of(presenter)["branch"] and "seen=yes" in student.shown("exercise-undo")
+    move(student, "now runs in this browser")
+    student.page.wait_for_timeout(1000)
+    student.page.reload()
+    type_line(student, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
+    assert "seen=yes" in student.part("repair").inner_text()
+    student.wait("it is checked", lambda: (row := row_of(presenter))["is_passed"] and not row["check"], START_S)
+    student.part("all-exercises").first.click()
+    student.expect(lambda: student.part("exercise-run-this-pod").get_attribute("data-state") == "passed")
+    assert student.errors == []
+
+
+def test_a_branch_of_ones_own_runs_in_the_browser_and_moves(chromium, server, presenter):
+    def names() -> list[str]:
+        return [each["name"] for each in presenter.http.get("/api/branches").json()]
+
+    student = student_at(chromium, server, "#/stage")
+    student.part("own-branch").click()
+    student.part("own-branch-name").fill("Team Falcon")
+    student.part("own-branch-go").click()
+    student.part("run-deployment").click()
+    student.wait("a Pod is drawn", student.page.locator("[data-testid^=pod-web]").count, START_S)
+    assert "Team Falcon" not in names()
+    move(student, "now runs on the server")
+    assert "Team Falcon" in names() and student.page.locator("[data-testid^=pod-web]").count()
+    assert student.errors == []
+
+
+def test_the_server_steps_in_for_a_browser_that_cannot_load_python(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercises")
+    student.page.context.route("**/start.json", lambda route: route.abort())
+    student.part("exercise-run-this-pod").click()
+    student.part("task").wait_for()
+    assert row_of(presenter)["branch"] and not row_of(presenter)["is_in_browser"]
