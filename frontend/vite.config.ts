@@ -1,10 +1,11 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { savedPage } from './scripts/saved.ts';
 
 // The server's page shell reads manifest.json to find the hashed names of the entry and its styles.
 export default defineConfig({
   base: './', // a proxy may serve the page below any path
-  plugins: [svelte()],
+  plugins: [svelte(), savedPage()],
   publicDir: false,
   worker: { format: 'es' },
   build: {

@@ -8,6 +8,7 @@ import './style/layout.css';
 import './style/phone.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { saved } from './state/server';
 import { settings } from './state/settings.svelte';
 import { teaching } from './teaching/teaching.svelte';
 
@@ -17,7 +18,13 @@ if (!target) throw new Error('the page shell has no element with the id "app"');
 // Must come first: otherwise everything would be drawn twice, first with the wrong language and size.
 settings.start();
 settings.apply();
-// Replaces the prerendered frame and mounts the page without a repaint in between.
-target.replaceChildren();
-if (teaching.isDesk) void import('./teaching/Desk.svelte').then(({ default: Desk }) => mount(Desk, { target }));
-else mount(App, { target });
+
+/** Replaces the prerendered frame and mounts the page without a repaint in between. */
+const show = () => {
+  target.replaceChildren();
+  if (teaching.isDesk) void import('./teaching/Desk.svelte').then(({ default: Desk }) => mount(Desk, { target }));
+  else mount(App, { target });
+};
+
+if (saved) import('./saved/playing/start').then(({ openSaved }) => openSaved()).then(show, () => (document.getElementById('unreadable')!.hidden = false));
+else show();

@@ -47,7 +47,7 @@
 <footer class="grid gap-24 line-top on-bar" class:phone={settings.phone} class:brief>
   <div class="left grid gap-4">
     <Transport {brief} />
-    {#if !brief}<div data-need="act"><Speed /></div>{/if}
+    {#if !brief}<div data-need={saved === 'run' ? undefined : 'act'}><Speed /></div>{/if}
   </div>
   <div class="clock grid min-w-0" class:idle={store.live}>
     <output class="mono time weight-500 tight text-24" class:past={!store.live} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>

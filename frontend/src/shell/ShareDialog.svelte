@@ -7,9 +7,11 @@
   import { saveLinked } from '../saving/serverFile';
   import { api } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
+  import { saved } from '../state/server';
+  import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
   import { t } from '../text/index.svelte';
-  import type { RunLink } from '../wire';
+  import type { LessonView, RunLink } from '../wire';
   import { attempt } from './actions';
   import { open as openRun } from './branches';
   import { codeIn, linkOf } from './sharing';
@@ -22,7 +24,7 @@
   let wrong = $state('');
 
   $effect(() => {
-    if (!open) return;
+    if (!open || saved) return;
     link = undefined;
     copied = false;
     wrong = '';
@@ -32,6 +34,13 @@
   async function copy(): Promise<void> {
     if (!link) return;
     copied = (await attempt(copyText(linkOf(location, link.code)).then(() => true), (sentence) => (wrong = sentence))) ?? false;
+  }
+
+  async function saveAsPage({ now_ns }: RunLink, lesson?: LessonView): Promise<void> {
+    const making = await attempt(import('../saved/making'), () => (wrong = t('app.failed')));
+    open = !making;
+    if (lesson) making?.saveLesson(lesson);
+    else making?.saveRun(currentBranch.id, (now_ns - store.horizonNs) / 60e9);
   }
 
   async function choose(files: FileList | null): Promise<void> {
@@ -53,8 +62,9 @@
   }
 </script>
 
-<Dialog bind:open title={t('share.title')} width={54} testid="share-dialog">
-  <p class="muted leading-wide">{t('share.hint')}</p>
+<Dialog bind:open title={t(saved ? 'saved.about' : 'share.title')} width={54} testid="share-dialog">
+  {#if saved}{#await import('../saved/playing/About.svelte') then { default: About }}<About />{/await}
+  {:else}<p class="muted leading-wide">{t('share.hint')}</p>{/if}
   {#if link}
     <Facts>
       <dt>{t('share.at')}</dt>
@@ -72,6 +82,11 @@
         <p class="leading-wide grow">{t('share.long', { count: link.inputs })}</p>
       {/if}
       <a class="button" href={currentBranch.path('/api/run/file')} download onclick={saveLinked} data-testid="share-file">{t('share.file')}</a>
+    </div>
+    <div class="toolbar">
+      <p class="muted leading-wide grow">{t('saved.hint')}</p>
+      <button class="button" data-testid="share-page" onclick={() => saveAsPage(link!)}><Icon name="save" size={1.1} />{t('saved.save')}</button>
+      {#if store.lesson}<button class="button" data-need="present" data-testid="share-lesson" onclick={() => saveAsPage(link!, store.lesson?.lesson)}>{t('saved.wholeLesson')}</button>{/if}
     </div>
   {/if}
   <h3 data-need="branch">{t('share.open')}</h3>

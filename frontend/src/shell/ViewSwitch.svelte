@@ -1,9 +1,10 @@
 <!-- The switch between the views of one entry of the navigation. -->
 <script lang="ts" module>
   import { route } from '../state/route.svelte';
+  import { saved } from '../state/server';
 
   const SCHEDULING = ['scheduling', 'explain'] as const;
-  export const hasSwitch = () => route.isCluster || SCHEDULING.some((view) => view === route.view);
+  export const hasSwitch = () => route.isCluster || (!saved && SCHEDULING.some((view) => view === route.view));
 </script>
 
 <script lang="ts">

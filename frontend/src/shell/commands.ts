@@ -3,6 +3,7 @@ import type { Need } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import type { IconName } from '../parts/icons';
 import { route } from '../state/route.svelte';
+import { saved } from '../state/server';
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../teaching/teaching.svelte';
@@ -41,7 +42,7 @@ const commands = {
   'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
   'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
   record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => ((teaching.recording = true), route.go(route.cluster)) },
-  share: { word: 'share.title', icon: 'share', run: () => (dialogs.share = true) },
+  share: { word: saved ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
   'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
   'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },
   beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },

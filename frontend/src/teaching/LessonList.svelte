@@ -3,6 +3,7 @@
   import { Loader } from '../inspector/loader.svelte';
   import Icon from '../parts/Icon.svelte';
   import { saveLinked } from '../saving/serverFile';
+  import { attempt } from '../shell/actions';
   import { COMMANDS } from '../shell/commands';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
@@ -17,6 +18,7 @@
   let picker: HTMLInputElement;
   const parts = $state<Record<string, number>>({});
   const handout = async (lesson: LessonView) => (await import('./handout')).saveHandout(lesson);
+  const saveAsPage = async (lesson: LessonView) => (await attempt(import('../saved/making')))?.saveLesson(lesson);
 
   function picked(): void {
     if (picker.files?.[0]) void openLessonFile(picker.files[0]);
@@ -45,6 +47,7 @@
         <button class="button primary" data-testid="teach-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id])}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
         <button class="button" data-testid="study-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id], true)}>{t('teach.alone')}</button>
         <button class="button" data-testid="handout-{lesson.id}" onclick={() => handout(lesson)}>{t('teach.handout')}</button>
+        <button class="button" title={t('saved.hint')} data-testid="save-{lesson.id}" onclick={() => saveAsPage(lesson)}>{t('saved.saveLesson')}</button>
       </div>
     </li>
   {/each}

@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import { presentation } from '../shell/presentation.svelte';
   import { route } from '../state/route.svelte';
+  import { saved } from '../state/server';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import { attempts } from '../views/exercises/attempts.svelte';
@@ -56,7 +57,8 @@
     </p>
   </div>
   {#if playing.exercise && !away}
-    {#if teaching.leads && access.view.is_class && !alone}{#if !projector.shown}<StepProgress id={playing.exercise} />{/if}
+    {#if saved}<p class="muted">{t('saved.noExercise')}</p>
+    {:else if teaching.leads && access.view.is_class && !alone}{#if !projector.shown}<StepProgress id={playing.exercise} />{/if}
     {:else if !isInLab || route.part !== playing.exercise || access.follows}
       <p><button class="button primary text-18" data-testid="lesson-exercise" onclick={() => attempts.show(playing.exercise ?? '')}><Icon name="exercises" />{t('exercise.open')}</button></p>
     {/if}

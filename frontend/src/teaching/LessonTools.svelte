@@ -2,6 +2,7 @@
   /** The presenter's buttons during a lesson. */
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { saved } from '../state/server';
   import { localize, t } from '../text/index.svelte';
   import type { PlayingLesson } from '../wire';
   import { LESSON_KEYS } from './keys';
@@ -9,7 +10,7 @@
 
   const { playing }: { playing: PlayingLesson } = $props();
   const isInline = $derived(playing.alone || teaching.isDesk);
-  const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 4 : undefined).filter(({ word }) => word !== 'teach.again' || playing.question));
+  const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 4 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && !(saved && ['teach.leave', 'access.invite'].includes(word))));
 </script>
 
 <div class="flex wrapping gap-8" class:floating={!isInline} class:on-bar={!isInline} data-stays>

@@ -2,7 +2,9 @@
   import { type Component, untrack } from 'svelte';
   import { access } from '../access/access.svelte';
   import { glide, remember } from '../figure/moving';
+  import { OF_A_SERVER } from '../shell/entries';
   import { route, type ViewName } from '../state/route.svelte';
+  import { saved } from '../state/server';
   import { t } from '../text/index.svelte';
   import { needOf } from './exercises/exercise.svelte';
   import OverviewView from './overview/OverviewView.svelte';
@@ -35,7 +37,9 @@
   const View = $derived(shown.component);
 </script>
 
-{#if failed}
+{#if saved && OF_A_SERVER.includes(route.view)}
+  {#await import('../saved/playing/SavedView.svelte') then { default: SavedView }}<SavedView />{/await}
+{:else if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>
 {:else if need}
   {#await import('./exercises/ClosedView.svelte') then { default: ClosedView }}<ClosedView {need} />{/await}

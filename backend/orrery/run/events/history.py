@@ -28,7 +28,7 @@ from orrery.client.events import TlsHandshake
 from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.images.addons.events import NameAnswered
-from orrery.kernel import FlowStarted, Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
+from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
 from orrery.records.event_details import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain
 from orrery.run.events.fault_origins import FaultOrigins
@@ -201,7 +201,8 @@ class EventHistory:
         numbers = [number for number, _ in self.chain(event.id, event.parent)]
         wanted = numbers[:near]
         if far := numbers[len(wanted) :][::-1]:
-            wanted.append(next((each for each in far if isinstance(self.event(each), FlowStarted)), far[0]))
+            starts = (each for each in far if each in self._origins.faults or self._flow_events.begins_flow(each))
+            wanted.append(next(starts, far[0]))
         return [cause for each in wanted if (cause := self.event(each)) is not None], len(numbers) - len(wanted)
 
     def _consequences(self, event: TraceEvent) -> list[EventBrief]:

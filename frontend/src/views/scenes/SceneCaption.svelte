@@ -6,6 +6,7 @@
   import { presentation } from '../../shell/presentation.svelte';
   import { readingMs } from '../../shell/reading';
   import { api } from '../../state/api';
+  import { saved } from '../../state/server';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { SceneRecord, SceneView } from '../../wire';
@@ -20,8 +21,9 @@
   const playing = $derived(scene.state === 'playing');
   const text = $derived(scene.say ? localize(scene.say) : '');
   const number = $derived(Math.min(scene.steps, scene.step + 1));
-  const progress = $derived(t(presenter.replay ? 'scene.recorded' : `scene.${scene.state}`, { step: number, steps: scene.steps }));
-  const next = $derived(presenter.replay ? 'scene.next' : !store.live ? 'scene.return' : scene.waits || store.pace.paused ? 'scene.continue' : 'scene.hurry');
+  const progress = $derived(t(presenter.replay && !saved ? 'scene.recorded' : `scene.${scene.state}`, { step: number, steps: scene.steps }));
+  const next = $derived(presenter.replay || saved ? 'scene.next' : !store.live ? 'scene.return' : scene.waits || store.pace.paused ? 'scene.continue' : 'scene.hurry');
+  const needToStep = saved ? undefined : 'act';
 
   showSteps(() => scene);
   $effect(() => {
@@ -49,14 +51,14 @@
     {:else if playing}<p class="say muted">{t('scene.starting')}</p>{/if}
   </div>
   <p class="aligned gap-6 muted nowrap" title={progress}>
-    {#if presenter.replay}<Icon name="rewind" size={1} />{:else if playing && !scene.waits}<Icon name="play" fill size={1} />{/if}
+    {#if presenter.replay && !saved}<Icon name="rewind" size={1} />{:else if playing && !scene.waits}<Icon name="play" fill size={1} />{/if}
     <span aria-hidden="true">{playing ? `${number}/${scene.steps}` : progress}</span><span class="sr">{progress}</span>
   </p>
   {#if presentation.hasControls || !playing}
     <div class="tools flex wrapping gap-8 on-bar" class:floating={presentation.on && playing} data-stays data-keeps-following>
-      <button class="button" data-need="act" disabled={!presenter.hasPrevious} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} /></button>
+      <button class="button" data-need={needToStep} disabled={!presenter.hasPrevious} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => presenter.previous()}><Icon name="back" fill size={1} /></button>
       {#if playing || presenter.replay || !store.live}
-        <button class="button" data-need="act" class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
+        <button class="button" data-need={needToStep} class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => presenter.next()}>{t(next)}<Icon name="step" fill size={1} /></button>
       {:else}
         <button class="button" data-need="act" class:primary={scene.state === 'failed'} data-testid="scene-again" onclick={again}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
         {#if following}<button class="button" data-need="act" class:primary={scene.state === 'done'} title={localize(following.title)} data-testid="scene-following" onclick={playFollowing}>{t('scene.following')}<Icon name="step" fill size={1} /></button>{/if}

@@ -34,6 +34,8 @@ class Presenter {
   chosen = $state.raw<Choice | null>(null);
   /** What Page Down does after the end, instead of closing the caption. */
   afterEnd: (() => unknown) | null = null;
+  /** What moves between the steps of a saved run, which are all in the past. */
+  stepper: ((by: -1 | 1) => void) | null = null;
   /** Whether a caption is on the screen. */
   readonly on = $derived(this.starting !== '' || (this.record !== undefined && keyOf(this.record) !== this.closed));
 
@@ -80,6 +82,7 @@ class Presenter {
 
   async next(): Promise<void> {
     if (this.starting) return;
+    if (this.stepper) return this.stepper(1);
     if (this.replay) {
       const { passages, index } = await this.recorded();
       const after = passages[index + 1];
@@ -101,6 +104,7 @@ class Presenter {
 
   async previous(): Promise<void> {
     if (!this.hasPrevious) return;
+    if (this.stepper) return this.stepper(-1);
     if (!this.replay && store.live && !store.pace.paused) {
       this.held = true;
       control({ action: 'pause' });
@@ -160,7 +164,7 @@ class Presenter {
     return { passages, index: find(passages) };
   }
 
-  private replayStep(passage: Passage): void {
+  replayStep(passage: Passage): void {
     this.replay = passage;
     store.scrubTo(passage.fromNs);
     // If both captions are at the same instant, there is nothing to play.
