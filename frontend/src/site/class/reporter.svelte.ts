@@ -25,17 +25,17 @@ export class Reporter {
 
   /** Sends what has changed. Rejects if the server does not have it all. */
   send(): Promise<void> {
-    return this.inTurn(() => this.sendChanges());
+    return this.inTurn(async () => ((await this.sendChanges()).length > 0 ? this.refuse() : undefined));
   }
 
   /** `open` brings the attempt into the worker. */
   takeOver(exercise: string, open: () => Promise<Response>): Promise<Response> {
     return this.inTurn(async () => {
-      await this.sendChanges().catch(() => undefined);
+      await this.sendChanges();
       const answer = await open();
       if (answer.ok) this.taken.add(exercise);
       if (answer.ok) this.sent.delete(exercise);
-      await this.sendChanges().catch(() => undefined);
+      await this.sendChanges();
       return answer;
     });
   }
@@ -43,11 +43,15 @@ export class Reporter {
   /** `open` continues the attempt on the server. */
   handOver(exercise: string, open: () => Promise<Response>): Promise<Response> {
     return this.inTurn(async () => {
-      await this.sendChanges(exercise);
+      if ((await this.sendChanges(exercise)).includes(exercise)) this.refuse();
       const answer = await open();
-      if (answer.ok && this.isLive()) await this.drop(exercise);
+      if (answer.ok && exercise && this.isLive()) await this.drop(exercise);
       return answer;
     });
+  }
+
+  private refuse(): never {
+    throw new Error('the server does not have the last actions', { cause: this.problem });
   }
 
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
@@ -56,20 +60,20 @@ export class Reporter {
     return done;
   }
 
-  /** `also`: an exercise that is sent even if only its clock has changed. */
-  private async sendChanges(also = ''): Promise<void> {
-    if (!this.isLive()) return;
-    try {
-      const versions = await this.fromWorker<Record<string, string>>('/api/own/attempts');
-      for (const [exercise, version] of Object.entries(versions)) {
-        const sent = this.sent.get(exercise);
-        if (sent?.version !== version || Date.now() - sent.ms > IDLE_MS || exercise === also) await this.sendOne(exercise, version);
-      }
-      this.problem = null;
-    } catch (error) {
-      this.problem = (error as Error).cause instanceof Object ? ((error as Error).cause as ErrorDetail) : 'lost';
-      throw error;
+  /** Returns the exercises whose reports have not arrived. `also`: one that is sent even if only its clock has changed. */
+  private async sendChanges(also = ''): Promise<string[]> {
+    const versions = this.isLive() ? await this.fromWorker<Record<string, string>>('/api/own/attempts') : {};
+    const unsent: string[] = [];
+    for (const [exercise, version] of Object.entries(versions)) {
+      const sent = this.sent.get(exercise);
+      if (sent?.version === version && Date.now() - sent.ms < IDLE_MS && exercise !== also) continue;
+      await this.sendOne(exercise, version).catch(({ cause }: Error) => {
+        this.problem = (cause as ErrorDetail | undefined) ?? 'lost';
+        unsent.push(exercise);
+      });
     }
+    if (unsent.length === 0) this.problem = null;
+    return unsent;
   }
 
   private async sendOne(exercise: string, version: string): Promise<void> {
