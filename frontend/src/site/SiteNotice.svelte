@@ -20,6 +20,8 @@
 
 {#if now.phase === 'waiting'}
   <button class="cover centered" data-testid="site-start" onclick={() => site.start()}><span class="button primary">{t('site.start')}</span></button>
+{:else if site.missing && !site.hasEnded}
+  <p class="note low pad-6-16 break-anywhere" role="alert" data-testid="site-missing">{t('site.missing', { reason: site.missing })}</p>
 {:else if site.hasEnded}
   <div class="cover ended centered" role="alert" data-testid="site-ended">
     <p class="note grid gap-12 pad-8-16 break-anywhere">

@@ -45,6 +45,8 @@ class WorkerSocket implements PageSocket {
 
 export class SiteLink {
   state = $state.raw<SiteState>({ phase: 'waiting' });
+  /** Why the worker waits for a file; '' if it does not. */
+  missing = $state('');
   /** Why the browser does not keep the run; '' if it does. */
   unsaved = $state('');
   /** In a frame of another page, the cluster starts with a click, and is not kept. */
@@ -118,6 +120,7 @@ export class SiteLink {
 
   private take(message: FromWorker): void {
     if (message.kind === 'state') this.change(message.state);
+    else if (message.kind === 'missing') this.missing = message.reason;
     else if (message.kind === 'unsaved') this.unsaved = message.reason;
     else if (message.kind === 'reply') {
       this.requests.get(message.id)?.(new Response(message.body.length > 0 ? message.body : null, { status: message.status, headers: message.headers }));

@@ -15,6 +15,7 @@ export type SiteState =
 export type FromWorker =
   | { kind: 'state'; state: SiteState }
   | { kind: 'unsaved'; reason: string }
+  | { kind: 'missing'; reason: string }
   | { kind: 'reply'; id: string; status: number; headers: Record<string, string>; body: Uint8Array<ArrayBuffer> }
   | { kind: 'text'; id: string; text: string }
   | { kind: 'closed'; id: string; code: number; reason: string };

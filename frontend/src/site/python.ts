@@ -68,7 +68,7 @@ async function counted(url: string, count: (bytes: number) => void): Promise<Uin
 export async function startPython(
   files: string,
   loaded: (share: number) => void,
-  missing: (reason: string) => void = console.warn,
+  missing: (reason: string) => void,
 ): Promise<{ python: PyodideAPI; settings: string; fetchRest: () => void }> {
   const urlOf = (name: string) => `${files}python/${name}.pack`;
   const importing = import(/* @vite-ignore */ `${files}pyodide/pyodide.mjs`) as Promise<{ loadPyodide: typeof loadPyodide }>;

@@ -91,7 +91,7 @@ async function start(files: string, storage: string | null, student: string): Pr
   let percent = -1;
   const { python, settings, fetchRest } = await startPython(files, (share) => {
     if (percent !== (percent = Math.floor(share * 100))) tellState({ phase: 'loading', share });
-  });
+  }, (reason) => tell({ kind: 'missing', reason }));
   tellState({ phase: 'starting' });
   const kept = storage === null ? null : await restore(python, storage, student);
   const made = python.pyimport('orrery.in_browser.server').BrowserServer(settings, folderOf(student), {

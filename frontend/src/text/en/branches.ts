@@ -35,6 +35,7 @@ export const branches = {
   'site.elsewhere': 'Your cluster now runs in another tab.',
   'site.here': 'Continue here',
   'site.failed': 'The cluster has stopped: {reason}. Check the connection, or try a current browser.',
+  'site.missing': 'Your cluster waits for a file that cannot be loaded ({reason}): check the connection, or reload if the site was updated.',
   'site.fromDisk': 'This site cannot start from the disk. Put its folder on a web host.',
   'site.again': 'Try again',
   'site.unsaved': 'This browser does not keep your run ({reason}). Before you leave, save it with Share or Hand in.',

@@ -35,6 +35,7 @@ export const branches = {
   'site.elsewhere': '클러스터가 지금 다른 탭에서 실행 중입니다.',
   'site.here': '여기서 계속하기',
   'site.failed': '클러스터가 멈췄습니다: {reason}. 연결을 확인하거나 최신 브라우저로 열어 보세요.',
+  'site.missing': '파일을 불러올 수 없어 클러스터가 기다리고 있습니다({reason}). 연결을 확인하고, 사이트가 업데이트되었다면 새로 고치세요.',
   'site.fromDisk': '이 사이트는 디스크에서 바로 열 수 없습니다. 폴더를 웹 호스트에 올리세요.',
   'site.again': '다시 시도',
   'site.unsaved': '이 브라우저에 실행을 저장할 수 없습니다({reason}). 나가기 전에 공유나 제출로 저장하세요.',
