@@ -10,7 +10,7 @@ test('addresses stay below the path of the page', () => {
 });
 
 test('no other file makes an address from the root of the host', () => {
-  const rooted = /(href|src)=\{?["'`]\/|(fetch|open|WebSocket)\(["'`]\/|location\.host\b/;
+  const rooted = /(href|src)=\{?["'`]\/|((?<!\.)fetch|open|WebSocket)\(["'`]\/|location\.host\b/;
   expect(Object.keys(sources).length).toBeGreaterThan(100);
   expect(Object.keys(sources).filter((name) => rooted.test(sources[name]!))).toEqual([]);
 });

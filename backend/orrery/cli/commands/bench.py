@@ -8,7 +8,9 @@ import click
 from orrery.bench import measure
 from orrery.cli.progress import Progress
 
-PARTS = ("kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser", "site")
+PARTS = (
+    "kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser", "site", "class",
+)
 QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for memory, when all parts are measured
 
 
@@ -61,6 +63,8 @@ def command(
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
     site      a static site in Chromium: download, start beside that of a server, speed, memory. Needs what
               'orrery site' needs
+    class     a server with 300 scripted students and three browsers whose clusters run in the browser; takes six
+              minutes, and only runs when it is named
 
     Both sides are measured in turn, and the median counts. Compare the ratios: the figures depend on the machine and on
     what else it does. Takes about two minutes without the browser.
@@ -84,8 +88,9 @@ def command(
             "laptop": lambda: _laptop(scale or 1, progress),
             "browser": lambda: _in_chromium("Browser", lambda browser: _browser(browser, repetitions, progress, soak)),
             "site": lambda: _in_chromium("Site", lambda browser: _site(browser, min(repetitions, 3), progress)),
+            "class": lambda: _in_chromium("A large class", lambda browser: _large_class(browser, progress)),
         }
-        for name in parts if only is None else [only]:
+        for name in PARTS[:-1] if only is None else [only]:
             for text in parts[name]():
                 click.echo(text)
     if check and missed:
@@ -264,6 +269,12 @@ def _browser(browser: Any, repetitions: int, progress: Progress, soak: float) ->
     with started(browser_crowd.CLUSTER) as server:
         rows = browser_crowd.measure(browser, server, repetitions, say)
     yield measure.table("Browser, full", "first", "second", rows)
+
+
+def _large_class(browser: Any, progress: Progress) -> Iterator[str]:
+    from orrery.bench import large_class
+
+    yield measure.table("A large class", "limit", "measured", large_class.measure(browser, progress.say))
 
 
 def _site(browser: Any, repetitions: int, progress: Progress) -> Iterator[str]:
