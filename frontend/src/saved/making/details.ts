@@ -113,10 +113,11 @@ class Collector {
   }
 
   private async flows(): Promise<void> {
-    const flows = [...new Set(this.changes.flatMap(({ record }) => (record?.type === 'flow' ? [record.flow] : [])))];
-    let paths = flows.flatMap((flow) => [`/flow/${flow}`, `/sequence/${flow}?after=0`]);
+    const steps = new Map(this.changes.flatMap(({ record }) => (record?.type === 'flow' ? [[record.flow, record.steps] as const] : [])));
+    // The smallest first, so that one large flow does not take the room of all others.
+    let paths = [...steps].sort((a, b) => a[1] - b[1]).flatMap(([flow]) => [`/flow/${flow}`, `/sequence/${flow}?after=0`]);
     while (paths.length > 0) {
-      const replies = await this.keep<Partial<SequenceReply>>(paths, 20);
+      const replies = await this.keep<Partial<SequenceReply>>(paths, 2);
       paths = replies.flatMap((reply) => (reply?.more ? [`/sequence/${reply.flow!.flow}?after=${reply.upto}`] : []));
     }
   }

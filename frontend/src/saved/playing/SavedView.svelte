@@ -1,8 +1,9 @@
 <!-- In the place of a view that needs a server. A saved lesson begins here. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
+  import { presentation } from '../../shell/presentation.svelte';
   import { route } from '../../state/route.svelte';
-  import { startLesson } from '../../teaching/opening';
+  import { teaching } from '../../teaching/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { LessonScript } from '../../wire';
   import About from './About.svelte';
@@ -10,6 +11,13 @@
 
   const lesson = contents.part<LessonScript>('/contents/lesson')?.lesson;
   let part = $state(0);
+
+  /** The view changes first: the step arrives before the reply, and opens its own. */
+  function start(alone: boolean): void {
+    presentation.set(true);
+    route.set({ view: 'overview', choice: null });
+    void teaching.send('start', { number: part, alone });
+  }
 </script>
 
 <div class="h-full scroll pad-16">
@@ -21,8 +29,8 @@
         {#each lesson.parts as { title }, index (index)}<option value={index}>{t('teach.from', { number: index + 1, title: localize(title) })}</option>{/each}
       </select>
       <div class="flex wrapping gap-8">
-        <button class="button primary" data-testid="saved-teach" onclick={() => startLesson(lesson.id, part)}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
-        <button class="button" data-testid="saved-study" onclick={() => startLesson(lesson.id, part, true)}>{t('teach.alone')}</button>
+        <button class="button primary" data-testid="saved-teach" onclick={() => start(false)}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
+        <button class="button" data-testid="saved-study" onclick={() => start(true)}>{t('teach.alone')}</button>
       </div>
     {:else}<h2 class="text-20">{t('saved.noView')}</h2>{/if}
     <div class="muted"><About /></div>

@@ -24,5 +24,5 @@ export async function openSaved(): Promise<void> {
   serveDesk(player);
   answerFrom(new SavedFile(player));
   store.onFrame(() => void (store.change &&= null)); // a lesson replaces its runs
-  if (!/^#\/(teach|study)\//.test(location.hash)) location.hash = '#/scenes';
+  location.hash = '#/scenes';
 }
