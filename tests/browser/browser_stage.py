@@ -6,8 +6,9 @@ import zlib
 from collections.abc import Callable
 from typing import Any
 
-from live_server import ROOT, LiveServer
+from live_server import ROOT, PageApi
 from playwright.sync_api import Page
+from shared_site import SharedSite
 
 ARTIFACTS = ROOT / "artifacts"
 
@@ -56,15 +57,22 @@ SWITCHED = {
 
 
 def frame_in(payload: str | bytes) -> dict[str, Any]:
-    """A frame that the server sent to the page. Large ones are packed."""
+    """A frame that the server sent to the page. Large ones are packed, and a shared site wraps them."""
     frame: dict[str, Any] = json.loads(payload if isinstance(payload, str) else zlib.decompress(payload))
-    return frame
+    return frame_in(frame["text"]) if frame.get("kind") == "text" else frame
+
+
+def connect(page: Page, server: PageApi | None) -> None:
+    """Call it before the page opens the server's address."""
+    if isinstance(server, SharedSite):
+        server.lend_worker(page)
 
 
 class Stage:
     """One open page, with helpers to read it and to act as a user would."""
 
-    def __init__(self, page: Page, server: LiveServer, screenshots: bool) -> None:
+    def __init__(self, page: Page, server: PageApi | None, screenshots: bool) -> None:
+        connect(page, server)
         self.page = page
         self.server = server
         self._screenshots = screenshots

@@ -18,7 +18,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
 
-from live_server import ROOT, LiveServer
+from live_server import ROOT, LiveServer, PageApi
 from playwright.sync_api import Browser, Page
 
 from orrery.bench.chromium import chromium
@@ -67,7 +67,7 @@ def open_page(browser: Browser, size: tuple[int, int] = (1280, 720)) -> Page:
 
 
 def present(
-    page: Page, server: LiveServer, scene: str, languages: Sequence[str], theme: str = "dark"
+    page: Page, server: PageApi, scene: str, languages: Sequence[str], theme: str = "dark"
 ) -> Iterator[Frame]:
     """Presents a scene on a new cluster. Each frame is on the page while it is yielded."""
     page.goto("about:blank")

@@ -1,7 +1,8 @@
 """A sample of what `make frames` checks: the frames of presented scenes can be read from the back row."""
 
 import pytest
-from live_server import LiveServer
+from browser_stage import connect
+from live_server import PageApi
 from playwright.sync_api import Browser
 from scene_frames import MEASURES, faults_of, open_page, present
 
@@ -47,9 +48,10 @@ SAMPLE = {
 
 @pytest.mark.parametrize("theme", SAMPLE)
 def test_frames_have_few_large_words_with_enough_contrast(
-    chromium: Browser, shared_server: LiveServer, theme: str
+    chromium: Browser, shared_server: PageApi, theme: str
 ) -> None:
     page, frames = open_page(chromium), []
+    connect(page, shared_server)
     for scene in SAMPLE[theme]:
         for frame in present(page, shared_server, scene, ("en", "ko"), theme):
             frames.append(frame)

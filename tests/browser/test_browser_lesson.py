@@ -6,8 +6,8 @@ from xml.etree import ElementTree
 import classroom
 import pytest
 from browser_stage import Stage
-from live_server import LiveServer
 from playwright.sync_api import Browser, Page, expect
+from site_visits import ask_from
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000
@@ -16,7 +16,7 @@ MOST_BYTES = 400_000
 def arrive(page: Page, step: int) -> None:
     """Plays a step fast, up to its finished picture."""
     page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
-    page.evaluate("fetch('/api/scene/hurry' + location.search, {method: 'POST'})")
+    ask_from(page, "POST", f"/api/scene/hurry{page.evaluate('location.search')}")
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
@@ -84,39 +84,37 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
 
 
 @pytest.mark.long
-def test_hands_are_counted_and_a_step_is_whole_after_going_back_or_a_detour(chromium: Browser, tmp_path: Path) -> None:
-    server = LiveServer(tmp_path, "--no-data", "--checkpoint-memory", "300Mi")
-    try:
-        laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
-        laptop.set_default_timeout(90_000)
-        page = laptop.new_page()
-        page.goto(f"{server.address}/?lang=en#/teach/raft")
-        arrive(page, 0)
-        for key, step in (("PageDown", 1), ("PageDown", 2), ("PageUp", 1)):
-            page.keyboard.press(key)
-            arrive(page, step)
-        expect(page.get_by_test_id("options")).to_have_attribute("data-phase", "voting")
+def test_hands_are_counted_and_a_step_is_whole_after_going_back_or_a_detour(
+    chromium: Browser, own_address: str
+) -> None:
+    laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+    laptop.set_default_timeout(90_000)
+    page = laptop.new_page()
+    page.goto(f"{own_address}?lang=en#/teach/raft")
+    arrive(page, 0)
+    for key, step in (("PageDown", 1), ("PageDown", 2), ("PageUp", 1)):
+        page.keyboard.press(key)
+        arrive(page, step)
+    expect(page.get_by_test_id("options")).to_have_attribute("data-phase", "voting")
 
-        with laptop.expect_page() as opened:
-            page.keyboard.press("w")
-        desk = opened.value
-        desk.locator("input[data-hands]").nth(1).fill("12")
-        expect(desk.get_by_test_id("desk-votes")).to_contain_text("12 votes")
-        desk.keyboard.press("PageDown")
-        expect(page.get_by_test_id("votes-1-0")).to_contain_text("12")
-        for step in (2, 3, 4):
-            page.keyboard.press("PageDown")
-            arrive(page, step)
-        page.mouse.move(520, 220, steps=3)
-        page.get_by_test_id("instead-2").click()
-        page.get_by_test_id("lesson-away").wait_for()
-        page.keyboard.press("q")
-        arrive(page, 4)
-        expect(page.get_by_test_id("raft-view")).to_contain_text("vote?")
-
-        page.mouse.move(600, 300, steps=3)
-        page.get_by_test_id("present-save").focus()
+    with laptop.expect_page() as opened:
+        page.keyboard.press("w")
+    desk = opened.value
+    desk.locator("input[data-hands]").nth(1).fill("12")
+    expect(desk.get_by_test_id("desk-votes")).to_contain_text("12 votes")
+    desk.keyboard.press("PageDown")
+    expect(page.get_by_test_id("votes-1-0")).to_contain_text("12")
+    for step in (2, 3, 4):
         page.keyboard.press("PageDown")
-        expect(page.get_by_test_id("present-controls")).to_have_count(0)
-    finally:
-        server.close()
+        arrive(page, step)
+    page.mouse.move(520, 220, steps=3)
+    page.get_by_test_id("instead-2").click()
+    page.get_by_test_id("lesson-away").wait_for()
+    page.keyboard.press("q")
+    arrive(page, 4)
+    expect(page.get_by_test_id("raft-view")).to_contain_text("vote?")
+
+    page.mouse.move(600, 300, steps=3)
+    page.get_by_test_id("present-save").focus()
+    page.keyboard.press("PageDown")
+    expect(page.get_by_test_id("present-controls")).to_have_count(0)

@@ -1,5 +1,6 @@
 """The past is shown, played backward and branched, and a run can be shared as a link or a file."""
 
+import json
 import time
 from pathlib import Path
 
@@ -68,7 +69,7 @@ def test_a_run_opened_from_a_link_has_the_same_digest(stage: Stage) -> None:
 
 
 @pytest.mark.long
-def test_a_run_opened_from_a_file_has_the_same_digest_and_accepts_clients(stage: Stage, tmp_path: Path) -> None:
+def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Path) -> None:
     stage.server.real_time(10)
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})
     stage.server.post("/api/control", {"action": "pause"})
@@ -87,6 +88,13 @@ def test_a_run_opened_from_a_file_has_the_same_digest_and_accepts_clients(stage:
     stage.wait("the digest is equal", lambda: digest.startswith(stage.text("run-info").rpartition("· ")[2].strip()), 60)
     assert _host_up(stage, "worker-4") == "false"
 
+
+@pytest.mark.long
+@pytest.mark.needs_server("real clients")
+def test_an_opened_run_accepts_clients(stage: Stage) -> None:
+    stage.server.post("/api/open", {"text": json.dumps(stage.server.get("/api/run/file")[1])})
+    stage.wait("the run is opened", lambda: stage.server.get("/api/branches")[1][1]["state"] == "ready", 60)
+    stage.open()
     stage.part("branches").click()
     first, second = (stage.page.locator(f"[data-testid='branch']:nth-of-type({n})") for n in (1, 2))
     stage.expect(lambda: first.locator(".tag").first.inner_text() != second.locator(".tag").first.inner_text())
@@ -118,6 +126,7 @@ def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.needs_server("only processes have checkpoints")
 def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from browser_stage import VIEWS, Stage
-from live_server import LiveServer
+from live_server import LiveServer, PageApi
 from playwright.sync_api import Browser
 
 MEASURES = (Path(__file__).parent / "phone_measures.js").read_text()
@@ -20,7 +20,7 @@ for (const name of ['localStorage', 'sessionStorage'])
 
 
 @contextmanager
-def phone_of(chromium: Browser, server: LiveServer) -> Iterator[Stage]:
+def phone_of(chromium: Browser, server: PageApi) -> Iterator[Stage]:
     size = {"width": 390, "height": 844}
     page = chromium.new_page(viewport=size, is_mobile=True, has_touch=True, reduced_motion="reduce", locale="en-US")
     page.add_init_script(RESTRICTED)
@@ -39,7 +39,7 @@ def faults(phone: Stage, where: str) -> list[str]:
     return [f"{where}: {line}" for line in phone.page.evaluate(MEASURES)]
 
 
-def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: LiveServer) -> None:
+def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: PageApi) -> None:
     shared_server.begin_again()
     wrong: list[str] = []
     with phone_of(chromium, shared_server) as phone:

@@ -47,6 +47,7 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
 
 
 @pytest.mark.skipif(shutil.which("pgrep") is None, reason="finds the processes of runs with pgrep")
+@pytest.mark.needs_server("it stops the processes of runs")
 def test_the_page_says_that_a_run_does_not_answer(stage: Stage) -> None:
     stage.open()
     first = _children(stage.server.process.pid)

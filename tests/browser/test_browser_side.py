@@ -1,5 +1,6 @@
 """The inspector opens beside the view and never covers it, and a worker's menu cordons the node."""
 
+import pytest
 from browser_stage import Stage
 
 
@@ -19,6 +20,7 @@ def test_the_inspector_is_beside_the_view_and_first_explains_the_component(stage
     stage.wait("the inspector is closed", lambda: stage.part("inspector").count() == 0)
 
 
+@pytest.mark.site_sample
 def test_a_worker_is_cordoned_and_uncordoned_from_its_menu(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(5)

@@ -1,49 +1,18 @@
 """A static site, served from a subfolder by Python's own web server."""
 
 import json
-import threading
-from collections.abc import Iterator
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from browser_stage import Stage
-from playwright.sync_api import Browser
+from shared_site import START_S
+from site_visits import until_live, visitor
 
 from orrery.cli.application import run as orrery
 
-START_S = 180
 
-
-@pytest.fixture(scope="module")
-def address(tmp_path_factory: pytest.TempPathFactory, bundle: None) -> Iterator[str]:
-    folder = tmp_path_factory.mktemp("host")
-    assert orrery(["site", str(folder / "course")]) == 0
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=folder)) as host:
-        threading.Thread(target=host.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{host.server_port}/course/"
-        host.shutdown()
-
-
-def visitor(chromium: Browser, address: str, **options) -> Stage:
-    context = chromium.new_context(locale="en-US", reduced_motion="reduce", **options)
-    context.set_default_timeout(START_S * 1000)
-    stage = Stage(context.new_page(), None, False)
-    own = (address, "blob:", "data:")
-    context.on("request", lambda asked: asked.url.startswith(own) or stage.errors.append(asked.url))
-    return stage
-
-
-def until_live(stage: Stage) -> None:
-    stage.part("site-loading").wait_for()
-    stage.part("site-loading").wait_for(state="detached")
-    stage.keeps(lambda: stage.shown("site-ended") == "", "the cluster is live")
-
-
-def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, tmp_path, capsys):
-    stage = visitor(chromium, address, viewport={"width": 390, "height": 844})
-    stage.page.goto(f"{address}#/exercise/run-this-pod")
-    until_live(stage)
+def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, site, site_address, tmp_path, capsys):
+    stage = visitor(chromium, site_address, site, viewport={"width": 390, "height": 844})
+    stage.page.goto(f"{site_address}#/exercise/run-this-pod")
     pod = stage.part("task").get_by_role("button").first.inner_text()
     stage.page.locator("[data-testid=lab][aria-busy=false]").wait_for()
     stage.part("lab-tab-terminal").click()
@@ -62,9 +31,9 @@ def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, address, 
 
 
 @pytest.mark.long
-def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, address, capsys):
-    stage = visitor(chromium, address)
-    stage.page.goto(f"{address}#/stage")
+def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, site_address, capsys):
+    stage = visitor(chromium, site_address)
+    stage.page.goto(f"{site_address}#/stage")
     stage.wait("the recording is shown", lambda: stage.page.locator("main [data-component]").count() > 15, START_S)
     until_live(stage)
     stage.part("run-deployment").click()
@@ -82,16 +51,16 @@ def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, address
     assert json.loads(saved.value.path().read_text())["digest"] in capsys.readouterr().out
 
     other = Stage(stage.page.context.new_page(), None, False)
-    other.page.goto(address)
+    other.page.goto(site_address)
     stage.wait("the first tab stops", lambda: "another tab" in stage.shown("site-ended"), START_S)
     assert stage.errors == []
 
 
 @pytest.mark.long
-def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, address):
-    stage = visitor(chromium, address)
-    stage.page.goto(f"{address}service-worker.js")
-    stage.page.set_content(f'<iframe src="{address}#/present/leader-crash" width="1200" height="680"></iframe>')
+def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, site_address):
+    stage = visitor(chromium, site_address)
+    stage.page.goto(f"{site_address}service-worker.js")
+    stage.page.set_content(f'<iframe src="{site_address}#/present/leader-crash" width=1200 height=680></iframe>')
     frame = stage.page.frame_locator("iframe")
     frame.get_by_test_id("site-start").click()
     frame.locator("[data-testid=scene][data-state=playing]").wait_for()

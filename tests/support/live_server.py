@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 import urllib.request
+from abc import ABC, abstractmethod
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -17,7 +18,34 @@ from orrery.bench.ports import free_port
 ROOT = Path(__file__).parents[2]
 
 
-class LiveServer:
+class PageApi(ABC):
+    """What the page asks of its server. `address` is the page's, without the last slash."""
+
+    address: str
+
+    @abstractmethod
+    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+        """(status, answer)"""
+
+    def post(self, path: str, body: object, **headers: str) -> tuple[int, Any]:
+        return self.ask("POST", path, json.dumps(body), {"content-type": "application/json", **headers})
+
+    def get(self, path: str, **headers: str) -> tuple[int, Any]:
+        return self.ask("GET", path, "", headers)
+
+    def real_time(self, factor: float = 1.0) -> None:
+        """Play in real time, not at the slower pace for viewers."""
+        assert self.post("/api/control", {"action": "mode", "mode": "real-time"})[0] == 200
+        assert self.post("/api/control", {"action": "factor", "factor": factor})[0] == 200
+
+    def begin_again(self) -> None:
+        """A new run, and no other branches."""
+        assert self.post("/api/run", {"seed": 7})[0] == 200
+        for branch in self.get("/api/branches")[1][1:]:
+            assert self.post("/api/branch", {"id": branch["id"], "action": "close"})[0] == 200
+
+
+class LiveServer(PageApi):
     """`orrery serve` on free ports, with its own state folder. `earlier`: a server that has ended, whose ports and
     folder it gets."""
 
@@ -63,33 +91,13 @@ class LiveServer:
             timeout=300, check=False,
         )
 
-    def post(self, path: str, body: object, **headers: str) -> tuple[int, Any]:
-        """(status, answer) of a POST to the page's API."""
-        request = urllib.request.Request(
-            f"{self.address}{path}", json.dumps(body).encode(), {"content-type": "application/json", **headers}
-        )
-        return self._ask(request)
-
-    def get(self, path: str, **headers: str) -> tuple[int, Any]:
-        return self._ask(urllib.request.Request(f"{self.address}{path}", headers=headers))
-
-    def _ask(self, request: urllib.request.Request) -> tuple[int, Any]:
+    def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
+        request = urllib.request.Request(f"{self.address}{path}", body.encode() or None, headers, method=method)
         try:
             with urllib.request.urlopen(request, timeout=60) as response:
                 return response.status, json.loads(response.read())
         except urllib.error.HTTPError as error:
             return error.code, json.loads(error.read())
-
-    def real_time(self, factor: float = 1.0) -> None:
-        """Play in real time, not at the slower pace for viewers."""
-        assert self.post("/api/control", {"action": "mode", "mode": "real-time"})[0] == 200
-        assert self.post("/api/control", {"action": "factor", "factor": factor})[0] == 200
-
-    def begin_again(self) -> None:
-        """A new run, and no other branches."""
-        assert self.post("/api/run", {"seed": 7})[0] == 200
-        for branch in self.get("/api/branches")[1][1:]:
-            assert self.post("/api/branch", {"id": branch["id"], "action": "close"})[0] == 200
 
     def close(self) -> None:
         self.process.terminate()

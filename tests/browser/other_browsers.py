@@ -1,0 +1,131 @@
+"""Firefox by WebDriver BiDi, and WebKitGTK by WebDriver: the system's own, which Playwright cannot drive."""
+
+import itertools
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import time
+import urllib.request
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+from websockets.sync.client import connect
+
+from orrery.bench.ports import free_port
+
+WAIT_S = 180
+WIDTH, HEIGHT = 1280, 800
+ENTER = "\ue007"
+
+
+class Window(NamedTuple):
+    """`read` evaluates an expression. `perform` takes WebDriver's input sources. `picture` gives a PNG in base64."""
+
+    open: Callable[[str], object]
+    reload: Callable[[], object]
+    read: Callable[[str], Any]
+    perform: Callable[[list[dict[str, Any]]], object]
+    picture: Callable[[], str]
+
+    def wait(self, expression: str) -> Any:
+        return until(lambda: self.read(expression), lambda: f"{expression}: {self.read('document.body.innerText')}")
+
+    def click(self, selector: str) -> None:
+        box = self.wait(f"document.querySelector({json.dumps(selector)})?.getBoundingClientRect().toJSON()")
+        x, y = round(box["x"] + box["width"] / 2), round(box["y"] + box["height"] / 2)
+        move = {"type": "pointerMove", "x": x, "y": y}
+        presses = [{"type": kind, "button": 0} for kind in ("pointerDown", "pointerUp")]
+        self.perform([{"type": "pointer", "id": "mouse", "actions": [move, *presses]}])
+
+    def type_line(self, line: str) -> None:
+        presses = [{"type": kind, "value": key} for key in line + ENTER for kind in ("keyDown", "keyUp")]
+        self.perform([{"type": "key", "id": "keyboard", "actions": presses}])
+
+
+def until(reached: Callable[[], Any], what: Callable[[], str]) -> Any:
+    end_s = time.monotonic() + WAIT_S
+    while not (found := reached()):
+        assert time.monotonic() < end_s, f"not seen within {WAIT_S} s: {what()}"
+        time.sleep(0.3)
+    return found
+
+
+@contextmanager
+def _running(command: list[str], folder: Path) -> Iterator[Path]:
+    """Gives its log. The browser keeps its files in the folder."""
+    log = folder / "browser.log"
+    homes = ("HOME", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME")
+    with log.open("wb") as output, subprocess.Popen(
+        command, env=os.environ | dict.fromkeys(homes, str(folder)), stdout=output, stderr=subprocess.STDOUT,
+        start_new_session=True,
+    ) as process:
+        try:
+            yield log
+        finally:
+            os.killpg(process.pid, signal.SIGTERM)
+
+
+@contextmanager
+def firefox(folder: Path) -> Iterator[Window]:
+    program = shutil.which("firefox-esr") or shutil.which("firefox")
+    if program is None:
+        pytest.skip("needs Firefox: apt-get install firefox-esr")
+    with _running([program, "--headless", "--profile", str(folder), "--remote-debugging-port", "0"], folder) as log:
+        address = until(lambda: re.findall(r"listening on (ws://\S+)\n", log.read_text()), log.read_text)[0]
+        with connect(f"{address}/session", max_size=None, ping_interval=None, proxy=None) as socket:
+            numbers = itertools.count()
+
+            def ask(method: str, **params: object) -> Any:
+                socket.send(json.dumps({"id": next(numbers), "method": method, "params": params}))
+                answer = json.loads(socket.recv(WAIT_S))
+                assert answer["type"] == "success", answer
+                return answer["result"]
+
+            def read(expression: str) -> Any:
+                text = f"JSON.stringify(({expression}) ?? null)"
+                answer = ask("script.evaluate", expression=text, target={"context": tab}, awaitPromise=False)
+                assert answer["type"] == "success", answer
+                return json.loads(answer["result"]["value"])
+
+            ask("session.new", capabilities={})
+            tab = ask("browsingContext.create", type="tab")["context"]
+            ask("browsingContext.setViewport", context=tab, viewport={"width": WIDTH, "height": HEIGHT})
+            yield Window(
+                lambda url: ask("browsingContext.navigate", context=tab, url=url, wait="complete"),
+                lambda: ask("browsingContext.reload", context=tab, wait="complete"), read,
+                lambda sources: ask("input.performActions", context=tab, actions=sources),
+                lambda: ask("browsingContext.captureScreenshot", context=tab)["data"],
+            )
+
+
+@contextmanager
+def webkit(folder: Path) -> Iterator[Window]:
+    if not (shutil.which("WebKitWebDriver") and shutil.which("xvfb-run")):
+        pytest.skip("needs WebKitGTK: apt-get install webkit2gtk-driver xvfb")
+    port = free_port()
+
+    def ask(path: str, body: object = None) -> Any:
+        data = None if body is None else json.dumps(body).encode()
+        with urllib.request.urlopen(f"http://127.0.0.1:{port}{path}", data, timeout=WAIT_S) as answer:
+            return json.load(answer)["value"]
+
+    def listens() -> Any:
+        with suppress(OSError):
+            return ask("/status")
+
+    screen = f"-screen 0 {WIDTH}x{HEIGHT}x24"
+    with _running(["xvfb-run", "-a", "-s", screen, "WebKitWebDriver", f"--port={port}"], folder) as log:
+        until(listens, log.read_text)
+        session = f"/session/{ask('/session', {'capabilities': {}})['sessionId']}"
+        ask(f"{session}/window/rect", {"width": WIDTH, "height": HEIGHT})
+        yield Window(
+            lambda url: ask(f"{session}/url", {"url": url}), lambda: ask(f"{session}/refresh", {}),
+            lambda expression: ask(f"{session}/execute/sync", {"script": f"return {expression}", "args": []}),
+            lambda sources: ask(f"{session}/actions", {"actions": sources}), lambda: ask(f"{session}/screenshot"),
+        )

@@ -1,0 +1,38 @@
+"""Visits of a static site in which the page starts its own Python, unless it is lent one."""
+
+import json
+from typing import Any
+
+from browser_stage import Stage
+from playwright.sync_api import Browser, Page
+from shared_site import START_S, SharedSite
+
+# On a site it asks as the presenter's window does.
+ASK = """async ([method, address]) => {
+  if (!document.body.dataset.site) return (await fetch(`.${address}`, {method})).text();
+  const channel = new BroadcastChannel(`orrery ${location.pathname} desk`), id = `desk ${Math.random()}`;
+  const reply = new Promise((resolve) => (channel.onmessage = ({data}) => data.id === id && resolve(data.body)));
+  channel.postMessage({kind: 'request', id, method, address, body: ''});
+  return new TextDecoder().decode(await reply.finally(() => channel.close()));
+}"""
+
+
+def ask_from(page: Page, method: str, path: str) -> Any:
+    """The answer of the page's server, or of its live worker."""
+    return json.loads(page.evaluate(ASK, [method, path]))
+
+
+def visitor(chromium: Browser, address: str, lender: SharedSite | None = None, **options: Any) -> Stage:
+    """A request to another address is one of its errors."""
+    context = chromium.new_context(locale="en-US", reduced_motion="reduce", **options)
+    context.set_default_timeout(START_S * 1000)
+    stage = Stage(context.new_page(), lender, False)
+    own = (address, "blob:", "data:")
+    context.on("request", lambda asked: asked.url.startswith(own) or stage.errors.append(asked.url))
+    return stage
+
+
+def until_live(stage: Stage) -> None:
+    stage.part("site-loading").wait_for()
+    stage.part("site-loading").wait_for(state="detached")
+    stage.keeps(lambda: stage.shown("site-ended") == "", "the cluster is live")

@@ -1,0 +1,160 @@
+"""Links that are opened on a first visit of a static site, and an update of the site during a visit."""
+
+import json
+import re
+import shutil
+
+import pytest
+from browser_stage import Stage
+from shared_site import START_S
+from site_visits import ask_from, until_live, visitor
+from static_host import hosted
+
+from orrery.cli.application import run as orrery
+
+pytestmark = pytest.mark.long
+
+
+def follow(chromium, address: str, link: str) -> Stage:
+    """Opens the link's part after `#` on the site."""
+    stage = visitor(chromium, address, viewport={"width": 1600, "height": 900}, service_workers="block")
+    stage.page.goto(f"{address}#{link.partition('#')[2]}")
+    until_live(stage)
+    return stage
+
+
+def shown_run(stage: Stage) -> dict:
+    return ask_from(stage.page, "GET", f"/api/run/file{stage.page.evaluate('location.search')}")
+
+
+def share(stage: Stage) -> tuple[str, str]:
+    """The link and the digest."""
+    stage.part("share").click()
+    return stage.part("share-link").input_value(), stage.text("share-digest")
+
+
+def type_line(stage: Stage, line: str) -> None:
+    stage.page.locator("[data-testid=terminal-tab] .ready").wait_for()
+    stage.page.keyboard.type(f"{line}\n")
+
+
+def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
+    stage = follow(chromium, site_address, "#/study/lecture/1/2")
+    stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
+    stage.page.evaluate("location.hash = '#/study/lecture/6/1'")
+    stage.wait("another part is shown", lambda: "Goal 2" not in (stage.shown("scene-say") or "Goal 2"), START_S)
+    assert ask_from(stage.page, "GET", "/api/lesson")["playing"]["part"] == 5
+    assert stage.errors == []
+
+
+def test_a_link_opens_a_configured_cluster(chromium, site_address):
+    stage = follow(chromium, site_address, "#cluster={apiVersion: orrery.dev/v1, kind: Cluster, workers: 2}")
+    stage.wait("its branch is shown", lambda: "branch=" in stage.page.url, START_S)
+    stage.go("stage")
+    stage.expect(lambda: stage.page.locator("[data-testid^=host-worker-][data-up]").count() == 2)
+    assert stage.errors == []
+
+
+def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, live_server, site_address):
+    live_server.begin_again()
+    served = Stage(chromium.new_page(locale="en-US", reduced_motion="reduce"), live_server, False)
+    served.open()
+    live_server.real_time(5)
+    served.part("run-deployment").click()
+    served.wait("the Pods run", lambda: served.run_all("web-", 3), 60)
+    served.control(action="pause")
+    link, digest = share(served)
+
+    stage = follow(chromium, site_address, link)
+    stage.page.get_by_text("Its replay matches the saved run").wait_for()
+    assert shown_run(stage)["digest"] == digest
+    stage.go("stage")
+    stage.expect(lambda: stage.run_all("web-", 3))
+    stage.part("play-pause").click()
+    stage.act_on_host("worker-4", "crash-host")
+    stage.expect(lambda: stage.part("host-worker-4").get_attribute("data-up") == "false")
+    stage.part("play-pause").click()
+    stage.at_rest(stage.now_ns)
+    link, later = share(stage)
+    assert link.startswith(f"{site_address}#") and later != digest
+
+    served.page.goto("about:blank")
+    served.page.goto(link.replace(site_address, f"{live_server.address}/"))
+    served.page.get_by_text("Its replay matches the saved run").wait_for(timeout=START_S * 1000)
+    assert shown_run(served)["digest"] == later
+    assert stage.errors == served.errors == []
+
+
+def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site_address, tmp_path, capsys):
+    def hand_in(student: Stage) -> dict:
+        student.part("hand-in").click()
+        student.part("hand-in-name").fill("Team Falcon")
+        with student.page.expect_download() as saved:
+            student.part("hand-in-file").click()
+        return json.loads(saved.value.path().read_text())
+
+    live_server.begin_again()
+    served = Stage(chromium.new_page(viewport={"width": 1600, "height": 900}, locale="en-US"), live_server, False)
+    served.page.set_default_timeout(START_S * 1000)
+    served.page.goto(f"{live_server.address}/#/exercise/run-this-pod")
+    pod = served.part("task").get_by_role("button").first.inner_text()
+    served.page.locator("[data-testid=lab][aria-busy=false]").wait_for()
+    type_line(served, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
+    served.part("debrief").wait_for()
+    handed, run = hand_in(served), shown_run(served)
+    served.part("hand-in-link").click()
+    link = served.part("hand-in-address").input_value()
+
+    stage = follow(chromium, site_address, link)
+    stage.part("resume-yes").click()
+    stage.page.locator("[data-testid=exercise-run-this-pod][data-state=passed]").click()
+    stage.part("debrief").wait_for()
+    assert hand_in(stage) == handed, "solved by the same inputs, at the same step"
+    continued = shown_run(stage)
+    assert continued["seed"] == run["seed"] and continued["inputs"]
+    (tmp_path / "run.json").write_text(json.dumps(continued))
+    assert orrery(["replay", str(tmp_path / "run.json")]) == 0
+    assert continued["digest"] in capsys.readouterr().out
+    assert stage.errors == []
+
+
+@pytest.mark.parametrize("service_workers", ["block", "allow"], ids=["as-over-http", "as-over-https"])
+def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, tmp_path, service_workers):
+    folder = shutil.copytree(site_folder, tmp_path / "course")
+    with hosted(folder) as address:
+        stage, asked = visitor(chromium, address, service_workers=service_workers), []
+        stage.page.on("request", lambda request: asked.append(request.url))
+        stage.page.on("response", lambda answer: answer.status < 400 or stage.errors.append(answer.url))
+
+        def versions() -> set[str]:
+            """Of the files that the page and its worker have asked for since the last call."""
+            found = set(re.findall(r"files-\w+", " ".join(asked)))
+            asked.clear()
+            return found
+
+        stage.page.goto(address)
+        until_live(stage)
+        if service_workers == "allow":
+            stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+        (old,) = versions()
+
+        assert orrery(["site", str(folder), "--seed", "8"]) == 0
+        (new,) = {path.name for path in folder.glob("files-*")} - {old}
+        stage.go("terminal")
+        type_line(stage, "etcdctl member list && kubectl create deployment hello --image=nginx")
+        stage.page.get_by_text("deployment.apps/hello created").first.wait_for()
+        assert {url.rpartition(".")[2] for url in asked} >= {"js", "pack"}, "both load parts after the update"
+        assert versions() == {old}
+
+        stage.page.wait_for_timeout(2000)  # the last second may not be kept
+        stage.page.reload()
+        until_live(stage)
+        assert "hello" in json.dumps(shown_run(stage)["inputs"])
+        assert versions() == {new}
+
+        if service_workers == "allow":
+            stage.page.context.set_offline(True)
+            stage.page.reload()
+            until_live(stage)
+            assert len(versions()) == 1
+        assert stage.errors == []
