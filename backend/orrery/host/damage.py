@@ -30,7 +30,7 @@ def keep_original(path: Path, target: Path | None = None) -> None:
     if not kept.exists():
         try:
             os.link(path, kept)  # needs no space
-        except OSError:
+        except (OSError, AttributeError):  # Python in a browser has no hard links
             replace_file(kept, data)
 
 

@@ -302,7 +302,7 @@ def _link(source: Path, target: Path) -> None:
         os.link(source, target)
     except FileNotFoundError:
         pass  # deleted meanwhile, as the oldest chapter
-    except OSError:  # a file system without hard links
+    except (OSError, AttributeError):  # a file system, or Python in a browser, without hard links
         shutil.copyfile(source, target)
 
 
