@@ -75,6 +75,7 @@ class SharedSite(PageApi):
         self._borrowers: dict[str, Callable[[Message], object]] = {}
         self._lenders: queue.Queue[ServerConnection] = queue.Queue()
         self._problems: list[str] = []
+        self._said: list[str] = []
         self._page: Page | None = None
         self._hub = serve(self._serve, "127.0.0.1", 0, compression=None, max_size=None, ping_interval=None)
         threading.Thread(target=self._hub.serve_forever, daemon=True).start()
@@ -89,7 +90,7 @@ class SharedSite(PageApi):
             for branch in self.get("/api/branches")[1]:  # they would slow down tests with a server
                 self.post(f"/api/control?branch={branch['id']}", {"action": "pause"})
             self._page.evaluate("0")  # delivers its console's messages
-            assert not self._problems, self._problems
+            assert not self._problems, "\n".join([*self._problems, "The console:", *self._said])
         except BaseException:
             self._stop()
             raise
@@ -118,8 +119,9 @@ class SharedSite(PageApi):
         )
         self.contexts.add(page.context)
         self._problems = problems = []
-        page.on("console", lambda said: said.type == "error" and problems.append(said.text))
-        page.on("console", lambda said: "Traceback" in said.text and problems.append(said.text))
+        self._said = said = []
+        page.on("console", lambda m: said.append(m.text))
+        page.on("console", lambda m: (m.type == "error" or "Traceback" in m.text) and problems.append(m.text))
         page.on("pageerror", lambda error: problems.append(str(error)))
         own = (f"{self.address}/", "blob:", "data:")
         page.on("request", lambda asked: asked.url.startswith(own) or problems.append(asked.url))
