@@ -56,12 +56,12 @@ def test_an_exercise_runs_in_the_browser_moves_and_is_checked(chromium, server, 
     assert row_of(presenter)["is_in_browser"] and len(presenter.http.get("/api/branches").json()) == 1
 
     move(student, "now runs on the server")
-    assert row_of(presenter)["branch"] and "seen=yes" in student.shown("exercise-undo")
+    student.expect(lambda: row_of(presenter)["branch"] and "seen=yes" in student.shown("exercise-undo"))
     move(student, "now runs in this browser")
     student.page.wait_for_timeout(1000)
     student.page.reload()
     type_line(student, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
-    assert "seen=yes" in student.part("repair").inner_text()
+    student.wait("it is solved", lambda: "seen=yes" in student.shown("repair"), START_S)
     student.wait("it is checked", lambda: (row := row_of(presenter))["is_passed"] and not row["check"], START_S)
     student.part("all-exercises").first.click()
     student.expect(lambda: student.part("exercise-run-this-pod").get_attribute("data-state") == "passed")
@@ -80,7 +80,7 @@ def test_a_branch_of_ones_own_runs_in_the_browser_and_moves(chromium, server, pr
     student.wait("a Pod is drawn", student.page.locator("[data-testid^=pod-web]").count, START_S)
     assert "Team Falcon" not in names()
     move(student, "now runs on the server")
-    assert "Team Falcon" in names() and student.page.locator("[data-testid^=pod-web]").count()
+    student.expect(lambda: "Team Falcon" in names() and student.page.locator("[data-testid^=pod-web]").count())
     assert student.errors == []
 
 
