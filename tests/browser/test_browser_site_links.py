@@ -109,7 +109,8 @@ def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site
     stage.part("resume-yes").click()
     stage.page.locator("[data-testid=exercise-run-this-pod][data-state=passed]").click()
     stage.part("debrief").wait_for()
-    assert hand_in(stage) == handed, "solved by the same inputs, at the same step"
+    again = hand_in(stage)
+    assert again == handed, f"not solved by the same inputs at the same step:\n{again}\n{handed}"
     continued = shown_run(stage)
     assert continued["seed"] == run["seed"] and continued["inputs"]
     (tmp_path / "run.json").write_text(json.dumps(continued))
