@@ -51,6 +51,7 @@ test-python: $(VENV)/dev.stamp pythons ## pytest without the browser (TESTS=test
 test-long: $(VENV)/dev.stamp browser ## the tests that `make test` leaves out; run them before a release
 	$(BIN)/pytest -n auto --dist worksteal -m long --ignore=tests/browser $(TESTS)
 	$(BIN)/pytest -m long tests/browser
+	$(BIN)/pytest tests/browser --site
 
 clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for some)
 	$(PY) tests/clients/commands.py $(FILES)

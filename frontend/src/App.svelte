@@ -75,14 +75,13 @@
   onMount(() => {
     void attempt(access.start());
     const stopHandIns = exercise.watchAddress();
+    currentBranch.start();
+    openLinked();
+    addEventListener('hashchange', openLinked); // before the route's listener
     const stopRoute = route.start();
     if (route.isExercises) access.following = false;
-    currentBranch.start();
-    const [code, cluster] = [takeCode(), takeCluster()];
     void definitions.load();
     store.connect();
-    if (code) void attempt(openRun(code));
-    if (cluster) void attempt(openCluster(cluster));
     const stopProjecting = projector.listen(() => teaching.leads);
     const stopPresenting = presentByAddress();
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
@@ -93,8 +92,15 @@
       store.disconnect();
       stopRoute();
       stopHandIns();
+      removeEventListener('hashchange', openLinked);
     };
   });
+
+  /** Opens the run or the cluster in the address, once the route has followed it. */
+  function openLinked(): void {
+    const [code, cluster] = [takeCode(), takeCluster()];
+    if (code || cluster) setTimeout(() => attempt<unknown>(code ? openRun(code) : openCluster(cluster!)));
+  }
 
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
   /** A file that no view has taken is a hand-in or a lesson. */

@@ -28,7 +28,6 @@ class Window(NamedTuple):
     """`read` evaluates an expression. `perform` takes WebDriver's input sources. `picture` gives a PNG in base64."""
 
     open: Callable[[str], object]
-    reload: Callable[[], object]
     read: Callable[[str], Any]
     perform: Callable[[list[dict[str, Any]]], object]
     picture: Callable[[], str]
@@ -97,8 +96,7 @@ def firefox(folder: Path) -> Iterator[Window]:
             tab = ask("browsingContext.create", type="tab")["context"]
             ask("browsingContext.setViewport", context=tab, viewport={"width": WIDTH, "height": HEIGHT})
             yield Window(
-                lambda url: ask("browsingContext.navigate", context=tab, url=url, wait="complete"),
-                lambda: ask("browsingContext.reload", context=tab, wait="complete"), read,
+                lambda url: ask("browsingContext.navigate", context=tab, url=url, wait="complete"), read,
                 lambda sources: ask("input.performActions", context=tab, actions=sources),
                 lambda: ask("browsingContext.captureScreenshot", context=tab)["data"],
             )
@@ -125,7 +123,7 @@ def webkit(folder: Path) -> Iterator[Window]:
         session = f"/session/{ask('/session', {'capabilities': {}})['sessionId']}"
         ask(f"{session}/window/rect", {"width": WIDTH, "height": HEIGHT})
         yield Window(
-            lambda url: ask(f"{session}/url", {"url": url}), lambda: ask(f"{session}/refresh", {}),
+            lambda url: ask(f"{session}/url", {"url": url}),
             lambda expression: ask(f"{session}/execute/sync", {"script": f"return {expression}", "args": []}),
             lambda sources: ask(f"{session}/actions", {"actions": sources}), lambda: ask(f"{session}/screenshot"),
         )

@@ -19,7 +19,7 @@ def until_live(window: Window) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("browser", [firefox, webkit])
-def test_a_site_starts_runs_kubectl_and_continues_after_a_reload(browser, site_address, tmp_path, request):
+def test_a_site_starts_runs_kubectl_and_continues_at_the_next_visit(browser, site_address, tmp_path, request):
     with browser(tmp_path) as window:
         try:
             window.open(f"{site_address}?lang=en#/terminal")
@@ -30,7 +30,8 @@ def test_a_site_starts_runs_kubectl_and_continues_after_a_reload(browser, site_a
             window.wait(f"{TERMINAL}.includes('deployment.apps/hello created')")
             window.read("location.hash = '#/stage'")
             window.wait(f"{PODS}.length === 2")
-            window.reload()
+            window.open("about:blank")
+            window.open(f"{site_address}?lang=en#/stage")
             until_live(window)
             window.wait(f"{PODS}.filter((pod) => pod.innerText.includes('Running')).length === 2")
         finally:

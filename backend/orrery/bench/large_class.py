@@ -11,7 +11,7 @@ import time
 import urllib.request
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from statistics import quantiles
+from statistics import median, quantiles
 from typing import Any
 
 from orrery.bench.chromium import new_page
@@ -75,7 +75,8 @@ def measure(browser: Any, say: Say) -> list[BenchRow]:
     return [
         BenchRow("memory of all processes, at most", "MB", MEGABYTES, most_mb, 1.0),
         BenchRow("cores in use while the class works", "", CORES, cores, 1.0),
-        BenchRow("a report is taken: 99th percentile", "ms", ANSWER_MS, quantiles(answers_ms, n=100)[-1], 1.0),
+        BenchRow("a report is taken: median", "ms", ANSWER_MS, median(answers_ms), 1.0),
+        BenchRow("a report is taken: 99th percentile", "ms", ANSWER_MS, quantiles(answers_ms, n=100)[-1]),
         BenchRow("solved attempts checked in a minute (class over measured)", "", STUDENTS, checked),
     ]
 

@@ -13,6 +13,7 @@ from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_process import ProcessLink, RunProcesses
 from orrery.branches.side_turns import SideTurns
 from orrery.branches.time_left import TimeLeft
+from orrery.host.refusals import UNEXPECTED
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.machinery.quantity import format_bytes
@@ -69,8 +70,11 @@ class BranchStarter:
             try:
                 await writing
                 await asyncio.to_thread(branch.show_recording)
-            except (OSError, ValueError) as error:
-                branch.state, branch.message = "failed", error_message(error)
+            except Exception as error:
+                is_expected = isinstance(error, OSError | ValueError)
+                if not is_expected:
+                    log.error("The folder of branch '%s' could not be written.", branch.name, exc_info=error)
+                branch.state, branch.message = "failed", error_message(error) if is_expected else UNEXPECTED
                 self._owner.announce()
                 return
             self._owner.announce()

@@ -58,7 +58,8 @@ class Access {
   /** Whether this person may act in the branch on the screen. */
   get actsHere(): boolean {
     if (this.view.role === 'presenter') return !saved;
-    return store.branches.some((branch) => branch.id === currentBranch.id && this.owns(branch));
+    // While the page changes to another branch, actions still go to the old one.
+    return [currentBranch.id, store.run?.branch].every((id) => store.branches.some((branch) => branch.id === id && this.owns(branch)));
   }
 
   /** Whether the branch on the screen is this person's own. The presenter may also act in those of others. */

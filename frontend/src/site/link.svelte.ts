@@ -73,7 +73,9 @@ export class SiteLink {
     [this.port, this.prefix] = [port, isDesk ? `desk ${Date.now()} ` : ''];
     if (isDesk) this.state = { phase: 'live' };
     else if (!this.isEmbedded) this.start();
-    if (isDesk) addEventListener('pagehide', () => this.sockets.forEach((socket) => socket.close()));
+    // Safari would freeze the worker of a page that was left, and with it the database for the next visit.
+    addEventListener('pagehide', () => (isDesk ? this.sockets.forEach((socket) => socket.close()) : this.port.terminate?.()));
+    addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
   }
 
   get hasEnded(): boolean {

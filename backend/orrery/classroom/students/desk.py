@@ -49,7 +49,7 @@ class ExerciseDesk:
         self.prepared = PreparedClusters(manager)
         self._turns: dict[str, asyncio.Lock] = {}
         self._waiting = Counter[str]()
-        self._reading = asyncio.Lock()
+        self._reading, self._has_read = asyncio.Lock(), False
 
     @cached_property
     def clocks(self) -> ExamClocks:
@@ -78,7 +78,10 @@ class ExerciseDesk:
 
     async def catalogue(self) -> ExerciseCatalogue:
         async with self._reading:
-            return await asyncio.to_thread(catalogue_of, self._conductor)
+            if not self._has_read:
+                await asyncio.to_thread(catalogue_of, self._conductor)
+                self._has_read = True
+        return catalogue_of(self._conductor)
 
     # -- attempts
 
