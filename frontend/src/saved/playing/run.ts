@@ -70,7 +70,7 @@ export class RunPlayer implements Player {
     if (playback.direction !== 1) this.leftMs = 0;
     playback.held = playback.direction === 1 && (this.leftMs -= wallMs) > 0;
     if (playback.held || before === null || ns <= before) return;
-    const passed = this.run.passages.find((passage) => passage !== presenter.replay && before < passage.toNs && lastInstant(passage) <= ns);
+    const passed = this.run.passages.find((passage) => passage !== presenter.replay && before < lastInstant(passage) && lastInstant(passage) <= ns);
     if (!passed) return;
     this.show(passed);
     store.playPast(1);

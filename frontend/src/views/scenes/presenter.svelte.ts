@@ -59,7 +59,7 @@ class Presenter {
       else this.previous();
     };
     addEventListener('keydown', keys, true);
-    const stopFrames = store.onFrame((ns) => this.follow(ns));
+    const stopFrames = store.onFrame(() => this.follow(store.playback.displayNs)); // an earlier listener may have moved it
     return () => {
       removeEventListener('keydown', keys, true);
       stopFrames();
