@@ -138,7 +138,7 @@
       <RunNotice />
       {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await LOADS[route.cluster]() then { default: Picture }}<Picture />{/await}</div>{/if}
       <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
-        <ViewPlace />
+        {#if store.run || !(site || inClass)}<ViewPlace />{/if}
         {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top"><Panel /></aside>{/if}
       </div>
       {#if presentation.on}<PresentControls />{/if}

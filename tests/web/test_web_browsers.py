@@ -134,7 +134,8 @@ def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(se
         browser.worker._manager.close()
 
     asyncio.run(work())
-    graded = server.cli("grade", str(tmp_path / "in.json"), "--lesson", str(server.folder / "label.yaml"))
+    files = (tmp_path / "in.json", "--lesson", server.folder / "label.yaml", "--csv", tmp_path / "grades.csv")
+    graded = server.cli("grade", *map(str, files))
     assert graded.stdout.splitlines()[1].split()[:2] == ["A", "1"], graded
 
 

@@ -12,9 +12,14 @@
   import PictureSwitch from './PictureSwitch.svelte';
   import { presentation } from './presentation.svelte';
   import { playOrPause } from './transport';
+
+  /** A finger on a button wants that button; on a phone the tools would cover the picture. */
+  function press({ pointerType, target }: PointerEvent): void {
+    if (pointerType !== 'touch' || presentation.hasControls || !(target instanceof Element && target.closest('button'))) presentation.wake();
+  }
 </script>
 
-<svelte:window onpointermove={(event) => (event.movementX || event.movementY) && presentation.wake()} onpointerdown={() => presentation.wake()} onkeydowncapture={({ key }) => (key === 'Tab' ? presentation.wake() : key.startsWith('Page') && presentation.rest())} />
+<svelte:window onpointermove={(event) => event.pointerType !== 'touch' && (event.movementX || event.movementY) && presentation.wake()} onpointerdown={press} onkeydowncapture={({ key }) => (key === 'Tab' ? presentation.wake() : key.startsWith('Page') && presentation.rest())} />
 
 {#if presentation.hasControls && !teaching.tool}
   <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">

@@ -2,6 +2,9 @@
 
 const RESTS_MS = 2500;
 
+/** After a touch, `:hover` stays where the finger was. */
+const isInUse = () => document.querySelector('button:focus-visible') ?? (matchMedia('(hover: hover)').matches && document.querySelector('[data-stays]:hover'));
+
 class Presentation {
   /** The screen is blank. */
   blank = $state(false);
@@ -24,7 +27,7 @@ class Presentation {
     if (!this.on) return;
     this.awake = true;
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => (document.querySelector('button:focus-visible, [data-stays]:hover') ? this.wake() : (this.awake = false)), RESTS_MS);
+    this.timer = setTimeout(() => (isInUse() ? this.wake() : (this.awake = false)), RESTS_MS);
   }
 
   /** The clicker is used again. A button that keeps the focus would keep the controls on the screen. */

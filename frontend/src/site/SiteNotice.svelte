@@ -36,7 +36,7 @@
     {@render children?.()}
   </p>
 {:else if problem && problem !== read}
-  <p class="note low aligned gap-12 pad-6-16" role="alert" data-testid="site-unsaved">
+  <p class="note low high aligned gap-12 pad-6-16" role="alert" data-testid="site-unsaved">
     <span>{problem}</span>
     <button class="button small rigid" onclick={() => (read = problem)}>{t('toast.close')}</button>
   </p>
@@ -69,6 +69,12 @@
     left: 50%;
     bottom: 7.5rem;
     translate: -50% 0;
+  }
+
+  /* It stays, so it must not cover the keys of a terminal. */
+  .high {
+    top: 0.4rem;
+    bottom: auto;
   }
 
   progress {

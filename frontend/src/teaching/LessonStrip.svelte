@@ -6,6 +6,7 @@
   import { presentation } from '../shell/presentation.svelte';
   import { route } from '../state/route.svelte';
   import { saved } from '../state/server';
+  import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import { attempts } from '../views/exercises/attempts.svelte';
@@ -21,13 +22,13 @@
   const { playing }: { playing: PlayingLesson } = $props();
   const { lesson, away, alone } = $derived(playing);
   const scene = $derived(store.run?.branch === playing.branch ? presenter.record : undefined);
-  const question = $derived(away || (alone && playing.is_preparing) ? null : playing.question);
+  const question = $derived(away || projector.shown || (alone && playing.is_preparing) ? null : playing.question);
   /** The page is a moment behind the server. */
   const waits = $derived(playing.waits && !playing.is_preparing && scene?.waits === true && (away !== null || scene.say?.en === playing.caption.en));
   const isAnswered = $derived(question?.phase === 'answered' && (waits || !teaching.isHere));
   const text = $derived(localize(question && !isAnswered ? question.ask : away ? (scene?.say ?? away) : playing.caption));
   const problem = $derived(playing.problem ?? (scene?.state === 'failed' ? scene.reason : null));
-  const notes = $derived(alone && !away && (!question || isAnswered) ? localize(playing.desk?.notes ?? '') : '');
+  const notes = $derived(alone && !away && (!playing.question || isAnswered) ? localize(playing.desk?.notes ?? '') : '');
   const ends = $derived([...lesson.parts.slice(1).map(({ first }) => first), lesson.steps]);
   const isInLab = $derived(route.view === 'exercise');
   showSteps(() => (teaching.isHere && !isInLab ? scene : undefined));
@@ -43,6 +44,7 @@
       <p class="say weight-650" data-testid="scene-say" aria-live="polite">
         {text}{#if playing.result !== null}{': '}<span class={playing.result ? 'text-ok' : 'text-red'}>{t(playing.result ? 'teach.yes' : 'teach.no')}</span>{/if}
       </p>
+      {#if settings.phone && teaching.leads && (playing.is_preparing || (scene && !waits && !problem))}<p class="text-brass" role="status">{t(playing.is_preparing ? 'teach.preparing' : 'teach.playing')}</p>{/if}
       {#if playing.is_over}<p class="text-brass weight-600" role="status" data-testid="lesson-over">{t(teaching.leads ? 'teach.overLeads' : 'teach.over')}</p>{/if}
       {#if scene?.interrupted && scene.waits && teaching.leads}<p class="text-amber weight-600" role="status" data-testid="scene-interrupted">{t('scene.interrupted')}</p>{/if}
     </div>

@@ -3,6 +3,7 @@
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
   import { saved } from '../state/server';
+  import { settings } from '../state/settings.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { PlayingLesson } from '../wire';
   import { LESSON_KEYS } from './keys';
@@ -13,25 +14,25 @@
   const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 4 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && !(saved && ['teach.leave', 'access.invite'].includes(word))));
 </script>
 
-<div class="flex wrapping gap-8" class:floating={!isInline} class:on-bar={!isInline} data-stays>
-  <Dropdown class="button" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
-    {#snippet face()}{localize(playing.lesson.parts[playing.part]!.title)}<Icon name="chevron" size={1} />{/snippet}
+<div class="flex gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
+  <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
+    {#snippet face()}<span class="clip">{localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
     {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
   </Dropdown>
   {#if playing.desk?.detours.length}
-    <Dropdown class="button" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
+    <Dropdown class="button rigid" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
       {#snippet face()}{t('teach.detours')}{/snippet}
       {#each playing.desk.detours as { scene, title } (scene)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene })}>{localize(title)}</button>{/each}
     </Dropdown>
   {/if}
-  <Dropdown class="button" label={t('top.menu')} testid="lesson-more" opens="above-end">
+  <Dropdown class="button rigid" label={t('top.menu')} testid="lesson-more" opens="above-end">
     {#snippet face()}<Icon name="menu" />{/snippet}
     {#each others as { keys, word, act } (word)}<button class="list-row between gap-16" onclick={act}>{t(word)}<kbd>{keys[0]!.toUpperCase()}</kbd></button>{/each}
     <button class="list-row" data-testid="lesson-end" onclick={() => teaching.send('end')}>{t('teach.end')}</button>
   </Dropdown>
-  <button class="button push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => teaching.send('previous')}><Icon name="back" fill size={1} /></button>
+  <button class="button rigid push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => teaching.send('previous')}><Icon name="back" fill size={1} /></button>
   {#if playing.away}<button class="button" data-testid="lesson-return" onclick={() => teaching.send('return')}>{t('teach.return')}</button>{/if}
-  <button class="button primary" data-testid="scene-next" onclick={() => teaching.send('next')}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
+  <button class="button primary rigid" disabled={playing.alone && playing.is_preparing} data-testid="scene-next" onclick={() => teaching.send('next')}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
 </div>
 
 <style>

@@ -10,7 +10,10 @@ from orrery.records.time import BranchView
 from orrery.web.access.people import MAX_BRANCHES, ClassRole, Person
 
 FOR_PRESENTER = 8  # branches
-PAUSED_FOR_VOTE = localized("your branch is paused while the class votes", "투표하는 동안에는 내 브랜치가 멈춥니다.")
+PAUSED_FOR_VOTE = localized(
+    "your branch is paused while the class votes, until the lesson shows the answer",
+    "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
+)
 
 
 def owner_for(person: Person) -> str:

@@ -1,6 +1,6 @@
 /** Makes the file of a run. */
 import type { ChapterText } from '../../model/recording';
-import { t } from '../../text/index.svelte';
+import { localize, t } from '../../text/index.svelte';
 import type { ChapterView, Mark, RecordingIndex } from '../../wire';
 import { captionsIn, joined, stateAfter, trimmed } from '../recordings';
 import { collectDetails } from './details';
@@ -39,7 +39,9 @@ export async function makeRunFile(branch: string, minutes: number, { signal, pro
   const recording = { snapshot: first.snapshot, batches: texts.flatMap(({ batches }) => batches) };
   const state = stateAfter(last.snapshot, last.batches);
   const end = { ...state, marks, run: { ...state.run, digest: digest.slice(0, 12), horizon_ns: fromNs } };
-  await draft.add([[0, '/contents/run', [200, { end, chapters, passages: captionsIn(recording, end.now_ns) }]]]);
+  const passages = captionsIn(recording, end.now_ns);
+  const scene = passages.at(-1)?.record;
+  await draft.add([[0, '/contents/run', [200, { end, chapters, passages }]]]);
   await collectDetails(draft, { branch, section: 0, recording, room: draft.room, isThorough: true, progress: (share) => progress(RECORDING_TIME + (1 - RECORDING_TIME) * share) });
-  return draft.finish('run', `orrery-seed-${end.run.seed}`, `Orrery: ${end.run.cluster}`);
+  return draft.finish('run', `orrery-${scene?.scene || `seed-${end.run.seed}`}`, `Orrery: ${scene ? localize(scene.title) : end.run.cluster}`);
 }

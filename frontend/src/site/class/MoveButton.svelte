@@ -14,7 +14,7 @@
   import { exercise } from '../../views/exercises/exercise.svelte';
   import { isInBrowser } from './classLink.svelte';
 
-  const { look }: { look: string } = $props();
+  const { look, onfail }: { look: string; onfail?: () => void } = $props();
   const isHere = $derived(isInBrowser(currentBranch.id));
   const isOfExam = $derived(!!attempts.list?.exams.some(({ branches }) => branches.includes(currentBranch.id)));
   const isOffered = $derived(access.view.role === 'participant' && access.isOwnHere && !isOfExam && exercise.record?.state !== 'copy');
@@ -37,8 +37,9 @@
     toasts.say(t('class.moving'));
     if (exercise.record) await attempts.open(exercise.record.exercise, (sentence) => toasts.say(sentence, true));
     else await attempt(moveBranch());
-    if (isInBrowser(currentBranch.id) === toServer) link.choose(before);
-    else toasts.say(t(toServer ? 'class.onServer' : 'class.inBrowser'));
+    if (isInBrowser(currentBranch.id) !== toServer) return toasts.say(t(toServer ? 'class.onServer' : 'class.inBrowser'));
+    link.choose(before);
+    onfail?.();
   }
 </script>
 

@@ -22,6 +22,7 @@ export const teaching = {
   'teach.desk': 'Presenter window',
   'teach.pointer': 'Pointer',
   'teach.pen': 'Pen',
+  'teach.playing': 'This step is playing …',
   'teach.preparing': 'Preparing the cluster…',
   'teach.continued': 'The server was restarted. The lesson continues with its votes.',
   'teach.over': 'The end.',

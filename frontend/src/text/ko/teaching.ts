@@ -22,6 +22,7 @@ export const teaching = {
   'teach.desk': '발표자 창',
   'teach.pointer': '포인터',
   'teach.pen': '펜',
+  'teach.playing': '이 단계를 재생하는 중 …',
   'teach.preparing': '클러스터 준비 중…',
   'teach.continued': '서버가 다시 시작되었습니다. 투표를 유지한 채 수업을 이어 갑니다.',
   'teach.over': '수업이 끝났습니다.',

@@ -89,7 +89,7 @@
   </div>
   {#snippet actions()}
     <button class="button" onclick={() => (dialogs.kubectl = false)}>{t('toast.close')}</button>
-    {#if isInBrowser(currentBranch.id)}<MoveButton look="button primary" />{:else}
+    {#if isInBrowser(currentBranch.id)}<MoveButton look="button primary" onfail={() => (dialogs.kubectl = false)} />{:else}
       <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
     {/if}
   {/snippet}
