@@ -123,6 +123,8 @@ def install_from_javascript(contents: str, fetch: Callable[[str], Any]) -> Packs
     decompress = import_module("compression.zstd").decompress  # since Python 3.14
     packs = install(json.loads(contents), lambda name: decompress(fetch(name).to_bytes()))
     import_module("pydantic").BaseModel.model_config["defer_build"] = True  # a start uses few of the models
+    # FastAPI hides this warning itself, but a deferred build comes later.
+    import_module("warnings").filterwarnings("ignore", "The 'alias' attribute with value")
     return packs
 
 

@@ -2,6 +2,7 @@
 
     index.html         the only file whose name stays when its contents change, besides:
     service-worker.js  keeps the site for use without a network
+    licences.txt       of all its parts
     files-HASH/        everything else, so that a page never mixes files of two versions
 
 An update keeps the folder of the version before it, for pages that are still open.
@@ -23,7 +24,7 @@ from orrery.site.parts import Say, SiteError, site_parts
 from orrery.site.worker_files import worker_files
 from orrery.web.page import TEMPLATES, bundle, static_folder
 
-INDEX, SERVICE_WORKER = "index.html", "service-worker.js"
+INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
 VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
 
@@ -44,6 +45,7 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
     for name, data in files.items():
         (folder / version / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / version / name).write_bytes(data)
+    (folder / LICENCES).write_bytes(files[LICENCES])
     (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
     worker = templates.get_template(SERVICE_WORKER).render(version=version, names=sorted(files))
     (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
@@ -56,6 +58,8 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
 
 def _earlier_version(folder: Path) -> str:
     """ "" if there is none. Raises SiteError if the folder has another site."""
+    if not (above := next(path for path in (folder, *folder.absolute().parents) if path.exists())).is_dir():
+        raise SiteError(f"{above} is a file: choose another folder")
     if not (folder / INDEX).exists():
         return ""
     found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))
@@ -68,6 +72,6 @@ def _page_files(static: Path, say: Say) -> Files:
     return {
         **{f"static/{path.relative_to(static).as_posix()}": path.read_bytes()
            for path in sorted(static.rglob("*")) if path.is_file() and not path.name.startswith(".")},
-        "licences.txt": licences(site_parts(say), static).encode(),
+        LICENCES: licences(site_parts(say), static).encode(),
         "still.js": (OWN_TEMPLATES / "still.js").read_bytes(),
     }

@@ -1,6 +1,7 @@
 """The licences of everything that a site contains, as one text."""
 
 import json
+import sysconfig
 from collections.abc import Iterator
 from importlib.metadata import Distribution, distribution, distributions
 from pathlib import Path
@@ -9,11 +10,16 @@ from orrery.site.parts import SiteParts
 
 OF_THE_PAGE = "build/licences.md"  # in the static folder; the bundler writes it
 NAMES = ("licen", "copying", "notice", "authors")
+OF_KUBERNETES = (
+    "## Kubernetes\n\nThe schemas of its API and their descriptions are Copyright The Kubernetes Authors, under the "
+    "Apache License 2.0. Its text is above, under orrery."
+)
 
 
 def licences(parts: SiteParts, static: Path) -> str:
     wheels = sorted(distributions(path=[str(parts.wheels)]), key=lambda each: each.name)
     sections = [*map(_of_distribution, (distribution("orrery"), distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
+    sections.append(OF_KUBERNETES)
     return "\n\n".join((*sections, (static / OF_THE_PAGE).read_text(encoding="utf-8")))
 
 
@@ -32,10 +38,13 @@ def _texts(found: Distribution) -> list[str]:
 
 
 def _of_pyodide(parts: SiteParts) -> str:
-    """Its package has no file with the text."""
+    """Its package has no file with the texts. That of Python comes from this machine's Python, if it has one."""
+    python = Path(sysconfig.get_path("stdlib"), "LICENSE.txt")
     package = json.loads((parts.pyodide / "package.json").read_text())
     return (
         f"## Pyodide {package['version']}\n\n{package['license']}: https://mozilla.org/MPL/2.0/\n"
         f"Its source is at {package['homepage']}.\n\n"
-        "It contains Python and its standard library, under the PSF License: https://docs.python.org/3/license.html"
+        "It contains Emscripten's runtime and C library (https://github.com/emscripten-core/emscripten/blob/main/"
+        "LICENSE), and Python with the libraries that it incorporates (https://docs.python.org/3/license.html).\n\n"
+        f"{python.read_text(encoding='utf-8', errors='replace') if python.is_file() else ''}"
     )

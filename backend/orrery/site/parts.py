@@ -80,5 +80,7 @@ def _output(command: Sequence[str | Path], failure: str, *, given: str = "") -> 
     done = subprocess.run(command, input=given, capture_output=True, encoding="utf-8", errors="replace", check=False)
     if done.returncode:
         told = [line.strip() for line in done.stderr.splitlines() if line.strip() and "complete log" not in line]
+        # npm gives the cause first, and Python last.
+        told = [line.removeprefix("npm error ") for line in told if line.startswith("npm error ")][:3] or told
         raise SiteError(f"{failure}: {' '.join(told[-3:])[-400:] or f'exit code {done.returncode}'}")
     return done.stdout

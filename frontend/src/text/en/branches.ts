@@ -37,6 +37,7 @@ export const branches = {
   'site.failed': 'The cluster has stopped: {reason}. Check the connection, or try a current browser.',
   'site.missing': 'Your cluster waits for a file that cannot be loaded ({reason}): check the connection, or reload if the site was updated.',
   'site.fromDisk': 'This site cannot start from the disk. Put its folder on a web host.',
+  'site.kubectl': 'This cluster runs in your browser, where your own kubectl cannot reach it. To use it, install Orrery, start orrery serve, and continue there from your hand-in.',
   'site.again': 'Try again',
   'site.unsaved': 'This browser does not keep your run ({reason}). Before you leave, save it with Share or Hand in.',
   'run.restored': 'The server was restarted. The run continues where it was.',

@@ -37,6 +37,7 @@ export const branches = {
   'site.failed': '클러스터가 멈췄습니다: {reason}. 연결을 확인하거나 최신 브라우저로 열어 보세요.',
   'site.missing': '파일을 불러올 수 없어 클러스터가 기다리고 있습니다({reason}). 연결을 확인하고, 사이트가 업데이트되었다면 새로 고치세요.',
   'site.fromDisk': '이 사이트는 디스크에서 바로 열 수 없습니다. 폴더를 웹 호스트에 올리세요.',
+  'site.kubectl': '이 클러스터는 브라우저 안에서 실행되어 내 kubectl로는 접속할 수 없습니다. Orrery를 설치해 orrery serve로 시작한 뒤, 제출 파일로 이어서 하세요.',
   'site.again': '다시 시도',
   'site.unsaved': '이 브라우저에 실행을 저장할 수 없습니다({reason}). 나가기 전에 공유나 제출로 저장하세요.',
   'run.restored': '서버가 다시 시작되었습니다. 멈췄던 곳부터 이어서 실행합니다.',
