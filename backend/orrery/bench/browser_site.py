@@ -209,7 +209,7 @@ def _frames(page: Any, say: Say) -> BenchRow:
 
 
 def _memory_mb(browser: Any) -> float:
-    """Of the largest renderer, which has the page and its worker; without what it shares with other processes."""
+    """Of the largest renderer, which has the page and its worker."""
     processes = browser.new_browser_cdp_session().send("SystemInfo.getProcessInfo")["processInfo"]
     renderers = [psutil.Process(each["id"]) for each in processes if each["type"] == "renderer"]
-    return float(max(each.memory_full_info().uss for each in renderers)) / 1e6
+    return float(max(each.memory_info().rss for each in renderers)) / 1e6

@@ -47,7 +47,7 @@ FRAME_S = 1 / 40  # between two steps while the clock runs
 IDLE_S = 0.25  # and while it is paused
 CALM_S = 1 / 6  # and in a student's branch while time passes in real time and nobody asks for anything
 CALM_AFTER_S = 1.0  # since the last request
-IN_BROWSER_BUDGET_S = 0.08  # of a step at the fastest pace: there, each step costs several milliseconds more
+IN_BROWSER_BUDGET_S = 0.08  # computing time of a step: there, each step costs several milliseconds more
 LONGEST_S = 0.1  # real time that a step covers at most, so that a laptop that slept does not jump ahead
 WAIT_S = 0.05  # between two attempts to connect
 REPLAY_S = 0.1  # computing time between two looks at the connection while an earlier run is replayed
@@ -297,7 +297,7 @@ class RunProcess:
             run.poked = False
             if self._is_awake(run):
                 passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.saves_cpu)
-                budget_s = BUDGET_S if self._forks or run.pace.mode != "fastest" else IN_BROWSER_BUDGET_S
+                budget_s = BUDGET_S if self._forks else IN_BROWSER_BUDGET_S
                 run.store.guard.call_always("a frame", run.play, passed_s, budget_s, otherwise=None)
             self._last_s = now_s
             digest = run.kernel.trace.digest()
