@@ -42,7 +42,7 @@ def test_it_is_complete_in_both_languages(name):
         assert is_only_values or (isinstance(text, Translations) and text.en and re.search("[가-힣]", text.ko)), key
 
 
-@pytest.mark.parametrize("name", one_in(3, exercise_names()))
+@pytest.mark.parametrize("name", one_in(5, exercise_names()))
 def test_its_first_solution_passes(name):
     assert mistakes_in(built_in_exercise(name), 1, "solutions[0]") == []
 

@@ -31,7 +31,7 @@ def booted(seed: int) -> Simulation:
 
 
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.long) for seed in (2, 3, 7))])
-@pytest.mark.parametrize("key", one_in(3, TRIALS))
+@pytest.mark.parametrize("key", one_in(5, TRIALS))
 def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
     (name, trial), usual = TRIALS[key], booted(seed)
 

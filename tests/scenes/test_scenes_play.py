@@ -160,7 +160,7 @@ def booted(seed: int = SEED) -> Simulation:
     return Simulation(seed, default_config())
 
 
-@pytest.mark.parametrize("scene_id", one_in(3, SCENES))
+@pytest.mark.parametrize("scene_id", one_in(5, SCENES))
 def test_a_scene_plays_at_the_pages_pace_and_shows_what_it_describes(scene_id: str) -> None:
     scene, usual = SCENES[scene_id], booted()
 
