@@ -69,7 +69,7 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
     assert stage.server.post("/api/apply", {"text": POD})[0] == 200
     stage.expect(lambda: stage.run_all("solo", 1))
     stage.control(action="pause")
-    message = next(each for each in stage.messages.values() if each["label"].startswith("POST pods"))
+    message = next(each for each in stage.messages.values() if each["label"] == "POST pods solo")
     stage.part("share").click()
     digest = stage.text("share-digest")
     path = save(stage, "share-page", tmp_path)
