@@ -26,9 +26,9 @@ def test_a_first_visit_offers_three_things_until_they_are_tried_or_dismissed(sta
     stage.page.goto(f"{stage.server.address}/?lang=en")
     offers = stage.part("first-visit").locator(".button")
     stage.wait("there are three offers", lambda: offers.count() == 3)
-    entries = ["Cluster", "Scenes", "Pictures", "Objects", "Terminal"]
+    entries = ["Cluster", "Scenes", "Exercises", "Pictures", "Objects", "Terminal"]
     stage.expect(lambda: stage.page.locator("nav a").all_inner_texts() == entries)
-    stage.expect(lambda: stage.page.locator(BARS).count() <= 28)
+    stage.expect(lambda: stage.page.locator(BARS).count() <= 29)
     offer, picture = stage.part("first-visit").bounding_box(), stage.part("figure").bounding_box()
     assert offer["y"] + offer["height"] <= picture["y"]
     stage.part("run-deployment").click()

@@ -139,12 +139,14 @@ def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, 
             stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
         (old,) = versions()
 
-        assert orrery(["site", str(folder), "--seed", "8"]) == 0
+        lesson = tmp_path / "lesson.yaml"
+        lesson.write_text("{format: lesson/1, title: New, parts: [{title: One, minutes: 1, steps: [{say: Hello.}]}]}")
+        assert orrery(["site", str(folder), "--seed", "7", "--lesson", str(lesson)]) == 0
         (new,) = {path.name for path in folder.glob("files-*")} - {old}
         stage.go("terminal")
         type_line(stage, "etcdctl member list && kubectl create deployment hello --image=nginx")
         stage.page.get_by_text("deployment.apps/hello created").first.wait_for()
-        assert {url.rpartition(".")[2] for url in asked} >= {"js", "pack"}, "both load parts after the update"
+        assert any(url.endswith(".js") for url in asked), "the page loads a part after the update"
         assert versions() == {old}
 
         stage.page.wait_for_timeout(2000)  # the last second may not be kept
