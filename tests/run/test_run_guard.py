@@ -148,13 +148,13 @@ def test_a_live_run_continues_when_the_code_around_it_fails(monkeypatch: pytest.
     begun_ns, play = live_run.kernel.now_ns, live_run.play
     frames = [0]
 
-    def frame(*times_s: float) -> None:
+    def frame(wall_s: float) -> None:
         frames[0] += 1
         if frames[0] == 1:
             raise ZeroDivisionError("planted")
         unreadable = Mark(id=10_000 + frames[0], t_ns=0, kind="deploy", flow=0, subject="\ud800", prominent=False)
         live_run.store.mark(unreadable)
-        play(*times_s)
+        play(wall_s)
 
     monkeypatch.setattr(live_run, "play", frame)
 

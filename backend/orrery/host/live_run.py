@@ -193,16 +193,16 @@ class LiveRun(ExerciseRun):
 
     # -- running
 
-    def play(self, wall_s: float, budget_s: float = BUDGET_S) -> None:
+    def play(self, wall_s: float) -> None:
         """Advances the run by some real time, and sends the viewers what has happened."""
         with self._marker.frame() if self._marker is not None and self.pace.running else nullcontext():
-            self._play(wall_s, budget_s)
+            self._play(wall_s)
 
-    def _play(self, wall_s: float, budget_s: float) -> None:
+    def _play(self, wall_s: float) -> None:
         pace, player = self.pace, self.player
         playing = player is not None and player.state == "playing"
         pace.watched = playing or self.viewers > self.hidden_viewers
-        passing = pace.advance(wall_s, budget_s) if player is None else player.advance(pace, wall_s, budget_s)
+        passing = pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S)
         for segment in passing:
             self._send(segment, self.store.drain())
         changes = self.store.drain()

@@ -31,7 +31,7 @@ from orrery.host.attempts import booted, carry_over, prepare
 from orrery.host.calls import CallServer, OpenCall
 from orrery.host.checkpoints import Checkpoints, Resumed
 from orrery.host.collector import collect_rarely
-from orrery.host.live_run import BUDGET_S, LiveRun, SentBatch
+from orrery.host.live_run import LiveRun, SentBatch
 from orrery.host.operations import answer_general, operations_of
 from orrery.host.pipe import ProcessPipe, RunPipe
 from orrery.host.protocol import Kind, Messages, pack
@@ -47,7 +47,6 @@ FRAME_S = 1 / 40  # between two steps while the clock runs
 IDLE_S = 0.25  # and while it is paused
 CALM_S = 1 / 6  # and in a student's branch while time passes in real time and nobody asks for anything
 CALM_AFTER_S = 1.0  # since the last request
-IN_BROWSER_BUDGET_S = 0.08  # computing time of a step: there, each step costs several milliseconds more
 LONGEST_S = 0.1  # real time that a step covers at most, so that a laptop that slept does not jump ahead
 WAIT_S = 0.05  # between two attempts to connect
 REPLAY_S = 0.1  # computing time between two looks at the connection while an earlier run is replayed
@@ -297,8 +296,7 @@ class RunProcess:
             run.poked = False
             if self._is_awake(run):
                 passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.saves_cpu)
-                budget_s = BUDGET_S if self._forks else IN_BROWSER_BUDGET_S
-                run.store.guard.call_always("a frame", run.play, passed_s, budget_s, otherwise=None)
+                run.store.guard.call_always("a frame", run.play, passed_s, otherwise=None)
             self._last_s = now_s
             digest = run.kernel.trace.digest()
             self._tell_state(run, digest)
