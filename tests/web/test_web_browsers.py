@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from types import SimpleNamespace
 from typing import Any
 
 import classroom
@@ -9,6 +10,9 @@ import pytest
 from classroom import Member, until
 from websockets.sync.client import connect
 
+from orrery.classroom.students.browsers import BrowserAttempts
+from orrery.cli.commands.serve import _worker_files
+from orrery.exercises.progress import AttemptProgress
 from orrery.in_browser.server import BrowserServer
 from orrery.in_browser.settings import SiteSettings
 from orrery.lessons.clusters import cluster_of
@@ -31,7 +35,9 @@ def server(tmp_path_factory):
     folder = tmp_path_factory.mktemp("class")
     (folder / "label.yaml").write_text(EXERCISE)
     (folder / "small.yaml").write_text("{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 1}")
-    live = classroom.start(folder, "--lesson", str(folder / "label.yaml"), "--config", str(folder / "small.yaml"))
+    _worker_files()  # the first time takes longer than a test waits for a server
+    files = ("--lesson", str(folder / "label.yaml"), "--config", str(folder / "small.yaml"))
+    live = classroom.start(folder, "--in-browser", *files)
     yield live
     live.close()
 
@@ -158,6 +164,7 @@ def test_a_branch_in_the_browser_has_the_digest_of_one_on_the_server(server, tmp
     asyncio.run(work())
 
 
+@pytest.mark.long
 def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presenter):
     student = Member(server)
     attempt = {"exercise": "label", "seed": 1, "epoch_s": 10**9, "inputs": [], "until_ns": 10**9, "until_steps": 0}
@@ -178,9 +185,21 @@ def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presente
     assert "no exercise 'other'" in report(student, "laptop", exercise="other").text
 
 
+@pytest.mark.long
 def test_a_page_that_is_away_gets_the_lesson_and_the_branches_but_no_run(server, presenter):
     with connect(f"ws://127.0.0.1:{server.port}/ws") as socket:
         socket.send(json.dumps({"type": "hello", "is_away": True}))
         assert {json.loads(socket.recv(30))["type"] for _ in range(2)} == {"lesson", "branches"}
         presenter.http.post("/api/branch", json={"id": "main", "action": "rename", "name": "today"}).raise_for_status()
         assert json.loads(socket.recv(30))["branches"][0]["name"] == "today"
+
+
+def test_a_check_that_raises_does_not_end_the_server():
+    async def replayed(attempt):
+        raise KeyError("planted")
+
+    noted = []
+    attempt = SimpleNamespace(key="key", label=SimpleNamespace(number=1), progress=AttemptProgress(), note=noted.append)
+    desk = SimpleNamespace(replayed=replayed, attempts={"key": attempt}, in_browsers=True)
+    asyncio.run(BrowserAttempts(None, desk)._check(attempt))
+    assert (attempt.check, noted) == ("differs", [AttemptProgress()])

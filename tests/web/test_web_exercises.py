@@ -295,3 +295,10 @@ def test_progress_survives_the_server(tmp_path: Path, crashes: bool) -> None:
         assert last_state(next(tmp_path.glob("data/**/attempt.json")).parent / "recording") is not None
     finally:
         server.close()
+
+
+def test_without_in_browser_no_student_gets_an_exercise_or_reports_progress(server: LiveServer) -> None:
+    http, report = Member(server).http, {"attempt": "{}", "progress": "{}"}
+    task = http.post("/api/browser/task", json={"exercise": "two-pods", "holder": "laptop"})
+    told = http.post("/api/browser/report", json={"holder": "laptop", "takes": True, "report": report})
+    assert all(reply.status_code == 422 and "--in-browser" in reply.text for reply in (task, told))

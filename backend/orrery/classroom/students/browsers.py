@@ -31,7 +31,7 @@ log = logging.getLogger("orrery.classroom")
 
 class BrowserAttempts:
     def __init__(self, manager: RunManager, desk: ExerciseDesk) -> None:
-        self._manager, self._desk = manager, desk
+        self._manager, self._desk, self.are_allowed = manager, desk, desk.in_browsers
         self._shown: Branch | None = None
 
     async def task(self, key: AttemptKey, holder: str) -> BrowserTask:
@@ -99,7 +99,7 @@ class BrowserAttempts:
             run = await self._desk.replayed(attempt)
             run.process.end()
             found = run.progress
-        except (OSError, ValueError) as error:
+        except Exception as error:  # no student's inputs may end the server
             if self._desk.attempts.get(attempt.key) is attempt:
                 log.warning("The attempt of student %d cannot be repeated: %s.", attempt.label.number, error)
             found = AttemptProgress(help=claimed.help)

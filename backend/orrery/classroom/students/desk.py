@@ -42,6 +42,7 @@ class ExerciseDesk:
     elsewhere."""
 
     def __init__(self, manager: RunManager, conductor: Conductor, *, in_browsers: bool = False) -> None:
+        self.in_browsers = in_browsers
         self._expected = VARIANTS if conductor.has_class and not in_browsers else 1
         self._manager, self._conductor = manager, conductor
         self.attempts = KeptAttempts(manager.store)

@@ -39,8 +39,8 @@ def stop(live_run: LiveRun) -> Pace:
 
 @routes.post("/scene/rehearse")
 def rehearse(live_run: LiveRun) -> Rehearsal:
-    """Plays a part of a presented scene, up to its last caption. It is recorded at the pace for people, but nothing
-    waits for the wall clock or the presenter."""
+    """Plays a part of a presented scene, up to its last caption. It runs as fast as it can, and its recording
+    plays at the normal pace."""
     player, until_s = live_run.player, monotonic() + REHEARSING_S
     if player is None:
         raise ValueError(localized("no scene is playing", "재생 중인 장면이 없습니다."))

@@ -1,4 +1,4 @@
-/** Makes the file of a lesson: the server plays each section in a branch of its own, at the pace for people but without waiting. */
+/** Makes the file of a lesson: the server plays each section in its own branch as fast as it can; the recording plays at the normal pace. */
 import type { ChapterText } from '../../model/recording';
 import { serverFile } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
