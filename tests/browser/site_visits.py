@@ -8,18 +8,18 @@ from playwright.sync_api import Browser, Page
 from shared_site import START_S, SharedSite
 
 # On a site it asks as the presenter's window does.
-ASK = """async ([method, address]) => {
-  if (!document.body.dataset.site) return (await fetch(`.${address}`, {method})).text();
+ASK = """async ([method, address, body]) => {
+  if (!document.body.dataset.site) return (await fetch(`.${address}`, {method, body})).text();
   const channel = new BroadcastChannel(`orrery ${location.pathname} desk`), id = `desk ${Math.random()}`;
   const reply = new Promise((resolve) => (channel.onmessage = ({data}) => data.id === id && resolve(data.body)));
-  channel.postMessage({kind: 'request', id, method, address, body: ''});
+  channel.postMessage({kind: 'request', id, method, address, body: body ?? ''});
   return new TextDecoder().decode(await reply.finally(() => channel.close()));
 }"""
 
 
-def ask_from(page: Page, method: str, path: str) -> Any:
+def ask_from(page: Page, method: str, path: str, body: str | None = None) -> Any:
     """The answer of the page's server, or of its live worker."""
-    return json.loads(page.evaluate(ASK, [method, path]))
+    return json.loads(page.evaluate(ASK, [method, path, body]))
 
 
 def visitor(chromium: Browser, address: str, lender: SharedSite | None = None, **options: Any) -> Stage:

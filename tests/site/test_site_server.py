@@ -7,7 +7,8 @@ from pathlib import Path
 
 import site_locks
 
-from orrery.in_browser.server import BrowserServer
+from orrery.host.live_run import boot
+from orrery.in_browser.server import BrowserServer, boot_ahead
 from orrery.in_browser.settings import SiteSettings, lesson_json
 from orrery.lessons.clusters import cluster_of
 from orrery.lessons.format import Lesson
@@ -63,12 +64,15 @@ async def until(found):
     return value
 
 
-def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path):
-    folder = tmp_path / "data"
+def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path, monkeypatch):
+    folder, boots = tmp_path / "data", []
+    monkeypatch.setattr("orrery.in_browser.ahead.boot", lambda document: boots.append(document) or boot(document))
 
     async def first_visit():
+        assert boot_ahead(SETTINGS, str(folder))
         page = Page(folder)
         await page.server.start()
+        assert len(boots) == 1
         branch = (await page.ask("/api/exercise", {"action": "open", "exercise": "label"}))[1]["branch"]
         page.server.open("terminal", f"/ws/terminal?branch={branch}")
         page.server.send("terminal", json.dumps({"type": "line", "text": "kubectl label node cp-1 done=yes"}))
@@ -85,8 +89,11 @@ def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path):
         return page.leave((await page.ask("/api/info"))[1]["id"], page.server.changes())
 
     async def second_visit():
+        boots.clear()
+        assert [boot_ahead(SETTINGS, str(folder)) for _ in range(2)] == [True, False]
         page = Page(folder)
         await page.server.start()
+        assert len(boots) == 1
         return page.leave((await page.ask("/api/info"))[1]["id"], await page.state())
 
     run, kept = asyncio.run(first_visit())

@@ -29,6 +29,7 @@ Say = Callable[[str], object]
 
 DOWNLOAD_MB = 13.0
 SERVER_STARTS = 2.5
+AGAIN_S = 3.0
 IDLE_FACTOR = 60.0
 MEMORY_MB = 600.0
 PODS, PODS_S = 100, 15
@@ -105,7 +106,7 @@ def measure(browser: Any, repetitions: int, say: Say) -> tuple[list[BenchRow], l
         BenchRow("download until the cluster is live, compressed", "MB", DOWNLOAD_MB, visit.download_mb, 1.0),
         BenchRow("first picture", "ms", PAINT_MS, visit.picture_ms, 1.0),
         BenchRow(f"live, first visit; {start}", "s", limit_s, visit.live_s, 1.0),
-        BenchRow("live, after a reload", "s", limit_s, visit.again_s),
+        BenchRow("live, after a reload", "s", AGAIN_S, visit.again_s),
         BenchRow("an exercise is ready, first visit", "s", limit_s, visit.exercise_s),
         BenchRow(f"memory of the tab with {PODS} Pods", "MB", MEMORY_MB, memory_mb, 1.0),
     ], speeds

@@ -135,10 +135,10 @@ class RunManager:
 
     # -- the main run
 
-    async def begin(self, seed: int | None = None) -> Branch:
+    async def begin(self, seed: int | None = None, epoch_s: int | None = None) -> Branch:
         """Starts a new run of the server's cluster, which becomes the main one when it has booted. The earlier one
         stays in the store; other branches go on. Raises RunLost, or StoreError if it cannot be written."""
-        document = new_run(self._seed if seed is None else seed, self.config, int(time.time()))
+        document = new_run(self._seed if seed is None else seed, self.config, epoch_s or int(time.time()))
         main = Branch(MAIN, "main", self._new_folder(document), document.seed)
         await self._starter.open(main)
         if main.state != "ready":
@@ -156,12 +156,12 @@ class RunManager:
         self.on_branches_ended()
         return main
 
-    async def start(self, *, new: bool = False) -> None:
+    async def start(self, *, new: bool = False, epoch_s: int | None = None) -> None:
         """Starts a run, or continues that of a server with the same command line that has crashed, unless `new`. The
-        recording can be shown at once; the run follows in the background."""
+        recording can be shown at once; the run follows in the background. `epoch_s`: of a new run."""
         left = self.store.left_by_crash(self._seed, self.config, self._address, new=new)
         if left is None:
-            await self.begin()
+            await self.begin(epoch_s=epoch_s)
             return
         for known in left.branches:
             with contextlib.suppress(LookupError, OSError, ValueError):  # without those that were deleted meanwhile

@@ -8,7 +8,7 @@ from orrery.exercises.hand_in import HandedAttempt, resume
 from orrery.exercises.performing import ActionFailed
 from orrery.exercises.progress import TakenHelp, progress_of
 from orrery.host.calls import OpenCall
-from orrery.host.live_run import LiveRun
+from orrery.host.live_run import LiveRun, boot
 from orrery.lessons.format import Exercise
 from orrery.run.documents import RunDocument, document_of
 
@@ -17,8 +17,7 @@ LONGEST_PREPARATION_S = 120.0  # of computing time, with the actions of a hand-i
 
 def booted(text: str) -> LiveRun:
     """The run of a document that has not begun. Raises BootFailure."""
-    document = RunDocument.model_validate_json(text)
-    run = LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s)
+    run = boot(RunDocument.model_validate_json(text))
     run.pace.mode = "real-time"  # the cinematic pace would stop the kernel, and so change the preparation's times
     return run
 

@@ -28,6 +28,7 @@ from orrery.pace.controller import PaceController
 from orrery.pace.patience import Patience
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import BranchView, ControlRequest, Pace, PlaybackSegment, RunInfo
+from orrery.run.documents import RunDocument
 from orrery.run.frames import to_json
 from orrery.run.record_store import Changes, view
 from orrery.scenes.player import ScenePlayer
@@ -254,9 +255,10 @@ class LiveRun(ExerciseRun):
             self._recorder.release()
             self._recorder = None
 
-    def record(self, recorder: Recorder) -> None:
+    def record(self, recorder: Recorder, *, marks_steps: bool = True) -> None:
         """Records from now on."""
-        self._marker = StepMarker(self.kernel, recorder.folder.parent)
+        if marks_steps:
+            self._marker = StepMarker(self.kernel, recorder.folder.parent)
         self._recorder = recorder
         self._begin_chapter()
 
@@ -331,6 +333,11 @@ class LiveRun(ExerciseRun):
             return None
         self._digest = digest
         return digest
+
+
+def boot(document: RunDocument) -> LiveRun:
+    """The document's cluster before its first input. Raises BootFailure."""
+    return LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s)
 
 
 def _has_content(changes: Changes) -> bool:

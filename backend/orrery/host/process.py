@@ -31,7 +31,7 @@ from orrery.host.attempts import booted, carry_over, prepare
 from orrery.host.calls import CallServer, OpenCall
 from orrery.host.checkpoints import Checkpoints, Resumed
 from orrery.host.collector import collect_rarely
-from orrery.host.live_run import LiveRun, SentBatch
+from orrery.host.live_run import LiveRun, SentBatch, boot
 from orrery.host.operations import answer_general, operations_of
 from orrery.host.pipe import ProcessPipe, RunPipe
 from orrery.host.protocol import Kind, Messages, pack
@@ -64,10 +64,13 @@ class Forked(BaseException):
 
 class RunProcess:
     """Plays one run and answers the program at the other end of the pipe. `begin_step` is called before each step.
-    `forks`: it has an operating system's process to itself."""
+    `forks`: it has an operating system's process to itself. `new_run` boots the cluster of a run that is opened."""
 
-    def __init__(self, begin_step: Callable[[], object] = lambda: None, *, forks: bool = True) -> None:
-        self._begin_step = begin_step
+    def __init__(
+        self, begin_step: Callable[[], object] = lambda: None, *, forks: bool = True,
+        new_run: Callable[[RunDocument], LiveRun] = boot,
+    ) -> None:
+        self._begin_step, self._new_run = begin_step, new_run
         self._forks = forks and _can_fork()
         self._pipe: RunPipe
         self._server: CallServer
@@ -185,10 +188,11 @@ class RunProcess:
         self._document = document = self._folder.outline()
         self._is_recorded = known = self._folder.has_recording()
         unshown = 0 if known else self._folder.place_of_last(BEGIN, COPY)
-        run = self._run or self._prepared or LiveRun(
-            document.seed, document.cluster(), epoch_s=document.epoch_s,
-            recorder=None if known or unshown else Recorder(self._folder.recording),
-        )
+        run = self._run or self._prepared
+        if run is None:
+            run = self._new_run(document)
+            if not known and not unshown:
+                run.record(Recorder(self._folder.recording), marks_steps=False)
         run.id, run.branch, run.name = self._folder.id, arguments["branch"], arguments["name"]
         self._position = position = self._folder.position() or Position(0, 0, paused=False)
         mode: Any = position.mode or arguments["pace"]

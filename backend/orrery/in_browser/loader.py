@@ -1,7 +1,7 @@
 """Imports modules from packs, in memory. This file is run before Orrery is there, and imports nothing of it.
 
 A *pack* has modules and their data: a dictionary from path to contents, marshalled and compressed with Zstandard.
-Only what is not a Python module becomes a file.
+Only what is not a Python module becomes a file. Native modules are in no pack: the worker writes their files.
 """
 
 import gc
@@ -51,7 +51,7 @@ class Packs:
         self.folders = {path[:end] for path in self.pack_of for end in _ends_of_folders(path)}
         self.found: set[str] = set()
         self._closed = set(contents)
-        self._fetch = fetch
+        self.fetch = fetch
 
     def spec(self, name: str, path: str) -> ModuleSpec | None:
         if (pack := self.pack_of[path]) in self._closed:
@@ -61,8 +61,19 @@ class Packs:
         loader = {"pyc": BytecodeLoader, "py": SourceLoader}.get(path.rpartition(".")[2], ExtensionFileLoader)
         return spec_from_file_location(name, whole, loader=loader(name, whole))
 
+    def connect(self, fetch: Callable[[str], Any] | None) -> None:
+        """`fetch` gives a Uint8Array. None: before a snapshot, which can have no JavaScript objects."""
+        decompress = import_module("compression.zstd").decompress  # since Python 3.14
+        self.fetch = _no_pack if fetch is None else lambda name: decompress(fetch(name).to_bytes())
+
+    def forget_imported(self) -> None:
+        """Frees the bytecode that was run."""
+        for module in sys.modules.values():
+            if isinstance(loader := getattr(module, "__dict__", {}).get("__loader__"), BytecodeLoader):
+                modules.pop(str(loader.path), None)
+
     def _open(self, pack: str) -> None:
-        for path, data in marshal.loads(self._fetch(pack)).items():
+        for path, data in marshal.loads(self.fetch(pack)).items():
             whole = f"{FOLDER}/{path}"
             if path.endswith(IN_MEMORY):
                 modules[whole] = data
@@ -119,13 +130,19 @@ def install(contents: Mapping[str, list[str]], fetch: Callable[[str], bytes]) ->
 
 
 def install_from_javascript(contents: str, fetch: Callable[[str], Any]) -> Packs:
-    """`contents`: as JSON. `fetch` gives a Uint8Array."""
-    decompress = import_module("compression.zstd").decompress  # since Python 3.14
-    packs = install(json.loads(contents), lambda name: decompress(fetch(name).to_bytes()))
+    """`contents`: as JSON."""
+    import_module("compression.zstd")  # from Pyodide's own files
+    packs = install(json.loads(contents), _no_pack)
+    packs.connect(fetch)
+    os.environ["PYDANTIC_DISABLE_PLUGINS"] = "1"  # the search for them leaves a file open
     import_module("pydantic").BaseModel.model_config["defer_build"] = True  # a start uses few of the models
     # FastAPI hides this warning itself, but a deferred build comes later.
     import_module("warnings").filterwarnings("ignore", "The 'alias' attribute with value")
     return packs
+
+
+def _no_pack(name: str) -> bytes:
+    raise LookupError(name)
 
 
 def _ends_of_folders(path: str) -> Iterator[int]:

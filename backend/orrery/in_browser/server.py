@@ -3,6 +3,7 @@
 import asyncio
 import gc
 from collections.abc import Coroutine
+from functools import cache
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -17,6 +18,7 @@ from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.collector import collect_rarely, ignore_ended_clusters
 from orrery.host.refusals import Refusal
+from orrery.in_browser.ahead import BootedAhead
 from orrery.in_browser.exchanges import HOST, PageSocket, answer
 from orrery.in_browser.keeping import KeptFiles
 from orrery.in_browser.settings import SiteSettings
@@ -29,7 +31,9 @@ from orrery.web.app import create_api
 
 DATA_BYTES = 100 << 20  # the data folder is in the tab's memory
 TAB_BYTES = 4 << 30  # what WebAssembly can address
-LOOK_S = 0.2
+LOOK_S = 0.05
+
+_ahead = BootedAhead()
 
 
 class PageEnd(Protocol):
@@ -41,20 +45,24 @@ class PageEnd(Protocol):
     def closed(self, number: str, code: int, reason: str) -> None: ...
 
 
+def boot_ahead(settings: str, folder: str) -> bool:
+    """With the arguments of `BrowserServer`. False if the cluster of the last call will do."""
+    _begin_collecting()
+    return _ahead.prepare(SiteSettings.model_validate_json(settings).run, Path(folder))
+
+
 class BrowserServer:
     """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit. `student`:
     the person's id, if the page belongs to a class's server."""
 
     def __init__(self, settings: str, folder: str, page: PageEnd, student: str = "") -> None:
-        gc.freeze()
-        gc.enable()
-        collect_rarely()
-        ignore_ended_clusters()
+        _begin_collecting()
         given, data = SiteSettings.model_validate_json(settings), Path(folder)
         store = RunStore(data, DATA_BYTES)
         self._page, self._has_main = page, not student
         self._manager = manager = (StudentRuns if student else RunManager)(
-            given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(), run_memory=TAB_BYTES
+            given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(_ahead),
+            run_memory=TAB_BYTES,
         )
         classroom = ClassroomFile(data / "lessons.json")
         self._conductor = Conductor(manager, Shelf(given.lessons), classroom, has_class=False)
@@ -72,7 +80,7 @@ class BrowserServer:
     async def start(self) -> None:
         """Returns when the cluster is live: a new one, or that of the last visit."""
         manager = self._manager
-        await manager.start()
+        await manager.start(epoch_s=_ahead.epoch_s)
         while self._has_main and manager.branches[MAIN].state != "ready":
             self._page.restoring(manager.branches[MAIN].progress)
             await asyncio.sleep(LOOK_S)
@@ -110,6 +118,15 @@ class BrowserServer:
         task = asyncio.ensure_future(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
+
+
+@cache
+def _begin_collecting() -> None:
+    """Once, before the first cluster: one that is frozen would never be freed."""
+    gc.freeze()
+    gc.enable()
+    collect_rarely()
+    ignore_ended_clusters()
 
 
 def _no_kubeconfig(name: str, branch: str) -> str:

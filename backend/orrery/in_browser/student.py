@@ -29,7 +29,7 @@ class StudentRuns(RunManager):
 
     _count = 1_000_000  # the page tells these branches from the server's by their long ids
 
-    async def begin(self, seed: int | None = None) -> Branch:
+    async def begin(self, seed: int | None = None, epoch_s: int | None = None) -> Branch:
         main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed)
         main.state, self.branches = "stored", {MAIN: main} | self.branches
         self.announce()

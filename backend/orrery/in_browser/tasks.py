@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from orrery.branches.run_process import ProcessLink, RunProcesses
 from orrery.host.process import RunProcess
+from orrery.in_browser.ahead import BootedAhead
 
 MOST_RUNS = 8
 BETWEEN_TURNS_S = 0.001  # in which the server answers, and other runs have their turn
@@ -61,8 +62,8 @@ class MemoryPipe(asyncio.Transport):
 
 
 class RunTask:
-    def __init__(self, on_end: Callable[["RunTask"], object]) -> None:
-        self.process = RunProcess(forks=False)
+    def __init__(self, ahead: BootedAhead, on_end: Callable[["RunTask"], object]) -> None:
+        self.process = RunProcess(forks=False, new_run=ahead.take)
         self.pipe = MemoryPipe()
         self.process.connect(self.pipe)
         self._task = asyncio.ensure_future(self._serve())
@@ -94,14 +95,15 @@ class RunTask:
 class RunTasks(RunProcesses):
     has_real_clients = prepares_ahead = False
 
-    def __init__(self) -> None:
+    def __init__(self, ahead: BootedAhead) -> None:
+        self._ahead = ahead
         self._tasks: list[RunTask] = []
 
     def has_room(self, starting: int) -> bool:
         return sum(not task.pipe.is_closed for task in self._tasks) + starting < MOST_RUNS
 
     async def start(self) -> ProcessLink:
-        self._tasks.append(RunTask(self._forget))
+        self._tasks.append(RunTask(self._ahead, self._forget))
         return self._tasks[-1].pipe.link
 
     async def resume(self, run: ProcessLink, t_ns: int) -> ProcessLink | None:

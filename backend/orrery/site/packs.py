@@ -53,9 +53,11 @@ class Pack(NamedTuple):
 
 
 class PythonFiles(NamedTuple):
-    """`standard`: the zip file with what Pyodide's own start needs of the standard library; the rest is in `packs`."""
+    """`standard`: the zip file with what Pyodide's own start needs of the standard library; the rest is in `packs`.
+    `native`: the modules in WebAssembly, which only have their names there."""
 
     packs: dict[str, Pack]
+    native: Files
     standard: bytes
 
 
@@ -71,15 +73,17 @@ def python_files(parts: SiteParts, settings: str, say: Say) -> PythonFiles:
         for path in sorted(set(before_loader)):
             target.writestr(zipfile.ZipInfo(f"{path}c"), files.pop(f"{path}c"), zipfile.ZIP_DEFLATED)
     groups = _grouped(files, used)
+    native = {path: data for path, data in files.items() if path.endswith(".so")}
     with tempfile.TemporaryDirectory() as folder:
         for name, group in groups.items():
-            Path(folder, name).write_bytes(marshal.dumps(group, MARSHAL_VERSION))
+            packed = {path: data for path, data in group.items() if path not in native}
+            Path(folder, name).write_bytes(marshal.dumps(packed, MARSHAL_VERSION))
         asked = json.dumps({"folder": folder})
         node(SCRIPT, parts.pyodide, "compress", given=asked, failure="Node cannot compress the modules")
         return PythonFiles({
             name: Pack(Path(folder, name).read_bytes(), _modules(group), not name.endswith(LATER))
             for name, group in groups.items()
-        }, archive.getvalue())
+        }, native, archive.getvalue())
 
 
 def _grouped(files: Files, used: list[str]) -> dict[str, Files]:

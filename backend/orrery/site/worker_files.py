@@ -2,6 +2,7 @@
 
 import json
 
+from orrery.in_browser.loader import FOLDER
 from orrery.in_browser.settings import SiteSettings
 from orrery.site.packs import LOADER, STANDARD, Files, python_files
 from orrery.site.parts import Say, site_parts
@@ -13,7 +14,9 @@ def worker_files(settings: SiteSettings, say: Say) -> Files:
     """By their paths. Raises SiteError and OSError."""
     parts = site_parts(say)
     python = python_files(parts, settings.text(), say)
+    native = {f"python/{path.partition('/')[0]}-{at}.wasm": path for at, path in enumerate(python.native)}
     start = {
+        "native": {f"{FOLDER}/{path}": name for name, path in native.items()},
         "loader": LOADER.read_text(), "settings": settings.text(),
         "contents": json.dumps({name: pack.modules for name, pack in python.packs.items()}),
         "first": {name: len(pack.data) for name, pack in python.packs.items() if pack.is_first},
@@ -22,5 +25,6 @@ def worker_files(settings: SiteSettings, say: Say) -> Files:
     return {
         **{f"pyodide/{name}": (parts.pyodide / name).read_bytes() for name in OF_PYODIDE},
         **{f"python/{name}.pack": pack.data for name, pack in python.packs.items()},
+        **{name: python.native[path] for name, path in native.items()},
         f"pyodide/{STANDARD}": python.standard, "start.json": json.dumps(start).encode(),
     }

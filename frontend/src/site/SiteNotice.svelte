@@ -31,7 +31,7 @@
   </div>
 {:else if now.phase !== 'live' || isBusy}
   <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} role="status" data-testid="site-loading">
-    <span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')}</span>
+    <span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening ? t('site.opening') : ''}</span>
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
     {@render children?.()}
   </p>

@@ -49,6 +49,8 @@ export class SiteLink {
   missing = $state('');
   /** Why the browser does not keep the run; '' if it does. */
   unsaved = $state('');
+  /** Whether the page has got the recording; only the main branch has one. */
+  showsOpening = $state(false);
   /** In a frame of another page, the cluster starts with a click, and is not kept. */
   readonly isEmbedded = window.top !== window;
   private readonly storage = `orrery ${new URL('.', location.href).pathname}`;
@@ -111,7 +113,11 @@ export class SiteLink {
     this.sockets.set(id, socket);
     this.port.postMessage({ kind: 'open', id, address });
     if (opens && this.state.phase !== 'live') {
-      socket.endOpening = playOpening(`${this.files}opening.json`, (text) => socket.take(text), () => this.state.phase !== 'waiting' && !this.hasEnded);
+      const show = (text: string) => {
+        this.showsOpening = true;
+        socket.take(text);
+      };
+      socket.endOpening = playOpening(`${this.files}opening.json`, show, () => this.state.phase !== 'waiting' && !this.hasEnded);
     }
     return socket;
   }

@@ -1,95 +1,79 @@
-/** Downloads and starts Python in the worker, ready to import Orrery. */
-import type { loadPyodide, PyodideAPI } from 'pyodide';
+/** Downloads and starts Python in the worker, and imports Orrery. */
+import type { PyodideAPI } from 'pyodide';
+import { counted, fetched, fetchedNow } from './downloads';
+import { Interpreter } from './interpreter';
+import type { Snapshot } from './snapshot';
 
-/** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs, with their sizes; `later`: the others. */
+/** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs, with their sizes; `later`: the
+ * others. `native`: the files of modules in WebAssembly, by their paths in Python. */
 interface Start {
   loader: string;
   settings: string;
   contents: string;
   first: Record<string, number>;
   later: string[];
+  native: Record<string, string>;
 }
 
+/** `Packs` of `orrery.in_browser.loader`. */
+interface Packs {
+  connect(fetch: ((name: string) => Uint8Array) | undefined): void;
+  forget_imported(): void;
+}
+
+export interface Python {
+  python: PyodideAPI;
+  settings: string;
+  /** Undefined if there can be none. */
+  snapshot(): Snapshot | undefined;
+  /** For when the cluster is live. */
+  fetchRest(): void;
+}
+
+export const SERVER = 'orrery.in_browser.server';
 const LATER_MS = 2000; // the page first gets its own files
-const RETRY_MS = 3000;
-
-const problemOf = (url: string, status: number) => `${url}: ${status ? `HTTP ${status}` : 'no answer'}`;
-
-async function fetched(url: string): Promise<Response> {
-  const response = await fetch(url).catch(() => null);
-  if (!response?.ok) throw new Error(problemOf(url, response?.status ?? 0));
-  return response;
-}
-
-/** Stops the worker. */
-function sleep(ms: number): void {
-  const end = performance.now() + ms;
-  try {
-    Atomics.wait(new Int32Array(new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true }).buffer), 0, 0, ms);
-  } catch {
-    while (performance.now() < end); // a browser without shared memory
-  }
-}
-
-/** An import can neither wait for a promise nor fail without changing the run, so the whole worker waits. */
-function fetchedNow(url: string, missing: (reason: string) => void): Uint8Array {
-  for (let hasFailed = false; ; hasFailed = true) {
-    const request = new XMLHttpRequest();
-    request.open('GET', url, false);
-    request.responseType = 'arraybuffer';
-    try {
-      request.send();
-    } catch {
-      // its status is 0
-    }
-    if (request.status === 200) {
-      if (hasFailed) missing('');
-      return new Uint8Array(request.response as ArrayBuffer);
-    }
-    missing(problemOf(url, request.status));
-    sleep(RETRY_MS);
-  }
-}
-
-async function counted(url: string, count: (bytes: number) => void): Promise<Uint8Array<ArrayBuffer>> {
-  const counter = new TransformStream<Uint8Array, Uint8Array>({
-    transform(piece, stream) {
-      count(piece.length);
-      stream.enqueue(piece);
-    },
-  });
-  return new Uint8Array(await new Response((await fetched(url)).body!.pipeThrough(counter)).arrayBuffer());
-}
 
 /**
  * `files`: the address of the site's files. `loaded` gets the share of the download that is done. `missing` is told why
- * Python waits for a pack, and '' when it goes on. Call `fetchRest` when the cluster is live.
+ * Python waits for a pack, and '' when it goes on.
  */
-export async function startPython(
-  files: string,
-  loaded: (share: number) => void,
-  missing: (reason: string) => void,
-): Promise<{ python: PyodideAPI; settings: string; fetchRest: () => void }> {
+export async function startPython(files: string, loaded: (share: number) => void, missing: (reason: string) => void, from?: Snapshot): Promise<Python> {
   const urlOf = (name: string) => `${files}python/${name}.pack`;
-  const importing = import(/* @vite-ignore */ `${files}pyodide/pyodide.mjs`) as Promise<{ loadPyodide: typeof loadPyodide }>;
-  const starting = importing.then((module) => module.loadPyodide({ indexURL: `${files}pyodide/` }));
-  const downloading = (async () => {
-    const start = (await (await fetched(`${files}start.json`)).json()) as Start;
-    const all = Object.values(start.first).reduce((sum, size) => sum + size, 0);
+  const reading = fetched(`${files}start.json`).then((response) => response.json() as Promise<Start>);
+  const native = reading.then((start) =>
+    Promise.all(Object.entries(start.native).map(async ([path, name]): Promise<[string, Uint8Array]> => [path, await counted(files + name, () => {})])),
+  );
+  const downloading = reading.then(async ({ first }) => {
+    const all = Object.values(first).reduce((sum, size) => sum + size, 0);
     let done = 0;
     const one = async (name: string) => [name, await counted(urlOf(name), (bytes) => loaded((done += bytes) / all))] as const;
-    return { start, packs: new Map(await Promise.all(Object.keys(start.first).map(one))) };
-  })();
-  const [python, { start, packs }] = await Promise.all([starting, downloading]);
+    return new Map(await Promise.all(from ? [] : Object.keys(first).map(one)));
+  });
+  const [interpreter, start, fetchedPacks] = await Promise.all([Interpreter.start(`${files}pyodide/`, native, from), reading, downloading, native]);
+  const { python } = interpreter;
   const wanted = new Set(start.later);
-  const install = python.runPython(`${start.loader}\ninstall_from_javascript`) as (contents: string, fetch: (name: string) => Uint8Array) => void;
-  install(start.contents, (name) => {
-    const pack = packs.get(name) ?? fetchedNow(urlOf(name), missing);
-    packs.delete(name);
+  const fetchPack = (name: string) => {
+    const pack = fetchedPacks.get(name) ?? fetchedNow(urlOf(name), missing);
+    fetchedPacks.delete(name);
     wanted.delete(name);
     return pack;
-  });
+  };
+  if (!from) python.globals.set('packs', python.runPython(`${start.loader}\ninstall_from_javascript`)(start.contents, fetchPack));
+  const packs = python.globals.get('packs') as Packs;
+  packs.connect(fetchPack);
+  python.pyimport(SERVER);
+  packs.forget_imported();
+  const snapshot = () => {
+    packs.connect(undefined);
+    try {
+      return interpreter.snapshot();
+    } catch (error) {
+      return void console.warn('The next visit will start slowly.', error);
+    } finally {
+      packs.connect(fetchPack);
+    }
+  };
   // A page on plain HTTP has no service worker that would keep them. After a failure, the import fetches the pack.
-  const keep = (name: string) => counted(urlOf(name), () => {}).then((pack) => packs.set(name, pack), () => {});
-  return { python, settings: start.settings, fetchRest: () => void setTimeout(() => wanted.forEach(keep), LATER_MS) };
+  const keep = (name: string) => counted(urlOf(name), () => {}).then((pack) => fetchedPacks.set(name, pack), () => {});
+  return { python, settings: start.settings, snapshot, fetchRest: () => void setTimeout(() => wanted.forEach(keep), LATER_MS) };
 }

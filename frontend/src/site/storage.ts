@@ -1,18 +1,7 @@
 /** The data folder of a static site, in the browser's database. Only the tab that has opened it last may write. */
+import { ended, openDatabase, result } from './database';
 
 const [FILES, OWNER] = ['files', 'owner'];
-
-const result = <T>(request: IDBRequest<T>) =>
-  new Promise<T>((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
-  });
-
-const ended = (transaction: IDBTransaction) =>
-  new Promise<void>((resolve, reject) => {
-    transaction.oncomplete = () => resolve();
-    transaction.onabort = () => reject(transaction.error);
-  });
 
 export class KeptFiles {
   private readonly token = crypto.getRandomValues(new Uint32Array(2)).join();
@@ -22,9 +11,7 @@ export class KeptFiles {
   private constructor(private readonly database: IDBDatabase) {}
 
   static async open(name: string): Promise<KeptFiles> {
-    const request = indexedDB.open(name, 1);
-    request.onupgradeneeded = () => [FILES, OWNER].forEach((store) => request.result.createObjectStore(store));
-    return new KeptFiles(await result(request));
+    return new KeptFiles(await openDatabase(name, [FILES, OWNER]));
   }
 
   /** All files by their paths. From now on they belong to this tab. */

@@ -1,8 +1,9 @@
 /** The Web Worker of a static site: it runs Orrery's server (`orrery.in_browser`), and keeps its files. */
-import type { PyodideAPI } from 'pyodide';
 import type { PyProxy } from 'pyodide/ffi';
+import { writeFiles } from './interpreter';
 import { channelName, type FromWorker, type SiteState, type ToWorker } from './messages';
-import { startPython } from './python';
+import { SERVER, startPython, type Python } from './python';
+import { KeptSnapshot, type Snapshot } from './snapshot';
 import { KeptFiles } from './storage';
 
 interface BrowserServer {
@@ -22,6 +23,7 @@ const folderOf = (student: string) => (student ? `/data-${student}` : '/data');
 
 let server: BrowserServer | null = null;
 let desk: BroadcastChannel | null = null;
+let snapshots: KeptSnapshot | null = null;
 const early: ToWorker[] = [];
 
 function tell(message: FromWorker): void {
@@ -49,11 +51,12 @@ function take(message: ToWorker): void {
 
 function fail(error: unknown): void {
   console.error(error);
-  stop({ phase: 'failed', reason: reasonOf(error) });
+  server = null;
+  void Promise.resolve(snapshots?.replace(undefined)).then(() => stop({ phase: 'failed', reason: reasonOf(error) }));
 }
 
-/** Null if the browser keeps nothing for this page. */
-async function restore(python: PyodideAPI, storage: string, student: string): Promise<KeptFiles | null> {
+/** The data folder's files of the last visit. Null if the browser keeps nothing for this page. */
+async function lastVisit(storage: string, student: string): Promise<{ kept: KeptFiles; files: Snapshot['files'] } | null> {
   let kept: KeptFiles;
   try {
     kept = await KeptFiles.open(storage);
@@ -64,11 +67,7 @@ async function restore(python: PyodideAPI, storage: string, student: string): Pr
   const files = await kept.take();
   const others = files.filter(([path]) => !path.startsWith(`${folderOf(student)}/`));
   if (others.length > 0) await kept.save(others.map(([path]) => [path, undefined]));
-  for (const [path, contents] of files.filter((file) => !others.includes(file))) {
-    python.FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
-    python.FS.writeFile(path, contents);
-  }
-  return kept;
+  return { kept, files: files.filter((file) => !others.includes(file)) };
 }
 
 async function keepSaving(kept: KeptFiles, from: BrowserServer): Promise<void> {
@@ -82,19 +81,33 @@ async function keepSaving(kept: KeptFiles, from: BrowserServer): Promise<void> {
       problem = '';
     } catch (error) {
       problem = reasonOf(error);
+      await snapshots?.replace(undefined); // the run needs the space more
     }
     if (problem !== before) tell({ kind: 'unsaved', reason: problem });
   }
 }
 
-async function start(files: string, storage: string | null, student: string): Promise<void> {
+/** Python with the `data` folder and a booted cluster, which is kept for the next visit if it is new. */
+async function prepare(files: string, data: Snapshot['files'], student: string, from?: Snapshot): Promise<Python> {
   let percent = -1;
-  const { python, settings, fetchRest } = await startPython(files, (share) => {
-    if (percent !== (percent = Math.floor(share * 100))) tellState({ phase: 'loading', share });
-  }, (reason) => tell({ kind: 'missing', reason }));
-  tellState({ phase: 'starting' });
-  const kept = storage === null ? null : await restore(python, storage, student);
-  const made = python.pyimport('orrery.in_browser.server').BrowserServer(settings, folderOf(student), {
+  const loaded = (share: number) => {
+    if (percent !== (percent = Math.floor(share * 100))) tellState(share < 1 ? { phase: 'loading', share } : { phase: 'starting' });
+  };
+  if (from) tellState({ phase: 'starting' });
+  const started = await startPython(files, loaded, (reason) => tell({ kind: 'missing', reason }), from);
+  writeFiles(started.python.FS, data);
+  const hasBooted = !student && started.python.pyimport(SERVER).boot_ahead(started.settings, folderOf(student));
+  if (snapshots && (hasBooted || !from)) void snapshots.replace(started.snapshot());
+  return started;
+}
+
+async function start(files: string, storage: string | null, student: string): Promise<void> {
+  const last = storage === null ? null : await lastVisit(storage, student);
+  if (storage !== null && last) snapshots = new KeptSnapshot(storage, files);
+  const [data, snapshot] = [last?.files ?? [], await snapshots?.take()];
+  const restored = snapshot && (await prepare(files, data, student, snapshot).catch((error) => console.warn('Python starts anew.', error)));
+  const { python, settings, fetchRest } = restored ?? (await prepare(files, data, student));
+  const made = python.pyimport(SERVER).BrowserServer(settings, folderOf(student), {
     restoring: (share: number) => tellState({ phase: 'restoring', share }),
     reply: (id: string, status: number, headers: string, body: PyProxy) => tell({ kind: 'reply', id, status, headers: JSON.parse(headers), body: body.toJs() }),
     text: (id: string, text: string) => tell({ kind: 'text', id, text }),
@@ -107,7 +120,8 @@ async function start(files: string, storage: string | null, student: string): Pr
   tellState({ phase: 'live' });
   early.splice(0).forEach(take);
   fetchRest();
-  if (kept) await keepSaving(kept, made);
+  void snapshots?.confirm();
+  if (last) await keepSaving(last.kept, made);
 }
 
 onmessage = ({ data }: MessageEvent<ToWorker>) => take(data);
