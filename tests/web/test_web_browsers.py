@@ -102,7 +102,6 @@ def labels_in(member: Member, branch: str) -> str:
     return member.http.get("/api/object", params={"resource": "nodes", "name": "cp-1", "branch": branch}).text
 
 
-@pytest.mark.long
 def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(server, presenter, tmp_path):
     async def work():
         student = Member(server)
@@ -194,12 +193,17 @@ def test_a_page_that_is_away_gets_the_lesson_and_the_branches_but_no_run(server,
         assert json.loads(socket.recv(30))["branches"][0]["name"] == "today"
 
 
-def test_a_check_that_raises_does_not_end_the_server():
+@pytest.mark.parametrize(("failures", "check"), [(1, ""), (2, "differs")])
+def test_a_check_that_raises_is_repeated_once_and_does_not_end_the_server(failures, check):
+    left, solved = [KeyError("planted")] * failures, AttemptProgress.model_construct(passed_at=(1, 1))
+
     async def replayed(attempt):
-        raise KeyError("planted")
+        if left:
+            raise left.pop()
+        return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=solved)
 
     noted = []
     attempt = SimpleNamespace(key="key", label=SimpleNamespace(number=1), progress=AttemptProgress(), note=noted.append)
     desk = SimpleNamespace(replayed=replayed, attempts={"key": attempt}, in_browsers=True)
     asyncio.run(BrowserAttempts(None, desk)._check(attempt))
-    assert (attempt.check, noted) == ("differs", [AttemptProgress()])
+    assert (attempt.check, noted) == (check, [AttemptProgress() if check else solved])

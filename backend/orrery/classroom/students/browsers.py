@@ -21,6 +21,7 @@ from orrery.records.browser_work import AttemptReportRequest, BrowserTask
 from orrery.run.documents import first_error, new_run
 
 LOOK_S = 1.0
+REPLAYS = 2  # of one attempt at most: a process may end without the fault of its inputs
 ELSEWHERE = localized(
     "this exercise now continues in another browser or on the server: open it again to bring it here",
     "이 실습은 지금 다른 브라우저나 서버에서 이어지고 있습니다. 여기로 가져오려면 다시 여세요.",
@@ -95,17 +96,23 @@ class BrowserAttempts:
 
     async def _check(self, attempt: KeptAttempt) -> None:
         claimed = attempt.progress
-        try:
-            run = await self._desk.replayed(attempt)
-            run.process.end()
-            found = run.progress
-        except Exception as error:  # no student's inputs may end the server
-            if self._desk.attempts.get(attempt.key) is attempt:
-                log.warning("The attempt of student %d cannot be repeated: %s.", attempt.label.number, error)
-            found = AttemptProgress(help=claimed.help)
+        found = await self._replayed(attempt) or AttemptProgress(help=claimed.help)
         if attempt.progress is claimed:
             attempt.check = "differs" if found.passed_at is None else ""
             attempt.note(found)
+
+    async def _replayed(self, attempt: KeptAttempt) -> AttemptProgress | None:
+        for _ in range(REPLAYS):
+            try:
+                run = await self._desk.replayed(attempt)
+            except Exception as error:  # no student's inputs may end the server
+                if self._desk.attempts.get(attempt.key) is not attempt:
+                    break
+                log.warning("The attempt of student %d cannot be repeated: %s.", attempt.label.number, error)
+            else:
+                run.process.end()
+                return run.progress
+        return None
 
     async def _take_over(
         self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt, progress: AttemptProgress
