@@ -57,6 +57,9 @@ def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
     ]
     assert "another release of Orrery (0.0.1)" in rows[1][-1]
 
+    assert orrery(["grade", "absent.json", "--lesson", "lesson.yaml"]) == 1
+    assert "Wrote grades-2.csv." in capsys.readouterr().out and (tmp_path / "grades.csv").read_bytes() == data
+
 
 @pytest.mark.long
 def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):

@@ -1,5 +1,6 @@
 """`orrery grade`."""
 
+from itertools import chain, count
 from pathlib import Path
 
 import click
@@ -12,10 +13,11 @@ from orrery.cli.progress import Progress
 @click.argument("files", nargs=-1, required=True)
 @click.option("--lesson", type=click.Path(path_type=Path),
               help="The lesson or exercise that was set. Without it: all exercises that come with Orrery.")
-@click.option("--csv", "csv_file", type=click.Path(path_type=Path, dir_okay=False), default="grades.csv",
-              show_default=True, help="Where to write a column for each goal, and the hints used.")
+@click.option("--csv", "csv_file", type=click.Path(path_type=Path, dir_okay=False),
+              help="Where to write a column for each goal, and the hints used. Without it: a new file, grades.csv or "
+                   "grades-2.csv and so on.")
 @ray_option("Grade on all CPUs of the Ray cluster at this address.")
-def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: str | None) -> int:
+def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path | None, ray: str | None) -> int:
     """Grade hand-ins: files, links, or files that contain a link.
 
     Each student's actions are repeated on the lesson's own start and goals, so results that a file claims earn nothing.
@@ -35,7 +37,7 @@ def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: st
         raise click.ClickException(f"{lesson}: {error}.") from None
     if not found:
         raise click.ClickException(f"{lesson} has no exercises: name the lesson that was set.")
-    if not csv_file.parent.is_dir():
+    if csv_file is not None and not csv_file.parent.is_dir():
         raise click.ClickException(f"--csv {csv_file}: its folder does not exist.")
     exercises = {each.id: each for each in found}
     graded = [grades.read_source(each) for each in files]
@@ -45,6 +47,12 @@ def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path, ray: st
     with Progress() as progress:
         grades.grade_all(graded, exercises, ClusterExecutor(ray) if ray else None, campaign.cores(), progress)
     click.echo("\n".join(grades.table(graded, exercises)))
+    csv_file = csv_file or _new_file()
     csv_file.write_bytes(spreadsheet(grades.csv_rows(graded, exercises)))
     click.echo(f"Wrote {csv_file}.")
     return int(any(each.has_problem for each in graded))
+
+
+def _new_file() -> Path:
+    names = chain(["grades.csv"], (f"grades-{number}.csv" for number in count(2)))
+    return next(path for path in map(Path, names) if not path.exists())
