@@ -38,12 +38,14 @@ def _texts(found: Distribution) -> list[str]:
 
 
 def _of_pyodide(parts: SiteParts) -> str:
-    """Its package has no file with the texts. That of Python comes from this machine's Python, if it has one."""
+    """Its package has no file with the texts. They come from this machine, if it has them: Python's from Python, and
+    Mozilla's from orjson, which has the same licence."""
+    mozilla = next((text for text in _texts(distribution("orjson")) if text.startswith("Mozilla Public License")), "")
     python = Path(sysconfig.get_path("stdlib"), "LICENSE.txt")
     package = json.loads((parts.pyodide / "package.json").read_text())
     return (
         f"## Pyodide {package['version']}\n\n{package['license']}: https://mozilla.org/MPL/2.0/\n"
-        f"Its source is at {package['homepage']}.\n\n"
+        f"Its source is at {package['homepage']}.\n\n{mozilla}\n\n"
         "It contains Emscripten's runtime and C library (https://github.com/emscripten-core/emscripten/blob/main/"
         "LICENSE), and Python with the libraries that it incorporates (https://docs.python.org/3/license.html).\n\n"
         f"{python.read_text(encoding='utf-8', errors='replace') if python.is_file() else ''}"
