@@ -11,7 +11,6 @@ from orrery.cli import grades
 from orrery.cli.application import run as orrery
 from orrery.exercises.checking import prepared
 from orrery.exercises.hand_in import HandIn, handed_attempt
-from orrery.lessons.spreadsheet import spreadsheet
 from orrery.run.documents import to_code, to_text
 
 
@@ -85,17 +84,6 @@ def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):
     assert [row[2] for row in rows] == ["3", "0", "3", "3", "0"]
     assert not rows[0][-1] and "no points" in rows[1][-1] and "'Mock'" in rows[2][-1] and "sitting 2" in rows[2][-1]
     assert orrery(["grade", "own", "--lesson", "quiz.yaml"]) == 0
-
-
-def test_names_that_excel_would_convert_stay_text():
-    converted, kept = ("20261234", "1-2", "1E5", "TRUE", "Mar 3", "3월 4일", "50%"), ("group 3", "3조", "e", "a1")
-    assert [grades.as_text(name) for name in (*converted, *kept)] == [*(f"'{name}" for name in converted), *kept]
-
-
-def test_times_errors_and_wide_formulas_stay_text_and_syllables_whole():
-    converted = ("오전 9:00", "9시 30분", "9:00 PM", "1-Mar", "#N/A", "\uff1d1+1")
-    cells = spreadsheet([map(grades.as_text, (*converted, "\u1100\u1175\u11b7\x1b1"))]).decode("utf-8-sig")
-    assert cells.strip().split(",") == [*(f"'{name}" for name in converted), "김 1"]
 
 
 def test_a_hand_in_from_a_korean_windows_and_a_later_release_is_read(tmp_path):

@@ -6,7 +6,7 @@ from pydantic import BaseModel
 
 from orrery.kernel import localized
 from orrery.lessons.format import Prediction, in_both
-from orrery.lessons.spreadsheet import spreadsheet
+from orrery.lessons.spreadsheet import Verbatim, spreadsheet
 from orrery.records.base import Words
 
 MAX_VOTERS = 2_000
@@ -77,4 +77,4 @@ def as_csv(rows: Iterable[ResultRow], language: str) -> bytes:
     def cell(value: Words | str | int) -> str | int:
         return (value.ko if language == "ko" else value.en) if isinstance(value, Words) else value
 
-    return spreadsheet([HEADS, *(map(cell, row) for row in rows)])
+    return spreadsheet([HEADS, *((Verbatim(began), *map(cell, others)) for began, *others in rows)])

@@ -1,6 +1,5 @@
 """Grades hand-ins, each attempt in a process of its own, and lists the results."""
 
-import re
 import time
 import unicodedata
 from collections.abc import Iterator, Sequence
@@ -16,17 +15,12 @@ from orrery.exercises.grading import Grade, grade
 from orrery.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
 from orrery.host.collector import collect_rarely
 from orrery.lessons.format import Exercise, Lesson, in_both
+from orrery.lessons.spreadsheet import printable
 from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 
 _KOREAN_WINDOWS = "cp949"  # what its programs save as "ANSI"
-_MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
-# What Excel would read as a number, a date, a time, a truth value or an error.
-_NOT_TEXT = re.compile(
-    r"(?i)[\d\s.,:/%$₩()e-]*\d[\d\s.,:/%()-]*|true|false|[a-z]{3,9}[ -]?\d{1,4}|[\d\s년월일]+|#[a-z/0]+[!?]?"
-    rf"|\d+[ -]?({'|'.join(_MONTHS)})[a-z]*[\d -]*|(오전|오후)? ?\d[\d\s:시분초]*(am|pm|오전|오후)?"
-)
 
 
 @dataclass(slots=True)
@@ -85,7 +79,7 @@ def check_exam(file: GradedFile, exam: Lesson) -> None:
         file.hand_in = hand_in.model_copy(update={"attempts": ()})
         file.notes.append("no points: it has practice, not an exam; ask for the hand-in from the exam's own page")
     elif file.is_other_work:
-        file.notes.append(f"from another exam: '{_printable(hand_in.exam[:100])}'")
+        file.notes.append(f"from another exam: '{printable(hand_in.exam[:100])}'")
     if hand_in.sitting > 1:
         file.notes.append(f"from sitting {hand_in.sitting}: the student has taken this exam before")
 
@@ -153,11 +147,11 @@ def table(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Iterat
     for file in files:
         points = [str(file.points(name)) if name in file.grades else "-" for name in begun]
         sums = [str(file.points()), str(file.hints)] if file.hand_in is not None else ["-", "-"]
-        rows.append([_printable(file.name) or "-", *points, *sums, _printable(file.source)])
+        rows.append([printable(file.name) or "-", *points, *sums, printable(file.source)])
     widths = [max(map(_width, column)) for column in zip(*rows, strict=True)]
     for row in rows:
         yield "  ".join(cell + " " * (width - _width(cell)) for cell, width in zip(row, widths, strict=True)).rstrip()
-    yield from (_printable(f"{file.source}: {note}.") for file in files for note in file.notes)
+    yield from (printable(f"{file.source}: {note}.") for file in files for note in file.notes)
 
 
 def csv_rows(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Iterator[list[str | int]]:
@@ -171,18 +165,7 @@ def csv_rows(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Ite
             points = ["" if each is None else each for each in found.goals]
             cells += [*points, found.hints] if found.goals else [""] * (len(exercise.goals) + 1)
         sums: list[str | int] = [file.points(), file.hints] if file.hand_in is not None else ["", ""]
-        yield [as_text(file.name), as_text(file.source), *sums, *cells, "; ".join(file.notes)]
-
-
-def as_text(name: str) -> str:
-    name = _printable(name)
-    is_word = name[:3].isalpha() and name.isascii() and not name.lower().startswith((*_MONTHS, "true", "false"))
-    return f"'{name}" if _NOT_TEXT.fullmatch(name) and not is_word else name
-
-
-def _printable(text: str) -> str:
-    """macOS splits the syllables of a Korean file name into letters, which Windows shows one by one."""
-    return "".join(each if each.isprintable() else " " for each in unicodedata.normalize("NFC", text))
+        yield [file.name, file.source, *sums, *cells, "; ".join(file.notes)]
 
 
 def _width(text: str) -> int:

@@ -41,7 +41,7 @@ class HandIn(Model):
     """Keys that a later release has added are left out.
 
     `exam`: its title; "" for practice. `sitting`: 1 for the student's first. `runs_on_s`: what was left of the time
-    that clusters run on after the exam's end.
+    that clusters run on after the exam's end. `student_id`: as the class list has it; "" without one.
     """
 
     model_config = ConfigDict(extra="ignore")
@@ -49,6 +49,7 @@ class HandIn(Model):
     orrery: Literal["hand-in/1"]
     version: str = Field(default_factory=release, max_length=100)
     name: str = Field(max_length=100)
+    student_id: str = Field("", max_length=100)
     exam: str = ""
     sitting: int = Field(0, ge=0, lt=2**31)
     runs_on_s: int = Field(0, ge=0, le=RUNS_ON_S)
