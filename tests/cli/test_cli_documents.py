@@ -141,6 +141,7 @@ TEXTS: dict[str, tuple[str, Callable[[str], Any]]] = {
 SAVED: dict[str, Callable[[str], bytes]] = {
     "UTF-8 with a byte-order mark": lambda text: text.encode("utf-8-sig"),
     "UTF-16, as PowerShell writes": lambda text: text.encode("utf-16"),
+    "CP949, as Korean Windows programs write": lambda text: text.encode("cp949"),
     "UTF-16 without a byte-order mark": lambda text: text.encode("utf-16-be"),
 }
 COPIED: dict[str, Callable[[str], str]] = {
@@ -191,7 +192,7 @@ def test_a_file_is_read_the_same_however_it_was_saved_or_copied(
     for name, data in variants.items():
         file.write_bytes(data)
         assert read(file, capsys) == wanted, name
-    file.write_bytes(text.encode("cp949"))
+    file.write_bytes(text.encode("ascii", "ignore") + "# don’t\n".encode("cp1252"))  # in CP949 a rare syllable
     with pytest.raises(Exception, match=r"line \d+ is not UTF-8"):
         read(file, capsys)
 

@@ -79,6 +79,21 @@ def test_a_file_from_windows_is_read_like_a_clean_one(tmp_path: Path, encoding: 
     assert load(tmp_path / "a.yaml") == load(EXAMPLE)
 
 
+def test_a_lesson_and_the_files_that_it_names_may_be_in_cp949(tmp_path: Path) -> None:
+    files = {
+        "a.yaml": HEAD + "  - {say: 똠얌꿍 가게, start: {cluster: c.yaml}, do: [apply: o.yaml]}\n  - exercise: e.yaml\n",
+        "c.yaml": "# 클러스터\napiVersion: orrery.dev/v1\nkind: Cluster\n",
+        "o.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: 설정}}",
+        "e.yaml": "{id: a, title: 실습, task: 고치세요, goals: [{id: a, text: 목표, check: 'true'}]}",
+    }
+    lessons = []
+    for encoding in ("utf-8", "cp949"):
+        for name, text in files.items():
+            (tmp_path / name).write_text(text, encoding)
+        lessons.append(load(tmp_path / "a.yaml"))
+    assert lessons[0] == lessons[1]
+
+
 def test_a_text_with_one_language_is_shown_in_both_and_stays_as_it_is() -> None:
     (caption,) = Outline(read(HEAD + "  - say: {ko: '<b>{x}</b> ${{ 1 }}'}\n").lesson).captions
     assert caption.text == in_both("<b>{x}</b> ${{ 1 }}")

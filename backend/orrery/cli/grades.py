@@ -20,7 +20,6 @@ from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 
-_KOREAN_WINDOWS = "cp949"  # what its programs save as "ANSI"
 
 
 @dataclass(slots=True)
@@ -59,7 +58,7 @@ def read_source(source: str) -> GradedFile:
     is_link = "#/hand-in/" in source
     found = GradedFile(f"{source[:40]}…" if is_link else source)
     try:
-        found.hand_in = read_hand_in(source if is_link else read_text(Path(source), MAX_TEXT, _KOREAN_WINDOWS))
+        found.hand_in = read_hand_in(source if is_link else read_text(Path(source), MAX_TEXT))
     except OSError as error:
         found.notes.append(f"it cannot be read: {error.strerror}")
     except ValueError as error:

@@ -14,11 +14,10 @@ test('reads the same text from UTF-8 and UTF-16 files', async () => {
   for (const file of files) expect(await readTextFile(file)).toBe(TEXT);
 });
 
-test('rejects a file in a Windows code page', async () => {
-  expect(await readTextFile(new Blob([new Uint8Array([0x6e, 0x3a, 0x20, 0xbc, 0xf6, 0xbe, 0xf7])]))).toBeUndefined();
+test('reads a file in the code page of a Korean Windows', async () => {
+  expect(await readTextFile(new Blob(['name: ', new Uint8Array([0xbc, 0xf6, 0xbe, 0xf7]), '\n']))).toBe(TEXT);
 });
 
-test('reads another encoding only where it is asked for', async () => {
-  const korean = new Blob([new Uint8Array([0xbc, 0xf6, 0xbe, 0xf7])]);
-  expect([await readTextFile(korean), await readTextFile(korean, 'euc-kr')]).toEqual([undefined, '수업']);
+test('does not take a Western code page for the Korean one', async () => {
+  expect(await readTextFile(new Blob(['don', new Uint8Array([0x92]), 't']))).toBeUndefined();
 });

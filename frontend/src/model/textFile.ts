@@ -1,7 +1,19 @@
-/** Reads the text of a file as people save it: UTF-8, or UTF-16 as Windows does. Undefined if it is neither, nor in the encoding `otherwise`. */
-export async function readTextFile(file: Blob, otherwise?: string): Promise<string | undefined> {
+/** Reads the text of a file as people save it: UTF-8, or UTF-16 or CP949 as Windows does; else undefined. Python has the same rule in `encoding/text.py`. */
+export async function readTextFile(file: Blob): Promise<string | undefined> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return decoded(bytes, encodingOf(bytes)) ?? (otherwise && decoded(bytes, otherwise));
+  const encoding = encodingOf(bytes);
+  return decoded(bytes, encoding) ?? (encoding === 'utf-8' && looksKorean(bytes) ? decoded(bytes, CP949) : undefined);
+}
+
+const CP949 = 'euc-kr'; // its name in browsers
+
+/** A Western text can be valid CP949 too, but its characters are then rare syllables, with a byte below A1. */
+function looksKorean(bytes: Uint8Array): boolean {
+  let common = 0;
+  for (let at = 0; at < bytes.length - 1; at++) {
+    if (bytes[at]! >= 0x80) common += Math.min(bytes[at]!, bytes[++at]!) >= 0xa1 ? 1 : -1;
+  }
+  return common > 0;
 }
 
 function decoded(bytes: Uint8Array, encoding: string): string | undefined {

@@ -25,7 +25,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orrery.kernel import localized
-from orrery.machinery.encoding.text import NotText, decoded
+from orrery.machinery.encoding.text import NotText, unicode_text
 from orrery.machinery.yaml import MAX_DEPTH, MAX_NODES, Located, ParseError, locate_yaml, parse_json
 
 __all__ = ["DocumentError", "Located", "locate_documents", "read_document", "read_documents", "read_json"]
@@ -123,7 +123,7 @@ def _cleaned(text: str | bytes) -> str:
     """The text without what editors, chats and web pages added to it; every line keeps its number."""
     if isinstance(text, bytes):
         try:
-            text = decoded(text)
+            text = unicode_text(text)
         except NotText as error:
             raise DocumentError(str(error)) from None
     if "```" in text:

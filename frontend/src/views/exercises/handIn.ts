@@ -21,7 +21,7 @@ export async function isHandIn(file: Blob): Promise<boolean> {
 }
 
 export async function offerHandIn(file: File): Promise<void> {
-  const text = file.size > MOST_BYTES ? undefined : await readTextFile(file, 'euc-kr'); // as Notepad saves it in Korea
+  const text = file.size > MOST_BYTES ? undefined : await readTextFile(file);
   if (!text) return toasts.say(t('exercise.unreadable', { name: file.name }), true);
   exercise.offered = text;
   route.set({ view: 'exercises', choice: null });
