@@ -1,10 +1,6 @@
 """A class behind a real nginx with TLS and a path, set up by the recipe of docs/guides/proxy.md."""
 
-import os
 import shlex
-import shutil
-import socket
-import subprocess
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
@@ -15,11 +11,11 @@ from browser_stage import ARTIFACTS, Stage
 from live_server import ROOT, LiveServer
 from manual import BLOCK
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
+from real_nginx import NGINX, running_nginx
 
 from orrery.bench.ports import free_port
 from orrery.web.pki import credentials
 
-NGINX = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
 RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))
 pytestmark = [pytest.mark.long, pytest.mark.skipif(NGINX is None, reason="needs nginx: apt-get install nginx")]
@@ -36,24 +32,8 @@ def nginx(folder: Path, port: int, server: LiveServer, *, removes_path: bool) ->
     }.items():
         assert recipe.count(old) == 1
         recipe = recipe.replace(old, str(new))
-    kinds = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
-    paths = "".join(f"{kind}_temp_path {folder}/{kind};" for kind in kinds)
-    (folder / "nginx.conf").write_text(
-        f"daemon off; master_process off; pid {folder}/pid; events {{}} http {{ access_log off; {paths} {recipe} }}"
-    )
-    process = subprocess.Popen([str(NGINX), "-e", "stderr", "-c", folder / "nginx.conf"])
-
-    def listens() -> bool:
-        assert process.poll() is None
-        with socket.socket() as probe:
-            return probe.connect_ex(("127.0.0.1", port)) == 0
-
-    try:
-        classroom.until(listens)
+    with running_nginx(folder, port, recipe):
         yield
-    finally:
-        process.terminate()
-        process.wait(30)
 
 
 def arrive(page: Page, step: int) -> None:
