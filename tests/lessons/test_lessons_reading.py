@@ -81,7 +81,7 @@ def test_a_file_from_windows_is_read_like_a_clean_one(tmp_path: Path, encoding: 
 
 def test_a_lesson_and_the_files_that_it_names_may_be_in_cp949(tmp_path: Path) -> None:
     files = {
-        "a.yaml": HEAD + "  - {say: 똠얌꿍 가게, start: {cluster: c.yaml}, do: [apply: o.yaml]}\n  - exercise: e.yaml\n",
+        "a.yaml": HEAD + "  - {say: 똠얌꿍, start: {cluster: c.yaml}, do: [apply: o.yaml]}\n  - exercise: e.yaml\n",
         "c.yaml": "# 클러스터\napiVersion: orrery.dev/v1\nkind: Cluster\n",
         "o.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: 설정}}",
         "e.yaml": "{id: a, title: 실습, task: 고치세요, goals: [{id: a, text: 목표, check: 'true'}]}",

@@ -155,7 +155,7 @@ def test_every_command_reads_each_flag_that_it_declares(monkeypatch: pytest.Monk
         verb.name: [f.name for f in verb.flags if not (f.harmless or f.fixed or f.name in reading.by_verb[verb.name])]
         for verb in all_verbs() if verb.name not in ALWAYS_FAIL
     }
-    unread["kubectl"] = [flag.name for flag in GLOBAL if not (flag.fixed or flag.name in reading.by_verb[""])]
+    unread["kubectl"] = [flag.name for flag in GLOBAL if not (flag.harmless or flag.name in reading.by_verb[""])]
     shared = command.syntax_of("").names
     tables = {
         "etcdctl": {name: command.syntax_of(name) for name in command.COMMANDS}, "txn": txns.OPERATIONS,
@@ -181,7 +181,7 @@ def terminal() -> TerminalClient:
 @pytest.mark.parametrize(("line", "said"), [
     ("kubectl apply --prune -f x", "error: flag --prune is not simulated"),
     ("kubectl delete pod x -i", "error: flag -i is not simulated"),
-    ("kubectl get pods -v=6", "error: flag --v=6 is not simulated"),
+    ("kubectl get pods --server-print=false", "error: flag --server-print=false is not simulated"),
     ("kubectl plugin list", "kubectl plugin is not simulated"),
     ("kubectl get pods -o jsonpath-file=x", "jsonpath-file is not simulated"),
     ("kubectl get pods --prune", "error: unknown flag: --prune\nSee 'kubectl get --help' for usage."),
@@ -190,7 +190,7 @@ def terminal() -> TerminalClient:
     ("kubectl cordon worker-1 -o yaml", "unknown shorthand flag: 'o' in -o"),
     ("kubectl replace -f x more", "Unexpected args: [more]"),
     ("etcdctl put a b --prefix", "Error: unknown flag: --prefix"),
-    ("etcdctl watch a --progress-notify", "Error: flag --progress-notify is not simulated"),
+    ("etcdctl watch a --interactive", "Error: flag --interactive is not simulated"),
     ("etcdctl watch a -- echo", "is not simulated"),
     ("etcdctl member list -w json --hex", "is not simulated"),
     ("etcdctl check perf", "is not simulated"),

@@ -21,7 +21,7 @@ def test_what_is_typed_has_its_effect_or_is_refused() -> None:
     for line, said in (
         ("ssh bob@cp-2 id", "as bob is not simulated"), ("ssh -l bob cp-2", "as bob"), ("scp a bob@cp-2:", "as bob"),
         ("ssh -p 2222 cp-2", "port 2222"), ("ssh -o ProxyJump=cp-3 cp-2", "ProxyJump"),
-        ("echo a >/dev/full", "No space left"), ("etcdctl --debug get b", "flag --debug is not simulated"),
+        ("echo a >/dev/full", "No space left"), ("etcdctl --insecure-discovery get b", "is not simulated"),
         ("etcdctl --dial-timeout=banana get b", 'invalid argument "banana"'),
         ("etcdctl --endpoints=http://127.0.0.1:2379 get b", "error reading server preface"),
     ):

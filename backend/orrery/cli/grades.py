@@ -21,7 +21,6 @@ from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 
 
-
 @dataclass(slots=True)
 class GradedFile:
     """`grades`: by exercise. `hand_in`: None if the file cannot be read. `is_other_work`: it is not from the exam

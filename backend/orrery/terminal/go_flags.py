@@ -29,8 +29,8 @@ def duration_ns(options: ParsedOptions, name: str, otherwise: str) -> int:
 class GoSyntax(OptionSyntax):
     """`absent`: the real tool's flags that are not simulated. Any other flag is unknown to the real tool too."""
 
-    def __init__(self, options: str, *, harmless: str = "", absent: str = "") -> None:
-        super().__init__(f"-h|--help {options}", harmless=harmless)
+    def __init__(self, options: str, *, harmless: str = "", diagnostics: str = "", absent: str = "") -> None:
+        super().__init__(f"-h|--help {options}", harmless=harmless, diagnostics=diagnostics)
         self._absent = absent.replace("|", " ").split()
 
     def command(self, words: Sequence[str], switches: Sequence[str] = ()) -> tuple[str, list[str]]:

@@ -92,11 +92,11 @@ class HostSurroundings:
     def context(self, host: Host) -> Context:
         tools = _HostTools(_TABLE, TOOLBOX.runs_in, TOOLBOX.open_device, _HINT, self._converse, self._on_host)
         own = {name: self._own for name, command in self._state.commands.items() if command.run is not None}
+        ssh = tool("-l= -p= -o= -n", harmless="-t -T -q", diagnostics="-v", mixed=False, status=255)(self._ssh)
         context = Context(
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             _IMAGE, host.wall_ns, _no_client, tools=tools,
-            commands={**own, "ssh": tool("-l= -p= -o= -n", harmless="-t -T -q", mixed=False, status=255)(self._ssh)},
-            jobs=self._jobs_by_pid,
+            commands={**own, "ssh": ssh}, jobs=self._jobs_by_pid,
             directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,
         )
         describe_host(context, self._services, host)

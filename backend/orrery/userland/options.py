@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from orrery.machinery.expressions.automaton import Pattern, PatternTooComplex
@@ -12,6 +12,11 @@ from orrery.machinery.expressions.automaton import Pattern, PatternTooComplex
 
 class UsageError(ValueError):
     """A tool was called in a way that is wrong, or not simulated."""
+
+
+def missing_output(command: str, spelling: str) -> str:
+    """The line for an option that only adds diagnostics."""
+    return f"{command}: the extra output of {spelling} is not simulated\n"
 
 
 @dataclass(slots=True)
@@ -25,6 +30,12 @@ class ParsedOptions:
     order: list[tuple[str, str]] = field(default_factory=list)  # names and values, as they were given
     spellings: list[str] = field(default_factory=list)  # of the options, such as -n and --lines
     dashes_at: int = -1  # the number of arguments before `--`; -1 without one
+    diagnostics: dict[str, str] = field(default_factory=dict)  # the spellings of those that are on, by name
+
+    def report_diagnostics(self, err: Callable[[str], object], command: str = "") -> None:
+        """`err`: the standard error. `command`: the tool's name, if the words began with a subcommand."""
+        for spelling in self.diagnostics.values():
+            err(missing_output(command or self.command, spelling))
 
     def add(self, name: str, value: str) -> None:
         self.values.setdefault(name, []).append(value)
@@ -60,16 +71,20 @@ class OptionSyntax:
 
     `options` are separated by spaces, and the names of one by `|`; the last name is the one to ask for. `=` ends an
     option with a value, `[=]` one whose value can only follow `=`: "-i|--ignore-case -A|--after-context= --color[=]".
-    `harmless` options are accepted because the real tool would do the same without them here. `mixed`: options may
-    follow other arguments. `number`: the option that `-5` gives a value to.
+    `harmless` options are accepted because the real tool would do the same without them here. `diagnostics` only add
+    output that is not simulated: the tool runs, after `report_diagnostics`. `mixed`: options may follow other
+    arguments. `number`: the option that `-5` gives a value to.
     """
 
-    def __init__(self, options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "") -> None:
+    def __init__(
+        self, options: str = "", *, harmless: str = "", diagnostics: str = "", mixed: bool = True, number: str = ""
+    ) -> None:
         self._mixed, self._number = mixed, number
+        self._diagnostics = re.findall(r"-[\w-]+", diagnostics)
         self._listed = " ".join(option.partition("|")[0].rstrip("[=]") for option in options.split()) or "none"
         self.known: dict[str, tuple[str, str]] = {}  # by spelling: the name, and "=", "[=]" or ""
         self.names = [option.rpartition("|")[2].rstrip("[=]").lstrip("-") for option in options.split()]
-        for option in (*harmless.split(), *options.split()):
+        for option in (*harmless.split(), *diagnostics.split(), *options.split()):
             bare = option.removesuffix("[=]").removesuffix("=")
             self.known |= dict.fromkeys(bare.split("|"), (bare.rpartition("|")[2].lstrip("-"), option[len(bare):]))
         lengths = [len(spelling) for spelling in self.known if not spelling.startswith("--")]
@@ -122,6 +137,8 @@ class OptionSyntax:
             value = waiting.popleft()
         given.add(name, value or "")
         given.spellings.append(spelling)
+        if spelling in self._diagnostics and value not in ("0", "none"):
+            given.diagnostics[name] = spelling
 
 
 def pattern_of(text: str, flags: int = 0) -> Pattern:

@@ -33,7 +33,7 @@ _GLOBAL = (
 )
 _HARMLESS = "--dial-timeout= --keepalive-time= --keepalive-timeout="
 _ABSENT = (
-    "--debug -d|--discovery-srv --discovery-srv-name --insecure-discovery --max-request-bytes --max-recv-bytes "
+    "-d|--discovery-srv --discovery-srv-name --insecure-discovery --max-request-bytes --max-recv-bytes "
     "--auth-jwt-token"
 )
 _ABSENT_COMMANDS = ("check", "completion", "diagnosis", "downgrade", "options")
@@ -41,13 +41,14 @@ _WITHOUT_ARGUMENTS = ("txn", "alarm", "auth", "user list", "role list")
 
 
 class Subcommand(NamedTuple):
-    """`absent`: the flags of the real one that are not simulated."""
+    """`absent`: the flags of the real one that are not simulated. `diagnostics`: those that only add output."""
 
     run: Callable[[EtcdctlContext], Awaitable[int]]
     summary: str
     flags: str = ""
     outputs: tuple[str, ...] = (*_JSON, "fields")
     absent: str = ""
+    diagnostics: str = ""
 
 
 COMMANDS: Mapping[str, Subcommand] = {
@@ -66,7 +67,7 @@ COMMANDS: Mapping[str, Subcommand] = {
     ),
     "watch": Subcommand(
         watch.watch, "Watches events stream on keys or prefixes", "--prefix --prev-kv --rev=",
-        absent="-i|--interactive --progress-notify",
+        absent="-i|--interactive", diagnostics="--progress-notify",
     ),
     "txn": Subcommand(txns.txn, "Txn processes all the requests in one transaction", "-i|--interactive"),
     "compaction": Subcommand(keys.compaction, "Compacts the event history in etcd", "--physical", outputs=_ALL),
@@ -140,9 +141,12 @@ _GROUPS = tuple(dict.fromkeys(name.partition(" ")[0] for name in COMMANDS if " "
 
 def syntax_of(name: str) -> GoSyntax:
     """The flags of a subcommand; for any other name, those that all have."""
-    flags, absent = (COMMANDS[name].flags, COMMANDS[name].absent) if name in COMMANDS else ("", "")
+    own = COMMANDS.get(name)
+    flags, absent, diagnostics = (own.flags, own.absent, own.diagnostics) if own else ("", "", "")
     flags = flags or "--cluster" * (name == "endpoint")
-    return GoSyntax(f"{_GLOBAL} {flags}", harmless=_HARMLESS, absent=f"{_ABSENT} {absent}")
+    return GoSyntax(
+        f"{_GLOBAL} {flags}", harmless=_HARMLESS, diagnostics=f"--debug {diagnostics}", absent=f"{_ABSENT} {absent}"
+    )
 
 
 async def etcdctl(
@@ -161,6 +165,7 @@ async def etcdctl(
         return 0
     try:
         _check(name, options)
+        options.report_diagnostics(invocation.stderr)
         host = invocation.process.host
         context = EtcdctlContext(
             invocation, options, endpoints_of(options, host.name), options.rest, files or HostFiles(host), read_pem,
@@ -186,7 +191,7 @@ def _read(words: list[str], environment: Mapping[str, str]) -> tuple[str, Parsed
     """The subcommand, whose words may be cut short while they are unambiguous, and its flags. Raises UsageError."""
     path: list[str] = []
     while not path or " ".join(path) in _GROUPS:
-        word, words = syntax_of(" ".join(path)).command(words, switches=("--debug", "--insecure-discovery"))
+        word, words = syntax_of(" ".join(path)).command(words, switches=("--insecure-discovery",))
         if not word:
             break
         names = [name.split() for name in (*COMMANDS, *_ABSENT_COMMANDS, "help", "version")]
@@ -199,9 +204,10 @@ def _read(words: list[str], environment: Mapping[str, str]) -> tuple[str, Parsed
     if name in _ABSENT_COMMANDS:
         raise UsageError(f'command "{name}" is not simulated')
     options, everywhere = syntax_of(name).read(["etcdctl", *words]), syntax_of("")
-    variables = {f"ETCDCTL_{flag.upper().replace('-', '_')}": flag for flag in everywhere.names}
+    variables = {f"ETCDCTL_{flag.upper().replace('-', '_')}": flag for flag in (*everywhere.names, "debug")}
     inherited = [f"--{flag}={environment[key]}" for key, flag in variables.items() if environment.get(key)]
-    options.values = everywhere.read(["etcdctl", *inherited]).values | options.values
+    preset = everywhere.read(["etcdctl", *inherited])
+    options.values, options.diagnostics = preset.values | options.values, preset.diagnostics | options.diagnostics
     for flag in _HARMLESS.split():
         duration_ns(options, flag.strip("-="), "1s")
     return name, options

@@ -10,8 +10,7 @@ _CHANGING += "|annotate"
 _PRINTING = f"{_CHANGING}|create token|rollout (history|undo)|scale|certificate .*|auth (reconcile|whoami)|apply|wait"
 _PRINTING += "|config view"
 _FLAGS = {  # by a pattern for the names of commands
-    ".*": "--as-user-extra --cache-dir --disable-compression --kuberc --log-flush-frequency --match-server-version "
-          "--profile --profile-output --proxy-url --vmodule",
+    ".*": "--as-user-extra --cache-dir --disable-compression --kuberc --match-server-version --proxy-url",
     "(?!config set-credentials).*": "--password --username",
     f"{_CHANGING}|diff": "--field-manager",
     _PRINTING: "--template",
@@ -48,7 +47,7 @@ _FLAGS = {  # by a pattern for the names of commands
     "rollout history": "-o|--output",
     "run": "--cascade --detach-keys --force --grace-period -k|--kustomize --override-type -R|--recursive --timeout "
            "--wait",
-    "scale": "--resource-version --timeout",
+    "scale": "--resource-version",
     "set env": "--resolve",
     "set selector": "--resource-version",
     "top .*": "--show-swap",

@@ -20,7 +20,8 @@ Kind = Literal["string", "bool", "int", "duration", "strings", "array"]
 class Flag:
     """One flag. The values of ``strings`` are split at commas, those of an ``array`` are not; both may be repeated.
     ``without`` is the value of a flag that is given without one (None: it needs one). ``harmless``: real kubectl
-    gives the same result here without it. ``fixed``: only its default is simulated."""
+    gives the same result here without it. ``fixed``: only its default is simulated. ``diagnostic``: another
+    value only adds output, which is not simulated."""
 
     name: str
     default: Any
@@ -30,6 +31,7 @@ class Flag:
     without: str | None = None
     harmless: bool = False
     fixed: bool = False
+    diagnostic: bool = False
 
     @property
     def label(self) -> str:
@@ -69,6 +71,11 @@ class Flags:
             f"--{name}={str(each).lower() if isinstance(each, bool) else each}"
             for name, value in sorted(given.items()) for each in (value if isinstance(value, list) else [value])
         ]
+
+    def diagnostics(self) -> list[str]:
+        """The flags that ask for output which is not simulated."""
+        asking = (flag for flag in self._known.values() if flag.diagnostic and self[flag.name] != flag.default)
+        return [flag.label.partition(",")[0] for flag in asking]
 
     def imply(self, name: str, text: str) -> None:
         """Sets a flag that follows from another one."""
@@ -121,15 +128,19 @@ GLOBAL: tuple[Flag, ...] = (
     Flag("insecure-skip-tls-verify", False, "If true, the server's certificate will not be checked for validity. This "
          "will make your HTTPS connections insecure", "bool"),
     Flag("kubeconfig", "", "Path to the kubeconfig file to use for CLI requests."),
+    Flag("log-flush-frequency", 5 * 10**9, "Maximum number of seconds between log flushes", "duration", harmless=True),
     Flag("namespace", "", "If present, the namespace scope for this CLI request", short="n"),
+    Flag("profile", "none", "Name of profile to capture.", diagnostic=True),
+    Flag("profile-output", "profile.pprof", "Name of the file to write the profile to", harmless=True),
     Flag("request-timeout", "0", "The length of time to wait before giving up on a single server request."),
     Flag("server", "", "The address and port of the Kubernetes API server", short="s"),
     Flag("tls-server-name", "", "Server name to use for server certificate validation. If it is not provided, the "
          "hostname used to contact the server is used"),
     Flag("token", "", "Bearer token for authentication to the API server"),
     Flag("user", "", "The name of the kubeconfig user to use"),
-    Flag("v", "0", "number for the log level verbosity", short="v", fixed=True),
-    Flag("warnings-as-errors", False, "Treat warnings received from the server as errors", "bool", fixed=True),
+    Flag("v", "0", "number for the log level verbosity", short="v", diagnostic=True),
+    Flag("vmodule", "", "comma-separated list of pattern=N settings for file-filtered logging", diagnostic=True),
+    Flag("warnings-as-errors", False, "Treat warnings received from the server as errors", "bool"),
 )
 
 

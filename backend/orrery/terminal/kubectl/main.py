@@ -14,7 +14,7 @@ from orrery.terminal.kubectl.flags import GLOBAL, Flags
 from orrery.terminal.kubectl.help import group_help, root_help, suggestions, verb_help
 from orrery.terminal.kubectl.registry import VERBS
 from orrery.terminal.kubectl.verb import Kubectl, Verb
-from orrery.userland.options import UsageError
+from orrery.userland.options import UsageError, missing_output
 
 AGENT = "kubectl/v1.37.0 (linux/amd64) kubernetes"
 _ROOT = Verb("", "", verbs=VERBS)
@@ -52,6 +52,8 @@ async def _run(invocation: Invocation) -> int:
         return 1
     if verb.takes is not None and len(flags.arguments) > verb.takes:
         raise usage(verb.name, f"Unexpected args: [{' '.join(flags.arguments[verb.takes:])}]")
+    for spelling in flags.diagnostics():
+        invocation.stderr(missing_output("kubectl", spelling))
     if flags.given("record"):
         invocation.stderr(recording.DEPRECATED)
     if directory := flags.get("kustomize"):
@@ -69,7 +71,13 @@ async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
     if access.authority and cluster_authority(kernel.seed, kernel.epoch_s).pem.strip() not in access.authority:
         raise Failure("Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by "
                       "unknown authority")
-    api = Api(invocation.process, access, AGENT, lambda text: invocation.stderr(f"Warning: {text}\n"))
+    is_strict, warnings = flags["warnings-as-errors"], list[str]()
+
+    def warn(text: str) -> None:
+        warnings.append(text)
+        invocation.stderr(f"Warning: {text}\n")
+
+    api = Api(invocation.process, access, AGENT, warn)
     title = " ".join(("kubectl", *invocation.arguments))
     subject = " ".join(flags.arguments[:2])
     invocation.process.start_flow(kind="request" if verb.writes else "other", title=title[:120], subject=subject[:80])
@@ -84,7 +92,10 @@ async def _carry_out(invocation: Invocation, verb: Verb, flags: Flags) -> int:
         elif verb.completes == "resource":
             several = any("/" in word for word in flags.arguments)
             await this.kinds.learn_names(flags.arguments if several else flags.arguments[:1])
-        return await run(this) or 0
+        code = await run(this) or 0
+        if is_strict and warnings and not code:
+            raise error(f"{len(warnings)} warning{'s' * (len(warnings) > 1)} received")
+        return code
     except RpcError as problem:
         raise ConnectionFailure(access.server, problem) from None
     finally:

@@ -23,7 +23,9 @@ from orrery.userland.image import digest_of, parse_reference
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
 SETTINGS = "/etc/crictl.yaml"
-GLOBAL = OptionSyntax("-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", mixed=False)
+GLOBAL = OptionSyntax(
+    "-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", diagnostics="-D|--debug", mixed=False
+)
 VERBS = {
     "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc --id= -l|--latest"),
     "pods": OptionSyntax("-q|--quiet --name= --namespace= -s|--state= --no-trunc"),
@@ -79,6 +81,7 @@ class _Runtime:
 
 async def crictl(shell: ShellState, invocation: Invocation) -> int:
     before = GLOBAL.read(["crictl", *invocation.arguments])
+    before.report_diagnostics(invocation.stderr)
     name = "images" if before.rest[:1] in (["image"], ["img"]) else "".join(before.rest[:1])
     if name not in VERBS:
         raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")

@@ -17,7 +17,7 @@ from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 SSH_PORT = 22
 _WITHOUT_EFFECT = ("stricthostkeychecking", "userknownhostsfile", "batchmode", "loglevel")
-_OPTIONS = OptionSyntax("-q -r -p -P=", harmless="-C")
+_OPTIONS = OptionSyntax("-q -r -p -P=", harmless="-C", diagnostics="-v")
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,6 +68,7 @@ def destination_of(text: str, options: ParsedOptions, *, port_option: str) -> tu
 async def scp(shell: ShellState, invocation: Invocation) -> int:
     """scp FILE… HOST:PATH, or scp HOST:FILE… PATH"""
     options = _OPTIONS.read(("scp", *invocation.arguments))
+    options.report_diagnostics(invocation.stderr)
     *sources, target = options.rest or [""]
     is_upload = ":" in target
     if not sources or any((":" in source) == is_upload for source in sources):

@@ -25,12 +25,13 @@ from orrery.terminal.tools.openssl_config import (
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
 VERBS = {
-    "genrsa": OptionSyntax("-out="), "genpkey": OptionSyntax("-out= -algorithm= -pkeyopt="),
+    "genrsa": OptionSyntax("-out=", diagnostics="-verbose"),
+    "genpkey": OptionSyntax("-out= -algorithm= -pkeyopt=", harmless="-quiet", diagnostics="-verbose"),
     "ecparam": OptionSyntax("-out= -name= -genkey", harmless="-noout"),
     "req": OptionSyntax("-in= -out= -noout -subject -text -verify"),
     "req -new": OptionSyntax(
         "-new -newkey= -x509 -key= -keyout= -out= -subj= -addext= -days= -config=",
-        harmless="-nodes -noenc -sha256 -batch",
+        harmless="-nodes -noenc -sha256 -batch -utf8", diagnostics="-verbose -text",
     ),
     "x509": OptionSyntax(
         "-in= -out= -noout -text -serial -issuer -subject -dates -startdate -enddate -ext= -pubkey -fingerprint "
@@ -346,6 +347,7 @@ async def openssl(shell: ShellState, invocation: Invocation) -> int:
     words = [word[1:] if re.match(r"--[a-zA-Z]", word) else word for word in invocation.arguments]
     mode = next((_MODES[word] for word in words if word in _MODES), "")
     options = VERBS.get(words[0] + mode, VERBS[words[0]]).read(words)
+    options.report_diagnostics(invocation.stderr, "openssl")
     options.at_most(int(words[0] in ("genrsa", "rand", "verify", "dgst")))
     try:
         return await work(shell, invocation, options) or 0

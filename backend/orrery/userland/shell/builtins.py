@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from orrery.kernel import SECOND
-from orrery.userland.options import OptionSyntax, UsageError
+from orrery.userland.options import OptionSyntax, UsageError, missing_output
 from orrery.userland.shell.arithmetic import result_of
 from orrery.userland.shell.conditions import holds
 from orrery.userland.shell.context import Io, Tool
@@ -111,7 +111,7 @@ async def _pwd(shell: Shell, words: list[str], io: Io) -> int:
     return 0
 
 
-def set_options(shell: Shell, words: list[str], others: str = "") -> str:
+def set_options(shell: Shell, words: list[str], io: Io, others: str = "") -> str:
     """Takes options such as ``-e`` and ``+o pipefail`` from the words; returns the letters of ``others`` among them."""
     found = ""
     while words and re.fullmatch(r"[-+]\w+", words[0]):
@@ -122,6 +122,8 @@ def set_options(shell: Shell, words: list[str], others: str = "") -> str:
                 found += letter
             elif name in SET_OPTIONS.values():
                 shell.options = shell.options | {name} if sign == "-" else shell.options - {name}
+            elif sign == "-" and name in ("-v", "verbose"):
+                io.err(missing_output("sh", "-v"))
             elif sign == "-":  # what is not simulated is off already
                 raise UsageError(f"option {name} is unknown or not simulated")
     return found
@@ -131,7 +133,7 @@ async def _set(shell: Shell, words: list[str], io: Io) -> int:
     rest = words[1:]
     if not rest:
         io.out("".join(f"{name}={quoted(value)}\n" for name, value in sorted(shell.variables.items())))
-    set_options(shell, rest)
+    set_options(shell, rest, io)
     if rest:
         shell.arguments = rest[rest[0] in ("--", "-"):]
     return 0

@@ -133,7 +133,7 @@ class Toolbox:
         while rest[:1] in (["--login"], ["--norc"], ["--noprofile"], ["--posix"]):
             rest.pop(0)
         try:
-            flags = set_options(other, rest, "cils")
+            flags = set_options(other, rest, io, "cils")
             rest = rest[rest[:1] in (["--"], ["-"]):]
             if "c" in flags and not rest:
                 raise UsageError("-c requires an argument")

@@ -68,13 +68,13 @@ class ToolCall:
 
 
 def operand_tool(
-    options: str = "", *, harmless: str = "", least: int = 0, most: int | None = None, failure: int = 1,
-    busybox: int = 1, mixed: bool = True, before: Callable[[list[str]], list[str]] = list,
+    options: str = "", *, harmless: str = "", diagnostics: str = "", least: int = 0, most: int | None = None,
+    failure: int = 1, busybox: int = 1, mixed: bool = True, before: Callable[[list[str]], list[str]] = list,
 ) -> Callable[[Callable[[ToolCall], Awaitable[object]]], Tool]:
     """Like `tool`. ``least`` and ``most`` count the operands; ``before`` rewrites words that are no usual options."""
 
     def make(work: Callable[[ToolCall], Awaitable[object]]) -> Tool:
-        @tool(options, harmless=harmless, mixed=mixed, status=failure)
+        @tool(options, harmless=harmless, diagnostics=diagnostics, mixed=mixed, status=failure)
         async def run(shell: Shell, given: ParsedOptions, io: Io) -> int:
             if len(given.rest) < least:
                 raise UsageError("missing operand")

@@ -13,7 +13,7 @@ from orrery.userland.tools.runners import launch
 from orrery.userland.tools.tool import Tool, tool
 
 
-@tool("-i|--ignore-environment -u|--unset= -0|--null", mixed=False, status=125)
+@tool("-i|--ignore-environment -u|--unset= -0|--null", diagnostics="-v|--debug", mixed=False, status=125)
 async def _env(shell: Shell, given: ParsedOptions, io: Io) -> int:
     rest, values = given.rest[given.rest[:1] == ["-"]:], shell.environment()
     is_empty = "ignore-environment" in given or given.rest[:1] == ["-"]

@@ -55,7 +55,7 @@ async def apt(call: ToolCall) -> None:
 
 
 @operand_tool("-q|--quiet", harmless="--no-cache -U|--update|--update-cache -u|--upgrade --no-progress -t|--virtual=",
-              least=1)
+              diagnostics="-v|--verbose", least=1)
 async def apk(call: ToolCall) -> None:
     call.out = len if "quiet" in call else call.out
     action, names = _asked(call, "ERROR: Unable to lock database: {}", 99)
@@ -72,7 +72,7 @@ async def apk(call: ToolCall) -> None:
         call.out("OK: 12 MiB in 20 packages\n")
 
 
-@operand_tool("-q|--quiet", harmless="-y|--assumeyes --nodocs", least=1)
+@operand_tool("-q|--quiet", harmless="-y|--assumeyes --nodocs", diagnostics="-v|--verbose", least=1)
 async def dnf(call: ToolCall) -> None:
     call.out = len if "quiet" in call else call.out
     action, names = _asked(call, "The requested operation requires superuser privileges and a writable disk: {}", 1)

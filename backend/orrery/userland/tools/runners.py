@@ -107,7 +107,8 @@ def _duration_ns(words: list[str]) -> int | None:
         raise UsageError(str(error)) from None
 
 
-@tool("-s|--signal= --preserve-status", harmless="-k|--kill-after= --foreground", mixed=False, status=125)
+@tool("-s|--signal= --preserve-status", harmless="-k|--kill-after= --foreground", diagnostics="-v|--verbose",
+      mixed=False, status=125)
 async def _timeout(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Ends another command when its time is up, without running its traps."""
     _duration_ns(given.all("kill-after"))

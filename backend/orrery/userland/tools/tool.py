@@ -16,16 +16,18 @@ _RANDOM = 4096  # bytes that they give to a program
 
 
 def tool(
-    options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "", status: int = 1
+    options: str = "", *, harmless: str = "", diagnostics: str = "", mixed: bool = True, number: str = "",
+    status: int = 1,
 ) -> Callable[[Callable[[Shell, ParsedOptions, Io], Awaitable[int]]], Tool]:
     """Makes a tool of a coroutine that gets its options as `OptionSyntax` has read them. A UsageError, also one of the
     coroutine, is printed and ends the tool with `status`."""
-    syntax = OptionSyntax(options, harmless=harmless, mixed=mixed, number=number)
+    syntax = OptionSyntax(options, harmless=harmless, diagnostics=diagnostics, mixed=mixed, number=number)
 
     def make(work: Callable[[Shell, ParsedOptions, Io], Awaitable[int]]) -> Tool:
         async def run(shell: Shell, words: list[str], io: Io) -> int:
             try:
                 check_long_options(shell.context, given := syntax.read(words))
+                given.report_diagnostics(io.err)
                 return await work(shell, given, io)
             except UsageError as error:
                 io.err(f"{words[0].rpartition('/')[2]}: {error}\n")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import orjson
 
+from orrery.kernel import SECOND, sleep
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.objects import dig
 from orrery.terminal.kubectl import dryrun, manifests, recording
@@ -32,11 +33,26 @@ async def scale(kubectl: Kubectl) -> int:
         if teller.dry != "client":
             patch = {"spec": {"replicas": replicas}}
             await patched(teller, item, patch, kind="merge", subresource="scale")
+            if kubectl.flags["timeout"] and teller.dry == "none":
+                await _wait_for_replicas(kubectl, item, replicas)
             if kubectl.flags["output"]:
                 obj = await kubectl.api.get(item.resource, item.name, item.namespace)
         teller.tell(item.printed, "scaled", obj)
 
     return await for_each(kubectl, act)
+
+
+async def _wait_for_replicas(kubectl: Kubectl, item: Found, replicas: int) -> None:
+    """Until the Pods exist, ready or not, or until somebody else has changed their number."""
+    end_ns = kubectl.process.now_ns + kubectl.flags["timeout"]
+    while True:
+        found = await kubectl.api.ask("GET", f"{item.resource.path(item.namespace, item.name)}/scale")
+        wanted, present = (dig(found, part, "replicas", default=0) for part in ("spec", "status"))
+        if wanted != replicas or present == replicas:
+            return
+        if kubectl.process.now_ns >= end_ns:
+            raise error(f'timed out waiting for "{item.name}" to be synced')
+        await sleep(SECOND)
 
 
 async def patch(kubectl: Kubectl) -> int:
@@ -82,6 +98,7 @@ SCALE = Verb(
         *manifests.FILES, SELECTOR, ALL, formats.OUTPUT, dryrun.FLAG, recording.FLAG,
         Flag("replicas", 0, "The new desired number of replicas. Required.", "int"),
         Flag("current-replicas", -1, "Precondition for current size.", "int"),
+        Flag("timeout", 0, "The length of time to wait for the replicas; zero means don't wait.", "duration"),
     ),
     examples="""
 # Scale a deployment named 'web' to 3

@@ -43,17 +43,25 @@ _COMMANDS: dict[str, tuple[str, Callable[[KubeadmCall], Awaitable[None]]]] = {
     "upgrade plan": (f"{_CHECKS} --kubeconfig=", plan.plan),
     "version": ("-o|--output=", versions.version),
 }
-VERBS = {name: OptionSyntax(options, harmless="-v|--v=") for name, (options, _) in _COMMANDS.items()}
+_VERBOSITY = "-v|--v="
+VERBS = {
+    name: OptionSyntax(options, diagnostics="" if _VERBOSITY in options else _VERBOSITY)
+    for name, (options, _) in _COMMANDS.items()
+}
 _TRAILER = "To see the stack trace of this error execute with --v=5 or higher"
 
 
 async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
     words = list(invocation.arguments)
+    if words and words[0].startswith(("-v", "--v")):
+        words = OptionSyntax(_VERBOSITY, mixed=False).read(["kubeadm", *words]).rest
+    before = invocation.arguments[:-len(words)]
     name = next((name for name in VERBS if words[:len(name.split())] == name.split()), None)
     if name is None:
         given = " ".join(["kubeadm", *words[:2]])
         raise UsageError(f"'{given}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
-    call = KubeadmCall(shell, invocation, VERBS[name].read(["kubeadm", *words[len(name.split()):]]))
+    call = KubeadmCall(shell, invocation, VERBS[name].read(["kubeadm", *before, *words[len(name.split()):]]))
+    call.options.report_diagnostics(invocation.stderr)
     try:
         await _COMMANDS[name][1](call)
     except (KubeadmFailure, StatusError, RpcError, DiskFull) as error:

@@ -39,7 +39,7 @@ def _with_dashes(words: list[str]) -> list[str]:
 @operand_tool(
     "-c|--create -x|--extract -t|--list -f|--file= -C|--directory= -z|--gzip -v|--verbose -m|--touch -O|--to-stdout "
     "-h|--dereference -p|--preserve-permissions --no-same-permissions -o|--no-same-owner --strip-components= "
-    "--exclude=", failure=2, before=_with_dashes,
+    "--exclude=", diagnostics="--totals", failure=2, before=_with_dashes,
 )
 async def tar(call: ToolCall) -> None:
     folder, name = call.given.last("directory", "."), call.given.last("file", "-")
@@ -151,7 +151,7 @@ def _take(call: ToolCall, archive: tarfile.TarFile, member: tarfile.TarInfo, fol
     call.check(problem, f"cannot open '{member.name}'")
 
 
-@operand_tool("-d|--decompress -c|--stdout -k|--keep -f|--force -t|--test",
+@operand_tool("-d|--decompress -c|--stdout -k|--keep -f|--force -t|--test", diagnostics="-v|--verbose",
               harmless="-n|--no-name -q|--quiet -1|-2|-3|-4|-5|-6|-7|-8|-9|--fast|--best")
 async def gzip(call: ToolCall) -> None:
     """Also gunzip and zcat."""

@@ -163,7 +163,7 @@ async def rm(call: ToolCall) -> None:
                     call.out(f"removed {what.replace(' ', ': ') if call.is_busybox else what}'{shown}'\n")
 
 
-@operand_tool("-p|--parents --ignore-fail-on-non-empty", least=1)
+@operand_tool("-p|--parents --ignore-fail-on-non-empty", diagnostics="-v|--verbose", least=1)
 async def rmdir(call: ToolCall) -> None:
     for name in call.rest:
         while name:

@@ -81,7 +81,7 @@ async def mountpoint(call: ToolCall) -> None:
     call.status = 0 if is_one else 1 if call.is_busybox else 32
 
 
-@operand_tool("-t|--types= -o|--options=", most=2, failure=32, busybox=255)
+@operand_tool("-t|--types= -o|--options=", diagnostics="-v|--verbose", most=2, failure=32, busybox=255)
 async def mount(call: ToolCall) -> None:
     files, kind, options = call.files, call.given.last("types"), call.given.last("options")
     if not call.rest:
@@ -104,7 +104,7 @@ async def mount(call: ToolCall) -> None:
                    f"mounting {call.rest[0]} on {call.rest[-1]} failed")
 
 
-@operand_tool(harmless="-f|--force -l|--lazy", least=1, failure=32)
+@operand_tool(harmless="-f|--force -l|--lazy", diagnostics="-v|--verbose", least=1, failure=32)
 async def umount(call: ToolCall) -> None:
     for name in call.rest:
         path, may = call.files.real(call.path(name)), call.files.user.can("SYS_ADMIN")

@@ -77,8 +77,8 @@ async def run_client(shell: Shell, given: ParsedOptions, io: Io, work: Callable[
 
 
 def client(
-    options: str, *, harmless: str = "", status: int = 1
+    options: str, *, harmless: str = "", diagnostics: str = "", status: int = 1
 ) -> Callable[[Callable[[NetCall], Awaitable[int]]], Tool]:
     """`tool` for one that sends packets."""
-    make = tool(options, harmless=harmless, status=status)
+    make = tool(options, harmless=harmless, diagnostics=diagnostics, status=status)
     return lambda work: make(lambda shell, given, io: run_client(shell, given, io, work))

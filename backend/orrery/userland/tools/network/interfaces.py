@@ -25,7 +25,7 @@ def _hardware_address(one: Interface) -> str:
     return "00:00:00:00:00:00" if one.name == "lo" else ":".join(("0a", "58", *(f"{int(part):02x}" for part in parts)))
 
 
-@tool("-4 -6 -br|-brief -o|-oneline", status=255)
+@tool("-4 -6 -br|-brief -o|-oneline", diagnostics="-d|-details -s|-stats|-statistics", status=255)
 async def ip(shell: Shell, given: ParsedOptions, io: Io) -> int:
     network, is_small, (what, *more) = network_of(shell), is_applet(shell, "ip"), given.rest or ["?"]
     if what and "route".startswith(what) and more[:1] in (["add"], ["del"], ["delete"]):
@@ -110,7 +110,7 @@ def _change_route(network: NetworkStack, words: list[str]) -> str:
     return ""
 
 
-@tool(harmless="-a")
+@tool(harmless="-a", diagnostics="-v")
 async def ifconfig(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """As busybox prints it, without the counters."""
     if len(given.rest) > 1:
@@ -145,7 +145,7 @@ def _routing_table(network: NetworkStack, given: ParsedOptions, columns: str, fi
     return "\n".join(lines) + "\n"
 
 
-@tool("-n")
+@tool("-n", diagnostics="-v")
 async def route(shell: Shell, given: ParsedOptions, io: Io) -> int:
     io.out(_routing_table(network_of(shell), given, "Metric Ref    Use", "0      0        0"))
     return 0
@@ -169,7 +169,7 @@ def _sockets(shell: Shell, given: ParsedOptions) -> list[TcpSocket]:
 _SOCKET_OPTIONS = "--listening|-l --all|-a --tcp|-t --udp|-u --numeric|-n --processes|-p"
 
 
-@tool(f"{_SOCKET_OPTIONS} -r")
+@tool(f"{_SOCKET_OPTIONS} -r", diagnostics="-v|--verbose -e|--extend -o|--timers")
 async def netstat(shell: Shell, given: ParsedOptions, io: Io) -> int:
     if "r" in given:
         io.out(_routing_table(network_of(shell), given, "  MSS Window  irtt", "    0 0          0"))
@@ -195,7 +195,7 @@ async def netstat(shell: Shell, given: ParsedOptions, io: Io) -> int:
     return 0
 
 
-@tool(f"{_SOCKET_OPTIONS} --no-header|-H")
+@tool(f"{_SOCKET_OPTIONS} --no-header|-H", diagnostics="-e|--extended -i|--info -m|--memory -o|--options")
 async def ss(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Each column is as wide as its longest cell; an address and its port are two columns."""
     rows = [("Netid", "State", "Recv-Q", "Send-Q", "Local Address", "Port", "Peer Address", "Port", "Process")]

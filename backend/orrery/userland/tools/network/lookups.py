@@ -70,7 +70,7 @@ async def _entries(resolver: Resolver, name: str, family: str) -> list[tuple[str
     return found
 
 
-@client("-q|-query|-querytype|-ty|-type= -timeout=")
+@client("-q|-query|-querytype|-ty|-type= -timeout=", diagnostics="-debug")
 async def nslookup(call: NetCall) -> int:
     if len(call.given.rest) not in (1, 2):
         raise UsageError("usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]; the interactive mode is not simulated")
@@ -199,7 +199,7 @@ def _listed(records: Iterable[DnsRecord], *, dots: bool) -> str:
     return "".join(lines)
 
 
-@client("-t=")
+@client("-t=", diagnostics="-d|-v")
 async def host(call: NetCall) -> int:
     kind, out = record_type(call.given.last("t")), call.io.out
     if len(call.given.rest) not in (1, 2):

@@ -14,7 +14,7 @@ MIN_INTERVAL_NS = 20 * MILLISECOND  # every packet is simulated
 _ALLOWED_GROUPS = "/proc/sys/net/ipv4/ping_group_range"
 
 
-@client("-4 -6 -c= -i= -w= -W= -q -n", status=2)
+@client("-4 -6 -c= -i= -w= -W= -q -n", diagnostics="-v", status=2)
 async def ping(call: NetCall) -> int:
     given, is_small = call.given, is_applet(call.shell, "ping")
     if len(given.rest) != 1:

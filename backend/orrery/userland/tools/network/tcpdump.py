@@ -142,7 +142,7 @@ def _record_text(record: DnsRecord) -> str:
     return "SOA" if record.type == "SOA" else f"{record.type} {record.data}"
 
 
-@client("-i|--interface= -c= -n -t", harmless="-l -p -s|--snapshot-length=")
+@client("-i|--interface= -c= -n -t", harmless="-l -p -s|--snapshot-length=", diagnostics="-v -e -A -x -X")
 async def tcpdump(call: NetCall) -> int:
     given = call.given
     interface = given.last("interface", "eth0")

@@ -11,6 +11,8 @@ from orrery.userland.files.users import account, accounts, group_name, groups, i
 from orrery.userland.options import UsageError
 from orrery.userland.tools.call import ToolCall, operand_tool
 
+_REPORTING = "-v|--verbose -c|--changes"
+
 
 @operand_tool("-u|--user -g|--group -G|--groups -n|--name", harmless="-r|--real", most=1)
 async def id_(call: ToolCall) -> None:
@@ -52,7 +54,7 @@ def _change(call: ToolCall, what: str, changed: Callable[[FileStatus], FilePermi
                 call.check(problem, f"{action} '{shown}'", shown)
 
 
-@operand_tool("-R|--recursive -f|--silent", least=2, before=lambda words: [
+@operand_tool("-R|--recursive -f|--silent", diagnostics=_REPORTING, least=2, before=lambda words: [
     f"a{word}" if re.fullmatch(r"-[rwxXst]+", word) else word for word in words
 ])
 async def chmod(call: ToolCall) -> None:
@@ -61,7 +63,7 @@ async def chmod(call: ToolCall) -> None:
     ))
 
 
-@operand_tool("-R|--recursive -f|--silent -h|--no-dereference", least=2)
+@operand_tool("-R|--recursive -f|--silent -h|--no-dereference", diagnostics=_REPORTING, least=2)
 async def chown(call: ToolCall) -> None:
     """Also chgrp."""
     spec = call.rest[0] if ":" in call.rest[0] else call.rest[0].replace(".", ":")

@@ -151,7 +151,7 @@ async def _column(job: TextJob) -> None:
             row + [""] * (len(widths) - len(row)), widths[:-1])) + "\n")
 
 
-@text_tool("-l|--lines= -b|--bytes= -d|--numeric-suffixes")
+@text_tool("-l|--lines= -b|--bytes= -d|--numeric-suffixes", diagnostics="--verbose")
 async def _split(job: TextJob) -> None:
     path, prefix = (*job.operands(0, 2), *("-", "x")[len(job.given.rest):])
     step = job.count("bytes" if "bytes" in job.given else "lines", 1000, 1)

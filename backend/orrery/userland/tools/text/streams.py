@@ -227,13 +227,13 @@ class TextJob:
 
 
 def text_tool(
-    options: str = "", *, harmless: str = "", mixed: bool = True, number: str = "", status: int = 1,
-    respell: Callable[[list[str]], list[str]] = list,
+    options: str = "", *, harmless: str = "", diagnostics: str = "", mixed: bool = True, number: str = "",
+    status: int = 1, respell: Callable[[list[str]], list[str]] = list,
 ) -> Callable[[Callable[[TextJob], Awaitable[None]]], Tool]:
     """As ``tool``. ``respell`` rewrites arguments that do not follow the usual syntax."""
 
     def make(work: Callable[[TextJob], Awaitable[None]]) -> Tool:
-        @tool(options, harmless=harmless, mixed=mixed, number=number, status=status)
+        @tool(options, harmless=harmless, diagnostics=diagnostics, mixed=mixed, number=number, status=status)
         async def run(shell: Shell, given: ParsedOptions, io: Io) -> int:
             job = TextJob(shell, given, io, status)
             try:
