@@ -17,5 +17,6 @@ fault_story      for the debrief
 checking         proves that solutions pass, and that waiting and cheats do not
 hand_in          a student's attempts as a file, and how they are repeated
 grading          the points of a hand-in
+doubts           where the replay of a hand-in may have left what the student saw
 library          the exercises that come with Orrery
 """

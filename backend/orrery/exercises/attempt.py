@@ -89,9 +89,13 @@ class ExerciseAttempt:
         return len(self.hints) + len(self.aids)
 
     @property
+    def earned(self) -> tuple[str, ...]:
+        """The goals that give points: none while a rule is broken."""
+        return () if self._broken else tuple(name for name, each in self.goals.items() if each.state == "met")
+
+    @property
     def points(self) -> int:
-        """None are earned while a rule is broken."""
-        return 0 if self._broken else sum(each.goal.points for each in self.goals.values() if each.state == "met")
+        return sum(self.goals[name].goal.points for name in self.earned)
 
     def _tick(self) -> None:
         """It goes on after the end, so that the positions of later inputs do not depend on the goals."""

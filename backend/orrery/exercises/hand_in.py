@@ -1,6 +1,6 @@
 """A hand-in: what a student has done in exercises, as a file or a link.
 
-It has no start, no goals and no results that anybody trusts: `resume` takes those from the exercise itself.
+It has no start, no goals and no results that give points: `resume` takes those from the exercise itself.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,7 +25,8 @@ RUNS_ON_S = 60  # after an exam's end, so that a right answer in its last second
 
 
 class HandedAttempt(Model):
-    """Times and steps count from the beginning of the attempt."""
+    """Times and steps count from the beginning of the attempt. `met`: the goals that gave points on the student's page;
+    None in the files of earlier releases."""
 
     model_config = ConfigDict(extra="ignore")
 
@@ -35,6 +36,7 @@ class HandedAttempt(Model):
     inputs: tuple[InputDocument, ...]
     until_ns: int = Field(ge=0, le=LONGEST_NS)
     until_steps: int = Field(ge=0)
+    met: tuple[str, ...] | None = Field(None, max_length=100)
 
 
 class HandIn(Model):
@@ -60,10 +62,13 @@ def handed_attempt(run: ExerciseRun) -> HandedAttempt:
     """Up to now, or until the exercise was solved."""
     attempt, kernel = run.begun_attempt(), run.kernel
     until = attempt.passed_at or RunPlace(kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
-    return handed_from(kernel.inbox.inputs[: until.inputs], until, seed=run.seed, epoch_s=kernel.epoch_s)
+    inputs = kernel.inbox.inputs[: until.inputs]
+    return handed_from(inputs, until, seed=run.seed, epoch_s=kernel.epoch_s, met=attempt.earned)
 
 
-def handed_from(inputs: Sequence[Input], until: RunPlace, *, seed: int, epoch_s: int) -> HandedAttempt:
+def handed_from(
+    inputs: Sequence[Input], until: RunPlace, *, seed: int, epoch_s: int, met: tuple[str, ...] | None = None
+) -> HandedAttempt:
     """From all inputs of a run. Raises ValueError if it has no exercise."""
     begin, *own = dropwhile(lambda item: item.kind != BEGIN, inputs[: until.inputs])
     documents = tuple(
@@ -74,7 +79,7 @@ def handed_from(inputs: Sequence[Input], until: RunPlace, *, seed: int, epoch_s:
         for item in own
     )
     return HandedAttempt(
-        exercise=begin.payload["exercise"]["id"], seed=seed, epoch_s=epoch_s, inputs=documents,
+        exercise=begin.payload["exercise"]["id"], seed=seed, epoch_s=epoch_s, inputs=documents, met=met,
         until_ns=min(until.time_ns - begin.time_ns, LONGEST_NS), until_steps=max(0, until.steps - begin.steps),
     )
 

@@ -4,10 +4,11 @@ The seed, the configuration and the recorded inputs determine the run: `replay` 
 position of an input is the number of callbacks that ran before it, because many may run at the same virtual time.
 
 Another release may run other callbacks. Then the inputs of a recorded run are taken at their virtual times, in order,
-and `exact` says that the result may differ.
+and `exact` says that the result may differ. It may also generate other names, so a payload is recorded with what its
+names refer to, under the key `REFERS_TO`. Handlers and the trace never see that key.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -20,6 +21,8 @@ if TYPE_CHECKING:
 
     from orrery.kernel.kernel import Kernel
 
+REFERS_TO = "refers_to"
+
 
 @dataclass(frozen=True, slots=True)
 class Input:
@@ -30,6 +33,13 @@ class Input:
     time_ns: int
     kind: str
     payload: Any
+
+    @property
+    def given(self) -> Any:
+        """The payload as its handler gets it."""
+        if not isinstance(self.payload, Mapping) or REFERS_TO not in self.payload:
+            return self.payload
+        return {key: value for key, value in self.payload.items() if key != REFERS_TO}
 
 
 class Inbox:
@@ -46,6 +56,9 @@ class Inbox:
         self.exact = True
         self.on_input: Callable[[Input], object] = lambda item: None  # called before the input has any effect
         self.refuse: Callable[[str, Any], object] = lambda kind, payload: None  # raises an error: nothing is taken
+        # What to record under REFERS_TO, or None; and the payload for this run, given what an earlier one has recorded
+        self.describe: Callable[[str, Mapping[str, Any]], Any] = lambda kind, payload: None
+        self.adapt: Callable[[str, Mapping[str, Any], Any], Any] = lambda kind, payload, recorded: payload
 
     def handle(self, kind: str, handler: Callable[[Any], Any], *, is_traced: bool = True) -> None:
         """Set the handler for a kind of input: a plain function, called as `handler(payload)`. An input that changes
@@ -61,8 +74,10 @@ class Inbox:
         handler = self._handlers[kind]
         self.refuse(kind, payload)
         kernel = self._kernel
+        described = self.describe(kind, payload) if self._may_refer(kind, payload) else None
         self._count += 1
-        taken = Input(self._count, kernel.steps, kernel.now_ns, kind, payload)
+        recorded = payload if described is None else {**payload, REFERS_TO: described}
+        taken = Input(self._count, kernel.steps, kernel.now_ns, kind, recorded)
         self.on_input(taken)
         kernel.cause = NO_CAUSE
         if kind not in self._untraced:
@@ -93,6 +108,12 @@ class Inbox:
                 kernel.run_until(item.time_ns)
         kernel.now_ns = max(kernel.now_ns, item.time_ns)
         try:
-            self.take(item.kind, item.payload)
+            payload = item.given
+            if self._may_refer(item.kind, payload):
+                payload = self.adapt(item.kind, payload, item.payload.get(REFERS_TO))
+            self.take(item.kind, payload)
         except Exception:
             pass
+
+    def _may_refer(self, kind: str, payload: Any) -> bool:
+        return kind not in self._untraced and isinstance(payload, Mapping)

@@ -38,7 +38,7 @@ class _Recorder:
         return found
 
     def _action(self, item: Input) -> Iterator[dict[str, Any]]:
-        payload = item.payload
+        payload = item.given
         if item.kind == "terminal-open":
             self._hosts[payload["session"]] = payload["host"]
         elif item.kind == "terminal-line" and payload["text"].strip():

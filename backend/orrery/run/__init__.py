@@ -6,6 +6,7 @@
     guard         keeps errors of the display away from the simulation
 
     actions/      what people and real clients do to it: inputs of the kernel's inbox, recorded and replayed
+    generated/    what the generated names and addresses in an input referred to, so that it survives a release
     projections/  trace events in, records for the page out
     events/       the history of the trace: why something happened, and what it caused
     stories/      what happened and why, in a few plain lines

@@ -16,6 +16,8 @@ from orrery.run.actions.client_streams import ClientStreams
 from orrery.run.actions.raft_timing import RaftTimingControl
 from orrery.run.actions.user_actions import UserActions
 from orrery.run.events.history import EventHistory
+from orrery.run.generated.index import GeneratedIndex
+from orrery.run.generated.references import References
 from orrery.run.projections import Projections
 from orrery.run.record_store import RecordStore
 from orrery.terminal import Terminal
@@ -40,6 +42,7 @@ class Simulation:
         self.store = RecordStore()
         self.projections = Projections(self.store, self.cluster)
         self.terminal = Terminal(self.cluster)
+        self.references = References(self.kernel.inbox, GeneratedIndex(self.projections.objects), self.terminal)
         self.cluster.boot()
         chaos = Chaos(self.kernel, self.store)
         self.actions = UserActions(

@@ -107,6 +107,11 @@ class Terminal:
     def quit_editor(self, session: int, *, failed: bool = False) -> None:
         self._kernel.inbox.take("terminal-quit-editor", {"session": session, "code": int(failed)})
 
+    def edited_text(self, session: int) -> str:
+        """What the session's editor has opened; "" if it is closed."""
+        found = self._sessions.get(session)
+        return found.editor.text if found is not None and found.editor is not None else ""
+
     def status(self, session: int) -> int | None:
         """The exit code of the last command; None if the session has ended."""
         found = self._sessions.get(session)

@@ -100,7 +100,8 @@ class KeptAttempt:
         run = self.folder.outline()
         inputs = [item for item in self.folder.inputs() if item.time_ns <= run.until_ns]
         until = self.progress.passed_at or RunPlace(run.until_ns, run.until_steps, len(inputs))
-        return handed_from(inputs, until, seed=run.seed, epoch_s=run.epoch_s)
+        met = () if self.progress.has_broken_rule else self.progress.met
+        return handed_from(inputs, until, seed=run.seed, epoch_s=run.epoch_s, met=met)
 
 
 class KeptAttempts:

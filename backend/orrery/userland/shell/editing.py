@@ -20,17 +20,20 @@ EditorMessage = Mapping[str, Any]
 
 
 class EditorLink:
-    """``caller``: the command that has started the editor on a temporary file, if there is one."""
+    """``caller``: the command that has started the editor on a temporary file, if there is one. ``text``: what it
+    has opened."""
 
     def __init__(self, kernel: Kernel, show: Callable[[EditorMessage], object]) -> None:
         self.is_open = False
-        self.caller = ""
+        self.caller = self.text = ""
         self._show = show
         self._requests: Queue[EditorMessage] = Queue(kernel)
 
     def show(self, message: EditorMessage) -> None:
         """Sends a message to the page."""
         self.is_open = message["type"] != CLOSED
+        if message["type"] != SAVED:
+            self.text = message.get("text", "")
         while message["type"] != SAVED and len(self._requests):  # they were meant for another file
             self._requests.get_nowait()
         self._show({**message, "caller": self.caller})

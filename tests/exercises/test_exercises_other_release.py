@@ -1,0 +1,87 @@
+"""A hand-in keeps its grade in a release that generates other names, or is said to be unchecked."""
+
+import time
+
+import pytest
+from exercise_lab import types
+from other_release import add_a_random_draw, without_references
+from terminal_client import TerminalClient
+
+from orrery.exercises.checking import prepared
+from orrery.exercises.grading import grade
+from orrery.exercises.hand_in import handed_attempt
+from orrery.lessons.reading import read
+from orrery.machinery.resources import PODS
+
+TEXT = """
+format: exercise/1
+id: marks
+title: Mark a Pod
+task: Label the Pod on worker-2.
+start:
+  cluster: small
+  do:
+    - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
+    - wait: apps.web.ready == 2
+goals:
+  - {id: any, text: A Pod is marked, check: "apps.web.pods.exists(p, 'mark' in objects['pods/' + p].metadata.labels)"}
+  - id: right
+    text: That on worker-2 is marked
+    points: 2
+    check: >-
+      apps.web.pods.exists(p, 'mark' in objects['pods/' + p].metadata.labels
+      && objects['pods/' + p].spec.nodeName == 'worker-2')
+solutions: [[run: kubectl label pods --all mark=x]]
+"""
+
+
+def exercise(text=TEXT):
+    return next(iter(read(text).lesson.exercises.values()))
+
+
+def attempt(node):
+    run = prepared(exercise(), 3)
+    web = {each.document["spec"]["nodeName"]: each.name for each in run.projections.objects.all_of(PODS)
+           if each.name.startswith("web-")}
+    types(run, f"kubectl describe pod {web['worker-1']}", f"kubectl label pod {web[node]} mark=x", then_s=2)
+    return handed_attempt(run), web[node]
+
+
+@pytest.fixture(scope="module")
+def right():
+    return attempt("worker-2")
+
+
+def graded(handed, text=TEXT):
+    return grade(exercise(text), handed, time.process_time)
+
+
+def test_the_same_pod_is_found_under_another_name(right, monkeypatch):
+    wrong, _ = attempt("worker-1")
+    add_a_random_draw(monkeypatch)
+    assert [(each.goals, each.doubt) for each in map(graded, (right[0], wrong))] == [((1, 2), ""), ((1, 0), "")]
+
+
+def test_a_name_that_may_mean_two_pods_leaves_open_only_what_depends_on_it(right, monkeypatch):
+    handed, name = without_references(right[0]), right[1]
+    assert graded(handed).goals == (1, 2)
+    add_a_random_draw(monkeypatch)
+    found = graded(handed)
+    assert found.goals == (1, None) and f"line 2, 'kubectl label pod {name} mark=x'" in found.doubt
+
+
+@pytest.mark.parametrize("form", [lambda handed: handed, without_references])
+def test_a_replay_that_leaves_what_the_student_saw_is_no_zero(right, form):
+    found = graded(form(right[0]), TEXT.replace("deployment web", "deployment www").replace("apps.web", "apps.www"))
+    assert found.goals == (None, None) and f"nothing in the replay matches {right[1]} in line 2" in found.doubt
+
+
+def test_a_claim_earns_nothing():
+    run = prepared(exercise(), 3)
+    terminal = TerminalClient(run)
+    for line in ("kubectl label pod absent mark=x", "true"):
+        terminal.run(line)
+    honest = handed_attempt(run)
+    assert graded(honest).goals == graded(without_references(honest)).goals == (0, 0)
+    found = graded(honest.model_copy(update={"met": ("right", "unknown")}))
+    assert found.goals == (0, None) and "fails in the replay is line 1, 'kubectl label pod absent" in found.doubt
