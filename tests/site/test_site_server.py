@@ -82,6 +82,7 @@ def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path, 
                 await asyncio.sleep(0.1)
         page.server.close("terminal")
         await until(lambda: page.ends)
+        assert (await page.ask("/api/exercise", {"action": "restart", "exercise": "label"}))[0] == 200
         status, refusal = await page.ask("/api/kubeconfig")
         assert status == 404 and "orrery serve" in refusal["error"]["message"]
         status, refusal = await page.ask("/api/open", {"text": "{kind: Cluster}", "is_cluster": True})

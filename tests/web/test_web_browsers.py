@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-from types import SimpleNamespace
 from typing import Any
 
 import classroom
@@ -10,9 +9,7 @@ import pytest
 from classroom import Member, until
 from websockets.sync.client import connect
 
-from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.cli.commands.serve import _worker_files
-from orrery.exercises.progress import AttemptProgress
 from orrery.in_browser.server import BrowserServer
 from orrery.in_browser.settings import SiteSettings
 from orrery.lessons.clusters import cluster_of
@@ -128,6 +125,7 @@ def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(se
         await browser.type(back, "kubectl label node cp-1 done=yes", "labeled")
         while "passed_at=None" in (await browser.ask("/api/own/attempts"))["label"]:
             await asyncio.sleep(0.1)
+        await browser.ask("/api/exercise", {"action": "restart", "exercise": "label"})  # before the server knows
         (await browser.report()).raise_for_status()
         assert row_of(presenter, student)["check"] == "waiting"
         until(lambda: row_of(presenter, student)["check"] != "waiting")
@@ -175,7 +173,7 @@ def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presente
 
     report(student, "laptop").raise_for_status()
     row = row_of(presenter, student)
-    assert (row["met"], row["hints_used"], row["check"]) == (["has"], 1, "waiting")
+    assert (row["met"], row["claimed"], row["hints_used"], row["check"]) == ([], ["has"], 1, "waiting")
     until(lambda: row_of(presenter, student)["check"] == "differs")
     report(student, "laptop").raise_for_status()
     assert not row_of(presenter, student)["is_passed"] and row_of(presenter, student)["check"] == "differs"
@@ -191,19 +189,3 @@ def test_a_page_that_is_away_gets_the_lesson_and_the_branches_but_no_run(server,
         assert {json.loads(socket.recv(30))["type"] for _ in range(2)} == {"lesson", "branches"}
         presenter.http.post("/api/branch", json={"id": "main", "action": "rename", "name": "today"}).raise_for_status()
         assert json.loads(socket.recv(30))["branches"][0]["name"] == "today"
-
-
-@pytest.mark.parametrize(("failures", "check"), [(1, ""), (2, "differs")])
-def test_a_check_that_raises_is_repeated_once_and_does_not_end_the_server(failures, check):
-    left, solved = [KeyError("planted")] * failures, AttemptProgress.model_construct(passed_at=(1, 1))
-
-    async def replayed(attempt):
-        if left:
-            raise left.pop()
-        return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=solved)
-
-    noted = []
-    attempt = SimpleNamespace(key="key", label=SimpleNamespace(number=1), progress=AttemptProgress(), note=noted.append)
-    desk = SimpleNamespace(replayed=replayed, attempts={"key": attempt}, in_browsers=True)
-    asyncio.run(BrowserAttempts(None, desk)._check(attempt))
-    assert (attempt.check, noted) == (check, [AttemptProgress() if check else solved])

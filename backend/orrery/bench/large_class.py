@@ -93,7 +93,8 @@ def _reports() -> list[Report]:
 
 def _unchecked(presenter: Student) -> int:
     rows = json.loads(presenter.get("api/roster"))["exercises"][0]["rows"]
-    if sum(row["is_passed"] and row["is_in_browser"] for row in rows) != STUDENTS + BROWSERS:
+    reported = [row for row in rows if row["is_in_browser"] and (row["is_passed"] or row["check"] == "waiting")]
+    if len(reported) != STUDENTS + BROWSERS:
         raise OSError("the roster does not have every student's solved attempt")
     return sum(row["check"] == "waiting" for row in rows)
 

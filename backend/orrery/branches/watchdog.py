@@ -58,6 +58,11 @@ class Watchdog:
     def end_if_silent(self) -> None:
         """A silent process would not notice that its connection is closed."""
         if self.is_silent:
+            self.end_now()
+
+    def end_now(self) -> None:
+        """Has no effect on a process of another machine, or one that has ended."""
+        if self._watching:
             self.has_ended_it = True
             with suppress(ProcessLookupError):
                 os.kill(self._process, signal.SIGKILL)

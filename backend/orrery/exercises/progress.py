@@ -17,12 +17,24 @@ class TakenHelp(Model):
 
 
 class AttemptProgress(Model):
+    """`unchecked`: the goals that could not be checked."""
+
     begun_ns: int = 0
     met: tuple[str, ...] = ()
     points: int = 0
     passed_at: RunPlace | None = None
     has_broken_rule: bool = False
     help: TakenHelp = TakenHelp()
+    unchecked: tuple[str, ...] = ()
+
+    @property
+    def rank(self) -> tuple[int, bool]:
+        """Higher for the better of two attempts."""
+        return self.points, self.passed_at is not None
+
+    def includes(self, other: "AttemptProgress") -> bool:
+        """Whether it has all that the other one has achieved."""
+        return set(other.met) <= set(self.met) and all(a >= b for a, b in zip(self.rank, other.rank, strict=True))
 
 
 def progress_of(attempt: ExerciseAttempt) -> AttemptProgress:
@@ -30,4 +42,5 @@ def progress_of(attempt: ExerciseAttempt) -> AttemptProgress:
         begun_ns=attempt.begun_ns, met=tuple(name for name, each in attempt.goals.items() if each.state == "met"),
         points=attempt.points, passed_at=attempt.passed_at, has_broken_rule=attempt.has_broken_rule,
         help=TakenHelp(hints=tuple(attempt.hints), aids=tuple(attempt.aids)),
+        unchecked=tuple(name for name, each in attempt.goals.items() if each.state == "unknown"),
     )

@@ -13,6 +13,7 @@ from orrery.classroom.conductor import Conductor
 from orrery.classroom.students.catalogue import ExerciseCatalogue
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.kept import AttemptKey
+from orrery.classroom.students.results import best_confirmed
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.exercises.progress import AttemptProgress
 from orrery.host.private_files import make_folder, replace_file
@@ -105,7 +106,13 @@ class StudentDesk(ExerciseDesk):
         @api.get("/report")
         async def report(exercise: str) -> AttemptReport:
             attempt = self._begun(AttemptKey(self._student, exercise))
-            handed, progress = attempt.handed(), attempt.progress
-            return AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json())
+            inputs, progress = attempt.handed(), attempt.progress
+            made = AttemptReport(attempt=inputs.model_dump_json(), progress=progress.model_dump_json())
+            best = best_confirmed(attempt.results)
+            if best is None or best is attempt.result or (handed := attempt.inputs_of(best)) is None:
+                return made
+            return made.model_copy(update={
+                "best_attempt": handed.model_dump_json(), "best_progress": best.confirmed.model_dump_json(),
+            })
 
         return api

@@ -24,9 +24,12 @@ class BrowserTask(Model):
 
 
 class AttemptReport(Model):
-    """The inputs of an attempt in a browser, and how far it has come."""
+    """The inputs of an attempt in a browser, and how far it has come. The same of an earlier attempt in this browser,
+    if that was better."""
     attempt: str
     progress: str
+    best_attempt: str = ""
+    best_progress: str = ""
 
 
 class AttemptReportRequest(Model):

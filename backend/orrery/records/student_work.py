@@ -7,12 +7,12 @@ from pydantic import Field
 from orrery.records.base import Model, Words
 from orrery.records.exercises import Aid, ExerciseTopic
 
-# Of an attempt that a browser has reported as solved: its replay is waiting, or has not solved it.
-ReplayCheck = Literal["", "waiting", "differs"]
+# Of the goals that a browser has reported as met: their replay is waiting, has not met them, or could not be finished.
+ReplayCheck = Literal["", "waiting", "differs", "unchecked"]
 
 
 class ExerciseCard(Model):
-    """An exercise, and how far the person who asks has come in it."""
+    """An exercise, and how far the person who asks has come in their best attempt."""
     id: str
     title: Words
     topic: ExerciseTopic
@@ -49,7 +49,7 @@ class ExerciseRequest(Model):
 
     prepare  this exercise will probably be opened soon
     open     continues the attempt, or begins one
-    restart  begins it again; hints stay counted
+    restart  begins it again; hints stay counted, and so does the best attempt
     undo     continues from just before the instant `t_ns`
     copy     opens the copy in which `goal` has failed
     begin-exam, end-exam  of `exam`
@@ -92,7 +92,8 @@ class RosterRow(Model):
     student: int
     name: str                   # that the student has given, if any; only the presenter window shows it
     branch: str
-    met: tuple[str, ...]
+    met: tuple[str, ...]        # in the best attempt, as the server has seen it
+    claimed: tuple[str, ...]    # further goals that a browser has reported, and that are not checked
     is_passed: bool
     has_broken_rule: bool
     hints_used: int

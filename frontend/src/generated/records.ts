@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 057c602561e9cc5c1806a4aa999d0d5272fc07609333ab8b7cb1206604734997
+// schema sha256 2a0159af196fdc2efcd6da73a475965a2ae89f12f8dcb705975a49c69f1a0a59
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -249,13 +249,29 @@ export interface Arrow {
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
 /**
- * The inputs of an attempt in a browser, and how far it has come.
+ * The inputs of an attempt in a browser, and how far it has come. The same of an earlier attempt in this browser,
+ * if that was better.
  *
  * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "AttemptReport".
+ * via the `definition` "AttemptReport-Input".
  */
 export interface AttemptReport {
   attempt: string;
+  best_attempt?: string;
+  best_progress?: string;
+  progress: string;
+}
+/**
+ * The inputs of an attempt in a browser, and how far it has come. The same of an earlier attempt in this browser,
+ * if that was better.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AttemptReport-Output".
+ */
+export interface AttemptReport1 {
+  attempt: string;
+  best_attempt: string;
+  best_progress: string;
   progress: string;
 }
 /**
@@ -2776,7 +2792,7 @@ export interface ExamView {
   title: Words;
 }
 /**
- * An exercise, and how far the person who asks has come in it.
+ * An exercise, and how far the person who asks has come in their best attempt.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ExerciseCard".
@@ -2815,7 +2831,7 @@ export interface ExerciseReply {
  *
  * prepare  this exercise will probably be opened soon
  * open     continues the attempt, or begins one
- * restart  begins it again; hints stay counted
+ * restart  begins it again; hints stay counted, and so does the best attempt
  * undo     continues from just before the instant `t_ns`
  * copy     opens the copy in which `goal` has failed
  * begin-exam, end-exam  of `exam`
@@ -2861,7 +2877,8 @@ export interface RosterGoal {
  */
 export interface RosterRow {
   branch: string;
-  check: "" | "waiting" | "differs";
+  check: "" | "waiting" | "differs" | "unchecked";
+  claimed: string[];
   has_broken_rule: boolean;
   hints_used: number;
   is_in_browser: boolean;

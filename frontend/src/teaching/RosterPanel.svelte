@@ -74,7 +74,8 @@
                 <span class="aligned wrapping gap-4">
                   {#each roster.goals as { id }, index (id)}
                     {@const isMet = row.met.includes(id)}
-                    <span class="disc text-16" class:text-ok={isMet} style:--hue={isMet ? 'var(--ok)' : null} role="img" aria-label="{index + 1}: {t(isMet ? 'exercise.goal.met' : 'exercise.goal.unmet')}">{#if isMet}<Icon name="tick" size={1} />{:else}{index + 1}{/if}</span>
+                    {@const isClaimed = row.claimed.includes(id)}
+                    <span class="disc text-16" class:text-ok={isMet} style:--hue={isMet ? 'var(--ok)' : null} role="img" aria-label="{index + 1}: {t(isMet ? 'exercise.goal.met' : isClaimed ? 'roster.claimed' : 'exercise.goal.unmet')}">{#if isMet}<Icon name="tick" size={1} />{:else}{isClaimed ? '?' : index + 1}{/if}</span>
                   {/each}
                   {#if row.is_passed}<b class="text-ok">{t('exercise.card.passed')}</b>{:else if row.has_broken_rule}<b class="text-red">{t('roster.broken')}</b>{/if}
                   {#if row.check}<span class={row.check === 'differs' ? 'text-red' : 'muted'} title={t(`roster.${row.check}Hint`)} data-testid="roster-check">{t(`roster.${row.check}`)}</span>{/if}

@@ -5,9 +5,11 @@ A *student* is known by the `owner` of their branches: "" for the presenter, and
 desk       what a student asks: open, undo, restart, help, hand in
 catalogue  the exercises and exams that can be opened
 kept       attempts on the disk, with their progress
+results    the best of the attempts that one has replaced
 seats      the branches in which attempts play, for as long as they are used
 prepared   processes with a prepared exercise, whose copies become attempts
 browsers   attempts that run in students' browsers
+claims     checks what these report
 exams      each student's clock in an exam
 overview   the list for a student, and the roster for the presenter
 """

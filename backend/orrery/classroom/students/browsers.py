@@ -1,16 +1,16 @@
 """Attempts that run in students' browsers. The server keeps their inputs, so that they can continue anywhere, and
-checks each one that is said to be solved by repeating them. Exams always run on the server. Requests raise ValueError.
-"""
+checks their `claims` by repeating them. Exams always run on the server. Requests raise ValueError."""
 
 import asyncio
-import logging
 
 from pydantic import ValidationError
 
 from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
+from orrery.classroom.students.claims import ClaimChecker
 from orrery.classroom.students.desk import NOT_BEGUN, ExerciseDesk, name_of
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
+from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.refusals import Refusal
@@ -20,19 +20,16 @@ from orrery.lessons.format import Exercise
 from orrery.records.browser_work import AttemptReportRequest, BrowserTask
 from orrery.run.documents import first_error, new_run
 
-LOOK_S = 1.0
-REPLAYS = 2  # of one attempt at most: a process may end without the fault of its inputs
 ELSEWHERE = localized(
     "this exercise now continues in another browser or on the server: open it again to bring it here",
     "이 실습은 지금 다른 브라우저나 서버에서 이어지고 있습니다. 여기로 가져오려면 다시 여세요.",
 )
 
-log = logging.getLogger("orrery.classroom")
-
 
 class BrowserAttempts:
     def __init__(self, manager: RunManager, desk: ExerciseDesk) -> None:
         self._manager, self._desk, self.are_allowed = manager, desk, desk.in_browsers
+        self._checker = ClaimChecker(manager, desk)
         self._shown: Branch | None = None
 
     async def task(self, key: AttemptKey, holder: str) -> BrowserTask:
@@ -50,21 +47,28 @@ class BrowserAttempts:
             )
 
     async def keep(self, student: str, asked: AttemptReportRequest) -> None:
-        """Raises Refusal too."""
-        try:
-            handed = HandedAttempt.model_validate_json(asked.report.attempt)
-            claimed = AttemptProgress.model_validate_json(asked.report.progress)
-        except ValidationError as error:
-            raise Refusal(422, first_error(error), "report") from None
+        """Raises Refusal too. The points of an attempt that continues elsewhere still count."""
+        report = asked.report
+        handed, claimed = _parsed(report.attempt, report.progress)
+        replaced = [_parsed(report.best_attempt, report.best_progress)] if report.best_attempt else []
+        if any(each.exercise != handed.exercise for each, _ in replaced):
+            raise Refusal(422, localized(
+                "the attempts of a report must be at one exercise", "보고에는 같은 실습의 시도만 담을 수 있습니다."
+            ), "report")
         exercise = (await self._desk.catalogue()).exercise(handed.exercise)
         progress, key = _within(exercise, claimed), AttemptKey(student, exercise.id)
         async with self._desk.turn(student):
-            earlier = self._desk.attempts.get(key)
-            if earlier is not None and earlier.label.holder == asked.holder:
-                await asyncio.to_thread(earlier.note_report, handed, progress)
-            elif earlier is None or asked.takes:
-                await self._take_over(key, exercise, asked.holder, handed, progress)
+            attempt = self._desk.attempts.get(key)
+            if attempt is None or (asked.takes and attempt.label.holder != asked.holder):
+                attempt = await self._take_over(key, exercise, asked.holder, handed)
+            if attempt.label.holder == asked.holder:
+                await attempt.note_report(handed, progress)
             else:
+                replaced.append((handed, claimed))
+            for inputs, claim in replaced:
+                result = AttemptResult(is_resumed=attempt.label.is_resumed).with_claim(_within(exercise, claim))
+                await attempt.earlier.keep(result, inputs)
+            if attempt.label.holder != asked.holder:
                 raise Refusal(409, ELSEWHERE, "holder")
 
     async def show(self, exercise: str, number: int) -> Branch:
@@ -86,37 +90,10 @@ class BrowserAttempts:
         return shown
 
     async def run(self) -> None:
-        """Checks solved attempts one at a time, until it is cancelled."""
-        while True:
-            waiting = [each for each in self._desk.attempts if each.check == "waiting"]
-            if waiting and self._manager.processes.has_room(0):
-                await self._check(min(waiting, key=lambda each: each.opened_s))
-            else:
-                await asyncio.sleep(LOOK_S)
+        """Checks the claims, until it is cancelled."""
+        await self._checker.run()
 
-    async def _check(self, attempt: KeptAttempt) -> None:
-        claimed = attempt.progress
-        found = await self._replayed(attempt) or AttemptProgress(help=claimed.help)
-        if attempt.progress is claimed:
-            attempt.check = "differs" if found.passed_at is None else ""
-            attempt.note(found)
-
-    async def _replayed(self, attempt: KeptAttempt) -> AttemptProgress | None:
-        for _ in range(REPLAYS):
-            try:
-                run = await self._desk.replayed(attempt)
-            except Exception as error:  # no student's inputs may end the server
-                if self._desk.attempts.get(attempt.key) is not attempt:
-                    break
-                log.warning("The attempt of student %d cannot be repeated: %s.", attempt.label.number, error)
-            else:
-                run.process.end()
-                return run.progress
-        return None
-
-    async def _take_over(
-        self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt, progress: AttemptProgress
-    ) -> None:
+    async def _take_over(self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt) -> KeptAttempt:
         attempts, store = self._desk.attempts, self._manager.store
         attempts.check_room(key)
         earlier, folder = attempts.get(key), store.new_folder()
@@ -124,13 +101,21 @@ class BrowserAttempts:
             document = new_run(handed.seed, cluster_of(exercise.start.cluster), handed.epoch_s)
             await asyncio.to_thread(folder.create, document)
             await asyncio.to_thread(KeptAttempt.write_inputs, folder, handed)
+            await self._desk.keep_result(earlier)
             is_resumed = earlier is not None and earlier.label.is_resumed
             made = attempts.add(key, name_of(exercise), folder, AttemptProgress(), is_resumed=is_resumed, holder=holder)
         finally:
             store.release(folder)
-        made.note_report(handed, progress)
         if earlier is not None:
             self._desk.seats.drop(earlier)
+        return made
+
+
+def _parsed(attempt: str, progress: str) -> tuple[HandedAttempt, AttemptProgress]:
+    try:
+        return HandedAttempt.model_validate_json(attempt), AttemptProgress.model_validate_json(progress)
+    except ValidationError as error:
+        raise Refusal(422, first_error(error), "report") from None
 
 
 def _within(exercise: Exercise, claimed: AttemptProgress) -> AttemptProgress:
@@ -139,5 +124,5 @@ def _within(exercise: Exercise, claimed: AttemptProgress) -> AttemptProgress:
     hints = tuple(at for at in dict.fromkeys(claimed.help.hints) if 0 <= at < len(exercise.hints))
     return claimed.model_copy(update={
         "met": tuple(goal.id for goal in met), "points": max(0, min(claimed.points, sum(goal.points for goal in met))),
-        "help": TakenHelp(hints=hints, aids=tuple(dict.fromkeys(claimed.help.aids))),
+        "help": TakenHelp(hints=hints, aids=tuple(dict.fromkeys(claimed.help.aids))), "unchecked": (),
     })

@@ -14,7 +14,7 @@ from orrery.branches.run_manager import NotReady, RunManager
 from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
 from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of, exercises_of
 from orrery.classroom.students.exams import ExamClocks
-from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts
+from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
 from orrery.classroom.students.seats import Seats, student_in
 from orrery.exercises.hand_in import HandedAttempt, HandIn
@@ -30,6 +30,7 @@ from orrery.run.documents import RunDocument
 
 TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
+RESUME_S = 900.0  # for one hand-in of a member of a class
 NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
 IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",
@@ -252,7 +253,7 @@ class ExerciseDesk:
                     "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
                 ))
             self.check_saved(own)
-            attempts = await asyncio.to_thread(lambda: tuple(map(KeptAttempt.handed, own)))
+            attempts = await asyncio.to_thread(attempts_to_hand_in, own)
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
             sitting, title = self.clocks.sitting(student, exam), in_both((await self.catalogue()).exam(exam).title)
@@ -270,13 +271,20 @@ class ExerciseDesk:
                 ))
 
     async def resume(self, student: str, hand_in: HandIn) -> None:
-        """Its attempts replace the student's. One that cannot be continued does not stop the others."""
-        catalogue, problems = await self.catalogue(), []
-        for name, handed in {each.exercise: each for each in hand_in.attempts}.items():
-            key = AttemptKey(student, name)
+        """Its attempts replace the student's, one after the other. One that cannot be continued does not stop the
+        others."""
+        catalogue, problems, end_s = await self.catalogue(), [], time.monotonic() + RESUME_S
+        for handed in hand_in.attempts:
+            key = AttemptKey(student, handed.exercise)
             try:
+                if student and time.monotonic() > end_s:
+                    raise ValueError(localized(
+                        "replaying '{name}' would take too long here: open the hand-in in an Orrery of your own",
+                        "여기서는 {name} 실습을 재현하는 데 너무 오래 걸립니다. 직접 실행한 Orrery에서 여세요.",
+                        name=handed.exercise,
+                    ))
                 async with self.turn(student):
-                    exercise, earlier = catalogue.exercise(name), self.attempts.get(key)
+                    exercise, earlier = catalogue.exercise(handed.exercise), self.attempts.get(key)
                     self.attempts.check_room(key)
                     run = await self.prepared.resumed(exercise, handed, _help_of(earlier))
                     run.process.end()
@@ -284,6 +292,7 @@ class ExerciseDesk:
                     try:
                         await asyncio.to_thread(folder.create, run.document)
                         _play_in_real_time(folder)
+                        await self.keep_result(earlier)
                         self.attempts.add(key, name_of(exercise), folder, run.progress, is_resumed=True)
                     finally:
                         self._manager.store.release(folder)
@@ -298,6 +307,12 @@ class ExerciseDesk:
             ), *problems[:3]))
 
     # -- details
+
+    async def keep_result(self, replaced: KeptAttempt | None) -> None:
+        """Points whose actions are not on the disk could not be handed in."""
+        if replaced is not None:
+            self.check_saved([replaced] if replaced.progress.points else [])
+            await replaced.keep_result()
 
     @asynccontextmanager
     async def turn(self, student: str) -> AsyncIterator[None]:
@@ -345,6 +360,7 @@ class ExerciseDesk:
         """The earlier attempt stays if the new branch fails."""
         try:
             await self.seats.ready(branch)
+            await self.keep_result(earlier)
             if earlier is not None:
                 self._check_time(key)
             progress = branch.attempt or AttemptProgress()

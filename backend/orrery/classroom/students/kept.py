@@ -3,13 +3,16 @@
     attempt.json   whose attempt it is; such a run is neither listed nor deleted with old runs
     progress.json  how far it has come, so that lists and hand-ins need no replay
 
-An attempt that runs in a student's browser has an empty run, and its inputs in handed.json.
+An attempt that runs in a student's browser has an empty run, and its inputs in handed.json. The folder also has the
+`results` of the attempts that this one has replaced.
 """
 
+import asyncio
 import logging
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from typing import NamedTuple
 
 from pydantic import Field
@@ -17,6 +20,7 @@ from pydantic import Field
 from orrery.branches.branch import Branch
 from orrery.branches.run_store import ATTEMPT, RunStore
 from orrery.classroom.students.prepared import PreparedCluster
+from orrery.classroom.students.results import AttemptResult, EarlierResults
 from orrery.exercises.attempt import RunPlace
 from orrery.exercises.hand_in import HandedAttempt, handed_from
 from orrery.exercises.progress import AttemptProgress
@@ -29,7 +33,7 @@ from orrery.records.student_work import ReplayCheck
 
 PROGRESS, HANDED = "progress.json", "handed.json"
 KEPT_S = 30 * 24 * 3600.0  # after its last use, for a member of a class, whose cookie lasts as long
-MOST_ATTEMPTS, MOST_OF_ONE = 10_000, 200
+MOST_ATTEMPTS, MOST_OF_ONE = 10_000, 200  # a hand-in holds as many as a student can have
 
 log = logging.getLogger("orrery.classroom")
 
@@ -55,43 +59,93 @@ class AttemptLabel(Model):
 
 
 class _Progress(Model):
+    """`confirmed`: of an attempt in a browser; files of earlier releases do not have it."""
+
     progress: AttemptProgress
     opened_s: float
     check: ReplayCheck = ""
+    confirmed: AttemptProgress | None = None
 
 
 class KeptAttempt:
-    """`branch`: in which it plays, or played last. `prepared`: the process that it was copied from."""
+    """`progress`: as its run has told it, here or in a browser. `branch`: in which it plays, or played last.
+    `prepared`: the process that it was copied from."""
 
     def __init__(self, label: AttemptLabel, folder: RunFolder, progress: AttemptProgress) -> None:
         self.label, self.key, self.folder, self.progress = label, label.key, folder, progress
         self.opened_s = label.created_s
-        self.check: ReplayCheck = ""
+        self.result, self.earlier = AttemptResult(is_resumed=label.is_resumed), EarlierResults(folder.path)
         self.branch: Branch | None = None
         self.prepared: PreparedCluster | None = None
 
+    @property
+    def results(self) -> list[AttemptResult]:
+        return [self.result, *self.earlier]
+
     def note(self, progress: AttemptProgress) -> None:
         """If it cannot be written, the run has it too."""
-        self.progress = progress
+        self.progress, result = progress, self.result
+        if not self.label.holder:
+            result.confirmed = progress
+        confirmed = result.confirmed if self.label.holder else None
         with suppress(OSError):
-            text = _Progress(progress=progress, opened_s=self.opened_s, check=self.check).model_dump_json()
-            replace_file(self.folder.path / PROGRESS, text.encode(), is_synced=False)
+            known = _Progress(progress=progress, opened_s=self.opened_s, check=result.check, confirmed=confirmed)
+            replace_file(self.folder.path / PROGRESS, known.model_dump_json().encode(), is_synced=False)
+
+    def save_check(self, result: AttemptResult) -> None:
+        """Raises OSError."""
+        if result is self.result:
+            self.note(self.progress)
+        elif result in self.earlier:
+            self.earlier.save()
+
+    async def keep_result(self) -> None:
+        """Before the attempt is replaced. Raises OSError."""
+        if not self.earlier.wants(result := replace(self.result)):
+            return
+        try:
+            handed = await asyncio.to_thread(self.handed)
+        except (FileNotFoundError, ValueError):
+            log.warning("%s cannot be read, so this attempt at an exercise no longer counts.", self.folder.path)
+        else:
+            await self.earlier.keep(result, handed)
 
     @staticmethod
     def write_inputs(folder: RunFolder, handed: HandedAttempt) -> None:
         """Of an attempt in a browser. Raises OSError."""
         replace_file(folder.path / HANDED, handed.model_dump_json().encode())
 
-    def note_report(self, handed: HandedAttempt, progress: AttemptProgress) -> None:
-        """What its browser has told. The same inputs are not checked again. Raises OSError."""
-        is_known = False
-        with suppress(OSError, ValueError):
-            is_known = self.progress != AttemptProgress() and handed == self.handed()
+    async def note_report(self, handed: HandedAttempt, claim: AttemptProgress) -> None:
+        """What its browser has told, also after an undo or a restart there. Raises OSError."""
+        known, last = None, self.progress
+        with suppress(FileNotFoundError, ValueError):
+            known = await asyncio.to_thread(self.handed)
+        goes_on = known is not None and _continues(handed, known) and (claim.passed_at or not last.passed_at)
+        if not goes_on:
+            await self.keep_result()
+        if handed != known:
+            await asyncio.to_thread(self.write_inputs, self.folder, handed)
+        is_same = claim.includes(last) and last.includes(claim) and claim.has_broken_rule == last.has_broken_rule
+        if not goes_on:
+            self.result = AttemptResult(is_resumed=self.label.is_resumed).with_claim(claim)
+        elif not is_same or (self.result.check == "differs" and known is not None and handed.inputs != known.inputs):
+            self.result = self.result.with_claim(claim)
         self.opened_s = time.time()
-        if not is_known:
-            self.write_inputs(self.folder, handed)
-            self.check = "" if progress.passed_at is None else "waiting"
-        self.note(self.progress if is_known and progress.passed_at is not None else progress)
+        self.note(claim)
+
+    def inputs_of(self, result: AttemptResult) -> HandedAttempt | None:
+        """None if those of an earlier attempt are lost. Raises OSError and ValueError."""
+        return self.earlier.handed(result) if result.file else self.handed()
+
+    def to_hand_in(self) -> list[HandedAttempt]:
+        """The earlier attempts that may be better, the best first, and then this one. Raises OSError and ValueError."""
+        least = max(each.confirmed.rank for each in self.results)
+        better = [
+            each for each in self.earlier
+            if each.unconfirmed.rank >= least and each.unconfirmed.rank > self.result.confirmed.rank
+        ]
+        better.sort(key=lambda each: (each.confirmed.rank, each.expected.rank), reverse=True)
+        return [*filter(None, map(self.earlier.handed, better)), self.handed()]
 
     def handed(self) -> HandedAttempt:
         """From its files. Raises OSError and ValueError."""
@@ -126,7 +180,7 @@ class KeptAttempts:
         for each in sorted(filter(None, map(_read, self._store.attempts())), key=lambda each: each.label.created_s):
             if each.key.student and time.time() - each.opened_s > KEPT_S:
                 self.forget(each)
-            else:
+            elif (known := self.get(each.key)) is None or known.folder.id != each.folder.id:
                 self._put(each)
 
     def check_room(self, key: AttemptKey) -> None:
@@ -143,7 +197,8 @@ class KeptAttempts:
         self, key: AttemptKey, name: str, folder: RunFolder, progress: AttemptProgress, *, is_resumed: bool,
         holder: str = "",
     ) -> KeptAttempt:
-        """Makes a run the attempt; the earlier one becomes an ordinary run. Raises OSError."""
+        """Makes a run the attempt, with the results that the earlier one has kept; that becomes an ordinary run. Raises
+        OSError."""
         own, earlier = self.of(key.student), self.get(key)
         number = own[0].label.number if own else 1 + max((each.label.number for each in self), default=0)
         label = AttemptLabel(
@@ -151,6 +206,8 @@ class KeptAttempts:
             is_resumed=is_resumed, holder=holder, begun_s=earlier.label.begun_s if earlier is not None else time.time(),
         )
         attempt = KeptAttempt(label, folder, progress)
+        if earlier is not None:
+            attempt.earlier.take_from(earlier.earlier)
         attempt.note(progress)
         write_twice(folder.path / ATTEMPT, label.model_dump_json().encode())
         self._put(attempt)
@@ -181,5 +238,34 @@ def _read(folder: RunFolder) -> KeptAttempt | None:
     attempt = KeptAttempt(label, folder, AttemptProgress())
     with suppress(OSError, ValueError):  # it is written again when the attempt is opened
         known = _Progress.model_validate_json((folder.path / PROGRESS).read_bytes())
-        attempt.progress, attempt.opened_s, attempt.check = known.progress, known.opened_s, known.check
+        attempt.progress, attempt.opened_s = known.progress, known.opened_s
+        attempt.result = _result_of(label, known)
+    try:
+        attempt.earlier.load()
+    except OSError as error:
+        log.warning("%s cannot be read, so earlier attempts at an exercise do not count: %s.", error.filename, error)
     return attempt
+
+
+def _result_of(label: AttemptLabel, known: _Progress) -> AttemptResult:
+    if not label.holder:
+        return AttemptResult(known.progress, is_resumed=label.is_resumed)
+    if known.confirmed is not None:
+        return AttemptResult(known.confirmed, known.progress, known.check, label.is_resumed)
+    # Earlier releases have checked only solved attempts, and have taken a failed replay for one that differs.
+    is_open = bool(known.check or (known.progress.met and known.progress.passed_at is None))
+    confirmed = AttemptProgress() if is_open else known.progress
+    return AttemptResult(confirmed, known.progress, "waiting" if is_open else "", label.is_resumed)
+
+
+def _continues(later: HandedAttempt, earlier: HandedAttempt) -> bool:
+    is_same_start = (later.seed, later.epoch_s) == (earlier.seed, earlier.epoch_s)
+    shared = later.inputs[: len(earlier.inputs)]
+    return is_same_start and later.until_ns >= earlier.until_ns and shared == earlier.inputs
+
+
+def attempts_to_hand_in(attempts: Iterable[KeptAttempt]) -> tuple[HandedAttempt, ...]:
+    """If they are too many for a file, only the best at each exercise. Raises OSError and ValueError."""
+    found = [each.to_hand_in() for each in attempts]
+    fits = sum(map(len, found)) <= MOST_OF_ONE
+    return tuple(handed for each in found for handed in (each if fits else each[:1]))

@@ -9,6 +9,7 @@ from orrery.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.exams import ExamSitting
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
+from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.progress import AttemptProgress
 from orrery.lessons.format import Exercise, Lesson, Text, in_both
 from orrery.lessons.observations import INSERTED
@@ -54,7 +55,7 @@ def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, names: Mapping[s
     begun: dict[tuple[str, str], list[KeptAttempt]] = {}
     for student in names:
         for attempt in desk.attempts.of(student):
-            if attempt.key.exercise in known.get(attempt.key.exam, ()) and not attempt.label.is_resumed:
+            if attempt.key.exercise in known.get(attempt.key.exam, ()) and _own(attempt):
                 begun.setdefault((attempt.key.exam, attempt.key.exercise), []).append(attempt)
     rosters = []
     for (exam, name), attempts in begun.items():
@@ -73,28 +74,42 @@ def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:
 
 
 def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
-    progress = attempt.progress if attempt is not None else AttemptProgress()
+    results = attempt.results if attempt is not None else ()
+    progress = max((each.expected for each in results), key=lambda each: each.rank, default=AttemptProgress())
     return ExerciseCard(
         id=exercise.id, title=_for_all(exercise.title), topic=exercise.topic, level=exercise.level,
         minutes=exercise.minutes, points=sum(goal.points for goal in exercise.goals),
         state="new" if attempt is None else "working" if progress.passed_at is None else "passed",
-        earned=progress.points, hints_used=progress.help.count,
+        earned=progress.points, hints_used=attempt.progress.help.count if attempt is not None else 0,
     )
 
 
 def _row(desk: ExerciseDesk, attempt: KeptAttempt, names: Mapping[str, str]) -> RosterRow:
-    progress, branch = attempt.progress, desk.seats.branch_of(attempt)
+    (progress, claim), branch = _standing(attempt), desk.seats.branch_of(attempt)
     return RosterRow(
         student=attempt.label.number, name=names[attempt.key.student], branch=branch.id if branch is not None else "",
-        met=progress.met, is_passed=progress.passed_at is not None, has_broken_rule=progress.has_broken_rule,
-        hints_used=progress.help.count, is_in_browser=bool(attempt.label.holder), check=attempt.check,
+        met=progress.met, claimed=tuple(goal for goal in claim.expected.met if goal not in progress.met),
+        is_passed=progress.passed_at is not None, has_broken_rule=claim.expected.has_broken_rule,
+        hints_used=attempt.progress.help.count, is_in_browser=bool(attempt.label.holder), check=claim.check,
     )
 
 
+def _own(attempt: KeptAttempt) -> list[AttemptResult]:
+    """Anybody can continue from somebody else's hand-in."""
+    return [each for each in attempt.results if not each.is_resumed]
+
+
+def _standing(attempt: KeptAttempt) -> tuple[AttemptProgress, AttemptResult]:
+    """The best progress that the server has seen, and the result that is the best if claims are true."""
+    own = _own(attempt)
+    best = max((each.confirmed for each in own), key=lambda each: each.rank)
+    return best, max(own, key=lambda each: (each.expected.rank, each.confirmed.rank))
+
+
 def _goals(exercise: Exercise, attempts: Sequence[KeptAttempt]) -> tuple[RosterGoal, ...]:
-    met = Counter(goal for each in attempts for goal in each.progress.met)
+    met = Counter(goal for each in attempts for goal in _standing(each)[0].met)
     stuck = Counter(
-        next((goal.id for goal in exercise.goals if goal.id not in each.progress.met), "")
+        next((goal.id for goal in exercise.goals if goal.id not in _standing(each)[1].expected.met), "")
         for each in attempts if time.time() - each.label.begun_s >= STUCK_AFTER_S
     )
     return tuple(

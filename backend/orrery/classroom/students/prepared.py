@@ -91,7 +91,11 @@ class PreparedClusters:
     async def resumed(self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp) -> PreparedRun:
         """A few at a time. The caller ends its process. Raises ValueError."""
         async with self._resuming:
-            return await self._prepare(exercise, handed.seed, handed, taken)
+            return await self.replayed(exercise, handed, taken)
+
+    async def replayed(self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp) -> PreparedRun:
+        """Like `resumed`, but at once."""
+        return await self._prepare(exercise, handed.seed, handed, taken)
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""
@@ -156,6 +160,7 @@ class PreparedClusters:
             })
         except BaseException as error:
             if process is not None:
+                process.watchdog.end_now()  # it reads its connection only when it has finished
                 process.end()
             if not isinstance(error, RunLost | RunCallFailed):
                 raise

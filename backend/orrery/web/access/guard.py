@@ -24,6 +24,7 @@ SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
 MAX_BODY = 1 << 20
 LARGER_BODIES = {
     "/api/open": 32 << 20, "/api/exercises/resume": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20,
+    "/api/browser/report": 2 << 20,
 }  # these contain files
 NOT_LOGGED = ("/api/lesson/vote", "/api/browser/report")  # votes are anonymous, and reports come all the time
 COOKIE = "orrery-person"

@@ -1,0 +1,123 @@
+"""A class's exercises without HTTP. Attempts and replays run in real processes."""
+
+import asyncio
+import json
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import cache
+from pathlib import Path
+
+from exercise_lab import types
+
+from orrery.branches.run_manager import RunManager
+from orrery.branches.run_store import RunStore
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.shelf import Shelf
+from orrery.classroom.students.browsers import BrowserAttempts
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.kept import AttemptKey
+from orrery.classroom.students.overview import list_for, roster_of
+from orrery.classroom.teaching import ClassroomFile
+from orrery.exercises.checking import prepared
+from orrery.exercises.hand_in import handed_attempt
+from orrery.exercises.progress import progress_of
+from orrery.lessons.clusters import cluster_of
+from orrery.lessons.reading import read
+from orrery.records.browser_work import AttemptReport, AttemptReportRequest
+
+TEXT = """
+format: exercise/1
+id: scale
+title: Two replicas
+task: Scale web.
+start: {cluster: small, do: [{run: kubectl create deployment web --image=nginx:1.27 --replicas=0}]}
+goals:
+- {id: one, text: One replica, check: "objects['deployments/web'].spec.replicas >= 1"}
+- {id: two, text: Two replicas, check: "objects['deployments/web'].spec.replicas >= 2", points: 2}
+hints: [{text: Use kubectl scale.}]
+"""
+LESSON = read(TEXT).lesson
+EXAM = LESSON.model_copy(update={"exam": True})
+STUDENTS = ("ann", "bob", "cat")
+
+
+@cache
+def played():
+    """One attempt with its progress: at its start, with one replica, and with two."""
+    run, found = prepared(next(iter(LESSON.exercises.values())), 5), []
+    for replicas in range(3):
+        if replicas:
+            types(run, f"kubectl scale deployment web --replicas={replicas}", then_s=2)
+        found.append((handed_attempt(run), progress_of(run.attempt)))
+    return found
+
+
+def anywhere():
+    """Every student has a place for a branch."""
+
+
+class Class:
+    def __init__(self, folder: Path) -> None:
+        store = RunStore(folder, 1 << 30)
+        self.manager = RunManager(1, cluster_of("small"), store, checkpoint_memory=0)
+        conductor = Conductor(self.manager, Shelf((LESSON, EXAM)), ClassroomFile(None), has_class=True)
+        self.desk = ExerciseDesk(self.manager, conductor, in_browsers=True)
+        self.browsers = BrowserAttempts(self.manager, self.desk)
+        self.desk.load()
+
+    async def begin(self) -> None:
+        self.catalogue = await self.desk.catalogue()
+        self.exam = next(iter(self.catalogue.own_exams))
+
+    def card(self, student="ann", *, in_exam=False):
+        listed = list_for(self.desk, self.catalogue, student, has_name=True)
+        card = (listed.exams[0] if in_exam else listed).exercises[0]
+        return card.state, card.earned
+
+    def row(self, student="ann"):
+        roster = roster_of(self.desk, self.catalogue, {each: each for each in STUDENTS})
+        return next((row for each in roster.exercises for row in each.rows if row.name == student), None)
+
+    async def scale(self, key: AttemptKey, replicas: int) -> None:
+        branch = await self.desk.open(key, anywhere)
+        body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
+        reply = await branch.connection.request("POST", "/scale", body=body)
+        assert reply.status < 300, reply
+        await until(lambda: len(self.desk.attempts.get(key).progress.met) == replicas)
+
+    async def report(self, handed, progress, student="ann", holder="laptop", *, takes=False, **more) -> None:
+        report = AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json(), **more)
+        await self.browsers.keep(student, AttemptReportRequest(holder=holder, takes=takes, report=report))
+
+    @asynccontextmanager
+    async def checking(self) -> AsyncIterator[None]:
+        task = asyncio.ensure_future(self.browsers.run())
+        try:
+            yield
+            assert not task.done()
+        finally:
+            task.cancel()
+            await asyncio.wait((task,))
+
+    async def checked(self, student="ann"):
+        async with self.checking():
+            await until(lambda: self.row(student).check != "waiting")
+        return self.row(student)
+
+
+@asynccontextmanager
+async def a_class(folder: Path) -> AsyncIterator[Class]:
+    made = Class(folder)
+    try:
+        await made.begin()
+        yield made
+    finally:
+        made.desk.prepared.close()
+        made.manager.close()
+
+
+async def until(found):
+    async with asyncio.timeout(90):
+        while not (value := found()):
+            await asyncio.sleep(0.02)
+    return value

@@ -1,0 +1,162 @@
+"""The best attempt counts, whatever replaces it."""
+
+import asyncio
+
+import pytest
+from desk_lab import a_class, anywhere, played
+
+from orrery.classroom.students.kept import AttemptKey
+from orrery.exercises.hand_in import HandIn
+from orrery.host.refusals import Refusal
+
+KEY = AttemptKey("ann", "scale")
+
+
+def actions(hand_in):
+    return [sum(one.kind in ("scale", "terminal-line") for one in each.inputs) for each in hand_in.attempts]
+
+
+def hand_in_of(*replicas):
+    return HandIn(orrery="hand-in/1", name="ann", attempts=tuple(played()[each][0] for each in replicas))
+
+
+def test_restart_keeps_a_solved_exercise_also_for_the_next_server(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as today:
+            await today.scale(KEY, 2)
+            for _ in range(2):
+                await today.desk.restart(KEY, anywhere)
+            await today.scale(KEY, 1)
+            assert today.card() == ("passed", 3) and today.row().is_passed
+        async with a_class(tmp_path) as later:
+            assert later.card() == ("passed", 3) and later.row().met == ("one", "two")
+            handed = await later.desk.hand_in("ann", "ann", "")
+            assert [each.inputs[0].payload["replicas"] for each in handed.attempts] == [2, 1]
+
+    asyncio.run(work())
+
+
+def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as room:
+            key = KEY._replace(exam=room.exam)
+            await room.desk.begin_exam("ann", room.exam)
+            await room.scale(key, 1)
+            await room.desk.undo(key, 0, anywhere)
+            assert room.desk.attempts.get(key).progress.points == 0
+            assert (room.card(in_exam=True), room.card(), room.row().met) == (("working", 1), ("new", 0), ("one",))
+            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1, 0]
+            await room.scale(key, 2)
+            assert room.card(in_exam=True) == ("passed", 3)
+            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1]
+
+    asyncio.run(work())
+
+
+def test_a_hand_in_brings_its_best_attempt_and_leaves_the_roster_as_it_is(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as room:
+            await room.scale(KEY, 1)
+            await room.desk.resume("ann", hand_in_of(2, 0))
+            assert room.card() == ("passed", 3) and room.row().met == ("one",)
+            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2, 0]
+            await room.desk.restart(KEY, anywhere)
+            assert room.card() == ("passed", 3) and room.row().met == ("one",)
+
+    asyncio.run(work())
+
+
+def test_a_browser_that_takes_over_keeps_what_the_server_has_seen(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as room:
+            await room.scale(KEY, 2)
+            await room.report(*played()[0], takes=True)
+            assert room.card() == ("passed", 3) and (room.row().is_passed, room.row().check) == (True, "")
+
+    asyncio.run(work())
+
+
+@pytest.mark.parametrize("way", ["reported", "restarted first", "refused"])
+def test_an_attempt_that_a_browser_has_solved_is_checked_after_it_was_replaced(tmp_path, way):
+    async def work():
+        (begun, _, (handed, progress)) = played()
+        async with a_class(tmp_path) as today:
+            if way == "reported":
+                await today.report(handed, progress)
+                await today.report(*begun)
+            elif way == "restarted first":
+                best = {"best_attempt": handed.model_dump_json(), "best_progress": progress.model_dump_json()}
+                await today.report(*begun, **best)
+            else:
+                await today.report(*begun, holder="phone")
+                with pytest.raises(Refusal, match="another browser"):
+                    await today.report(handed, progress)
+            await today.report(*begun, holder="tablet", takes=True)
+        async with a_class(tmp_path) as later:
+            assert actions(await later.desk.hand_in("ann", "ann", "")) == [2, 0]
+            assert later.card() == ("passed", 3) and not later.row().is_passed
+            assert (await later.checked()).is_passed
+
+    asyncio.run(work())
+
+
+def test_false_claims_neither_replace_a_checked_result_nor_fill_the_disk(tmp_path):
+    async def work():
+        begun, half, solved = played()
+        async with a_class(tmp_path) as room:
+            await room.report(*half)
+            assert (await room.checked()).met == ("one",)
+            for seed in range(10, 20):
+                await room.report(begun[0].model_copy(update={"seed": seed}), solved[1])
+            assert room.row().met == ("one",)
+            assert sorted(actions(await room.desk.hand_in("ann", "ann", ""))) == [0, 0, 0, 0, 1]
+            assert len(list(tmp_path.rglob("earlier-*.json"))) == 4
+
+    asyncio.run(work())
+
+
+def test_a_damaged_file_of_the_best_attempt_is_read_from_its_copy_or_named(tmp_path, caplog):
+    async def work():
+        async with a_class(tmp_path) as room:
+            await room.report(*played()[2])
+            await room.report(*played()[0])
+            path = next(tmp_path.rglob("earlier-*.json"))
+            path.write_text("{")
+            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2, 0]
+            path.with_suffix(".json.copy").unlink()
+            assert actions(await room.desk.hand_in("ann", "ann", "")) == [0]
+            assert path.name in caplog.text and room.card() == ("working", 0)
+
+    asyncio.run(work())
+
+
+def test_reading_the_attempts_again_keeps_them_on_the_disk(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as today:
+            await today.report(*played()[2])
+            today.desk.attempts.load()
+        async with a_class(tmp_path) as later:
+            assert later.card() == ("passed", 3)
+
+    asyncio.run(work())
+
+
+def test_a_hand_in_that_takes_too_long_is_refused_with_a_remedy(tmp_path, monkeypatch):
+    async def work():
+        async with a_class(tmp_path) as room:
+            with pytest.raises(ValueError, match=r"200 of this hand-in's attempts.*an Orrery of your own"):
+                await room.desk.resume("ann", hand_in_of(*[2] * 200))
+
+    monkeypatch.setattr("orrery.classroom.students.desk.RESUME_S", -1.0)
+    asyncio.run(work())
+
+
+def test_a_hand_in_without_room_for_all_attempts_has_the_best(tmp_path, monkeypatch):
+    async def work():
+        async with a_class(tmp_path) as room:
+            await room.report(*played()[2])
+            await room.report(*played()[0])
+            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2]
+
+    monkeypatch.setattr("orrery.classroom.students.kept.MOST_OF_ONE", 1)
+    asyncio.run(work())

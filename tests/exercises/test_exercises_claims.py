@@ -1,0 +1,155 @@
+"""The server checks what browsers report: in fair turns, and within a budget for each student."""
+
+import asyncio
+import json
+from types import SimpleNamespace
+
+import pytest
+from desk_lab import a_class, played, until
+
+from orrery.exercises.hand_in import LONGEST_NS
+
+
+def replay_with(room, found):
+    """Replaces the replays by `found(seed)`. Returns the seeds, in the order in which their replays begin."""
+    seeds = []
+
+    async def prepare(exercise, seed, *_):
+        seeds.append(seed)
+        return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=await found(seed))
+
+    room.desk.prepared._prepare = prepare
+    return seeds
+
+
+async def claim(room, student, seed):
+    handed, progress = played()[2]
+    await room.report(handed.model_copy(update={"seed": seed}), progress, student)
+
+
+async def solved(seed):
+    return played()[2][1]
+
+
+def test_a_claimed_goal_is_met_only_when_the_replay_meets_it(tmp_path):
+    async def work():
+        _, half, whole = played()
+        async with a_class(tmp_path) as room:
+            await room.report(*half)
+            row = room.row()
+            assert (row.met, row.check) == ((), "waiting") and row.claimed == ("one",)
+            row = await room.checked()
+            assert (row.met, row.claimed, row.check) == (("one",), (), "")
+            await room.report(half[0].model_copy(update={"until_ns": half[0].until_ns + 1}), half[1])
+            assert room.row() == row
+            await room.report(half[0].model_copy(update={"until_ns": half[0].until_ns + 2}), whole[1])
+            assert (room.row().met, room.row().claimed, room.row().is_passed) == (("one",), ("two",), False)
+            row = await room.checked()
+            assert (row.met, row.claimed, row.check, room.card()) == (("one",), (), "differs", ("working", 1))
+
+    asyncio.run(work())
+
+
+def test_a_report_of_24_hours_holds_up_nobody(tmp_path):
+    async def work():
+        begun, _, whole = played()
+        async with a_class(tmp_path) as room, room.checking():
+            await room.report(begun[0].model_copy(update={"until_ns": LONGEST_NS}), whole[1], "bob")
+            await room.report(*whole)
+            await until(lambda: room.row().check == "")
+            assert room.row().is_passed and (room.row("bob").check, room.row("bob").met) == ("waiting", ())
+
+    asyncio.run(work())
+
+
+def test_students_take_turns(tmp_path):
+    async def unsolved(seed):
+        return played()[0][1]
+
+    async def work():
+        async with a_class(tmp_path) as room:
+            seeds = replay_with(room, unsolved)
+            for student, seed in (("bob", 1), ("bob", 2), ("bob", 3), ("ann", 10), ("cat", 20)):
+                await claim(room, student, seed)
+            async with room.checking():
+                await until(lambda: len(seeds) == 5)
+            assert seeds[1:3] == [10, 20]
+
+    asyncio.run(work())
+
+
+def test_a_slow_replay_gives_way_and_ends_as_not_checked_at_the_budget(tmp_path, monkeypatch):
+    async def endless_for_bob(seed):
+        return await (solved(seed) if seed == 10 else asyncio.Future())
+
+    async def work():
+        async with a_class(tmp_path) as room:
+            seeds = replay_with(room, endless_for_bob)
+            await claim(room, "bob", 1)
+            await claim(room, "ann", 10)
+            row = await room.checked("bob")
+            assert (row.check, row.met, row.claimed) == ("unchecked", (), ("one", "two")) and room.row().is_passed
+            await claim(room, "bob", 2)
+            assert (await room.checked("bob")).check == "unchecked" and sorted(seeds) == [1, 1, 10]
+
+            replay_with(room, solved)
+            monkeypatch.setattr("orrery.classroom.students.claims.BUDGET_EVERY_S", 0.0)
+            async with room.checking():
+                await until(lambda: room.row("bob").is_passed)
+
+    for name, seconds in {"SHORT_S": 0.05, "LONG_S": 2.0, "BUDGET_S": 2.0, "LOOK_S": 0.01, "RETRY_S": 0.0}.items():
+        monkeypatch.setattr(f"orrery.classroom.students.claims.{name}", seconds)
+    asyncio.run(work())
+
+
+@pytest.mark.parametrize(("failures", "check"), [(1, ""), (2, "unchecked")])
+def test_a_replay_that_fails_is_repeated_and_never_counts_as_not_solved(tmp_path, failures, check):
+    left = [KeyError("planted")] * failures
+
+    async def fails_at_first(seed):
+        if left:
+            raise left.pop()
+        return await solved(seed)
+
+    async def work():
+        async with a_class(tmp_path) as today:
+            replay_with(today, fails_at_first)
+            await claim(today, "ann", 1)
+            assert (await today.checked()).check == check and today.card() == ("passed", 3)
+        async with a_class(tmp_path) as later:
+            replay_with(later, solved)
+            async with later.checking():
+                await until(lambda: later.row().is_passed)
+
+    asyncio.run(work())
+
+
+def test_a_goal_that_the_replay_could_not_try_is_not_checked(tmp_path):
+    async def without_the_second(seed):
+        return played()[1][1].model_copy(update={"unchecked": ("two",)})
+
+    async def work():
+        async with a_class(tmp_path) as room:
+            replay_with(room, without_the_second)
+            await claim(room, "ann", 1)
+            row = await room.checked()
+            assert (row.check, row.met, row.claimed) == ("unchecked", ("one",), ("two",))
+
+    asyncio.run(work())
+
+
+@pytest.mark.parametrize(("replicas", "check", "now"), [
+    (2, "", ""), (2, "waiting", "waiting"), (1, "", "waiting"), (0, "differs", "waiting"),
+])
+def test_what_an_earlier_release_has_not_confirmed_is_checked(tmp_path, replicas, check, now):
+    async def work():
+        handed, progress = played()[replicas]
+        async with a_class(tmp_path) as today:
+            await today.report(handed, progress)
+        path = next(tmp_path.rglob("progress.json"))
+        known = json.loads(path.read_text())
+        path.write_text(json.dumps({"progress": known["progress"], "opened_s": known["opened_s"], "check": check}))
+        async with a_class(tmp_path) as later:
+            assert (later.row().check, later.row().is_passed) == (now, not now)
+
+    asyncio.run(work())
