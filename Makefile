@@ -17,8 +17,8 @@ TESTS    ?= tests
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run test setup check check-python check-frontend test-python test-long test-frontend test-browser pythons \
-        clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames docs pictures lock lowest browser clean
+.PHONY: help run test setup check check-python check-frontend test-python test-long test-share test-frontend test-browser pythons \
+        kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames docs pictures lock lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -27,7 +27,7 @@ run: $(VENV)/run.stamp ## install what is needed, start the server, open it in a
 	$(BIN)/orrery serve --open $(ARGS)
 
 test: setup browser ## set everything up and run all tests but the long ones
-	$(MAKE) --no-print-directory -j 2 check test-frontend
+	$(MAKE) --no-print-directory -j 2 check test-frontend pythons kubectl
 	$(PY) tests/run.py $(ARGS)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
@@ -45,13 +45,17 @@ check-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
 pythons: $(VENV)/dev.stamp ## an environment for each other Python that is installed, so that tests can compare digests
 	@$(PY) tests/support/pythons.py
 
-test-python: $(VENV)/dev.stamp pythons ## pytest without the browser (TESTS=tests/raft for one layer)
+kubectl: $(VENV)/dev.stamp
+	@$(PY) tests/support/real_tools.py
+
+test-python: pythons kubectl ## pytest without the browser (TESTS=tests/raft for one layer)
 	$(BIN)/pytest -n auto --dist worksteal -m "not long" --ignore=tests/browser $(TESTS)
 
-test-long: $(VENV)/dev.stamp browser ## the tests that `make test` leaves out; run them before a release
-	$(BIN)/pytest -n auto --dist worksteal -m long --ignore=tests/browser $(TESTS)
-	$(BIN)/pytest -m long tests/browser
-	$(BIN)/pytest tests/browser --site
+test-long: browser pythons kubectl ## the tests that `make test` leaves out, and the browser tests against a static site
+	$(PY) tests/run.py --long $(ARGS)
+
+test-share: browser pythons kubectl ## this commit's share of the long tests, as CI runs it
+	$(PY) tests/run.py --long --share $(ARGS)
 
 clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for some)
 	$(PY) tests/clients/commands.py $(FILES)
@@ -60,7 +64,7 @@ clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python client
 test-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## vitest
 	$(NPM) run test
 
-test-browser: $(VENV)/dev.stamp browser ## the page in a real Chromium (ARGS=--screenshots keeps pictures in artifacts/)
+test-browser: browser kubectl ## the page in a real Chromium (ARGS=--screenshots keeps pictures in artifacts/)
 	$(BIN)/pytest $(ARGS) tests/browser
 
 fix: $(VENV)/dev.stamp ## fix what ruff can fix

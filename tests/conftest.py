@@ -9,10 +9,15 @@ from hypothesis import HealthCheck, settings
 
 sys.path.insert(0, str(Path(__file__).parent / "support"))
 
+import apart
+import programs
+import selection
 from live_server import LiveServer
 
 from orrery.host.collector import collect_rarely
 from orrery.machinery.workloads import pod_specs
+
+pytest_plugins = ["pytester"]
 
 settings.register_profile(
     "orrery",
@@ -23,6 +28,12 @@ settings.register_profile(
 )
 settings.load_profile("orrery")
 collect_rarely()
+programs.extend_path()
+
+
+def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
+    for plugin in (apart, selection):
+        pluginmanager.register(plugin)
 
 
 @pytest.fixture(scope="module", autouse=True)

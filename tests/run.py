@@ -1,24 +1,26 @@
-"""Runs all Python tests but the long ones; `make test` uses it.
+"""Runs the Python tests: all but the long ones for `make test`, or with --long those. Other arguments go to pytest.
 
-The browser tests run first. They mostly wait for the page, which plays at a pace that people can follow, so most other
-tests run in the background at the lowest priority; their output is printed at the end. Tests that talk to servers
-depend on real time and run after the browser tests. Tests of these two groups that fail are run again with nothing else
-running: a busy machine can be too slow for them. The last lines name every test that was repeated.
+The browser tests run first. They mostly wait for the page, so most other tests run in the background at the lowest
+priority; their output is printed at the end. Tests that talk to servers depend on real time and run after the browser
+tests. If one of these fails, it is run again with nothing else running: a busy machine can be too slow for it. The last
+lines name every test that was repeated.
 """
 
+import argparse
 import json
 import os
 import signal
 import subprocess
 import sys
+import time
 from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[1]
-SERVER_FOLDERS = ("tests/branches", "tests/cli", "tests/clients", "tests/web")
-QUICK = ("-m", "not long")
+BROWSER_FOLDER = "tests/browser"
+SERVER_FOLDERS = ("tests/branches", "tests/cli", "tests/clients", "tests/compat", "tests/remote", "tests/web")
 ON_ALL_CORES = ("-n", "auto", "--dist", "worksteal")
-IN_THE_BACKGROUND = '"$0" tests/support/pythons.py && exec "$0" -m pytest "$@"'
+FAILED, NO_TESTS = 1, 5  # pytest's exit codes
 
 
 def yield_to_others() -> None:
@@ -48,7 +50,7 @@ class Group(NamedTuple):
         return status, [f"{'failed twice' if id in second else 'passed only when repeated'}: {id}" for id in first]
 
     def _pytest(self, *more: str) -> int:
-        command = [sys.executable, "-m", "pytest", "-o", f"cache_dir={self.cache}", *more, *self.arguments]
+        command = [sys.executable, "-m", "pytest", "-o", f"cache_dir={self.cache}", *self.arguments, *more]
         return subprocess.call(command, cwd=ROOT)
 
     def _failed(self) -> list[str]:
@@ -56,36 +58,45 @@ class Group(NamedTuple):
         return sorted(json.loads(path.read_text())) if path.exists() else []
 
 
-BROWSER = Group(ROOT / "build" / "browser-tests", (*QUICK, "tests/browser"))
-SERVERS = Group(ROOT / "build" / "server-tests", (*QUICK, *SERVER_FOLDERS))
-
-
 def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--long", action="store_true", help="also runs the browser tests against a static site")
+    parser.add_argument("--share", action="store_true", help="only this commit's share")
+    options, more = parser.parse_known_args()
+    share = ("--share",) if options.share else ()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    log = ROOT / "build" / "tests.log"
-    log.parent.mkdir(exist_ok=True)
-    ignored = [f"--ignore={folder}" for folder in ("tests/browser", *SERVER_FOLDERS)]
-    with log.open("wb") as output:
+    build, begun_s = ROOT / "build", time.monotonic()
+    build.mkdir(exist_ok=True)
+    of_browsers = [each for each in more if each == "--screenshots"]
+    more = [each for each in more if each not in of_browsers]
+    chosen = ("-m", "long" if options.long else "not long", *more)
+    groups = {Group(build / "browser-tests", (BROWSER_FOLDER, *chosen, *of_browsers)): share}
+    if options.long:
+        groups[Group(build / "site-tests", (BROWSER_FOLDER, "--site", *more))] = share
+    groups[Group(build / "server-tests", (*SERVER_FOLDERS, *chosen))] = (*share, *ON_ALL_CORES)
+    ignored = [f"--ignore={folder}" for folder in (BROWSER_FOLDER, *SERVER_FOLDERS)]
+    with (build / "tests.log").open("wb") as output:
         others = subprocess.Popen(
-            ["sh", "-c", IN_THE_BACKGROUND, sys.executable, *ON_ALL_CORES, *QUICK, *ignored, "tests"], cwd=ROOT,
+            [sys.executable, "-m", "pytest", "tests", *ON_ALL_CORES, *chosen, *share, *ignored], cwd=ROOT,
             stdout=output, stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=yield_to_others,
         )
         try:
-            statuses = {BROWSER: BROWSER.run(*sys.argv[1:]), SERVERS: SERVERS.run(*ON_ALL_CORES)}
+            statuses = {group: group.run(*arguments) for group, arguments in groups.items()}
             print("The tests in the background go on; what they print follows.", flush=True)
             rest = others.wait()
         finally:
             if others.poll() is None:
                 os.killpg(others.pid, signal.SIGTERM)
-    sys.stdout.buffer.write(log.read_bytes())
+    sys.stdout.buffer.write((build / "tests.log").read_bytes())
     sys.stdout.flush()
     repeated: list[str] = []
     for group, status in statuses.items():
-        if status == 1:
+        if status == FAILED:
             statuses[group], lines = group.repeat()
             repeated += lines
     print(f"Repeated tests: {len(repeated)}", *repeated, sep="\n  ")
-    return statuses[BROWSER] or statuses[SERVERS] or rest
+    print(f"The tests took {(time.monotonic() - begun_s) / 60:.1f} minutes.")
+    return next((status for status in (*statuses.values(), rest) if status not in (0, NO_TESTS)), 0)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import subprocess
 from collections.abc import Iterator
 
@@ -12,7 +11,7 @@ from apiserver_bridge import Bridge
 from apiserver_lab import Lab
 
 pytestmark = pytest.mark.clients
-needs_kubectl = pytest.mark.skipif(shutil.which("kubectl") is None, reason="kubectl is not installed")
+needs_kubectl = pytest.mark.needs("kubectl")
 
 WEB = """
 apiVersion: apps/v1
@@ -106,7 +105,7 @@ def test_kubectl_watches(bridge: Bridge) -> None:
 
 
 def test_the_python_client_creates_watches_and_deletes(bridge: Bridge) -> None:
-    kubernetes = pytest.importorskip("kubernetes")
+    import kubernetes
     kubernetes.config.load_kube_config(str(bridge.kubeconfig))
     core = kubernetes.client.CoreV1Api()
     version = core.list_namespaced_pod("default").metadata.resource_version

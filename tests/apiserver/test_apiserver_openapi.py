@@ -7,13 +7,12 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+import schemathesis
 from apiserver_lab import Lab
 from hypothesis import HealthCheck, Phase, given, seed, settings
 
 from orrery.machinery.resources import SERVED
 from orrery.machinery.yaml import parse_json
-
-schemathesis = pytest.importorskip("schemathesis", reason="requirements/dev.txt has it")
 
 ROOT = ("root", ("system:masters",))  # nothing that a request deletes takes its permissions away
 EVERY = 9  # a document has an operation for each verb and path: only each ninth is tested every time

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import pytest
 from apiserver_lab import ADMIN, CONFIGMAPS, Lab, config_map
-from samples import first_of
+from samples import one_of
 
 from orrery.apiserver.storage import store as storage
 from orrery.apiserver.storage.cacher import Cacher
@@ -156,7 +156,7 @@ def run(seed: int, *, load_s: int = LOAD_S, faults_s: int = LOAD_S) -> Verdict:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", first_of(range(3)))
+@pytest.mark.parametrize("seed", one_of(range(3)))
 def test_during_random_faults_no_write_is_lost_and_no_watch_misses_an_event(seed: int) -> None:
     verdict = run(seed)
     assert verdict.nothing_lost and verdict.no_gap, f"seed {seed}: {verdict}"

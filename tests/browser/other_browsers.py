@@ -14,7 +14,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import pytest
+import programs
 from websockets.sync.client import connect
 
 from orrery.bench.ports import free_port
@@ -72,9 +72,7 @@ def _running(command: list[str], folder: Path) -> Iterator[Path]:
 
 @contextmanager
 def firefox(folder: Path) -> Iterator[Window]:
-    program = shutil.which("firefox-esr") or shutil.which("firefox")
-    if program is None:
-        pytest.skip("needs Firefox: apt-get install firefox-esr")
+    program = shutil.which("firefox") or programs.program("firefox-esr")
     with _running([program, "--headless", "--profile", str(folder), "--remote-debugging-port", "0"], folder) as log:
         address = until(lambda: re.findall(r"listening on (ws://\S+)\n", log.read_text()), log.read_text)[0]
         with connect(f"{address}/session", max_size=None, ping_interval=None, proxy=None) as socket:
@@ -104,8 +102,8 @@ def firefox(folder: Path) -> Iterator[Window]:
 
 @contextmanager
 def webkit(folder: Path) -> Iterator[Window]:
-    if not (shutil.which("WebKitWebDriver") and shutil.which("xvfb-run")):
-        pytest.skip("needs WebKitGTK: apt-get install webkit2gtk-driver xvfb")
+    for name in ("WebKitWebDriver", "xvfb-run"):
+        programs.program(name)
     port = free_port()
 
     def ask(path: str, body: object = None) -> Any:

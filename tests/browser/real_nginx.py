@@ -1,8 +1,6 @@
 """The machine's nginx, with its files in a folder of the test."""
 
-import os
 import re
-import shutil
 import socket
 import subprocess
 from collections.abc import Iterator
@@ -10,10 +8,9 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import classroom
+from programs import program
 
 from orrery.bench.ports import free_port
-
-NGINX = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
 
 
 @contextmanager
@@ -24,7 +21,7 @@ def running_nginx(folder: Path, port: int, settings: str) -> Iterator[None]:
     (folder / "nginx.conf").write_text(
         f"daemon off; master_process off; pid {folder}/pid; events {{}} http {{ access_log off; {paths} {settings} }}"
     )
-    process = subprocess.Popen([str(NGINX), "-e", "stderr", "-c", folder / "nginx.conf"])
+    process = subprocess.Popen([program("nginx"), "-e", "stderr", "-c", folder / "nginx.conf"])
 
     def listens() -> bool:
         assert process.poll() is None
@@ -42,8 +39,10 @@ def running_nginx(folder: Path, port: int, settings: str) -> Iterator[None]:
 @contextmanager
 def hosted_by_nginx(site: Path, folder: Path) -> Iterator[str]:
     """The address of the `site`, as a subfolder. Types and compression are those of a new installation."""
-    built_with = subprocess.run([str(NGINX), "-V"], capture_output=True, text=True, check=True).stderr
+    built_with = subprocess.run([program("nginx"), "-V"], capture_output=True, text=True, check=True).stderr
     types, port = Path(re.findall(r"--conf-path=(\S+)", built_with)[0]).with_name("mime.types"), free_port()
+    unpacked = Path(program("nginx")).parents[2] / types.relative_to("/")  # by .ci/run
+    types = unpacked if unpacked.exists() else types
     defaults = f"include {types}; default_type application/octet-stream; sendfile on; gzip on;"
     with running_nginx(folder, port, f"{defaults} server {{ listen 127.0.0.1:{port}; root {site.parent}; }}"):
         yield f"http://127.0.0.1:{port}/{site.name}/"

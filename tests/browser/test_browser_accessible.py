@@ -37,7 +37,6 @@ def _opened(stage: Stage) -> Iterator[str]:
     page.keyboard.press("x")
 
 
-@pytest.mark.long
 def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.emulate_media(reduced_motion="reduce")  # colours must not be measured while they fade in

@@ -1,6 +1,5 @@
 """A Deployment is created with a button, pasted YAML or real kubectl, and its Pods run."""
 
-import shutil
 import subprocess
 from itertools import pairwise
 from pathlib import Path
@@ -78,7 +77,6 @@ RECORD = """
 """
 
 
-@pytest.mark.long
 def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> None:
     stage.open(language="ko")
     stage.part("speed-mode").select_option("messages")
@@ -198,8 +196,7 @@ def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage:
     stage.wait("its Pod is running", lambda: stage.run_all("pasted-", 1), 60)
 
 
-@pytest.mark.skipif(shutil.which("kubectl") is None, reason="this machine has no kubectl")
-@pytest.mark.long
+@pytest.mark.needs("kubectl")
 @pytest.mark.needs_server("a real kubectl")
 def test_a_deployment_applied_with_real_kubectl_is_shown_on_the_stage(stage: Stage, tmp_path: Path) -> None:
     stage.open()

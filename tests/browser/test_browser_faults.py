@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from browser_stage import Stage
 
 PATIENT = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: patient}\n"
@@ -18,7 +17,6 @@ def run_a_deployment(stage: Stage) -> None:
     stage.control(action="mode", mode="cinematic")
 
 
-@pytest.mark.long
 def test_etcd_elects_a_new_leader_and_recovers_from_a_lost_quorum(stage: Stage) -> None:
     stage.open()
     run_a_deployment(stage)
@@ -75,7 +73,6 @@ def lose_the_quorum(stage: Stage, first: str, second: str) -> None:
     stage.save_screenshots("2-healed")
 
 
-@pytest.mark.long
 def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
     stage.open()
     run_a_deployment(stage)

@@ -4,7 +4,6 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import classroom
-import pytest
 from browser_stage import Stage
 from playwright.sync_api import Browser, Page, expect
 from site_visits import ask_from
@@ -20,7 +19,6 @@ def arrive(page: Page, step: int) -> None:
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
-@pytest.mark.long
 def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Path) -> None:
     server = classroom.start(tmp_path)
     try:
@@ -83,7 +81,6 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         server.close()
 
 
-@pytest.mark.long
 def test_hands_are_counted_and_a_step_is_whole_after_going_back_or_a_detour(
     chromium: Browser, own_address: str
 ) -> None:

@@ -92,7 +92,6 @@ def test_an_unschedulable_pod_shows_the_reason_for_each_node(stage: Stage) -> No
     stage.save_screenshots("4-unschedulable")
 
 
-@pytest.mark.long
 def test_the_clock_pauses_steps_and_changes_speed_and_a_message_is_inspected(stage: Stage) -> None:
     stage.open()
     stage.apply(SMALL)
@@ -193,7 +192,6 @@ def test_a_dropped_connection_is_reopened_without_losing_changes(stage: Stage) -
     stage.wait("the Pod created meanwhile is running", lambda: stage.run_all("small", 1))
 
 
-@pytest.mark.long
 def test_language_theme_and_run_can_be_changed(stage: Stage) -> None:
     stage.open()
     ground = "() => getComputedStyle(document.body).backgroundColor"

@@ -20,7 +20,6 @@ def waits(stage: Stage) -> bool:
     return bool(stage.part("scene").get_attribute("data-waits") == "true")
 
 
-@pytest.mark.long
 def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.open()
     stage.go("scenes")
@@ -73,7 +72,6 @@ def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> 
     stage.expect(lambda: worker.get_attribute("data-tone") == "plain", "it was repaired")
 
 
-@pytest.mark.long
 def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en")
     stage.part("overview").wait_for()

@@ -11,14 +11,14 @@ from browser_stage import ARTIFACTS, Stage
 from live_server import ROOT, LiveServer
 from manual import BLOCK
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
-from real_nginx import NGINX, running_nginx
+from real_nginx import running_nginx
 
 from orrery.bench.ports import free_port
 from orrery.web.pki import credentials
 
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
 RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))
-pytestmark = [pytest.mark.long, pytest.mark.skipif(NGINX is None, reason="needs nginx: apt-get install nginx")]
+pytestmark = [pytest.mark.long, pytest.mark.needs("nginx")]
 
 
 @contextmanager

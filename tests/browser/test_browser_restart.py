@@ -1,7 +1,6 @@
 """Runs outlast the server: a lecture continues after `kill -9`, and earlier runs can be opened from the page."""
 
 import os
-import shutil
 import signal
 import subprocess
 from contextlib import suppress
@@ -46,7 +45,7 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
         again.close()
 
 
-@pytest.mark.skipif(shutil.which("pgrep") is None, reason="finds the processes of runs with pgrep")
+@pytest.mark.needs("pgrep")
 @pytest.mark.needs_server("it stops the processes of runs")
 def test_the_page_says_that_a_run_does_not_answer(stage: Stage) -> None:
     stage.open()

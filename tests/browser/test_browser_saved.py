@@ -127,7 +127,6 @@ def test_the_captions_of_a_scene_play_and_can_be_stepped(stage: Stage, chromium:
     assert file.errors == []
 
 
-@pytest.mark.long
 def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_path: Path) -> None:
     lesson = stage.server.post("/api/lessons", {"text": LESSON})[1]["id"]
     stage.open()

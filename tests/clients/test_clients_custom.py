@@ -1,6 +1,5 @@
 """The CronTab example of Kubernetes' documentation, with real kubectl and the Python client `kubernetes`."""
 
-import shutil
 import time
 
 import pytest
@@ -11,7 +10,7 @@ from live_server import LiveServer
 from test_clients_kubectl import Kubectl
 
 pytestmark = pytest.mark.clients
-needs_kubectl = pytest.mark.skipif(shutil.which("kubectl") is None, reason="this machine has no kubectl")
+needs_kubectl = pytest.mark.needs("kubectl")
 
 DEFINITION = r"""
 apiVersion: apiextensions.k8s.io/v1

@@ -94,7 +94,8 @@ def blocks(language: str) -> list[object]:
         is_example = page in GUIDES and language in ("sh", "text")
         marks = [pytest.mark.long] if is_example and page.name in LONG else []
         for number, text in enumerate(["".join(texts)] if is_example and texts else texts, start=1):
-            found.append(pytest.param(page, text, id=f"{page.parent.name}-{page.stem}-{number}", marks=marks))
+            folder = "" if page.parent == ROOT else f"{page.parent.name}-"
+            found.append(pytest.param(page, text, id=f"{folder}{page.stem}-{number}", marks=marks))
     return found
 
 
@@ -161,8 +162,6 @@ IN_SENTENCES = [
 
 @pytest.mark.parametrize(("page", "text"), [*blocks("sh"), *IN_SENTENCES])
 def test_a_shell_command_works(page: Path, text: str, server: LiveServer, members: list[int], folder: Path) -> None:
-    if re.search(r"\bray ", text):
-        pytest.importorskip("ray")
     for usual, port in zip((12379, 22379, 2379), (members[1], members[2], members[0]), strict=True):
         text = re.sub(rf"127\.0\.0\.1:{usual}\b", f"127.0.0.1:{port}", text)
     text = PRINTS.sub(lambda line: f'prints {shlex.quote(line[2])} "$({line[1]} 2>&1)"', text)

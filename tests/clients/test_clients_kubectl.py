@@ -1,7 +1,6 @@
 """Common commands of real kubectl against a running server; skipped where kubectl is not installed."""
 
 import json
-import shutil
 import subprocess
 import time
 from pathlib import Path
@@ -11,7 +10,7 @@ from live_server import LiveServer
 
 pytestmark = [
     pytest.mark.clients,
-    pytest.mark.skipif(shutil.which("kubectl") is None, reason="this machine has no kubectl"),
+    pytest.mark.needs("kubectl"),
 ]
 
 WEB = """

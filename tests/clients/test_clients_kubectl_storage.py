@@ -1,6 +1,5 @@
 """Real kubectl applies the CSI driver example as its first line says; skipped where kubectl is not installed."""
 
-import shutil
 
 import pytest
 from live_server import ROOT, LiveServer
@@ -8,7 +7,7 @@ from test_clients_kubectl import Kubectl
 
 pytestmark = [
     pytest.mark.clients,
-    pytest.mark.skipif(shutil.which("kubectl") is None, reason="this machine has no kubectl"),
+    pytest.mark.needs("kubectl"),
 ]
 
 EXAMPLE = str(ROOT / "examples" / "storage.yaml")

@@ -1,8 +1,6 @@
 """A real Prometheus scrapes the server in both ways that the manual describes."""
 
 import json
-import os
-import shutil
 import subprocess
 import time
 import urllib.request
@@ -14,14 +12,7 @@ from live_server import LiveServer
 
 from orrery.bench.ports import free_port
 
-IS_INSTALLED = bool(shutil.which("prometheus") and shutil.which("promtool"))
-pytestmark = [
-    pytest.mark.clients,
-    pytest.mark.skipif(
-        not IS_INSTALLED and not os.environ.get("CI"),
-        reason="this machine has no Prometheus: install it with `apt-get install prometheus`",
-    ),
-]
+pytestmark = [pytest.mark.clients, pytest.mark.needs("prometheus", "promtool")]
 JOBS = {
     "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cadvisor", "kube-proxy",
     "coredns",

@@ -14,7 +14,7 @@ from live_server import LiveServer
 
 from orrery.bench.ports import free_port
 
-pytestmark = [pytest.mark.clients, pytest.mark.skipif(not KUBECTLS, reason="this machine has no kubectl")]
+pytestmark = [pytest.mark.clients, pytest.mark.needs("kubectl")]
 
 ETCDCTL = (
     "etcdctl", "--endpoints=https://127.0.0.1:2379", "--cacert=/etc/kubernetes/pki/etcd/ca.crt",

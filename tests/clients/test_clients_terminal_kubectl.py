@@ -16,7 +16,7 @@ from orrery.cluster.config import default_config
 
 pytestmark = [
     pytest.mark.clients,
-    pytest.mark.skipif(KUBECTL is None, reason="this machine has no kubectl"),
+    pytest.mark.needs("kubectl"),
 ]
 
 TRIES = 3  # a second or a heartbeat may pass between the two commands

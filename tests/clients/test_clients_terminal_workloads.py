@@ -7,13 +7,13 @@ import shlex
 from collections.abc import Iterator
 
 import pytest
-from side_by_side import KUBECTL, SideBySide
+from side_by_side import SideBySide
 
 from orrery.cluster.config import default_config
 
 pytestmark = [
     pytest.mark.clients,
-    pytest.mark.skipif(KUBECTL is None, reason="this machine has no kubectl"),
+    pytest.mark.needs("kubectl"),
 ]
 
 WEB = """

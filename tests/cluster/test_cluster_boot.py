@@ -1,6 +1,7 @@
 """Clusters boot: the default one, the one from the lecture, one from a Cluster document, and small ones."""
 
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.cluster import EXAMPLES, BootFailure, build, default_config, load, parse
@@ -13,7 +14,7 @@ from orrery.machinery.resources import LEASES, NODES
 
 
 def test_the_default_cluster_boots_within_seconds() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     assert lab.now_s < 30
     assert tuple(name_of(node) for node in lab.objects(NODES)) == lab.cluster.config.node_names
     assert lab.cluster.config.node_names == ("cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4")

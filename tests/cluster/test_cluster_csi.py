@@ -6,6 +6,7 @@ Source: the volume lifecycle in spec.md of container-storage-interface/spec.
 from typing import Any
 
 import pytest
+from apart import booted
 from test_cluster_storage import Lab, a_claim, a_pod
 
 from orrery.kernel import MessageSent
@@ -42,7 +43,7 @@ class CsiCallsLab(Lab):
 
 @pytest.mark.long
 def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
     lab.until(lambda: lab.phase() == "Running", 60, 0.5)
     volume = lab.claim()["spec"]["volumeName"]
@@ -55,7 +56,7 @@ def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() ->
 
 @pytest.mark.long
 def test_a_volume_is_created_attached_staged_and_published_and_removed_in_reverse_order() -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
     lab.until(lambda: lab.phase() == "Running", 60, 0.5)
     assert lab.done() == UP
@@ -68,7 +69,7 @@ def test_a_volume_is_created_attached_staged_and_published_and_removed_in_revers
 
 
 def test_a_volume_is_not_detached_while_it_is_mounted_on_its_node() -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
     lab.until(lambda: lab.phase() == "Running", 60, 0.5)
     node = node_name_of(lab.pod())
@@ -90,7 +91,7 @@ def test_a_volume_is_not_detached_while_it_is_mounted_on_its_node() -> None:
 def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marked_out_of_service(
     is_marked: bool,
 ) -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
     lab.until(lambda: lab.phase() == "Running", 60, 0.5)
     node = node_name_of(lab.pod())
@@ -114,7 +115,7 @@ def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marke
 
 @pytest.mark.long
 def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it() -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     plugin = lab.get(DAEMONSETS, "csi-node", "kube-system")
     lab.ask(lambda api: api.delete(DAEMONSETS, "csi-node", "kube-system"))
     lab.until(lambda: not any(name_of(pod).startswith("csi-node") for pod in lab.objects(PODS, "kube-system")))
@@ -131,7 +132,7 @@ def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it
 
 @pytest.mark.long
 def test_a_claim_that_names_another_attributes_class_gets_its_volume_changed() -> None:
-    lab = CsiCallsLab()
+    lab = booted(CsiCallsLab)
     for name, parameters in (("silver", {"iops": "3000"}), ("gold", {"iops": "9000"}), ("wrong", {"colour": "red"})):
         lab.make({
             "apiVersion": "storage.k8s.io/v1", "kind": "VolumeAttributesClass", "metadata": {"name": name},

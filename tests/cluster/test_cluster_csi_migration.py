@@ -6,6 +6,7 @@ from typing import Any
 import kube
 import pytest
 import yaml
+from apart import booted
 from test_cluster_storage_servers import Lab, small_lab
 
 from orrery.machinery.objects import dig, name_of, node_name_of
@@ -52,7 +53,7 @@ def test_a_provisioned_volume_is_valid_and_leads_back_to_its_disk(plugin: InTree
 
 @pytest.mark.long
 def test_a_disk_in_a_pod_waits_for_its_driver_and_is_on_one_node_at_a_time() -> None:
-    lab = small_lab()
+    lab = booted(small_lab)
     lab.start("first", 1, {"awsElasticBlockStore": {"volumeID": "aws://zone-a/vol-7"}}, "echo kept > file")
     lab.run(125)
     assert lab.events("first") == (
@@ -81,7 +82,7 @@ def test_a_disk_in_a_pod_waits_for_its_driver_and_is_on_one_node_at_a_time() -> 
 
 @pytest.mark.long
 def test_the_driver_provisions_expands_and_deletes_for_a_class_of_its_plugin() -> None:
-    lab = small_lab()
+    lab = booted(small_lab)
     install(lab, GCE)
     volume, _ = provisioned(lab, "kubernetes.io/gce-pd", parameters={"Zone": "zone-b", "fsType": "xfs"},
                             allowVolumeExpansion=True)
@@ -104,7 +105,7 @@ def test_the_driver_provisions_expands_and_deletes_for_a_class_of_its_plugin() -
 
 @pytest.mark.long
 def test_the_provisioner_can_have_a_name_that_no_driver_may_have() -> None:
-    lab = small_lab()
+    lab = booted(small_lab)
     install(lab, "nfs.example.com", "--provisioner=example.com/nfs")
     volume, _ = provisioned(lab, "example.com/nfs")
     assert volume["spec"]["csi"]["driver"] == "nfs.example.com"

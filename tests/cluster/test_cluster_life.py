@@ -1,6 +1,7 @@
 """Typical scenes of a lecture: a Deployment starts, things fail, and the cluster recovers."""
 
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.cluster import EXAMPLES, default_config, load
@@ -15,7 +16,6 @@ def config_map(name: str) -> dict[str, object]:
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "default"}}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", ["default", "lecture"])
 def test_a_deployment_becomes_running_and_ready(name: str) -> None:
     lab = ClusterLab(default_config() if name == "default" else load(EXAMPLES / "lecture.yaml"))
@@ -31,7 +31,7 @@ def test_a_deployment_becomes_running_and_ready(name: str) -> None:
 
 @pytest.mark.long
 def test_pods_of_a_crashed_worker_are_replaced_on_other_nodes() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     lab.deploy(replicas=4)
     lab.until(lambda: len(lab.running()) == 4, limit_s=30)
     lab.fault("crash-host", host="worker-2")
@@ -48,10 +48,9 @@ def test_pods_of_a_crashed_worker_are_replaced_on_other_nodes() -> None:
     lab.until(lambda: len(lab.pods()) == 4, limit_s=60)
 
 
-@pytest.mark.long
 def test_a_crashed_etcd_leader_is_replaced_and_its_api_server_gets_no_more_traffic() -> None:
     """With stacked etcd an API server only uses the member on its own host, and cannot work without it."""
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     leader, term = lab.etcd_leader(), lab.term()
     host = leader.partition("/")[0]
     lab.fault("crash-process", component=leader)
@@ -79,7 +78,7 @@ def test_with_external_etcd_an_api_server_switches_to_another_member() -> None:
 
 @pytest.mark.long
 def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     lab.deploy(replicas=2)
     lab.until(lambda: len(lab.running()) == 2, limit_s=30)
     uids = sorted(pod["metadata"]["uid"] for pod in lab.pods())
@@ -99,7 +98,7 @@ def test_without_a_quorum_nothing_can_be_written_but_pods_keep_running() -> None
 
 @pytest.mark.long
 def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     lab.fault("crash-process", component="cp-1/kube-apiserver")
     lab.run(60)
     downs = [event for event in lab.marks if event.TYPE == "BackendChanged" and not event.up]
@@ -113,7 +112,7 @@ def test_nodes_stay_ready_when_one_api_server_crashes() -> None:
 
 @pytest.mark.long
 def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connections() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     lab.fault("crash-host", host="cp-3")
     lab.run(90)
     downs = [event for event in lab.marks if event.TYPE == "BackendChanged" and not event.up]
@@ -123,7 +122,7 @@ def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connection
 
 @pytest.mark.long
 def test_another_scheduler_takes_over_when_the_leader_crashes() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     first = [e for e in lab.marks if e.TYPE == "LeadershipChanged" and e.lease == "kube-system/kube-scheduler"][-1]
     lab.fault("crash-process", component=first.source)
     lab.deploy(replicas=1)
@@ -133,7 +132,7 @@ def test_another_scheduler_takes_over_when_the_leader_crashes() -> None:
 
 
 def test_a_pod_with_a_missing_image_stays_waiting_and_gives_the_reason() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     lab.deploy(name="typo", replicas=1, image="nginx:does-not-exist")
     lab.run(30)
     (pod,) = lab.pods()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import kube
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
@@ -44,7 +45,7 @@ class FullNodesLab(ClusterLab):
 
 
 def test_a_high_priority_pod_evicts_another_waits_for_its_end_and_runs_on_the_nominated_node() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     homes = {name_of(pod): node_name_of(pod) for pod in lab.pods()}
     lab.make("vip", "high")
     lab.until(lambda: bool(dig(lab.pod("vip"), "status", "nominatedNodeName")), 10, 0.05)
@@ -68,7 +69,7 @@ def test_a_high_priority_pod_evicts_another_waits_for_its_end_and_runs_on_the_no
 
 @pytest.mark.long
 def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_priority() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     lab.make("plain", "low")
     lab.make("patient", "patient")
     lab.run(40)
@@ -85,7 +86,7 @@ def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_p
 
 @pytest.mark.long
 def test_preemption_prefers_pods_that_no_budget_protects() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     kept = lab.ask(lambda api: api.patch(PODS, "one", {"metadata": {"labels": {"app": "kept"}}}, "default"))
     budget = {
         "metadata": {"name": "keep", "namespace": "default"},
@@ -101,7 +102,7 @@ def test_preemption_prefers_pods_that_no_budget_protects() -> None:
 
 @pytest.mark.long
 def test_two_pods_of_equal_priority_get_one_node_each() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     lab.make("vip-1", "high")
     lab.make("vip-2", "high")
     lab.until(lambda: lab.is_running("vip-1") and lab.is_running("vip-2"), 120)
@@ -110,7 +111,7 @@ def test_two_pods_of_equal_priority_get_one_node_each() -> None:
 
 @pytest.mark.long
 def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     lab.ask(lambda api: api.create(PRIORITYCLASSES, {"metadata": {"name": "highest"}, "value": 5000}))
     for name in ("vip-1", "vip-2"):
         lab.make(name, "high")
@@ -126,7 +127,7 @@ def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
 
 @pytest.mark.long
 def test_several_victims_are_evicted_together() -> None:
-    lab = FullNodesLab()
+    lab = booted(FullNodesLab)
     for name in ("one", "two"):
         lab.ask(lambda api, name=name: api.delete(PODS, name, "default"))  # type: ignore[misc]
     lab.until(lambda: not lab.pods(), 60)

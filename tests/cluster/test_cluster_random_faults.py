@@ -9,8 +9,9 @@ from typing import Any
 import kube
 import orjson
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
-from samples import first_of
+from samples import one_of
 
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, RandomStream, RpcError
@@ -109,7 +110,7 @@ class RandomLoad:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", first_of([1, 2, 3]))
+@pytest.mark.parametrize("seed", one_of([1, 2, 3]))
 def test_after_random_faults_workers_match_the_api_server(seed: int) -> None:
     lab = ClusterLab(seed=seed)
     RandomLoad(lab, seed).run()
@@ -119,7 +120,7 @@ def test_after_random_faults_workers_match_the_api_server(seed: int) -> None:
 
 
 def test_the_checker_detects_an_unneeded_sandbox() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     stray = {"pod_uid": "nobody", "name": "stray", "state": "SANDBOX_READY"}
     lab.kernel.hosts["worker-1"].disk.write(f"{SANDBOXES}stray", orjson.dumps(stray))
     assert differences(lab) == [

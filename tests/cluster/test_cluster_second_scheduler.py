@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 import yaml
+from apart import booted
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND, Process
@@ -66,7 +67,7 @@ class Lab:
 
 @pytest.mark.long
 def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
-    lab = Lab()
+    lab = booted(Lab)
     (process,) = lab.processes
     assert process.id == f"{lab.pod['spec']['nodeName']}/{lab.pod['metadata']['name']}"
     lab.world.actions.apply([manifests.pod(f"p{number}", app="p", schedulerName="my-scheduler") for number in range(4)])
@@ -80,7 +81,7 @@ def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
 
 @pytest.mark.long
 def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
-    lab = Lab()
+    lab = booted(Lab)
     (first,) = lab.processes
     api.send(lab.world, "gone", "DELETE", PODS.path("kube-system", lab.pod["metadata"]["name"]))
     lab.run(25)
@@ -91,7 +92,7 @@ def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
 
 @pytest.mark.long
 def test_a_container_whose_program_is_killed_is_restarted() -> None:
-    lab = Lab()
+    lab = booted(Lab)
     (process,) = lab.processes
     process.crash()
     lab.run(10)
@@ -140,7 +141,7 @@ def test_without_rbac_permissions_it_schedules_nothing() -> None:
 
 @pytest.mark.long
 def test_after_a_power_failure_it_is_started_as_a_container_not_as_a_service() -> None:
-    lab = Lab()
+    lab = booted(Lab)
     (process,) = lab.processes
     process.host.crash()
     lab.run(5)

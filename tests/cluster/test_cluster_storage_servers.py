@@ -4,6 +4,7 @@ from typing import Any
 
 import kube
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
@@ -96,7 +97,7 @@ def test_a_pod_can_be_the_file_server(lab: Lab) -> None:
 
 @pytest.mark.long
 def test_servers_that_do_not_answer_and_the_disk_of_a_dead_node() -> None:
-    lab = small_lab()
+    lab = booted(small_lab)
     lab.start("old", 2, {"fc": FC}, "echo kept > file")
     lab.output("old")
     lab.fault("crash-host", host="worker-2")

@@ -3,6 +3,7 @@
 import kube
 import pytest
 import yaml
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.cluster import default_config
@@ -41,7 +42,7 @@ def test_the_document_contains_the_version_the_endpoint_and_the_subnets():
 
 @pytest.mark.long
 def test_a_claim_without_a_class_uses_the_default_class_and_its_pod_runs():
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
     (storage_class,) = lab.objects(STORAGECLASSES)
     assert (storage_class["metadata"]["name"], storage_class["volumeBindingMode"]) == ("standard", "Immediate")
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}

@@ -26,7 +26,6 @@ def digest_under(python: str | Path) -> str:
     return done.stdout.strip()
 
 
-@pytest.mark.long
 def test_another_process_gives_the_same_digest() -> None:
     assert digest_under(sys.executable) == own_digest()
 

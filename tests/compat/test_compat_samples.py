@@ -96,7 +96,6 @@ def data(tmp_path: Path) -> Path:
     return tmp_path / "data"
 
 
-@pytest.mark.long
 def test_the_lecture_as_a_file_and_as_a_link() -> None:
     document = sample("lecture.json")
     assert sample("lecture.link") == document.model_copy(update={"name": ""}) and document.config is None

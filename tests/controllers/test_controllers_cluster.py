@@ -4,6 +4,7 @@ from typing import Any
 
 import kube
 import pytest
+from apart import booted
 from cluster_lab import deployment
 from controllers_lab import OLD, World
 from rollout_lab import RolloutLab
@@ -48,7 +49,7 @@ def taints(world: World, name: str) -> list[tuple[str, str]]:
 
 @pytest.mark.long
 def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evicted_after_their_toleration() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(4)
     world.fault("crash-host", host="worker-1")
     took_s = world.until(lambda: world.not_ready_nodes() == ["worker-1"], 120)
@@ -71,7 +72,7 @@ def test_an_unreachable_node_is_marked_unknown_and_tainted_and_its_pods_are_evic
 
 @pytest.mark.long
 def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(4)
     world.fault("crash-host", host="worker-1")
     world.until(lambda: world.not_ready_nodes() == ["worker-1"], 120)
@@ -87,7 +88,7 @@ def test_a_node_that_recovers_in_time_keeps_its_pods() -> None:
 
 @pytest.mark.long
 def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(4)
     world.fault("partition", groups=[[*WORKERS], [*CONTROL_PLANE]])
     world.run(500)
@@ -101,7 +102,7 @@ def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
 @pytest.mark.long
 def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small() -> None:
     """Both nodes of zone-a, which has failed completely, and one of the two nodes of zone-b."""
-    world = World()
+    world = booted(World)
     for name in WORKERS[:3]:
         world.fault("crash-host", host=name)
     world.until(lambda: len(world.not_ready_nodes()) == 3, 120)
@@ -111,7 +112,7 @@ def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small()
 
 @pytest.mark.long
 def test_every_node_gets_a_registered_event() -> None:
-    world = World()
+    world = booted(World)
     world.run(10)
     event_messages = world.event_messages("RegisteredNode")
     assert {f"Node {name} event: Registered Node {name} in Controller" for name in WORKERS} <= set(event_messages)
@@ -119,7 +120,7 @@ def test_every_node_gets_a_registered_event() -> None:
 
 @pytest.mark.long
 def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(4)
     world.fault("crash-host", host="worker-2")
     world.ask(lambda api: api.delete(NODES, "worker-2"))
@@ -133,7 +134,7 @@ def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> N
 
 @pytest.mark.long
 def test_the_pods_of_a_dead_node_go_when_it_is_tainted_out_of_service() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(4)
     world.fault("crash-host", host="worker-2")
     world.run(400)  # evicted, but no kubelet confirms it
@@ -162,7 +163,7 @@ def addresses(world: World) -> tuple[list[str], list[str]]:
 
 @pytest.mark.long
 def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> None:
-    world = World()
+    world = booted(World)
     world.ask(lambda api: api.create(SERVICES, kube.service()))
     world.run(2)
     (empty,) = [one for one in world.objects(ENDPOINTSLICES, "default") if name_of(one).startswith("web-")]
@@ -188,7 +189,7 @@ def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> Non
 
 @pytest.mark.long
 def test_deleting_a_namespace_deletes_its_contents_and_reports_what_it_waits_for() -> None:
-    world = World()
+    world = booted(World)
     made = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "room"}}
     world.ask(lambda api: api.create(NAMESPACES, made))
     world.until(lambda: [name_of(a) for a in world.objects(SERVICEACCOUNTS, "room")] == ["default"])
@@ -238,7 +239,7 @@ def test_an_empty_namespace_that_another_finalizer_keeps_says_that_it_is_empty()
 
 @pytest.mark.long
 def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -> None:
-    world = World()
+    world = booted(World)
     service = {"namespace": "default", "name": "metrics"}
     spec = {"group": "metrics.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100}
     name = "v1.metrics.example.com"
@@ -259,7 +260,7 @@ def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -
 
 @pytest.mark.long
 def test_a_deleted_default_service_account_is_created_again() -> None:
-    world = World()
+    world = booted(World)
     world.ask(lambda api: api.delete(SERVICEACCOUNTS, "default", "default"))
     world.until(lambda: [name_of(a) for a in world.objects(SERVICEACCOUNTS, "default")] == ["default"], 10)
 
@@ -269,7 +270,7 @@ def test_a_deleted_default_service_account_is_created_again() -> None:
 
 @pytest.mark.long
 def test_controllers_write_nothing_in_an_idle_cluster() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(3)
     world.run(30)
     acted: list[Any] = []

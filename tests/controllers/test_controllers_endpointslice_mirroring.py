@@ -7,6 +7,7 @@ from typing import Any
 
 import kube
 import pytest
+from apart import booted
 from cluster_lab import ClusterLab
 
 from orrery.controllers.network.endpointslice_mirroring import MIRROR, changes, mirrors_of
@@ -46,7 +47,7 @@ def test_only_differences_are_written() -> None:
 
 @pytest.mark.long
 def test_a_service_without_a_selector_follows_its_endpoints() -> None:
-    lab = ClusterLab()
+    lab = booted(ClusterLab)
 
     def mirrored() -> list[str]:
         slices = [one for one in lab.objects(ENDPOINTSLICES, "default") if labels_of(one).get(MANAGED_BY) == MIRROR]

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from controllers_lab import NEW, OLD, Ownership, World
-from samples import first_of
+from samples import one_of
 
 from orrery.client import ApiClient
 from orrery.kernel import SECOND, RandomStream, RpcError
@@ -110,7 +110,7 @@ class FaultyRollout:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", first_of([1, 2, 3]))
+@pytest.mark.parametrize("seed", one_of([1, 2, 3]))
 def test_after_random_faults_the_deployment_matches_its_last_spec(seed: int) -> None:
     rollout = FaultyRollout(seed)
     rollout.run()

@@ -8,6 +8,7 @@ from typing import Any
 
 import kube
 import pytest
+from apart import booted
 from controllers_lab import World
 
 from orrery.controllers.events import Reconciled
@@ -52,7 +53,7 @@ def cidrs(world: World) -> dict[str, list[str]]:
 
 @pytest.mark.long
 def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
-    world = World()
+    world = booted(World)
     before = cidrs(world)
     assert len(before) == 4 and all(before.values())
     events: list[Any] = []
@@ -96,7 +97,7 @@ def test_with_dual_stack_a_node_gets_a_subnet_of_each_family_but_not_that_of_ser
 
 @pytest.mark.long
 def test_a_new_leader_allocates_no_subnet_twice() -> None:
-    world = World()
+    world = booted(World)
     create(world, "new-1")
     world.fault("crash-process", component=world.manager())
     create(world, "new-2")

@@ -4,6 +4,7 @@ from typing import Any
 
 import kube
 import pytest
+from apart import booted
 from controllers_lab import OLD, Ownership, World
 
 from orrery.machinery.objects import Document, controller_of, name_of, owner_reference, owners_of, uid_of
@@ -66,7 +67,7 @@ def test_the_ownership_checker_detects_two_controllers_a_change_of_controller_an
 
 @pytest.mark.long
 def test_a_pod_whose_labels_no_longer_match_is_released_and_one_whose_labels_match_is_adopted() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2)
     labels = world.all(PODS)[0]["metadata"]["labels"]
     loose = name_of(world.all(PODS)[0])
@@ -105,7 +106,7 @@ def test_two_replica_sets_never_adopt_the_same_orphan() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize(("propagation", "left"), [("Background", 0), ("Foreground", 0), ("Orphan", 2)])
 def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(propagation: str, left: int) -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2)
     order: list[str] = []
 
@@ -128,7 +129,7 @@ def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(
 
 @pytest.mark.long
 def test_a_deployment_with_the_same_template_adopts_the_orphaned_replica_set_and_its_pods() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2)
     before = sorted(uid_of(one) for one in world.all(PODS))
     world.ask(lambda api: api.delete(DEPLOYMENTS, "web", "default", propagation="Orphan"))
@@ -141,7 +142,7 @@ def test_a_deployment_with_the_same_template_adopts_the_orphaned_replica_set_and
 
 
 def test_an_object_with_the_owners_name_but_another_uid_is_not_the_owner() -> None:
-    world = World()
+    world = booted(World)
     owner = made(world, config_map("owner"))
     made(world, config_map("owned", {"metadata": {**owner["metadata"], "uid": "not-this-one"}}))
     world.run(10)
@@ -149,7 +150,7 @@ def test_an_object_with_the_owners_name_but_another_uid_is_not_the_owner() -> No
 
 
 def test_an_object_is_deleted_only_after_its_last_owner() -> None:
-    world = World()
+    world = booted(World)
     first, second = made(world, config_map("first")), made(world, config_map("second"))
     made(world, config_map("owned", first, second))
     world.ask(lambda api: api.delete(CONFIGMAPS, "first", "default"))
@@ -162,7 +163,7 @@ def test_an_object_is_deleted_only_after_its_last_owner() -> None:
 
 
 def test_a_chain_of_owners_is_collected_completely() -> None:
-    world = World()
+    world = booted(World)
     last = made(world, config_map("c0"))
     for number in range(1, 5):
         last = made(world, config_map(f"c{number}", last))
@@ -172,7 +173,7 @@ def test_a_chain_of_owners_is_collected_completely() -> None:
 
 
 def test_two_objects_that_own_each_other_are_deleted_together() -> None:
-    world = World()
+    world = booted(World)
     first = made(world, config_map("first"))
     second = made(world, config_map("second", first))
     owner = {**owner_reference(second), "controller": False}
@@ -184,7 +185,7 @@ def test_two_objects_that_own_each_other_are_deleted_together() -> None:
 
 
 def test_an_owner_in_another_namespace_counts_as_missing_and_an_event_says_so() -> None:
-    world = World()
+    world = booted(World)
     metadata = {"name": "far", "namespace": "kube-public"}
     far = world.ask(lambda api: api.create(CONFIGMAPS, {**config_map("far"), "metadata": metadata}))
     made(world, config_map("owned", far))

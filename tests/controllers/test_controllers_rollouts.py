@@ -6,6 +6,7 @@ The limits are checked from outside, at every write that etcd applied; a planted
 from typing import Any
 
 import pytest
+from apart import booted
 from controllers_lab import NEW, OLD, Limits, Ownership, World
 
 from orrery.controllers.workloads import deployment_plan
@@ -52,7 +53,7 @@ def test_the_limits_check_detects_a_planted_bug(monkeypatch: pytest.MonkeyPatch)
 
 @pytest.mark.long
 def test_an_undo_restores_the_previous_replica_set_as_a_new_revision() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2)
     first = name_of(world.all(REPLICASETS)[0])
     world.set_image(NEW)
@@ -81,7 +82,7 @@ def test_an_update_during_a_rollout_replaces_the_one_in_progress() -> None:
 
 @pytest.mark.long
 def test_recreate_waits_until_every_old_pod_has_ended() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(3, strategy={"type": "Recreate"})
     together: list[int] = []
 
@@ -99,7 +100,7 @@ def test_recreate_waits_until_every_old_pod_has_ended() -> None:
 
 @pytest.mark.long
 def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2)
     world.set_image(NEW, paused=True)
     world.run(10)
@@ -115,7 +116,7 @@ def test_a_paused_deployment_scales_but_does_not_roll_out() -> None:
 
 @pytest.mark.long
 def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(10, strategy=rolling(3, 2))
     world.set_image("nginx:does-not-exist")
     world.run(20)
@@ -128,7 +129,7 @@ def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None
 
 @pytest.mark.long
 def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(3)
     world.run(5)
     web = world.deployment()
@@ -147,7 +148,7 @@ def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None
 
 @pytest.mark.long
 def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(2, progressDeadlineSeconds=30)
     world.set_image("nginx:does-not-exist")
     world.run(28)
@@ -160,7 +161,7 @@ def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
 
 @pytest.mark.long
 def test_pods_become_available_after_min_ready_seconds() -> None:
-    world = World()
+    world = booted(World)
     world.create(3, minReadySeconds=20)
     world.until(lambda: world.ready() == 3, step_s=0.5)
     late_ns = max(
@@ -177,7 +178,7 @@ def test_pods_become_available_after_min_ready_seconds() -> None:
 
 @pytest.mark.long
 def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(1, revisionHistoryLimit=1)
     for image in ("nginx:1.25", "nginx:1.26", NEW):
         world.set_image(image)
@@ -188,7 +189,7 @@ def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
 
 @pytest.mark.long
 def test_the_change_cause_is_copied_to_the_replica_set_of_its_revision() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(1)
     world.change({}, annotations={"kubernetes.io/change-cause": "the first"})
     world.run(3)
@@ -196,7 +197,7 @@ def test_the_change_cause_is_copied_to_the_replica_set_of_its_revision() -> None
 
 
 def test_a_name_taken_by_another_template_is_a_collision_and_gives_a_new_name() -> None:
-    world = World()
+    world = booted(World)
     world.deployed(1)
     (rs,) = world.all(REPLICASETS)
     world.ask(lambda api: api.delete(DEPLOYMENTS, "web", "default", propagation="Orphan"))
@@ -212,7 +213,7 @@ def test_a_name_taken_by_another_template_is_a_collision_and_gives_a_new_name() 
 
 @pytest.mark.long
 def test_everything_that_a_deployment_causes_belongs_to_its_flow() -> None:
-    world = World()
+    world = booted(World)
     flows: list[int] = []
 
     async def create(api: Any) -> None:

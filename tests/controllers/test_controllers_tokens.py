@@ -8,6 +8,7 @@ import hashlib
 import hmac
 
 import pytest
+from apart import booted
 from controllers_lab import World
 
 from orrery.controllers.identity.token_cleaner import expiry_ns
@@ -23,7 +24,7 @@ def test_an_unreadable_expiration_counts_as_expired(text: str, expires: object) 
 
 @pytest.mark.long
 def test_a_bootstrap_token_is_deleted_when_it_expires() -> None:
-    world = World()
+    world = booted(World)
     for name, end in (("old", "2020-01-01T00:00:00Z"), ("soon", "2026-01-01T00:05:00Z"), ("kept", "")):
         made = {"metadata": {"name": f"bootstrap-token-{name}", "namespace": "kube-system"},
                 "type": "bootstrap.kubernetes.io/token", "stringData": {"expiration": end}}
@@ -41,7 +42,7 @@ def test_a_bootstrap_token_is_deleted_when_it_expires() -> None:
 
 @pytest.mark.long
 def test_the_address_of_the_cluster_is_signed_by_every_token() -> None:
-    world = World()
+    world = booted(World)
 
     def info() -> dict[str, str]:
         found = next(one for one in world.objects(CONFIGMAPS, "kube-public") if name_of(one) == "cluster-info")

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from aetcd.rpc import rpc_pb2
+from terminal_client import default_run
 
 from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
@@ -59,7 +60,7 @@ def put(key: bytes, value: bytes) -> Any:
 
 @pytest.mark.long
 def test_a_call_is_traced_as_one_flow_and_answered_by_the_member_it_went_to() -> None:
-    simulation = Simulation(7, default_config())
+    simulation = default_run()
     seen: list[Any] = []
     simulation.kernel.trace.subscribe(seen.append)
     client = Client(simulation)
@@ -77,7 +78,7 @@ def test_a_call_is_traced_as_one_flow_and_answered_by_the_member_it_went_to() ->
 
 @pytest.mark.long
 def test_a_run_with_calls_from_etcd_clients_replays_exactly() -> None:
-    simulation = Simulation(7, default_config())
+    simulation = default_run()
     client = Client(simulation)
     client.call(f"{KV}/Put", put(b"/a", b"1"))
     client.wait(0.003)
@@ -108,7 +109,7 @@ def test_a_run_with_calls_from_etcd_clients_replays_exactly() -> None:
 
 @pytest.mark.long
 def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
-    client = Client(Simulation(7, default_config()))
+    client = Client(default_run())
     told = client.call(f"{KV}/Range", rpc_pb2.RangeRequest(key=b"/registry/minions/", range_end=b"/registry/minions0"))
     client.wait()
     (answer,) = told.items
@@ -119,7 +120,7 @@ def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
 
 @pytest.mark.long
 def test_calls_to_a_dead_member_fail_and_calls_to_a_hung_one_wait() -> None:
-    simulation = Simulation(7, default_config())
+    simulation = default_run()
     client = Client(simulation)
     simulation.actions.fault("hang-process", component="cp-2/etcd")
     silent = client.call(f"{KV}/Put", put(b"/a", b"1"), "cp-2")

@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from itertools import product
 
 import pytest
 from pydantic import BaseModel
@@ -47,8 +48,6 @@ def test_its_first_solution_passes(name):
     assert mistakes_in(built_in_exercise(name), 1, "solutions[0]") == []
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("seed", [2, 3])
-@each_exercise
+@pytest.mark.parametrize(("name", "seed"), one_in(20, product(exercise_names(), (2, 3)), is_row=True))
 def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
     assert mistakes_in(built_in_exercise(name), seed) == []

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 import pytest
+from apart import booted
 from run_viewer import POD, RunViewer
 
 from orrery.cluster import default_config
@@ -23,7 +24,7 @@ def _solo_ready(seat: RunViewer) -> bool:
 
 @pytest.mark.long
 def test_a_live_run_starts_with_a_ready_cluster() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     nodes = [r for r in seat.snapshot.records if r.type == "node"]
     assert {n.name: n.ready for n in nodes} == dict.fromkeys(seat.live_run.config.node_names, "True")
     assert seat.snapshot.marks == () and not [r for r in seat.snapshot.records if r.type == "flow"]
@@ -38,7 +39,7 @@ def test_a_live_run_starts_with_a_ready_cluster() -> None:
 
 @pytest.mark.long
 def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
-    run = RunViewer().live_run
+    run = booted(RunViewer).live_run
     run.pace.pause()
     call = OpenCall(1, {}, "", lambda data: None)
     KubernetesRequests(run).serve(call)
@@ -49,7 +50,7 @@ def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
 
 @pytest.mark.long
 def test_an_idle_cluster_runs_in_real_time() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.play(4.0)  # CoreDNS is ready then
     before_ns = seat.live_run.kernel.now_ns
     seat.play(3.0)
@@ -58,7 +59,7 @@ def test_an_idle_cluster_runs_in_real_time() -> None:
 
 @pytest.mark.long
 def test_the_clock_slows_down_only_for_visible_pages() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     live_run = seat.live_run
 
     def passed_s(name: str) -> float:
@@ -79,7 +80,7 @@ def test_the_clock_slows_down_only_for_visible_pages() -> None:
 
 @pytest.mark.long
 def test_a_write_gets_the_focus_and_its_messages_are_slow_enough_to_watch() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.control(action="mode", mode="cinematic", every_message=True)
     flow = seat.live_run.actions.apply([POD])
     seat.live_run.play(0.025)
@@ -130,7 +131,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds(monkey
 
 @pytest.mark.long
 def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     for worker in (1, 2, 3, 4):
         seat.live_run.actions.fault("hang-process", component=f"worker-{worker}/containerd")
     seat.live_run.actions.apply([POD])
@@ -140,7 +141,7 @@ def test_messages_to_a_hung_process_do_not_stop_cinematic_time() -> None:
 
 @pytest.mark.long
 def test_preparation_steps_of_a_scene_run_fast() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     text = localized("This prepares.")
     steps = (Do("apply", lambda world: world.actions.apply([POD])),
              Wait("it runs", lambda world: _solo_ready(seat), aside=True))
@@ -155,7 +156,7 @@ def _uid(seat: RunViewer) -> str:
 
 @pytest.mark.long
 def test_every_traced_message_is_shown_with_the_same_data() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     flow = seat.live_run.actions.apply([POD])
     seat.play_until(lambda: _solo_ready(seat))
     traced = {e.message: e for e in seat.events if isinstance(e, MessageSent) and e.flow == flow and not e.quiet}
@@ -169,7 +170,7 @@ def test_every_traced_message_is_shown_with_the_same_data() -> None:
 
 
 def test_a_paused_run_stands_still_and_a_step_delivers_one_message_of_the_focused_flow() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.control(action="pause")
     at_ns = seat.live_run.kernel.now_ns
     seat.play(1.0)
@@ -185,7 +186,7 @@ def test_a_paused_run_stands_still_and_a_step_delivers_one_message_of_the_focuse
 
 @pytest.mark.long
 def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.control(action="pause")
     seat.live_run.actions.fault("crash-process", component=str(seat.live_run.projections.consensus.leader))
     before = len(seat.marks("leader"))
@@ -200,7 +201,7 @@ def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize(("kind", "at_most_s"), [("event", 2), ("message", 2), ("milestone", 61)])
 def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.live_run.actions.apply([POD])
     seat.play_until(lambda: _solo_ready(seat))
     seat.play(3.0)
@@ -213,7 +214,7 @@ def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> Non
 
 @pytest.mark.long
 def test_an_unfinished_step_can_be_paused_or_continued() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.control(action="pause")
     seat.control(action="step", step="milestone")
     assert not seat.live_run.pace.view().paused
@@ -230,7 +231,7 @@ def test_an_unfinished_step_can_be_paused_or_continued() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize(("mode", "factor", "at_least"), [("real-time", 10.0, 7.0), ("fastest", 1.0, 11.0)])
 def test_modes_set_how_fast_time_passes(mode: str, factor: float, at_least: float) -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.control(action="mode", mode=mode)
     seat.control(action="factor", factor=factor)
     before_ns = seat.live_run.kernel.now_ns
@@ -269,7 +270,7 @@ def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
 
 @pytest.mark.long
 def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     records = {record.id: record for record in seat.snapshot.records}
     seat.live_run.actions.apply([manifests.deployment("web", replicas=2)])
     seat.play(10.0)
@@ -285,7 +286,7 @@ def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
 
 @pytest.mark.long
 def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     flow = seat.live_run.actions.apply([POD])
     seat.play_until(lambda: _solo_ready(seat))
     binding = next(
@@ -302,7 +303,7 @@ def test_an_event_is_explained_with_its_effects_and_its_causes_back_to_the_user(
 
 @pytest.mark.long
 def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     answers: list[tuple[int, object]] = []
     ended: list[bool] = []
     listener = ResponseHandler(
@@ -316,7 +317,7 @@ def test_a_real_clients_request_is_answered_by_the_simulated_api_server() -> Non
 
 @pytest.mark.long
 def test_the_record_of_a_deleted_pod_is_removed() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     seat.live_run.actions.apply([POD])
     seat.play_until(lambda: _solo_ready(seat))
     uid = _uid(seat)
@@ -329,7 +330,7 @@ def test_the_record_of_a_deleted_pod_is_removed() -> None:
 
 @pytest.mark.long
 def test_an_action_on_an_unknown_target_is_refused() -> None:
-    seat = RunViewer()
+    seat = booted(RunViewer)
     with pytest.raises(ValueError, match="there is no component 'cp-9/etcd'"):
         seat.live_run.actions.fault("crash-process", component="cp-9/etcd")
     with pytest.raises(ValueError, match="there is no resource 'unicorns'"):

@@ -5,6 +5,7 @@ from typing import Any
 from urllib.parse import urlencode
 
 import pytest
+from apart import booted
 from run_viewer import RunViewer
 
 from orrery.apiserver.access_config import AccessConfig, WebhookService
@@ -96,7 +97,7 @@ def test_a_question_may_name_a_resource_that_is_not_stored(
 
 @pytest.mark.long
 def test_the_example_of_every_kind_can_be_created() -> None:
-    viewer = RunViewer()
+    viewer = booted(RunViewer)
     viewer.control(action="mode", mode="fastest")
     boss = {"user": "jane", "groups": "system:masters", "namespace": "kube-public", "verb": "create"}
     refused = {}

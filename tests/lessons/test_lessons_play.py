@@ -2,6 +2,7 @@
 
 import pickle
 from functools import cache
+from itertools import product
 
 import pytest
 from apart import apart
@@ -30,8 +31,7 @@ def booted(seed: int) -> Simulation:
     return Simulation(seed, default_config())
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.long) for seed in (2, 3, 7))])
-@pytest.mark.parametrize("key", one_in(5, TRIALS))
+@pytest.mark.parametrize(("seed", "key"), one_in(20, product((1, 2, 3, 7), TRIALS), is_row=True))
 def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
     (name, trial), usual = TRIALS[key], booted(seed)
 

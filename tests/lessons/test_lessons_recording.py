@@ -1,8 +1,8 @@
 """What a person has done becomes a lesson that plays with another seed. A cluster's file knows what it has created."""
 
 import pytest
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.lessons import checking, cluster_file
 from orrery.lessons.clusters import cluster_of, cluster_text
@@ -16,7 +16,7 @@ from orrery.scenes.scene_run import SceneContext
 
 @pytest.mark.long
 def test_a_recording_plays_with_another_seed() -> None:
-    run = Simulation(7, default_config())
+    run = default_run()
     scene, steps = SceneContext(run, "recording"), []
 
     def step(say: str, view: str, subject: str) -> None:

@@ -7,19 +7,21 @@ from functools import lru_cache
 from typing import Any
 
 import pytest
-from terminal_client import TerminalClient, fresh
+from terminal_client import TerminalClient
 
+from orrery.cluster import default_config
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.machinery.encoding.streams import CLOSE, ERROR, STDIN
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
+from orrery.run.simulation import Simulation
 
 GET = b"GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n"
 
 
 @lru_cache(maxsize=1)
 def terminal() -> TerminalClient:
-    client = fresh()
+    client = TerminalClient(Simulation(7, default_config()))
     client.run(
         "kubectl run cache --image=redis:7; kubectl run sql --image=postgres:17 --env=POSTGRES_PASSWORD=a; "
         "kubectl run documents --image=mongo:7; "

@@ -1,6 +1,7 @@
 """kube-proxy writes rules again that a user has deleted: each mode at its own time."""
 
 import pytest
+from apart import booted
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config, parse
@@ -51,7 +52,7 @@ def test_ipvs_is_written_again_every_sync_period(period_s: int) -> None:
 
 @pytest.mark.long
 def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted() -> None:
-    node = Node("iptables")
+    node = booted(Node, "iptables")
     node.run("iptables -t nat -F")
     node.terminal.run("kubectl create service clusterip web --tcp=80")
     assert node.seconds_until_rules(70) is None
@@ -63,7 +64,7 @@ def test_iptables_stays_empty_after_a_change_but_not_after_the_canary_is_deleted
 
 @pytest.mark.long
 def test_nftables_fails_at_the_next_change_and_tries_again_after_the_sync_period() -> None:
-    node = Node("nftables")
+    node = booted(Node, "nftables")
     node.run("nft flush ruleset")
     assert node.seconds_until_rules(40) is None
     node.terminal.run("""kubectl patch -n kube-system svc kube-dns -p '{"spec": {"sessionAffinity": "ClientIP"}}'""")
@@ -72,7 +73,7 @@ def test_nftables_fails_at_the_next_change_and_tries_again_after_the_sync_period
 
 
 def test_a_restart_writes_all_rules() -> None:
-    node = Node("iptables")
+    node = booted(Node, "iptables")
     node.run("iptables -t nat -F")
     node.run("systemctl restart kube-proxy")
     assert node.seconds_until_rules(10) is not None
@@ -80,7 +81,7 @@ def test_a_restart_writes_all_rules() -> None:
 
 @pytest.mark.long
 def test_iptables_is_written_again_after_an_hour() -> None:
-    node = Node("iptables")
+    node = booted(Node, "iptables")
     node.run("iptables -t nat -F")
     node.terminal.wait(3500)
     assert not node.has_rules() and node.seconds_until_rules(101)

@@ -2,11 +2,10 @@
 
 import pytest
 from scene_figures import parts_of, shown_by, text_of
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.records.figures import Arrow, Box, Lanes, Line
-from orrery.run.simulation import Simulation
 from orrery.scenes import manifests
 
 
@@ -63,7 +62,7 @@ def test_a_lease_runs_out_before_another_scheduler_leads():
 
 @pytest.mark.long
 def test_the_overview_gets_only_the_messages_of_the_lecture():
-    run = Simulation(7, default_config())
+    run = default_run()
     flow = run.actions.apply([manifests.deployment("web")])
     run.kernel.run_for(30 * SECOND)
     run.store.settle()

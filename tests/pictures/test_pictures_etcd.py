@@ -4,6 +4,7 @@ from functools import cache
 
 import pytest
 from scene_figures import parts_of, shown_by, text_of
+from terminal_client import default_run
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
@@ -49,7 +50,7 @@ def test_every_subject_is_drawn_small_or_has_a_remedy_and_changes_nothing(name: 
 
 @pytest.mark.long
 def test_without_a_running_member_there_is_a_remedy() -> None:
-    run = Simulation(7, default_config())
+    run = default_run()
     for host in run.cluster.config.etcd_hosts:
         run.actions.fault("crash-process", component=f"{host.name}/etcd")
     run.kernel.run_for(SECOND)

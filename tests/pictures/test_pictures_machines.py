@@ -1,17 +1,16 @@
 """The pictures of the audit log, the Nodes, a machine's connections and broken links."""
 
 from scene_figures import parts_of, text_of
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked
 from orrery.records.figures import Arrow, Border, Box
-from orrery.run.simulation import Simulation
 from orrery.scenes import manifests
 
 
 def test_they_show_who_wrote_where_it_runs_and_how_it_is_connected():
-    run = Simulation(7, default_config())
+    run = default_run()
     run.kernel.run_for(5 * SECOND)  # until the add-ons run
     since_ns = run.kernel.now_ns
     run.actions.apply([manifests.deployment("web", replicas=2)])

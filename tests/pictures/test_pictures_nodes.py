@@ -4,13 +4,12 @@ from itertools import pairwise
 
 import pytest
 from scene_figures import parts_of, shown_by, text_of
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.pictures.nodes.metrics import metric_of
 from orrery.records.figures import Arrow, Bar, Box, Plot
-from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, manifests, run_headless
 
 OF_PODS = ("resources", "metrics", "pod-timeline", "pod-inside", "runtime-calls", "runtimes", "images")
@@ -129,7 +128,7 @@ def test_an_autoscalers_metric_is_a_share_or_an_amount() -> None:
 
 @pytest.mark.long
 def test_every_offered_subject_of_a_live_cluster_is_drawn_or_explained() -> None:
-    run = Simulation(7, default_config())
+    run = default_run()
     run_headless(SCENES["image-pull"], run, lambda focus: None)
     run.actions.apply([manifests.pod("x" * 63), manifests.pod("invalid", image="NOT VALID")])
     run.kernel.run_for(25 * SECOND)

@@ -2,14 +2,13 @@
 
 import pytest
 from scene_figures import parts_of, shown_by, text_of
+from terminal_client import default_run
 
 from orrery.apiserver.events import RequestAuthorized
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.figures import Arrow, Bar, Border, Box, Stretch
 from orrery.run.actions.user_actions import ResponseHandler
-from orrery.run.simulation import Simulation
 from orrery.scenes.scripts.security.identity_providers import TOKEN_SECRET
 
 
@@ -120,7 +119,7 @@ def test_a_renewed_certificate_begins_before_the_old_one_ends() -> None:
 
 
 def test_malformed_objects_are_drawn_and_unknown_requests_are_explained() -> None:
-    run = Simulation(7, default_config())
+    run = default_run()
     bodies = [b"{", b"[]", b'{"kind": 3, "spec": {"containers": 5}}', b'{"metadata": {"name": "' + b"X" * 900 + b'"}}']
     for body in bodies:
         handler = ResponseHandler(lambda response: None, lambda item: None, lambda: None)

@@ -10,8 +10,6 @@ import pytest
 
 from orrery.cli.application import run
 
-pytest.importorskip("ray")
-
 
 def chaos(*arguments: str) -> list[str]:
     command = [sys.executable, "-m", "orrery.cli", "chaos", "--seeds", "4", "--first", "10", *arguments]

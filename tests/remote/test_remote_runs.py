@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+import ray
 
 from orrery.branches.connection import RunLost
 from orrery.branches.run_manager import RunManager
@@ -18,8 +19,6 @@ from orrery.host.recording_files import last_state
 from orrery.kernel import SECOND
 from orrery.remote import machines
 from orrery.remote.machines import ClusterProcesses, RemoteLink
-
-ray = pytest.importorskip("ray")
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 POD = (

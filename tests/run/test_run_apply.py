@@ -4,8 +4,8 @@ from copy import deepcopy
 from typing import Any
 
 import pytest
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.machinery.resources import DEPLOYMENTS
 from orrery.records.actions import ApplyResult
@@ -39,7 +39,7 @@ def containers(world: Simulation) -> dict[str, dict[str, Any]]:
 
 
 def test_apply_removes_deleted_list_items_and_keeps_server_defaults() -> None:
-    world = Simulation(7, default_config())
+    world = default_run()
     one = manifests.deployment("web", replicas=1)
     (main,) = one["spec"]["template"]["spec"]["containers"]
     main["env"] = [{"name": "A", "value": "1"}, {"name": "B", "value": "2"}]
@@ -66,7 +66,7 @@ def test_apply_removes_deleted_list_items_and_keeps_server_defaults() -> None:
 
 @pytest.mark.long
 def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
-    world = Simulation(7, default_config())
+    world = default_run()
     fields = {"type": "object", "properties": {"trees": {"type": "integer"}}}
     column = {"name": "Trees", "type": "integer", "jsonPath": ".spec.trees"}
     schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": fields}}}
@@ -95,7 +95,7 @@ def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
 
 @pytest.mark.long
 def test_a_pending_pod_is_marked_again_only_when_the_reason_changes() -> None:
-    world = Simulation(7, default_config())
+    world = default_run()
 
     def reasons() -> list[str]:
         return [str(mark.args["message"]) for mark in world.store.marks if mark.kind == "unschedulable"]

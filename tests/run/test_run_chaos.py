@@ -1,6 +1,7 @@
 """Chaos mode: random faults that depend only on the seed and are repaired after a while."""
 
 import pytest
+from apart import booted
 
 from orrery.cluster import default_config
 from orrery.kernel import MINUTE, SECOND, FlowStarted, Kernel, ProcessExited
@@ -32,7 +33,7 @@ class ChaosRun:
 
 @pytest.mark.long
 def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
-    runs = [ChaosRun(), ChaosRun()]
+    runs = [booted(ChaosRun), ChaosRun()]
     for run in runs:
         run.kernel.run_for(2 * MINUTE)
     assert runs[0].faults == runs[1].faults and len(runs[0].faults) > 10
@@ -44,7 +45,7 @@ def test_the_same_seed_causes_the_same_faults_at_the_same_times() -> None:
 
 @pytest.mark.long
 def test_chaos_causes_many_kinds_of_faults_and_repairs_each() -> None:
-    run = ChaosRun()
+    run = booted(ChaosRun)
     run.kernel.run_for(4 * MINUTE)
     kinds = [title.partition(" ")[0] for _, title in run.faults]
     assert len(set(kinds)) > 8
@@ -79,7 +80,7 @@ def test_wild_chaos_can_break_the_etcd_quorum() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("again", [True, False])
 def test_the_chaos_record_exists_while_chaos_is_on(again: bool) -> None:
-    run = ChaosRun()
+    run = booted(ChaosRun)
     run.kernel.run_for(30 * SECOND)
     store = run.simulation.store
     store.settle()

@@ -6,6 +6,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from terminal_client import default_run
 
 from orrery.cluster import default_config
 from orrery.etcd.events import EtcdMembershipChanged, RaftLogChanged, RaftStateChanged, VoteCast
@@ -260,7 +261,7 @@ def test_a_planted_bug_violates_its_invariant_and_shows_a_counterexample() -> No
 
 @pytest.mark.long
 def test_a_member_that_applies_old_changes_does_not_revert_the_membership() -> None:
-    insight = EtcdClusterView(Simulation(7, default_config()).cluster)
+    insight = EtcdClusterView(default_run().cluster)
     changed: Any = insight.handlers()[EtcdMembershipChanged]
 
     def tell(member: str, index: int, voters: list[str], learners: list[str]) -> None:

@@ -5,8 +5,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from terminal_client import default_run
 
-from orrery.cluster import default_config
 from orrery.kernel import Kernel
 from orrery.kernel.faults import FAULTS, BadArgument, Fault, Repair, find_fault
 from orrery.records.actions import FaultDefinition
@@ -15,7 +15,6 @@ from orrery.run.actions.fault_definitions import fault_definitions
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.projections.active_faults import ActiveFaults
 from orrery.run.record_store import RecordStore
-from orrery.run.simulation import Simulation
 
 ICONS = (Path(__file__).parents[2] / "frontend/src/parts/icons.ts").read_text()
 
@@ -162,7 +161,7 @@ def test_a_one_way_link_cut_shows_its_direction() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("groups", [[], [["cp-1", "cp-2"]], [["cp-1"], []]])
 def test_a_partition_that_cuts_nothing_is_refused_unless_a_stored_run_has_it(groups: list[list[str]]) -> None:
-    simulation = Simulation(7, default_config())
+    simulation = default_run()
     with pytest.raises(BadArgument, match="at least two groups"):
         simulation.actions.fault("partition", groups=groups)
     assert simulation.kernel.inbox.take("fault", {"name": "partition", "arguments": {"groups": groups}})

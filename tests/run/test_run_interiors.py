@@ -7,7 +7,7 @@ from typing import TypeVar
 import orjson
 import pytest
 from aetcd.rpc import rpc_pb2
-from terminal_client import TerminalClient
+from terminal_client import TerminalClient, default_run
 
 from orrery.cluster import default_config
 from orrery.etcd.member import EtcdMember
@@ -176,7 +176,7 @@ def test_the_latest_writes_are_newest_first_without_lease_renewals(driver: RunDr
 
 @pytest.mark.long
 def test_every_member_shows_an_alarm_until_it_is_disarmed() -> None:
-    simulation = Simulation(7, default_config())
+    simulation = default_run()
     member = simulation.cluster.parts["cp-2/etcd"]
     assert isinstance(member, EtcdMember)
 

@@ -2,6 +2,7 @@
 
 import kube
 import pytest
+from apart import booted
 from test_run_interiors import RunDriver
 
 from orrery.controllers.registry import CONTROLLERS
@@ -19,7 +20,7 @@ def _zones(driver: RunDriver) -> dict[str, tuple[int, int, str, int]]:
 
 @pytest.mark.long
 def test_the_leader_lists_every_loop_once_and_the_list_moves_with_the_lease() -> None:
-    driver, seen = RunDriver(), list[str]()
+    driver, seen = booted(RunDriver), list[str]()
     (listed,) = driver.everywhere(MANAGER, LoopsPart)
     assert [loop.name for loop in listed.loops] == [kind.name for kind in CONTROLLERS]
     assert all(loop.watches and isinstance(loop.compares, Words) for loop in listed.loops)
@@ -36,7 +37,7 @@ def test_the_leader_lists_every_loop_once_and_the_list_moves_with_the_lease() ->
 
 
 def test_zones_show_their_state_and_eviction_rate() -> None:
-    driver = RunDriver()
+    driver = booted(RunDriver)
     assert _zones(driver) == {"": (3, 0, "Normal", 10), "zone-a": (2, 0, "Normal", 10), "zone-b": (2, 0, "Normal", 10)}
     for host in ("worker-1", "worker-2", "worker-3"):
         driver.simulation.actions.fault("crash-host", host=host)

@@ -3,13 +3,13 @@
 import importlib
 import pkgutil
 
+from terminal_client import default_run
+
 import orrery
-from orrery.cluster import default_config
 from orrery.kernel import MessageReceived, MessageSent, TraceEvent
 from orrery.records.base import DisplayText, Words
 from orrery.run.events.history import EventHistory
 from orrery.run.events.titles import TITLES, title
-from orrery.run.simulation import Simulation
 from orrery.scenes import SCENES, run_headless
 
 
@@ -32,7 +32,7 @@ def test_every_type_of_event_has_its_own_title() -> None:
 
 
 def test_every_event_of_a_busy_run_has_a_title_and_an_explanation() -> None:
-    world = Simulation(7, default_config())
+    world = default_run()
     recorder = EventHistory(world.kernel)
     seen: dict[type[TraceEvent], DisplayText] = {}
 

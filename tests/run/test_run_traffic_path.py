@@ -1,6 +1,7 @@
 """The page lists the hops of a request, and the rules that it matched."""
 
 import pytest
+from apart import booted
 from service_lab import POLICY, with_service
 
 from orrery.kernel import MessageDropped, MessageSent, TraceEvent
@@ -11,7 +12,7 @@ from orrery.run.events.traffic_path import hops_and_rules
 
 @pytest.mark.long
 def test_each_hop_and_rule_is_listed_in_order() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     kernel, seen = terminal.simulation.kernel, list[TraceEvent]()
     history = EventHistory(kernel)
     kernel.trace.subscribe(seen.append)

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from apart import apart
 from samples import one_in
+from terminal_client import default_run
 
 from orrery.apiserver import RequestAuthorized
 from orrery.cluster import default_config
@@ -236,7 +237,7 @@ def test_every_text_exists_in_both_languages(scene_id: str) -> None:
 @pytest.mark.long
 def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
     """Each scene deletes what the previous one left, and repairs its own faults."""
-    run = Simulation(SEED, default_config())
+    run = default_run(SEED)
     assert run.history.last
     before = len(run.kernel.trace._sinks)
     specs = {node.name: node.document["spec"] for node in run.projections.objects.all_of(NODES)}
@@ -255,14 +256,14 @@ def test_scenes_can_be_played_one_after_another_on_one_cluster() -> None:
 @pytest.mark.long
 def test_only_the_deployment_is_deleted_and_not_its_replica_sets() -> None:
     """If a ReplicaSet were deleted first, its Deployment would create another one with new Pods."""
-    run = Simulation(SEED, default_config())
+    run = default_run(SEED)
     run_headless(SCENES["first-deployment"], run)
     assert [stored.resource for stored in left_by_scenes(run.projections.objects, system=False)] == [DEPLOYMENTS]
 
 
 @pytest.mark.long
 def test_a_scene_does_not_change_the_users_objects() -> None:
-    run = Simulation(SEED, default_config())
+    run = default_run(SEED)
     assert is_free(run)
     run.actions.apply([manifests.deployment("web", replicas=1)])
     run.kernel.run_for(20 * SECOND)
@@ -276,7 +277,7 @@ def test_a_scene_does_not_change_the_users_objects() -> None:
 
 @pytest.mark.long
 def test_a_cluster_with_any_fault_is_not_free_for_scenes() -> None:
-    run = Simulation(SEED, default_config())
+    run = default_run(SEED)
     targets: dict[str, dict[str, str]] = {
         "process": {"component": "cp-1/kube-scheduler"}, "link": {"a": "cp-2", "b": "cp-3"}, "network": {},
     }
@@ -306,7 +307,7 @@ def _failing_steps(run: Simulation) -> tuple[Step, ...]:
 @pytest.mark.long
 @pytest.mark.parametrize("stopped", [False, True])
 def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: bool) -> None:
-    run, wall = Simulation(SEED, default_config()), WallClock()
+    run, wall = default_run(SEED), WallClock()
     player = ScenePlayer(_scene(*_failing_steps(run)), run, wall.clock)
     _play_until(player, run, wall, lambda: run.kernel.hosts["worker-2"].up is False)
     if stopped:
@@ -329,7 +330,7 @@ def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: boo
 
 @pytest.mark.long
 def test_the_error_of_a_failed_scene_names_the_step() -> None:
-    run = Simulation(SEED, default_config())
+    run = default_run(SEED)
     with pytest.raises(SceneFailed, match=r"scene wrong, step 1: waited 2 virtual seconds for: a miracle"):
         run_headless(_scene(Wait("a miracle", lambda run: False, 2 * SECOND)), run)
     with pytest.raises(SceneFailed, match=r"scene wrong, step 1: expected: two and two are five"):
@@ -340,7 +341,7 @@ def test_the_error_of_a_failed_scene_names_the_step() -> None:
 
 @pytest.mark.long
 def test_time_pauses_until_each_caption_is_read() -> None:
-    run, wall = Simulation(SEED, default_config()), WallClock()
+    run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
     texts = [localized(f"This is caption {number}.", f"자막 {number}입니다.") for number in (1, 2)]
     actions: list[float] = []
@@ -362,7 +363,7 @@ def test_time_pauses_until_each_caption_is_read() -> None:
 
 @pytest.mark.long
 def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
-    run, wall = Simulation(SEED, default_config()), WallClock()
+    run, wall = default_run(SEED), WallClock()
     run.kernel.run_for(20 * SECOND)
     text = localized("It waits here.", "여기서 기다립니다.")
     done: list[int] = []
@@ -385,7 +386,7 @@ def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
 
 @pytest.mark.long
 def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
-    run, wall = Simulation(SEED, default_config()), WallClock()
+    run, wall = default_run(SEED), WallClock()
     player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)
 
     def record() -> SceneRecord:

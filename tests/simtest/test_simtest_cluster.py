@@ -4,7 +4,7 @@ end."""
 from __future__ import annotations
 
 import pytest
-from samples import first_of
+from samples import one_of
 
 from orrery.apiserver import service_allocation
 from orrery.cluster.config import CloudConfig
@@ -20,7 +20,7 @@ from orrery.simtest.cluster.world import ClusterWorld
 PROCESSES = (("cp-1", "etcd"), ("worker-1", "kubelet"))
 
 
-@pytest.mark.parametrize("seed", first_of(range(3, 12)))
+@pytest.mark.parametrize("seed", one_of(range(3, 12)))
 def test_no_guarantee_is_broken_under_random_faults(seed: int) -> None:
     outcome = run(seed)
     assert outcome.broken == (), f"orrery chaos --profile cluster --first {seed} --seeds 1"

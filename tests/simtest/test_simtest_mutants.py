@@ -18,7 +18,6 @@ def marked(name: str) -> object:
     return name if is_quick else pytest.param(name, marks=pytest.mark.long)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", map(marked, MUTANTS))
 def test_each_planted_bug_is_found(name: str) -> None:
     found = hunt(MUTANTS[name])

@@ -12,7 +12,7 @@ import pytest
 from add_on_trial import ADD_ONS, AddOnTrial
 from apart import apart
 from recovery_trial import COMPONENTS, KINDS, PAIRS, Fault, RecoveryTrial
-from samples import first_of
+from samples import one_of
 
 from orrery.simtest.cluster.world import ClusterWorld
 
@@ -43,17 +43,17 @@ def check(recovery: RecoveryTrial, *faults: Fault, only_one: bool = False) -> No
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("fault", first_of(SINGLE), ids="-".join)
+@pytest.mark.parametrize("fault", one_of(SINGLE), ids="-".join)
 def test_the_cluster_recovers_after_a_fault_of_one_process(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault, only_one=True)
 
 
-@pytest.mark.parametrize("fault", first_of(SINGLE), ids="-".join)
+@pytest.mark.parametrize("fault", one_of(SINGLE), ids="-".join)
 def test_the_cluster_recovers_after_a_fault_of_a_whole_component(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault)
 
 
-@pytest.mark.parametrize("faults", first_of(DOUBLE), ids=lambda faults: "+".join(map("-".join, faults)))
+@pytest.mark.parametrize("faults", one_of(DOUBLE), ids=lambda faults: "+".join(map("-".join, faults)))
 def test_the_cluster_recovers_after_faults_of_two_components(
     recovery: RecoveryTrial, faults: tuple[Fault, Fault]
 ) -> None:
@@ -66,7 +66,7 @@ def with_add_ons() -> AddOnTrial:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("faults", first_of(dict.fromkeys(WITH_ADD_ONS)),
+@pytest.mark.parametrize("faults", one_of(dict.fromkeys(WITH_ADD_ONS)),
                          ids=lambda faults: "+".join(map("-".join, faults)))
 def test_a_cloud_and_add_ons_recover_too(with_add_ons: AddOnTrial, faults: tuple[Fault, ...]) -> None:
     check(with_add_ons, *faults)

@@ -3,22 +3,71 @@ its changes do not affect this process."""
 
 import gc
 import os
+import sys
 import traceback
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Generator, Hashable
+from typing import Any, TypeVar
+
+import pytest
+
+from orrery.machinery.workloads import pod_specs
+
+T = TypeVar("T")
+
+MOST_KEPT = 4  # booted clusters, of about 60 MB each
+
+_kept: dict[Hashable, Any] = {}
+_place = ""  # "test" while a test's function runs here, "fork" while it runs in a fork
+
+
+class _NeedsFork(BaseException):
+    pass
+
+
+def booted(make: Callable[..., T], *arguments: Hashable) -> T:
+    """The result of `make(*arguments)` for this test alone, but made only once: the test's function begins again in a
+    fork. So call it before anything that cannot be done twice, and before any patch of the code."""
+    global _place
+    key = (make, arguments)
+    if _place == "fork" and key in _kept:
+        return _kept.pop(key)
+    if _place != "test" or sys.gettrace() is not None:  # coverage and debuggers do not follow a fork
+        return make(*arguments)
+    _place = ""
+    _kept[key] = _kept.pop(key) if key in _kept else make(*arguments)
+    if len(_kept) > MOST_KEPT:
+        del _kept[next(iter(_kept))]
+    raise _NeedsFork
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, object, object]:
+    global _place
+    _place = "test"
+    try:
+        return (yield)
+    except _NeedsFork:
+        pass
+    finally:
+        _place = ""
+    apart(lambda: pyfuncitem.obj(**{name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}))
+    return True
 
 
 def apart(work: Callable[[], object]) -> None:
     """Run `work` in a forked process. Raises AssertionError with the traceback if it fails."""
+    global _place
     reading, writing = os.pipe()
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)  # no other thread holds a lock
         child = os.fork()
     if child == 0:
-        trouble = ""
+        trouble, _place = "", "fork"
         try:
-            gc.disable()
+            gc.freeze()
             work()
+            pod_specs.check()
         except BaseException:  # includes pytest's own exceptions
             trouble = traceback.format_exc()
         finally:

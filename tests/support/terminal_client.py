@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import lru_cache
 
+from apart import booted
+
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
@@ -66,8 +68,17 @@ class TerminalClient:
         return found
 
 
+def default_run(seed: int = 7) -> Simulation:
+    """A new run of the default cluster; see `booted`."""
+    return booted(_boot, seed)
+
+
+def _boot(seed: int) -> Simulation:
+    return Simulation(seed, default_config())
+
+
 def fresh(**arguments: str) -> TerminalClient:
-    return TerminalClient(Simulation(7, default_config()), **arguments)
+    return TerminalClient(default_run(), **arguments)
 
 
 @lru_cache(maxsize=1)

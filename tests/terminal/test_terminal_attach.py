@@ -6,14 +6,15 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 import pytest
-from terminal_client import TerminalClient, fresh
+from terminal_client import TerminalClient
 
+from orrery.cluster import default_config
 from orrery.run.simulation import Simulation
 
 
 @lru_cache(maxsize=1)
 def cluster() -> Simulation:
-    client = fresh()
+    client = TerminalClient(Simulation(7, default_config()))
     client.run("kubectl run web --image=nginx:1.27; kubectl wait --for=condition=Ready pod/web")
     return client.simulation
 

@@ -1,6 +1,7 @@
 """etcd starts with the folder and the flags of its manifest, and can be restored in the usual ways."""
 
 import pytest
+from apart import booted
 from terminal_client import TerminalClient, fresh
 
 from orrery.lessons.clusters import cluster_of
@@ -34,7 +35,7 @@ def _log(terminal: TerminalClient) -> str:
 
 @pytest.mark.long
 def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
-    terminal = _small()
+    terminal = booted(_small)
     terminal.run("kubectl create configmap early; etcdctl snapshot save /opt/a.db; kubectl create configmap later")
     terminal.wait(30)
     terminal.run("etcdutl snapshot restore /opt/a.db --data-dir /var/lib/etcd-restored")
@@ -45,7 +46,7 @@ def test_etcd_uses_the_folder_that_its_manifest_mounts() -> None:
 
 @pytest.mark.long
 def test_an_empty_folder_starts_an_empty_cluster_and_the_old_one_can_come_back() -> None:
-    terminal = _small()
+    terminal = booted(_small)
     terminal.run("kubectl create configmap early")
     _edit(terminal, "path: /var/lib/etcd", "path: /var/lib/etcd-empty")
     assert terminal.run("etcdctl get /registry/configmaps/default/early --keys-only") == ""
@@ -54,7 +55,7 @@ def test_an_empty_folder_starts_an_empty_cluster_and_the_old_one_can_come_back()
 
 
 def test_wrong_flags_end_etcd_with_its_message() -> None:
-    terminal = _small()
+    terminal = booted(_small)
     terminal.run(f"cp {MANIFEST} /opt/etcd.yaml")
     for old, new, message in (
         ("peer-urls=https://10.0.0.11", "peer-urls=https://10.0.0.99", "cannot assign requested address"),
@@ -68,7 +69,7 @@ def test_wrong_flags_end_etcd_with_its_message() -> None:
 
 @pytest.mark.long
 def test_a_restore_under_a_running_member_counts_after_its_restart() -> None:
-    terminal = _small()
+    terminal = booted(_small)
     terminal.run("kubectl create configmap early; etcdctl snapshot save /opt/a.db; kubectl create configmap later")
     terminal.run("mv /var/lib/etcd /var/lib/old; kubectl create configmap last")
     assert "restored snapshot" in terminal.run("etcdctl snapshot restore /opt/a.db --data-dir /var/lib/etcd")

@@ -1,6 +1,7 @@
 """Commands of the terminal that show how the network decides."""
 
 import pytest
+from apart import booted
 from service_lab import POLICY, with_service
 from terminal_client import TerminalClient, fresh
 
@@ -10,7 +11,7 @@ API = "https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/default/pods"
 
 @pytest.mark.long
 def test_rules_connections_and_refusals_can_be_looked_up() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     address = terminal.run("kubectl get svc web -o jsonpath='{.spec.clusterIP}'")
     node = terminal.run("kubectl get pod c -o jsonpath='{.spec.nodeName}'")
     assert "Hello" in terminal.run(f"kubectl exec c -- curl -s {address}")
@@ -41,7 +42,7 @@ def test_rules_connections_and_refusals_can_be_looked_up() -> None:
 
 @pytest.mark.long
 def test_a_node_always_reaches_its_own_pods_and_without_its_plugin_everybody_does() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     fields = "jsonpath='{.items[0].status.podIP} {.items[0].spec.nodeName}'"
     ip, node = terminal.run(f"kubectl get pod -l app=web -o {fields}").split()
     terminal.run(POLICY)
@@ -60,7 +61,7 @@ def test_a_node_always_reaches_its_own_pods_and_without_its_plugin_everybody_doe
 
 @pytest.mark.long
 def test_a_pod_calls_the_api_with_its_token() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     ask = f"kubectl exec c -- sh -c 'curl -sk -H \"Authorization: Bearer {TOKEN}\" {API}'"
     assert "system:serviceaccount:default:default" in terminal.run(ask)
     terminal.run("kubectl create rolebinding view --clusterrole=view --serviceaccount=default:default")
@@ -100,7 +101,7 @@ def test_kube_proxy_reads_its_configmap_when_it_is_restarted() -> None:
 
 @pytest.mark.long
 def test_an_external_ip_works_from_outside_only_if_it_leads_to_a_node() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     node = terminal.run("kubectl get node worker-1 -o jsonpath='{.status.addresses[0].address}'")
     outside = TerminalClient(terminal.simulation, host="client")
     assert "Hello" not in outside.run(f"curl -m 1 {node}")
@@ -140,7 +141,7 @@ EOF""")
 
 @pytest.mark.long
 def test_kubelet_and_kube_proxy_tell_their_machine_how_they_work() -> None:
-    terminal = with_service()
+    terminal = booted(with_service)
     terminal.run("ssh worker-1")
     assert terminal.run("curl -s http://localhost:10249/proxyMode") == "iptables"
     metrics = terminal.run("curl -s http://localhost:10249/metrics")

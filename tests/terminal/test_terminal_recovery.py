@@ -7,7 +7,7 @@ from pathlib import Path
 import orjson
 import pytest
 from etcd_tools import must
-from terminal_client import TerminalClient, fresh
+from terminal_client import TerminalClient, default_run, fresh
 
 from orrery.cluster import default_config
 from orrery.cluster.config import standby_hosts
@@ -21,7 +21,7 @@ from orrery.scenes.atlas import SEED
 @pytest.mark.long
 @pytest.mark.parametrize("scene", ["etcd-disaster", "etcd-force-new", "etcd-point-in-time"])
 def test_raft_invariants_hold_after_a_cluster_is_restored(scene: str) -> None:
-    invariants, world = RaftInvariants(), Simulation(SEED, default_config())
+    invariants, world = RaftInvariants(), default_run(SEED)
     world.kernel.trace.subscribe(invariants.observe)
     run_headless(SCENES[scene], world)
     assert invariants.violations == []

@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 import subprocess
 import threading
 from collections.abc import Iterator
@@ -10,6 +9,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
+import programs
 import pytest
 from network_lab import shell_with
 
@@ -129,8 +129,7 @@ _LEFT_OUT = re.compile(r"\d{4}-\d\d-\d\d [\d:]{8}|\([\d.]+ .?B/s\) |^ +0K .*\n\n
 ])
 def test_a_line_gives_what_the_real_program_does(site: str, tmp_path: Path, program: str, arguments: str) -> None:
     """But for times, speeds and progress bars."""
-    if shutil.which(program) is None:
-        pytest.skip(f"this machine has no {program}")
+    programs.program(program)
     line = "echo a | curl -q --no-progress-meter " if program == "curl" else "wget "
     line += re.sub("@(?!-)", site, arguments)
     real = subprocess.run(

@@ -8,7 +8,6 @@ The lines really run on this machine: they must stay inside their folder, use no
 """
 
 import os
-import shutil
 import signal
 import subprocess
 from dataclasses import replace
@@ -16,6 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+from programs import program
 from shell_lab import ShellLab
 
 from orrery.kernel import SECOND
@@ -47,13 +47,6 @@ def cases() -> list[object]:
             if line and not line.startswith("#"):
                 found += [pytest.param(shell, line, id=f"{path.stem}-{number}-{shell}") for shell in shells]
     return found
-
-
-def program(name: str) -> str:
-    path = shutil.which(name)
-    if path is None:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)(f"{name} is not installed")
-    return str(path)
 
 
 @pytest.fixture(scope="session")

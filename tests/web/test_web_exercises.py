@@ -152,7 +152,6 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.card["hints_used"] == 2 and Student(server).card["state"] == "new"
 
 
-@pytest.mark.long
 def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> None:
     student, presenter = Student(server), Student(server, presents=True)
     student.ask("open").raise_for_status()
@@ -200,7 +199,6 @@ def test_other_branches_are_no_way_round(server: LiveServer) -> None:
     student.ask("restart").raise_for_status()
 
 
-@pytest.mark.long
 def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
     student = Student(server)
     exam = student.get("exercises").json()["exams"][0]

@@ -192,7 +192,6 @@ def _leaves_nothing(tested: TestedServer, kind: Callable[[TestedServer], Awaitab
     assert grown == {}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 def test_a_thousand_connections_leak_nothing(
     tested: TestedServer, kind: Callable[[TestedServer], Awaitable[None]]

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import classroom
 import httpx
-import pytest
 from classroom import Member, until
 from live_server import LiveServer
 from websockets.sync.client import connect
@@ -60,7 +59,6 @@ def arrive(server: LiveServer, presenter: Member, step: int) -> dict:
         return presenter.arrive(step)
 
 
-@pytest.mark.long
 def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
     (tmp_path / "mine.yaml").write_text(LESSON)
     arguments = ("--lesson", str(tmp_path / "mine.yaml"))

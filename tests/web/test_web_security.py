@@ -5,6 +5,7 @@ from pathlib import Path
 
 import httpx
 import pytest
+from apart import booted
 from fake_runs import FakeRuns, application, browse
 from run_viewer import RunViewer
 
@@ -69,7 +70,7 @@ def test_only_the_bundle_is_served_as_files() -> None:
 
 
 def test_get_requests_change_nothing() -> None:
-    run = RunViewer().live_run
+    run = booted(RunViewer).live_run
     answered: list[HttpReply] = []
     inputs, events = len(run.kernel.inbox.inputs), run.kernel.trace.count
     paths = [path for method, path in RUN_ROUTES.paths() if method == "GET"]

@@ -155,6 +155,23 @@ def test_the_websocket_sends_a_snapshot_then_batches_and_resumes_without_loss(
     asyncio.run(watch())
 
 
+def test_three_hundred_viewers_get_the_same_batch(server: LiveServer) -> None:
+    async def view(all_there: asyncio.Barrier, latest: list[int]) -> str:
+        async with websockets.connect(_url(server), max_size=None, max_queue=None, open_timeout=120) as socket_:
+            await socket_.send(HELLO)
+            latest.append(json.loads(await socket_.recv())["seq"])
+            await all_there.wait()
+            while json.loads(text := await socket_.recv()).get("seq", 0) <= max(latest):
+                pass
+            return str(text)
+
+    async def watch() -> list[str]:
+        all_there, latest = asyncio.Barrier(300), list[int]()
+        return await asyncio.wait_for(asyncio.gather(*(view(all_there, latest) for _ in range(300))), 150)
+
+    assert len(set(asyncio.run(watch()))) == 1
+
+
 def test_heartbeat_and_election_timeout_can_be_changed_while_etcd_runs(server: LiveServer) -> None:
     server.real_time()
 

@@ -1,0 +1,31 @@
+"""The programs that tests need besides Python. Without one a test is skipped, but in CI it fails."""
+
+import os
+import shutil
+import sys
+from pathlib import Path
+
+import pytest
+from real_tools import FOLDER, USUAL_VERSION
+
+PACKAGES = {
+    "WebKitWebDriver": "webkit2gtk-driver", "column": "bsdextrautils", "envsubst": "gettext-base", "pgrep": "procps",
+    "promtool": "prometheus", "xvfb-run": "xvfb", "kubectl": "kubernetes-client", "etcd": "etcd-server",
+    "etcdctl": "etcd-client",
+}
+"""Debian's, where the name differs."""
+
+
+def extend_path() -> None:
+    """The tests' own kubectl comes before the machine's, which may have any version."""
+    folders = [FOLDER / USUAL_VERSION, os.environ["PATH"], Path(sys.executable).parent, "/usr/sbin"]
+    os.environ["PATH"] = os.pathsep.join(map(str, folders))
+
+
+def program(name: str) -> str:
+    """Its path."""
+    path = shutil.which(name)
+    if path is None:
+        reason = f"this machine has no {name}: on Debian, install {PACKAGES.get(name, name)}"
+        (pytest.fail if os.environ.get("CI") else pytest.skip)(reason)
+    return str(path)
