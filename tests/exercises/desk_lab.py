@@ -14,7 +14,9 @@ from orrery.branches.run_store import RunStore
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
 from orrery.classroom.students.browsers import BrowserAttempts
+from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exam_desk import ExamDesk
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import list_for, roster_of
 from orrery.classroom.teaching import ClassroomFile
@@ -63,6 +65,7 @@ class Class:
         conductor = Conductor(self.manager, Shelf((LESSON, EXAM)), ClassroomFile(None), has_class=True)
         self.desk = ExerciseDesk(self.manager, conductor, in_browsers=True)
         self.browsers = BrowserAttempts(self.manager, self.desk)
+        self.exams = ExamDesk(self.manager, self.desk)
         self.desk.load()
 
     async def begin(self) -> None:
@@ -70,12 +73,12 @@ class Class:
         self.exam = next(iter(self.catalogue.own_exams))
 
     def card(self, student="ann", *, in_exam=False):
-        listed = list_for(self.desk, self.catalogue, student, has_name=True)
+        listed = list_for(self.desk, self.catalogue, student, has_name=True, has_list=False)
         card = (listed.exams[0] if in_exam else listed).exercises[0]
         return card.state, card.earned
 
     def row(self, student="ann"):
-        roster = roster_of(self.desk, self.catalogue, {each: each for each in STUDENTS})
+        roster = roster_of(self.desk, self.catalogue, {each: ListedStudent("", each) for each in STUDENTS})
         return next((row for each in roster.exercises for row in each.rows if row.name == student), None)
 
     async def scale(self, key: AttemptKey, replicas: int) -> None:

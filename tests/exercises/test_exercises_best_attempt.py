@@ -36,11 +36,26 @@ def test_restart_keeps_a_solved_exercise_also_for_the_next_server(tmp_path):
     asyncio.run(work())
 
 
+def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(tmp_path):
+    async def work():
+        async with a_class(tmp_path) as room:
+            key = KEY._replace(exam=room.exam)
+            await room.exams.begin("ann", room.exam, has_list=False)
+            await room.scale(key, 1)
+            await room.exams.close(room.exam, ["ann"])
+            body = b'{"namespace": "default", "name": "web", "replicas": 2}'
+            refused = await room.desk.attempts.get(key).branch.connection.request("POST", "/scale", body=body)
+            assert refused.status == 403 and room.card(in_exam=True) == ("working", 1)
+            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1]
+
+    asyncio.run(work())
+
+
 def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
     async def work():
         async with a_class(tmp_path) as room:
             key = KEY._replace(exam=room.exam)
-            await room.desk.begin_exam("ann", room.exam)
+            await room.exams.begin("ann", room.exam, has_list=False)
             await room.scale(key, 1)
             await room.desk.undo(key, 0, anywhere)
             assert room.desk.attempts.get(key).progress.points == 0

@@ -60,6 +60,7 @@ class RunManager:
         self._seed = seed
         self.config = config
         self._address = address
+        self._is_unsaved = False
         self._written: ServerState | None = None
         self._is_stopping = False
         self.is_continued = False  # this server continues one that has crashed
@@ -397,6 +398,11 @@ class RunManager:
         self.on_change()
         self._keep_state()
 
+    def save_again(self) -> None:
+        """The list of branches, if the disk was full."""
+        if self._is_unsaved:
+            self._keep_state()
+
     def _settings_of(self, branch: Branch) -> dict[str, object]:
         is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
         return {
@@ -415,11 +421,13 @@ class RunManager:
             branches=tuple(map(state_of, self.branches.values())),
         )
         if state != self._written:
-            self._written = state
             try:
                 self.store.keep_server(main.folder, state)
+                self._written, self._is_unsaved = state, False
             except OSError as error:
-                log.warning("The list of branches cannot be saved: %s.", error.strerror)
+                if not self._is_unsaved:
+                    log.warning("The list of branches cannot be saved: %s.", error.strerror)
+                self._written, self._is_unsaved = None, True
 
     def _new_folder(self, document: RunDocument) -> RunFolder:
         folder = self.store.new_folder()

@@ -6,6 +6,7 @@
     runs/ID/server.json  in the folder of a server's main run: its branches. A server that stops deletes it, so only
                          one that crashed leaves it behind.
     runs/ID/attempt.json in the folder of a student's attempt, and `exams/` (see `orrery.classroom.students`)
+    classes/             votes and students (see `orrery.classroom.class_folder`)
 
 A run is checked and repaired when a server takes it (`RunFolder.repair`).
 
@@ -241,7 +242,7 @@ class RunStore:
             with suppress(OSError, ValueError):
                 if folder.id in self._locks:
                     continue
-                if is_attempt and (descriptor := _locked(folder)) is not None:
+                if is_attempt and (descriptor := lock_folder(folder.path)) is not None:
                     shutil.rmtree(folder.recording, ignore_errors=True)
                     os.close(descriptor)
                     sizes[folder.id] = _sizes(folder.path)
@@ -282,7 +283,7 @@ class RunStore:
     def _lock(self, folder: RunFolder) -> bool:
         """Whether this server may use the run. Raises OSError."""
         if folder.id not in self._locks:
-            descriptor = _locked(folder)
+            descriptor = lock_folder(folder.path)
             if descriptor is None:
                 return False
             self._locks[folder.id] = descriptor
@@ -326,7 +327,7 @@ class RunStore:
         if folder.id in self._locks:
             return False
         with suppress(OSError):
-            descriptor = _locked(folder)
+            descriptor = lock_folder(folder.path)
             if descriptor is None:
                 return True
             os.close(descriptor)
@@ -352,9 +353,9 @@ def _server_state(text: bytes) -> ServerState:
     return state
 
 
-def _locked(folder: RunFolder) -> int | None:
-    """The descriptor of a run's lock; None if another server has it. Raises OSError."""
-    descriptor = os.open(folder.path / "lock", os.O_RDWR | os.O_CREAT, 0o600)
+def lock_folder(path: Path) -> int | None:
+    """The descriptor of a folder's lock; None if another server has it. Raises OSError."""
+    descriptor = os.open(path / "lock", os.O_RDWR | os.O_CREAT, 0o600)
     try:
         if fcntl is not None:
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)

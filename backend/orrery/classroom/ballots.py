@@ -17,8 +17,7 @@ ResultRow = tuple[Words | str | int, ...]
 
 
 class VotingRound(BaseModel):
-    """`votes`: options by the hash of a device's cookie, which is not that of its person. `hands`: counted by the
-    presenter."""
+    """`votes`: options by a hash of the voter, which no other file has. `hands`: counted by the presenter."""
 
     votes: dict[str, int] = {}
     hands: tuple[int, ...] = ()
@@ -31,11 +30,12 @@ class Ballot(BaseModel):
     is_closed: bool = False
     right: tuple[bool, ...] = ()
 
-    def cast(self, voter: str, round_number: int, option: int) -> None:
-        """Raises ValueError."""
+    def cast(self, voter: str, round_number: int, option: int, device: str = "") -> None:
+        """It replaces the vote that the `device` has cast before its student entered a code. Raises ValueError."""
         votes = self.rounds[-1].votes
         if self.is_closed or round_number != len(self.rounds):
             raise ValueError(localized("this vote is closed", "투표가 마감되었습니다."))
+        votes.pop(device, None)
         if voter not in votes and len(votes) >= MAX_VOTERS:
             raise ValueError(localized(
                 "at most {most} devices can vote", "기기는 {most}대까지 투표할 수 있습니다.", most=MAX_VOTERS

@@ -75,9 +75,16 @@ class Conductor:
 
     def stop(self) -> None:
         """The server stops. Only the votes are kept."""
-        if self.teaching is not None:
+        if self.teaching is not None or self.file.problem:
             self._end()
             self.file.save_now()
+
+    async def save(self) -> None:
+        """The presenter is told when the disk stops or starts working."""
+        problem = self.file.problem
+        await self.file.save()
+        if self.file.problem != problem:
+            self.on_change(False)
 
     async def command(self, asked: LessonRequest) -> None:
         async with self._commands:
@@ -97,17 +104,17 @@ class Conductor:
             else:
                 self._navigate(teaching, asked)
             self._changed()
-        await self.file.save()
+        await self.save()
 
-    async def vote(self, voter: str, asked: BallotRequest) -> None:
+    async def vote(self, voter: str, asked: BallotRequest, device: str) -> None:
         teaching = self.teaching
         if teaching is None or teaching.caption.kind != "question" or teaching.caption.placed.place != asked.question:
             raise ValueError(localized("this question is over", "이미 지나간 질문입니다."))
         if asked.option >= len(_question(teaching).options):
             raise ValueError(NOT_NOW)
-        teaching.ballot.cast(voter, asked.round, asked.option)
+        teaching.ballot.cast(voter, asked.round, asked.option, device)
         self.on_change(False)
-        await self.file.save()
+        await self.save()
 
     # -- moving
 
@@ -212,7 +219,7 @@ class Conductor:
                 if not task.cancelled() and (error := task.exception()) is not None:
                     self.problem = unexpected(error)
                 self._changed()
-                self._spawn(self.file.save())
+                self._spawn(self.save())
 
         task.add_done_callback(arrived)
 
@@ -383,7 +390,7 @@ class Conductor:
                 if (tried := self.tried.pop(key)) is not None:
                     tried.close()
                 self._changed()
-            await self.file.save()
+            await self.save()
 
         if key not in self.tried:
             self.tried[key], self.problem = None, ""
@@ -400,7 +407,7 @@ class Conductor:
             if teaching.caption.kind == "answer":
                 teaching.ballot.is_closed = True
                 teaching.ballot.right = progress.results.get(teaching.caption.placed.place, teaching.ballot.right)
-            self._spawn(self.file.save())
+            self._spawn(self.save())
         self._changed()
 
     def _changed(self) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import secrets
 import time
 from collections.abc import Iterator
 from functools import cached_property
@@ -18,6 +19,7 @@ from orrery.lessons.outline import Caption, Outline
 log = logging.getLogger("orrery.classroom")
 
 ROWS_KEPT = 5_000  # of the votes of earlier lessons
+EXAMS_KEPT = 1_000  # that were opened or closed
 
 
 class TableAnswers(BaseModel):
@@ -60,6 +62,9 @@ class Teaching(BaseModel):
     def is_voting(self) -> bool:
         return self.caption.kind == "question" and not self.ballot.is_closed
 
+    def has_vote_of(self, voter: str) -> bool:
+        return any(voter in each.votes for ballot in self.ballots.values() for each in ballot.rounds)
+
     def reopen_empty_ballots(self) -> None:
         """A question that was passed without votes can be voted on when the lesson returns to it."""
         self.ballots = {place: ballot for place, ballot in self.ballots.items() if ballot.has_votes}
@@ -78,11 +83,18 @@ class Teaching(BaseModel):
 
 
 class ClassroomState(BaseModel):
-    """`earlier`: the votes of earlier lessons."""
+    """`earlier`: the votes of earlier lessons. `voter_key`: signs voters. `open_exams`: what the presenter has
+    decided, by the exam's id."""
 
     orrery: Literal["classroom/1"] = "classroom/1"
     teaching: Teaching | None = None
     earlier: list[ResultRow] = []
+    voter_key: str = Field(default_factory=secrets.token_hex)
+    open_exams: dict[str, bool] = {}
+
+    def set_open(self, exam: str, is_open: bool) -> None:
+        self.open_exams.pop(exam, None)
+        self.open_exams = dict([*self.open_exams.items(), (exam, is_open)][-EXAMS_KEPT:])
 
     def rows(self) -> list[ResultRow]:
         return [*self.earlier, *(self.teaching.rows() if self.teaching is not None else ())]
@@ -132,4 +144,6 @@ class ClassroomFile:
                 replace_file(self._path, data)
             self.problem = ""
         except OSError as error:
+            if not self.problem:
+                log.warning("The lesson and its votes cannot be saved now: %s.", error.strerror)
             self.problem = error.strerror or str(error)

@@ -36,7 +36,8 @@ def lesson_view(lesson_id: str, lesson: Lesson, outline: Outline) -> LessonView:
     )
 
 
-def state_of(conductor: Conductor, *, for_presenter: bool) -> LessonState:
+def state_of(conductor: Conductor, pages: int, *, for_presenter: bool) -> LessonState:
+    """`pages`: how many the class has open."""
     teaching = conductor.teaching
     if teaching is None:
         return LessonState(playing=None)
@@ -57,7 +58,8 @@ def state_of(conductor: Conductor, *, for_presenter: bool) -> LessonState:
         is_preparing=conductor.is_preparing, is_over=conductor.is_over, away=away, result=result,
         problem=_problem(conductor) if for_presenter else None, table=_table(conductor, teaching),
         question=_question(teaching, is_reached=is_reached, for_presenter=for_presenter),
-        desk=_desk(teaching) if for_presenter else None, exercise=exercise.id if exercise is not None else "",
+        desk=_desk(teaching, pages) if for_presenter else None,
+        exercise=exercise.id if exercise is not None else "",
     ))
 
 
@@ -72,8 +74,10 @@ def _problem(conductor: Conductor) -> Words | None:
         ))
     if conductor.file.problem:
         return words(localized(
-            "The lesson and its votes cannot be saved, so a crash would lose them: {problem}.",
-            "수업과 투표를 저장할 수 없어 서버가 죽으면 사라집니다: {problem}.",
+            "The lesson and its votes cannot be saved, so a crash would lose them: {problem}. They are saved as soon "
+            "as the disk allows it.",
+            "수업과 투표를 저장할 수 없어 서버가 죽으면 사라집니다: {problem}. "
+            "디스크에 쓸 수 있게 되면 바로 저장합니다.",
             problem=conductor.file.problem,
         ))
     return None
@@ -120,10 +124,10 @@ def _table(conductor: Conductor, teaching: Teaching) -> TableView | None:
     ))
 
 
-def _desk(teaching: Teaching) -> PresenterDesk:
+def _desk(teaching: Teaching, pages: int) -> PresenterDesk:
     step, following = teaching.caption.placed.step, teaching.outline.captions[teaching.at + 1 : teaching.at + 2]
     return PresenterDesk(
-        notes=teaching.caption.notes, next=following[0].text if following else None,
+        notes=teaching.caption.notes, next=following[0].text if following else None, pages=pages,
         used_s=None if teaching.clock_s is None else round(time.time() - teaching.clock_s),
         split=teaching.ballot.split(len(step.question.options)) if step.question is not None else (),
         detours=tuple(

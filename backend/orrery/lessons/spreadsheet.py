@@ -3,7 +3,7 @@
 import csv
 import io
 import re
-import unicodedata
+import unicodedata  # noqa: TID251 - no simulation writes a spreadsheet
 from collections.abc import Iterable
 
 # A spreadsheet computes a cell that begins with one of these; in East Asia also with their wide forms.

@@ -13,15 +13,24 @@ class AccessView(Model):
     is_class: bool
     role: Literal["presenter", "participant", "viewer"]
     person: str                 # the `owner` of one's own branches
-    name: str                   # given for the first branch
+    name: str                   # from the class list, or the one given last
     refusal: DisplayText        # why this person cannot act in a branch of others; "": they can
     address: str                # where others can open the page; "": nowhere
+    student_id: str             # in the class list; "" without a code
+    needs_code: bool            # to vote and to do exercises
+    has_listed_name: bool       # the name cannot be changed
 
 
 class SecretRequest(Model):
     """POST /api/access/presenter: the secret of the private address that the server printed."""
 
     secret: str = Field(max_length=200)
+
+
+class CodeRequest(Model):
+    """POST /api/access/code: a student's personal code."""
+
+    code: str = Field(max_length=200)
 
 
 class JoinRequest(Model):

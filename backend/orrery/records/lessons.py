@@ -72,6 +72,7 @@ class PresenterDesk(Model):
     used_s: float | None        # of the timetable, when this was sent; None: the clock has not started
     detours: tuple[DetourView, ...]
     split: tuple[tuple[int, ...], ...]  # the votes of each round, by option
+    pages: int                  # that the class has open; the presenter's do not count
 
 
 class PlayingLesson(Model):

@@ -32,6 +32,7 @@ class ExamView(Model):
     exercises: tuple[ExerciseCard, ...]
     left_s: float | None
     has_one_sitting: bool       # for the person who asks
+    is_open: bool               # that person can begin it
     is_time_up: bool            # it is over, and the student has not ended it
     runs_on: bool               # it has just ended, so goals may still be met
     branches: tuple[str, ...]   # in which its tasks play
@@ -90,7 +91,8 @@ class ResumeRequest(Model):
 class RosterRow(Model):
     """`student`: a number, never a name. `branch`: "" while its run has no process on the server."""
     student: int
-    name: str                   # that the student has given, if any; only the presenter window shows it
+    name: str                   # from the class list, or the one given last; only the presenter window shows it
+    student_id: str             # in the class list
     branch: str
     met: tuple[str, ...]        # in the best attempt, as the server has seen it
     claimed: tuple[str, ...]    # further goals that a browser has reported, and that are not checked

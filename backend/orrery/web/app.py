@@ -16,16 +16,18 @@ from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exam_desk import ExamDesk
 from orrery.classroom.students.seats import alias_of
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
-from orrery.web import browsers, exercises, lessons
+from orrery.web import browsers, class_list, exercises, lessons
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
 from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import BehindProxy, is_https, proxy_of
 from orrery.web.access.routes import router as access_router
+from orrery.web.access.voters import Voters
 from orrery.web.api import router
 from orrery.web.api.forwarding import ask_run, branch_of
 from orrery.web.errors import add_error_answers
@@ -63,6 +65,7 @@ def create_api(
     guard.is_voting, guard.privacy = lambda: manager.is_voting, privacy
     conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
     desk = desk or ExerciseDesk(manager, conductor)
+    voters = app.state.voters = Voters(conductor.file.state, people)
     terminals = Terminals(manager, guard.check_branch)
 
     @app.middleware("http")
@@ -100,7 +103,8 @@ def create_api(
     if first is not None:
         app.include_router(first)
     app.include_router(access_router(manager, guard, viewers))
-    app.include_router(lessons.router(conductor, viewers))
+    app.include_router(lessons.router(conductor, viewers, voters))
+    app.include_router(class_list.router(conductor, desk, ExamDesk(manager, desk), people))
     app.include_router(exercises.router(manager, desk, people))
     app.include_router(browsers.router(manager, in_browsers or BrowserAttempts(manager, desk), people))
     app.include_router(router(manager, conductor.shelf))

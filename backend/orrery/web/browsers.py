@@ -46,23 +46,27 @@ def router(manager: RunManager, attempts: BrowserAttempts, people: People) -> AP
     @api.post("/browser/task")
     async def task(asked: BrowserTaskRequest, request: Request) -> BrowserTask:
         check_no_vote(manager, person_of(request))
+        people.check_code(person_of(request))
         found = await attempts.task(AttemptKey(student_of(request), asked.exercise), asked.holder)
         people.enrol(person_of(request))
         return found
 
     @api.post("/browser/report")
     async def report(asked: AttemptReportRequest, request: Request) -> None:
+        if not person_of(request).is_student:  # work that was begun before the class list is not lost
+            people.check_code(person_of(request))
         await attempts.keep(student_of(request), asked)
         people.enrol(person_of(request))
 
     @api.post("/browser/branch")
-    async def own_branch(asked: JoinRequest, request: Request, branch: str = "") -> BrowserBranch:
+    async def own_branch(asked: JoinRequest, request: Request, branch: str = "", fork: bool = False) -> BrowserBranch:
+        """`fork`: the name is only that of the branch."""
         student_of(request)
         here = branch_of(manager, branch)
         t_ns = here.now_ns if asked.t_ns is None else asked.t_ns
         here.check_reached(t_ns)
         text = await asyncio.to_thread(_run_until, here, t_ns, asked.name)
-        people.join(person_of(request), asked.name)
+        people.join(person_of(request), "" if fork else asked.name)
         return BrowserBranch(text=text)
 
     @api.post("/roster/show")

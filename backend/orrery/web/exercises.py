@@ -6,6 +6,7 @@ from fastapi import APIRouter, Request
 
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exam_desk import ExamDesk
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import list_for, roster_of
 from orrery.exercises.hand_in import read_hand_in
@@ -27,7 +28,7 @@ from orrery.web.reading import read_in_thread
 
 
 def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter:
-    api = APIRouter(prefix="/api")
+    api, exams = APIRouter(prefix="/api"), ExamDesk(manager, desk)
 
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
@@ -42,7 +43,8 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     async def exercises(request: Request) -> ExerciseList:
         desk.prepared.expect_any()
         person = person_of(request)
-        return list_for(desk, await desk.catalogue(), owner_for(person), has_name=bool(person.name))
+        has_name, has_list = bool(person.name or person.student_id), bool(people.listed)
+        return list_for(desk, await desk.catalogue(), owner_for(person), has_name=has_name, has_list=has_list)
 
     @api.post("/exercise")
     async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
@@ -57,9 +59,14 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
             await desk.expect(key)
             return ExerciseReply(branch="")
         check_no_vote(manager, person)
-        if asked.action in ("begin-exam", "end-exam"):
-            await (desk.begin_exam if asked.action == "begin-exam" else desk.end_exam)(student, asked.exam)
+        if asked.action == "begin-exam" or not asked.exam:  # an exam that was begun before the class list goes on
+            people.check_code(person)
+        if asked.action == "begin-exam":
+            await exams.begin(student, asked.exam, has_list=bool(people.listed))
             people.enrol(person)
+            return ExerciseReply(branch="")
+        if asked.action == "end-exam":
+            await exams.end(student, asked.exam)
             return ExerciseReply(branch="")
         if asked.action == "open":
             made = await desk.open(key, check)
@@ -82,7 +89,8 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
         person = person_of(request)
-        made = await desk.hand_in(owner_for(person), asked.name, asked.exam)
+        made = await desk.hand_in(owner_for(person), people.listed_name(person) or asked.name, asked.exam)
+        made = made.model_copy(update={"student_id": person.student_id})
         people.join(person, asked.name)
         text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
         return HandInReply(text=text, code=code if len(code) <= MAX_LINK else "")
@@ -90,6 +98,7 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     @api.post("/exercises/resume")
     async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
         person = person_of(request)
+        people.check_code(person)
         read = await read_in_thread(read_hand_in, asked.text)
         check_no_vote(manager, person)
         try:

@@ -1,16 +1,12 @@
 """The routes for lessons and votes, and the lesson's state for all pages."""
 
 import asyncio
-import hashlib
-import secrets
 
 from fastapi import APIRouter, Request, Response
 
 from orrery.classroom import views
 from orrery.classroom.ballots import as_csv
 from orrery.classroom.conductor import Conductor
-from orrery.host.refusals import Refusal
-from orrery.kernel import localized
 from orrery.lessons.outline import Outline
 from orrery.lessons.reading import read
 from orrery.records.lessons import (
@@ -25,27 +21,16 @@ from orrery.records.lessons import (
 )
 from orrery.records.texts import words
 from orrery.scenes.atlas.keywords import KEYWORDS
-from orrery.web.access.guard import cookie_of, set_cookie
 from orrery.web.access.people import ClassRole, person_of
+from orrery.web.access.voters import Voters
 from orrery.web.viewers import Viewers
 
-VOTER = "orrery-voter"  # a cookie of its own, so that no vote can be traced to a person
 COUNT_EVERY_S = 0.15
 
 
-def give_voter_cookie(request: Request, response: Response) -> None:
-    if not cookie_of(request, VOTER):
-        set_cookie(request, response, VOTER, secrets.token_urlsafe(16))
-
-
-def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
+def router(conductor: Conductor, viewers: Viewers, voters: Voters) -> APIRouter:
     api = APIRouter(prefix="/api")
     conductor.on_change = _Teller(conductor, viewers).changed
-
-    def voter(request: Request) -> str:
-        """Without a class, only a student who is alone votes."""
-        token = cookie_of(request, VOTER) if conductor.has_class else "alone"
-        return token and hashlib.sha256(token.encode()).hexdigest()[:24]
 
     @api.get("/lessons")
     async def lessons() -> LessonList:
@@ -60,30 +45,28 @@ def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
 
     @api.get("/lesson")
     async def state(request: Request) -> LessonState:
-        return views.state_of(conductor, for_presenter=person_of(request).role is ClassRole.PRESENTER)
+        is_presenter = person_of(request).role is ClassRole.PRESENTER
+        return views.state_of(conductor, viewers.pages_of_class, for_presenter=is_presenter)
 
     @api.post("/lesson")
     async def command(asked: LessonRequest) -> LessonState:
         await conductor.command(asked)
-        return views.state_of(conductor, for_presenter=True)
+        return views.state_of(conductor, viewers.pages_of_class, for_presenter=True)
 
     @api.get("/lesson/vote")
-    async def own_votes(request: Request) -> OwnVotes:
+    async def own_votes(request: Request, response: Response) -> OwnVotes:
+        voters.give_cookie(request, response)  # a page that was open before this server started may need one
         teaching = conductor.teaching
         if teaching is None or teaching.caption.placed.step.question is None:
             return OwnVotes(question="", options=())
-        options = tuple(each.votes.get(voter(request)) for each in teaching.ballot.rounds)
+        voter = voters.find(request)
+        options = tuple(each.votes.get(voter) for each in teaching.ballot.rounds)
         return OwnVotes(question=teaching.caption.placed.place, options=options)
 
     @api.post("/lesson/vote")
-    async def vote(asked: BallotRequest, request: Request) -> OwnVotes:
-        if not voter(request):
-            raise Refusal(403, localized(
-                "voting needs a cookie: allow cookies for this page and reload it",
-                "투표하려면 쿠키가 필요합니다. 이 페이지의 쿠키를 허용하고 새로 고치세요.",
-            ))
-        await conductor.vote(voter(request), asked)
-        return await own_votes(request)
+    async def vote(asked: BallotRequest, request: Request, response: Response) -> OwnVotes:
+        await conductor.vote(voters.check(request), asked, voters.device(request))
+        return await own_votes(request, response)
 
     @api.get("/lesson/votes.csv")
     async def results(lang: str = "en") -> Response:
@@ -101,13 +84,15 @@ def router(conductor: Conductor, viewers: Viewers) -> APIRouter:
 
 
 class _Teller:
-    """The class is told at once. Votes concern only the presenter, who gets several together."""
+    """The class is told at once. Votes and the number of pages concern only the presenter, who gets several
+    changes together."""
 
     def __init__(self, conductor: Conductor, viewers: Viewers) -> None:
         self._conductor = conductor
         self._viewers = viewers
         self._later: asyncio.TimerHandle | None = None
         viewers.lesson_for = self._text
+        viewers.on_pages = lambda: conductor.teaching and self.changed(False)
 
     def changed(self, is_for_all: bool) -> None:
         if is_for_all:
@@ -122,4 +107,5 @@ class _Teller:
         self._viewers.tell_lesson()
 
     def _text(self, is_presenter: bool) -> str:
-        return views.state_of(self._conductor, for_presenter=is_presenter).model_dump_json()
+        pages = self._viewers.pages_of_class
+        return views.state_of(self._conductor, pages, for_presenter=is_presenter).model_dump_json()

@@ -11,7 +11,7 @@ from fastapi.templating import Jinja2Templates
 
 from orrery import __version__
 from orrery.web.access.guard import Guard
-from orrery.web.lessons import give_voter_cookie
+from orrery.web.access.voters import Voters
 from orrery.web.page_files import PageFiles
 from orrery.web.worker_files import WorkerFiles
 
@@ -23,6 +23,7 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
     """To an application of `create_api`. With `worker`, students' clusters run in their browsers."""
     static, templates = static_folder(), Jinja2Templates(TEMPLATES)
     guard: Guard = app.state.guard
+    voters: Voters = app.state.voters
 
     @app.get("/", response_class=HTMLResponse)
     async def page(request: Request) -> Response:
@@ -30,8 +31,7 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme, "files": "."}
         response = templates.TemplateResponse(request, "page.html", known | {"worker": worker and worker.path})
         guard.give_token(request, response)
-        if guard.people.is_class:
-            give_voter_cookie(request, response)
+        voters.give_cookie(request, response)
         return response
 
     @app.get("/explain")

@@ -17,6 +17,7 @@ from orrery.branches.first_process import FirstProcess
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import MAX_BYTES, RunStore
+from orrery.classroom.class_folder import ClassFolder
 from orrery.classroom.conductor import Conductor
 from orrery.classroom.shelf import Shelf
 from orrery.classroom.students.browsers import BrowserAttempts
@@ -38,6 +39,7 @@ from orrery.web.kubeconfig import kubeconfig, person_name
 from orrery.web.page import add_page
 from orrery.web.pki import Credentials, credentials, person_certificate, state_folder
 from orrery.web.streams.protocol import StreamProtocol
+from orrery.web.unsaved import UnsavedChanges
 from orrery.web.worker_files import WorkerFiles
 
 CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
@@ -107,8 +109,11 @@ async def serve(
         shown = person_certificate(state_folder(), person_name(branch, owner)) if options.is_class else None
         return kubeconfig(f"https://{address}:{options.kube_port}", secrets, branch, owner, shown)
 
-    people = People(is_class=options.is_class, on_secret=on_secret, file=state_folder() / f"class-{options.port}.json")
-    classroom = ClassroomFile(state_folder() / f"lessons-{options.port}.json")
+    folder = ClassFolder(
+        store.root, options.port, is_class=options.is_class, state=None if temporary else state_folder(), say=say
+    )
+    people = People(is_class=options.is_class, on_secret=on_secret, file=folder.people)
+    classroom = ClassroomFile(folder.lessons)
     conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
     desk = ExerciseDesk(manager, conductor, in_browsers=options.worker is not None)
     in_browsers = BrowserAttempts(manager, desk)
@@ -145,8 +150,10 @@ async def serve(
         say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
     conductor.resume(new=options.new)
     desk.load()
+    people.forget_students(lambda student: bool(desk.attempts.of(student) or desk.clocks.sittings(student)))
+    unsaved = UnsavedChanges(manager, people, conductor, desk)
     await etcd.update()
-    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run(), in_browsers.run())]
+    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run(), in_browsers.run(), unsaved.run())]
     serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:
         await _started(servers, serving)
@@ -160,7 +167,9 @@ async def serve(
         for task in beside:
             task.cancel()
         await asyncio.gather(*beside, *serving, return_exceptions=True)
+        await unsaved.save()
         people.close()
+        folder.close()
         manager.close()
         if temporary is not None:
             shutil.rmtree(temporary, ignore_errors=True)

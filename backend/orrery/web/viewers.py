@@ -118,6 +118,12 @@ class Viewers:
         self._viewers: list[Viewer] = []
         self._presented = ""  # the latest view of the presenter
         self.lesson_for: Callable[[bool], str] = lambda is_presenter: NO_LESSON
+        self.on_pages: Callable[[], object] = lambda: None  # one has connected or gone
+
+    @property
+    def pages_of_class(self) -> int:
+        """Without the presenter's."""
+        return sum(each.person is not None and each.person.role is not ClassRole.PRESENTER for each in self._viewers)
 
     def branch_ended(self) -> None:
         """Branches have ended: pages that showed one get a snapshot of the main branch."""
@@ -187,12 +193,14 @@ class Viewers:
         if self._presented:
             viewer.tell("presenter", self._presented)
         self._viewers.append(viewer)
+        self.on_pages()
         listening = asyncio.ensure_future(_until_closed(socket, viewer))
         playing = asyncio.ensure_future(_tell(socket, viewer) if hello.is_away else self._play(socket, viewer, hello))
         try:
             await asyncio.wait((listening, playing), return_when=asyncio.FIRST_COMPLETED)
         finally:
             self._viewers.remove(viewer)
+            self.on_pages()
             viewer.set_visible(True)
             for task in (listening, playing):
                 task.cancel()

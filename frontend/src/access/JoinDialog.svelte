@@ -29,6 +29,7 @@
     await attempt(open(made));
   }
 
+  $effect(() => void (access.joining && (name = access.view.name.slice(0, 40))));
   // The dialog would cover the progress of the download.
   $effect(() => void (busy && inClass?.awaited && (access.joining = false)));
 

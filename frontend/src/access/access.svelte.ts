@@ -22,7 +22,7 @@ export function takeSecret(): string | null {
 }
 
 class Access {
-  view = $state.raw<AccessView>({ is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '' });
+  view = $state.raw<AccessView>({ is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false });
   /** Whether the server has told the role. */
   isKnown = $state(false);
   /** The QR code is on the screen. */
@@ -31,6 +31,8 @@ class Access {
   following = $state(true);
   /** The dialog that makes a branch of one's own is open. */
   joining = $state(false);
+  /** The dialog that asks for a student's code is open. */
+  enteringCode = $state(false);
 
   get follows(): boolean {
     return this.view.is_class && this.view.role !== 'presenter' && this.following;

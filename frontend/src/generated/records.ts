@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 2a0159af196fdc2efcd6da73a475965a2ae89f12f8dcb705975a49c69f1a0a59
+// schema sha256 aa35aee9eac38a9114cd812604e8c59a3184266576d7695b55fad2adc064eeb9
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -73,11 +73,14 @@ export interface RuleCheck {
  */
 export interface AccessView {
   address: string;
+  has_listed_name: boolean;
   is_class: boolean;
   name: string;
+  needs_code: boolean;
   person: string;
   refusal: Words | string;
   role: "presenter" | "participant" | "viewer";
+  student_id: string;
 }
 /**
  * A text in both languages of the page.
@@ -2500,6 +2503,53 @@ export interface ChapterView {
   to_ns: number;
 }
 /**
+ * GET /api/class, and the answer to the requests below it. POST /api/class/list has a CSV file as its body.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ClassView".
+ */
+export interface ClassView {
+  exams: ExamRoster[];
+  problem: Words | null;
+  students: ListedStudentView[];
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ExamRoster".
+ */
+export interface ExamRoster {
+  id: string;
+  is_open: boolean;
+  points: number;
+  rows: SittingRow[];
+  title: Words;
+}
+/**
+ * A student's last sitting of an exam. `student`: the number in the roster; 0 before the first task.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "SittingRow".
+ */
+export interface SittingRow {
+  earlier_best: number;
+  earned: number;
+  left_s: number;
+  name: string;
+  sitting: number;
+  student: number;
+  student_id: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ListedStudentView".
+ */
+export interface ListedStudentView {
+  code: string;
+  has_entered: boolean;
+  name: string;
+  student_id: string;
+}
+/**
  * GET /api/raft/losses, one of its list: an experiment in which a separate cluster loses one member after the other
  * until it has no quorum. Times count from the start of the experiment.
  *
@@ -2524,6 +2574,15 @@ export interface ClusterLosses {
 export interface LossMoment {
   at_ns: number;
   roles: ("follower" | "pre-candidate" | "candidate" | "leader" | "down")[];
+}
+/**
+ * POST /api/access/code: a student's personal code.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "CodeRequest".
+ */
+export interface CodeRequest {
+  code: string;
 }
 /**
  * The answer. `code` 0: the cluster did not answer in time.
@@ -2785,6 +2844,7 @@ export interface ExamView {
   exercises: ExerciseCard[];
   has_one_sitting: boolean;
   id: string;
+  is_open: boolean;
   is_time_up: boolean;
   left_s: number | null;
   minutes: number;
@@ -2886,6 +2946,7 @@ export interface RosterRow {
   met: string[];
   name: string;
   student: number;
+  student_id: string;
 }
 /**
  * The answer of POST /api/explain.
@@ -3371,6 +3432,7 @@ export interface PresenterDesk {
   detours: DetourView[];
   next: Words | null;
   notes: Words;
+  pages: number;
   split: number[][];
   used_s: number | null;
 }
@@ -3431,6 +3493,15 @@ export interface MetricsReply {
   };
   step_s: number;
   t_s: number[];
+}
+/**
+ * POST /api/class/code: replaces a student's code, and signs out their devices.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NewCodeRequest".
+ */
+export interface NewCodeRequest {
+  student_id: string;
 }
 /**
  * GET /api/object/history: versions, the newest first.
@@ -3579,6 +3650,16 @@ export interface StatusRow {
   wanted: string;
   wanted_count: number | null;
   why: string;
+}
+/**
+ * POST /api/class/exam. Closing an exam ends the time of all who are taking it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OpenExamRequest".
+ */
+export interface OpenExamRequest {
+  exam: string;
+  is_open: boolean;
 }
 /**
  * POST /api/open: opens a run from its link (the part after "run=") or its file.

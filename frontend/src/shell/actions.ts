@@ -2,7 +2,7 @@
 import { access, type Need } from '../access/access.svelte';
 import type { IconName } from '../parts/icons';
 import { fullName } from '../parts/names';
-import { api } from '../state/api';
+import { api, ApiError } from '../state/api';
 import { type Choice, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { fillWords, t, type TextArgs } from '../text/index.svelte';
@@ -28,11 +28,12 @@ export interface Action {
 type Say = (text: string, bad: boolean) => void;
 const toast: Say = (text, bad) => toasts.say(text, bad);
 
-/** Waits for a request and shows its error in one sentence. */
+/** Waits for a request and shows its error in one sentence. If it needs a student's code, the page asks for that. */
 export async function attempt<T>(work: Promise<T>, say: Say = toast): Promise<T | undefined> {
   try {
     return await work;
   } catch (error) {
+    if (error instanceof ApiError && error.field === 'code') access.enteringCode = true;
     say(error instanceof Error && error.message ? error.message : t('app.failed'), true);
     return undefined;
   }

@@ -6,7 +6,7 @@ import type {
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
   EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
-  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, Roster,
+  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, Roster, ClassView, OpenExamRequest,
 } from '../wire';
 import { localize } from '../text/index.svelte';
 import { currentBranch } from './currentBranch.svelte';
@@ -121,6 +121,11 @@ export function apiOf(branch?: string) {
     handIn: (request: HandInRequest) => call<HandInReply>('POST', '/api/exercises/hand-in', request),
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),
+    classView: () => call<ClassView>('GET', '/api/class'),
+    loadClassList: async (text: string) => (await (await serverFile('/api/class/list', { method: 'POST', body: text })).json()) as ClassView,
+    removeClassList: () => call<ClassView>('POST', '/api/class/list/remove', {}),
+    newCode: (student_id: string) => call<ClassView>('POST', '/api/class/code', { student_id }),
+    openExam: (request: OpenExamRequest) => call<ClassView>('POST', '/api/class/exam', request),
     showStudent: (exercise: string, student: number) => call<ExerciseReply>('POST', '/api/roster/show', { exercise, student }),
     record: (request: RecordRequest) => call<RecordedLesson>('POST', '/api/record', request),
     chapters: async () => (await call<{ chapters: ChapterView[] }>('GET', '/api/recording')).chapters,
@@ -145,6 +150,7 @@ export function apiOf(branch?: string) {
     present: (secret: string) => call<AccessView>('POST', '/api/access/presenter', { secret }),
     ownBranch: (name: string, t_ns: number | null) => call<BranchView>('POST', '/api/access/branch', { name, t_ns }),
     showView: (view: PresenterView) => call<unknown>('POST', '/api/access/view', view),
+    enterCode: (code: string) => call<AccessView>('POST', '/api/access/code', { code }),
     leaveRole: () => call<AccessView>('POST', '/api/access/leave'),
     link: () => call<RunLink>('GET', '/api/run'),
   };

@@ -10,6 +10,7 @@
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
+  import ClassPanel from './ClassPanel.svelte';
   import { lessonKey } from './keys';
   import LessonTools from './LessonTools.svelte';
   import RosterPanel from './RosterPanel.svelte';
@@ -83,7 +84,7 @@
       <div class="column gap-16 scroll">
         {#if question}
           <section class="card column gap-8" data-testid="desk-votes">
-            <h2 class="muted text-16">{t('teach.count', { count: question.count })}{' · '}{t(`teach.phase.${question.phase}`)}</h2>
+            <h2 class="muted text-16">{t('teach.count', { count: question.count })}{#if access.view.is_class}{' · '}{t('teach.pages', { count: desk.pages })}{/if}{' · '}{t(`teach.phase.${question.phase}`)}</h2>
             {#each question.options as option, index (index)}
               <p class="aligned gap-12" class:text-ok={option.right}>
                 <b>{letterOf(index)}</b><span class="grow">{localize(option.text)}</span>
@@ -109,13 +110,17 @@
         </section>
         {#if !playing.exercise}<RosterPanel quiet />{/if}
         <a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked}>{t('teach.csv')}</a>
+        {#if access.view.is_class}<ClassPanel />{/if}
       </div>
     </div>
     <LessonTools {playing} />
   {:else}
     <div class="column gap-16 scroll">
       <p class="muted">{t(playing || !teaching.leads ? 'teach.notPresenter' : 'teach.none')}</p>
-      {#if !playing && access.isKnown && teaching.leads}<RosterPanel />{/if}
+      {#if !playing && access.isKnown && teaching.leads}
+        {#if access.view.is_class}<ClassPanel />{/if}
+        <RosterPanel />
+      {/if}
     </div>
   {/if}
   <Toasts />

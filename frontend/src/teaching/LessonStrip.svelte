@@ -50,7 +50,7 @@
     </div>
     {#if question?.phase === 'voting' && !alone && teaching.leads}
       <p class="text-center nowrap" data-testid="vote-count">
-        {#if access.view.is_class}<b class="block say text-brass">{t('teach.count', { count: question.count })}</b>{access.view.address.replace(/^\w+:\/\//, '')}{:else}<b class="text-brass">{t('teach.hands')}</b>{/if}
+        {#if access.view.is_class}<b class="block say text-brass">{t('teach.count', { count: question.count })}</b><span class="block" data-testid="page-count">{t('teach.pages', { count: playing.desk?.pages ?? 0 })}</span>{access.view.address.replace(/^\w+:\/\//, '')}{:else}<b class="text-brass">{t('teach.hands')}</b>{/if}
         {#if question.round > 1}<b class="block">{t('teach.round', { round: question.round })}</b>{/if}
       </p>
     {/if}

@@ -10,7 +10,7 @@
   import type { RosterRow } from '../wire';
   import ClassProgress from './ClassProgress.svelte';
   import { projector } from './projector.svelte';
-  import { liveRoster } from './roster.svelte';
+  import { liveRoster, studentName } from './roster.svelte';
 
   /** `wanted`: the exercise of the lesson's step. `quiet`: nothing is shown while nobody works on an exercise. */
   const { wanted = '', wantedTitle = '', quiet = false }: { wanted?: string; wantedTitle?: string; quiet?: boolean } = $props();
@@ -67,7 +67,7 @@
         <thead><tr><th>{t('roster.who')}</th><th>{t('exercise.goals')}</th><th>{t('roster.hints')}</th><th><span class="sr">{t('roster.show')}</span></th></tr></thead>
         <tbody>
           {#each roster.rows as row (row.student)}
-            {@const name = row.name || t('roster.student', { number: row.student })}
+            {@const name = studentName(row)}
             <tr data-testid="roster-row">
               <td>{name}</td>
               <td>

@@ -10,6 +10,8 @@ seats      the branches in which attempts play, for as long as they are used
 prepared   processes with a prepared exercise, whose copies become attempts
 browsers   attempts that run in students' browsers
 claims     checks what these report
+exam_desk  begins, ends and closes exams
 exams      each student's clock in an exam
+class_list reads the lecturer's list of students
 overview   the list for a student, and the roster for the presenter
 """

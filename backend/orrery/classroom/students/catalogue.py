@@ -1,5 +1,6 @@
 """The exercises and exams that can be opened: the built-in ones, and those in the shelf's lessons."""
 
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from orrery.classroom.conductor import Conductor
@@ -10,11 +11,16 @@ from orrery.lessons.format import Exercise, Lesson
 
 
 class ExerciseCatalogue(NamedTuple):
-    """By their ids. `own_exams`: those that are not built in."""
+    """By their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has decided."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
     own_exams: frozenset[str]
+    open_exams: Mapping[str, bool] = {}
+
+    def is_open(self, exam: str, *, has_list: bool) -> bool:
+        """For students. With a class list, the lecturer's own exams wait until they are opened."""
+        return self.open_exams.get(exam, not (has_list and exam in self.own_exams))
 
     def has_one_sitting(self, student: str, exam: str) -> bool:
         """The presenter, and somebody without a class, can repeat every exam."""
@@ -54,4 +60,5 @@ def catalogue_of(conductor: Conductor) -> ExerciseCatalogue:
     for exercise in (*own, *built_in_exercises()):
         found.setdefault(exercise.id, exercise)
     exams = conductor.shelf.exams()
-    return ExerciseCatalogue(found, exams, frozenset(exams.keys() & conductor.shelf.own().keys()))
+    own_exams = frozenset(exams.keys() & conductor.shelf.own().keys())
+    return ExerciseCatalogue(found, exams, own_exams, conductor.file.state.open_exams)

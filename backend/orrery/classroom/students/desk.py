@@ -12,7 +12,7 @@ from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
-from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of, exercises_of
+from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
@@ -64,7 +64,7 @@ class ExerciseDesk:
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
-                self.seats.seat(attempt, branches[attempt.folder.id], self._ends_s(attempt.key))
+                self.seats.seat(attempt, branches[attempt.folder.id], self.ends_s(attempt.key))
 
     async def run(self) -> None:
         """Lets attempts rest, and prepares the lesson's next exercise, until it is cancelled."""
@@ -219,29 +219,6 @@ class ExerciseDesk:
         except (OSError, ValueError) as error:
             raise NotReady(error_message(error)) from None
 
-    # -- exams
-
-    async def begin_exam(self, student: str, exam: str) -> None:
-        """One that is running goes on."""
-        catalogue = await self.catalogue()
-        lesson, is_once = catalogue.exam(exam), catalogue.has_one_sitting(student, exam)
-        async with self.turn(student):
-            if not self.clocks.begin(student, exam, sum(one.minutes for one in lesson.parts), has_one_sitting=is_once):
-                return
-            for attempt in self.attempts.of(student):
-                if attempt.key.exam == exam:
-                    self.seats.drop(attempt)
-        for first in [*exercises_of(lesson).values()][:1]:
-            self.prepared.expect(first)
-
-    async def end_exam(self, student: str, exam: str) -> None:
-        async with self.turn(student):
-            end_s = self.clocks.end(student, exam)
-            for attempt in self.attempts.of(student):
-                if attempt.key.exam == exam and attempt.branch is not None:
-                    attempt.branch.ends_s = end_s
-            self._manager.tell_all()
-
     # -- hand-ins
 
     async def hand_in(self, student: str, name: str, exam: str) -> HandIn:
@@ -351,7 +328,7 @@ class ExerciseDesk:
 
         is_replacement = self.seats.branch_of(earlier) is not None
         branch = self.seats.make(key.student, name, seed, write, is_replacement=is_replacement)
-        branch.is_new, branch.help, branch.ends_s = True, _help_of(earlier), self._ends_s(key)
+        branch.is_new, branch.help, branch.ends_s = True, _help_of(earlier), self.ends_s(key)
         return branch
 
     async def _adopt(
@@ -369,7 +346,7 @@ class ExerciseDesk:
             self.seats.delete(branch.folder)
             raise
         branch.parent = branch.forked_ns = None
-        self.seats.seat(attempt, branch, branch.ends_s)
+        self.seats.seat(attempt, branch, self.ends_s(key))  # the exam may have been closed meanwhile
         self._follow(attempt, earlier)
         if earlier is not None:
             self.seats.drop(earlier)
@@ -389,7 +366,7 @@ class ExerciseDesk:
         if attempt.label.holder:
             raise ValueError(IN_A_BROWSER)
         try:
-            return self.seats.wake(attempt, self._ends_s(attempt.key))
+            return self.seats.wake(attempt, self.ends_s(attempt.key))
         except LookupError:
             raise ValueError(localized(
                 "the files of this attempt are gone: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
@@ -412,7 +389,8 @@ class ExerciseDesk:
         if key.exam:
             self.clocks.check_running(key.student, key.exam)
 
-    def _ends_s(self, key: AttemptKey) -> float:
+    def ends_s(self, key: AttemptKey) -> float:
+        """When its exam ends; 0 for practice."""
         if not key.exam:
             return 0.0
         sitting = self.clocks.sittings(key.student).get(key.exam)

@@ -1,5 +1,6 @@
 """When each student's time in an exam ends. It is wall time, so it also passes while the server is down."""
 
+import asyncio
 import logging
 import math
 import time
@@ -21,11 +22,13 @@ log = logging.getLogger("orrery.classroom")
 
 
 class ExamSitting(Model):
-    """`end_s`: in Unix seconds. `number`: 1 for the student's first."""
+    """`end_s`: in Unix seconds. `number`: 1 for the student's first. `earlier_best`: the points of the sittings
+    before, whose attempts it has replaced."""
 
     end_s: float
     number: int = 1
     is_ended_early: bool = False
+    earlier_best: int = 0
 
     @property
     def left_s(self) -> float:
@@ -41,13 +44,17 @@ _SITTINGS = TypeAdapter(dict[str, ExamSitting | float])  # a number is the end o
 
 
 class ExamClocks:
-    """`folder` has a file for each student."""
+    """`folder` has a file for each student. `problem`: why the end of a closed exam is not on the disk."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
+        self._unsaved: dict[str, dict[str, ExamSitting]] = {}  # by student
+        self.problem = ""
 
     def sittings(self, student: str) -> dict[str, ExamSitting]:
         """The last one of each exam."""
+        if student in self._unsaved:
+            return self._unsaved[student]
         try:
             found = _SITTINGS.validate_json(self._path(student).read_bytes())
         except FileNotFoundError:
@@ -74,26 +81,38 @@ class ExamClocks:
                 "this exam is over: its result is under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
             ))
 
-    def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool) -> bool:
-        """False if it is running already. Raises OSError and ValueError."""
+    def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool, points: int) -> None:
+        """`points`: of the last sitting, which is over. Raises OSError and ValueError."""
         last = self.sittings(student).get(exam)
-        if last is not None and last.left_s:
-            return False
         if last is not None and has_one_sitting:
             raise ValueError(localized(
                 "you have taken this exam, and it can be taken only once",
                 "이미 응시한 시험입니다. 이 시험은 한 번만 응시할 수 있습니다.",
             ))
-        self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=last.number + 1 if last else 1))
-        return True
+        number, best = (last.number + 1, max(last.earlier_best, points)) if last else (1, 0)
+        self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=number, earlier_best=best))
 
-    def end(self, student: str, exam: str) -> float:
-        """Returns when it has ended. Raises OSError and ValueError."""
+    def end(self, student: str, exam: str) -> None:
+        """Raises OSError and ValueError."""
         sitting = self.sitting(student, exam)
         if sitting.left_s:
-            sitting = ExamSitting(end_s=time.time(), number=sitting.number, is_ended_early=True)
+            sitting = sitting.model_copy(update={"end_s": time.time(), "is_ended_early": True})
             self._keep(student, exam, sitting)
-        return sitting.end_s
+
+    def close(self, student: str, exam: str) -> None:
+        """The student's time is up, also if the disk is full. `save_again` writes that."""
+        sittings = self.sittings(student)
+        if exam in sittings and sittings[exam].left_s:
+            self._unsaved[student] = sittings | {exam: sittings[exam].model_copy(update={"end_s": time.time()})}
+
+    async def save_again(self) -> None:
+        try:
+            while self._unsaved:
+                self._write(*next(iter(self._unsaved.items())))
+                await asyncio.sleep(0)  # a class has many files
+            self.problem = ""
+        except OSError as error:
+            self.problem = error.strerror or str(error)
 
     def forget_old(self) -> None:
         """They are kept as long as attempts."""
@@ -109,8 +128,12 @@ class ExamClocks:
                 "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
             ))
         others = [each for each in self.sittings(student).items() if each[0] != exam]
+        self._write(student, dict([*others, (exam, sitting)][-MOST_EXAMS:]))
+
+    def _write(self, student: str, sittings: dict[str, ExamSitting]) -> None:
         make_folder(self._folder)
-        replace_file(self._path(student), _SITTINGS.dump_json(dict([*others, (exam, sitting)][-MOST_EXAMS:])))
+        replace_file(self._path(student), _SITTINGS.dump_json(dict(sittings)))
+        self._unsaved.pop(student, None)
 
     def _of_class(self) -> list[Path]:
         return [path for path in self._folder.glob("*.json") if path != self._path("")]

@@ -77,20 +77,26 @@ class KeptAttempt:
         self.result, self.earlier = AttemptResult(is_resumed=label.is_resumed), EarlierResults(folder.path)
         self.branch: Branch | None = None
         self.prepared: PreparedCluster | None = None
+        self._is_unsaved = False
 
     @property
     def results(self) -> list[AttemptResult]:
         return [self.result, *self.earlier]
 
     def note(self, progress: AttemptProgress) -> None:
-        """If it cannot be written, the run has it too."""
-        self.progress, result = progress, self.result
+        """If it cannot be written, `save_again` does that later."""
+        self.progress, result, self._is_unsaved = progress, self.result, True
         if not self.label.holder:
             result.confirmed = progress
         confirmed = result.confirmed if self.label.holder else None
         with suppress(OSError):
             known = _Progress(progress=progress, opened_s=self.opened_s, check=result.check, confirmed=confirmed)
             replace_file(self.folder.path / PROGRESS, known.model_dump_json().encode(), is_synced=False)
+            self._is_unsaved = False
+
+    def save_again(self) -> None:
+        if self._is_unsaved:
+            self.note(self.progress)
 
     def save_check(self, result: AttemptResult) -> None:
         """Raises OSError."""

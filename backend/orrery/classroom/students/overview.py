@@ -6,7 +6,9 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 
 from orrery.classroom.students.catalogue import ExerciseCatalogue, exercises_of
+from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exam_desk import exam_points
 from orrery.classroom.students.exams import ExamSitting
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.classroom.students.results import AttemptResult
@@ -14,6 +16,7 @@ from orrery.exercises.progress import AttemptProgress
 from orrery.lessons.format import Exercise, Lesson, Text, in_both
 from orrery.lessons.observations import INSERTED
 from orrery.records.base import Words
+from orrery.records.class_list import ExamRoster, SittingRow
 from orrery.records.student_work import (
     ExamView,
     ExerciseCard,
@@ -27,7 +30,9 @@ from orrery.records.student_work import (
 STUCK_AFTER_S = 120.0  # since the student has begun the exercise
 
 
-def list_for(desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, has_name: bool) -> ExerciseList:
+def list_for(
+    desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, has_name: bool, has_list: bool
+) -> ExerciseList:
     def cards(exercises: Mapping[str, Exercise], exam: str = "") -> tuple[ExerciseCard, ...]:
         return tuple(_card(each, desk.attempts.get(AttemptKey(student, each.id, exam))) for each in exercises.values())
 
@@ -37,6 +42,7 @@ def list_for(desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, 
             id=name, title=in_both(exam.title), minutes=round(sum(part.minutes for part in exam.parts)),
             exercises=cards(exercises_of(exam), name), left_s=left_s,
             has_one_sitting=catalogue.has_one_sitting(student, name),
+            is_open=not student or catalogue.is_open(name, has_list=has_list),
             is_time_up=sitting is not None and left_s == 0 and not sitting.is_ended_early,
             runs_on=sitting is not None and sitting.runs_on_s > 0,
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
@@ -49,23 +55,43 @@ def list_for(desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, 
     )
 
 
-def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, names: Mapping[str, str]) -> Roster:
-    """`names`: of the class's students."""
+def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent]) -> Roster:
     known = {"": catalogue.exercises} | {name: exercises_of(exam) for name, exam in catalogue.exams.items()}
     begun: dict[tuple[str, str], list[KeptAttempt]] = {}
-    for student in names:
+    for student in students:
         for attempt in desk.attempts.of(student):
             if attempt.key.exercise in known.get(attempt.key.exam, ()) and _own(attempt):
                 begun.setdefault((attempt.key.exam, attempt.key.exercise), []).append(attempt)
     rosters = []
     for (exam, name), attempts in begun.items():
-        rows = sorted((_row(desk, each, names) for each in attempts), key=lambda row: row.student)
+        rows = sorted((_row(desk, each, students[each.key.student]) for each in attempts), key=lambda row: row.student)
         rosters.append(ExerciseRoster(
             id=f"{exam}/{name}" if exam else name, title=_for_all(known[exam][name].title),
             exam=in_both(catalogue.exams[exam].title) if exam else None,
             goals=_goals(known[exam][name], attempts), rows=tuple(rows),
         ))
     return Roster(exercises=tuple(sorted(rosters, key=_busiest_first)))
+
+
+def exam_rosters(
+    desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent], *, has_list: bool
+) -> tuple[ExamRoster, ...]:
+    rows: dict[str, list[SittingRow]] = {}
+    for student, who in students.items():
+        number = next((each.label.number for each in desk.attempts.of(student)), 0)
+        for exam, sitting in desk.clocks.sittings(student).items():
+            rows.setdefault(exam, []).append(SittingRow(
+                student=number, student_id=who.id, name=who.name, sitting=sitting.number, left_s=sitting.left_s,
+                earned=exam_points(desk, student, exam), earlier_best=sitting.earlier_best,
+            ))
+    return tuple(
+        ExamRoster(
+            id=name, title=in_both(exam.title), is_open=catalogue.is_open(name, has_list=has_list),
+            points=sum(goal.points for each in exam.exercises.values() for goal in each.goals),
+            rows=tuple(sorted(rows.get(name, ()), key=lambda row: (row.student_id, row.student))),
+        )
+        for name, exam in catalogue.exams.items()
+    )
 
 
 def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:
@@ -84,10 +110,10 @@ def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
     )
 
 
-def _row(desk: ExerciseDesk, attempt: KeptAttempt, names: Mapping[str, str]) -> RosterRow:
+def _row(desk: ExerciseDesk, attempt: KeptAttempt, who: ListedStudent) -> RosterRow:
     (progress, claim), branch = _standing(attempt), desk.seats.branch_of(attempt)
     return RosterRow(
-        student=attempt.label.number, name=names[attempt.key.student], branch=branch.id if branch is not None else "",
+        student=attempt.label.number, name=who.name, student_id=who.id, branch=branch.id if branch is not None else "",
         met=progress.met, claimed=tuple(goal for goal in claim.expected.met if goal not in progress.met),
         is_passed=progress.passed_at is not None, has_broken_rule=claim.expected.has_broken_rule,
         hints_used=attempt.progress.help.count, is_in_browser=bool(attempt.label.holder), check=claim.check,

@@ -3,7 +3,9 @@
 hosts         the names and addresses of this server, and the check of Host headers
 public_url    its address behind a proxy, and the path below which the page is there
 table         who may do what: every route, websocket and gateway
-people        the people who use the server, their roles and limits
+people        the people who use the server, their roles and limits; the class list and its codes
+people_file   keeps them on the disk
+voters        whose vote a request is
 branch_limits how many branches a person may have
 guard         checks each request with hosts, table and people
 log           who did what

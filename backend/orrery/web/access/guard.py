@@ -2,6 +2,7 @@
 the person sends, and whether they may do this (`table`).
 """
 
+import re
 from collections.abc import Awaitable, Callable
 
 from starlette.requests import ClientDisconnect, HTTPConnection, Request
@@ -119,9 +120,11 @@ class Guard:
         return self.people.find(token_of(connection), address_of(connection))
 
     def give_token(self, request: Request, response: Response) -> None:
-        """Gives a page that is new here a token of its own, so that people behind one address are told apart."""
+        """Gives a page that is new here a token of its own, so that people behind one address are told apart.
+        One that this class has given on another port stays valid."""
         if self._tells_apart and not self.people.knows(token_of(request)):
-            give_token(request, response, self.people.admit(address_of(request)))
+            known = filter(self.people.knows, cookies_of_all_ports(request, COOKIE))
+            give_token(request, response, next(known, "") or self.people.admit(address_of(request)))
 
     def _check_host(self, connection: HTTPConnection) -> None:
         name = host_in(connection.headers.get("host", ""))
@@ -163,6 +166,12 @@ def cookie_of(connection: HTTPConnection, name: str) -> str:
     """ "" if there is none."""
     cookies, name = connection.cookies, name + _port_in_name(connection)
     return cookies.get(_secure_in_name(connection) + name) or cookies.get(name, "")
+
+
+def cookies_of_all_ports(connection: HTTPConnection, name: str) -> list[str]:
+    """That of this port first."""
+    others = (value for key, value in connection.cookies.items() if re.fullmatch(rf"(__\w+-)?{name}(-\d+)?", key))
+    return [cookie_of(connection, name), *others]
 
 
 def set_cookie(request: Request, response: Response, name: str, value: str) -> None:

@@ -5,13 +5,13 @@ import io
 from fastapi import APIRouter, Request, Response
 
 from orrery.branches.run_manager import RunManager
-from orrery.host.refusals import Refusal
+from orrery.host.refusals import NO_CLASS, Refusal
 from orrery.kernel import localized
-from orrery.records.access import AccessView, JoinRequest, PresenterView, SecretRequest
+from orrery.records.access import AccessView, CodeRequest, JoinRequest, PresenterView, SecretRequest
 from orrery.records.texts import localize
 from orrery.records.time import BranchView
 from orrery.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
-from orrery.web.access.guard import REFUSALS, Guard, give_token, token_of
+from orrery.web.access.guard import REFUSALS, Guard, address_of, give_token, token_of
 from orrery.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses
 from orrery.web.access.log import note
 from orrery.web.access.people import Person, person_of
@@ -55,12 +55,26 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
         give_token(request, response, token)
         return view(request, people.find(token, person.address))
 
+    @api.post("/code")
+    async def sign_in(asked: CodeRequest, request: Request, response: Response) -> AccessView:
+        """Makes this device that of a student of the class list."""
+        token = people.sign_in(token_of(request), asked.code, address_of(request))
+        if token is None:
+            raise Refusal(403, localized(
+                "this is no code of this class: check its 12 letters, or ask your lecturer",
+                "이 수업의 코드가 아닙니다. 영문 12자를 확인하거나 강사에게 문의하세요.",
+            ), "code")
+        give_token(request, response, token)
+        return view(request, people.find(token, ""))
+
     @api.post("/leave")
     async def leave(request: Request, response: Response) -> AccessView:
-        """Gives up the role: the cookie is not valid any more, and the person's branches are closed."""
-        close_branches_of(manager, person_of(request))
-        people.leave(token_of(request))
-        token = people.admit(person_of(request).address)
+        """Gives up the role: the cookie is not valid any more, and the person's branches are closed, unless
+        they have another device. A student's attempts and exams stay."""
+        person = person_of(request)
+        if people.leave(token_of(request)) or not person.code:
+            close_branches_of(manager, person)
+        token = people.admit_again(person)
         give_token(request, response, token)
         response.headers["clear-site-data"] = '"cache"'  # what only the role could see
         return view(request, people.find(token, ""))
@@ -79,13 +93,15 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
     async def show(asked: PresenterView) -> None:
         """The presenter looks at something else."""
         if not people.is_class:
-            raise Refusal(404, localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다."))
+            raise Refusal(404, NO_CLASS)
         viewers.present(asked)
 
     def view(request: Request, person: Person) -> AccessView:
         return AccessView(
             is_class=people.is_class, role=person.role.value, person=person.id, name=person.name,
             refusal=localize(REFUSALS[person.role]), address=address_for_others(request),
+            student_id=person.student_id, needs_code=people.needs_code(person),
+            has_listed_name=bool(people.listed_name(person)),
         )
 
     def address_for_others(request: Request) -> str:

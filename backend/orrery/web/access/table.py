@@ -32,9 +32,17 @@ ROUTES: Mapping[str, Need] = {
     "GET /api/access": Need.LOOK,
     "GET /api/access/code.svg": Need.LOOK,
     "POST /api/access/presenter": Need.LOOK,
+    "POST /api/access/code": Need.LOOK,
     "POST /api/access/branch": Need.LOOK,
     "POST /api/access/leave": Need.LOOK,
     "POST /api/access/view": Need.PRESENT,
+    # The class list and exams
+    "GET /api/class": Need.PRESENT,
+    "GET /api/class/codes.csv": Need.PRESENT,
+    "POST /api/class/list": Need.PRESENT,
+    "POST /api/class/list/remove": Need.PRESENT,
+    "POST /api/class/code": Need.PRESENT,
+    "POST /api/class/exam": Need.PRESENT,
     # Branches
     "GET /api/branches": Need.LOOK,
     "POST /api/fork": Need.MAKE_BRANCH,

@@ -6,7 +6,7 @@ import type { AccessView, ServerFrame } from '../../wire';
 import type { Answer } from '../contents';
 
 const [OPEN, CLOSED] = [1, 3];
-const ACCESS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '' };
+const ACCESS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false };
 
 /** What plays a file. `address` is below /api; a request with a body changes something. */
 export interface Player {

@@ -8,7 +8,7 @@ import { posting, type Sent } from './requests';
 import { Reporter } from './reporter.svelte';
 
 /** These concern the class, whatever branch is on the screen. */
-const OF_THE_CLASS = /^\/api\/(access|lessons?|exercises|roster|runs|atlas|faults|keywords)(\/|$)/;
+const OF_THE_CLASS = /^\/api\/(access|class|lessons?|exercises|roster|runs|atlas|faults|keywords)(\/|$)/;
 const LEAST_GIGABYTES = 2;
 const LIST_WAITS_MS = 1000;
 
@@ -59,6 +59,7 @@ export class ClassLink {
     if (path === '/api/exercises') await Promise.race([this.reporter.send().catch(() => undefined), new Promise((resolve) => setTimeout(resolve, LIST_WAITS_MS))]);
     if (isInBrowser(searchParams.get('branch') ?? '')) return OF_THE_CLASS.test(path) ? onServer() : inBrowser();
     const isCopy = (asked === '/api/access/branch' || asked === '/api/fork') && (await this.isWanted());
+    if (asked === '/api/fork') searchParams.set('fork', 'true');
     return (isCopy && (await this.unlessEnded(this.copy(searchParams, request)))) || onServer();
   }
 

@@ -90,6 +90,7 @@ export const exercises = {
   'exam.rules': 'Solve them in any order. There are no hints, and the clock keeps running if you close the page.',
   'exam.open': 'Open',
   'exam.begin': 'Start the clock',
+  'exam.notOpen': 'This exam is not open. You can start it here when your lecturer opens it.',
   'exam.left': 'Time left',
   'exam.tasks': 'Tasks of the exam',
   'exam.next': 'Next task',

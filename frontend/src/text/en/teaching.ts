@@ -28,6 +28,7 @@ export const teaching = {
   'teach.over': 'The end.',
   'teach.overLeads': 'The end. Another Page Down closes the lesson.',
   'teach.failed': 'Page Down goes on; R restarts this part.',
+  'teach.pages': '{count} {count|page|pages} connected',
   'teach.count': '{count} {count|vote|votes}',
   'teach.hands': 'Show of hands',
   'teach.round': 'Round {round}',

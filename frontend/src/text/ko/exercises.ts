@@ -90,6 +90,7 @@ export const exercises = {
   'exam.rules': '순서는 자유입니다. 힌트는 없고, 페이지를 닫아도 시간은 계속 흐릅니다.',
   'exam.open': '열기',
   'exam.begin': '시험 시작',
+  'exam.notOpen': '지금은 응시할 수 없습니다. 강사가 시험을 열면 여기에서 시작할 수 있습니다.',
   'exam.left': '남은 시간',
   'exam.tasks': '시험 과제 목록',
   'exam.next': '다음 과제',

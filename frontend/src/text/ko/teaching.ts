@@ -28,6 +28,7 @@ export const teaching = {
   'teach.over': '수업이 끝났습니다.',
   'teach.overLeads': '마지막 단계입니다. Page Down을 한 번 더 누르면 수업을 닫습니다.',
   'teach.failed': 'Page Down은 계속 진행, R은 이 부분을 처음부터 합니다.',
+  'teach.pages': '접속 중인 페이지 {count}개',
   'teach.count': '{count}표',
   'teach.hands': '손을 들어 주세요',
   'teach.round': '{round}차',

@@ -15,12 +15,13 @@
   const total = $derived(pointsOf(exam.exercises));
   let ending = $state(false);
   let handingIn = $state(false);
-  const RESULT_EVERY_MS = 3000;
+  const LOAD_EVERY_MS = 3000;
   const runsOn = $derived(exam.runs_on);
+  const waits = $derived(!exam.is_open && exam.left_s === null);
 
   $effect(() => {
-    if (!runsOn) return;
-    const timer = setInterval(() => attempts.load(), RESULT_EVERY_MS);
+    if (!runsOn && !waits) return;
+    const timer = setInterval(() => attempts.load(), LOAD_EVERY_MS);
     return () => clearInterval(timer);
   });
 
@@ -52,12 +53,13 @@
     <p class="toolbar">
       <button class="button primary" data-testid="hand-in" onclick={() => (handingIn = true)}>{t('exercise.handIn')}</button>
       {#if exam.has_one_sitting}<span class="muted">{t('exam.once')}</span>
-      {:else}<button class="button" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.again')}</button>{/if}
+      {:else if exam.is_open}<button class="button" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.again')}</button>{/if}
     </p>
   </section>
 {:else}
   <p class="leading-wide text-18">{t('exam.facts', { count: exam.exercises.length, minutes: exam.minutes })}. {t('exam.rules')}{#if exam.has_one_sitting}{' '}<b>{t('exam.once')}</b>{/if}</p>
   {#if exam.left_s}<Cards cards={exam.exercises} />
+  {:else if waits}<p class="notice brass" role="status" data-testid="exam-not-open">{t('exam.notOpen')}</p>
   {:else}<p><button class="button primary" data-testid="exam-begin" onclick={() => change('begin-exam')}>{t('exam.begin')}</button></p>{/if}
 {/if}
 

@@ -15,7 +15,7 @@
   import HandInDialog from './HandInDialog.svelte';
   import { byTopic } from './progress';
   import ResumeDialog from './ResumeDialog.svelte';
-  import StudentNumber from './StudentNumber.svelte';
+  import StudentIdentity from './StudentIdentity.svelte';
 
   const cards = $derived(attempts.list?.exercises ?? []);
   const exam = $derived(attempts.list?.exams.find(({ id }) => id === route.part));
@@ -43,7 +43,7 @@
     {#if exam}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <Exam {exam} />
-      <StudentNumber />
+      <StudentIdentity />
     {:else}
       <header class="toolbar">
         <h2>{t('view.exercises')}</h2>
@@ -53,7 +53,7 @@
         <button class="button" disabled={cards.every(({ state }) => state === 'new')} data-testid="hand-in" onclick={() => (handingIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
       </header>
       <p class="muted leading-wide">{t('exercise.lead')}{#each attempts.list?.exams ?? [] as each (each.id)}{' · '}<a class="text-blue" href="#/exercises/{each.id}">{localize(each.title)}</a>{/each}</p>
-      <StudentNumber />
+      <StudentIdentity />
       {#each byTopic(cards) as group (group.topic)}
         <section class="grid gap-8 one-column">
           <h3 class="text-brass">{t(`exercise.topic.${group.topic}`)} <span class="muted weight-500 text-16">{passed(group.cards)}/{group.cards.length}</span></h3>

@@ -12,7 +12,7 @@
   import { fileNameOf, handInLink, keepName, keptName } from './handIn';
 
   let { open = $bindable(), exam = '' }: { open: boolean; exam?: string | undefined } = $props();
-  let name = $state(keptName() || access.view.name);
+  let name = $state(access.view.has_listed_name ? access.view.name : keptName() || access.view.name);
   const sat = $derived(attempts.list?.exams.filter(({ left_s }) => left_s !== null) ?? []);
   const title = $derived(sat.find(({ id }) => id === exam)?.title);
   const file = $derived(fileNameOf(name, title && localize(title)));
@@ -23,7 +23,7 @@
 
   async function make(kind: 'file' | 'link'): Promise<void> {
     [busy, link] = [true, ''];
-    keepName(name.trim());
+    if (!access.view.has_listed_name) keepName(name.trim());
     const made = await attempt(api.handIn({ name: name.trim(), exam }), say);
     busy = false;
     if (!made) return;
@@ -45,7 +45,7 @@
     {#if !exam && sat.length > 0}
       <p class="notice brass leading-wide" data-testid="hand-in-no-exam">{t('exam.notInHandIn')}{#each sat as each, index (each.id)}{index ? ' · ' : ' '}<a class="text-blue" href="#/exercises/{each.id}" onclick={() => (open = false)}>{localize(each.title)}</a>{/each}</p>
     {/if}
-    <label class="grid gap-4 weight-600">{t('exercise.name')}<input bind:value={name} maxlength="100" autocomplete="name" data-testid="hand-in-name" /></label>
+    <label class="grid gap-4 weight-600">{t('exercise.name')}<input bind:value={name} readonly={access.view.has_listed_name} maxlength="100" autocomplete="name" data-testid="hand-in-name" /></label>
     {#if link}<input class="mono" readonly value={link} aria-label={t('exercise.link')} data-testid="hand-in-address" onfocus={(event) => event.currentTarget.select()} />{/if}
     <p class="break-anywhere {note.bad ? 'text-red' : 'text-ok'}" role="status">{note.text}</p>
   </div>

@@ -32,7 +32,7 @@
   import Paragraphs from './Paragraphs.svelte';
   import { byTopic, metCount, nextOf } from './progress';
   import Setback from './Setback.svelte';
-  import StudentNumber from './StudentNumber.svelte';
+  import StudentIdentity from './StudentIdentity.svelte';
 
   /** After a reload, the attempt's record comes a frame later than its run. */
   const SETTLES_MS = 150;
@@ -133,7 +133,7 @@
         <div class="grid gap-12 one-column" data-testid="task"><Paragraphs text={record.task} /></div>
         <Goals {record} />
         {#if record.state === 'working' && isOwn && !exam}<Hints {record} />{/if}
-        {#if isOwn}<StudentNumber />{/if}
+        {#if isOwn}<StudentIdentity />{/if}
       </article>
       {#if !ended && isPassed && isOwn && (next || !isTaught)}
         <p class="flex pad-6-8 line-top on-bar">

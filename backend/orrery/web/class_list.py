@@ -1,0 +1,75 @@
+"""The routes with which the presenter manages a class: its list, its codes and its exams."""
+
+import asyncio
+
+from fastapi import APIRouter, Depends, Request, Response
+
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.students.class_list import read_class_list
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exam_desk import ExamDesk
+from orrery.classroom.students.overview import exam_rosters
+from orrery.host.refusals import NO_CLASS, Refusal
+from orrery.kernel import localized
+from orrery.lessons.spreadsheet import spreadsheet
+from orrery.records.class_list import ClassView, ListedStudentView, NewCodeRequest, OpenExamRequest
+from orrery.records.texts import words
+from orrery.web.access.people import People
+
+
+def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: People) -> APIRouter:
+    async def check_class() -> None:
+        if not people.is_class:
+            raise Refusal(404, NO_CLASS)
+
+    api = APIRouter(prefix="/api/class", dependencies=[Depends(check_class)])
+
+    @api.get("")
+    async def view() -> ClassView:
+        catalogue, entered = await desk.catalogue(), people.with_device()
+        problem = people.problem or conductor.file.problem or desk.clocks.problem
+        return ClassView(
+            students=tuple(
+                ListedStudentView(student_id=one.student_id, name=one.name, code=one.code, has_entered=one in entered)
+                for one in people.listed.values()
+            ),
+            exams=exam_rosters(desk, catalogue, people.students(), has_list=bool(people.listed)),
+            problem=words(localized(
+                "The last changes are not saved: {problem}. They are saved as soon as the server's disk allows it.",
+                "마지막 변경 사항이 저장되지 않았습니다: {problem}. 서버의 디스크에 쓸 수 있게 되면 바로 저장합니다.",
+                problem=problem,
+            )) if problem else None,
+        )
+
+    @api.post("/list")
+    async def load(request: Request) -> ClassView:
+        people.set_list(await asyncio.to_thread(read_class_list, await request.body()))
+        return await view()
+
+    @api.post("/list/remove")
+    async def remove() -> ClassView:
+        people.set_list(())
+        return await view()
+
+    @api.post("/code")
+    async def new_code(asked: NewCodeRequest) -> ClassView:
+        people.replace_code(asked.student_id)
+        return await view()
+
+    @api.get("/codes.csv")
+    async def codes() -> Response:
+        rows = [("id", "name", "code"), *((each.student_id, each.name, each.code) for each in people.listed.values())]
+        return Response(spreadsheet(rows), media_type="text/csv; charset=utf-8", headers={
+            "content-disposition": 'attachment; filename="codes.csv"', "cache-control": "no-store",
+        })
+
+    @api.post("/exam")
+    async def open_exam(asked: OpenExamRequest) -> ClassView:
+        (await desk.catalogue()).exam(asked.exam)
+        conductor.file.state.set_open(asked.exam, asked.is_open)
+        if not asked.is_open:
+            await exams.close(asked.exam, people.students())
+        await conductor.file.save()
+        return await view()
+
+    return api

@@ -1,0 +1,33 @@
+"""Saves what a class has accepted while the disk was full."""
+
+import asyncio
+from typing import NamedTuple
+
+from orrery.branches.run_manager import RunManager
+from orrery.classroom.conductor import Conductor
+from orrery.classroom.students.desk import ExerciseDesk
+from orrery.web.access.people import People
+
+AGAIN_S = 1.0
+
+
+class UnsavedChanges(NamedTuple):
+    manager: RunManager
+    people: People
+    conductor: Conductor
+    desk: ExerciseDesk
+
+    async def run(self) -> None:
+        """Until it is cancelled."""
+        while True:
+            await asyncio.sleep(AGAIN_S)
+            await self.save()
+
+    async def save(self) -> None:
+        self.people.save_again()
+        self.manager.save_again()
+        for attempt in self.desk.attempts:
+            attempt.save_again()
+        await self.desk.clocks.save_again()
+        if self.conductor.file.problem:
+            await self.conductor.save()

@@ -1,0 +1,60 @@
+"""A lecturer loads a class list and holds an exam; a student enters their code on a phone."""
+
+from pathlib import Path
+
+import classroom
+from browser_stage import Stage
+from playwright.sync_api import Browser, expect
+
+EXAM = """\
+format: lesson/1
+title: Midterm
+exam: true
+parts: [{title: Tasks, minutes: 30, steps: [{exercise: blocked-drain}]}]
+"""
+
+
+def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(chromium: Browser, tmp_path: Path):
+    (tmp_path / "exam.yaml").write_text(EXAM)
+    (tmp_path / "list.csv").write_text("학번;이름\n0071;김하나\n0072;Bo O'Neil\n", encoding="cp949")
+    server = classroom.start(tmp_path, "--lesson", str(tmp_path / "exam.yaml"))
+    laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+    phone = chromium.new_page(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
+    try:
+        expect.set_options(timeout=60_000)
+        desk = laptop.new_page()
+        secret = {"secret": classroom.secret_of(server)}
+        assert laptop.request.post(f"{server.address}/api/access/presenter", data=secret).ok
+        desk.goto(f"{server.address}/?lang=en#/presenter")
+        desk.get_by_test_id("class-list-file").set_input_files(tmp_path / "list.csv")
+        with desk.expect_download() as saved:
+            desk.get_by_test_id("codes-csv").click()
+        code = saved.value.path().read_text(encoding="utf-8-sig").splitlines()[1].removeprefix("'0071,김하나,")
+
+        phone.goto(f"{server.address}/?lang=ko#/exercises")
+        phone.locator("a.button[data-testid^=exam-]").first.click()
+        phone.get_by_test_id("enter-code").click()
+        phone.get_by_test_id("code").fill("wrong")
+        phone.get_by_test_id("code-go").click()
+        expect(phone.get_by_test_id("code-dialog")).to_contain_text("이 수업의 코드가 아닙니다")
+        phone.get_by_test_id("code").fill(code.lower())
+        phone.get_by_test_id("code-go").click()
+        expect(phone.get_by_test_id("signed-in")).to_contain_text("0071 김하나")
+        expect(phone.get_by_test_id("exam-not-open")).to_be_visible()
+
+        desk.get_by_test_id("exam-toggle").first.click()
+        phone.get_by_test_id("exam-begin").click()
+        expect(desk.get_by_test_id("exam-count")).to_have_text("1 started · 1 still working")
+        for summary in ("exam-count", "class-count"):
+            desk.get_by_test_id(summary).click()
+        assert Stage(desk, server, False).violations() == []
+        desk.get_by_test_id("exam-toggle").first.click()
+        desk.get_by_test_id("class-yes").click()
+        expect(phone.get_by_test_id("exam-ended")).to_be_visible()
+        phone.get_by_test_id("sign-out").click()
+        expect(phone.get_by_test_id("enter-code")).to_be_visible()
+        expect(desk.get_by_test_id("exams")).to_contain_text("0071 김하나")
+    finally:
+        laptop.close()
+        phone.close()
+        server.close()
