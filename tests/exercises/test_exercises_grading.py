@@ -82,7 +82,8 @@ def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):
     assert orrery(["grade", *fields, "--lesson", "quiz.yaml"]) == 1
     rows = list(csv.reader(io.StringIO((tmp_path / "grades.csv").read_text(encoding="utf-8-sig"))))[1:]
     assert [row[2] for row in rows] == ["3", "0", "3", "3", "0"]
-    assert not rows[0][-1] and "no points" in rows[1][-1] and "'Mock'" in rows[2][-1] and "sitting 2" in rows[2][-1]
+    assert "exam" not in rows[0][-1] and "no points" in rows[1][-1]
+    assert "'Mock'" in rows[2][-1] and "sitting 2" in rows[2][-1]
     assert orrery(["grade", "own", "--lesson", "quiz.yaml"]) == 0
 
 

@@ -1,33 +1,31 @@
-"""Grades hand-ins, each attempt in a process of its own, and lists the results."""
+"""The hand-ins that `orrery grade` has read: what was set for each, its best attempts, and notes for the lecturer."""
 
-import time
-import unicodedata
-from collections.abc import Iterator, Sequence
-from concurrent.futures import Executor, Future, ProcessPoolExecutor
-from concurrent.futures.process import BrokenProcessPool
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from orrery.cli.players import start_worker
-from orrery.cli.progress import Progress
-from orrery.exercises.copies import CopyLost, in_fork
-from orrery.exercises.grading import Grade, grade
+from orrery.exercises.grading import Grade
 from orrery.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
-from orrery.host.collector import collect_rarely
+from orrery.kernel import MILLISECOND
 from orrery.lessons.format import Exercise, Lesson, in_both
 from orrery.lessons.spreadsheet import printable
 from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
 
+MOST_NAMED = 3  # files or reasons in one note
 
-@dataclass(slots=True)
+
+@dataclass(slots=True, eq=False)
 class GradedFile:
-    """`grades`: by exercise. `hand_in`: None if the file cannot be read. `is_other_work`: it is not from the exam
-    that is graded."""
+    """`hand_in`: None if the file cannot be read. `exercises`: those that were set. `most`: their points; None if it is
+    not known what was set. `grades`: of the best attempt at each one. `is_other_work`: it is not from the exam that is
+    graded."""
 
     source: str
     hand_in: HandIn | None = None
+    exercises: Mapping[str, Exercise] = field(default_factory=dict)
+    most: int | None = None
     grades: dict[str, Grade] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     is_other_work: bool = False
@@ -37,19 +35,81 @@ class GradedFile:
         return self.hand_in.name if self.hand_in is not None else ""
 
     @property
+    def student(self) -> str:
+        """The id from the class list, or else the name."""
+        return printable((self.hand_in.student_id if self.hand_in is not None else "") or self.name).strip()
+
+    @property
+    def exam(self) -> str:
+        return self.hand_in.exam if self.hand_in is not None else ""
+
+    @property
     def runs_on_s(self) -> int:
         return self.hand_in.runs_on_s if self.hand_in is not None else 0
 
     @property
+    def attempts(self) -> list[HandedAttempt]:
+        """At the exercises that were set."""
+        return [each for each in (self.hand_in.attempts if self.hand_in else ()) if each.exercise in self.exercises]
+
+    @property
+    def unchecked(self) -> list[str]:
+        """The exercises with a goal that could not be checked."""
+        return [name for name, each in self.grades.items() if None in each.goals]
+
+    @property
     def has_problem(self) -> bool:
-        return self.hand_in is None or self.is_other_work or any(each.problem for each in self.grades.values())
+        return self.hand_in is None or self.is_other_work or bool(self.unchecked)
 
     def points(self, exercise: str = "") -> int:
-        return sum(sum(filter(None, each.goals)) for name, each in self.grades.items() if exercise in ("", name))
+        return sum(_points(each) for name, each in self.grades.items() if exercise in ("", name))
 
     @property
     def hints(self) -> int:
         return sum(each.hints for each in self.grades.values())
+
+    def take_best(self, name: str, grades: Sequence[Grade]) -> None:
+        """Where an attempt that could not be checked may be better, its goals get no 0. All hints count."""
+        exercise = self.exercises[name]
+        best = max(grades, key=lambda each: (_points(each), _is_complete(each), not each.has_broken_rule))
+        has_all = _is_complete(best) and _points(best) == most_points([exercise])
+        incomplete = [each for each in grades if not _is_complete(each) and not has_all]
+        unknown = {goal for each in incomplete for goal in _unknown_goals(exercise, each)}
+        if any(each is not best for each in incomplete):
+            unknown |= {goal.id for goal in exercise.goals if goal.points}
+        goals = {
+            goal.id: None if goal.id in unknown and not points else points
+            for goal, points in zip(exercise.goals, best.goals or [None] * len(exercise.goals), strict=True)
+        }
+        hints = max(each.hints for each in grades)
+        self.grades[name] = Grade(goals=tuple(goals.values()), hints=hints, has_broken_rule=best.has_broken_rule)
+        if best.has_broken_rule:
+            self.notes.append(f"{name}: a rule was broken")
+        if places := [f"{name}/{goal}" for goal, points in goals.items() if points is None]:
+            reasons = [*dict.fromkeys(filter(None, (each.problem or each.doubt for each in incomplete)))]
+            reason = "; ".join(reasons[:MOST_NAMED]) or "its condition or its trial on a copy gave no result"
+            self.notes.append(f"{', '.join(places)} could not be checked: {reason}")
+
+
+def _points(grade: Grade) -> int:
+    return sum(filter(None, grade.goals))
+
+
+def _is_complete(grade: Grade) -> bool:
+    return not grade.problem and None not in grade.goals
+
+
+def _unknown_goals(exercise: Exercise, grade: Grade) -> set[str]:
+    """With the goals that wait for one of them."""
+    found = set[str]()
+    for at, goal in enumerate(exercise.goals):
+        if grade.problem or grade.goals[at] is None or found.intersection(goal.needs):
+            found.add(goal.id)
+    return found
+
+
+def most_points(exercises: Iterable[Exercise]) -> int:
+    return sum(goal.points for each in exercises for goal in each.goals)
 
 
 def read_source(source: str) -> GradedFile:
@@ -67,104 +127,71 @@ def read_source(source: str) -> GradedFile:
     return found
 
 
-def check_exam(file: GradedFile, exam: Lesson) -> None:
-    """Leaves out the attempts of a practice hand-in. Another title keeps its points: the exam may have been renamed."""
-    hand_in, title = file.hand_in, in_both(exam.title)
+def is_from(file: GradedFile, exam: Lesson) -> bool:
+    title = in_both(exam.title)
+    return bool(file.exam) and file.exam in (title.en, title.ko)
+
+
+def assign(file: GradedFile, exercises: Iterable[Exercise], exam: Lesson | None) -> None:
+    """Tells a file what was set. In an exam, practice earns nothing. Another title keeps its points: the exam may have
+    been renamed."""
+    hand_in, file.exercises = file.hand_in, {each.id: each for each in exercises}
     if hand_in is None:
         return
-    file.is_other_work = not hand_in.exam or hand_in.exam not in (title.en, title.ko)
-    if not hand_in.exam:
+    file.most, file.is_other_work = most_points(file.exercises.values()), exam is not None and not is_from(file, exam)
+    if file.is_other_work and not hand_in.exam:
         file.hand_in = hand_in.model_copy(update={"attempts": ()})
         file.notes.append("no points: it has practice, not an exam; ask for the hand-in from the exam's own page")
-    elif file.is_other_work:
-        file.notes.append(f"from another exam: '{printable(hand_in.exam[:100])}'")
+        return
+    if file.is_other_work:
+        file.notes.append(f"from another exam: '{hand_in.exam[:100]}'")
     if hand_in.sitting > 1:
         file.notes.append(f"from sitting {hand_in.sitting}: the student has taken this exam before")
+    others = dict.fromkeys(each.exercise for each in hand_in.attempts if each.exercise not in file.exercises)
+    file.notes += (f"{name} is not in this lesson" for name in others)
 
 
-def grade_all(
-    files: Sequence[GradedFile], exercises: dict[str, Exercise], executor: Executor | None, jobs: int,
-    progress: Progress,
-) -> None:
-    """`executor`: a Ray cluster; None: `jobs` processes on this machine."""
-    pool = executor or ProcessPoolExecutor(jobs, initializer=start_worker)
-    tasks = [(file, exercises[each.exercise], each) for file in files for each in _attempts(file, exercises)]
-    try:
-        futures = [pool.submit(_grade, exercise, handed, file.runs_on_s) for file, exercise, handed in tasks]
-        for at, ((file, exercise, handed), future) in enumerate(zip(tasks, futures, strict=True), 1):
-            found = file.grades[exercise.id] = _result(future, exercise, handed, file.runs_on_s)
-            file.notes += _notes(exercise, found)
-            if progress.is_due():
-                progress.say(f"graded {at} of {len(tasks)} attempts")
-    finally:
-        pool.shutdown(cancel_futures=True)
-
-
-def _attempts(file: GradedFile, exercises: dict[str, Exercise]) -> Iterator[HandedAttempt]:
-    """Of several attempts at one exercise, the last."""
-    for name, handed in {each.exercise: each for each in (file.hand_in.attempts if file.hand_in else ())}.items():
-        if name in exercises:
-            yield handed
-        else:
-            file.notes.append(f"{name} is not in this lesson")
-
-
-def _grade(exercise: Exercise, handed: HandedAttempt, runs_on_s: int) -> Grade:
-    """In a fork, so that a run that ends its process, or leaves memory behind, does not affect the next."""
-    collect_rarely()
-    try:
-        return Grade.model_validate_json(
-            in_fork(lambda: grade(exercise, handed, time.process_time, runs_on_s).model_dump_json())
-        )
-    except CopyLost:
-        return Grade(problem="its actions cannot be repeated")
-
-
-def _result(future: "Future[Grade]", exercise: Exercise, handed: HandedAttempt, runs_on_s: int) -> Grade:
-    try:
-        return future.result()
-    except BrokenProcessPool:  # the system has ended a process for want of memory
-        return _grade(exercise, handed, runs_on_s)
-
-
-def _notes(exercise: Exercise, found: Grade) -> Iterator[str]:
-    if found.problem:
-        yield f"{exercise.id} was not graded: {found.problem}"
-    if found.has_broken_rule:
-        yield f"{exercise.id}: a rule was broken"
-    for goal, points in zip(exercise.goals, found.goals, strict=False):
-        if points is None:
-            yield f"{exercise.id}/{goal.id} could not be checked"
-
-
-def table(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Iterator[str]:
-    """For a terminal. Exercises that nobody has begun are left out."""
-    begun = [name for name in exercises if any(name in file.grades for file in files)]
-    most = sum(goal.points for each in exercises.values() for goal in each.goals)
-    rows = [["name", *begun, f"of {most}", "hints", "file"]]
+def by_student(files: Iterable[GradedFile]) -> dict[str, list[GradedFile]]:
+    found: dict[str, list[GradedFile]] = {}
     for file in files:
-        points = [str(file.points(name)) if name in file.grades else "-" for name in begun]
-        sums = [str(file.points()), str(file.hints)] if file.hand_in is not None else ["-", "-"]
-        rows.append([printable(file.name) or "-", *points, *sums, printable(file.source)])
-    widths = [max(map(_width, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        yield "  ".join(cell + " " * (width - _width(cell)) for cell, width in zip(row, widths, strict=True)).rstrip()
-    yield from (printable(f"{file.source}: {note}.") for file in files for note in file.notes)
+        if file.hand_in is not None:
+            found.setdefault(file.student, []).append(file)
+    return found
 
 
-def csv_rows(files: Sequence[GradedFile], exercises: dict[str, Exercise]) -> Iterator[list[str | int]]:
-    """The cells of an exercise that was not begun or graded are empty."""
-    heads = [f"{name}/{key}" for name, each in exercises.items() for key in (*(one.id for one in each.goals), "hints")]
-    yield ["name", "file", "points", "hints", *heads, "note"]
-    for file in files:
-        cells: list[str | int] = []
-        for name, exercise in exercises.items():
-            found = file.grades.get(name, Grade())
-            points = ["" if each is None else each for each in found.goals]
-            cells += [*points, found.hints] if found.goals else [""] * (len(exercise.goals) + 1)
-        sums: list[str | int] = [file.points(), file.hints] if file.hand_in is not None else ["", ""]
-        yield [file.name, file.source, *sums, *cells, "; ".join(file.notes)]
+def note_shared_work(files: Sequence[GradedFile]) -> None:
+    """Notes files of one student, and files of several students that come from one attempt."""
+    for own in by_student(files).values():
+        for file in own if len(own) > 1 else ():
+            file.notes.append(f"the same name or id as {_named(each for each in own if each is not file)}")
+    marks = {file: [(each.exercise, mark) for each in file.attempts for mark in _marks(each)] for file in files}
+    owners: dict[Hashable, dict[GradedFile, None]] = {}
+    for file, own_marks in marks.items():
+        for mark in own_marks:
+            owners.setdefault(mark, {})[file] = None
+    for file, own_marks in marks.items():
+        shared = {(mark[0], one): None for mark in own_marks for one in owners[mark] if one.student != file.student}
+        if shared:
+            file.notes.append(
+                f"{', '.join(dict.fromkeys(name for name, _ in shared))}: the same actions at the same instants as in "
+                f"{_named(other for _, other in shared)}, so these files come from one attempt"
+            )
 
 
-def _width(text: str) -> int:
-    return sum(2 if unicodedata.east_asian_width(each) in "WF" else 1 for each in text)
+def _marks(handed: HandedAttempt) -> Iterator[Hashable]:
+    """One for each action, with its seed and its nanosecond, which two people who type the same do not share. Before
+    the cluster's clock has moved they do, so those actions count only if there are no others."""
+    actions = [
+        (each.time_ns, each.kind, str(each.payload.get("text")) if isinstance(each.payload, dict) else "")
+        for each in handed.inputs if not each.kind.startswith(("exercise", "terminal-open", "terminal-close"))
+    ]
+    later = [each for each in actions if each[0] > MILLISECOND]
+    yield from ((handed.seed, each) for each in later)
+    if actions and not later:
+        yield handed.model_dump_json()
+
+
+def _named(files: Iterable[GradedFile]) -> str:
+    sources = [each.source for each in dict.fromkeys(files)]
+    more = len(sources) - MOST_NAMED
+    return ", ".join(sources[:MOST_NAMED]) + (f" and {more} more" if more > 0 else "")

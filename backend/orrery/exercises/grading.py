@@ -6,6 +6,7 @@ could not be checked.
 
 from collections.abc import Callable
 from itertools import zip_longest
+from math import inf
 
 from orrery.cluster import BootFailure
 from orrery.exercises.doubts import AmbiguousWord, ReplayDoubts, seen_as_met
@@ -19,7 +20,6 @@ from orrery.lessons.clusters import cluster_of
 from orrery.lessons.format import Exercise
 from orrery.records.base import Model
 
-LONGEST_S = 300.0  # of CPU time for one attempt
 MOST_CHOICES = 12  # further replays, for names that may mean several objects
 GRACE_NS = 60 * SECOND  # if the run differs from the student's, a goal may be met a little later
 
@@ -35,9 +35,11 @@ class Grade(Model):
     doubt: str = ""
 
 
-def grade(exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float], runs_on_s: int = 0) -> Grade:
-    """`cpu_s` tells the real CPU time used so far. `runs_on_s`: see `HandIn`."""
-    end_s = cpu_s() + LONGEST_S
+def grade(
+    exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float], runs_on_s: int = 0, longest_s: float = inf
+) -> Grade:
+    """`cpu_s` tells the real CPU time used so far; `longest_s` of it may be used. `runs_on_s`: see `HandIn`."""
+    end_s = cpu_s() + longest_s
 
     def replay(choices: dict[str, int]) -> tuple[Grade, list[AmbiguousWord]]:
         return _replayed(exercise, handed, runs_on_s, choices, lambda: cpu_s() > end_s)
@@ -63,7 +65,7 @@ def _replayed(
         run.references.choices, doubts = choices, ReplayDoubts(run)
         for _ in resume(run, exercise, handed):
             if is_late():
-                return Grade(problem=f"repeating it takes more than {LONGEST_S:g} seconds"), []
+                return Grade(problem="repeating it takes too long"), []
     except (BootFailure, ActionFailed) as error:
         return Grade(problem=f"the exercise cannot be prepared with its seed {handed.seed}: {error}"), []
     attempt, seen = run.begun_attempt(), seen_as_met(exercise, handed) & {goal.id for goal in exercise.goals}

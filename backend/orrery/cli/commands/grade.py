@@ -1,58 +1,133 @@
 """`orrery grade`."""
 
+from collections.abc import Sequence
 from itertools import chain, count
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from orrery.cli.options import ray_option, read_lesson
 from orrery.cli.progress import Progress
 
+if TYPE_CHECKING:
+    from orrery.cli.grades import GradedFile
+    from orrery.lessons.format import Exercise, Lesson
+
 
 @click.command()
 @click.argument("files", nargs=-1, required=True)
 @click.option("--lesson", type=click.Path(path_type=Path),
-              help="The lesson or exercise that was set. Without it: all exercises that come with Orrery.")
+              help="The lesson or exercise that was set. Without it: the exercises or the exam that come with Orrery.")
+@click.option("--exercise", "names", multiple=True, metavar="ID",
+              help="Grade only this exercise. Repeat it for each one that was set.")
 @click.option("--csv", "csv_file", type=click.Path(path_type=Path, dir_okay=False),
               help="Where to write a column for each goal, and the hints used. Without it: a new file, grades.csv or "
                    "grades-2.csv and so on.")
+@click.option("--gradebook", type=click.Path(path_type=Path, dir_okay=False),
+              help="Also write a CSV to import into a gradebook: a row for each student's id, and a column for each "
+                   "exercise that was set.")
+@click.option("--cpu-minutes", type=click.FloatRange(0, 10_000, min_open=True), default=15.0, show_default=True,
+              help="The CPU time for one file; an attempt gets at most a third of it.")
 @ray_option("Grade on all CPUs of the Ray cluster at this address.")
-def command(files: tuple[str, ...], lesson: Path | None, csv_file: Path | None, ray: str | None) -> int:
+def command(
+    files: tuple[str, ...], lesson: Path | None, names: tuple[str, ...], csv_file: Path | None, gradebook: Path | None,
+    cpu_minutes: float, ray: str | None,
+) -> int:
     """Grade hand-ins: files, links, or files that contain a link.
 
     Each student's actions are repeated on the lesson's own start and goals, so results that a file claims earn nothing.
-    An exercise in which a rule was broken has no points, nor has practice if the lesson is an exam. The exit code is 1
-    if a file could not be graded, or is not from that exam.
+    The best attempt at each exercise counts. One in which a rule was broken has no points, nor has practice if the
+    lesson is an exam. The exit code is 1 if a file cannot be read or is not from that exam, or if a goal could not be
+    checked.
     """
-    from orrery.cli import campaign, grades
-    from orrery.exercises.library import built_in_exercises
-    from orrery.lessons.reading import LessonError
+    from orrery.cli import campaign, grade_tables, grades
+    from orrery.cli.grade_replays import grade_all
     from orrery.lessons.spreadsheet import spreadsheet
     from orrery.remote.seeds import ClusterExecutor
 
-    try:
-        given = read_lesson(lesson).lesson if lesson is not None else None
-        found = given.exercises.values() if given is not None else built_in_exercises()
-    except LessonError as error:
-        raise click.ClickException(f"{lesson}: {error}.") from None
-    if not found:
-        raise click.ClickException(f"{lesson} has no exercises: name the lesson that was set.")
-    if csv_file is not None and not csv_file.parent.is_dir():
-        raise click.ClickException(f"--csv {csv_file}: its folder does not exist.")
-    exercises = {each.id: each for each in found}
+    if not cpu_minutes > 0:
+        raise click.ClickException(f"--cpu-minutes {cpu_minutes}: give a number, such as 30.")
+    given = _lesson_at(lesson) if lesson is not None else None
+    _check_target("--csv", csv_file, [*files, lesson])
+    _check_target("--gradebook", gradebook, [*files, lesson, csv_file])
     graded = [grades.read_source(each) for each in files]
-    if given is not None and given.exam:
-        for each in graded:
-            grades.check_exam(each, given)
+    exercises = _assign(graded, given, names)
+    if gradebook is not None and given is None:
+        _check_is_known(graded, has_names=bool(names))
+    cluster = ClusterExecutor(ray) if ray else None
     with Progress() as progress:
-        grades.grade_all(graded, exercises, ClusterExecutor(ray) if ray else None, campaign.cores(), progress)
-    click.echo("\n".join(grades.table(graded, exercises)))
-    csv_file = csv_file or _new_file()
-    csv_file.write_bytes(spreadsheet(grades.csv_rows(graded, exercises)))
+        grade_all(graded, cluster, cluster.cpus if cluster else campaign.cores(), 60 * cpu_minutes, progress)
+    grades.note_shared_work(graded)
+    click.echo("\n".join(grade_tables.table(graded, exercises)))
+    csv_file = csv_file or _new_file(gradebook)
+    csv_file.write_bytes(spreadsheet(grade_tables.csv_rows(graded, exercises)))
     click.echo(f"Wrote {csv_file}.")
+    if gradebook is not None:
+        is_exam = given.exam if given is not None else any(each.exam for each in graded)
+        if given is None and not names and not is_exam:
+            exercises = {name: each for name, each in exercises.items() if any(name in one.grades for one in graded)}
+            click.echo("Without --lesson or --exercise, the gradebook has the exercises that somebody has begun.")
+        gradebook.write_bytes(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
+        click.echo(f"Wrote {gradebook}.")
     return int(any(each.has_problem for each in graded))
 
 
-def _new_file() -> Path:
+def _lesson_at(path: Path) -> "Lesson":
+    from orrery.lessons.library import built_in_exams
+    from orrery.lessons.reading import LessonError
+
+    try:
+        found = (None if path.is_file() else built_in_exams().get(str(path))) or read_lesson(path).lesson
+    except LessonError as error:
+        raise click.ClickException(f"{path}: {error}.") from None
+    if not found.exercises:
+        raise click.ClickException(f"{path} has no exercises: name the lesson that was set.")
+    return found
+
+
+def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequence[str]) -> dict[str, "Exercise"]:
+    """Tells each file what was set, and returns all those exercises."""
+    from orrery.cli import grades
+    from orrery.exercises.library import built_in_exercises
+    from orrery.lessons.library import built_in_exams
+
+    known = {each.id: each for each in (given.exercises.values() if given is not None else built_in_exercises())}
+    for name in names:
+        if name not in known:
+            raise click.ClickException(f"--exercise {name}: there is no such exercise; there are {', '.join(known)}.")
+    for file in files:
+        exams = built_in_exams().values() if given is None and file.exam else ()
+        lesson = given or next((each for each in exams if grades.is_from(file, each)), None)
+        own = (lesson.exercises if lesson is not None else known).values()
+        chosen = [each for each in own if not names or each.id in names]
+        grades.assign(file, chosen, lesson if lesson is not None and lesson.exam else None)
+        if file.exam and lesson is None and not names:
+            file.most = None
+            file.notes.append(f"from the exam '{file.exam[:100]}': name its file with --lesson")
+    read = [file for file in files if file.hand_in is not None] or files
+    return {name: each for file in read for name, each in file.exercises.items()}
+
+
+def _check_is_known(files: Sequence["GradedFile"], *, has_names: bool) -> None:
+    """Without the lesson, a gradebook must not get a 0 for work that belongs to it, nor practice for an exam."""
+    read = [(file, file.hand_in) for file in files if file.hand_in is not None]
+    for file, hand_in in read:
+        is_unknown = not has_names and (file.most is None or len(file.attempts) < len(hand_in.attempts))
+        if is_unknown or file.exam != read[0][0].exam:
+            raise click.ClickException(
+                f"--gradebook: it is not clear what was set for {file.source}: name the lesson or exam with --lesson."
+            )
+
+
+def _check_target(option: str, path: Path | None, others: Sequence[str | Path | None]) -> None:
+    if path is not None and not path.parent.is_dir():
+        raise click.ClickException(f"{option} {path}: its folder does not exist.")
+    if path is not None and any(Path(each).absolute() == path.absolute() for each in filter(None, others)):
+        raise click.ClickException(f"{option} {path}: the command already uses this file; choose another name.")
+
+
+def _new_file(taken: Path | None) -> Path:
     names = chain(["grades.csv"], (f"grades-{number}.csv" for number in count(2)))
-    return next(path for path in map(Path, names) if not path.exists())
+    free = (path for path in map(Path, names) if not path.exists())
+    return next(path for path in free if taken is None or path.absolute() != taken.absolute())

@@ -1,0 +1,149 @@
+"""Grades the attempts of hand-ins, each in a process of its own. Files take turns, within a budget of CPU time."""
+
+import math
+import os
+import resource
+from collections import deque
+from collections.abc import Sequence
+from concurrent.futures import FIRST_COMPLETED, Executor, Future, ProcessPoolExecutor, wait
+from concurrent.futures.process import BrokenProcessPool
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from orrery.cli.grades import GradedFile
+from orrery.cli.players import start_worker
+from orrery.cli.progress import Progress
+from orrery.exercises.copies import CopyLost, in_fork
+from orrery.exercises.grading import Grade, grade
+from orrery.exercises.hand_in import HandedAttempt
+from orrery.host.collector import collect_rarely
+from orrery.lessons.format import Exercise
+
+SHARES = 3  # of a file's budget; an attempt gets at most one
+REPLAYS = 2  # of one attempt: a process may end without the fault of its inputs
+_REMEDY = "grade this file again with more --cpu-minutes"
+
+
+class _Replay(NamedTuple):
+    exercise: Exercise
+    handed: HandedAttempt
+    runs_on_s: int
+
+
+class _Timed(NamedTuple):
+    grade: Grade
+    cpu_s: float
+
+
+@dataclass(slots=True)
+class _FileWork:
+    """`left_s`: of its budget, without what its running replays may take."""
+
+    file: GradedFile
+    waiting: deque[_Replay]
+    left_s: float
+    running: int = 0
+    grades: dict[str, list[Grade]] = field(default_factory=dict)
+
+
+def grade_all(
+    files: Sequence[GradedFile], executor: Executor | None, jobs: int, budget_s: float, progress: Progress
+) -> None:
+    """`executor`: a Ray cluster; None: processes on this machine. `jobs`: how many attempts are graded at once."""
+    pool, share_s = executor or ProcessPoolExecutor(jobs, initializer=start_worker), budget_s / SHARES
+    works = [_FileWork(file, _replays(file), budget_s) for file in files]
+    running: dict[Future[_Timed], tuple[_FileWork, _Replay, float]] = {}
+    count = sum(len(each.waiting) for each in works)
+    try:
+        while True:
+            ready = [each for each in works if each.waiting and (each.left_s >= share_s or not each.running)]
+            if ready and len(running) < jobs:
+                work = max(ready, key=lambda each: each.left_s)
+                if (replay := _next_of(work)) is not None:
+                    longest_s = min(share_s, work.left_s)
+                    work.left_s, work.running = work.left_s - longest_s, work.running + 1
+                    running[_submit(pool, replay, longest_s)] = work, replay, longest_s
+                continue
+            if not running:
+                break
+            for future in wait(running, return_when=FIRST_COMPLETED).done:
+                work, replay, longest_s = running.pop(future)
+                try:
+                    found, cpu_s = future.result()
+                except BrokenProcessPool:  # the system has ended a process for want of memory
+                    found, cpu_s = _grade(*replay, longest_s)
+                work.left_s, work.running = work.left_s + longest_s - cpu_s, work.running - 1
+                work.grades[replay.exercise.id].append(found)
+            if progress.is_due():
+                left = sum(len(each.waiting) + each.running for each in works)
+                progress.say(f"graded {count - left} of {count} attempts")
+    finally:
+        pool.shutdown(cancel_futures=True)
+    for work in works:
+        for name, grades in work.grades.items():
+            work.file.take_best(name, grades)
+
+
+def _replays(file: GradedFile) -> deque[_Replay]:
+    """The last attempt at each exercise comes first. Only that one was running when an exam ended."""
+    last = {each.exercise: each for each in file.attempts}
+    earlier = (each for each in file.attempts if each is not last[each.exercise])
+    return deque((
+        *(_Replay(file.exercises[name], each, file.runs_on_s) for name, each in last.items()),
+        *(_Replay(file.exercises[each.exercise], each, 0) for each in earlier),
+    ))
+
+
+def _next_of(work: _FileWork) -> _Replay | None:
+    """None if the next one cannot earn more, or the budget is used up."""
+    replay = work.waiting.popleft()
+    known = work.grades.setdefault(replay.exercise.id, [])
+    if any(each.goals == tuple(goal.points for goal in replay.exercise.goals) for each in known):
+        return None
+    if work.left_s <= 0:
+        known.append(Grade(problem=f"the file has used up its CPU time; {_REMEDY}"))
+        return None
+    return replay
+
+
+def _submit(pool: Executor, replay: _Replay, longest_s: float) -> "Future[_Timed]":
+    try:
+        return pool.submit(_grade, *replay, longest_s)
+    except BrokenProcessPool as error:
+        failed: Future[_Timed] = Future()
+        failed.set_exception(error)
+        return failed
+
+
+def _grade(exercise: Exercise, handed: HandedAttempt, runs_on_s: int, longest_s: float) -> _Timed:
+    """In a fork, so that a run that ends its process, or leaves memory behind, does not affect the next."""
+    def limited() -> str:
+        _end_after(math.ceil(longest_s) + 1)
+        return grade(exercise, handed, _cpu_s, runs_on_s, longest_s).model_dump_json()
+
+    collect_rarely()
+    begun_s = _cpu_s()
+    for _ in range(REPLAYS):
+        try:
+            found = Grade.model_validate_json(in_fork(limited))
+        except CopyLost:
+            found = Grade(problem="the process that repeats its actions has failed; grade this file again")
+            if _cpu_s() - begun_s < longest_s:
+                continue
+        break
+    used_s = _cpu_s() - begun_s
+    if found.problem and used_s >= longest_s:
+        found = Grade(problem=f"repeating it takes more than {longest_s:.0f} s of CPU time; {_REMEDY}")
+    return _Timed(found, used_s)
+
+
+def _end_after(cpu_s: int) -> None:
+    """Also a replay that never looks at the clock. Its copies inherit the limit."""
+    hard = resource.getrlimit(resource.RLIMIT_CPU)[1]
+    if hard == resource.RLIM_INFINITY or cpu_s < hard:
+        resource.setrlimit(resource.RLIMIT_CPU, (cpu_s, cpu_s))
+
+
+def _cpu_s() -> float:
+    """With the copies that have ended."""
+    return sum(os.times()[:4])
