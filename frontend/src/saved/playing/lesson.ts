@@ -186,7 +186,7 @@ export class LessonPlayer implements Player {
       away: away && script.sections[away.section]!.title, result: away && waits && step.table ? (this.results(away.section)[away.caption] ?? null) : null,
       problem: null, question: this.question(), table: this.table(), exercise: step.exercise,
       desk: {
-        notes: step.notes, next: script.steps[at + 1]?.caption ?? null, detours: [], split: step.question ? this.ballot.rounds : [],
+        notes: step.notes, next: script.steps[at + 1]?.caption ?? null, detours: [], pages: 0, split: step.question ? this.ballot.rounds : [],
         used_s: this.beganMs === null ? null : Math.round((Date.now() - this.beganMs) / 1000),
       },
     };
