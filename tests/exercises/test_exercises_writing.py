@@ -2,7 +2,7 @@
 
 from exercise_lab import exercise
 
-from orrery.exercises.checking import unknown_values
+from orrery.lessons.expressions.mistakes import mistakes_of_exercise
 from orrery.machinery.cel import program
 
 
@@ -12,6 +12,6 @@ def test_each_may_be_a_plain_list():
 
 
 def test_a_text_inserts_only_saved_values():
-    assert not list(unknown_values(exercise()))
+    assert not mistakes_of_exercise(exercise(), None)
     wrong = exercise("of ${{ saved.app }}", "of ${{ saved.ap }}", "Count the Pods.", "'Count ${{ saved.pods }}.'")
-    assert [place for place, _ in unknown_values(wrong)] == ["task", "hints[0].text"]
+    assert [place for place, _ in mistakes_of_exercise(wrong, None)] == ["task", "hints[0].text"]

@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 
 from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
-from orrery.exercises.checking import mistakes_in
+from orrery.exercises.checking import PlayedWays, play_ways, wrong_expressions
 from orrery.lessons import checking
+from orrery.lessons.expressions.mistakes import mistakes_of_lesson
 from orrery.lessons.format import Exercise, Lesson
 
 _UNPROVEN = "it has no 'solutions', so nothing proves that it can be solved"
@@ -29,17 +30,29 @@ def _mistakes_of_exercises(lesson: Lesson, seeds: Sequence[int], progress: Progr
     for place, exercise in lesson.exercises.items():
         progress.say(f"checking the exercise {exercise.id}")
         seeds_of: dict[str, dict[int, str]] = {} if exercise.solutions else {"id": dict.fromkeys(seeds, _UNPROVEN)}
-        for seed in seeds:
-            for key, text in next(results):
+        played = {seed: next(results) for seed in seeds}
+        for seed, ways in played.items():
+            for key, text in ways.mistakes:
                 seeds_of.setdefault(key, {})[seed] = text
         for key, texts in seeds_of.items():
             seed, text = next(iter(texts.items()))
             only = "" if len(texts) == len(seeds) else f"only with some seeds, such as {seed}: "
             yield f"{place}.{key}", f"{exercise.id}: {only}{text}"
+        yield from _wrong_expressions(place, exercise, list(played.values()))
 
 
-def _check(task: tuple[Exercise, int]) -> list[tuple[str, str]]:
-    return mistakes_in(*task)
+def mistakes_without_playing(lesson: Lesson) -> Iterator[tuple[str, str]]:
+    yield from mistakes_of_lesson(lesson, None)
+    for place, exercise in lesson.exercises.items():
+        yield from _wrong_expressions(place, exercise, [])
+
+
+def _wrong_expressions(place: str, exercise: Exercise, played: list[PlayedWays]) -> Iterator[tuple[str, str]]:
+    return ((f"{place}.{key}", f"{exercise.id}: {text}") for key, text in wrong_expressions(exercise, played))
+
+
+def _check(task: tuple[Exercise, int]) -> PlayedWays:
+    return play_ways(*task)
 
 
 def _play(task: tuple[checking.LessonTrial, int]) -> checking.TrialResult:

@@ -1,8 +1,8 @@
 """Proves for a seed that an exercise's start fails, waiting alone fails, its solutions pass and its cheats fail."""
 
-import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
+from typing import NamedTuple
 
 import orjson
 
@@ -15,13 +15,20 @@ from orrery.exercises.side_work import try_due_goals
 from orrery.kernel import MINUTE, SECOND
 from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.clusters import cluster_of
-from orrery.lessons.format import Actions, Exercise, Text, in_both
-from orrery.lessons.observations import INSERTED
+from orrery.lessons.expressions.mistakes import Mistake, mistakes_of_exercise
+from orrery.lessons.expressions.run_names import RunNames, merged, noting_names
+from orrery.lessons.format import Actions, Exercise
 from orrery.machinery.cel import CelError
 
 WAITING_NS = 7 * MINUTE  # longer than a lost node keeps its Pods
 
-Mistake = tuple[str, str]  # a place in the exercise, and a sentence
+
+class PlayedWays(NamedTuple):
+    """With one seed. `names`: None if the exercise has not begun. `is_solved`: a solution has passed."""
+
+    mistakes: list[Mistake]
+    names: RunNames | None = None
+    is_solved: bool = False
 
 
 def prepared(exercise: Exercise, seed: int) -> ExerciseRun:
@@ -41,38 +48,41 @@ def ways_of(exercise: Exercise) -> dict[str, Actions]:
 
 
 def mistakes_in(exercise: Exercise, seed: int, only: str = "") -> list[Mistake]:
-    """`only`: the beginning of the places in `ways_of` to try."""
+    """`only`: the beginning of the places in `ways_of` to try. Names are checked only if all are tried."""
+    played = play_ways(exercise, seed, only)
+    return [*played.mistakes, *wrong_expressions(exercise, [] if only else [played])]
+
+
+def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[Mistake]:
+    """`played`: one for each seed. A name needs to exist with only one of them."""
+    names = [each.names for each in played if each.names is not None]
+    is_solved = any(each.is_solved for each in played)
+    return mistakes_of_exercise(exercise, merged(names) if names else None, is_solved=is_solved)
+
+
+def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
+    names = RunNames()
     try:
-        run = prepared(exercise, seed)
+        run = ExerciseRun(seed, cluster_of(exercise.start.cluster))
+        with noting_names(run, names):
+            for _ in run.prepare(exercise):
+                pass
+            if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
+                return PlayedWays([("goals", "the exercise is solved, or a rule is broken, when it starts")])
+            ways = {place: actions for place, actions in ways_of(exercise).items() if place.startswith(only)}
+            found = {place: _mistakes_in_copy(run, place, actions) for place, actions in ways.items()}
     except (BootFailure, ActionFailed) as error:
-        return [(getattr(error, "place", "start"), str(error))]
-    if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
-        return [("goals", "the exercise is solved, or a rule is broken, when it starts")]
-    found = [*unknown_values(exercise), *_not_evaluated(run)]
-    for place, actions in ways_of(exercise).items():
-        try:
-            if place.startswith(only):
-                found += map(tuple, orjson.loads(in_copy(run, partial(_mistakes_of, place, actions))))
-        except CopyLost as error:
-            found.append((place, str(error)))
-    return list(dict.fromkeys(found))
+        return PlayedWays([(getattr(error, "place", "start"), str(error))])
+    is_solved = any(place.startswith("solutions") and not own for place, own in found.items())
+    mistakes = dict.fromkeys([*_not_evaluated(run), *(each for own in found.values() for each in own)])
+    return PlayedWays(list(mistakes), names, is_solved)
 
 
-def unknown_values(exercise: Exercise) -> Iterator[Mistake]:
-    """Texts that insert a value which nothing saves. The student would read a dash."""
-    texts: dict[str, Text | None] = {"task": exercise.task, "debrief": exercise.debrief}
-    texts |= {f"never[{at}].text": rule.text for at, rule in enumerate(exercise.never)}
-    texts |= {f"hints[{at}].text": hint.text for at, hint in enumerate(exercise.hints)}
-    actions = [*exercise.start.do, *exercise.problem]
-    for at, goal in enumerate(exercise.goals):
-        texts |= {f"goals[{at}].{key}": getattr(goal, key) for key in ("text", "expected", "found")}
-        actions += goal.after
-    known = {"each", *exercise.vary, *(name for action in actions for name in action.save or ())}
-    for place, text in texts.items():
-        both = in_both(text)
-        for name in dict.fromkeys(re.findall(r"\bsaved\.(\w+)", " ".join(INSERTED.findall(both.en + both.ko)))):
-            if name not in known:
-                yield place, f"neither 'vary' nor a 'save' gives the value saved.{name}"
+def _mistakes_in_copy(run: ExerciseRun, place: str, actions: Actions) -> list[Mistake]:
+    try:
+        return [(key, text) for key, text in orjson.loads(in_copy(run, partial(_mistakes_of, place, actions)))]
+    except CopyLost as error:
+        return [(place, str(error))]
 
 
 def play(run: ExerciseRun, actions: Actions, place: str, within_ns: int) -> None:

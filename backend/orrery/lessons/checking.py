@@ -7,6 +7,8 @@ from typing import NamedTuple
 
 from orrery.cluster import BootFailure
 from orrery.kernel import localized
+from orrery.lessons.expressions.mistakes import mistakes_of_lesson
+from orrery.lessons.expressions.run_names import RunNames, merged, noting_names
 from orrery.lessons.format import Lesson
 from orrery.lessons.outline import Caption, Outline, Section
 from orrery.lessons.playing import scene_of
@@ -33,6 +35,7 @@ class LessonTrial(NamedTuple):
 class TrialResult(NamedTuple):
     progress: SceneProgress
     seconds: float
+    names: RunNames
 
 
 @dataclass(slots=True)
@@ -66,10 +69,13 @@ def play(
         run = run or Simulation(seed, trial.section.config())
     except BootFailure as error:
         reason = Words(en=str(error), ko=str(error))
-        return TrialResult(SceneProgress(state="failed", place=trial.section.steps[0].place, reason=reason), 0.0)
-    scene = scene_of(trial.section)
+        failed = SceneProgress(state="failed", place=trial.section.steps[0].place, reason=reason)
+        return TrialResult(failed, 0.0, RunNames())
+    scene, names = scene_of(trial.section), RunNames()
     steps = tuple(_limited(step, cpu_s) if isinstance(step, Wait) else step for step in scene.steps)
-    return TrialResult(*progress_at_pace(replace(scene, steps=steps), run, trial.section.first))
+    with noting_names(run, names):
+        progress, seconds = progress_at_pace(replace(scene, steps=steps), run, trial.section.first)
+    return TrialResult(progress, seconds, names)
 
 
 def _limited(wait: Wait, cpu_s: Callable[[], float]) -> Wait:
@@ -101,6 +107,9 @@ def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[Tria
             found.seconds[trial.part] += max(each.seconds for each in own)
     for at, caption in enumerate(captions):
         found.seconds[caption.part] += _talk_s(caption, is_first=at == 0 or captions[at - 1].notes != caption.notes)
+    played = [each for own in results for each in own]
+    has_ended = all(each.progress.state != "failed" for each in played)  # else later steps have created nothing
+    found.mistakes += mistakes_of_lesson(lesson, merged(each.names for each in played) if has_ended else None)
     found.mistakes = list(dict.fromkeys(found.mistakes))
     return found
 

@@ -103,10 +103,10 @@ class Observer:
     def _on_request(self, event: RequestEnded) -> None:
         self._requests["ok" if event.outcome == "ok" else "failed"] += 1
         queries = self._tracker.take_queries(event.source)
-        if app := _app_of(self._pod_of_process(event.source)):
+        if app := app_of(self._pod_of_process(event.source)):
             maker, text = self._tracker.answer_at(event.source, event.time_ns)
             server = self._pod_of_process(maker)
-            answer = PodAnswer(_app_of(server), server["spec"]["containers"][0]["image"] if server else "", text)
+            answer = PodAnswer(app_of(server), server["spec"]["containers"][0]["image"] if server else "", text)
             self._clients.setdefault(app, ClientRequests()).add(EndedRequest(event, answer, queries))
 
     def _pod_of_process(self, process: str) -> dict[str, Any]:
@@ -117,7 +117,7 @@ class Observer:
 
     def _pods_of(self, app: str) -> list[dict[str, Any]]:
         pods = (each.document for each in self._run.projections.objects.all_of(PODS))
-        return [pod for pod in pods if _app_of(pod) == app and not is_deleting(pod)]
+        return [pod for pod in pods if app_of(pod) == app and not is_deleting(pod)]
 
     def _named_apps(self, expression: str) -> list[str]:
         """An app that the expression or a saved value names exists, also without Pods."""
@@ -131,7 +131,7 @@ class Observer:
     def _apps(self, expression: str) -> dict[str, Any]:
         pods: dict[str, list[dict[str, Any]]] = {name: [] for name in self._named_apps(expression)}
         for stored in self._run.projections.objects.all_of(PODS):
-            name = _app_of(stored.document)
+            name = app_of(stored.document)
             if name and not is_deleting(stored.document):
                 pods.setdefault(name, []).append(stored.document)
         return {name: self._app(own) for name, own in pods.items()}
@@ -153,7 +153,7 @@ class Observer:
 
     def _objects(self, _: str) -> dict[str, Any]:
         if self._stored is None:
-            self._stored = {_key_of(each): each.document for each in self._run.projections.objects.by_key.values()}
+            self._stored = {key_of(each): each.document for each in self._run.projections.objects.by_key.values()}
         return self._stored
 
     def _is_original(self, key: str) -> bool:
@@ -230,12 +230,12 @@ class Observer:
         return {role: of(role, counts) for role, counts in self._work.items()}
 
 
-def _key_of(stored: Stored) -> str:
+def key_of(stored: Stored) -> str:
     namespace = stored.namespace * (stored.namespace != "default")
     return "/".join(filter(None, (stored.resource.plural, namespace, stored.name)))
 
 
-def _app_of(pod: dict[str, Any]) -> str:
+def app_of(pod: dict[str, Any]) -> str:
     labels = labels_of(pod)
     return labels.get("app") or labels.get("run") or labels.get("k8s-app") or ""
 

@@ -1,6 +1,5 @@
 """From the text of a lesson to a `Lesson` that needs no files, or to its mistakes with their lines."""
 
-import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
@@ -16,23 +15,21 @@ from orrery.kernel.localized import error_message
 from orrery.lessons import showing
 from orrery.lessons.actions import LONGEST_WAIT_NS
 from orrery.lessons.clusters import NAMED, cluster_of
+from orrery.lessons.expressions.places import expressions_of, is_time, models_in, within
 from orrery.lessons.format import (
     Alternative,
     Exercise,
-    ExerciseHint,
-    ExerciseRule,
     Goal,
     Lesson,
     LessonAction,
     LessonPart,
     LessonStep,
-    Option,
     Shown,
     Start,
-    TableColumn,
 )
 from orrery.lessons.observations import INSERTED
 from orrery.lessons.outline import captions_of, scene_named
+from orrery.lessons.suggestions import with_suggestion
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.encoding.documents import DocumentError, locate_documents, read_documents
 from orrery.machinery.encoding.text import NotText, read_text
@@ -48,7 +45,6 @@ MAX_WORKERS = 20
 MOST_MISTAKES = 20
 _CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|title|en|ko): +[^ "'|>{#].*\S #\S""")
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
-_EXERCISE_TEXTS = ("title", "task", "text", "expected", "found", "debrief")
 VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
 _NO_TIME = localized(
     "write a time such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
@@ -119,7 +115,7 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
         lesson = Lesson.model_validate(document)
     except ValidationError as error:
         raise LessonError(*_cut_texts(text), *_invalid(error.errors(), document, lines)) from None
-    if mistakes := [*(_at(lines, *each) for each in _mistakes(lesson, "")), *_cut_texts(text)]:
+    if mistakes := [*(_at(lines, *each) for each in _mistakes(lesson)), *_cut_texts(text)]:
         raise LessonError(*sorted(mistakes))
     return LessonFile(lesson, lines)
 
@@ -190,7 +186,7 @@ class _Files:
         built_in = {path.stem: path for path in EXERCISES.glob("*.yaml")}
         if name not in built_in and "." not in name:
             text = localized("there is no exercise '{name}'", "'{name}' 실습이 없습니다", name=name[:80])
-            raise LessonError(_at(self._lines, place, _unknown(text, name, built_in)))
+            raise LessonError(_at(self._lines, place, with_suggestion(text, name, built_in)))
         files = _Files(EXERCISES, self._lines) if name in built_in else self
         documents = files._read(built_in[name].name if name in built_in else name, place, is_objects=True)
         is_one = len(documents) == 1 and isinstance(documents[0], dict)
@@ -259,17 +255,8 @@ def _wording(error: ErrorDetails, place: str) -> str:
 
 
 def _unknown_key(key: str, known: Iterable[str]) -> str:
-    return _unknown(localized("the key '{key}' is not known here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60]),
-                    key, [each for each in known if each != key])
-
-
-def _unknown(sentence: str, name: str, known: Iterable[str]) -> str:
-    near = difflib.get_close_matches(name, list(known), 1)
-    if not near:
-        return sentence
-    return localized(
-        "{sentence}; did you mean '{name}'?", "{sentence}. '{name}' 아닌가요?", sentence=sentence, name=near[0]
-    )
+    text = localized("the key '{key}' is not known here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60])
+    return with_suggestion(text, key, [each for each in known if each != key])
 
 
 @cache
@@ -277,23 +264,16 @@ def _all_keys() -> list[str]:
     return [key for model in Lesson.model_json_schema()["$defs"].values() for key in model["properties"]]
 
 
-def _mistakes(value: Any, place: str) -> Iterator[tuple[str, str]]:
-    """What the schema cannot check: names, expressions, times and clusters."""
-    if isinstance(value, tuple):
-        for at, each in enumerate(value):
-            yield from _mistakes(each, f"{place}[{at}]")
-    elif isinstance(value, BaseModel):
-        yield from ((f"{place}.{key}", text) for key, text in _own_mistakes(value))
-        for name in type(value).model_fields:
-            yield from _mistakes(getattr(value, name), f"{place}.{name}" if place else name)
+def _mistakes(lesson: Lesson) -> Iterator[tuple[str, str]]:
+    """What the schema cannot check: names, the syntax of expressions, times and clusters."""
+    for place, model in models_in(lesson, ""):
+        yield from ((within(place, key), text) for key, text in (*_own_mistakes(model), *_syntax_errors(model)))
 
 
 def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
-    if isinstance(model, Shown):
-        if model.show is not None and model.show not in showing.NAMES:
-            text = localized("there is no picture '{name}'", "'{name}' 그림이 없습니다", name=model.show)
-            yield "show", _unknown(text, model.show, showing.NAMES)
-        yield from _expressions("subjects", INSERTED.findall(" ".join(model.subjects)))
+    if isinstance(model, Shown) and model.show is not None and model.show not in showing.NAMES:
+        text = localized("there is no picture '{name}'", "'{name}' 그림이 없습니다", name=model.show)
+        yield "show", with_suggestion(text, model.show, showing.NAMES)
     if isinstance(model, Start | Alternative) and model.cluster is not None:
         yield from _cluster(model.cluster)
     if isinstance(model, LessonPart):
@@ -302,24 +282,14 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         yield from _step(model)
     elif isinstance(model, LessonAction):
         yield from _action(model)
-    elif isinstance(model, Option):
-        yield from _expressions("right", [model.right])
-    elif isinstance(model, TableColumn):
-        yield from _expressions("check", [model.check])
-    elif isinstance(model, Exercise | Goal | ExerciseRule | ExerciseHint):
+    elif isinstance(model, Exercise | Goal):
         yield from _exercise(model)
 
 
-def _exercise(model: Exercise | Goal | ExerciseRule | ExerciseHint) -> Iterator[tuple[str, str]]:
-    keys = model.model_dump(include={"check", "when", "each", "holds", "within", *_EXERCISE_TEXTS})
-    for key, value in keys.items():
-        if key in _EXERCISE_TEXTS:
-            yield from _expressions(key, (found for text in _texts(value) for found in INSERTED.findall(text)))
-        elif key in ("holds", "within"):
-            span_ns = duration_setting(value)
-            yield from [(key, _NO_TIME)] if span_ns is None or span_ns > LONGEST_WAIT_NS else []
-        elif value is not None:
-            yield from _expressions(key, [value])
+def _exercise(model: Exercise | Goal) -> Iterator[tuple[str, str]]:
+    for key, value in model.model_dump(include={"holds", "within"}).items():
+        span_ns = duration_setting(value)
+        yield from [(key, _NO_TIME)] if span_ns is None or span_ns > LONGEST_WAIT_NS else []
     earlier: list[str] = []
     for at, goal in enumerate(model.goals if isinstance(model, Exercise) else ()):
         if goal.id in earlier or not set(goal.needs) <= set(earlier):
@@ -349,7 +319,8 @@ def _cluster(source: str | dict[str, Any]) -> Iterator[tuple[str, str]]:
 
 def _scene(name: str) -> Iterator[str]:
     if name not in SCENES and name not in MERGED:
-        yield _unknown(localized("'{name}' is not a scene", "'{name}' 장면은 없습니다", name=name), name, SCENES)
+        text = localized("'{name}' is not a scene", "'{name}' 장면은 없습니다", name=name)
+        yield with_suggestion(text, name, SCENES)
 
 
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
@@ -382,20 +353,15 @@ def _action(action: LessonAction) -> Iterator[tuple[str, str]]:
         except ValueError as error:
             yield "fault", error_message(error)
     for key, span in (("wait", action.wait), ("within", action.within)):
-        span_ns, is_time = duration_setting(span), key == "within" or re.fullmatch(r"[\d.]+ ?\w*", span or "")
-        if (span_ns is None and is_time) or (span_ns or 0) > LONGEST_WAIT_NS:
+        span_ns = duration_setting(span)
+        if (span_ns is None and (key == "within" or is_time(span or ""))) or (span_ns or 0) > LONGEST_WAIT_NS:
             yield key, _NO_TIME
-        elif key == "wait" and span is not None and span_ns is None:
-            yield from _expressions(key, [span])
     documents = [action.apply] if isinstance(action.apply, dict | str) else action.apply
     if documents is not None and not (documents and all(map(_is_object, documents))):
         yield "apply", localized(
             "apply needs objects with apiVersion, kind and metadata.name, or the name of a file",
             "apply에는 apiVersion, kind, metadata.name이 있는 오브젝트나 파일 이름이 필요합니다",
         )
-    yield from _expressions("expect", [action.expect] if action.expect else [])
-    yield from _expressions("save", (action.save or {}).values())
-    yield from _expressions("", (found for text in _texts(action.model_dump()) for found in INSERTED.findall(text)))
 
 
 def _is_object(document: Any) -> bool:
@@ -403,16 +369,8 @@ def _is_object(document: Any) -> bool:
     return isinstance(metadata, dict) and "name" in metadata and {"apiVersion", "kind"} <= document.keys()
 
 
-def _texts(value: Any) -> Iterator[str]:
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, dict | list | tuple):
-        for each in value.values() if isinstance(value, dict) else value:
-            yield from _texts(each)
-
-
-def _expressions(key: str, expressions: Iterable[str]) -> Iterator[tuple[str, str]]:
-    for expression in expressions:
+def _syntax_errors(model: BaseModel) -> Iterator[tuple[str, str]]:
+    for key, expression in expressions_of(model):
         try:
             program(expression)
         except CelError as error:

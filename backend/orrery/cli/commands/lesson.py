@@ -71,7 +71,7 @@ def schema() -> None:
 @command.command()
 @click.argument("file", type=click.Path(path_type=Path))
 @click.option("--seeds", type=click.IntRange(0, 100), default=3, show_default=True,
-              help="With how many seeds to play it. 0: only read it.")
+              help="With how many seeds to play it. 0: only read it, and check its fields.")
 def check(file: Path, seeds: int) -> int:
     """Play a lesson without a browser, and print its mistakes and the duration of each part.
 
@@ -81,10 +81,12 @@ def check(file: Path, seeds: int) -> int:
     For an exercise, in a lesson or by its own file or id, it proves that the start and waiting alone fail, that every
     solution passes, and that every cheat fails.
 
+    Every expression may use only fields that exist, and names that one of the runs had.
+
     A duration is an estimate: the time in which the pictures move, captions and notes read aloud, and the time for
     votes and tables. The exit code is 1 if there is a mistake.
     """
-    from orrery.cli.lesson_check import check_lesson
+    from orrery.cli.lesson_check import check_lesson, mistakes_without_playing
     from orrery.lessons.format import in_both
     from orrery.lessons.reading import LessonError
 
@@ -94,8 +96,9 @@ def check(file: Path, seeds: int) -> int:
         click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in error.mistakes))
         return 1
     if not seeds:
-        click.echo(f"{file} can be read.")
-        return 0
+        found = sorted(read.mistake(place, text) for place, text in mistakes_without_playing(read.lesson))
+        click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in found) or f"{file} can be read.")
+        return int(bool(found))
     with Progress() as progress:
         report = check_lesson(read.lesson, range(1, seeds + 1), progress)
     click.echo("planned  estimated  part")
