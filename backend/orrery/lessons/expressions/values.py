@@ -64,7 +64,8 @@ def either(values: list[KnownValue]) -> KnownValue:
     """Each of the values in turn."""
     if not values or not all(value.schemas for value in values):
         return ANYTHING
-    texts = tuple(choices for value in values for choices in value.texts or [(REST,)])
+    has_texts = any(value.texts for value in values)
+    texts = tuple(choices for value in values for choices in value.texts or [(REST,)] if has_texts)
     schemas = of_schemas(each for value in values for each in value.schemas).schemas
     return KnownValue(schemas, texts if _count(texts) <= MOST_TEXTS else ())
 

@@ -92,7 +92,7 @@ class ExpressionWalk:
     def _use(self, schema: Any, name: KnownValue) -> tuple[NameUse, ...]:
         """`schema`: that of the text which must be `name`."""
         of = (schema or {}).get(NAME_OF)
-        uses = tuple(NameUse(of, choices) for choices in name.texts if of and "" not in choices)
+        uses = tuple(NameUse(of, choices) for choices in name.texts if of and not {"", REST} & {*choices})
         self.uses += uses
         return uses
 
@@ -105,9 +105,9 @@ class ExpressionWalk:
             return _item(owner)
         if owner.keyword(KEYS):
             return self._entry(owner, key, is_optional=tree.data.startswith("optional"))
-        if not key.texts or any(len(choices) > 1 or choices[0].endswith(REST) for choices in key.texts):
+        found = [self._field(owner, name, self._written(tree.children[0])) for name in _certain(key)]
+        if not found:
             return ANYTHING
-        found = [self._field(owner, name, self._written(tree.children[0])) for (name,) in key.texts]
         if owner is _SAVED and len(found) == 1:
             return found[0]
         return replace(either(found), uses=owner.uses if found[0].keyword(COUNTS_PODS) else ())
@@ -175,25 +175,21 @@ class ExpressionWalk:
             _mark_presence(left.uses if left.type != "boolean" else ())
         if sign == "relation_in" and right.type == "object":
             _mark_presence(self._use(right.keyword(KEYS), left))
-            if not right.keyword(KEYS) and right is not _SAVED and len(left.texts) == 1 == len(left.texts[0]):
-                self._field_in(right, left.texts[0][0], self._written(trees[1]))
+            for name in _certain(left) if not right.keyword(KEYS) and right is not _SAVED else ():
+                self._field(right, name, self._written(trees[1]))
         elif sign == "relation_in":
             self._compare(left, _item(right), written, is_equality=True)
         else:
             self._compare(left, right, written, is_equality=sign in ("relation_eq", "relation_ne"))
         return KnownValue((BOOL,))
 
-    def _field_in(self, owner: KnownValue, name: str, written: str) -> None:
-        if not name.endswith(REST):
-            self._field(owner, name, written)
-
     def _compare(self, left: KnownValue, right: KnownValue, written: str, *, is_equality: bool) -> None:
         if left.type != right.type and {left.type, right.type} <= _TYPE_NAMES.keys():
             self.mistakes.append(f"{written} compares {_TYPE_NAMES[left.type]} with {_TYPE_NAMES[right.type]}")
         elif is_equality and left.texts and right.texts:
-            ones, others = (dict.fromkeys(each for choices in side.texts for each in choices) for side in (left, right))
+            ones, others = ([each for choices in side.texts for each in choices] for side in (left, right))
             if not any(fits(one, other) or fits(other, one) for one in ones for other in others):
-                shown = ", ".join(list(max(ones, others, key=len))[:10])
+                shown = ", ".join((ones if len(ones) > len(others) else others)[:10])
                 self.mistakes.append(f"the two sides of {written} are never equal: one of them is {shown}")
         elif is_equality:
             for one, other in ((left, right), (right, left)):
@@ -202,6 +198,12 @@ class ExpressionWalk:
 
 def _text(text: str) -> KnownValue:
     return KnownValue((TEXT,), ((text,),))
+
+
+def _certain(value: KnownValue) -> list[str]:
+    """Its texts, if all of them are known and the same with each seed."""
+    is_certain = all(len(choices) == 1 and not choices[0].endswith(REST) for choices in value.texts)
+    return [choices[0] for choices in value.texts if is_certain]
 
 
 def _literal(token: Any) -> KnownValue:
