@@ -35,7 +35,8 @@ async def run(kubectl: Kubectl) -> int:
         except StatusError as problem:
             errors.append(with_source(problem, "creating", manifest.source))
             continue
-        teller.tell(printed_name(manifest.resource, obj["metadata"]["name"]), "created", obj)
+        name = obj["metadata"].get("name", manifest.name)  # the answer to a Binding or a review has none
+        teller.tell(printed_name(manifest.resource, name), "created", obj)
     if errors:
         raise ErrorList(errors)
     return 0
