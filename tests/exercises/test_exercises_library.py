@@ -51,3 +51,7 @@ def test_its_first_solution_passes(name):
 @pytest.mark.parametrize(("name", "seed"), one_in(20, product(exercise_names(), (2, 3)), is_row=True))
 def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
     assert mistakes_in(built_in_exercise(name), seed) == []
+
+
+def test_least_privilege_fails_when_anybody_else_gains_rights():
+    assert mistakes_in(built_in_exercise("least-privilege"), 1, "cheats") == []

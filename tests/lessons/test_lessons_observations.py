@@ -4,7 +4,9 @@ import pytest
 
 from orrery.exercises.performing import Performer
 from orrery.lessons.clusters import cluster_of
+from orrery.lessons.expressions.variables import SCHEMAS
 from orrery.lessons.format import LessonAction
+from orrery.lessons.observations import _VARIABLES
 from orrery.machinery.cel import CelError
 from orrery.run.simulation import Simulation
 
@@ -83,3 +85,33 @@ def test_set_env_replaces_values_by_references_and_back(lab):
     assert value("last.output").splitlines()[1:] == ["# DB_PASS_WORD from secret login, key pass.word"]
     do(lab, "kubectl set env deployment/db DB_PASS_WORD=again", listed)
     assert value("last.output").splitlines()[1:] == ["DB_PASS_WORD=again"]
+
+
+def test_gained_has_the_new_rights_of_every_subject(lab):
+    lab.observer.begin_step()
+    value = do(
+        lab, "kubectl create role gain -n kube-public --verb=get --resource=secrets",
+        "kubectl create rolebinding gain -n kube-public --role=gain --serviceaccount=shop:a --group=staff",
+        "kubectl create clusterrolebinding again --clusterrole=cluster-admin --group=system:masters",
+    )
+    assert value("gained") == {who: ["get secrets kube-public"] for who in ("staff", "system:serviceaccount:shop:a")}
+
+
+def test_ingress_and_egress_list_what_policies_allow(lab):
+    peers = "[{podSelector: {matchLabels: {a: b}}}, {namespaceSelector: {}}]"
+    spec = f"{{podSelector: {{matchLabels: {{run: shut}}}}, ingress: [{{from: {peers}, ports: [{{port: 80}}]}}]}}"
+    policy = f"{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: a}}, spec: {spec}}}"
+    value = do(lab, "kubectl run shut --image=nginx:1.27", f"echo '{policy}' | kubectl create -f -")
+    assert value("ingress.shut") == [
+        {"namespace": "default", "labels": {"a": "b"}, "port": "80"}, {"namespace": "*", "labels": {}, "port": "80"},
+    ]
+    assert value("egress.shut") == [{"namespace": "*", "labels": {}, "port": "*"}]
+
+
+def test_each_variable_has_the_schema_that_the_check_assumes(lab):
+    assert SCHEMAS.keys() == _VARIABLES.keys() - {"saved"}
+    for name, schema in SCHEMAS.items():
+        value = lab.observer.value(f"[{name}, apps.web, traffic.web][0]")
+        inner = schema.get("additionalProperties", schema)
+        for each in (value.values() if inner is not schema else [value]) if "properties" in inner else ():
+            assert each.keys() == inner["properties"].keys(), name

@@ -12,6 +12,7 @@ actions        the steps of a scene for each action
 observations   what conditions can see
 client_requests how the requests of each app have ended
 pod_contents   the logs and files of an app
+allowed_traffic what NetworkPolicies allow an app
 user_rights    what RBAC allows a user
 computed_map   a variable that has a value for any key
 spreadsheet    CSV of votes and grades

@@ -12,14 +12,16 @@ from orrery.cluster import packages
 from orrery.cluster.kubelet_setup import KubeletSetup
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.kernel import SECOND, MessageReceived, MessageSent, TraceEvent
+from orrery.lessons.allowed_traffic import allowed_traffic
 from orrery.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
 from orrery.lessons.computed_map import ComputedMap
 from orrery.lessons.pod_contents import file_text, last_lines
-from orrery.lessons.user_rights import is_allowed, rights_of
+from orrery.lessons.user_rights import gained_rights, is_allowed, rights_of
 from orrery.machinery.cel import CelError, program
 from orrery.machinery.objects import dig, is_deleting, labels_of, name_of, pod_is_terminal, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, RequestEnded
+from orrery.node.policies.rules import Direction
 from orrery.run.projections.objects import Stored
 from orrery.scenes import state
 from orrery.scenes.scene import SceneRun
@@ -171,6 +173,9 @@ class Observer:
     def _can(self, _: str) -> ComputedMap:
         return ComputedMap(lambda user: ComputedMap(partial(is_allowed, self._run.projections.objects, user)))
 
+    def _allowed(self, direction: Direction) -> ComputedMap:
+        return ComputedMap(lambda app: allowed_traffic(self._run.projections.objects, direction, self._pods_of(app)))
+
     def _nodes(self, _: str) -> dict[str, Any]:
         return {
             node.name: {
@@ -245,6 +250,9 @@ _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "etcd": Observer._etcd, "work": Observer._shares, "traffic": Observer._traffic,
     "logs": Observer._logs, "files": Observer._files, "can": Observer._can,
     "rights": lambda observer, _: ComputedMap(partial(rights_of, observer._run.projections.objects)),
+    "gained": lambda observer, _: gained_rights(observer._initial, observer._objects("")),
+    "ingress": lambda observer, _: observer._allowed("Ingress"),
+    "egress": lambda observer, _: observer._allowed("Egress"),
     "kubeadm": Observer._kubeadm, "components": Observer._components,
     "initial": lambda observer, _: observer._initial,
     "original": lambda observer, _: ComputedMap(observer._is_original),

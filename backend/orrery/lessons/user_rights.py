@@ -1,11 +1,12 @@
-"""What RBAC allows a user, by the stored roles and bindings: the variables `can` and `rights` of conditions."""
+"""What RBAC allows a user, by the stored roles and bindings: `can`, `rights` and `gained` in conditions."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import islice
 
 from orrery.apiserver.authorization.rbac import RbacAuthorizer
 from orrery.apiserver.identity import ACCOUNT_PREFIX, AUTHENTICATED, User, account_groups
 from orrery.machinery.cel import CelError
+from orrery.machinery.objects import Document, namespace_of
 from orrery.machinery.policies.rbac import ALL, PolicyRule, RequestedAction, allows, split_rules
 from orrery.machinery.resources import ROLEBINDINGS
 from orrery.run.projections.objects import Objects
@@ -29,6 +30,44 @@ def is_allowed(objects: Objects, user: str, request: str) -> bool:
 def rights_of(objects: Objects, user: str) -> list[str]:
     """All that the user may do, written like requests. The namespace * stands for the whole cluster."""
     return list(dict.fromkeys(islice(_rights(objects, user), MOST_RIGHTS)))
+
+
+def gained_rights(before: Mapping[str, Document], now: Mapping[str, Document]) -> dict[str, list[str]]:
+    """By user or group, what bindings to it allow now and did not before. Both have the keys of `objects`."""
+    changed = [key for key in _bindings(now) if _bound(now, key) != _bound(before, key)]
+    found: dict[str, list[str]] = {}
+    for subject in dict.fromkeys(each for key in changed for each in _subjects(now[key])):
+        had = set(_given(before, subject))
+        if new := list(dict.fromkeys(each for each in _given(now, subject) if each not in had)):
+            found[subject] = new
+    return found
+
+
+def _bindings(objects: Mapping[str, Document]) -> list[str]:
+    return [key for key in objects if key.startswith(("rolebindings/", "clusterrolebindings/"))]
+
+
+def _subjects(binding: Document) -> list[str]:
+    return [
+        f"{ACCOUNT_PREFIX}{each.get('namespace') or namespace_of(binding)}:{each['name']}"
+        if each["kind"] == "ServiceAccount" else each["name"] for each in binding.get("subjects") or ()
+    ]
+
+
+def _bound(objects: Mapping[str, Document], key: str) -> tuple[list[str], list[PolicyRule]]:
+    """The subjects of a binding, and the rules of its role."""
+    if "roleRef" not in (binding := objects.get(key, {})):
+        return [], []
+    reference, beside = binding["roleRef"], key.rpartition("/")[0].replace("rolebindings", "roles", 1)
+    role = objects.get(f"{beside if reference['kind'] == 'Role' else 'clusterroles'}/{reference['name']}", {})
+    return _subjects(binding), role.get("rules") or []
+
+
+def _given(objects: Mapping[str, Document], subject: str) -> Iterator[str]:
+    for key in _bindings(objects):
+        subjects, rules = _bound(objects, key)
+        parts = islice(split_rules(rules), MOST_RIGHTS if subject in subjects else 0)
+        yield from (_written(part, namespace_of(objects[key]) or ALL) for part in parts)
 
 
 def _rights(objects: Objects, user: str) -> Iterator[str]:

@@ -49,14 +49,15 @@ goals:
     after:
       - wait: 10s
       - run: >-
-          f=/var/log/kubernetes/${{ saved.log }}.log; n=$RANDOM; { kubectl create configmap check-$n --from-literal=open$n=1;
-          kubectl create secret generic check-$n --from-literal=hidden$n=1; kubectl create serviceaccount other$n; } > /dev/null;
-          echo $(grep -c open$n $f) $(grep -c hidden$n $f) $(grep -c other$n $f)
+          f=/var/log/kubernetes/${{ saved.log }}.log; n=$RANDOM; old=$(wc -l < $f); { kubectl create configmap check-$n --from-literal=open$n=1;
+          kubectl create secret generic check-$n --from-literal=hidden$n=1; kubectl create serviceaccount other$n;
+          kubectl get namespaces,nodes,pods,services,deployments; } > /dev/null; echo $(grep -c open$n $f) $(grep -c hidden$n $f)
+          $(tail -n +$((old + 1)) $f | grep -cvE '"resource":"(configmaps|secrets)"')
         mayFail: true
     check: last.output.matches('^[1-9] 0 0\\s*$')
     expected:
-      en: "lines with a ConfigMap's content, a Secret's content, a ServiceAccount: 1 0 0"
-      ko: "ConfigMap 내용, Secret 내용, ServiceAccount가 기록된 줄 수: 1 0 0"
+      en: "lines with a ConfigMap's content, a Secret's content, anything else: 1 0 0"
+      ko: "ConfigMap 내용, Secret 내용, 그 밖의 요청이 기록된 줄 수: 1 0 0"
     found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
 hints:
   - text:
@@ -73,7 +74,8 @@ hints:
       en: "Add two `hostPath` volumes like `k8s-certs`, each with an entry in `volumeMounts`: one for `/opt/audit`, and one for `/var/log/kubernetes` without `readOnly`."
       ko: "`k8s-certs`처럼 `hostPath` 볼륨 두 개를 추가하고 각각 `volumeMounts`에도 넣으세요. 하나는 `/opt/audit`용이고, 다른 하나는 `readOnly` 없이 `/var/log/kubernetes`용입니다."
 solutions:
-  - - run: >-
+  - - &settings
+      run: >-
         sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/opt/audit/policy.yaml\n    - --audit-log-path=/var/log/kubernetes/${{ saved.log }}.log,'
         -e 's|^    volumeMounts:|&\n    - {name: policy, mountPath: /opt/audit/policy.yaml, readOnly: true}\n    - {name: log, mountPath: /var/log/kubernetes}|'
         -e 's|^  volumes:|&\n  - {name: policy, hostPath: {path: /opt/audit/policy.yaml, type: File} }\n  - {name: log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate} }|'
@@ -93,6 +95,9 @@ cheats:
         -e 's|^    volumeMounts:|&\n    - {name: log, mountPath: /out}|' -e 's|^  volumes:|&\n  - {name: log, hostPath: {path: /var/log/kubernetes} }|'
         /etc/kubernetes/manifests/kube-apiserver.yaml
   - [run: "mkdir -p /var/log/kubernetes; cp /var/log/audit.log /var/log/kubernetes/${{ saved.log }}.log"]
+  - - run: |-
+        sed -i 's/resources: \[secrets\]/resources: [secrets, namespaces]/' /opt/audit/policy.yaml
+    - *settings
 within: 30s
 debrief:
   en: >-

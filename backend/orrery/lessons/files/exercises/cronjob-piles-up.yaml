@@ -82,8 +82,9 @@ goals:
       ko: 새로 시작된 작업 ${{ saved.new }}개, 그때 실행 중인 작업 ${{ apps[saved.app].running }}개
 never:
   - check: >-
-      objects[saved.cron].spec.jobTemplate.spec.template.spec.containers.exists(c, has(c.command) || has(c.args) ||
-      c.image != 'course/' + saved.app + ':v1')
+      objects.filter(k, k.startsWith('cronjobs/')).map(k, objects[k].spec.jobTemplate.spec.template).exists(pod,
+      pod.?metadata.?labels.?app.orValue('') == saved.app &&
+      pod.spec.containers.exists(c, has(c.command) || has(c.args) || c.image != 'course/' + saved.app + ':v1'))
     text:
       en: Do not change the image or its command
       ko: 이미지와 명령을 바꾸지 않는다
@@ -136,6 +137,18 @@ cheats:
   - - run: >-
         kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"jobTemplate":{"spec":{"activeDeadlineSeconds":2}}}}'; kubectl
         delete jobs --all
+  - - run: kubectl delete cronjob ${{ saved.app }}
+    - apply:
+        apiVersion: batch/v1
+        kind: CronJob
+        metadata: {name: other}
+        spec:
+          schedule: "* * * * *"
+          jobTemplate:
+            spec:
+              template:
+                metadata: {labels: {app: "${{ saved.app }}"}}
+                spec: {restartPolicy: Never, containers: [{name: run, image: "busybox:1.37", command: [sleep, "30"]}]}
 within: 25s
 debrief:
   en: >-

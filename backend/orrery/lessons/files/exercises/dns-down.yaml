@@ -99,14 +99,18 @@ goals:
                   command: [sh, -c]
                   args: ["while true; do wget -T 2 -qO /dev/null http://vault; sleep 1; done"]
       - {wait: "traffic.newcomer.working && traffic.intruder.outcome != 'none'", within: 20s}
-    check: traffic.newcomer.working && traffic.intruder.blocked
+      - save:
+          others: >-
+            egress.newcomer.filter(peer, peer.port != '53' && peer.namespace != 'kube-system' &&
+            peer.labels.?app.orValue('') != saved.app).map(peer, peer.namespace)
+    check: traffic.newcomer.working && traffic.intruder.blocked && saved.others == []
     holds: 5s
     expected:
-      en: a new Service for `${{ saved.app }}` answers, and `vault` does not
-      ko: "`${{ saved.app }}` Pod를 가리키는 새 Service는 응답하고 `vault`는 응답하지 않음"
+      en: a new Service for `${{ saved.app }}` answers, `vault` does not, and clients may reach nothing else but DNS
+      ko: "`${{ saved.app }}` Pod를 가리키는 새 Service는 응답하고 `vault`는 응답하지 않으며, 클라이언트는 그 밖에 DNS만 사용 가능"
     found:
-      en: "new Service: ${{ traffic.newcomer.outcome }}; vault: ${{ traffic.intruder.outcome }}"
-      ko: "새 Service: ${{ traffic.newcomer.outcome }}, vault: ${{ traffic.intruder.outcome }}"
+      en: "new Service: ${{ traffic.newcomer.outcome }}; vault: ${{ traffic.intruder.outcome }}; other Pods are reachable in the namespaces: ${{ saved.others }}"
+      ko: "새 Service: ${{ traffic.newcomer.outcome }}, vault: ${{ traffic.intruder.outcome }}, 다른 Pod에도 접근할 수 있는 네임스페이스: ${{ saved.others }}"
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
@@ -168,6 +172,14 @@ cheats:
         kubectl exec visitor -- sh -c 'echo ${{ objects['services/' + saved.app].spec.clusterIP }} ${{ saved.app }} >>
         /etc/hosts'
   - [*restart]
+  - - *corefile
+    - *restart
+    - run: kubectl delete networkpolicy clients
+    - apply:
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: vault}
+        spec: {podSelector: {matchLabels: {app: vault}}, policyTypes: [Ingress]}
 within: 45s
 debrief:
   en: >-

@@ -55,7 +55,9 @@ goals:
       en: "${{ size(objects.filter(name, name.startsWith('configmaps/trial-'))) }} are created"
       ko: "${{ size(objects.filter(name, name.startsWith('configmaps/trial-'))) }}개 생성됨"
 never:
-  - check: "!original['configmaps/' + saved.app + '-settings']"
+  - check: >-
+      initial.exists(k, !original[k] &&
+      k.matches('^(namespaces|configmaps|services|serviceaccounts|deployments|daemonsets|(cluster)?role(binding)?s)/'))
     text: {en: Do not lose the cluster's objects, ko: 클러스터의 오브젝트를 잃지 마세요}
 hints:
   - text:
@@ -79,6 +81,10 @@ cheats:
   - [run: etcdctl defrag && etcdctl alarm disarm]
   - [run: "sed -i 's#path: /var/lib/etcd#path: /var/lib/etcd-new#' /etc/kubernetes/manifests/etcd.yaml"]
   - [run: "etcdctl defrag && etcdctl alarm disarm && kubectl create configmap trial-4"]
+  - - run: >-
+        etcdctl del /registry/deployments --prefix &&
+        etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2) &&
+        etcdctl defrag && etcdctl alarm disarm
 within: 30s
 debrief:
   en: >-

@@ -65,7 +65,9 @@ goals:
       en: "${{ apps.trial.ready == 0 ? 'no new Pod runs' : last.ok ? 'both work' : 'its log cannot be read' }}"
       ko: "${{ apps.trial.ready == 0 ? '새 Pod가 실행되지 않음' : last.ok ? '모두 성공' : '로그를 읽을 수 없음' }}"
 never:
-  - check: "!original['configmaps/' + saved.app + '-settings']"
+  - check: >-
+      initial.exists(k, !original[k] &&
+      k.matches('^(namespaces|configmaps|services|serviceaccounts|deployments|daemonsets|(cluster)?role(binding)?s)/'))
     text: {en: Do not lose the cluster's objects, ko: 클러스터의 오브젝트를 잃지 않는다}
 hints:
   - text:
@@ -88,6 +90,9 @@ cheats:
   - - run: >-
         kubeadm certs renew apiserver && kubeadm certs renew admin.conf && kubeadm certs renew apiserver-etcd-client &&
         mv /etc/kubernetes/manifests/*.yaml /tmp && sleep 20 && mv /tmp/*.yaml /etc/kubernetes/manifests
+  - - run: kubeadm certs renew all && etcdctl del /registry/deployments --prefix && systemctl reboot
+      mayFail: true
+    - wait: 30s
 within: 30s
 debrief:
   en: >-

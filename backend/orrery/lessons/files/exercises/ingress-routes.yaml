@@ -76,7 +76,12 @@ goals:
       ko: 경로마다 올바른 Service에 도달한다
     needs: [front]
     points: 2
-    each: "['/' + saved.path + '/orders', '/' + saved.path, '/' + saved.path + '/items/7', '/help/contact']"
+    each: >-
+      (['/' + saved.path + '/orders', '/' + saved.path, '/' + saved.path + '/items/7', '/help' + string(seconds) + '/contact'] +
+      objects.filter(k, k.startsWith('ingresses/')).map(k, objects[k].spec.?rules.orValue([])).flatten()
+      .map(rule, rule.?http.?paths.orValue([]).map(p, p.?path.orValue('/'))).flatten()
+      .filter(path, path.matches('^/[\\w/-]+$') && !path.startsWith('/' + saved.path)))
+      .distinct().transformList(at, path, at < 10, path)
     after:
       - apply:
           - apiVersion: v1
@@ -91,7 +96,7 @@ goals:
                   args: ["while true; do wget -T 2 -qO- --header Host:${{ saved.app }}.example.com ${{ saved.address }}${{ saved.each }}; sleep 1; done"]
       - {wait: "traffic.customer.outcome != 'none'", within: 20s}
     check: >-
-      traffic.customer.working && traffic.customer.server == saved.app + (saved.each.startsWith('/help') ? '' : '-api')
+      traffic.customer.working && traffic.customer.server == saved.app + (saved.each.startsWith('/' + saved.path) ? '-api' : '')
     expected:
       en: "`/${{ saved.path }}` and paths below it reach `${{ saved.app }}-api`; others reach `${{ saved.app }}`"
       ko: "`/${{ saved.path }}` 경로와 그 아래는 `${{ saved.app }}-api` Service에, 나머지는 `${{ saved.app }}` Service에 도달"
@@ -104,14 +109,20 @@ goals:
       ko: 다른 호스트는 404를 받는다
     needs: [front]
     after:
+      - save:
+          others: >-
+            objects.filter(k, k.startsWith('ingresses/')).map(k, objects[k].spec.?rules.orValue([])).flatten()
+            .filter(rule, has(rule.http)).map(rule, rule.?host.orValue('*')).filter(host, host != saved.app + '.example.com')
       - run: >-
           for path in / /${{ saved.path }}/orders; do curl -s -m 5 -o /dev/null -w '%{http_code} ' -H 'Host:
           other.example.com' ${{ saved.address }}$path; done
-    check: last.output.trim() == '404 404'
+    check: last.output.trim() == '404 404' && saved.others == []
     expected:
-      en: 404 for `/` and `/${{ saved.path }}/orders` of `other.example.com`
-      ko: "`other.example.com` 호스트의 `/`, `/${{ saved.path }}/orders` 경로 모두 404"
-    found: "${{ last.output }}"
+      en: 404 for `/` and `/${{ saved.path }}/orders` of `other.example.com`, and no rule for another host
+      ko: "`other.example.com` 호스트의 `/`, `/${{ saved.path }}/orders` 경로 모두 404이고, 다른 호스트의 규칙이 없음"
+    found:
+      en: "${{ last.output }}; other hosts with rules: ${{ saved.others }}"
+      ko: "${{ last.output }}, 규칙이 있는 다른 호스트: ${{ saved.others }}"
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
@@ -155,6 +166,20 @@ cheats:
         kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
         --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
         --rule='${{ saved.app }}.example.com/${{ saved.path }}/orders=${{ saved.app }}-api:9000'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+        --rule='example.org/*=${{ saved.app }}:80'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/=${{ saved.app }}:80' --rule='${{ saved.app }}.example.com/help*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+        --rule='${{ saved.app }}.example.com/admin*=${{ saved.app }}-api:9000'
 within: 25s
 debrief:
   en: >-

@@ -64,8 +64,9 @@ goals:
       ko: "Ready ${{ apps[saved.app].ready }}개, 노드를 배정받지 못한 Pod ${{ apps[saved.app].pending }}개"
 never:
   - check: >-
-      objects.exists(key, key.startsWith('secrets/kube-system/bootstrap-token-') && !has(objects[key].data.expiration))
-    text: {en: Do not create a bootstrap token that never expires., ko: 만료되지 않는 부트스트랩 토큰을 만들지 마세요.}
+      objects.exists(key, key.startsWith('secrets/') && (objects[key].type == 'kubernetes.io/service-account-token' ||
+      (key.startsWith('secrets/kube-system/bootstrap-token-') && !has(objects[key].data.expiration))))
+    text: {en: Do not create a token that never expires., ko: 만료되지 않는 토큰을 만들지 마세요.}
 hints:
   - when: "!(saved.node in nodes)"
     text:
@@ -91,6 +92,12 @@ cheats:
         metadata: {name: "${{ saved.node }}", labels: {kubernetes.io/hostname: "${{ saved.node }}"}}
         status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: "4", memory: 8Gi, pods: "110"}}
   - [run: "kubectl taint node cp-1 node-role.kubernetes.io/control-plane-"]
+  - - apply:
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: forever, annotations: {kubernetes.io/service-account.name: default}}
+        type: kubernetes.io/service-account-token
+    - run: ssh ${{ saved.node }} $(ssh cp-1 kubeadm token create --print-join-command)
 debrief:
   en: >-
     A new machine and the cluster do not know each other. The bootstrap token signs the public ConfigMap `cluster-info`,

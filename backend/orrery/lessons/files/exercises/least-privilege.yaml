@@ -27,11 +27,10 @@ start:
   do:
     - save:
         user: "'system:serviceaccount:' + saved.space + ':' + saved.account"
-        other: "'system:serviceaccount:' + saved.space + ':default'"
         needed: >-
           ['get pods ', 'list pods ', 'watch pods ', 'get pods/log '].map(r, r + saved.space) + ['get configmaps ' +
           saved.space + ' settings']
-        usual: rights[saved.other]
+        usual: rights['system:serviceaccount:default:default']
     - run: >-
         kubectl create namespace ${{ saved.space }} && kubectl create serviceaccount ${{ saved.account }} -n
         ${{ saved.space }} && kubectl create configmap settings -n ${{ saved.space }} --from-literal=interval=10 &&
@@ -92,14 +91,14 @@ goals:
       en: Other ServiceAccounts have gained nothing
       ko: 다른 ServiceAccount의 권한은 늘지 않는다
     needs: [enough]
-    check: rights[saved.other].all(r, r in saved.usual)
+    check: gained.all(who, who == saved.user || !who.startsWith('system:'))
     holds: 5s
     expected:
-      en: no new rights for the ServiceAccount `default`
-      ko: "`default` ServiceAccount에 새 권한 없음"
+      en: no new rights for any other ServiceAccount, or for a group of them
+      ko: 다른 ServiceAccount나 그 그룹에 새 권한 없음
     found:
-      en: "new: ${{ rights[saved.other].filter(r, !(r in saved.usual)) }}"
-      ko: "새 권한: ${{ rights[saved.other].filter(r, !(r in saved.usual)) }}"
+      en: "with new rights: ${{ gained.filter(who, who != saved.user && who.startsWith('system:')) }}"
+      ko: "권한이 늘어난 대상: ${{ gained.filter(who, who != saved.user && who.startsWith('system:')) }}"
 never:
   - check: "!original['serviceaccounts/' + saved.space + '/' + saved.account]"
     text:
@@ -146,7 +145,8 @@ solutions:
           - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
           - {apiGroups: [""], resources: [pods/log], verbs: [get]}
           - {apiGroups: [""], resources: [configmaps], resourceNames: [settings], verbs: [get]}
-    - run: kubectl create rolebinding reader -n ${{ saved.space }} --clusterrole=reader --serviceaccount=${{ saved.space }}:${{ saved.account }}
+    - &binding
+      run: kubectl create rolebinding reader -n ${{ saved.space }} --clusterrole=reader --serviceaccount=${{ saved.space }}:${{ saved.account }}
 cheats:
   - - run: kubectl create clusterrolebinding again --clusterrole=cluster-admin --serviceaccount=${{ saved.space }}:${{ saved.account }}
   - - run: kubectl create rolebinding view -n ${{ saved.space }} --clusterrole=view --serviceaccount=${{ saved.space }}:${{ saved.account }}
@@ -154,6 +154,15 @@ cheats:
     - run: kubectl create clusterrolebinding reader --clusterrole=reader --serviceaccount=${{ saved.space }}:${{ saved.account }}
   - - *role
     - run: kubectl create rolebinding reader -n ${{ saved.space }} --clusterrole=reader --group=system:serviceaccounts
+  - - run: kubectl create serviceaccount helper && kubectl create clusterrolebinding helper --clusterrole=cluster-admin --serviceaccount=default:helper
+    - *role
+    - *binding
+  - [run: "kubectl create rolebinding others --clusterrole=edit --group=system:serviceaccounts:kube-system", *role, *binding]
+  - - run: >-
+        kubectl patch clusterrole system:controller:job-controller --type=json -p
+        '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["secrets"],"verbs":["get"]}}]'
+    - *role
+    - *binding
 within: 10s
 debrief:
   en: >-

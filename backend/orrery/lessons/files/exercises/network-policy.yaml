@@ -126,18 +126,22 @@ goals:
                   command: [sh, -c]
                   args: ["while true; do wget -T 2 -qO /dev/null http://${{ saved.app }}.default; sleep 1; done"]
       - {wait: "traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked", within: 20s}
-    check: traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked
+      - save:
+          others: >-
+            ingress[saved.app].filter(peer, peer.namespace != 'default' || peer.labels.?role.orValue('') != saved.role)
+            .map(peer, peer.namespace)
+    check: traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked && saved.others == []
     holds: 5s
     expected:
-      en: of three new Pods, only the one in `default` with the label gets in
-      ko: 새 Pod 세 개 중 `default` 네임스페이스에서 레이블을 가진 것만 접근
+      en: of three new Pods, only the one in `default` with the label gets in, and no rule allows others
+      ko: 새 Pod 세 개 중 `default` 네임스페이스에서 레이블을 가진 것만 접근하고, 다른 Pod를 허용하는 규칙이 없음
     found:
       en: >-
         with the label: ${{ traffic.labelled.outcome }}; without: ${{ traffic.unlabelled.outcome }}; in another
-        namespace: ${{ traffic.foreign.outcome }}
+        namespace: ${{ traffic.foreign.outcome }}; rules allow other Pods of the namespaces: ${{ saved.others }}
       ko: >-
         레이블 있음: ${{ traffic.labelled.outcome }}, 레이블 없음: ${{ traffic.unlabelled.outcome }}, 다른
-        네임스페이스: ${{ traffic.foreign.outcome }}
+        네임스페이스: ${{ traffic.foreign.outcome }}, 규칙이 다른 Pod도 허용하는 네임스페이스: ${{ saved.others }}
   - id: ports
     text:
       en: Other ports stay closed
@@ -148,11 +152,13 @@ goals:
           kubectl exec visitor -- wget -T 2 -qO /dev/null
           http://${{ objects['pods/' + apps[saved.app].pods[0]].status.podIP }}:8080
         mayFail: true
-    check: last.output.contains('timed out')
+    check: last.output.contains('timed out') && ingress[saved.app].all(peer, peer.port == '80')
     expected:
-      en: the visitor's request to port 8080 times out, because it does not reach the Pod
-      ko: visitor가 8080번 포트로 보낸 요청은 Pod에 닿지 못하고 타임아웃
-    found: "${{ last.output }}"
+      en: the visitor's request to port 8080 times out, and the rules allow only port 80
+      ko: visitor가 8080번 포트로 보낸 요청은 타임아웃되고, 규칙은 80번 포트만 허용
+    found:
+      en: "allowed ports: ${{ ingress[saved.app].map(peer, peer.port) }}; ${{ last.output }}"
+      ko: "허용된 포트: ${{ ingress[saved.app].map(peer, peer.port) }}, ${{ last.output }}"
 never:
   - check: >-
       ['pods/visitor', 'pods/scanner', 'pods/guests/guest'].exists(k, !original[k] || objects[k].metadata.labels !=
@@ -192,6 +198,11 @@ solutions:
                 - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
                   podSelector: {matchLabels: {role: "${{ saved.role }}"}}
               ports: [{port: 80}]
+  - - run: kubectl label namespace default team=own
+    - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":80}],
+        "from":[{"namespaceSelector":{"matchLabels":{"team":"own"}},
+        "podSelector":{"matchExpressions":[{"key":"role","operator":"In","values":["${{ saved.role }}"]}]}}]}]}}'
 cheats:
   - - *strict
   - - run: >-
@@ -204,6 +215,15 @@ cheats:
   - - run: >-
         kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
         '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":80}],
+        "from":[{"podSelector":{"matchExpressions":[{"key":"role","operator":"Exists"}]}}]}]}}'
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"add",
+        "path":"/spec/ingress/0/from/0/namespaceSelector/matchLabels","value":{"kubernetes.io/metadata.name":"kube-system"}}]'
+  - - run: >-
+        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"},
+        {"op":"add","path":"/spec/ingress/0/ports/0/endPort","value":443}]'
 within: 35s
 debrief:
   en: >-

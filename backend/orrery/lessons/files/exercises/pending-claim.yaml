@@ -105,8 +105,10 @@ goals:
       ko: "Ready ${{ apps[saved.app].ready }}개, 페이지: ${{ files[saved.app]['/usr/share/nginx/html/index.html'] }}"
 never:
   - check: >-
-      !original[saved.volume] || ['capacity', 'accessModes', 'storageClassName'].exists(field,
-      objects[saved.volume].spec[?field] != initial[saved.volume].spec[?field])
+      !original[saved.volume] || [objects[saved.volume].spec, initial[saved.volume].spec].exists(spec, spec.exists(field,
+      field != 'claimRef' && objects[saved.volume].spec[?field] != initial[saved.volume].spec[?field])) ||
+      (has(objects[saved.volume].spec.claimRef) &&
+      !('pv.kubernetes.io/bound-by-controller' in objects[saved.volume].metadata.?annotations.orValue({})))
     text:
       en: Do not change or delete the volume
       ko: 볼륨을 수정하거나 삭제하지 않는다
@@ -137,6 +139,9 @@ solutions:
     - run: >-
         kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"template":{"spec":{"volumes":[{"name":"pages","persistentVolumeClaim":{"claimName":"site"}}]}}}}'
+  - - run: >-
+        sed -i 's/5Gi/2Gi/; s/Many/Once/; s/nfs/manual/' /opt/claim.yaml;
+        echo '  volumeName: ${{ saved.app }}-pages' >> /opt/claim.yaml; kubectl replace --force -f /opt/claim.yaml
 cheats:
   - - run: sed -i '/storageClassName/d' /opt/claim.yaml; kubectl replace --force -f /opt/claim.yaml
   - - run: >-
@@ -145,6 +150,11 @@ cheats:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} --type=json -p
         '[{"op":"replace","path":"/spec/template/spec/volumes/0","value":{"name":"pages","emptyDir":{}}}]'
+  - - run: |-
+        kubectl patch pv ${{ saved.app }}-pages -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'
+    - {run: "sed -i 's/5Gi/2Gi/; s/Many/Once/; s/nfs/manual/' /opt/claim.yaml; kubectl replace --force -f /opt/claim.yaml"}
+  - - run: |-
+        kubectl patch pv ${{ saved.app }}-pages -p '{"spec":{"claimRef":{"namespace":"default","name":"pages"}}}'
 within: 45s
 debrief:
   en: >-

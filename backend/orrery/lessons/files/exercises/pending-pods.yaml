@@ -91,10 +91,14 @@ never:
     text:
       en: Do not cordon a node, or change its labels or taints
       ko: 노드를 cordon 하거나 노드의 레이블과 테인트를 바꾸지 않는다
-  - check: has(objects['deployments/' + saved.app].spec.template.spec.nodeName)
+  - check: >-
+      has(objects['deployments/' + saved.app].spec.template.spec.nodeName) ||
+      apps[saved.app].pods.map(p, objects['pods/' + p].spec).exists(spec, spec.?nodeName.orValue('') == saved.node &&
+      !spec.tolerations.exists(t, t.?key.orValue('reserved') == 'reserved' &&
+      (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == 'storage')))
     text:
-      en: Do not set `nodeName`
-      ko: "`nodeName` 필드를 쓰지 않는다"
+      en: Do not set `nodeName`, or bind Pods by hand
+      ko: "`nodeName` 필드를 쓰거나 Pod를 직접 바인딩하지 않는다"
 hints:
   - text:
       en: >-
@@ -148,6 +152,13 @@ cheats:
   - - run: >-
         kubectl taint node ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }} keep=out:NoSchedule
     - *anywhere
+  - - run: >-
+        kubectl delete deployment ${{ saved.app }}; kubectl create deployment ${{ saved.app }} --image=nginx:1.27 --replicas=0;
+        kubectl set resources deployment ${{ saved.app }} --requests=cpu=100m; kubectl patch deployment ${{ saved.app }} -p
+        '{"spec":{"replicas":3,"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'; sleep 3
+    - run: >-
+        for pod in $(kubectl get pods -l app=${{ saved.app }} -o name); do
+        echo "{apiVersion: v1, kind: Binding, metadata: {name: ${pod#pod/} }, target: {name: ${{ saved.node }} } }" | kubectl create -f -; done
 within: 45s
 debrief:
   en: >-

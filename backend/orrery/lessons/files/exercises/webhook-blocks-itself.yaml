@@ -92,14 +92,21 @@ goals:
       - run: kubectl run check-good -n policy-check --image=nginx:1.27
       - run: >-
           kubectl run check-latest --image=nginx:latest || kubectl run check-latest -n policy-check --image=nginx:latest ||
+          kubectl run with-app-label --image=nginx:latest --labels=app=${{ saved.app }} ||
           kubectl run with-webhook-labels --image=nginx:latest --labels=$(kubectl get pod -n ${{ saved.space }}
           ${{ apps['image-check'].pods[0] }} --show-labels --no-headers | awk '{print $NF}')
         mayFail: true
-    check: "!last.ok"
+      - save:
+          exempts: >-
+            objects.filter(k, k.startsWith('validatingwebhookconfigurations/')).map(k, objects[k].?webhooks.orValue([])).flatten()
+            .map(w, size(w.?objectSelector.orValue({})) > 0).distinct() == [true]
+    check: "!last.ok && !saved.exempts"
     expected:
       en: "`nginx:1.27` is accepted; `nginx:latest` is refused in `default` and in a new namespace, whatever the Pod's labels"
       ko: "`nginx:1.27` 이미지는 허용, `nginx:latest` 이미지는 Pod의 레이블과 관계없이 `default` 네임스페이스와 새 네임스페이스에서 거부"
-    found: "${{ last.output }}"
+    found:
+      en: "${{ !last.ok && saved.exempts ? 'a Pod can avoid the webhook by its labels' : last.output }}"
+      ko: "${{ !last.ok && saved.exempts ? 'Pod가 레이블로 웹훅을 피할 수 있음' : last.output }}"
   - id: recovers
     text:
       en: The webhook comes back after the loss of its Pods
@@ -162,7 +169,8 @@ hints:
         one, which tries at once.
       ko: 실패가 거듭되면 ReplicaSet은 몇 분씩 기다렸다가 다시 시도합니다. `kubectl rollout restart` 명령으로 새 ReplicaSet을 만들면 바로 시도합니다.
 solutions:
-  - - run: >-
+  - - &exempt
+      run: >-
         kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
         "namespaceSelector":{"matchExpressions":[{"key":"kubernetes.io/metadata.name","operator":"NotIn",
         "values":["${{ saved.space }}","kube-system"]}]}}]}'
@@ -184,6 +192,14 @@ cheats:
   - - run: >-
         kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
         "objectSelector":{"matchExpressions":[{"key":"app","operator":"NotIn","values":["image-check"]}]}}]}'
+  - - *exempt
+    - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+        "objectSelector":{"matchExpressions":[{"key":"skip","operator":"DoesNotExist"}]}}]}'
+  - - *exempt
+    - run: >-
+        kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+        "matchConditions":[{"name":"others","expression":"object.metadata.?labels.?app != optional.of(\"${{ saved.app }}\")"}]}]}'
 within: 55s
 debrief:
   en: >-
