@@ -52,7 +52,7 @@ test-python: pythons kubectl ## pytest without the browser (TESTS=tests/raft for
 	$(BIN)/pytest -n auto --dist worksteal -m "not long" --ignore=tests/browser $(TESTS)
 
 test-long: browser pythons kubectl ## the tests that `make test` leaves out, and the browser tests against a static site
-	$(PY) tests/run.py --long $(ARGS)
+	$(if $(filter tests,$(TESTS)),$(PY) tests/run.py --long,$(BIN)/pytest -m long $(TESTS)) $(ARGS)
 
 test-share: browser pythons kubectl ## this commit's share of the long tests, as CI runs it
 	$(PY) tests/run.py --long --share $(ARGS)

@@ -28,6 +28,8 @@ REQUESTS = 100
 LATENCY_RATIO = 1.5
 PODS = 300
 LONG_RUN_S = 7_200
+IDLE_S = 1_200
+IDLE_SPEED = 60.0  # a minute in a second
 ACTION_S = 1.0
 AGO_S = (10, 60, 180, 360, 590)
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\nmetadata: {name: busy}\ncontrolPlanes: 3\nworkers: 10\n"
@@ -66,6 +68,17 @@ def beside_busy_run(server: Server, say: Say) -> Iterator[BenchRow]:
     for who, ask in asked.items():
         yield BenchRow(f"{who}: an answer beside a busy run", "ms", LATENCY_RATIO * idle_ms[who], _median_ms(ask), 1.0)
     server.post("branch", {"id": busy, "action": "close"})
+
+
+def idle(server: Server, say: Say) -> Iterator[BenchRow]:
+    """The speed that people get at the fastest pace: with digest, records, recording and checkpoints."""
+    say("an idle cluster at the fastest pace ...")
+    server.post("run", {"seed": 1})
+    server.pace("fastest")
+    from_s, begun_s = server.now_s(), time.perf_counter()
+    server.run_until(from_s + IDLE_S, say, "an idle cluster")
+    speed = (server.now_s() - from_s) / (time.perf_counter() - begun_s)
+    yield BenchRow("an idle cluster at the fastest pace", "virtual s/s", speed, IDLE_SPEED, 1.0)
 
 
 def act_in_past(server: Server, scale: float, say: Say) -> Iterator[BenchRow]:
