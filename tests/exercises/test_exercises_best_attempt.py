@@ -175,3 +175,18 @@ def test_a_hand_in_without_room_for_all_attempts_has_the_best(tmp_path, monkeypa
 
     monkeypatch.setattr("orrery.classroom.students.kept.MOST_OF_ONE", 1)
     asyncio.run(work())
+
+
+def test_a_release_that_replays_an_attempt_differently_keeps_its_points(tmp_path, monkeypatch):
+    async def work():
+        async with a_class(tmp_path) as today:
+            await today.scale(KEY, 2)
+        monkeypatch.setattr("orrery.classroom.students.kept.release", lambda: "9.0")
+        async with a_class(tmp_path) as later:
+            branch = await later.desk.open(KEY, anywhere)
+            branch.attempt = played()[0][1]
+            branch.on_attempt()
+            assert later.card() == ("passed", 3)
+            assert (await later.desk.hand_in("ann", "ann", "")).attempts[0].met == ("one", "two")
+
+    asyncio.run(work())

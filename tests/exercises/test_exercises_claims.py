@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from desk_lab import a_class, played, until
+from other_release import without_references
 
 from orrery.exercises.hand_in import LONGEST_NS
 
@@ -151,5 +152,17 @@ def test_what_an_earlier_release_has_not_confirmed_is_checked(tmp_path, replicas
         path.write_text(json.dumps({"progress": known["progress"], "opened_s": known["opened_s"], "check": check}))
         async with a_class(tmp_path) as later:
             assert (later.row().check, later.row().is_passed) == (now, not now)
+
+    asyncio.run(work())
+
+
+def test_a_name_from_another_release_that_the_replay_cannot_follow_refutes_nothing(tmp_path):
+    async def work():
+        handed, progress = played()[1]
+        opened, line, *_ = without_references(handed).inputs
+        named = line.model_copy(update={"payload": line.payload | {"text": "kubectl delete pod old-7d9f8b6c5d-4ctwx"}})
+        async with a_class(tmp_path) as room:
+            await room.report(handed.model_copy(update={"inputs": (opened, named)}), progress)
+            assert (await room.checked()).check == "unchecked"
 
     asyncio.run(work())

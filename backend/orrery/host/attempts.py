@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from time import process_time
 from typing import Any
 
+from orrery.exercises.doubts import ReplayDoubts
 from orrery.exercises.hand_in import HandedAttempt, resume
 from orrery.exercises.performing import ActionFailed
 from orrery.exercises.progress import TakenHelp, progress_of
@@ -27,6 +28,7 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
     attempt's progress. Raises ActionFailed."""
     exercise, end_s = Exercise.model_validate_json(asked["exercise"]), process_time() + LONGEST_PREPARATION_S
     handed = HandedAttempt.model_validate_json(asked["handed"]) if asked["handed"] else None
+    doubts = ReplayDoubts(run) if handed is not None else None
     for _ in run.prepare(exercise) if handed is None else resume(run, exercise, handed):
         begin_step()
         if process_time() > end_s:
@@ -34,7 +36,11 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
     carry_over(run, asked["help"])
     run.pace.focus = None
     run.store.drain()
-    return [document_of(run.kernel, run.config).model_dump_json(), progress_of(run.begun_attempt()).model_dump_json()]
+    progress = progress_of(run.begun_attempt())
+    if doubts is not None and not run.references.has_same_names and (doubts.lost_word() or doubts.ambiguous_words()):
+        unmet = tuple(goal.id for goal in exercise.goals if goal.id not in progress.met)
+        progress = progress.model_copy(update={"unchecked": unmet})
+    return [document_of(run.kernel, run.config).model_dump_json(), progress.model_dump_json()]
 
 
 def carry_over(run: LiveRun, text: str) -> None:

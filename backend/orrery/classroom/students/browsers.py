@@ -67,7 +67,7 @@ class BrowserAttempts:
                 replaced.append((handed, claimed))
             for inputs, claim in replaced:
                 result = AttemptResult(is_resumed=attempt.label.is_resumed).with_claim(_within(exercise, claim))
-                await attempt.earlier.keep(result, inputs)
+                attempt.earlier.keep(result, inputs)
             if attempt.label.holder != asked.holder:
                 raise Refusal(409, ELSEWHERE, "holder")
 

@@ -92,7 +92,7 @@ class ClaimChecker:
             self._fail(attempt, result, f"its replay takes more than {LONG_S:g} seconds", repeats=False)
         elif found.unchecked and not found.includes(claim):
             result.confirmed = found
-            self._fail(attempt, result, f"the goal {found.unchecked[0]} has no result", repeats=not tries.failures)
+            self._fail(attempt, result, f"the goal {found.unchecked[0]} is uncertain", repeats=not tries.failures)
         else:
             result.confirmed, result.check = found, "" if found.includes(claim) else "differs"
 

@@ -30,6 +30,7 @@ from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.records.base import Model
 from orrery.records.student_work import ReplayCheck
+from orrery.run.release import release
 
 PROGRESS, HANDED = "progress.json", "handed.json"
 KEPT_S = 30 * 24 * 3600.0  # after its last use, for a member of a class, whose cookie lasts as long
@@ -114,7 +115,16 @@ class KeptAttempt:
         except (FileNotFoundError, ValueError):
             log.warning("%s cannot be read, so this attempt at an exercise no longer counts.", self.folder.path)
         else:
-            await self.earlier.keep(result, handed)
+            self.earlier.keep(result, handed)
+
+    def keep_result_of_other_release(self) -> None:
+        """Before it is replayed: this release may simulate it differently."""
+        try:
+            has_points = self.progress.points and self.earlier.wants(self.result)
+            if has_points and self.folder.header().run.version != release():
+                self.earlier.keep(self.result, self.handed())
+        except (OSError, ValueError) as error:
+            log.warning("The points in %s cannot be saved before it is replayed: %s.", self.folder.path, error)
 
     @staticmethod
     def write_inputs(folder: RunFolder, handed: HandedAttempt) -> None:

@@ -4,7 +4,6 @@
     earlier-DIGEST.json  the inputs of one of them
 """
 
-import asyncio
 import hashlib
 import logging
 from collections.abc import Callable, Iterable, Iterator
@@ -88,14 +87,14 @@ class EarlierResults:
     def wants(self, result: AttemptResult) -> bool:
         return result in _worth_keeping([*self._results, result])
 
-    async def keep(self, result: AttemptResult, handed: HandedAttempt) -> None:
+    def keep(self, result: AttemptResult, handed: HandedAttempt) -> None:
         """Keeps it if it may count, and deletes those that no longer can. Raises OSError."""
         text = handed.model_dump_json().encode()
         result = replace(result, file=f"earlier-{hashlib.sha256(text).hexdigest()[:16]}.json")
         is_known = bool(result.check) and any(each.file == result.file for each in self._results)
         if is_known or not self.wants(result):
             return
-        await asyncio.to_thread(write_twice, self._folder / result.file, text)
+        write_twice(self._folder / result.file, text)
         known = [*self._results, result]
         self._write(_worth_keeping(known))
         for name in {each.file for each in known} - {each.file for each in self._results}:

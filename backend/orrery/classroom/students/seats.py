@@ -69,6 +69,8 @@ class Seats:
                 attempt.note(branch.attempt)
                 branch.help = branch.attempt.help
 
+        if branch.attempt is None:
+            attempt.keep_result_of_other_release()
         attempt.branch, self._used_s[attempt] = branch, time.monotonic()
         branch.is_of_exercise = branch.is_private = branch.is_used = True
         branch.help, branch.ends_s, branch.on_attempt = attempt.progress.help, ends_s, note

@@ -123,7 +123,7 @@ def _check_is_known(files: Sequence["GradedFile"], *, has_names: bool) -> None:
 def _check_target(option: str, path: Path | None, others: Sequence[str | Path | None]) -> None:
     if path is not None and not path.parent.is_dir():
         raise click.ClickException(f"{option} {path}: its folder does not exist.")
-    if path is not None and any(Path(each).absolute() == path.absolute() for each in filter(None, others)):
+    if path is not None and any(Path(each).absolute() == path.absolute() for each in others if each):
         raise click.ClickException(f"{option} {path}: the command already uses this file; choose another name.")
 
 
