@@ -45,8 +45,8 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         desk.get_by_test_id("exam-toggle").first.click()
         phone.get_by_test_id("exam-begin").click()
         expect(desk.get_by_test_id("exam-count")).to_have_text("1 started · 1 still working")
-        for summary in ("exam-count", "class-count"):
-            desk.get_by_test_id(summary).click()
+        desk.get_by_test_id("exam-count").click()
+        expect(desk.get_by_test_id("class-list")).to_contain_text(code)
         assert Stage(desk, server, False).violations() == []
         desk.get_by_test_id("exam-toggle").first.click()
         desk.get_by_test_id("class-yes").click()

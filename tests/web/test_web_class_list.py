@@ -34,6 +34,7 @@ def test_a_list_is_read_however_it_was_saved(encoding):
 
 @pytest.mark.parametrize(("text", "students"), [
     ("0071\n0072\n", [("0071", ""), ("0072", "")]),
+    ("id,name,department\n0071,,Physics\n", [("0071", "")]),
     ("학번\n0071\n", [("0071", "")]),
     ("name\nHana\nBo\n", [("Hana", "Hana"), ("Bo", "Bo")]),
     ('0071;"Kim, Hana"\n0072;O\'Neil, Bo\n', [("0071", "Kim, Hana"), ("0072", "O'Neil, Bo")]),

@@ -9,6 +9,7 @@ from typing import Any
 
 import httpx
 import pytest
+from full_disk import full_disk
 
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.branch_starter import BranchStarter
@@ -68,6 +69,20 @@ async def join(manager: RunManager, client: httpx.AsyncClient) -> Any:
     assert branch.making is not None
     await branch.making
     return branch
+
+
+def test_a_branch_that_was_given_away_on_a_full_disk_has_its_owner_when_there_is_room(
+    in_class: Callable[[Visit], None],
+) -> None:
+    async def visit(manager: RunManager, browser: Browser) -> None:
+        branch = await join(manager, await browser("10.0.0.1"))
+        with full_disk():
+            branch.owner = "somebody"
+            manager.announce()
+        manager.save_again()
+        assert "somebody" in (manager.branches[MAIN].folder.path / "server.json").read_text()
+
+    in_class(visit)
 
 
 def test_leaving_closes_a_persons_branches(in_class: Callable[[Visit], None]) -> None:

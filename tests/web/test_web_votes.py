@@ -36,7 +36,14 @@ def test_a_class_votes_and_its_data_folder_has_the_votes(tmp_path):
         presenter, first, second = Member(server, presents=True), Member(server), Member(server)
         presenter.send("start", id=presenter.http.get("/api/lessons").json()["lessons"][0]["id"])
         assert presenter.arrive(0)["question"]["phase"] == "voting"
-        assert all(each.is_success for each in (first.vote(0), first.vote(1), second.vote(1)))
+        assert first.vote(0).is_success and first.vote(1).is_success
+        kept = tmp_path / f"data/orrery/classes/{server.port}/lessons.json"
+        kept.with_suffix(".json.partial").mkdir()  # the file cannot be written now
+        assert second.vote(1).is_success and presenter.lesson["problem"]
+        kept.with_suffix(".json.partial").rmdir()
+        until(lambda: not presenter.lesson["problem"])
+        [ballot] = json.loads(kept.read_text())["teaching"]["ballots"].values()
+        assert [*ballot["rounds"][0]["votes"].values()] == [1, 1]
         with connect(f"ws://127.0.0.1:{server.port}/ws", proxy=None, max_size=None, max_queue=None) as page:
             page.send(json.dumps({"type": "hello", "branch": "main"}))
             assert until(lambda: presenter.lesson["desk"]["pages"]) == 1
@@ -45,7 +52,7 @@ def test_a_class_votes_and_its_data_folder_has_the_votes(tmp_path):
         assert ",A,'1/2,,0," in presenter.http.get("/api/lesson/votes.csv").text
     finally:
         server.close()
-    assert "How many?" in (tmp_path / f"data/orrery/classes/{server.port}/lessons.json").read_text()
+    assert "How many?" in kept.read_text()
     assert not list((tmp_path / "state").glob("*.json"))
 
 

@@ -32,7 +32,7 @@ class ClassFolder:
         if state is not None:
             for name, target in (("class", self.people), ("lessons", self.lessons)):
                 _move(state / f"{name}-{port}.json", target, say)
-        if not _written_s(self._path):
+        if [each.name for each in self._path.iterdir()] == ["lock"]:
             self._continue_last(is_class, say)
 
     def close(self) -> None:
@@ -45,9 +45,10 @@ class ClassFolder:
             if _written_s(path) and (is_class or not (path / PEOPLE).exists())
         ]
         for path in sorted(others, key=lambda each: ((each / PEOPLE).exists(), _written_s(each)), reverse=True):
-            if (lock := lock_folder(path)) is not None:
-                for left in self._path.iterdir():
-                    left.replace(path / left.name) if left.name != "lock" else left.unlink()
+            with suppress(FileNotFoundError):  # another server has taken it meanwhile
+                if (lock := lock_folder(path)) is None:
+                    continue
+                (self._path / "lock").unlink()
                 path.replace(self._path)
                 os.close(self._lock)
                 self._lock = lock

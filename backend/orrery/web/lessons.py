@@ -92,7 +92,7 @@ class _Teller:
         self._viewers = viewers
         self._later: asyncio.TimerHandle | None = None
         viewers.lesson_for = self._text
-        viewers.on_pages = lambda: conductor.teaching and self.changed(False)
+        viewers.on_pages = lambda: self.changed(False) if conductor.teaching is not None else None
 
     def changed(self, is_for_all: bool) -> None:
         if is_for_all:

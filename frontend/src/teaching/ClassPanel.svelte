@@ -34,6 +34,7 @@
     picker.value = '';
     if (text === undefined) say(t('class.unreadable'));
     else await change(api.loadClassList(text), say);
+    showsCodes ||= !wrong; // so that the lecturer sees whether the right columns were read
   }
 
   const working = (exam: ExamRoster) => exam.rows.filter(({ left_s }) => left_s > 0).length;
@@ -94,7 +95,7 @@
           <tbody>
             {#each showsCodes ? students : [] as { student_id, name, code, has_entered } (student_id)}
               <tr>
-                <td>{student_id}</td>
+                <td class="nowrap">{student_id}</td>
                 <td>{name}{#if has_entered}{' '}<span class="text-ok nowrap">{t('class.entered')}</span>{/if}</td>
                 <td>
                   <span class="aligned wrapping gap-8">

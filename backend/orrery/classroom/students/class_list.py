@@ -129,7 +129,7 @@ def _named_columns(header: _Row, rows: Sequence[_Row]) -> _Columns | None:
         ids = _id_columns(rows, besides=names) or names
     if len(ids) > 1:
         raise _needs_header()
-    return _Columns(ids[0], names or _name_beside(ids[0], rows))
+    return _Columns(ids[0], tuple(at for at in names if any(row.at(at) for row in rows)))
 
 
 def _found_columns(rows: Sequence[_Row]) -> _Columns:
