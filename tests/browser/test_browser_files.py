@@ -1,0 +1,19 @@
+"""Files that people drop on the page, as their programs have saved them."""
+
+import pytest
+from browser_stage import Stage
+
+TITLE = "똠얌꿍 가게"  # its first syllable is in CP949, but not in EUC-KR
+LESSON = f"format: lesson/1\r\ntitle: {TITLE}\r\nparts: [{{title: 시작, minutes: 1, steps: [say: 안녕하세요]}}]\r\n"
+
+
+@pytest.mark.site_sample
+def test_a_lesson_in_cp949_can_be_dropped(stage: Stage) -> None:
+    stage.open()
+    data = stage.page.evaluate_handle("""bytes => {
+        const data = new DataTransfer();
+        data.items.add(new File([new Uint8Array(bytes)], 'lesson.yaml'));
+        return data;
+    }""", list(LESSON.encode("cp949")))
+    stage.page.locator("body").dispatch_event("drop", {"dataTransfer": data})
+    stage.expect(lambda: TITLE in stage.page.locator("body").inner_text(), "the lesson is listed by its title")
