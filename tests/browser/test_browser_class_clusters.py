@@ -1,11 +1,15 @@
 """A class whose clusters run in the students' browsers."""
 
+import json
+
 import classroom
 import pytest
 from browser_stage import Stage
 from classroom import Member
 
 from orrery.cli.commands.serve import _worker_files
+from orrery.exercises.hand_in import LONGEST_NS
+from orrery.exercises.library import built_in_exercise
 
 pytestmark = pytest.mark.long
 START_S = 180
@@ -90,3 +94,19 @@ def test_the_server_steps_in_for_a_browser_that_cannot_load_python(chromium, ser
     student.part("exercise-run-this-pod").click()
     student.part("task").wait_for()
     assert row_of(presenter)["branch"] and not row_of(presenter)["is_in_browser"]
+
+
+def test_the_presenter_sees_a_reported_goal_as_not_checked(chromium, server, presenter):
+    attempt = {"exercise": "bad-rollout", "seed": 1, "epoch_s": 1, "inputs": [], "until_steps": 0}
+    progress = {"met": [goal.id for goal in built_in_exercise("bad-rollout").goals], "passed_at": [1, 1, 1]}
+    report = {"attempt": json.dumps(attempt | {"until_ns": LONGEST_NS}), "progress": json.dumps(progress)}
+    told = Member(server).http.post("/api/browser/report", json={"holder": "laptop", "takes": True, "report": report})
+    told.raise_for_status()
+    context, cookies = chromium.new_context(), presenter.http.cookies.items()
+    context.add_cookies([{"name": name, "value": value, "url": server.address} for name, value in cookies])
+    desk = Stage(context.new_page(), server, False)
+    desk.page.goto(f"{server.address}/?lang=en#/presenter")
+    desk.part("roster").get_by_role("combobox").select_option("bad-rollout")
+    desk.expect(lambda: desk.shown("roster-check") == "not checked yet" and "0 solved" in desk.shown("class-progress"))
+    desk.expect(lambda: "1 more not checked" in desk.shown("class-progress") and "?" in desk.shown("roster-row"))
+    assert desk.errors == []
