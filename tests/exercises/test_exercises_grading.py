@@ -68,7 +68,7 @@ def test_an_exam_counts_only_its_own_hand_ins(tmp_path, monkeypatch, capsys):
     whole = handed_attempt(run)
     last = max(each.time_ns for each in whole.inputs if not each.kind.startswith("exercise"))
     inputs = tuple(each for each in whole.inputs if each.time_ns <= last)
-    late = whole.model_copy(update={"inputs": inputs, "until_ns": last})
+    late = whole.model_copy(update={"inputs": inputs, "until_ns": last, "met": ()})
     fields = {
         "own": {"exam": "Quiz", "sitting": 1}, "practice": {}, "other": {"exam": "Mock", "sitting": 2},
         "late": {"exam": "Quiz", "attempts": (late,), "runs_on_s": 60}, "cut": {"exam": "Quiz", "attempts": (late,)},
