@@ -155,7 +155,6 @@ def run(seed: int, *, load_s: int = LOAD_S, faults_s: int = LOAD_S) -> Verdict:
     return Verdict(counter.acknowledged, counter.attempted, count, written, follower.versions, follower.relists)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", one_of(range(3)))
 def test_during_random_faults_no_write_is_lost_and_no_watch_misses_an_event(seed: int) -> None:
     verdict = run(seed)

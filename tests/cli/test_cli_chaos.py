@@ -44,7 +44,6 @@ def test_a_failure_is_minimized_and_gives_exit_code_1(
     assert "orrery chaos --profile raft --members 3 --first 2 --seeds 1" in text
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("profile", "bug", "seed", "claim"),
     [

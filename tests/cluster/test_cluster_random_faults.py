@@ -109,7 +109,6 @@ class RandomLoad:
             pass  # expected during faults
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", one_of([1, 2, 3]))
 def test_after_random_faults_workers_match_the_api_server(seed: int) -> None:
     lab = ClusterLab(seed=seed)

@@ -109,7 +109,6 @@ class FaultyRollout:
             pass  # expected during faults
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("seed", one_of([1, 2, 3]))
 def test_after_random_faults_the_deployment_matches_its_last_spec(seed: int) -> None:
     rollout = FaultyRollout(seed)

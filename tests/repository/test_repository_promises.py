@@ -87,12 +87,12 @@ def test_a_promised_test_cannot_be_long(run_tests):
     name, _, function = min(PROMISED).partition("::")
     text = f"@pytest.mark.long\ndef {function}(): pass"
     result = run_tests(text, "-m", "not long", "--import-mode=importlib", name=name)
-    assert result.ret == pytest.ExitCode.USAGE_ERROR and "cannot be long" in result.stderr.str()
+    assert result.ret == pytest.ExitCode.INTERRUPTED and "cannot be long" in result.stdout.str()
 
 
 def test_a_mark_on_the_whole_test_cannot_cancel_its_sample(run_tests):
     result = run_tests("@pytest.mark.long\n@pytest.mark.parametrize('a', one_in(2, 'xy'))\ndef test_a(a): pass")
-    assert result.ret == pytest.ExitCode.USAGE_ERROR and "cancels its sample" in result.stderr.str()
+    assert result.ret == pytest.ExitCode.INTERRUPTED and "cancels its sample" in result.stdout.str()
 
 
 def test_every_test_is_in_the_share_of_one_turn(run_tests, set_turn):

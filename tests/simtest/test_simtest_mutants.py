@@ -3,22 +3,17 @@
 from __future__ import annotations
 
 import pytest
+from samples import one_in
 
 from orrery.simtest.control import control
 from orrery.simtest.mutants import MUTANTS, hunt
 
 QUICK = ("raft", "etcd", "scheduler", "api")
-SAMPLE = ("pod-addresses-given-twice", "replica-sets-take-pods-of-others", "volumes-attached-to-two-nodes",
-          "volumes-mounted-before-they-are-attached", "taints-stay-on-ready-nodes")
+OF_ONE_COMPONENT = [name for name, mutant in MUTANTS.items() if mutant.profile in QUICK]
+OF_A_CLUSTER = [name for name in MUTANTS if name not in OF_ONE_COMPONENT]
 
 
-def marked(name: str) -> object:
-    """A name for `parametrize`; bugs that need a whole cluster are `long`, except for a sample."""
-    is_quick = MUTANTS[name].profile in QUICK or name in SAMPLE
-    return name if is_quick else pytest.param(name, marks=pytest.mark.long)
-
-
-@pytest.mark.parametrize("name", map(marked, MUTANTS))
+@pytest.mark.parametrize("name", [*OF_ONE_COMPONENT, *one_in(4, OF_A_CLUSTER)])
 def test_each_planted_bug_is_found(name: str) -> None:
     found = hunt(MUTANTS[name])
     assert found.broken is not None, f"{name} was not found: {MUTANTS[name].sentence}"

@@ -42,7 +42,6 @@ def check(recovery: RecoveryTrial, *faults: Fault, only_one: bool = False) -> No
     apart(work)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("fault", one_of(SINGLE), ids="-".join)
 def test_the_cluster_recovers_after_a_fault_of_one_process(recovery: RecoveryTrial, fault: Fault) -> None:
     check(recovery, fault, only_one=True)
@@ -65,7 +64,6 @@ def with_add_ons() -> AddOnTrial:
     return AddOnTrial()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("faults", one_of(dict.fromkeys(WITH_ADD_ONS)),
                          ids=lambda faults: "+".join(map("-".join, faults)))
 def test_a_cloud_and_add_ons_recover_too(with_add_ons: AddOnTrial, faults: tuple[Fault, ...]) -> None:

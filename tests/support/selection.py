@@ -3,8 +3,9 @@ failure."""
 
 import shlex
 import tomllib
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 from programs import program
@@ -34,11 +35,18 @@ def mistake_in_marks(item: pytest.Item) -> str:
     return ""
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, Any, Any]:
+    made = yield
+    items = [each for each in made if isinstance(each, pytest.Item)] if isinstance(made, list) else []
+    if mistake := next(filter(None, map(mistake_in_marks, items)), ""):
+        raise collector.CollectError(mistake)
+    return made
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Before `-m` leaves tests out, so that a test's share does not depend on this turn's samples."""
-    for mistake in filter(None, map(mistake_in_marks, items)):
-        raise pytest.UsageError(mistake)
     if config.getoption("--share"):
         shares = shares_of(item.nodeid for item in items)
         items[:] = [item for item, share in zip(items, shares, strict=True) if share == turn() % SHARES]

@@ -18,7 +18,7 @@ MOST_WORDS = 200  # of one input
 MOST_KEPT = 2_000  # of followed references, guesses and lost words
 
 
-class Reference(Model):
+class ValueReference(Model):
     """A field of an object; see `GeneratedObject`."""
 
     model_config = ConfigDict(extra="ignore")
@@ -35,7 +35,7 @@ class InputReferences(Model):
 
     model_config = ConfigDict(extra="ignore")
 
-    words: dict[str, Reference] = {}
+    words: dict[str, ValueReference] = {}
     opened: str | None = None
 
 
@@ -74,8 +74,8 @@ class References:
             return None
         found = [(word, *known) for word in words if (known := self._index.find(word))][:MOST_WORDS]
         references = {
-            word: Reference(field=name, family=known.family, numbers=known.numbers, node=known.node, state=known.state)
-            for word, known, name in found
+            word: ValueReference(field=name, family=of.family, numbers=of.numbers, node=of.node, state=of.state)
+            for word, of, name in found
         }
         return InputReferences(words=references, opened=opened).model_dump(mode="json", exclude_defaults=True)
 
@@ -96,7 +96,7 @@ class References:
         text = self._terminal.edited_text(payload["session"]) if kind == "terminal-save" else ""
         return text if edited_text.is_from_the_server(text) else None
 
-    def _follow(self, word: str, reference: Reference) -> str:
+    def _follow(self, word: str, reference: ValueReference) -> str:
         key, here = (reference.family, reference.numbers), self._index.find(word)
         known = self._followed.get(key)
         if here is not None and (here[0].family, here[0].numbers) == key and known in (None, here[0]):
@@ -110,7 +110,7 @@ class References:
             self._followed[key] = known
         return value[: len(word)] if reference.field.startswith("container/") else value
 
-    def _closest(self, reference: Reference) -> GeneratedObject | None:
+    def _closest(self, reference: ValueReference) -> GeneratedObject | None:
         """A person chooses a Pod by its state and its node rather than by its age."""
         taken = [*self._followed.values()]
         return max(
