@@ -9,6 +9,7 @@ An update keeps the folder of the version before it, for pages that are still op
 """
 
 import hashlib
+import os
 import re
 import shutil
 from pathlib import Path
@@ -20,7 +21,7 @@ from orrery.in_browser.settings import SiteSettings
 from orrery.site.licences import OF_THE_PAGE, licences
 from orrery.site.opening import opening
 from orrery.site.packs import Files
-from orrery.site.parts import Say, SiteError, site_parts
+from orrery.site.parts import Say, SiteError, check_programs, site_parts
 from orrery.site.worker_files import worker_files
 from orrery.web.page import TEMPLATES, bundle, static_folder
 
@@ -32,6 +33,7 @@ OWN_TEMPLATES = Path(__file__).parent / "templates"
 def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
     """Returns the site's size in bytes. Raises SiteError, BootFailure and OSError."""
     earlier = _earlier_version(folder)
+    check_programs()
     static = static_folder()
     page = bundle(static)
     if page is None or not (static / OF_THE_PAGE).exists():
@@ -57,9 +59,11 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
 
 
 def _earlier_version(folder: Path) -> str:
-    """ "" if there is none. Raises SiteError if the folder has another site."""
+    """ "" if there is none. Raises SiteError if the folder has another site, or cannot be written."""
     if not (above := next(path for path in (folder, *folder.absolute().parents) if path.exists())).is_dir():
         raise SiteError(f"{above} is a file: choose another folder")
+    if not os.access(above, os.W_OK):
+        raise SiteError(f"{above} cannot be written: choose another folder")
     if not (folder / INDEX).exists():
         return ""
     found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))

@@ -16,6 +16,9 @@ LOCKS = Path(__file__).parent / "locks"
 # as the Pyodide in the lock file wants them
 WHEELS = ("--python-version=3.14", "--implementation=cp", "--abi=cp314", "--platform=pyemscripten_2026_0_wasm32")
 FIRST_BUILD = "the first build needs the network"
+NEEDS_NODE = "building a site needs Node 22.15 or later and npm, which come with pip install '.[site]'"
+# Node 23 got Zstandard later than Node 22, so the version alone does not tell.
+ASK_NODE = "process.version + ' ' + typeof require('zlib').zstdCompress"
 
 Say = Callable[[str], object]
 
@@ -32,10 +35,23 @@ class SiteParts(NamedTuple):
     wheels: Path
 
 
+def check_programs() -> None:
+    """Raises SiteError if a program that the build needs is missing or too old. It takes no noticeable time."""
+    program = _node_and_npm()[0]
+    try:
+        version, _, compress = _output([program, "-p", ASK_NODE], "").strip().partition(" ")
+    except (SiteError, OSError):
+        raise SiteError(f"{program} does not start: {NEEDS_NODE}") from None
+    if compress != "function":
+        raise SiteError(f"Node {version} at {program} is too old: {NEEDS_NODE}")
+    if not _cache().is_dir() and find_spec("pip") is None:
+        raise SiteError("the first build needs pip: install it with 'python -m ensurepip'")
+
+
 def site_parts(say: Say) -> SiteParts:
     """Raises SiteError and OSError."""
-    locked = hashlib.sha256(b"".join(path.read_bytes() for path in sorted(LOCKS.iterdir()))).hexdigest()[:12]
-    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "orrery" / f"site-{locked}"
+    check_programs()
+    cache = _cache()
     if not cache.is_dir():
         say("Downloading Pyodide and Python packages (about 20 MB, once) ...")
         cache.parent.mkdir(parents=True, exist_ok=True)
@@ -52,11 +68,14 @@ def node(*arguments: str | Path, failure: str, given: str = "") -> str:
     return _output([_node_and_npm()[0], *arguments], failure, given=given)
 
 
+def _cache() -> Path:
+    locked = hashlib.sha256(b"".join(path.read_bytes() for path in sorted(LOCKS.iterdir()))).hexdigest()[:12]
+    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "orrery" / f"site-{locked}"
+
+
 def _download(folder: Path) -> None:
     npm = ("ci", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", "--fetch-retries=1")
     node(_node_and_npm()[1], *npm, failure=f"npm cannot download Pyodide, and {FIRST_BUILD}")
-    if find_spec("pip") is None:
-        raise SiteError("the first build needs pip: install it with 'python -m ensurepip'")
     _output([
         sys.executable, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--no-deps",
         "--only-binary=:all:", "--require-hashes", "--retries=1", *WHEELS, f"--target={folder / 'wheels'}",
@@ -72,7 +91,7 @@ def _node_and_npm() -> tuple[Path, Path]:
         return home / "bin" / "node", home / "lib" / "node_modules" / "npm" / "bin" / "npm-cli.js"
     program, npm = shutil.which("node"), shutil.which("npm")
     if program is None or npm is None:
-        raise SiteError("building a site needs Node and npm: install them, for example with pip install '.[site]'")
+        raise SiteError(NEEDS_NODE)
     return Path(program), Path(npm).resolve()
 
 

@@ -11,7 +11,6 @@ const asked = await json(process.stdin);
 const { loadPyodide } = await import(pathToFileURL(`${home}/pyodide.mjs`));
 
 function compressed(path, level) {
-  if (!zlib.zstdCompress) throw new Error(`Node ${process.version} is too old: install 22.15 or later`);
   const { ZSTD_c_compressionLevel, ZSTD_c_windowLog } = zlib.constants;
   return promisify(zlib.zstdCompress)(readFileSync(path), { params: { [ZSTD_c_compressionLevel]: level, [ZSTD_c_windowLog]: 24 } });
 }
