@@ -38,7 +38,7 @@
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
   import { route } from './state/route.svelte';
-  import { inClass, site } from './state/server';
+  import { inClass, saved, site } from './state/server';
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
   import { t } from './text/index.svelte';
@@ -78,6 +78,7 @@
     currentBranch.start();
     openLinked();
     addEventListener('hashchange', openLinked); // before the route's listener
+    if (!saved) addEventListener('vite:preloadError', tellMissingPart);
     const stopRoute = route.start();
     if (route.isExercises) access.following = false;
     void definitions.load();
@@ -93,6 +94,7 @@
       stopRoute();
       stopHandIns();
       removeEventListener('hashchange', openLinked);
+      removeEventListener('vite:preloadError', tellMissingPart);
     };
   });
 
@@ -100,6 +102,12 @@
   function openLinked(): void {
     const [code, cluster] = [takeCode(), takeCluster()];
     if (code || cluster) setTimeout(() => attempt<unknown>(code ? openRun(code) : openCluster(cluster!)));
+  }
+
+  /** A browser does not try a failed import again until the page is reloaded. */
+  function tellMissingPart(): void {
+    const text = t('app.partMissing');
+    if (!toasts.items.some((toast) => toast.text === text)) toasts.say(text, true);
   }
 
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;

@@ -173,6 +173,8 @@ class SharedSite(PageApi):
 
     def _from_worker(self, message: Message) -> None:
         name, _, id = message.get("id", "").partition(" ")
+        if message["kind"] == "blocked":
+            return
         if not name:  # it has ended, or cannot keep its files
             self._problems.append(json.dumps(message))
         elif take := self._borrowers.get(name):

@@ -7,12 +7,22 @@ import pytest
 from browser_stage import Stage
 from classroom import Member
 
+from orrery.bench.large_class import CHOOSE_BROWSER
 from orrery.cli.commands.serve import _worker_files
 from orrery.exercises.hand_in import LONGEST_NS
 from orrery.exercises.library import built_in_exercise
 
 pytestmark = pytest.mark.long
 START_S = 180
+ANDROID = "Mozilla/5.0 (Android 10; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0"
+FOUR_CORES_ON_HTTP = """
+delete Navigator.prototype.deviceMemory;
+Object.defineProperty(Navigator.prototype, 'hardwareConcurrency', {value: 4});
+"""
+# A tab that the system ends gets no events.
+NO_LAST_EVENTS = """
+for (const name of ['pagehide', 'visibilitychange']) addEventListener(name, (it) => it.stopImmediatePropagation(), true)
+"""
 
 
 @pytest.fixture(scope="module")
@@ -28,8 +38,10 @@ def presenter(server):
     return Member(server, presents=True)
 
 
-def student_at(chromium, server, address: str) -> Stage:
-    context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720})
+def student_at(chromium, server, address: str, script: str = CHOOSE_BROWSER, **options) -> Stage:
+    """`script`: runs before the page."""
+    context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720}, **options)
+    context.add_init_script(script)
     context.set_default_timeout(START_S * 1000)
     student = Stage(context.new_page(), server, False)
     student.page.goto(f"{server.address}/{address}")
@@ -88,10 +100,7 @@ def test_a_branch_of_ones_own_runs_in_the_browser_and_moves(chromium, server, pr
     assert student.errors == []
 
 
-def test_the_server_steps_in_for_a_browser_that_cannot_load_python(chromium, server, presenter):
-    student = student_at(chromium, server, "#/exercises")
-    student.page.context.route("**/start.json", lambda route: route.abort())
-    student.part("exercise-run-this-pod").click()
+def runs_on_the_server(student: Stage, presenter: Member) -> None:
     student.part("task").wait_for()
     assert row_of(presenter)["branch"] and not row_of(presenter)["is_in_browser"]
 
@@ -110,3 +119,26 @@ def test_the_presenter_sees_a_reported_goal_as_not_checked(chromium, server, pre
     desk.expect(lambda: desk.shown("roster-check") == "not checked yet" and "0 solved" in desk.shown("class-progress"))
     desk.expect(lambda: "1 more not checked" in desk.shown("class-progress") and "?" in desk.shown("roster-row"))
     assert desk.errors == []
+
+
+@pytest.mark.parametrize("name", ["start.json", "pyodide.asm.wasm"])
+def test_the_server_steps_in_for_a_browser_that_cannot_load_python(chromium, server, presenter, name):
+    student = student_at(chromium, server, "#/exercises")
+    student.page.context.route(f"**/{name}", lambda route: route.abort())
+    student.part("exercise-run-this-pod").click()
+    student.page.get_by_text(f"{name}: no connection").wait_for()
+    runs_on_the_server(student, presenter)
+
+
+def test_a_weak_phone_that_does_not_tell_its_memory_uses_the_server(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercise/run-this-pod", FOUR_CORES_ON_HTTP, user_agent=ANDROID)
+    runs_on_the_server(student, presenter)
+    assert student.page.workers == []
+
+
+def test_the_server_steps_in_after_the_system_has_ended_the_tab(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercise/run-this-pod", NO_LAST_EVENTS)
+    student.part("site-loading").wait_for()
+    student.page.reload()
+    student.page.get_by_text("probably for lack of memory").wait_for(timeout=30_000)
+    runs_on_the_server(student, presenter)

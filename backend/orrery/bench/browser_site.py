@@ -134,6 +134,7 @@ def _hosted_site(say: Say) -> Iterator[WebHost]:
             self.send_response(200)
             self.send_header("content-type", mimetypes.guess_type(path)[0] or "application/octet-stream")
             self.send_header("content-encoding", "gzip")
+            self.send_header("cache-control", "max-age=600")  # as on GitHub Pages
             self.send_header("content-length", str(len(files[path])))
             self.end_headers()
             with contextlib.suppress(ConnectionError):  # the page was closed

@@ -24,14 +24,14 @@ from orrery.exercises.hand_in import handed_attempt
 from orrery.exercises.library import built_in_exercise
 from orrery.exercises.progress import progress_of
 from orrery.lessons.format import LessonAction
-from orrery.site.packs import STANDARD
-from orrery.site.worker_files import OF_PYODIDE
 
 STUDENTS, BROWSERS = 300, 3
 EXERCISE = "run-this-pod"
 ACTIONS, EVERY_S = 24, 5.0  # of each student
 ARRIVE_S = 30.0  # within which all open the exercise
 MEGABYTES, CORES, ANSWER_MS = 2_000.0, 2.0, 1_000.0
+# As "Move to this browser" does: on a busy machine the page would find its start too slow, and use the server.
+CHOOSE_BROWSER = "if (location.host) localStorage['orrery-class /'] ??= JSON.stringify({usesServer: false})"
 LOOK = LessonAction.model_validate({"run": "kubectl get pods -o wide; kubectl get events | tail"})
 
 Say = Callable[[str], object]
@@ -130,15 +130,14 @@ async def _student(running: Server, folder: str, at: int, reports: list[Report])
 
 
 def _download(device: Student, folder: str) -> None:
-    start = json.loads(device.get(f"{folder}start.json"))
-    packs = (f"python/{name}.pack" for name in (*start["first"], *start["later"]))
-    for path in (*(f"pyodide/{name}" for name in (*OF_PYODIDE, STANDARD)), *packs):
+    for path in json.loads(device.get(f"{folder}start.json"))["sizes"]:
         device.get(f"{folder}{path}", is_packed=True)
 
 
 def _begin(browser: Any, running: Server) -> Any:
     page = new_page(browser)
     page.set_viewport_size({"width": 1280, "height": 720})
+    page.add_init_script(CHOOSE_BROWSER)
     page.goto(f"{running.address}/?lang=en#/exercise/{EXERCISE}")
     return page
 

@@ -9,7 +9,7 @@ from pathlib import PurePath
 from fastapi import HTTPException, Request, Response
 from fastapi.responses import StreamingResponse
 
-KINDS = {".mjs": "text/javascript", ".wasm": "application/wasm", ".json": "application/json"}  # not compressed yet
+KINDS = {".js": "text/javascript", ".wasm": "application/wasm", ".json": "application/json"}  # not compressed yet
 PIECE = 128 << 10  # a slow client's connection would hold a copy of all that it is given at once
 AT_ONCE = 4  # pieces in one round of the event loop, so that votes do not wait for downloads
 

@@ -1,16 +1,33 @@
-<!-- What a static site is doing until its cluster is live, and why it has stopped. -->
+<!-- What a static site is doing until its cluster is live, why it has stopped, and when the browser will not keep the work. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { dialogs } from '../shell/dialogs.svelte';
+  import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
+  import { exercise } from '../views/exercises/exercise.svelte';
   import { presenter } from '../views/scenes/presenter.svelte';
   import type { SiteLink } from './link.svelte';
+  import { lossOf } from './losses';
+  import { downloadText } from './problems';
 
   /** `starting`: the sentence until the cluster is live and while it `isBusy`, with `children` beside it. `warning`: one for the time after that. */
   const { site, starting, isBusy = false, warning = '', children }: { site: SiteLink; starting?: string; isBusy?: boolean; warning?: string; children?: Snippet } = $props();
-  const problem = $derived(warning || (site.unsaved && t('site.unsaved', { reason: site.unsaved })));
+  const CHANGES = ['deploy', 'scale', 'delete', 'fault'];
+  const hasChanges = $derived(!presenter.on && !store.lesson && store.marks.some(({ kind }) => CHANGES.includes(kind)));
+  const loss = $derived(lossOf({ isEmbedded: site.isEmbedded, isOfClass: site.isOfClass, isExercise: !!exercise.record, hasChanges }));
+  const problem = $derived(warning || (site.unsaved ? t('site.unsaved', { reason: site.unsaved }) : loss && t(`site.loss.${loss}`)));
+  /** A note that was closed comes back when an exercise is solved, since there is more to lose then. */
+  const occasion = $derived(`${problem} ${exercise.record?.state === 'passed' ? exercise.record.exercise : ''}`);
   const now = $derived(site.state);
-  let read = $state('');
+  let read = $state.raw<string[]>([]);
+  let isHandingIn = $state(false);
   const sceneIsOver = $derived(!presenter.starting && presenter.record !== undefined && presenter.record.state !== 'playing');
+
+  function ending(): string {
+    if (now.phase !== 'failed') return t('site.elsewhere');
+    if (location.protocol === 'file:') return t('site.fromDisk');
+    return now.download ? t('site.notLoaded', { reason: downloadText(now.download) }) : t('site.failed', { reason: now.reason });
+  }
 
   // The slides around an embedded scene get their keys back.
   $effect(() => {
@@ -20,27 +37,29 @@
 
 {#if now.phase === 'waiting'}
   <button class="cover centered" data-testid="site-start" onclick={() => site.start()}><span class="button primary">{t('site.start')}</span></button>
-{:else if site.missing && !site.hasEnded}
-  <p class="note low pad-6-16 break-anywhere" role="alert" data-testid="site-missing">{t('site.missing', { reason: site.missing })}</p>
 {:else if site.hasEnded}
   <div class="cover ended centered" role="alert" data-testid="site-ended">
     <p class="note grid gap-12 pad-8-16 break-anywhere">
-      <span>{now.phase === 'failed' ? t(location.protocol === 'file:' ? 'site.fromDisk' : 'site.failed', { reason: now.reason }) : t('site.elsewhere')}</span>
+      <span>{ending()}</span>
       <button class="button primary" onclick={() => location.reload()}>{t(now.phase === 'failed' ? 'site.again' : 'site.here')}</button>
     </p>
   </div>
-{:else if now.phase !== 'live' || isBusy}
+{:else if now.phase !== 'live' || isBusy || site.isBlocked || site.missing}
   <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} role="status" data-testid="site-loading">
-    <span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening ? t('site.opening') : ''}</span>
+    {#if site.missing}<span class="break-anywhere" data-testid="site-missing">{t('site.missing', { reason: downloadText(site.missing) })}</span>
+    {:else if site.isBlocked}<span>{t('site.blocked')}</span>
+    {:else}<span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening ? t('site.opening') : ''}</span>{/if}
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
     {@render children?.()}
   </p>
-{:else if problem && problem !== read}
-  <p class="note low high aligned gap-12 pad-6-16" role="alert" data-testid="site-unsaved">
-    <span>{problem}</span>
-    <button class="button small rigid" onclick={() => (read = problem)}>{t('toast.close')}</button>
+{:else if problem && !read.includes(occasion)}
+  <p class="note low high aligned wrapping gap-4-8 pad-6-16" role="alert" data-testid="site-unsaved">
+    <span class="sentence">{problem}</span>
+    {#if !warning}<button class="button small rigid primary" data-testid="site-save" onclick={() => (exercise.record ? (isHandingIn = true) : (dialogs.share = true))}>{t('site.save')}</button>{/if}
+    <button class="button small rigid" data-testid="site-note-close" onclick={() => (read = [...read, occasion])}>{t('toast.close')}</button>
   </p>
 {/if}
+{#if isHandingIn}{#await import('../views/exercises/CurrentHandIn.svelte') then { default: CurrentHandIn }}<CurrentHandIn bind:open={isHandingIn} />{/await}{/if}
 
 <style>
   .cover {
@@ -75,6 +94,10 @@
   .high {
     top: 0.4rem;
     bottom: auto;
+  }
+
+  .sentence {
+    flex: 1 1 20rem;
   }
 
   progress {

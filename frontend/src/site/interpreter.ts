@@ -1,9 +1,13 @@
 /** Starts Pyodide, anew or from a snapshot. Only this file uses Pyodide's private parts; its version is locked. */
 import type { loadPyodide, PyodideAPI, PyodideConfig } from 'pyodide';
+import type { Reader } from './downloads';
 import type { Snapshot } from './snapshot';
 
 const PACKAGES = '/packages'; // `FOLDER` of `orrery.in_browser.loader`
 const STANDARD_STREAMS = 3;
+const WASM_TYPE = 'application/wasm';
+/** What Pyodide would fetch by itself. */
+const DATA = ['pyodide.asm.wasm', 'python_stdlib.zip', 'pyodide-lock.json'];
 
 type FileSystem = PyodideAPI['FS'];
 type Files = Snapshot['files'];
@@ -30,6 +34,34 @@ function filesIn(system: FileSystem, folder: string): Files {
   return paths.flatMap((path: string): Files => (system.isDir(system.stat(path).mode) ? filesIn(system, path) : [[path, system.readFile(path)]]));
 }
 
+/** Downloads one of Pyodide's files, by its address. */
+type Download = <T>(url: string, read: Reader<T>) => Promise<T>;
+
+/** A browser remembers that an import has failed, so each try needs another address. */
+const script = <T>(url: string, download: Download) => download(url, (_, failures) => import(/* @vite-ignore */ failures ? `${url}?try=${failures}` : url) as Promise<T>);
+
+/** The host's own response if possible: with that, the browser keeps the compiled code. */
+async function typed(name: string, response: Response): Promise<Response> {
+  const isRight = !name.endsWith('.wasm') || response.headers.get('content-type') === WASM_TYPE;
+  return isRight ? response : new Response(await response.arrayBuffer(), { headers: { 'content-type': WASM_TYPE } });
+}
+
+/** Runs Pyodide's start, whose fetches get the `downloaded` files. That start never ends if WebAssembly fails: it only
+ * logs a warning and then the error, or leaves a promise rejected. */
+function loadFrom(downloaded: Map<string, Response>, load: () => Promise<PyodideAPI>): Promise<PyodideAPI> {
+  const [realFetch, realWarn, watch] = [globalThis.fetch, console.warn, new AbortController()];
+  return new Promise<PyodideAPI>((resolve, reject) => {
+    globalThis.fetch = async (url, options) => downloaded.get(String(url)) ?? realFetch(url, options);
+    console.warn = (...told) => (told[0] === 'wasm instantiation failed!' ? (console.warn = reject) : realWarn(...told));
+    addEventListener('unhandledrejection', ({ reason }) => reject(reason), { signal: watch.signal });
+    load().then(resolve, reject);
+  }).finally(() => {
+    [globalThis.fetch, console.warn] = [realFetch, realWarn];
+    downloaded.clear();
+    watch.abort();
+  });
+}
+
 export class Interpreter {
   private constructor(
     readonly python: PyodideAPI,
@@ -39,15 +71,16 @@ export class Interpreter {
 
   /** `folder`: the address of Pyodide's files. The `native` modules are linked before Python starts, so that they have
    * the same addresses in every start: a snapshot is full of them. */
-  static async start(folder: string, native: Promise<Files>, snapshot?: Snapshot): Promise<Interpreter> {
-    const [{ loadPyodide: load }, { default: create }, memory] = await Promise.all([
-      import(/* @vite-ignore */ `${folder}pyodide.mjs`) as Promise<{ loadPyodide: typeof loadPyodide }>,
-      import(/* @vite-ignore */ `${folder}pyodide.asm.mjs`) as Promise<{ default: (settings: object) => Promise<Runtime> }>,
+  static async start(folder: string, download: Download, native: Promise<Files>, snapshot?: Snapshot): Promise<Interpreter> {
+    const [{ loadPyodide: load }, { default: create }, data, modules, memory] = await Promise.all([
+      script<{ loadPyodide: typeof loadPyodide }>(`${folder}pyodide.js`, download),
+      script<{ default: (settings: object) => Promise<Runtime> }>(`${folder}pyodide.asm.js`, download),
+      Promise.all(DATA.map(async (name) => [folder + name, await download(folder + name, (response) => typed(name, response))] as const)),
+      native,
       snapshot?.memory.arrayBuffer(),
     ]);
     let runtime!: Runtime;
     const createPyodideModule = async (settings: object) => {
-      const modules = await native;
       function onRuntimeInitialized(this: Runtime): void {
         writeFiles(this.FS, [...(snapshot?.files ?? []), ...modules]);
         for (const [path] of modules) this.loadDynamicLibrary(path, { global: false, nodelete: true }, {});
@@ -56,7 +89,7 @@ export class Interpreter {
       return (runtime = await create(Object.assign(settings, { onRuntimeInitialized })));
     };
     try {
-      const python = await load({ indexURL: folder, createPyodideModule, _loadSnapshot: memory } as object);
+      const python = await loadFrom(new Map(data), () => load({ indexURL: folder, createPyodideModule, _loadSnapshot: memory } as object));
       return new Interpreter(python, runtime, runtime.wasmTable.length);
     } finally {
       memory?.transfer(0); // Pyodide would keep it

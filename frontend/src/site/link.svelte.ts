@@ -1,10 +1,13 @@
 /** The page's way to the server in its own worker, with the interfaces of `fetch` and `WebSocket`. */
 import type { PageSocket } from '../model/socket';
-import { channelName, type FromWorker, type SiteState, type ToWorker } from './messages';
+import type { DownloadProblem } from './downloads';
+import { channelName, failedBy, type FromWorker, type SiteState, type ToWorker } from './messages';
 import { playOpening } from './opening';
+import { WorkerPort } from './workerPort';
 
 const [OPEN, CLOSED] = [1, 3];
 const LOST = 1006;
+const NOTICED_MS = 1000;
 
 class WorkerSocket implements PageSocket {
   readyState = OPEN;
@@ -45,8 +48,10 @@ class WorkerSocket implements PageSocket {
 
 export class SiteLink {
   state = $state.raw<SiteState>({ phase: 'waiting' });
-  /** Why the worker waits for a file; '' if it does not. */
-  missing = $state('');
+  /** Why a download is being repeated. */
+  missing = $state.raw<DownloadProblem | null>(null);
+  /** The worker has been waiting for a download long enough to notice. */
+  isBlocked = $state(false);
   /** Why the browser does not keep the run; '' if it does. */
   unsaved = $state('');
   /** Whether the page has got the recording; only the main branch has one. */
@@ -61,6 +66,7 @@ export class SiteLink {
   private readonly requests = new Map<string, (reply: Response | null) => void>();
   private readonly sockets = new Map<string, WorkerSocket>();
   private count = 0;
+  private blockedTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** `files`: the address of the site's files. `isDesk`: the presenter's window uses the worker of the main one.
    * `student`: the person's id, if the page belongs to a class's server. */
@@ -69,15 +75,18 @@ export class SiteLink {
     { isDesk = false, student }: { isDesk?: boolean; student?: Promise<string> },
   ) {
     [this.isDesk, this.student] = [isDesk, student];
-    const port = isDesk ? new BroadcastChannel(channelName(this.storage)) : new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-    port.onmessage = ({ data }: MessageEvent<FromWorker>) => this.take(data);
-    if (port instanceof Worker) port.onerror = (event) => this.change({ phase: 'failed', reason: event.message || 'Worker' });
+    const port = isDesk ? new BroadcastChannel(channelName(this.storage)) : new WorkerPort((message) => this.take(message), (error) => this.change(failedBy(error)));
+    if (port instanceof BroadcastChannel) port.onmessage = ({ data }: MessageEvent<FromWorker>) => this.take(data);
     [this.port, this.prefix] = [port, isDesk ? `desk ${Date.now()} ` : ''];
     if (isDesk) this.state = { phase: 'live' };
     else if (!this.isEmbedded) this.start();
     // Safari would freeze the worker of a page that was left, and with it the database for the next visit.
     addEventListener('pagehide', () => (isDesk ? this.sockets.forEach((socket) => socket.close()) : this.port.terminate?.()));
     addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+  }
+
+  get isOfClass(): boolean {
+    return this.student !== undefined;
   }
 
   get hasEnded(): boolean {
@@ -89,12 +98,13 @@ export class SiteLink {
     this.state = { phase: 'loading', share: 0 };
     const begin = (student: string) => this.port.postMessage({ kind: 'start', files: this.files, storage: this.isEmbedded ? null : this.storage, student });
     if (!this.student) begin('');
-    this.student?.then(begin, (error: Error) => this.change({ phase: 'failed', reason: error.message }));
+    this.student?.then(begin, (error: unknown) => this.change(failedBy(error)));
   }
 
-  stop(): void {
+  /** `download`: the one that is given up. */
+  stop(download?: DownloadProblem): void {
     this.port.terminate?.();
-    this.change({ phase: 'failed', reason: '' });
+    this.change({ phase: 'failed', reason: '', ...(download && { download }) });
   }
 
   fetch(address: string, { method = 'GET', body = '' }: { method?: string; body?: string }): Promise<Response> {
@@ -128,7 +138,8 @@ export class SiteLink {
 
   private take(message: FromWorker): void {
     if (message.kind === 'state') this.change(message.state);
-    else if (message.kind === 'missing') this.missing = message.reason;
+    else if (message.kind === 'missing') this.missing = message.problem;
+    else if (message.kind === 'blocked') this.block(message.isBlocked);
     else if (message.kind === 'unsaved') this.unsaved = message.reason;
     else if (message.kind === 'reply') {
       this.requests.get(message.id)?.(new Response(message.body.length > 0 ? message.body : null, { status: message.status, headers: message.headers }));
@@ -140,6 +151,12 @@ export class SiteLink {
       this.sockets.get(message.id)?.end(message.code, message.reason);
       this.sockets.delete(message.id);
     }
+  }
+
+  private block(isBlocked: boolean): void {
+    clearTimeout(this.blockedTimer);
+    this.isBlocked = false;
+    if (isBlocked) this.blockedTimer = setTimeout(() => (this.isBlocked = true), NOTICED_MS);
   }
 
   /** For the presenter's window, every change means that another worker has begun. */

@@ -1,4 +1,5 @@
 /** Plays the recording that a static site shows until its cluster is live (`orrery.site.opening`). */
+import { Downloads } from './downloads';
 
 interface Opening {
   frame_ms: number;
@@ -9,7 +10,7 @@ interface Opening {
 export function playOpening(url: string, take: (frame: string) => void, plays: () => boolean): () => void {
   let hasEnded = false;
   const play = async () => {
-    const { frame_ms, steps } = (await (await fetch(url)).json()) as Opening;
+    const { frame_ms, steps } = await new Downloads().get<Opening>(url, (response) => response.json());
     for (let at = 0; !hasEnded; await new Promise((resolve) => setTimeout(resolve, frame_ms))) {
       if (at === 0 || plays()) steps[at++ % steps.length]!.forEach(take);
     }

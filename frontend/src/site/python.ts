@@ -1,18 +1,29 @@
 /** Downloads and starts Python in the worker, and imports Orrery. */
 import type { PyodideAPI } from 'pyodide';
-import { counted, fetched, fetchedNow } from './downloads';
+import { downloadNow } from './blockingDownload';
+import { asBytes, Downloads, type DownloadProblem, type Reader } from './downloads';
 import { Interpreter } from './interpreter';
 import type { Snapshot } from './snapshot';
 
-/** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs, with their sizes; `later`: the
- * others. `native`: the files of modules in WebAssembly, by their paths in Python. */
+/** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs; `later`: the others. `native`: the
+ * files of modules in WebAssembly, by their paths in Python. `sizes`: of all files, by their paths. */
 interface Start {
   loader: string;
   settings: string;
   contents: string;
-  first: Record<string, number>;
+  first: string[];
   later: string[];
   native: Record<string, string>;
+  sizes: Record<string, number>;
+}
+
+export interface DownloadNews {
+  /** The share of the start's downloads that is done. */
+  loaded(share: number): void;
+  /** Why a download is repeated; null when it has succeeded. */
+  retrying(problem: DownloadProblem | null): void;
+  /** Whether Python waits for a pack. */
+  blocked(isBlocked: boolean): void;
 }
 
 /** `Packs` of `orrery.in_browser.loader`. */
@@ -33,27 +44,29 @@ export interface Python {
 export const SERVER = 'orrery.in_browser.server';
 const LATER_MS = 2000; // the page first gets its own files
 
-/**
- * `files`: the address of the site's files. `loaded` gets the share of the download that is done. `missing` is told why
- * Python waits for a pack, and '' when it goes on.
- */
-export async function startPython(files: string, loaded: (share: number) => void, missing: (reason: string) => void, from?: Snapshot): Promise<Python> {
+/** `files`: the address of the site's files. */
+export async function startPython(files: string, news: DownloadNews, from?: Snapshot): Promise<Python> {
+  const downloads = new Downloads(news.loaded, news.retrying);
+  const start = await downloads.get<Start>(`${files}start.json`, (response) => response.json());
   const urlOf = (name: string) => `${files}python/${name}.pack`;
-  const reading = fetched(`${files}start.json`).then((response) => response.json() as Promise<Start>);
-  const native = reading.then((start) =>
-    Promise.all(Object.entries(start.native).map(async ([path, name]): Promise<[string, Uint8Array]> => [path, await counted(files + name, () => {})])),
-  );
-  const downloading = reading.then(async ({ first }) => {
-    const all = Object.values(first).reduce((sum, size) => sum + size, 0);
-    let done = 0;
-    const one = async (name: string) => [name, await counted(urlOf(name), (bytes) => loaded((done += bytes) / all))] as const;
-    return new Map(await Promise.all(from ? [] : Object.keys(first).map(one)));
-  });
-  const [interpreter, start, fetchedPacks] = await Promise.all([Interpreter.start(`${files}pyodide/`, native, from), reading, downloading, native]);
+  const sizeOf = (url: string) => start.sizes[url.slice(files.length)]!;
+  const download = <T>(url: string, read: Reader<T>) => downloads.get(url, read, sizeOf(url));
+  const named = async (name: string, url: string): Promise<[string, Uint8Array]> => [name, await download(url, asBytes)];
+  const native = Promise.all(Object.entries(start.native).map(([path, name]) => named(path, files + name)));
+  const [interpreter, fetchedPacks] = await Promise.all([
+    Interpreter.start(`${files}pyodide/`, download, native, from),
+    Promise.all(from ? [] : start.first.map((name) => named(name, urlOf(name)))).then((all) => new Map(all)),
+  ]);
   const { python } = interpreter;
   const wanted = new Set(start.later);
+  const waitFor = (url: string) => {
+    news.blocked(true);
+    const pack = downloadNow(url, sizeOf(url), news.retrying);
+    news.blocked(false);
+    return pack;
+  };
   const fetchPack = (name: string) => {
-    const pack = fetchedPacks.get(name) ?? fetchedNow(urlOf(name), missing);
+    const pack = fetchedPacks.get(name) ?? waitFor(urlOf(name));
     fetchedPacks.delete(name);
     wanted.delete(name);
     return pack;
@@ -74,6 +87,6 @@ export async function startPython(files: string, loaded: (share: number) => void
     }
   };
   // A page on plain HTTP has no service worker that would keep them. After a failure, the import fetches the pack.
-  const keep = (name: string) => counted(urlOf(name), () => {}).then((pack) => fetchedPacks.set(name, pack), () => {});
+  const keep = (name: string) => new Downloads().get(urlOf(name), asBytes, sizeOf(urlOf(name))).then((pack) => fetchedPacks.set(name, pack), () => {});
   return { python, settings: start.settings, snapshot, fetchRest: () => void setTimeout(() => wanted.forEach(keep), LATER_MS) };
 }

@@ -1,7 +1,8 @@
 /** The Web Worker of a static site: it runs Orrery's server (`orrery.in_browser`), and keeps its files. */
 import type { PyProxy } from 'pyodide/ffi';
+import { DownloadError } from './downloads';
 import { writeFiles } from './interpreter';
-import { channelName, type FromWorker, type SiteState, type ToWorker } from './messages';
+import { channelName, failedBy, reasonOf, type FromWorker, type SiteState, type ToWorker } from './messages';
 import { SERVER, startPython, type Python } from './python';
 import { KeptSnapshot, type Snapshot } from './snapshot';
 import { KeptFiles } from './storage';
@@ -33,7 +34,6 @@ function tell(message: FromWorker): void {
 }
 
 const tellState = (state: SiteState) => tell({ kind: 'state', state });
-const reasonOf = (error: unknown) => String(error instanceof Error ? error.message || error.name : error).trim().split('\n').at(-1)!.slice(0, 300);
 
 function stop(state: SiteState): void {
   tellState(state);
@@ -52,7 +52,8 @@ function take(message: ToWorker): void {
 function fail(error: unknown): void {
   console.error(error);
   server = null;
-  void Promise.resolve(snapshots?.replace(undefined)).then(() => stop({ phase: 'failed', reason: reasonOf(error) }));
+  const tidied = error instanceof DownloadError ? snapshots?.confirm() : snapshots?.replace(undefined);
+  void Promise.resolve(tidied).then(() => stop(failedBy(error)));
 }
 
 /** The data folder's files of the last visit. Null if the browser keeps nothing for this page. */
@@ -93,8 +94,11 @@ async function prepare(files: string, data: Snapshot['files'], student: string, 
   const loaded = (share: number) => {
     if (percent !== (percent = Math.floor(share * 100))) tellState(share < 1 ? { phase: 'loading', share } : { phase: 'starting' });
   };
-  if (from) tellState({ phase: 'starting' });
-  const started = await startPython(files, loaded, (reason) => tell({ kind: 'missing', reason }), from);
+  const started = await startPython(files, {
+    loaded,
+    retrying: (problem) => tell({ kind: 'missing', problem }),
+    blocked: (isBlocked) => tell({ kind: 'blocked', isBlocked }),
+  }, from);
   writeFiles(started.python.FS, data);
   const hasBooted = !student && started.python.pyimport(SERVER).boot_ahead(started.settings, folderOf(student));
   if (snapshots && (hasBooted || !from)) void snapshots.replace(started.snapshot());
@@ -102,10 +106,12 @@ async function prepare(files: string, data: Snapshot['files'], student: string, 
 }
 
 async function start(files: string, storage: string | null, student: string): Promise<void> {
+  tellState({ phase: 'loading', share: 0 }); // the page waits for a first answer
   const last = storage === null ? null : await lastVisit(storage, student);
   if (storage !== null && last) snapshots = new KeptSnapshot(storage, files);
   const [data, snapshot] = [last?.files ?? [], await snapshots?.take()];
-  const restored = snapshot && (await prepare(files, data, student, snapshot).catch((error) => console.warn('Python starts anew.', error)));
+  const startAnew = (error: unknown) => (error instanceof DownloadError ? Promise.reject(error) : void console.warn('Python starts anew.', error));
+  const restored = snapshot && (await prepare(files, data, student, snapshot).catch(startAnew));
   const { python, settings, fetchRest } = restored ?? (await prepare(files, data, student));
   const made = python.pyimport(SERVER).BrowserServer(settings, folderOf(student), {
     restoring: (share: number) => tellState({ phase: 'restoring', share }),

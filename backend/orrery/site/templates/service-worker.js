@@ -24,9 +24,16 @@ async function page(request) {
   return latest ?? new Response(kept.body, kept); // a host may have redirected it, which a page must not be
 }
 
+/** A download that is repeated asks the host first: the kept file may be the wrong one. */
+async function file(request, address) {
+  const kept = await caches.match(address);
+  if (!kept) return fetch(request);
+  return request.cache === 'reload' || request.url.includes('?try=') ? fetch(request).catch(() => kept) : kept;
+}
+
 addEventListener('fetch', (event) => {
   const { request } = event;
   const address = request.url.split(/[?#]/)[0];
   if ([scope, `${scope}index.html`].includes(address)) event.respondWith(page(request));
-  else if (address.startsWith(`${scope}files-`)) event.respondWith(caches.match(address).then((kept) => kept ?? fetch(request)));
+  else if (address.startsWith(`${scope}files-`)) event.respondWith(file(request, address));
 });

@@ -11,6 +11,7 @@
   import { localize, t } from '../../text/index.svelte';
   import { exercise } from '../../views/exercises/exercise.svelte';
   import type { BranchView, ServerFrame } from '../../wire';
+  import { downloadText } from '../problems';
   import SiteNotice from '../SiteNotice.svelte';
   import { type ClassLink, isInBrowser } from './classLink.svelte';
   import { keep, kept } from './kept';
@@ -61,10 +62,22 @@
   $effect(() => void (store.lesson?.exercise && !own && !link.usesServer && access.view.role !== 'presenter' && untrack(() => link.start())));
   $effect(() => {
     if (own?.state.phase !== 'failed') return;
-    const { reason } = own.state;
+    const { reason, download } = own.state;
     untrack(() => {
       link.usesServer = true;
-      if (reason) toasts.say(t('class.failed', { reason }), true);
+      if (download) toasts.say(t('class.notLoaded', { reason: downloadText(download) }), true);
+      else if (reason) toasts.say(t('class.failed', { reason }), true);
+      if (isHere) leave();
+    });
+  });
+  // A cluster that runs waits for its file as long as the student likes: it may have actions that the server lacks.
+  $effect(() => void (own?.missing?.isFinal && !own.hasEnded && (phase !== 'live' || link.awaited > 0) && untrack(() => own.stop(own.missing!))));
+  $effect(() => {
+    const { weakness } = link;
+    if (!weakness) return;
+    untrack(() => {
+      toasts.say(t(`class.${weakness}`), true);
+      own?.stop(); // the address of a reloaded page may have started it
       if (isHere) leave();
     });
   });

@@ -3,41 +3,46 @@
 import type { PageSocket } from '../../model/socket';
 import type { AccessView, BrowserBranch, BrowserTask, ExerciseRequest } from '../../wire';
 import { SiteLink } from '../link.svelte';
+import { isWeak, noteWeak, takeCrash, watchWorker } from './device';
 import { keep, kept } from './kept';
 import { posting, type Sent } from './requests';
 import { Reporter } from './reporter.svelte';
 
 /** These concern the class, whatever branch is on the screen. */
 const OF_THE_CLASS = /^\/api\/(access|class|lessons?|exercises|roster|runs|atlas|faults|keywords)(\/|$)/;
-const LEAST_GIGABYTES = 2;
 const LIST_WAITS_MS = 1000;
 
 /** By the length of its number (`orrery.in_browser.student`). */
 export const isInBrowser = (branch: string): boolean => /^b\d{7}$/.test(branch);
-
-const isWeak = () => typeof WebAssembly === 'undefined' || ((navigator as { deviceMemory?: number }).deviceMemory ?? Infinity) < LEAST_GIGABYTES;
 
 export class ClassLink {
   /** Null until it is needed. */
   own = $state.raw<SiteLink | null>(null);
   /** Where the student's next exercise or branch will run. */
   usesServer = $state(kept().usesServer ?? isWeak());
+  /** What has shown that this device is too weak. */
+  weakness = $state<'slow' | 'crashed' | null>(null);
   /** How many new clusters the student waits for. */
   awaited = $state(0);
   readonly reporter = new Reporter((path, request) => this.own!.fetch(path, request), () => this.own?.state.phase === 'live');
 
   /** `files`: the address of the worker's files. */
-  constructor(private readonly files: string) {}
+  constructor(private readonly files: string) {
+    if (takeCrash()) this.giveUp('crashed');
+  }
 
   choose(usesServer: boolean): void {
     this.usesServer = usesServer;
     keep({ usesServer });
-    if (usesServer && (this.awaited > 0 || this.own?.state.phase !== 'live')) this.own?.stop();
+    if (usesServer && (this.awaited > 0 || this.own?.state.phase !== 'live' || this.own.missing || this.own.isBlocked)) this.own?.stop();
   }
 
   /** The server in the worker; it starts now if it does not run. */
   start(): SiteLink {
-    if (!this.own || this.own.hasEnded) this.own = new SiteLink(this.files, { student: person().then(({ person }) => person) });
+    if (this.own && !this.own.hasEnded) return this.own;
+    this.own = new SiteLink(this.files, { student: person().then(({ person }) => person) });
+    // A student who has asked for the browser, or for a branch that only it has, may wait longer.
+    watchWorker(this.own, () => !this.usesServer && kept().usesServer === undefined && this.giveUp('slow'));
     return this.own;
   }
 
@@ -65,6 +70,13 @@ export class ClassLink {
 
   socket(path: string): PageSocket {
     return this.current().socket(path, false);
+  }
+
+  private giveUp(weakness: NonNullable<ClassLink['weakness']>): void {
+    [this.weakness, this.usesServer] = [weakness, true];
+    keep({ usesServer: undefined });
+    noteWeak();
+    this.own?.stop();
   }
 
   /** Only the student's own wish takes the clusters back from another tab. */

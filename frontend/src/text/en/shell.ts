@@ -2,6 +2,7 @@ export const shell = {
   'app.name': 'Orrery',
   'app.skip': 'Skip to the stage',
   'app.lost': 'Connection lost. Reconnecting …',
+  'app.partMissing': 'A part of this page cannot be loaded. Check the connection, then reload.',
   'app.failed': 'The server does not respond.',
   'app.notText': '{name} is not UTF-8. It may be in a Windows code page: save it as UTF-8.',
   'app.loading': 'Loading the stage …',

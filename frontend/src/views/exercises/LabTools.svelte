@@ -15,8 +15,8 @@
   import { t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { attempts } from './attempts.svelte';
+  import CurrentHandIn from './CurrentHandIn.svelte';
   import { exercise } from './exercise.svelte';
-  import HandInDialog from './HandInDialog.svelte';
   import Marked from './Marked.svelte';
 
   const { record }: { record: ExerciseRecord } = $props();
@@ -94,7 +94,7 @@
     {/if}
   {/snippet}
 </Dialog>
-{#if dialogs.handIn}<HandInDialog exam={attempts.examOf(record.exercise)?.id} bind:open={dialogs.handIn} />{/if}
+{#if dialogs.handIn}<CurrentHandIn bind:open={dialogs.handIn} />{/if}
 
 <style>
   .undo {

@@ -1,0 +1,10 @@
+<!-- Hands in the exercise on the screen: with its exam, if it belongs to one. -->
+<script lang="ts">
+  import { attempts } from './attempts.svelte';
+  import { exercise } from './exercise.svelte';
+  import HandInDialog from './HandInDialog.svelte';
+
+  let { open = $bindable() }: { open: boolean } = $props();
+</script>
+
+<HandInDialog exam={attempts.examOf(exercise.record?.exercise ?? '')?.id} bind:open />

@@ -1,0 +1,94 @@
+"""A static site on nginx as Debian installs it, and on hosts whose answers go wrong."""
+
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import pytest
+from real_nginx import hosted_by_nginx
+from shared_site import START_S
+from site_visits import until_live, visitor
+
+WASM = "pyodide.asm.wasm"
+
+# Gives the content type and the bytes to send instead of the file's. The header still has the file's length.
+Fault = Callable[[bytes], tuple[str, bytes]]
+
+
+@contextmanager
+def faulty_host(folder: Path, name: str, faults: list[Fault]) -> Iterator[str]:
+    """Each request for a file with `name` in its own uses the next of the `faults`; the last one stays."""
+
+    class Handler(SimpleHTTPRequestHandler):
+        def do_GET(self) -> None:
+            path = Path(self.translate_path(self.path))
+            with suppress(ConnectionError):
+                if name not in path.name:
+                    return super().do_GET()
+                kind, sent = (faults.pop(0) if len(faults) > 1 else faults[0])(data := path.read_bytes())
+                self.send_response(200)
+                self.send_header("content-type", kind)
+                self.send_header("content-length", str(len(data)))
+                self.end_headers()
+                self.wfile.write(sent)
+
+        def log_message(self, *_: object) -> None:
+            pass
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(Handler, directory=folder)) as host:
+        threading.Thread(target=host.serve_forever, daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{host.server_port}/"
+        finally:
+            host.shutdown()
+
+
+def broken_off(data: bytes) -> tuple[str, bytes]:
+    return "application/wasm", data[: len(data) // 2]
+
+
+def without_type(data: bytes) -> tuple[str, bytes]:
+    return "application/octet-stream", data
+
+
+@pytest.mark.needs("nginx")
+def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder, tmp_path):
+    with hosted_by_nginx(site_folder, tmp_path) as address:
+        stage = visitor(chromium, address, service_workers="block")
+        stage.page.goto(address)
+        until_live(stage)
+        assert stage.errors == []
+
+
+@pytest.mark.parametrize(("name", "fault", "told"), [
+    (WASM, broken_off, f"{WASM}: the download broke off"),
+    (WASM, lambda data: ("application/wasm", bytes(len(data))), "WebAssembly"),
+    ("worker-", without_type, "the host sends it as application/octet-stream"),
+], ids=["broken-off", "not-webassembly", "script-without-type"])
+def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
+    with faulty_host(site_folder, name, [fault]) as address:
+        stage = visitor(chromium, address, service_workers="block")
+        stage.page.goto(address)
+        stage.wait("the start ends", lambda: stage.shown("site-ended"), START_S)
+        assert told in stage.shown("site-ended") and "Try again" in stage.shown("site-ended")
+
+
+@pytest.mark.long
+def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder):
+    with faulty_host(site_folder, WASM, [broken_off, without_type]) as address:
+        stage = visitor(chromium, address, service_workers="block")
+        stage.page.goto(address)
+        until_live(stage)
+        assert stage.shown("site-ended") == ""
+
+
+def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):
+    stage = visitor(chromium, site_address, site)
+    stage.page.route("**/TerminalDrawer-*.js", lambda route: route.abort())
+    stage.page.goto(f"{site_address}#/stage")
+    stage.part("run-deployment").wait_for()
+    stage.page.keyboard.press("`")
+    stage.expect(stage.page.get_by_text("A part of this page cannot be loaded").count)
