@@ -33,7 +33,7 @@ RESET = struct.pack("ii", 1, 0)
 SETTINGS = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0])
 
 
-class ServerUnderTest:
+class LeakServer:
     """A server and its clients on one event loop, which runs only during calls."""
 
     def __init__(self, folder: Path) -> None:
@@ -153,15 +153,15 @@ def objects() -> Counter[str]:
 
 
 @pytest.fixture(scope="module")
-def tested(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerUnderTest]:
-    tested = ServerUnderTest(tmp_path_factory.mktemp("state"))
+def tested(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LeakServer]:
+    tested = LeakServer(tmp_path_factory.mktemp("state"))
     yield tested
     tested.close()
 
 
-KINDS: tuple[Callable[[ServerUnderTest], Awaitable[None]], ...] = (
-    ServerUnderTest.page, ServerUnderTest.viewer, ServerUnderTest.terminal, ServerUnderTest.kubectl, ServerUnderTest.watch,
-    ServerUnderTest.grpc, ServerUnderTest.silent,
+KINDS: tuple[Callable[[LeakServer], Awaitable[None]], ...] = (
+    LeakServer.page, LeakServer.viewer, LeakServer.terminal, LeakServer.kubectl, LeakServer.watch,
+    LeakServer.grpc, LeakServer.silent,
 )
 
 
@@ -169,7 +169,7 @@ def _more(now: Counter[str], before: Counter[str], most: int = AT_ONCE // 2) -> 
     return {name: many - before[name] for name, many in now.items() if many - before[name] > most}
 
 
-def _leaves_nothing(tested: ServerUnderTest, kind: Callable[[ServerUnderTest], Awaitable[None]]) -> None:
+def _leaves_nothing(tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]) -> None:
     async def come_and_go(many: int) -> None:
         for _ in range(0, many, AT_ONCE):
             async with asyncio.timeout(60):
@@ -194,12 +194,12 @@ def _leaves_nothing(tested: ServerUnderTest, kind: Callable[[ServerUnderTest], A
 
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.__name__)
 def test_a_thousand_connections_leak_nothing(
-    tested: ServerUnderTest, kind: Callable[[ServerUnderTest], Awaitable[None]]
+    tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]
 ) -> None:
     _leaves_nothing(tested, kind)
 
 
-def test_idle_connections_without_a_request_are_closed(tested: ServerUnderTest, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_idle_connections_without_a_request_are_closed(tested: LeakServer, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(idle_connections, "FIRST_REQUEST_S", 0.2)
 
     async def wait(port: int, word: bytes) -> bytes:
