@@ -267,7 +267,7 @@ def test_ping_loses_packets_and_does_not_wait_for_slow_ones(lab: TrafficLab) -> 
     ("ip route add 1.1.1.1 via 10.244.1.1", "", 255, "ip: changing the routes of a Pod is not simulated"),
     ("ifconfig eth0", "", 0, "eth0      Link encap:Ethernet  HWaddr 0A:58:0A:F4:01:02  \n          inet addr:10."),
     ("route -n", "", 0, "Kernel IP routing table\nDestination"),
-    ("nslookup -debug web", "", 1, "nslookup: option -d is unknown or not simulated"),
+    ("nslookup -vc web", "", 1, "nslookup: option -v is unknown or not simulated"),
     ("getent passwd root nosuch", "", 2, "root:x:0:0:"),
 ])
 def test_a_tool_in_a_pod_works_or_says_that_it_does_not(
