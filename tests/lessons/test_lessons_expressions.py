@@ -53,7 +53,7 @@ def rule(check: str) -> list[dict[str, str]]:
     ("saved.app == 'shpo'", "are never equal: one of them is shop, web"),
     ("apps.wbe.restarts > 0", "no run had the app 'wbe'; did you mean 'web'?"), ("apps.wbe.ready > 3", "'wbe'"),
     ("traffic.visitr.failed > 0", "'visitr'"), ("traffic.visitor.server == 'wbe'", "'wbe'"),
-    ("logs.wbe.exists(line, line == '')", "'wbe'"), ("files['wbe']['/a'] != ''", "'wbe'"),
+    ("logs.wbe != []", "'wbe'"), ("size(logs.wbe) > 0", "'wbe'"), ("files['wbe']['/a'] != ''", "'wbe'"),
     ("'cp1' in apps.web.nodes", "the host 'cp1'"), ("leaders.etcd == 'cp-2'", "the host 'cp-2'"),
     ("!components['cp-1/etdc'].ready", "'cp-1/etdc'"), ("apps.visitor.pods.exists(p, p == 'visitr')", "'visitr'"),
     ("['pods/visitor', 'pods/scaner'].exists(k, original[k])", "'pods/scaner'"),

@@ -141,7 +141,7 @@ class ExpressionWalk:
         elif name not in signatures():
             self.mistakes.append(with_suggestion(f"there is no function '{name}'", name, signatures()))
         elif given and name == "size":
-            return KnownValue((NUMBER,), uses=given[0].uses if given[0].keyword(COUNTS_PODS) else ())
+            return KnownValue(({**NUMBER, COUNTS_PODS: given[0].keyword(COUNTS_PODS)},), uses=given[0].uses)
         return given[0] if given and name in ("orValue", "value") else ANYTHING
 
     def _method(self, tree: Any, scope: Scope) -> KnownValue:
@@ -172,7 +172,7 @@ class ExpressionWalk:
         left, right = self._each(trees, scope)
         written = self._written(tree)
         if _IS_SOME.fullmatch(written.removeprefix(self._written(trees[0])).replace(" ", "")):
-            _mark_presence(left.uses if left.type != "boolean" else ())
+            _mark_presence(left.uses if left.keyword(COUNTS_PODS) else ())
         if sign == "relation_in" and right.type == "object":
             _mark_presence(self._use(right.keyword(KEYS), left))
             for name in _certain(left) if not right.keyword(KEYS) and right is not _SAVED else ():
@@ -225,7 +225,7 @@ def _field_of(schema: Schema, name: str) -> Schema | None:
         return None
     properties, values = schema.get("properties"), schema.get("additionalProperties")
     if properties and name in properties:
-        return dict(properties)[name] or {}
+        values = properties[name]
     if isinstance(values, dict):
         return values
     is_open = schema.get("x-kubernetes-preserve-unknown-fields") or schema.get("x-kubernetes-embedded-resource")
