@@ -140,5 +140,16 @@ def test_the_server_steps_in_after_the_system_has_ended_the_tab(chromium, server
     student = student_at(chromium, server, "#/exercise/run-this-pod", NO_LAST_EVENTS)
     student.part("site-loading").wait_for()
     student.page.reload()
-    student.page.get_by_text("probably for lack of memory").wait_for(timeout=30_000)
+    student.page.get_by_text("probably for lack of memory").wait_for()
     runs_on_the_server(student, presenter)
+
+
+def test_an_attempt_continues_on_the_server_after_the_system_has_ended_the_tab(chromium, server, presenter):
+    student = student_at(chromium, server, "#/exercise/run-this-pod", f"{CHOOSE_BROWSER}; {NO_LAST_EVENTS}")
+    pod = student.part("task").get_by_role("button").first.inner_text()
+    with student.page.expect_response(lambda answer: "seen=yes" in (answer.request.post_data or "")):
+        type_line(student, f"kubectl label pod {pod} seen=yes")
+    student.page.reload()
+    student.page.get_by_text("probably for lack of memory").wait_for()
+    runs_on_the_server(student, presenter)
+    student.expect(lambda: "seen=yes" in student.shown("exercise-undo") and student.page.workers == [])

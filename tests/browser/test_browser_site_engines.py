@@ -7,14 +7,15 @@ from browser_stage import ARTIFACTS
 from other_browsers import Window, firefox, webkit
 
 TERMINAL = "(document.querySelector('.xterm-rows')?.innerText.replaceAll('\\xa0', ' ') ?? '')"
+NOTE = "(document.querySelector('[data-testid=site-ended], [data-testid=site-unsaved]')?.innerText ?? '')"
 PODS = "[...document.querySelectorAll('[data-testid^=pod-hello]')]"
 
 
 def until_live(window: Window) -> None:
     window.wait("!!document.querySelector('[data-testid=site-loading], [data-testid=site-ended]')")
     window.wait("!document.querySelector('[data-testid=site-loading]')")
-    problem = window.read("document.querySelector('[data-testid=site-ended], [data-testid=site-unsaved]')?.innerText")
-    assert problem is None
+    problem = window.read(NOTE)
+    assert not problem or "seven days" in problem
 
 
 @pytest.mark.long
@@ -34,6 +35,7 @@ def test_a_site_starts_runs_kubectl_and_continues_at_the_next_visit(browser, sit
             window.open(f"{site_address}?lang=en#/stage")
             until_live(window)
             window.wait(f"{PODS}.filter((pod) => pod.innerText.includes('Running')).length === 2")
+            assert ("seven days" in window.read(NOTE)) == (browser is webkit)
         finally:
             if request.config.getoption("--screenshots", default=False):
                 (ARTIFACTS / f"site-{browser.__name__}.png").write_bytes(base64.b64decode(window.picture()))
