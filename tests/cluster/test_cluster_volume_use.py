@@ -53,7 +53,7 @@ def test_a_volume_is_full_at_its_capacity_and_grows_with_it(kind: str) -> None:
     assert re.search(r"1\.0G +1\.0G +0 +100% /data", terminal.run("kubectl exec writer -- df -h /data"))
     if kind == "zonal":
         terminal.run("""kubectl patch pvc data -p '{"spec": {"resources": {"requests": {"storage": "2Gi"}}}}'""")
-        terminal.wait(70)  # the kubelet grows the file system within a minute
+        terminal.wait(100)  # the kubelet grows the file system at the Pod's next sync, after 60 to 90 s
         assert "No space" not in terminal.run(write)
         assert volume_stats(terminal)["capacity_bytes"] == 2048 * MIB
     node = terminal.run("kubectl get pod writer -o jsonpath='{.spec.nodeName}'")

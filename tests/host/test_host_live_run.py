@@ -113,7 +113,7 @@ def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds(monkey
     monkeypatch.setattr("orrery.host.live_run.monotonic", lambda: 0.0)  # as on a machine that is always fast enough
     seat = RunViewer()
     seat.live_run.actions.apply([manifests.deployment("web", replicas=3)])
-    seat.play_until(lambda: len(seat.marks("pod-running")) == 3)
+    seat.play_until(lambda: sum(each.startswith("default/") for each in seat.marks("pod-running")) == 3)
     worker = str(_webs(seat)[0].node)
     seat.live_run.actions.fault("crash-host", host=worker)
     begun_ns = seat.live_run.kernel.now_ns

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import accumulate
 
 SECOND_NS = 1_000_000_000
 DEFAULT_BOUNDS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10)  # of Go's client, in seconds
@@ -126,7 +127,7 @@ class Metrics:
         if isinstance(source, _Several):
             source = source.together()
         if isinstance(source, Histogram):
-            lines = [line for values in sorted(source.series) for line in _buckets(name, labels, values, source)]
+            lines = [*_buckets(name, labels, source)]
         else:
             found = source.read() if isinstance(source, Counter) else source()
             lines = [f"{name}{written(labels, values)} {number(found[values])}\n" for values in sorted(found)]
@@ -135,21 +136,20 @@ class Metrics:
             yield from lines
 
 
-def _buckets(name: str, labels: Labels, values: Labels, histogram: Histogram) -> Iterator[str]:
-    *counts, sum_ns = histogram.series[values]
-    below = 0
-    for bound, count in zip((*(f"{bound:g}" for bound in histogram.bounds), "+Inf"), counts, strict=True):
-        below += count
-        yield f"{name}_bucket{written(labels, values, le=bound)} {below}\n"
-    yield f"{name}_sum{written(labels, values)} {number(sum_ns / SECOND_NS)}\n"
-    yield f"{name}_count{written(labels, values)} {below}\n"
+def _buckets(name: str, labels: Labels, histogram: Histogram) -> Iterator[str]:
+    """The lines of each series. A page has thousands, so its labels are written once for all."""
+    bounds = [*(f"{bound:g}" for bound in histogram.bounds), "+Inf"]
+    for values in sorted(histogram.series):
+        *counts, sum_ns = histogram.series[values]
+        own = written(labels, values)
+        head = f'{name}_bucket{own[:-1]},le="' if own else f'{name}_bucket{{le="'
+        yield "".join([f'{head}{bound}"}} {below}\n' for bound, below in zip(bounds, accumulate(counts), strict=True)])
+        yield f"{name}_sum{own} {number(sum_ns / SECOND_NS)}\n{name}_count{own} {sum(counts)}\n"
 
 
-def written(names: Sequence[str], values: Sequence[str], *, le: str = "") -> str:
-    """``{name="value",...}``, sorted by name; "" without labels. ``le``: the bound of a histogram's bucket, at the
-    end."""
+def written(names: Sequence[str], values: Sequence[str]) -> str:
+    """``{name="value",...}``, sorted by name; "" without labels."""
     pairs = [f'{name}="{_escaped(value)}"' for name, value in sorted(zip(names, values, strict=True))]
-    pairs += [f'le="{le}"'] if le else []
     return f"{{{','.join(pairs)}}}" if pairs else ""
 
 
