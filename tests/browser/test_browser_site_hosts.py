@@ -78,11 +78,18 @@ def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, 
 
 @pytest.mark.long
 def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder):
-    with faulty_host(site_folder, WASM, [broken_off, without_type]) as address:
+    is_over = threading.Event()
+
+    def stalled(data: bytes) -> tuple[str, bytes]:
+        is_over.wait(START_S)
+        return broken_off(data)
+
+    with faulty_host(site_folder, WASM, [stalled, broken_off, without_type]) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
+        stage.wait("it says so", lambda: f"{WASM}: no data arrives" in stage.shown("site-missing"), START_S)
         until_live(stage)
-        assert stage.shown("site-ended") == ""
+        is_over.set()
 
 
 def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):
