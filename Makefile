@@ -132,7 +132,7 @@ lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pypr
 	PYTHONPATH=backend:tests/support build/lowest/bin/python tests/compat/lowest_versions.py $(PY)
 
 browser: $(VENV)/dev.stamp
-	@for b in chromium chromium-browser google-chrome google-chrome-stable; do \
+	@for b in chromium-headless-shell chromium chromium-browser google-chrome google-chrome-stable; do \
 	    command -v $$b >/dev/null && exit 0; done; $(BIN)/playwright install chromium
 
 clean: ## forget everything that was built or installed here

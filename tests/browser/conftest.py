@@ -16,13 +16,10 @@ from playwright.sync_api import Browser, sync_playwright
 from shared_site import SharedSite
 from static_host import hosted
 
+from orrery.bench.chromium import ARGUMENTS, BROWSERS
 from orrery.cli.application import run as orrery
 
-BROWSERS = ("chromium", "chromium-browser", "google-chrome", "google-chrome-stable")
-ARGUMENTS = [
-    "--no-sandbox", "--disable-quic", "--no-first-run", "--disable-background-networking",
-    "--disable-component-update", "--disable-sync",
-]
+HEADLESS = "chromium-headless-shell"  # without toolbars, a page opens with half the work
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -72,7 +69,7 @@ def bundle() -> None:
 
 @pytest.fixture(scope="session")
 def chromium(bundle: None) -> Iterator[Browser]:
-    installed = next((path for name in BROWSERS if (path := shutil.which(name))), None)
+    installed = next((path for name in (HEADLESS, *BROWSERS) if (path := shutil.which(name))), None)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=installed, args=ARGUMENTS)
         yield browser

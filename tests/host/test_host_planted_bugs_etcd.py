@@ -57,7 +57,7 @@ def _is_mod(compare: Compare) -> bool:
 
 
 def every_certificate_is_accepted(patch: Patch) -> None:
-    patch.setattr("orrery.machinery.pki.tls.problem", lambda *_: "")
+    patch.setattr("orrery.machinery.pki.tls.problem", lambda *_, **__: "")
 
 
 def secrets_are_not_encrypted(patch: Patch) -> None:
