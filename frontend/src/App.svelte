@@ -7,7 +7,6 @@
   import CutOverlay from './faults/CutOverlay.svelte';
   import { definitions } from './faults/definitions.svelte';
   import { faultPanel } from './faults/panel.svelte';
-  import FaultPanel from './faults/FaultPanel.svelte';
   import Panel from './inspector/Panel.svelte';
   import IconButton from './parts/IconButton.svelte';
   import BottomBar from './shell/BottomBar.svelte';
@@ -48,7 +47,6 @@
   import { presenter } from './views/scenes/presenter.svelte';
   import { presentByAddress } from './views/scenes/playing';
   import SceneStrip from './views/scenes/SceneStrip.svelte';
-  import LessonSteps from './views/sequence/LessonSteps.svelte';
   import { lesson } from './views/sequence/lesson.svelte';
   import { drawer } from './views/terminal/drawer.svelte';
   import { LOADS } from './views/registry';
@@ -125,6 +123,8 @@
 
 <svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
+{#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
+
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
 {#if site}<SiteNotice {site} />{/if}
 <div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
@@ -162,10 +162,10 @@
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">
-      <LessonSteps />
-      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top"><FaultPanel /></div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
+      {#await import('./views/sequence/LessonSteps.svelte') then { default: LessonSteps }}<LessonSteps />{/await}
+      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render faults()}</div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
     </aside>
-  {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar"><FaultPanel /></aside>{:else if side.panel && !side.under}
+  {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar">{@render faults()}</aside>{:else if side.panel && !side.under}
     <aside class="min-h-0 relative line-left on-bar">
       <Panel />
       {#if phone && !route.choice}<span class="close absolute"><IconButton icon="cross" label={t('panel.close')} onclick={() => side.toggle()} /></span>{/if}

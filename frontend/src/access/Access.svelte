@@ -10,7 +10,6 @@
   import { t } from '../text/index.svelte';
   import type { PresenterView } from '../wire';
   import { access, NEEDS } from './access.svelte';
-  import CodeDialog from './CodeDialog.svelte';
   import { follow, viewHere, ViewSender } from './following';
   import JoinDialog from './JoinDialog.svelte';
 
@@ -61,7 +60,7 @@
 <svelte:window onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
 
 <JoinDialog />
-{#if access.enteringCode}<CodeDialog />{/if}
+{#if access.enteringCode}{#await import('./CodeDialog.svelte') then { default: CodeDialog }}<CodeDialog />{/await}{/if}
 {#if presents}
   <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
     {#if access.view.address}
