@@ -233,10 +233,12 @@ def due(cron_job: Document, schedule: Schedule, now_s: int, *, within_deadline: 
     if two is None or two > now_s:
         return one, 1
     missed = (now_s - one) // (two - one) + 1
-    latest, found = one + (missed - 2) * (two - one), one  # near the end, so that not all times are looked at
+    back_s = two - one  # it begins near the end, so that not all times are looked at; their gaps may differ
+    while (latest := schedule.after(max(one, now_s - back_s), zone)) is None or latest > now_s:
+        back_s *= 2
     while (after := schedule.after(latest, zone)) is not None and after <= now_s:
-        latest = found = after
-    return found, missed
+        latest = after
+    return latest, missed
 
 
 def next_time(cron_job: Document, schedule: Schedule, now_s: int) -> int | None:
