@@ -39,7 +39,7 @@ class ClientCertificate:
             self._process.spawn(self._renew(), name="certificate rotation")
 
     async def _renew(self) -> None:
-        pause_ns, shown = RETRY_FIRST_NS, ""
+        shown = ""
         while True:
             known = x509.read_certificate(x509.from_pem(x509.CERTIFICATE, self._api.certificate))
             if shown != self._api.certificate:
@@ -49,22 +49,26 @@ class ClientCertificate:
             # Between 70 and 90 percent of the lifetime, so that the kubelets do not all ask at once.
             due_ns = known.not_before_s * SECOND + lifetime_ns * (70 + self._process.random.below(20)) // 100
             await sleep(max(due_ns - self._process.wall_ns(), SECOND))
-            self._process.log('"Rotating certificates"')
-            key = p256.key_from(self._process.random.hex(64))
-            try:
-                renewed = await request(self._api, known.subject, key, PATIENCE_NS)
-            except (StatusError, RpcError, TimeoutError) as error:
-                self._errors.add()
-                self._process.log(f'"Failed while requesting a signed certificate" err="{error}"', "error")
-                await sleep(pause_ns)
-                pause_ns = min(2 * pause_ns, MAX_RETRY_NS)
-                continue
-            pause_ns = RETRY_FIRST_NS
+            renewed, key = await self._next(known.subject)
             self._api.certificate = renewed
             try:
                 self._process.disk.write(FILE, (renewed + private_key_pem(key)).encode())
             except DiskFull:
                 self._process.log('"Unable to write new cert/key pair" err="no space left on device"', "error")
+
+    async def _next(self, subject: x509.CertificateSubject) -> tuple[str, p256.PrivateKey]:
+        """A new certificate and its key; asks until it gets one."""
+        pause_ns = RETRY_FIRST_NS
+        while True:
+            self._process.log('"Rotating certificates"')
+            key = p256.key_from(self._process.random.hex(64))
+            try:
+                return await request(self._api, subject, key, PATIENCE_NS), key
+            except (StatusError, RpcError, TimeoutError) as error:
+                self._errors.add()
+                self._process.log(f'"Failed while requesting a signed certificate" err="{error}"', "error")
+            await sleep(pause_ns)
+            pause_ns = min(2 * pause_ns, MAX_RETRY_NS)
 
     def _show(self, subject: x509.CertificateSubject, not_after_s: int, *, renewed: bool) -> None:
         process, server = self._process, self._api.server
