@@ -18,6 +18,7 @@ from random_mutants import RandomMutant
 
 MORE_MEMORY_BYTES = 1 << 30
 WALL_LIMIT_S = 3600  # only against a process that waits for ever; all other limits are CPU time
+_LIMIT_S: list[float] = []  # in a fork: its last limit of CPU time
 
 Report = Callable[[Any], None]
 
@@ -49,7 +50,10 @@ def in_a_fork(work: Callable[[Report], None]) -> tuple[list[Any], bool]:
 
 
 def limit_cpu(seconds: float) -> None:
-    """End this process after so much more CPU time."""
+    """End this process after so much more CPU time. Each fork that a test makes gets as much."""
+    if not _LIMIT_S:
+        os.register_at_fork(after_in_child=lambda: signal.setitimer(signal.ITIMER_PROF, _LIMIT_S[0]))
+    _LIMIT_S[:] = [seconds]
     signal.setitimer(signal.ITIMER_PROF, seconds)
 
 

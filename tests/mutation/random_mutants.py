@@ -7,6 +7,7 @@ are ranked by a hash of the seed and of their text, so that an edit elsewhere le
 
 import ast
 import hashlib
+import json
 import warnings
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -29,28 +30,31 @@ Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 @dataclass(frozen=True)
 class RandomMutant:
-    """`source` is the whole changed file. `lines`: those of the changed statement. `function_line`: the first line of
-    the outermost function around it; 0 if the statement runs when the module is imported."""
+    """`source` is the whole changed file. `function_line`: the first line of the outermost function around the changed
+    statement; 0 if the statement runs when the module is imported. `definition`: the name of that function, or of what
+    the statement defines."""
 
     path: Path
     source: str
     line: int
     before: str
     after: str
-    lines: range
     function_line: int
+    definition: str
 
     @property
     def name(self) -> str:
-        return f"{self.path.parent.name}/{self.path.name}: {self.after or f'without {self.before}'}"
+        where = f", {self.definition}" if self.definition else ""
+        return f"{self.path.parent.name}/{self.path.name}{where}: {self.after or f'without {self.before}'}"
 
 
-def draw(paths: Sequence[Path], seed: int, count: int) -> list[RandomMutant]:
+def draw(paths: Sequence[Path], seed: int, count: int, cache: Path | None = None) -> list[RandomMutant]:
+    """`cache` is a folder that keeps the places of each file."""
     ranked = []
     for path in paths:
         source, seen = path.read_text(), Counter[str]()
         lines = source.splitlines()
-        for ((line, column), _), changes in _places(source).items():
+        for ((line, column), _), changes in _cached_places(source, cache) if cache else _places(source).items():
             text = f"{path.parent.name}/{path.name} {lines[line - 1]} {column}"
             seen[text] += 1
             digest = hashlib.sha256(f"{seed} {text} {seen[text]}".encode()).digest()
@@ -70,6 +74,14 @@ def draw(paths: Sequence[Path], seed: int, count: int) -> list[RandomMutant]:
         if len(mutants) == count:
             break
     return mutants
+
+
+def _cached_places(source: str, cache: Path) -> list:
+    cached = cache / f"places-{hashlib.sha256((source + ' '.join(OPERATORS)).encode()).hexdigest()[:16]}.json"
+    if not cached.exists():
+        cache.mkdir(parents=True, exist_ok=True)
+        cached.write_text(json.dumps(list(_places(source).items())))
+    return json.loads(cached.read_text())
 
 
 def _places(source: str) -> dict[tuple[Position, Position], list[tuple[str, int]]]:
@@ -97,11 +109,19 @@ def _annotations(tree: ast.AST) -> Iterator[tuple[Position, Position]]:
             yield (found.lineno, found.col_offset), (found.end_lineno, found.end_col_offset)
 
 
-def _statement(tree: ast.AST, line: int) -> tuple[range, int]:
-    around = [node for node in ast.walk(tree) if isinstance(node, ast.stmt) and node.lineno <= line <= node.end_lineno]
-    functions = [node for node in around if isinstance(node, Function) and line >= node.body[0].lineno]
-    if not functions:
-        return range(line, line + 1), 0
-    inner, outer = around[-1], functions[0]
-    last = max(line, inner.body[0].lineno - 1) if hasattr(inner, "body") else inner.end_lineno
-    return range(inner.lineno, last + 1), min(node.lineno for node in (outer, *outer.decorator_list))
+def _statement(tree: ast.AST, line: int) -> tuple[int, str]:
+    around = [node for node in ast.walk(tree) if isinstance(node, ast.stmt) and _start(node) <= line <= node.end_lineno]
+    for node in around:
+        if isinstance(node, Function) and line >= node.body[0].lineno:
+            return _start(node), node.name
+    return 0, defined_by(around[-1])
+
+
+def defined_by(node: ast.stmt) -> str:
+    """The name that a statement defines; "" unless it is exactly one."""
+    defined = getattr(node, "targets", [getattr(node, "target", node)])[0]
+    return getattr(defined, "id", getattr(defined, "name", ""))
+
+
+def _start(node: ast.stmt) -> int:
+    return min(each.lineno for each in (node, *getattr(node, "decorator_list", ())))

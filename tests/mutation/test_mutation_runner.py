@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from apart import apart
 from planting import in_a_fork, limit_cpu, replace_code, replace_module
 from random_mutants import draw
 
@@ -30,7 +31,8 @@ def sample(folder: Path, seed: int = 1) -> list:
 def test_each_place_outside_of_annotations_gets_one_change_from_the_seed(tmp_path: Path) -> None:
     constant, comparison = sample(tmp_path)
     assert constant.after in ("LIMIT = 6", "LIMIT = 8") and constant.function_line == 0
-    assert (comparison.before, comparison.lines, comparison.function_line) == ("number < LIMIT", range(5, 8), 4)
+    assert (comparison.before, comparison.line, comparison.function_line) == ("number < LIMIT", 6, 4)
+    assert (constant.definition, comparison.definition) == ("LIMIT", "small")
     assert sample(tmp_path) == [constant, comparison]
     assert len({sample(tmp_path, seed)[1].after for seed in range(6)}) > 1
 
@@ -59,3 +61,13 @@ def test_a_fork_that_hangs_is_ended() -> None:
             pass
 
     assert in_a_fork(work) == (["begun"], True)
+
+
+def test_a_fork_of_a_test_that_hangs_is_ended_too() -> None:
+    def work(report) -> None:
+        limit_cpu(0.2)
+        with pytest.raises(AssertionError, match="ended with status"):
+            apart(lambda: any(iter(bool, True)))
+        report("ended")
+
+    assert in_a_fork(work) == (["ended"], False)
