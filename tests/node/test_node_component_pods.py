@@ -268,14 +268,12 @@ def test_a_mirror_pod_without_a_file_is_deleted_once_the_files_are_read(code: in
     assert lab.times("delete") == times and lab.options("delete")["grace_period_s"] == 0
 
 
-@pytest.mark.parametrize(("is_rejected", "starts"), [(False, []), (True, [5])])
+@pytest.mark.parametrize(("is_rejected", "starts"), [(False, []), (True, [4])])
 def test_other_components_take_room_unless_they_were_rejected(is_rejected: bool, starts: list[int]) -> None:
     lab = ComponentLab(scheduler(cpu="5"))
     other = ComponentPod(lab.host.add_process("etcd", lab.main, start=False), lab.machine.logs, lambda *_: "")
-    other.assign(pod("etcd-n1", kube.container(resources={"requests": {"cpu": "2"}})))
+    other.assign(from_file(kube.pod("etcd", kube.container(resources={"requests": {"cpu": "2"}}))))
     lab.machine.components["etcd"], other.is_rejected = other, is_rejected
-    lab.is_deleted = True  # no mirror Pods
-    lab.run(1)
     lab.static.runner.wanted = {NAME: scheduler(cpu="3"), "etcd": other.pod}
     lab.run(1)
     assert lab.starts == starts

@@ -44,6 +44,7 @@ class ResizeLab(PartsLab):
         worker = self.track(pod("a", *before))
         worker.update(pod("a", *after, metadata={"generation": 2}))
         self.resizer.begin(worker)
+        self.run(0.01)
         return worker
 
     def apply(self, worker: Any) -> None:

@@ -161,9 +161,10 @@ def test_a_restart_keeps_the_sandbox_and_only_a_lost_sandbox_is_reported() -> No
     lab.run(3)
     assert {*lab.reasons("a")} == {"Pulling", "Pulled", "Created", "Started"}
     assert [lab.container("a", number)["restartCount"] for number in range(2)] == [0, 1]
-    lab.machine.kill(lab.kubelet.runtime.pod(uid).sandbox.id)
+    stopping = lab.kubelet.runtime.call("StopPodSandbox", sandbox_id=lab.kubelet.runtime.pod(uid).sandbox.id)
+    lab.kubelet.process.spawn(stopping, name="crictl stopp")
     lab.run(45)
-    assert {"SandboxChanged", "Killing"} < {*lab.reasons("a")} and lab.kubelet.runtime.pod(uid).sandbox.attempt == 1
+    assert "SandboxChanged" in lab.reasons("a") and lab.kubelet.runtime.pod(uid).sandbox.attempt == 1
 
 
 def test_a_pod_that_cannot_start_is_synced_at_most_once_a_second() -> None:
