@@ -14,6 +14,7 @@ from orrery.machinery.resources import PODS
 
 SET = kube.workload("ReplicaSet", "set", replicas=5)
 CUSTOM = kube.thing("Thing", "thing", version="example.com/v1")
+OTHERS = [{"name": kind.lower(), "kind": kind} for kind in ("Alpha", "Zeta")]
 GROUP, SCALE = "/apis/example.com/v1", "/apis/example.com/v1/namespaces/default/things/thing/scale"
 
 
@@ -70,7 +71,8 @@ def test_no_disruption_is_allowed_unless_the_replicas_of_a_custom_controller_are
 ) -> None:
     lab = SyncLab(DisruptionController, pod("a", owner=CUSTOM))
     pages = {
-        GROUP: names and {"resources": [{"name": name, "kind": "Thing"} for name in reversed(names)]}, SCALE: scale
+        GROUP: names and {"resources": [*OTHERS, *({"name": name, "kind": "Thing"} for name in reversed(names))]},
+        SCALE: scale
     }
     lab.api.pages = {path: page for path, page in pages.items() if page}
     lab.put(budget({"disruptionsAllowed": 5, "currentHealthy": 5}, maxUnavailable=1))
@@ -116,3 +118,8 @@ def test_resetting_the_condition_is_repeated_unless_the_pod_is_gone(code: int) -
     lab.fail("patch", code)
     lab.put(pod("a", status={"conditions": [condition("DisruptionTarget")]}))
     assert (len(lab.times("patch")) > 1) == (code == 500)
+
+
+def test_the_page_says_when_fewer_pods_may_be_evicted() -> None:
+    lab = SyncLab(DisruptionController, budget({"disruptionsAllowed": 2}, minAvailable=0), pod("a"))
+    assert lab.reports()[0][1] == "1 may be evicted, but the status says 2"

@@ -5,19 +5,21 @@ from typing import Any
 import kube
 import pytest
 from job_lab import job
-from memory_lab import at, at_ns
+from memory_lab import MemoryLab, at, at_ns
 from sync_lab import TERMINATING_NAMESPACE, SyncLab, deleting, node, owned_by, pod
 
+from orrery.client import ApiClient
 from orrery.controllers.common import reports
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.configz import written_configuration
+from orrery.controllers.manager import ControllerManager
 from orrery.controllers.registry import CONTROLLERS
 from orrery.controllers.workloads import pods
 from orrery.controllers.workloads.daemonset import DaemonSetController
 from orrery.controllers.workloads.job import JobController
 from orrery.controllers.workloads.replicaset import ReplicaSetController
 from orrery.controllers.workloads.statefulset import StatefulSetController
-from orrery.kernel import SECOND, DeadlineExceeded
+from orrery.kernel import SECOND, Address, DeadlineExceeded
 from orrery.machinery.objects import Document, name_of, owners_of
 from orrery.machinery.resources import CONTROLLERREVISIONS, PODS, REPLICASETS, by_kind
 from orrery.machinery.writing.defaults import apply_defaults
@@ -245,3 +247,24 @@ def test_all_objects_are_looked_at_again_every_twelve_to_twenty_four_hours() -> 
         lab.run_to(hours * 3600 + 1)
         syncs.append(len(lab.traced("WorkChanged")))
     assert syncs[0] == syncs[1] == syncs[2] - 2
+
+
+def test_a_replica_set_with_too_many_pods_adopts_no_pod_of_others_and_none_that_does_not_match() -> None:
+    (made,), other = owner("ReplicaSet"), kube.workload("ReplicaSet", "other")
+    made["spec"]["selector"]["matchExpressions"] = [{"key": "debug", "operator": "DoesNotExist"}]
+    debugged = pod("debugged", metadata={"labels": {"app": "web", "debug": ""}})
+    lab = SyncLab(
+        ReplicaSetController, made, pod("a", owner=made), pod("b", owner=made), debugged, pod("c", owner=other)
+    )
+    assert lab.writes("pods") == ["delete pods/a"]
+
+
+def test_a_manager_is_healthy_and_ready_when_it_leads() -> None:
+    lab = MemoryLab()
+    manager = ControllerManager(lab.process, lab.api, kinds=[ReplicaSetController])
+    lab.process.spawn(manager.run(), name="manager")
+    lab.run(5)
+    client = ApiClient(lab.process, Address("n1", 10257), user="")
+    manager.server.listen(10257, "0.0.0.0")
+    for page in ("healthz", "livez", "readyz"):
+        assert lab.do(client.send("GET", f"/{page}")).code == 200

@@ -26,7 +26,8 @@ from random_mutants import Function, RandomMutant, defined_by
 
 SLOWEST_TEST_S = 8  # a test that needs more CPU time is left out
 MOST_STATEMENTS = 1 << 16
-OVERHEAD_S = 0.01  # of starting any test
+OVERHEAD_S = 0.005  # of starting any test
+INSTANT_S = 0.025
 
 
 class Statement(NamedTuple):
@@ -181,8 +182,8 @@ class Chooser:
         return [each for each in self.statements if not self.tests_of[each.key]]
 
     def choose(self, mutant: RandomMutant, most_s: float) -> list[KnownTest]:
-        """Tests that reach the mutant, for so much CPU time. Those come first that are fast, and reach much of the
-        mutant's file that few others reach. The tests of one file stay together, and in their order."""
+        """Tests that reach the mutant, for so much CPU time. After those that take almost none come those that reach,
+        for their time, most of the mutant's file that few others reach. The tests of a file keep their order."""
         own = [each for each in self.statements if each.path == mutant.path]
         affected = _keys(self._affected(mutant, own))
         near = _keys(own) | affected
@@ -191,8 +192,10 @@ class Chooser:
             interest = sum(1 / self.tests_of[key] for key in sorted(near & test.reached))
             return (test.cpu_s + test.shared_s / 4 + OVERHEAD_S) / interest
 
+        ranked = sorted((test for test in self.known if not affected.isdisjoint(test.reached)), key=cost)
+        instant = [test for test in ranked if test.cpu_s + test.shared_s < INSTANT_S][: int(most_s / INSTANT_S)]
         chosen: dict[str, set[str]] = {}
-        for test in sorted((test for test in self.known if not affected.isdisjoint(test.reached)), key=cost):
+        for test in dict.fromkeys([*instant, *ranked]):
             needs_s = test.cpu_s + OVERHEAD_S + (0 if test.file in chosen else test.shared_s)
             if needs_s <= most_s or not chosen:
                 most_s -= needs_s

@@ -1,5 +1,6 @@
 """What the kubelet's API answers: settings, statistics, metrics and logs, and its view of the runtime."""
 
+import re
 from types import SimpleNamespace
 from typing import Any
 
@@ -8,8 +9,9 @@ from memory_lab import at, at_ns
 from parts_lab import GIB, MIB, NO, Callee, PartsLab, pod, sandbox, status
 
 from orrery.kernel import MINUTE, SECOND, Address, ConnectionRefused, DeadlineExceeded, RpcFailure
-from orrery.machinery.wire import ApiResponse
+from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
 from orrery.node.cri import EXITED, PROTOCOL, SANDBOX_NOTREADY, ContainerEvent, address
+from orrery.node.kubelet.api import access
 from orrery.node.kubelet.api.configz import written_configuration
 from orrery.node.kubelet.api.metrics import KubeletMetrics
 from orrery.node.kubelet.api.server import KubeletServer
@@ -18,6 +20,7 @@ from orrery.node.kubelet.resources.stats import Stats
 from orrery.node.kubelet.resources.use_events import UseEvents
 from orrery.node.kubelet.runtime import Runtime, described
 from orrery.node.kubelet.view import PodRuntime
+from orrery.node.kubelet.volumes.folders import VolumeUse
 
 
 def test_configz_shows_the_documented_defaults_of_a_kubelet_and_nothing_that_is_not_set() -> None:
@@ -287,3 +290,49 @@ def test_calls_have_their_timeouts_and_failures_are_counted() -> None:
     assert [
         "dialing" in described(error) for error in (ConnectionRefused(""), DeadlineExceeded(""), RpcFailure("", ""))
     ] == [True, False, False]
+
+
+def test_components_of_the_control_plane_have_statistics_while_they_run() -> None:
+    lab = PartsLab()
+    lab.run_to(50)
+    process = lab.host.add_process("etcd", lambda process: process.event().wait())
+    etcd = SimpleNamespace(pod=pod("etcd"), process=process, container={"name": "etcd"}, image="i", uid="u")
+    lab.machine.components |= {"etcd": etcd, "none": SimpleNamespace(pod=None, process=process)}
+    lab.run_to(100)
+    stats = Stats(lab.process, lab.machine, lab.runtime, "n1")
+    assert [each["startTime"] for each in stats.summary()["pods"]] == [at(50)]
+    assert 'id="/kubepods.slice/u",image="i",name="u"} 0 ' in stats.cadvisor_metrics().partition("limit_bytes{")[2]
+    process.end("stopped")
+    assert stats.summary()["pods"] == []
+
+
+def test_the_metrics_of_a_volume_say_what_is_used_and_left() -> None:
+    lab = PartsLab()
+    text = KubeletMetrics(
+        lab.process, lab.api, lab.runtime, "n1", "", lambda: [VolumeUse("n", "c", 90, 20, 50, 11)]
+    ).text()
+    found = re.findall(r'volume_stats_(\w+){namespace="n",persistentvolumeclaim="c"} (\d+)', text)
+    assert {name: int(value) for name, value in found} == {
+        "available_bytes": 70, "capacity_bytes": 90, "used_bytes": 20, "inodes": 50, "inodes_free": 39,
+        "inodes_used": 11,
+    }
+
+
+@pytest.mark.parametrize(("user", "token", "config", "code"), [
+    ("", "", {}, 401), ("", "", {"anonymous": True}, 403), ("", "", {"anonymous": True, "allows_all": True}, None),
+    ("", "unknown", {"allows_all": True}, 401), ("", "reader", {}, None), ("reader", "", {}, None),
+    ("other", "", {}, 403), ("", "down", {}, 401), ("", "refused", {}, 401),
+])
+def test_a_client_must_be_known_and_allowed(user: str, token: str, config: Any, code: int | None) -> None:
+    async def user_of_token(text: str) -> Any:
+        if text in ("down", "refused"):
+            raise NO if text == "down" else StatusError.of(500, "", "no")
+        return None if text == "unknown" else {"username": text}
+
+    async def is_allowed(who: Any, **review: Any) -> bool:
+        return (who["username"], review["resourceAttributes"]["subresource"]) == ("reader", "proxy")
+
+    lab, headers = PartsLab(**config), {"authorization": f"Bearer {token}"} if token else {}
+    reviews = SimpleNamespace(user_of_token=user_of_token, is_allowed=is_allowed)
+    found = lab.outcome(access.refusal(reviews, lab.config, ApiRequest("GET", "/pods", {}, headers, None, user)))
+    assert (found and found.code) == code

@@ -181,10 +181,10 @@ def test_a_failed_stop_hook_is_an_event_unless_the_container_has_ended(answer: A
     ),
     ({
         "shutdown_periods": tuple(
-            ShutdownPeriod(priority, seconds * SECOND) for priority, seconds in ((10**9, 3), (5, 50), (0, 4))
+            ShutdownPeriod(priority, seconds * SECOND) for priority, seconds in ((10**9, 3), (1, 50), (0, 4), (-9, 1))
         )
     }, 99,
-     {"low": (0, 4), "usual": (0, 4), "high": (4, 3), "critical": (4, 3)}, 8),
+     {"low": (0, 1), "usual": (1, 4), "high": (5, 3), "critical": (5, 3)}, 9),
 ])
 def test_a_shutdown_ends_the_pods_by_priority_and_waits_only_as_long_as_needed(
     config: Any, ends_s: int, wanted: Any, off_s: int

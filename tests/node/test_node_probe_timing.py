@@ -10,7 +10,7 @@ from parts_lab import NO, PartsLab, pod, status
 
 from orrery.kernel import SECOND, DeadlineExceeded, RpcFailure, sleep
 from orrery.node.cri import EXITED
-from orrery.node.kubelet.containers import probe_checks
+from orrery.node.kubelet.containers import probe_checks, remote_probes
 from orrery.node.kubelet.containers.probe_checks import ProbeChecks, ProbeOutcome
 from orrery.node.kubelet.containers.probes import Prober
 from orrery.node.kubelet.manifests.component_probes import ComponentProbes
@@ -308,3 +308,27 @@ def test_a_success_of_a_component_begins_the_count_again() -> None:
         assert [second for second, _ in component.failures(6)] == [2, 2, 4, 4] and component.is_ready
         assert not component.probes.has_failed
         component.listeners[2381] = None
+
+
+@pytest.mark.parametrize(("error", "text"), [
+    ("Unresolved", "lookup shop on"), ("ConnectionRefused", None),
+    ("Unreachable", "dial tcp 10.0.0.5:80: connect: why"),
+    ("NotHttp", ""), ("NoReply", "EOF"), ("NotTls", "HTTP response to HTTPS client"), ("RpcError", "why"),
+])
+def test_a_probe_of_another_host_says_what_went_wrong(monkeypatch: pytest.MonkeyPatch, error: str, text: Any) -> None:
+    async def fail(*_: Any) -> None:
+        raise getattr(remote_probes, error)("why")
+
+    async def resolve(*_: Any) -> Any:
+        return await fail() if error == "Unresolved" else "10.0.0.5"
+
+    monkeypatch.setattr(remote_probes, "address_of", resolve)
+    monkeypatch.setattr(remote_probes, "connect", fail)
+    lab = PartsLab()
+    found = lab.outcome(remote_probes.send_remotely(None, lab.process, "shop", 80, None))
+    assert found is None if text is None else text in found.text and (found.code == remote_probes.FAILED) == bool(text)
+
+
+def test_a_probe_of_an_unknown_port_is_an_error_and_no_success() -> None:
+    outcome, _, requests = check({"httpGet": {"port": "none"}})
+    assert (outcome, requests) == (ProbeOutcome(False, 'port "none" not found', is_error=True), [])

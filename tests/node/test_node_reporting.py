@@ -268,3 +268,9 @@ def test_all_devices_are_capacity_and_the_healthy_ones_allocatable() -> None:
     lab.run(11)
     assert [lab.status()[kind]["example.com/gpu"] for kind in ("capacity", "allocatable")] == ["4", "3"]
     assert lab.status()["volumesInUse"] == ["v"]
+
+
+def test_a_new_node_has_the_taints_and_networks_of_its_configuration() -> None:
+    taint = {"key": "a", "effect": "NoSchedule"}
+    spec = AgentLab(taints=(taint,), pod_cidr_ipv6="fd00::/64").get(NODES, "n1")["spec"]
+    assert spec == {"podCIDR": "10.244.1.0/24", "podCIDRs": ["10.244.1.0/24", "fd00::/64"], "taints": [taint]}

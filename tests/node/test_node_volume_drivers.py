@@ -15,6 +15,7 @@ from orrery.machinery.resources import CSINODES, NODES, PERSISTENTVOLUMECLAIMS
 from orrery.machinery.storage.volumes import attachment_name, disk_name, unique_name
 from orrery.node.csi import node_socket, registration_socket
 from orrery.node.kubelet.resources.plugins import NotRegistered, Plugins
+from orrery.node.kubelet.volumes import csi_node
 from orrery.node.kubelet.volumes.csi_requests import CsiVolume
 from orrery.node.kubelet.volumes.manager import VolumeManager
 
@@ -315,3 +316,10 @@ def test_a_driver_is_registered_when_it_answers_and_forgotten_with_its_socket() 
     lab.run(122)
     assert lab.get(CSINODES, "n1")["spec"]["drivers"] == [{"name": "a"}, {"name": "z"}]
     assert lab.get(NODES, "n1")["metadata"]["labels"] == {"zone": "a"}
+
+
+def test_a_driver_without_a_limit_or_a_topology_gets_none() -> None:
+    lab = PartsLab(kube.node("n1"))
+    lab.outcome(csi_node.write(lab.api, lab.get(NODES, "n1"), "d", {"node_id": "i-1"}))
+    assert lab.get(CSINODES, "n1")["spec"]["drivers"] == [{"name": "d", "nodeID": "i-1", "topologyKeys": []}]
+    assert lab.writes("/n1") == ["create csinodes/n1", "update csinodes/n1"]

@@ -1,6 +1,7 @@
 """Where the data of volumes is, who may read it, and when mounted files, tokens and certificates are renewed."""
 
 import base64
+from types import SimpleNamespace
 from typing import Any
 
 import kube
@@ -8,7 +9,7 @@ import pytest
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from cryptography.x509 import load_der_x509_csr
 from memory_lab import at, condition
-from parts_lab import DOUBLING, GIB, MIB, NO, PartsLab, pod, sized
+from parts_lab import DOUBLING, GIB, MIB, NO, PartsLab, pod, sized, status
 
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery.objects import Document
@@ -369,3 +370,36 @@ def test_trust_bundles_are_chosen_by_name_or_by_signer_and_labels(source: Docume
     lab.fail("get clustertrustbundles/refused", 403, "Forbidden")
     found = lab.files(using({"projected": {"sources": [{"clusterTrustBundle": {"path": "ca", **source}}]}}))
     assert found == {"/v/ca": "".join(map(block, wanted))} if len(wanted) < 3 else wanted in str(found)
+
+
+def test_each_pod_has_its_own_tokens_and_is_refreshed_only_when_one_is_due() -> None:
+    lab = MountLab()
+    lab.api.pages[TOKEN] = lambda body: {"status": {"token": "t", "expirationTimestamp": at(lab.now_s + 1000)}}
+    source = {"projected": {"sources": [{"serviceAccountToken": {"path": "t"}}]}}
+    pods = {}
+    for name, seconds in (("a", 1), ("c", 101), ("b", 201)):
+        lab.run_to(seconds)
+        main = kube.container(volumeMounts=[{"name": "kube-api-access-x", "mountPath": "/v"}])
+        pods[name] = pod(name, main, volumes=[{"name": "kube-api-access-x", **source}])
+        lab.files(pods[name])
+    for seconds, name in ((500, "b"), (950, "b"), (1002, "b"), (1003, "a"), (1004, "c")):
+        lab.run_to(seconds)
+        lab.mounts.refresh(pods[name], ())
+    lab.mounts.forget(pods["b"])
+    assert [lab.files(pods[name]) for name in "acb"] == [{"/v/t": "t"}] * 3
+    assert [round(time) for time in lab.times("POST")] == [1, 101, 201, 1002, 1003, 1004, 1004]
+
+
+def test_only_files_that_are_not_mounted_by_sub_path_follow_their_config_map() -> None:
+    lab, one = MountLab(SETTINGS), using({"configMap": {"name": "c"}}, {"subPath": "a", "mountPath": "/one"}, {})
+    replaced = []
+    inside = SimpleNamespace(
+        interior=SimpleNamespace(files=SimpleNamespace(replace=lambda *both: replaced.append(both)))
+    )
+    lab.machine.running = {"main-0": inside, "other-0": inside}.get
+    lab.files(one)
+    for text in "122":
+        lab.change(CONFIGMAPS, "c", {"data": {"a": text}})
+        lab.mounts.refresh(one, [status("gone"), status("other"), status()], at_once=True)
+        lab.run(1)
+    assert replaced == [({"/v/a": "1", "/v/b": "2"}, {"/v/a": "2", "/v/b": "2"})]

@@ -1,6 +1,7 @@
 """A real kubelet with Pods that go wrong: when it tries again, and what the status says in between."""
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 import kube
@@ -236,3 +237,24 @@ def test_the_log_names_each_change_of_a_pod_once() -> None:
     lab.run(1)
     lines = [line.split('"')[1] for _, line in lab.kubelet.process.output if 'source="api"' in line]
     assert lines == [f"SyncLoop {word}" for word in ("ADD", "UPDATE", "DELETE", "REMOVE")]
+
+
+def test_a_restarted_kubelet_does_not_admit_its_running_pods_again() -> None:
+    lab = KubeletLab()
+    lab.pod("a", kube.container(), nodeSelector={"kubernetes.io/os": "linux"})
+    lab.until("a", "Running")
+    lab.config = replace(lab.config, pods_most=0, eviction_hard={}, labels={"kubernetes.io/os": "other"})
+    lab.fault("restart-process", component="worker-1/kubelet")
+    lab.run(15)
+    lab.pod("b", kube.container())
+    lab.until("b", "OutOfpods")
+    assert lab.word("a") == "Running"
+
+
+def test_a_container_that_is_not_ready_is_probed_again_a_second_after_its_start() -> None:
+    lab = KubeletLab()
+    times = watch_calls(lab, "ExecSync")
+    lab.pod("a", kube.container(**SLEEPS, readinessProbe={"exec": {"command": ["false"]}}))
+    lab.until("a", "Running")
+    lab.run(12)
+    assert sorted({round(time - times[0]) for time in times}) == [0, 1, 11]

@@ -22,6 +22,10 @@ from orrery.machinery.writing.defaults import apply_defaults
 START_NS = parse_time("2026-01-01T00:00:00Z")
 UPTIME_S = 5000  # when a test begins: at zero, wrong arithmetic with times could give right results
 MOST_REQUESTS = 3000
+ONLY_SHOWN = (
+    "LoopStarted", "WorkChanged", "ZonesChanged", "DevicesChanged", "DraDevicesChanged", "ContainersMeasured",
+    "KubeletAnswered", "ClientCertificateLoaded",
+)
 
 
 def at(seconds: float) -> str:
@@ -192,12 +196,20 @@ class MemoryLab(SimulationLab):
         self.api = MemoryApi(self.process)
         self.trace: list[Any] = []
         self.kernel.trace.subscribe(self.trace.append)
-        self._read = 0
+        self._read = self._checked = 0
+        self._shown: dict[int, str] = {}
         self.put(*objects)
 
     @property
     def now_s(self) -> float:
         return (self.kernel.now_ns - UPTIME_S * SECOND) / SECOND
+
+    def run(self, seconds: float) -> None:
+        """Also checks that no event that only describes a state is the cause of another."""
+        super().run(seconds)
+        self._shown |= {each.id: each.TYPE for each in self.trace[self._checked :] if each.TYPE in ONLY_SHOWN}
+        assert not [self._shown[each.parent] for each in self.trace[self._checked :] if each.parent in self._shown]
+        self._checked = len(self.trace)
 
     def run_to(self, seconds: float) -> None:
         self.kernel.run_for(at_ns(seconds) - self.process.wall_ns())
