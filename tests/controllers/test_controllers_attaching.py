@@ -207,3 +207,10 @@ def test_other_volumes_on_this_or_another_node_do_not_hold_a_volume(source: Docu
     lab = attaching(*others[0], *others[1], *storage(source), user("a", claim="a"), user("z", "n2", claim="z"))
     lab.put(user("b"))
     assert holders(lab) == ["n1", "n1", "n2"] and "FailedAttachVolume" not in lab.events()
+
+
+def test_only_the_users_of_a_disk_are_named_to_a_pod_that_waits_for_it() -> None:
+    others = [storage({"iscsi": {**ISCSI["iscsi"], "lun": lun}}, name=f"lun-{lun}") for lun in (0, 1, 2)]
+    users = [user(f"p{lun}", claim=f"lun-{lun}") for lun in (0, 1, 2)]
+    lab = attaching(*(each for both in others for each in both), *users, user("waits", "n2", claim="lun-1"))
+    assert lab.events("FailedAttachVolume")[0].endswith("used by pod(s) p1")

@@ -229,3 +229,8 @@ def test_a_pod_has_a_memory_limit_only_if_it_or_all_its_containers_have_one() ->
     )
     assert [*map(allocation.memory_limit_of, pods)] == [2 * MIB, 0, GIB]
     assert allocation.amounts_of({}, "main", "cpu") == (0, 0)
+
+
+def test_a_pod_searches_its_own_namespace_first() -> None:
+    text = dns.resolv_conf(pod(namespace="shop"), dns.ClusterDns(domain="example"))
+    assert text.startswith("search shop.svc.example svc.example example\n")

@@ -332,3 +332,10 @@ def test_a_probe_of_another_host_says_what_went_wrong(monkeypatch: pytest.Monkey
 def test_a_probe_of_an_unknown_port_is_an_error_and_no_success() -> None:
     outcome, _, requests = check({"httpGet": {"port": "none"}})
     assert (outcome, requests) == (ProbeOutcome(False, 'port "none" not found', is_error=True), [])
+
+
+def test_a_component_that_is_probed_every_second_is_unready_after_three() -> None:
+    component = Component(readiness={"periodSeconds": 1})
+    component.failures(1)
+    component.listeners.clear()
+    assert [second for second, _ in component.failures(4)] == [1, 2, 3] and not component.is_ready

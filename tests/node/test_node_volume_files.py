@@ -403,3 +403,12 @@ def test_only_files_that_are_not_mounted_by_sub_path_follow_their_config_map() -
         lab.mounts.refresh(one, [status("gone"), status("other"), status()], at_once=True)
         lab.run(1)
     assert replaced == [({"/v/a": "1", "/v/b": "2"}, {"/v/a": "2", "/v/b": "2"})]
+
+
+def test_a_pod_keeps_its_request_for_a_certificate_when_others_end() -> None:
+    lab, one = certified()
+    lab.files(one)
+    for uid in "0z":
+        lab.mounts.forget(pod(uid))
+    lab.files(one)
+    assert len(lab.all(REQUESTS)) == 1
