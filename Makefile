@@ -98,7 +98,7 @@ chaos: $(VENV)/dev.stamp ## many test runs of single components and whole cluste
 mutants: $(VENV)/dev.stamp ## plant known bugs, and check that the test runs find each one
 	$(BIN)/orrery chaos --mutants $(ARGS)
 
-mutants-random: $(VENV)/dev.stamp ## count how many of 100 random bugs in Raft, etcd and clients the tests find (ARGS="--seed 7")
+mutants-random: $(VENV)/dev.stamp ## count how many of 100 random bugs the tests find (ARGS="--group controllers --seed 7")
 	$(PY) tests/mutation/measure.py $(ARGS)
 
 equivalence: $(VENV)/dev.stamp ## compare the scheduler's fast decisions with simple ones (CLUSTERS=10000)

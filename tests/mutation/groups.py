@@ -50,7 +50,7 @@ GROUPS = {
             ROOT / "tests", "controllers/test_*", "node/test_*",
             *(f"cluster/test_cluster_{name}" for name in CLUSTER_TESTS),
         ),
-        seed=1,
+        seed=3,
         chaos={},
     ),
 }

@@ -20,7 +20,7 @@ from typing import NamedTuple
 
 import pytest
 from _pytest.runner import runtestprotocol
-from groups import CACHE
+from groups import CACHE, ROOT
 from planting import Report, in_a_fork, limit_cpu
 from random_mutants import Function, RandomMutant, defined_by
 
@@ -28,6 +28,7 @@ SLOWEST_TEST_S = 8  # a test that needs more CPU time is left out
 MOST_STATEMENTS = 1 << 16
 OVERHEAD_S = 0.005  # of starting any test
 INSTANT_S = 0.025
+MOST_NAMING = 100
 
 
 class Statement(NamedTuple):
@@ -56,6 +57,10 @@ class KnownTest(NamedTuple):
     @property
     def file(self) -> str:
         return self.id.partition("::")[0]
+
+    @property
+    def is_instant(self) -> bool:
+        return self.cpu_s + self.shared_s < INSTANT_S
 
 
 class Probes:
@@ -193,14 +198,26 @@ class Chooser:
             return (test.cpu_s + test.shared_s / 4 + OVERHEAD_S) / interest
 
         ranked = sorted((test for test in self.known if not affected.isdisjoint(test.reached)), key=cost)
-        instant = [test for test in ranked if test.cpu_s + test.shared_s < INSTANT_S][: int(most_s / INSTANT_S)]
+        instant = [test for test in ranked if test.is_instant][: int(most_s / INSTANT_S)]
         chosen: dict[str, set[str]] = {}
         for test in dict.fromkeys([*instant, *ranked]):
             needs_s = test.cpu_s + OVERHEAD_S + (0 if test.file in chosen else test.shared_s)
             if needs_s <= most_s or not chosen:
                 most_s -= needs_s
                 chosen.setdefault(test.file, set()).add(test.id)
+        for test in self._naming(mutant):
+            chosen.setdefault(test.file, set()).add(test.id)
         return [test for ids in chosen.values() for test in self.known if test.id in ids]
+
+    def _naming(self, mutant: RandomMutant) -> list[KnownTest]:
+        """A test can look at a constant or a class without reaching a statement: instant tests whose files name it."""
+        if mutant.function_line or not mutant.definition:
+            return []
+        instant = [test for test in self.known if test.is_instant]
+        word = re.compile(rf"\b{mutant.definition}\b")
+        files = {file for file in {test.file for test in instant} if word.search((ROOT / file).read_text())}
+        naming = [test for test in instant if test.file in files]
+        return sorted(naming, key=lambda test: len(test.reached))[:MOST_NAMING]
 
     def _affected(self, mutant: RandomMutant, own: Sequence[Statement]) -> Sequence[Statement]:
         """The changed statement. For code that runs on import: those that use what it defines, or else all of its

@@ -55,7 +55,7 @@ def test_fast_tests_that_reach_the_mutant_come_first_within_the_time_and_keep_th
         return KnownTest(name, cpu_s, shared_s, frozenset(statements[number].key for number in reached))
 
     chooser = Chooser(statements, [
-        known("a::slow", 5, CONDITION), known("a::elsewhere", 0, LARGE), known("b::first", 0.3, CONDITION, shared_s=1),
+        known("a::slow", 5, CONDITION), known("a::other", 0.1, LARGE), known("b::first", 0.3, CONDITION, shared_s=1),
         known("b::second", 0.2, CONDITION, shared_s=1), known("c::fast", 0.1, CONDITION),
     ])
     mutants = draw([example], 1, 100)
@@ -64,6 +64,15 @@ def test_fast_tests_that_reach_the_mutant_come_first_within_the_time_and_keep_th
         assert [test.id for test in chooser.choose(mutant, 2)] == ["c::fast", "b::first", "b::second"]
         assert [test.id for test in chooser.choose(mutant, 0)] == ["c::fast"]
     assert chooser.unreached() == [statements[SMALL]]
+
+
+def test_a_test_that_only_names_a_constant_is_tried_for_it(example: Path) -> None:
+    tests = example.with_name("test_example.py")
+    tests.write_text("def test_limit(): assert LIMIT < 8")
+    test = KnownTest(f"{tests}::test_limit", 0, 0, frozenset())
+    chooser = Chooser(Probes([example]).statements, [test])
+    for mutant in draw([example], 1, 100):
+        assert chooser.choose(mutant, 2) == [test] * (mutant.definition == "LIMIT")
 
 
 def test_the_groups_have_different_files() -> None:
