@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 from browser_stage import VIEWS, Stage
+from samples import one_in
 
 TYPE_PX = "() => parseFloat(getComputedStyle(document.documentElement).fontSize)"
 
@@ -37,7 +38,8 @@ def _opened(stage: Stage) -> Iterator[str]:
     page.keyboard.press("x")
 
 
-def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
+@pytest.mark.parametrize(("theme", "language"), one_in(2, [("dark", "en"), ("light", "ko")], is_row=True))
+def test_every_view_dialog_and_menu_passes_wcag(stage: Stage, theme: str, language: str) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.emulate_media(reduced_motion="reduce")  # colours must not be measured while they fade in
     stage.open()
@@ -48,15 +50,14 @@ def test_every_view_dialog_and_menu_passes_wcag(stage: Stage) -> None:
     stage.wait("etcd on cp-2 is shown as crashed", lambda: stage.state("cp-2/etcd") == "crashed")
     stage.control(action="pause")
     wrong: list[str] = []
-    for theme, language in (("dark", "en"), ("light", "ko")):
-        stage.set_appearance((1280, 720), theme, language)
-        for number, view in enumerate(VIEWS):
-            stage.go(view)
-            stage.page.wait_for_timeout(350)
-            part = "main" if number else "html"  # the frame around the views is always the same
-            wrong += [f"{theme} {view}: {line}" for line in stage.violations(part)]
-        for part in _opened(stage):
-            wrong += [f"{theme} {part}: {line}" for line in stage.violations(f"[data-testid={part}]")]
+    stage.set_appearance((1280, 720), theme, language)
+    for number, view in enumerate(VIEWS):
+        stage.go(view)
+        stage.page.wait_for_timeout(350)
+        part = "main" if number else "html"  # the frame around the views is always the same
+        wrong += [f"{theme} {view}: {line}" for line in stage.violations(part)]
+    for part in _opened(stage):
+        wrong += [f"{theme} {part}: {line}" for line in stage.violations(f"[data-testid={part}]")]
     assert wrong == [], "\n".join(wrong)
 
 

@@ -169,6 +169,7 @@ def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage:
     stage.open()
     stage.part("run-deployment").click()
     stage.wait("the banner follows the story", lambda: "ReplicaSet controller had 0 of 3 Pods" in stage.narration())
+    stage.control(action="factor", factor=4)
     stage.wait("the story is complete", lambda: "reported 3 Pods Ready" in stage.text("inspector"), 60)
     lines = stage.part("story-line")
     stage.expect(lambda: lines.count() <= 10 and "applied Deployment web" in lines.first.inner_text())

@@ -20,6 +20,7 @@ def run_a_deployment(stage: Stage) -> None:
 def test_etcd_elects_a_new_leader_and_recovers_from_a_lost_quorum(stage: Stage) -> None:
     stage.open()
     run_a_deployment(stage)
+    stage.control(action="factor", factor=4)
     first = stage.wait("there is a leader", stage.leader)
     term = stage.term(first)
     stage.act(first, "crash-process")

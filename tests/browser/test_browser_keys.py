@@ -86,11 +86,11 @@ def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
 
 @pytest.mark.long
 def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
-    stage.open()
     stage.control(action="mode", mode="fastest")
-    bar = stage.part("time-bar")
-    stage.wait("some minutes have passed", lambda: stage.now_ns() > 400e9, 60)
+    stage.wait("some minutes have passed", lambda: stage.server.get("/api/recording")[1]["now_ns"] > 400e9, 60)
     stage.control(action="pause")
+    stage.open()
+    bar = stage.part("time-bar")
     stage.wait("the clock is paused", lambda: stage.rate() == 0)
 
     def least_s() -> float:

@@ -97,7 +97,7 @@ def test_an_opened_run_accepts_clients(stage: Stage) -> None:
     stage.open()
     stage.part("branches").click()
     first, second = (stage.page.locator(f"[data-testid='branch']:nth-of-type({n})") for n in (1, 2))
-    stage.expect(lambda: first.locator(".tag").first.inner_text() != second.locator(".tag").first.inner_text())
+    stage.expect(lambda: [each.locator(".tag.blue").count() for each in (first, second)] == [1, 0])
     second.get_by_test_id("branch-attach").click()
     stage.wait("clients are no longer attached to the first run", lambda: first.get_by_test_id("branch-attach").count())
     stage.expect(lambda: second.get_by_test_id("branch-attach").count() == 0)

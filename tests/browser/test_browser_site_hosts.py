@@ -73,7 +73,7 @@ def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, 
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
         stage.wait("the start ends", lambda: stage.shown("site-ended"), START_S)
-        assert told in stage.shown("site-ended") and "Try again" in stage.shown("site-ended")
+        stage.expect(lambda: told in stage.shown("site-ended") and "Try again" in stage.shown("site-ended"))
 
 
 @pytest.mark.long
