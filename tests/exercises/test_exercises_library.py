@@ -7,8 +7,9 @@ from itertools import product
 import pytest
 from pydantic import BaseModel
 from samples import one_in
+from terminal_client import TerminalClient
 
-from orrery.exercises.checking import mistakes_in
+from orrery.exercises.checking import mistakes_in, prepared
 from orrery.exercises.library import built_in_exercise, built_in_exercises, exercise_names
 from orrery.lessons.format import Translations
 
@@ -55,3 +56,12 @@ def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
 
 def test_least_privilege_fails_when_anybody_else_gains_rights():
     assert mistakes_in(built_in_exercise("least-privilege"), 1, "cheats") == []
+
+
+def test_a_restore_that_leaves_caches_behind_starts_no_storm_of_requests():
+    run = prepared(built_in_exercise("etcd-restore"), 2)
+    terminal, steps = TerminalClient(run), run.kernel.steps
+    terminal.run("etcdutl snapshot restore /opt/*.db --data-dir /var/lib/new")
+    terminal.run("sed -i 's#path: /var/lib/etcd#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml")
+    terminal.wait(20)
+    assert "restored" in run.attempt.earned and run.kernel.steps - steps < 30_000

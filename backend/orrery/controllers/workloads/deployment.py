@@ -251,7 +251,8 @@ class DeploymentController(Controller):
             made = await self.api.create(REPLICASETS, wanted)
         except StatusError as error:
             if error.code == 409:
-                return await self._collided(deployment, name)
+                await self._note_collision(deployment, name)
+                raise
             if not is_of_terminating_namespace(error):
                 await self._report_failed_creation(deployment, f'Failed to create new replica set "{name}": {error}')
             raise
@@ -260,17 +261,16 @@ class DeploymentController(Controller):
             self._record_scaling(deployment, name, 0, size)
         return made
 
-    async def _collided(self, deployment: Document, name: str) -> Document:
-        """The name is taken: by our own set, which is not in the cache yet, or by the set of another template. Then the
-        collision count is raised, which changes the hash and so the name."""
+    async def _note_collision(self, deployment: Document, name: str) -> None:
+        """If the set of another template has the name, the collision count is raised, which changes the hash. Our own
+        set is not in the cache yet, which after a restore of etcd lasts minutes: a write now would only start the next
+        sync."""
         there = await self.api.get(REPLICASETS, name, namespace_of(deployment))
         template = dig(deployment, "spec", "template", default={})
         ours = is_controlled_by(there, deployment)
-        if ours and plan.same_template(dig(there, "spec", "template", default={}), template):
-            return there
-        status = deployment.get("status") or {}
-        await self._write_status(deployment, {**status, "collisionCount": status.get("collisionCount", 0) + 1})
-        raise StatusError.already_exists(REPLICASETS, name)
+        if not (ours and plan.same_template(dig(there, "spec", "template", default={}), template)):
+            status = deployment.get("status") or {}
+            await self._write_status(deployment, {**status, "collisionCount": status.get("collisionCount", 0) + 1})
 
     async def _resize(self, key: str, deployment: Document, rs: Document, size: int) -> Document:
         before = plan.replicas(rs)
