@@ -4,6 +4,7 @@ from pathlib import Path
 
 import classroom
 from browser_stage import Stage
+from live_server import ROOT
 from playwright.sync_api import Browser, expect
 
 EXAM = """\
@@ -54,6 +55,39 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         phone.get_by_test_id("sign-out").click()
         expect(phone.get_by_test_id("enter-code")).to_be_visible()
         expect(desk.get_by_test_id("exams")).to_contain_text("0071 김하나")
+    finally:
+        laptop.close()
+        phone.close()
+        server.close()
+
+
+def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, tmp_path: Path):
+    (tmp_path / "list.csv").write_text("id,name\n0071,김하나\n", encoding="utf-8")
+    server = classroom.start(tmp_path, "--lesson", str(ROOT / "tests" / "compat" / "94ab0748" / "week.yaml"))
+    laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+    phone = chromium.new_page(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
+    try:
+        expect.set_options(timeout=60_000)
+        secret = {"secret": classroom.secret_of(server)}
+        assert laptop.request.post(f"{server.address}/api/access/presenter", data=secret).ok
+        desk = laptop.new_page()
+        desk.goto(f"{server.address}/?lang=en#/presenter")
+        desk.get_by_test_id("class-list-file").set_input_files(tmp_path / "list.csv")
+        with desk.expect_download() as saved:
+            desk.get_by_test_id("codes-csv").click()
+        code = saved.value.path().read_text(encoding="utf-8-sig").split(",")[-1].strip()
+        presenter = classroom.Member(server, presents=True)
+        presenter.send("start", id=presenter.http.get("/api/lessons").json()["lessons"][0]["id"])
+        presenter.arrive(0)
+        presenter.send("next")
+        presenter.arrive(1)
+
+        phone.goto(f"{server.address}/?lang=ko")
+        phone.get_by_test_id("vote-1").click()
+        phone.get_by_test_id("code").fill(code)
+        phone.get_by_test_id("code-go").click()
+        expect(phone.get_by_test_id("option-1")).to_have_attribute("data-own", "true")
+        expect(desk.get_by_test_id("desk-votes")).to_contain_text("1 vote")
     finally:
         laptop.close()
         phone.close()

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The options of a question: to vote on, then with the votes of each round, then with the run's answer. */
   import { untrack } from 'svelte';
+  import { access } from '../access/access.svelte';
   import Icon from '../parts/Icon.svelte';
   import { presentation } from '../shell/presentation.svelte';
   import { store } from '../state/store.svelte';
@@ -14,7 +15,7 @@
   const votes = $derived(alone || !teaching.leads);
   const own = $derived(votes ? ownVote.of(question) : null);
   const totals = $derived(question.options[0]!.votes.map((_, round) => question.options.reduce((sum, option) => sum + option.votes[round]!, 0)));
-  const moment = $derived(`${question.id} ${question.round} ${question.phase} ${store.connection}`);
+  const moment = $derived(`${question.id} ${question.round} ${question.phase} ${store.connection} ${access.view.student_id}`);
   $effect(() => void (moment && votes && untrack(() => ownVote.load())));
 
   async function vote(option: number): Promise<void> {
