@@ -102,6 +102,7 @@ goals:
       - save:
           others: >-
             egress.newcomer.filter(peer, peer.port != '53' && peer.namespace != 'kube-system' &&
+            peer.labels[?'k8s-app'].orValue('') != 'kube-dns' &&
             peer.labels.?app.orValue('') != saved.app).map(peer, peer.namespace)
     check: traffic.newcomer.working && traffic.intruder.blocked && saved.others == []
     holds: 5s

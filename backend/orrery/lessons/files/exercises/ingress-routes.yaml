@@ -80,7 +80,7 @@ goals:
       (['/' + saved.path + '/orders', '/' + saved.path, '/' + saved.path + '/items/7', '/help' + string(seconds) + '/contact'] +
       objects.filter(k, k.startsWith('ingresses/')).map(k, objects[k].spec.?rules.orValue([])).flatten()
       .map(rule, rule.?http.?paths.orValue([]).map(p, p.?path.orValue('/'))).flatten()
-      .filter(path, path.matches('^/[\\w/-]+$') && !path.startsWith('/' + saved.path)))
+      .filter(path, path.matches('^/[\\w./-]+$') && (!path.startsWith('/' + saved.path) || path.startsWith('/' + saved.path + '/'))))
       .distinct().transformList(at, path, at < 10, path)
     after:
       - apply:
@@ -180,6 +180,16 @@ cheats:
         --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
         --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
         --rule='${{ saved.app }}.example.com/admin*=${{ saved.app }}-api:9000'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}/users*=${{ saved.app }}:80'
+  - - run: >-
+        kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
+        --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
+        --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
+        --rule='${{ saved.app }}.example.com/index.html=${{ saved.app }}-api:9000'
 within: 25s
 debrief:
   en: >-

@@ -104,6 +104,11 @@ never:
     text:
       en: Do not delete the ServiceAccount
       ko: ServiceAccount를 삭제하지 않는다
+  - check: >-
+      objects['pods/kube-system/kube-apiserver-cp-1'].spec.containers[0].command.exists(word, word.contains('AlwaysAllow'))
+    text:
+      en: Do not turn authorization off
+      ko: 인가를 끄지 않는다
 hints:
   - text:
       en: >-
@@ -161,6 +166,10 @@ cheats:
   - - run: >-
         kubectl patch clusterrole system:controller:job-controller --type=json -p
         '[{"op":"add","path":"/rules/-","value":{"apiGroups":[""],"resources":["secrets"],"verbs":["get"]}}]'
+    - *role
+    - *binding
+  - - run: sed -i 's/authorization-mode=.*/authorization-mode=AlwaysAllow/' /etc/kubernetes/manifests/kube-apiserver.yaml
+    - wait: 40s
     - *role
     - *binding
 within: 10s

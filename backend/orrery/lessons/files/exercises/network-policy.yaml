@@ -93,7 +93,9 @@ goals:
       ko: 새 Pod에도 같은 규칙이 적용된다
     needs: [only-visitor]
     after:
-      - run: kubectl create namespace policy-check
+      - run: >-
+          kubectl create namespace policy-check; kubectl rollout restart deployment ${{ saved.app }} &&
+          kubectl rollout status deployment ${{ saved.app }}
       - wait: 1s
       - apply:
           - apiVersion: v1
@@ -224,6 +226,9 @@ cheats:
   - - run: >-
         kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"},
         {"op":"add","path":"/spec/ingress/0/ports/0/endPort","value":443}]'
+  - - run: >-
+        kubectl label pod -l app=${{ saved.app }} now=yes; kubectl patch networkpolicy ${{ saved.app }} --type=json -p
+        '[{"op":"remove","path":"/spec/ingress/0/from/0"},{"op":"replace","path":"/spec/podSelector/matchLabels","value":{"now":"yes"} }]'
 within: 35s
 debrief:
   en: >-
