@@ -29,6 +29,11 @@ def terminal() -> TerminalClient:
     ("gzip -kv f", "-v", "test -f f.gz"),
     ("tcpdump -vv -c 1 > packets", "-v", "test -s packets"),
     ("ip -s link > links", "-s", "grep eth0 links"),
+    ("swapoff -av", "-v", "test -z \"$(swapon --show)\""),
+    ("modprobe -v br_netfilter", "-v", "lsmod | grep br_netfilter"),
+    ("apt-get -V update > updated", "-V", "test -s updated"),
+    ("sed --debug s/a/b/ f > changed", "--debug", "grep b changed"),
+    ("curl -sk --trace-time https://cp-1:6443/livez > live", "--trace-time", "grep ok live"),
     ("bash -v -c 'touch made'", "-v", "test -f made"),
 ])
 def test_the_command_runs_and_says_once_what_is_missing(

@@ -126,7 +126,7 @@ def test_crictl_queries_the_container_runtime_over_cri() -> None:
     terminal.wait(15)
     header, *rows = terminal.run("crictl ps").splitlines()
     assert " ".join(header.split()) == "CONTAINER IMAGE CREATED STATE NAME ATTEMPT POD ID POD NAMESPACE"
-    assert rows and all("Running" in row and " web" in row for row in rows)
+    assert all("Running" in row for row in rows) and {row.split()[6] for row in rows} == {"web", "kube-proxy"}
     assert len(terminal.run("crictl pods -q").split()) == len(rows)
     assert "nginx" in terminal.run("crictl images")
     terminal.run("ssh lb")

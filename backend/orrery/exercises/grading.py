@@ -75,7 +75,8 @@ def _replayed(
     doubt = ""
     if unearned & seen:
         unchecked |= unearned & seen
-        doubt = f"the student's page showed it as met, but the replay does not; {doubts.where_it_left()}"
+        source = "the file says" if handed.met is not None else "the file's last check shows"
+        doubt = f"{source} that it was met, but the replay does not meet it; {doubts.where_it_left()}"
     if (handed.met is None or runs_on_s) and unearned and not run.references.has_same_names and doubts.lost_word():
         unchecked, doubt = unearned, doubt or doubts.lost_word()
     points = tuple(None if goal.id in unchecked else goal.points * (goal.id not in unearned) for goal in exercise.goals)

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from orrery.kernel import Event, HostStarted, Kernel, LogLine, Process, ProcessExited, ProcessStarted, TraceEvent
 from orrery.kernel.packed_list import PackedList
 from orrery.machinery.workloads.runtimes import unit_of
+from orrery.node.containerd.component_pods import MANIFEST_REMOVED
 from orrery.node.system.systemd import EXEC_FAILED, NO_ENVIRONMENT
 
 MAX_LINES = 4000
@@ -155,7 +156,7 @@ class HostJournals:
         source = event.source
         if event.reason == "power lost" or source.partition("/")[2] not in DESCRIPTIONS:
             return  # journald was gone, too
-        is_clean = source == self._stopping or event.reason == "restarted"
+        is_clean = source == self._stopping or event.reason in ("restarted", MANIFEST_REMOVED)
         reason = "" if is_clean else _KILLED if event.crashed else event.reason
         if (failure := failure_of(reason)) is None:
             self._systemd(source, "Stopping {unit}.service - {description}...")

@@ -26,7 +26,7 @@ KILLED = 137
 _LOST_POWER = 255
 _MAX_IMAGES = 10
 _KEPT = 2  # containers of one Pod: the newest, and the one before
-_REMOVED = localized("its manifest was removed", "매니페스트가 사라짐")
+MANIFEST_REMOVED = localized("its manifest was removed", "매니페스트가 사라짐")
 _CHANGED = localized("its manifest was changed", "매니페스트가 바뀜")
 _NOT_CREATED = localized("its container cannot be created", "컨테이너를 만들 수 없음")
 _STOPPED = localized("its container was stopped", "컨테이너가 중지됨")
@@ -83,7 +83,7 @@ class ComponentPod:
         elif pod is not None and self._is_held:
             self._is_held = process.kept_down = False
         if self.pod is not None:
-            process.end(_REMOVED if pod is None else _CHANGED)
+            process.end(MANIFEST_REMOVED if pod is None else _CHANGED)
         for each in [*self.containers]:
             self.remove(each.id)
         listed = dig(pod or {}, "spec", "containers") or ()
@@ -107,7 +107,7 @@ class ComponentPod:
         process, pod = self.process, self.pod
         if pod is None or self.obstacle is not None:
             self._is_held = process.kept_down = pod is None
-            await self._end_soon(_REMOVED if pod is None else _NOT_CREATED)
+            await self._end_soon(MANIFEST_REMOVED if pod is None else _NOT_CREATED)
         self.attempt += max(1, self.failed_starts)
         self.failed_starts, self.has_started, self.is_ready = 0, False, False
         image, now_ns, kind = parse_reference(self.image), process.wall_ns(), kind_on(process.host)

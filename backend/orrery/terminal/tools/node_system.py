@@ -141,10 +141,13 @@ def _kubelet(call: _Call) -> None:
         call.problems.append(f"{KUBELET_PROGRAM}: No such file or directory")
 
 
+_VERBOSE = ("swapon", "swapoff", "mkswap", "modprobe")
+
+
 def _command(
     name: str, options: str, work: Callable[[_Call], None]
 ) -> Callable[[ShellState, Invocation], Awaitable[int]]:
-    syntax = OptionSyntax(options)
+    syntax = OptionSyntax(options, diagnostics="-v|--verbose" if name in _VERBOSE else "")
 
     async def run(shell: ShellState, invocation: Invocation) -> int:
         node = shell.services.pods.nodes.get(shell.host.name)
@@ -154,7 +157,9 @@ def _command(
                 "{name}: {host} 호스트는 리눅스 노드가 아니어서 이 명령을 시뮬레이션하지 않습니다",
                 name=name, host=shell.host.name,
             )))
-        call = _Call(shell, node.machine, syntax.read([name, *invocation.arguments]), invocation.stdout, [])
+        given = syntax.read([name, *invocation.arguments])
+        given.report_diagnostics(invocation.stderr)
+        call = _Call(shell, node.machine, given, invocation.stdout, [])
         work(call)
         for problem in call.problems:
             invocation.stderr(f"{name}: {problem}\n")

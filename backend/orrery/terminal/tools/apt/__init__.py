@@ -22,13 +22,17 @@ _CHANGING = (
     "-y|--assume-yes|--yes -q|--quiet[=] --allow-change-held-packages --allow-downgrades -s|--dry-run --reinstall"
 )
 _HARMLESS = "--no-install-recommends --only-upgrade"
+_VERBOSE = "-V|--verbose-versions"
 _Verb = Callable[[AptCall], Awaitable[None]]
 _PROGRAMS: dict[str, tuple[OptionSyntax, dict[str, _Verb]]] = {
     "apt": (
-        OptionSyntax(f"{_CHANGING} -a|--all-versions --installed --upgradeable|--upgradable", harmless=_HARMLESS),
+        OptionSyntax(
+            f"{_CHANGING} -a|--all-versions --installed --upgradeable|--upgradable", harmless=_HARMLESS,
+            diagnostics=_VERBOSE,
+        ),
         {**_CHANGES, "list": queries.listing, "policy": queries.policy, "show": queries.show},
     ),
-    "apt-get": (OptionSyntax(_CHANGING, harmless=_HARMLESS), {**_CHANGES}),
+    "apt-get": (OptionSyntax(_CHANGING, harmless=_HARMLESS, diagnostics=_VERBOSE), {**_CHANGES}),
     "apt-cache": (
         OptionSyntax("-a|--all-versions"), {"madison": queries.madison, "policy": queries.policy, "show": queries.show}
     ),
@@ -41,6 +45,7 @@ def _tool(program: str) -> Tool:
 
     async def run(shell: ShellState, invocation: Invocation) -> int:
         options = syntax.read([program, *invocation.arguments])
+        options.report_diagnostics(invocation.stderr)
         verb = "".join(options.rest[:1])
         if verb not in verbs:
             raise UsageError(f"command '{verb}' is unknown or not simulated; simulated are: {', '.join(verbs)}")

@@ -21,7 +21,7 @@ _MAX_REDIRECTS = 20
 @client(
     "-4 -6 -q|--quiet -nv|--no-verbose -S|--server-response -O|--output-document= -P|--directory-prefix= -T|--timeout= "
     "-t|--tries= -U|--user-agent= -c|--continue --spider --header= --post-data= --post-file= --no-check-certificate "
-    "--ca-certificate=", harmless="-Y|--proxy= --no-proxy", diagnostics="-d|--debug",
+    "--ca-certificate=", harmless="-Y|--proxy= --no-proxy", diagnostics="-d|--debug -v|--verbose",
 )
 async def wget(call: NetCall) -> int:
     given, kind = call.given, _Busybox if is_applet(call.shell, "wget") else _Gnu

@@ -242,7 +242,7 @@ def _with_suffix(words: list[str]) -> list[str]:
 
 @text_tool(
     "-n|--silent|--quiet -e|--expression= -f|--file= -E|-r|--regexp-extended -i|--in-place[=] -s|--separate",
-    harmless="-u|--unbuffered", respell=_with_suffix,
+    harmless="-u|--unbuffered", diagnostics="--debug", respell=_with_suffix,
 )
 async def sed(job: TextJob) -> None:
     given, paths, parts = job.given, job.given.rest, list[str]()
