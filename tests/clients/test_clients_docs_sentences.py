@@ -27,7 +27,12 @@ from orrery.userland.tools.table import TOOLS
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {
-    "apt-get install prometheus": "it installs a program on the developer's machine",
+    **dict.fromkeys((
+        "rollout status", "etcdctl put --prefix", "crictl pods -a", "crictl ps -r …", "crictl -r … ps",
+        "create --append-hash", "apply --overwrite=false", "diff --server-side", "get --server-print=false",
+        "get -w --sort-by", "events -w", "rollout history", "defrag --data-dir", "snapshot restore --wal-dir",
+        "watch -i", "openssl req -sha512", "crictl ps -o", "ip -j", "touch -a",
+    ), "a part of a line that Upgrades says is refused"),
     **dict.fromkeys(("connection refused", "timed out", "flag --x is not simulated"), "an error message"),
     "unknown flag: --x": "an error message",
     **dict.fromkeys(("kubeadm init", "join --control-plane"), "the sentence says that it is not simulated"),
@@ -86,6 +91,8 @@ AVAILABLE = "kubectl wait deployment --for=condition=Available --all -A --timeou
 IN_A_CONTAINER = "kubectl exec deployment/web -- {}"
 # {} is the command as the manual has it.
 IN_THE_TERMINAL = {
+    "ssh -v": "{} worker-1 true",
+    "chmod -v": "{} 755 /tmp",
     "mv /etc/kubernetes/manifests/*.yaml /tmp": "{}; mv /tmp/*.yaml /etc/kubernetes/manifests",
     "etcdutl snapshot restore": "{} a.db --data-dir restored",
     "etcdctl make-mirror": "{} standby-1:2379",

@@ -53,6 +53,8 @@ def check_docker(arguments: Sequence[str]) -> None:
     build.add_argument("-t", dest="image", choices=["orrery"])
     build.add_argument("folder", choices=["."])
     run = commands.add_parser("run")
+    for option in ("--user", "-e", "-w"):
+        run.add_argument(option)
     run.add_argument("--rm", action="store_true")
     run.add_argument("-p", dest="ports", action="append", default=[])
     run.add_argument("-v", dest="volumes", action="append", default=[])
@@ -62,10 +64,11 @@ def check_docker(arguments: Sequence[str]) -> None:
     image = (ROOT / "Dockerfile").read_text()
     if given.command == "run":
         served = parsed("orrery", given.arguments or ["serve", "--class"]).params
-        ports = {str(served["port"]), str(served["kube_port"]), "2379"}
+        ports = {str(served.get("port")), str(served.get("kube_port")), "2379"}
         if unserved := {port.rpartition(":")[2] for port in given.ports} - ports:
             raise WrongLine(f"the server does not listen on {unserved}")
-        if any(f"VOLUME {volume.rpartition(':')[2]}\n" not in image for volume in given.volumes):
+        folders = (volume.rpartition(":")[2] for volume in given.volumes)
+        if any(f"VOLUME {folder}\n" not in image and folder != given.w for folder in folders):
             raise WrongLine(f"the image has no volume at {given.volumes}")
 
 
