@@ -54,6 +54,8 @@ class Narrator {
   private line: StoryLine | null = null;
   private lineEvent = 0;
   private lookedNs = -1;
+  /** The newest mark that was noticed. Another can come later, for the same instant. */
+  private heardId = 0;
   private sinceMs = 0;
 
   start(): () => void {
@@ -68,7 +70,7 @@ class Narrator {
     const stopResets = store.onReset(() => {
       this.lookedNs = -1;
       this.news = this.line = null;
-      this.lineEvent = 0;
+      this.lineEvent = this.heardId = 0;
       this.holds = null;
       this.hop = null;
     });
@@ -118,8 +120,9 @@ class Narrator {
       this.line = story.latest.end_ns >= from - NEAR_NS ? story.latest : null;
     }
     for (const mark of store.timeline.marks) {
-      if (mark.t_ns <= from || mark.t_ns > ns || SILENT.includes(mark.kind)) continue;
-      if (story && IN_STORIES.includes(mark.kind)) continue;
+      if (mark.t_ns < from || mark.t_ns > ns || (mark.t_ns === from && mark.id <= this.heardId)) continue;
+      this.heardId = Math.max(this.heardId, mark.id);
+      if (SILENT.includes(mark.kind) || (story && IN_STORIES.includes(mark.kind))) continue;
       if (this.news && this.newsMs < NEWS_MS && rank(this.news) > rank(mark)) continue;
       this.news = mark;
       this.newsMs = 0;

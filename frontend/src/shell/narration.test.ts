@@ -153,3 +153,9 @@ it('follows the story of the flow in focus, and its messages only on request', (
   tell(2500, { records: [story(4, 'chose worker-2')], messages: hop(2), pace: { every_message: true } });
   expect(narration()).toContain('etcd');
 });
+
+it('reports what happens at the very instant that the page is waiting at', () => {
+  pass(1000);
+  tell(300, { marks: [{ ...mark(1, 'heal', 'worker-1', { fault: 'restart-host' }), t_ns: now }], pace: { focus: null } });
+  expect(narration()).toContain('worker-1');
+});
