@@ -3,7 +3,7 @@
   import { presentation } from './presentation.svelte';
 </script>
 
-<svelte:document onfullscreenchange={() => presentation.fullscreenChanged()} />
+<svelte:document onfullscreenchange={() => presentation.fullscreenChanged()} onkeydown={() => presentation.refill()} onclick={() => presentation.refill()} />
 
 {#if presentation.blank}
   <button class="black" aria-label={t('key.lift')} data-testid="blank" onclick={(event) => presentation.unblank(event)}></button>

@@ -1,6 +1,8 @@
 /** The layout for presenting, the blank screen, and the list of keys. */
 
 const RESTS_MS = 2500;
+/** A browser leaves full screen within this time when a window opens. */
+const WINDOW_MS = 3000;
 
 /** After a touch, `:hover` stays where the finger was. */
 const isInUse = () => document.querySelector('button:focus-visible') ?? (matchMedia('(hover: hover)').matches && document.querySelector('[data-stays]:hover'));
@@ -15,6 +17,9 @@ class Presentation {
   private awake = $state(false);
   private timer: ReturnType<typeof setTimeout> | undefined;
   private fillsScreen = false;
+  private expectsWindowUntil = 0;
+  /** A new window has ended full screen. */
+  private wasInterrupted = false;
   /** Full screen is entered and left in order: each change takes some frames. */
   private changes = Promise.resolve();
 
@@ -46,14 +51,30 @@ class Presentation {
     if (on === this.on) return;
     this.on = on;
     this.awake = false;
-    this.changes = this.changes.then(() => this.fillScreen()).catch(() => undefined); // the bars are hidden even if the browser refuses
+    this.change();
+  }
+
+  expectWindow(): void {
+    this.expectsWindowUntil = Date.now() + WINDOW_MS;
+  }
+
+  /** Full screen is allowed only right after a key or a click. */
+  refill(): void {
+    if (this.wasInterrupted) this.change();
   }
 
   /** Presenting ends when the person leaves full screen. The page's own exit is reported too, possibly after presenting has begun again. */
   fullscreenChanged(): void {
     if (!this.fillsScreen || document.fullscreenElement) return;
     this.fillsScreen = false;
-    this.set(false);
+    this.wasInterrupted = Date.now() < this.expectsWindowUntil;
+    this.expectsWindowUntil = 0;
+    if (!this.wasInterrupted) this.set(false);
+  }
+
+  private change(): void {
+    this.wasInterrupted = false;
+    this.changes = this.changes.then(() => this.fillScreen()).catch(() => undefined); // the bars are hidden even if the browser refuses
   }
 
   private async fillScreen(): Promise<void> {

@@ -37,3 +37,21 @@ it('goes on presenting when an earlier exit from full screen is reported late', 
   await settled();
   expect([presentation.on, page.fullscreenElement !== null]).toEqual([true, true]);
 });
+
+it('goes on presenting when a new window ends full screen, and fills the screen at the next touch', async () => {
+  const page = browser();
+  presentation.set(false);
+  await settled();
+  presentation.set(true);
+  await settled();
+  presentation.expectWindow();
+  page.fullscreenElement = null;
+  presentation.fullscreenChanged();
+  presentation.refill();
+  await settled();
+  expect([presentation.on, page.fullscreenElement !== null]).toEqual([true, true]);
+  page.fullscreenElement = null;
+  presentation.fullscreenChanged();
+  expect(presentation.on).toBe(false);
+  await settled();
+});

@@ -1,6 +1,7 @@
 /** The lesson that the server teaches, as this page takes part in it. The rest of this folder is loaded when it is needed. */
 import { access } from '../access/access.svelte';
 import { attempt } from '../shell/actions';
+import { presentation } from '../shell/presentation.svelte';
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { route } from '../state/route.svelte';
@@ -40,6 +41,7 @@ class Teaching {
   }
 
   openDesk(): void {
+    presentation.expectWindow();
     open(`${location.pathname}${location.search}${DESK}`, 'orrery-presenter', 'popup,width=1100,height=720');
   }
 }
