@@ -18,9 +18,9 @@ WIDGETS = {
 OBJECTS = ("deployments/web", "pods/visitor", "widgets/a", "serviceaccounts/robot", "configmaps/kube-system/coredns")
 NAMES = RunNames({
     ("app", "web"), ("app", "visitor"), ("Pod", "visitor"), ("host", "cp-1"), ("component", "cp-1/etcd"),
-    (DEFINITION, json.dumps(WIDGETS)), *(("object", key) for key in OBJECTS),
+    ("key", "mode"), (DEFINITION, json.dumps(WIDGETS)), *(("object", key) for key in OBJECTS),
 })
-WEB = "objects['deployments/web']"
+WEB, DNS = "objects['deployments/web']", "objects['configmaps/kube-system/coredns']"
 
 
 def mistakes(**keys: object) -> list[tuple[str, str]]:
@@ -62,6 +62,9 @@ def rule(check: str) -> list[dict[str, str]]:
     ("'pod/debug' in objects", "did you mean 'pods'?"), ("objects.exists(k, k.startsWith('pod/'))", "'pods'?"),
     ("can['system:serviceaccount:default:robt']['get pods']", "'serviceaccounts/robt'"),
     ("can.jane['list deployments default']", "did you mean 'deployments.apps'?"),
+    ("can.jane['gte secrets default']", "did you mean 'get'?"), ("apps.wbe.running > 0", "did you mean 'web'?"),
+    ("'pods/visitr' in objects", "did you mean 'pods/visitor'?"), (f"{DNS}.data.mdoe == 'a'", "did you mean 'mode'?"),
+    (f"{DNS}.?data[?'mdoe'].hasValue()", "'mdoe'"), (f"'mdoe' in {DNS}.data", "'mdoe'"),
 ])
 def test_a_rule_that_cannot_work_is_reported(check: str, said: str) -> None:
     [(place, text)] = mistakes(never=rule(check))
@@ -78,6 +81,8 @@ def test_a_rule_that_cannot_work_is_reported(check: str, said: str) -> None:
     "objects.exists(k, k.startsWith('secrets/'))", "objects.exists(k, k.startsWith('pods/debug-'))",
     "leaders.etcd in ['', 'cp-1'] && type(seconds) == int && sets.contains([1], [1])",
     "can.jane['get pods/log default'] || can['system:serviceaccount:default:robot']['* widgets.example.com']",
+    f"{DNS}.data.mode == {DNS}.data.other || apps.web2.running > 0 || 'cp-2' in nodes",
+    "can.jane['escalate secrets'] || can.jane['own-verb pods']",
     "cel.bind(web, apps.web, {'a': web.ready}.all(key, value, value > 0))",
 ])
 def test_a_rule_that_can_work_is_accepted(check: str) -> None:

@@ -1,7 +1,7 @@
 """The mistakes in the expressions of a lesson or an exercise. Without the `names` of runs, those that need none."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pydantic import BaseModel
@@ -13,11 +13,13 @@ from orrery.lessons.expressions.values import ANYTHING, REST, Choices, KnownValu
 from orrery.lessons.expressions.variables import TEXT
 from orrery.lessons.expressions.walk import ExpressionWalk
 from orrery.lessons.format import Exercise, Goal, Lesson, LessonAction
-from orrery.lessons.suggestions import with_suggestion
+from orrery.lessons.suggestions import is_mistyped, with_suggestion
+from orrery.machinery.resource import CRUD_VERBS
 
 Mistake = tuple[str, str]  # a place, and a sentence
 
 _VIRTUAL = ("*", "users", "groups", "uids", "userextras", "signers")  # resources that only RBAC knows
+_VERBS = (*CRUD_VERBS, "approve", "attest", "bind", "escalate", "impersonate", "proxy", "sign", "use")
 _REMEDY = " If a student may create it, list that under 'cheats' or 'solutions'"
 
 
@@ -86,6 +88,12 @@ def _words(actions: list[LessonAction]) -> set[str]:
     return {word for text in texts for word in re.findall(r"[\w.-]+", text)}
 
 
+def _mistyped(problem: str, name: str, known: Sequence[str]) -> Iterator[str]:
+    """For names of which any is possible."""
+    if name not in known and (meant := [each for each in known if is_mistyped(name, each)]):
+        yield with_suggestion(f"{problem} '{name}'", name, meant)
+
+
 class _NameJudge:
     """`possible`: names that another seed, or an action that was refused, would have created."""
 
@@ -102,7 +110,11 @@ class _NameJudge:
         if self._names is None:
             return
         if use.of == "request":
-            yield from self._unknown_resource(use.choices[0].split())
+            words = use.choices[0].split()
+            yield from _mistyped("there is no verb", "".join(words[:1]), _VERBS)
+            yield from self._unknown_resource(words)
+        elif use.of == "key":
+            yield from _mistyped("no ConfigMap or Secret had the key", use.choices[0], self._names.of("key"))
         elif use.of != "user":
             yield from self._unknown_name(use.of, use.choices, self._names.of(use.of))
         elif all(each.startswith(ACCOUNT_PREFIX) for each in use.choices):
@@ -120,10 +132,13 @@ class _NameJudge:
             yield with_suggestion(f"'{first}' does not begin with the plural of a kind", plural, known)
         elif not (
             first == f"{plural}/{REST}" or (len(choices) == 1 and first.rpartition("/")[2] in self._possible)
-            or any(use.of == of and fits(each, first) for use in self.forbidden for each in use.choices)
+            or (self._is_forbidden(of, first) and not any(is_mistyped(first, name) for name in had))
         ):
             sentence = with_suggestion(f"no run had the {of} '{first}'", first, had)
             yield sentence + ("" if sentence.endswith("?") or not self._remedy else ".") + self._remedy
+
+    def _is_forbidden(self, of: str, name: str) -> bool:
+        return any(use.of == of and fits(each, name) for use in self.forbidden for each in use.choices)
 
     def _unknown_resource(self, words: list[str]) -> Iterator[str]:
         resource = "".join(words[1:2]).partition("/")[0]

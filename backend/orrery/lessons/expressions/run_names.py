@@ -10,7 +10,7 @@ import orjson
 from orrery.etcd.events import EtcdApplied
 from orrery.lessons.observations import app_of, key_of
 from orrery.machinery.objects import dig
-from orrery.machinery.resources import NODES, PODS
+from orrery.machinery.resources import CONFIGMAPS, NODES, PODS, SECRETS
 from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
 
@@ -60,6 +60,8 @@ def _names_of(stored: Stored) -> Iterator[tuple[str, str]]:
     yield "object", key_of(stored)
     if stored.resource is PODS or stored.resource is NODES:
         yield "Pod" if stored.resource is PODS else "host", stored.name
+    if stored.resource is CONFIGMAPS or stored.resource is SECRETS:
+        yield from (("key", key) for key in dig(stored.document, "data", default={}))
     if stored.resource.kind == "CustomResourceDefinition":
         yield DEFINITION, orjson.dumps(stored.document.get("spec", {})).decode()
     elif stored.resource is PODS or stored.resource.group in ("apps", "batch"):

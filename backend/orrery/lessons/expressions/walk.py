@@ -127,6 +127,8 @@ class ExpressionWalk:
                 self.mistakes.append(with_suggestion(problem, name, self._saved))
             return self._saved.get(name, ANYTHING)
         found = [each for schema in owner.schemas if (each := _field_of(schema, name)) is not None]
+        if written.endswith((".data", ".?data")):
+            self.uses.append(NameUse("key", (name,)))
         if owner.schemas and not found:
             known = [each for schema in owner.schemas for each in schema.get("properties", ())]
             which = f"is {_TYPE_NAMES[owner.type]}, and " if owner.type in _TYPE_NAMES else ""
