@@ -21,6 +21,8 @@ def terminal() -> TerminalClient:
     ("kubeadm -v=5 token create --description=first", "-v", "kubeadm token list | grep first"),
     ("kubeadm token create --description=second --v 5", "--v", "kubeadm token list | grep second"),
     ("crictl --debug ps > listed", "--debug", "grep etcd listed"),
+    ("crictl ps -v > listed", "-v", "grep etcd listed"),
+    ("wget -qv --no-check-certificate -O live https://cp-1:6443/livez", "-v", "grep ok live"),
     ("ssh -vvv worker-1 touch /tmp/a", "-v", "ssh worker-1 test -f /tmp/a"),
     ("scp -v f worker-1:/tmp/f", "-v", "ssh worker-1 test -f /tmp/f"),
     ("openssl req -new -verbose -key a.key -subj /CN=a -out a.csr", "-verbose", "test -s a.csr"),

@@ -23,13 +23,18 @@ from orrery.userland.image import digest_of, parse_reference
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pattern_of
 
 SETTINGS = "/etc/crictl.yaml"
+_VERBOSE = "-v|--verbose"
 GLOBAL = OptionSyntax(
     "-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", diagnostics="-D|--debug", mixed=False
 )
 VERBS = {
-    "ps": OptionSyntax("-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc --id= -l|--latest"),
-    "pods": OptionSyntax("-q|--quiet --name= --namespace= -s|--state= --no-trunc"),
-    "images": OptionSyntax("-q|--quiet --no-trunc"), "pull": OptionSyntax(), "inspect": OptionSyntax("-o|--output="),
+    "ps": OptionSyntax(
+        "-a|--all -q|--quiet --name= --namespace= -p|--pod= -s|--state= --no-trunc --id= -l|--latest",
+        diagnostics=_VERBOSE,
+    ),
+    "pods": OptionSyntax("-q|--quiet --name= --namespace= -s|--state= --no-trunc", diagnostics=_VERBOSE),
+    "images": OptionSyntax("-q|--quiet --no-trunc", diagnostics=_VERBOSE),
+    "pull": OptionSyntax(), "inspect": OptionSyntax("-o|--output="),
     "info": OptionSyntax("-o|--output="), "stop": OptionSyntax("-t|--timeout="), "version": OptionSyntax(),
     "logs": LOGS, "rm": OptionSyntax("-a|--all -f|--force"),
 }
@@ -86,6 +91,7 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
     if name not in VERBS:
         raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
     options, runtime = VERBS[name].read(before.rest), runtime_of(invocation.process.host)
+    options.report_diagnostics(invocation.stderr)
     options.at_most(len(options.rest) if name in ("stop", "rm") else int(name in ("pull", "inspect", "logs")))
     if options.last("output", "json") != "json":
         raise UsageError(f"output format {options.last('output')} is not simulated")
