@@ -11,7 +11,7 @@ from orrery.exercises.checking import prepared
 from orrery.exercises.grading import grade
 from orrery.exercises.hand_in import handed_attempt
 from orrery.lessons.reading import read
-from orrery.machinery.resources import PODS
+from orrery.machinery.resources import PODS, SERVICES
 
 TEXT = """
 format: exercise/1
@@ -32,6 +32,20 @@ goals:
       apps.web.pods.exists(p, 'mark' in objects['pods/' + p].metadata.labels
       && objects['pods/' + p].spec.nodeName == 'worker-2')
 solutions: [[run: kubectl label pods --all mark=x]]
+"""
+ADDRESSED = """
+format: exercise/1
+id: address
+title: Note an address
+task: Put the address of the Service db into the ConfigMap notes.
+start:
+  cluster: small
+  do: [run: kubectl create service clusterip db --tcp=80]
+goals:
+  - id: noted
+    text: It is noted
+    check: objects['configmaps/notes'].data.db == objects['services/db'].spec.clusterIP
+solutions: [[run: "true"]]
 """
 
 
@@ -85,3 +99,22 @@ def test_a_claim_earns_nothing():
     assert graded(honest).goals == graded(without_references(honest)).goals == (0, 0)
     found = graded(honest.model_copy(update={"met": ("right", "unknown")}))
     assert found.goals == (0, None) and "fails in the replay is line 1, 'kubectl label pod absent" in found.doubt
+
+
+def test_a_typed_address_is_followed_unless_it_may_have_been_wrong(monkeypatch):
+    def noted(change):
+        run = prepared(exercise(ADDRESSED), 3)
+        [db] = (each.document for each in run.projections.objects.all_of(SERVICES) if each.name == "db")
+        types(run, f"kubectl create configmap notes --from-literal=db={change(db['spec']['clusterIP'])}", then_s=2)
+        return without_references(handed_attempt(run))
+
+    right, wrong = noted(str), graded(noted(lambda address: "10.96.0.77"), ADDRESSED)
+    assert wrong.goals == (None,) and "10.96.0.77 in line 1" in wrong.doubt
+    add_a_random_draw(monkeypatch)
+    assert graded(right, ADDRESSED).goals == (1,)
+
+
+def test_an_input_is_taken_although_its_words_cannot_be_described(monkeypatch):
+    run = prepared(exercise(), 3)
+    monkeypatch.setattr("orrery.run.generated.references.generated_words", lambda payload: 1 / 0)
+    assert TerminalClient(run).run("echo hello") == "hello\n"

@@ -24,6 +24,7 @@ class AmbiguousWord(NamedTuple):
     word: str
     choices: int
     line: str
+    is_as_typed: bool
 
 
 def seen_as_met(exercise: Exercise, handed: HandedAttempt) -> set[str]:
@@ -57,7 +58,7 @@ class ReplayDoubts:
 
     def ambiguous_words(self) -> list[AmbiguousWord]:
         return [
-            AmbiguousWord(word, guess.choices, self._line(place))
+            AmbiguousWord(word, guess.choices, self._line(place), guess.value == word)
             for word, guess in self._run.references.guesses.items() if guess.choices > 1
             for place in [*filter(self._may_change, guess.places)][:1]
         ]

@@ -39,18 +39,22 @@ def grade(
     exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float], runs_on_s: int = 0, longest_s: float = inf
 ) -> Grade:
     """`cpu_s` tells the real CPU time used so far; `longest_s` of it may be used. `runs_on_s`: see `HandIn`."""
-    end_s = cpu_s() + longest_s
+    end_s, differs = cpu_s() + longest_s, False
 
     def replay(choices: dict[str, int]) -> tuple[Grade, list[AmbiguousWord]]:
-        return _replayed(exercise, handed, runs_on_s, choices, lambda: cpu_s() > end_s)
+        return _replayed(exercise, handed, runs_on_s, choices, differs, lambda: cpu_s() > end_s)
 
     found, ambiguous = replay({})
+    if found.doubt and any(each.is_as_typed for each in ambiguous):
+        differs = True
+        found, ambiguous = replay({})
     others = [(each, choice) for each in ambiguous for choice in range(1, each.choices)]
     for at, (each, choice) in enumerate(others):
         other = replay({each.word: choice})[0] if at < MOST_CHOICES else Grade()
         agreed = tuple(own if own == same else None for own, same in zip_longest(found.goals, other.goals))
         if agreed != found.goals or other.has_broken_rule != found.has_broken_rule:
-            doubt = f"{each.word} in {each.line} may mean any of {each.choices} objects, and the result depends on it"
+            meant = "a Service or nothing" if each.is_as_typed else f"any of {each.choices} objects"
+            doubt = f"{each.word} in {each.line} may mean {meant}, and the result depends on it"
             found = Grade(goals=agreed, hints=found.hints, doubt=found.doubt or doubt)
         if all(points is None for points in found.goals):
             break
@@ -58,11 +62,12 @@ def grade(
 
 
 def _replayed(
-    exercise: Exercise, handed: HandedAttempt, runs_on_s: int, choices: dict[str, int], is_late: Callable[[], bool]
+    exercise: Exercise, handed: HandedAttempt, runs_on_s: int, choices: dict[str, int], differs: bool,
+    is_late: Callable[[], bool],
 ) -> tuple[Grade, list[AmbiguousWord]]:
     try:
         run = ExerciseRun(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
-        run.references.choices, doubts = choices, ReplayDoubts(run)
+        run.references.choices, run.references.has_other_names, doubts = choices, differs, ReplayDoubts(run)
         for _ in resume(run, exercise, handed):
             if is_late():
                 return Grade(problem="repeating it takes too long"), []

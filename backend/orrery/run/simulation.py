@@ -42,7 +42,8 @@ class Simulation:
         self.store = RecordStore()
         self.projections = Projections(self.store, self.cluster)
         self.terminal = Terminal(self.cluster)
-        self.references = References(self.kernel.inbox, GeneratedIndex(self.projections.objects), self.terminal)
+        generated = GeneratedIndex(self.projections.objects)
+        self.references = References(self.kernel.inbox, generated, self.terminal, self.store.guard)
         self.cluster.boot()
         chaos = Chaos(self.kernel, self.store)
         self.actions = UserActions(

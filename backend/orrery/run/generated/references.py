@@ -12,6 +12,7 @@ from orrery.records.base import Model
 from orrery.run.generated import edited_text, guessing
 from orrery.run.generated.index import GeneratedIndex, GeneratedObject
 from orrery.run.generated.words import generated_words, in_text, replaced, texts_in
+from orrery.run.guard import ErrorGuard
 from orrery.terminal import Terminal
 
 MOST_WORDS = 200  # of one input
@@ -57,16 +58,21 @@ class Guess:
 
 class References:
     """`choices`: for a word that must be guessed, which of its objects is taken; by default the oldest.
-    `has_same_names`: an input without references has named an object that exists here."""
+    `has_same_names`: an input without references has named an object that exists here. `has_other_names`: the run
+    is known to differ from the recorded one."""
 
-    def __init__(self, inbox: Inbox, index: GeneratedIndex, terminal: Terminal) -> None:
+    def __init__(self, inbox: Inbox, index: GeneratedIndex, terminal: Terminal, guard: ErrorGuard) -> None:
         self._inbox, self._index, self._terminal = inbox, index, terminal
         self.choices: dict[str, int] = {}
         self.guesses: dict[str, Guess] = {}
         self.lost: list[LostWord] = []
-        self.has_same_names = False
+        self.has_same_names = self.has_other_names = False
         self._followed: dict[tuple[str, tuple[int, ...]], GeneratedObject] = {}  # by the recorded family and numbers
-        inbox.describe, inbox.adapt = self._describe, self._adapt
+        self._guard = guard
+        inbox.describe, inbox.adapt = self._described, self._adapt
+
+    def _described(self, kind: str, payload: Mapping[str, Any]) -> Any:
+        return self._guard.call_always(type(self).__name__, self._describe, kind, payload, otherwise=None)
 
     def _describe(self, kind: str, payload: Mapping[str, Any]) -> Any:
         words, opened = generated_words(payload), self._opened(kind, payload)
@@ -139,12 +145,16 @@ class References:
             return None
         text, name = " ".join(texts_in(payload)), "name"
         found = guessing.objects_for_name(self._index, word, text)
-        if found is None and (self.guesses or not self._inbox.exact):  # else nothing had the address then either
+        differs = self.has_other_names or not self._inbox.exact
+        if found is None and (differs or not self.has_same_names):
             found, name = guessing.services_for_address(self._index, word, text), "clusterIP/0"
         taken = {each.value for each in self.guesses.values()}
         values = [each.values[name] for each in found or () if each.values[name] not in taken]
+        if name != "name" and found is not None and not differs:
+            values.insert(0, word)  # perhaps nothing had the address then either
         if values:
             self.guesses[word] = Guess(values[self.choices.get(word, 0) % len(values)], len(values))
+            self.has_other_names |= self.guesses[word].value != word
         elif found is not None:
             self._lose(word)
         return self.guesses.get(word)
