@@ -1,5 +1,6 @@
 """Settings for all tests: Hypothesis uses the same examples every time, and prints how to reproduce a failure."""
 
+import signal
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -29,6 +30,9 @@ settings.register_profile(
 settings.load_profile("orrery")
 collect_rarely()
 programs.extend_path()
+# A job in the background ignores Ctrl-C, and so would the programs that tests stop with it.
+if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
+    signal.signal(signal.SIGINT, signal.default_int_handler)
 
 
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:

@@ -13,7 +13,9 @@ WITH_SNAPSHOT = """async (change) => {
   const database = await done(indexedDB.open(`orrery ${location.pathname} snapshot`));
   const store = database.transaction('snapshot', 'readwrite').objectStore('snapshot');
   const [keys, [snapshot]] = await Promise.all([done(store.getAllKeys()), done(store.getAll())]);
-  if (change === 'cut') await done(store.put({...snapshot, memory: snapshot.memory.slice(0, 1 << 20)}, keys[0]));
+  const keep = (memory) => done(store.put({...snapshot, memory}, keys[0]));
+  if (change === 'cut') await keep(snapshot.memory.slice(0, 1 << 20));
+  if (change === 'erased') await keep(new Blob([new ArrayBuffer(snapshot.size)]));
   if (change === 'unconfirmed') await done(store.put(true, 'on trial'));
   return keys.length === 1;
 }"""
@@ -57,7 +59,7 @@ def test_a_run_from_a_snapshot_has_the_digest_of_cpython(chromium, site_address,
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("change", ["cut", "unconfirmed"])
+@pytest.mark.parametrize("change", ["cut", "erased", "unconfirmed"])
 def test_a_snapshot_that_fails_is_replaced_and_the_run_continues(chromium, site_address, change):
     visits = Visits(chromium, site_address)
     first = visits.run_id()

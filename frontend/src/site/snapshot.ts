@@ -7,6 +7,9 @@ export interface Snapshot {
   files: [string, Uint8Array][];
 }
 
+/** Python would run a memory that is cut short, and that can end the tab. */
+type StoredSnapshot = Snapshot & { size: number };
+
 const STORE = 'snapshot';
 const ON_TRIAL = 'on trial';
 
@@ -23,8 +26,8 @@ export class KeptSnapshot {
   /** Until `confirm`, it is on trial: if this start does not succeed, the next one does without it. */
   take(): Promise<Snapshot | undefined> {
     return this.change(async (store) => {
-      const [snapshot, isOnTrial] = await Promise.all([result<Snapshot | undefined>(store.get(this.key)), result(store.get(ON_TRIAL))]);
-      if (!snapshot || isOnTrial) return void store.clear();
+      const [snapshot, isOnTrial] = await Promise.all([result<StoredSnapshot | undefined>(store.get(this.key)), result(store.get(ON_TRIAL))]);
+      if (!snapshot || isOnTrial || snapshot.size !== snapshot.memory.size) return void store.clear();
       store.put(true, ON_TRIAL);
       return snapshot;
     });
@@ -37,7 +40,7 @@ export class KeptSnapshot {
   async replace(snapshot: Snapshot | undefined): Promise<void> {
     await this.change((store) => {
       store.clear();
-      if (snapshot) store.put(snapshot, this.key);
+      if (snapshot) store.put({ ...snapshot, size: snapshot.memory.size } satisfies StoredSnapshot, this.key);
     });
   }
 
