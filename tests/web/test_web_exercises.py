@@ -42,6 +42,17 @@ format: lesson/1
 title: With an exercise
 parts: [{title: Practice, minutes: 5, steps: [{exercise: exercise.yaml}]}]
 """
+QUESTION = """\
+format: lesson/1
+title: With a question
+parts:
+- title: Pods
+  minutes: 2
+  steps:
+  - start: {cluster: small}
+    question: {ask: "How many?", options: [{text: one, right: "false"}, {text: all, right: "true"}]}
+    say: All of them.
+"""
 
 
 class Student(Member):
@@ -237,6 +248,18 @@ def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
     for person, repeated in ((student, "exam"), (presenter, exam["id"])):
         for action in ("begin-exam", "end-exam", "begin-exam", "end-exam"):
             person.ask(action, exam=repeated).raise_for_status()
+
+
+def test_a_vote_pauses_no_exercise(server: LiveServer) -> None:
+    student, presenter = Student(server), Student(server, presents=True)
+    presenter.send("start", id=presenter.post("lessons", text=QUESTION).raise_for_status().json()["id"])
+    try:
+        assert presenter.arrive(0)["question"]["phase"] == "voting"
+        student.ask("open").raise_for_status()
+        student.scale(1)
+        until(lambda: student.record["goals"][0]["state"] == "met")
+    finally:
+        presenter.send("end")
 
 
 @pytest.mark.long

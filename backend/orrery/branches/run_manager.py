@@ -383,6 +383,11 @@ class RunManager:
             self.is_voting = is_voting
             self.tell_all()
 
+    def waits_for_vote(self, branch_id: str) -> bool:
+        """Exercises go on: they are other clusters than the lesson's, and an exam's clock does not wait."""
+        branch = self.branches.get(branch_id)
+        return self.is_voting and not (branch is not None and branch.is_of_exercise)
+
     def tell_all(self) -> None:
         """All runs get their settings at once."""
         self._announcer.tell_all()
@@ -408,7 +413,8 @@ class RunManager:
         return {
             "plays_unwatched": is_for_clients and not branch.is_of_exercise,
             "checkpoint_bytes": self.checkpoint_bytes_of(branch), "saves_cpu": bool(branch.owner),
-            "is_frozen": self.is_voting and bool(branch.owner), "name": branch.name, "ends_s": branch.ends_s,
+            "is_frozen": bool(branch.owner) and self.waits_for_vote(branch.id), "name": branch.name,
+            "ends_s": branch.ends_s,
         }
 
     def _keep_state(self) -> None:

@@ -62,7 +62,7 @@ def create_api(
         return branch.owner if branch is not None else None
 
     guard = app.state.guard = Guard(hosts, people, owner_of)
-    guard.is_voting, guard.privacy = lambda: manager.is_voting, privacy
+    guard.waits_for_vote, guard.privacy = manager.waits_for_vote, privacy
     conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
     desk = desk or ExerciseDesk(manager, conductor)
     voters = app.state.voters = Voters(conductor.file.state, people)

@@ -21,7 +21,7 @@ from orrery.records.browser_work import (
 )
 from orrery.records.student_work import ExerciseReply
 from orrery.run.documents import InputDocument, to_text
-from orrery.web.access.branch_limits import check_no_vote, owner_for
+from orrery.web.access.branch_limits import owner_for
 from orrery.web.access.people import People, person_of
 from orrery.web.api.forwarding import branch_of
 
@@ -45,7 +45,6 @@ def router(manager: RunManager, attempts: BrowserAttempts, people: People) -> AP
 
     @api.post("/browser/task")
     async def task(asked: BrowserTaskRequest, request: Request) -> BrowserTask:
-        check_no_vote(manager, person_of(request))
         people.check_code(person_of(request))
         found = await attempts.task(AttemptKey(student_of(request), asked.exercise), asked.holder)
         people.enrol(person_of(request))

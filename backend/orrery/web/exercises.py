@@ -21,7 +21,7 @@ from orrery.records.student_work import (
     Roster,
 )
 from orrery.run.documents import MAX_LINK, to_code, to_text
-from orrery.web.access.branch_limits import check_no_vote, check_place, owner_for
+from orrery.web.access.branch_limits import check_place, owner_for
 from orrery.web.access.people import People, person_of
 from orrery.web.api.forwarding import branch_of
 from orrery.web.reading import read_in_thread
@@ -58,7 +58,6 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
         if asked.action == "prepare":
             await desk.expect(key)
             return ExerciseReply(branch="")
-        check_no_vote(manager, person)
         if asked.action == "begin-exam" or not asked.exam:  # an exam that was begun before the class list goes on
             people.check_code(person)
         if asked.action == "begin-exam":
@@ -100,7 +99,6 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
         person = person_of(request)
         people.check_code(person)
         read = await read_in_thread(read_hand_in, asked.text)
-        check_no_vote(manager, person)
         try:
             await desk.resume(owner_for(person), read)
         finally:

@@ -10,10 +10,6 @@ from orrery.records.time import BranchView
 from orrery.web.access.people import MAX_BRANCHES, ClassRole, Person
 
 FOR_PRESENTER = 8  # branches
-PAUSED_FOR_VOTE = localized(
-    "your branch is paused while the class votes, until the lesson shows the answer",
-    "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
-)
 
 
 def owner_for(person: Person) -> str:
@@ -33,12 +29,6 @@ def close_branches_of(manager: RunManager, person: Person) -> None:
     """Nobody could act in the branches of somebody who has left."""
     for branch in [branch for branch in manager.branches.values() if branch.owner == person.id]:
         manager.remove(branch.id)
-
-
-def check_no_vote(manager: RunManager, person: Person) -> None:
-    """Raises Refusal for a student while the class votes."""
-    if owner_for(person) and manager.is_voting:
-        raise Refusal(403, PAUSED_FOR_VOTE, "role")
 
 
 def check_branch_limit(manager: RunManager, person: Person) -> None:

@@ -12,7 +12,6 @@ from starlette.websockets import WebSocket
 from orrery.host.refusals import Refusal, refuse
 from orrery.kernel import localized
 from orrery.machinery.yaml import parse_json
-from orrery.web.access.branch_limits import PAUSED_FOR_VOTE
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.log import is_logged, note, outline_of_body
 from orrery.web.access.people import MAX_SOCKETS, ClassRole, People, Person
@@ -42,6 +41,10 @@ REFUSALS = {
         "지금은 보기만 할 수 있습니다. 직접 해 보려면 위의 '내 브랜치 만들기'를 누르세요.",
     ),
 }  # for actions in a branch of others
+PAUSED_FOR_VOTE = localized(
+    "your branch is paused while the class votes, until the lesson shows the answer",
+    "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
+)
 
 
 class Guard:
@@ -50,7 +53,7 @@ class Guard:
     def __init__(self, hosts: HostNames, people: People, owner_of: Callable[[str], str | None]) -> None:
         self.hosts = hosts
         self.people = people
-        self.is_voting: Callable[[], bool] = lambda: False
+        self.waits_for_vote: Callable[[str], bool] = lambda branch_id: False
         self.privacy = Privacy(lambda branch_id: None)
         self._owner_of = owner_of
         self._tells_apart = hosts.is_shared or people.is_class  # people have limits and cookies
@@ -92,7 +95,8 @@ class Guard:
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
             self.privacy.check(person, branch, request.url.path)
-            if need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER and self.is_voting():
+            is_of_student = need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER
+            if is_of_student and self.waits_for_vote(branch):
                 raise Refusal(403, PAUSED_FOR_VOTE, "role")
 
     def check_socket(self, socket: WebSocket) -> Person:
