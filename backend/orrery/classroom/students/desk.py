@@ -17,7 +17,7 @@ from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
 from orrery.classroom.students.seats import Seats, student_in
-from orrery.exercises.hand_in import HandedAttempt, HandIn
+from orrery.exercises.hand_in import HandedAttempt, HandIn, time_owed_s
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
 from orrery.host.refusals import NO_HELP_IN_EXAM, cannot_answer
@@ -52,6 +52,7 @@ class ExerciseDesk:
         self._turns: dict[str, asyncio.Lock] = {}
         self._waiting = Counter[str]()
         self._reading, self._has_read = asyncio.Lock(), False
+        self._started_s = time.time()
 
     @cached_property
     def clocks(self) -> ExamClocks:
@@ -234,9 +235,10 @@ class ExerciseDesk:
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
             sitting, title = self.clocks.sitting(student, exam), in_both((await self.catalogue()).exam(exam).title)
+            owed_s = time_owed_s(attempts) if sitting.end_s < self._started_s else 0  # that server may have stopped
             return HandIn(
                 orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
-                runs_on_s=sitting.runs_on_s, attempts=attempts,
+                runs_on_s=max(sitting.runs_on_s, owed_s), attempts=attempts,
             )
 
     def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:
