@@ -12,6 +12,8 @@ from real_nginx import hosted_by_nginx
 from shared_site import START_S
 from site_visits import until_live, visitor
 
+from orrery.web.page import bundle, static_folder
+
 WASM = "pyodide.asm.wasm"
 
 # Gives the content type and the bytes to send instead of the file's. The header still has the file's length.
@@ -90,6 +92,19 @@ def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder)
         stage.wait("it says so", lambda: f"{WASM}: no data arrives" in stage.shown("site-missing"), START_S)
         until_live(stage)
         is_over.set()
+
+
+def test_the_pages_own_code_is_fetched_again_and_then_named(chromium, site_folder):
+    def script(share: float) -> Fault:
+        return lambda data: ("text/javascript", data[: int(len(data) * share)])
+
+    entry = Path(bundle(static_folder())["script"]).name
+    with faulty_host(site_folder, entry, [script(0.5), script(0.5), script(1)]) as address:
+        page = visitor(chromium, address, service_workers="block").page
+        page.goto(f"{address}#/exercises", wait_until="commit")
+        page.get_by_role("alert").get_by_role("button", name="Try again").click()
+        page.get_by_test_id("site-loading").wait_for()
+        assert page.url.endswith("#/exercises") and page.locator("#unloaded").count() == 0
 
 
 def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):

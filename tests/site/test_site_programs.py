@@ -32,7 +32,7 @@ def programs(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize(("scripts", "told"), [
-    ({}, "needs Node 22.15 or later and npm"),
+    ({}, "needs Node 22.15 or later"),
     ({"node": OLD_NODE, "npm": ""}, "Node v20.1.0 at .*/bin/node is too old"),
     ({"node": "#!/bin/sh\nexit 3\n", "npm": ""}, "/bin/node does not start"),
     ({"node": "for another processor", "npm": ""}, "/bin/node does not start"),

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { dialogs } from '../shell/dialogs.svelte';
+  import { toasts } from '../shell/toasts.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { exercise } from '../views/exercises/exercise.svelte';
@@ -28,6 +29,11 @@
     if (location.protocol === 'file:') return t('site.fromDisk');
     return now.download ? t('site.notLoaded', { reason: downloadText(now.download) }) : t('site.failed', { reason: now.reason });
   }
+
+  // Requests that fail now have the cause that the notice names.
+  $effect(() => {
+    if (site.hasEnded && toasts.items.length > 0) toasts.items = [];
+  });
 
   // The slides around an embedded scene get their keys back.
   $effect(() => {
