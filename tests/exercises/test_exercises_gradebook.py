@@ -142,7 +142,7 @@ def test_copies_get_a_note_and_equal_solutions_do_not(replays):
     assert "bob, went-on" in notes["ann"] and not notes["honest"] and "own-again" in notes["own"]
 
 
-def test_the_gradebook_has_each_id_once_and_as_given(replays):
+def test_the_gradebook_has_each_id_once_and_as_given(replays, capsys):
     files = [
         write("a", HALF, name="김하나", student_id="0012345"), write("b", WHOLE, name="Hana", student_id="0012345"),
         write("c", HALF, attempt(1, exercise="bad-rollout"), name="20260001"), write("d", name="=cmd"), "absent",
@@ -154,6 +154,7 @@ def test_the_gradebook_has_each_id_once_and_as_given(replays):
         ["20260001", "20260001", "1", "1", ""], ["'=cmd", "'=cmd", "0", "0", ""],
     ]
     assert rows("all.csv")[0][-2:] == ["id", "note"] and rows("all.csv")[1][-2] == "'0012345"
+    assert "\n0012345 김하나 " in capsys.readouterr().out
 
 
 def test_the_built_in_exam_has_the_points_that_the_page_shows(replays, capsys):

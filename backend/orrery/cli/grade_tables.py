@@ -22,7 +22,8 @@ def table(files: Sequence[GradedFile], exercises: Mapping[str, Exercise]) -> Ite
         points = [str(_points(file, name)) if name in file.grades else "-" for name in begun]
         total = f"{_points(file)} of {file.most}" if shared is None and file.most is not None else str(_points(file))
         sums = [total, str(file.hints)] if file.hand_in is not None else ["-", "-"]
-        rows.append([printable(file.name) or "-", *points, *sums, printable(file.source)])
+        who = " ".join(dict.fromkeys((file.student, printable(file.name).strip())))
+        rows.append([who or "-", *points, *sums, printable(file.source)])
     widths = [max(map(_width, column)) for column in zip(*rows, strict=True)]
     for row in rows:
         yield "  ".join(cell + " " * (width - _width(cell)) for cell, width in zip(row, widths, strict=True)).rstrip()

@@ -16,13 +16,17 @@
   const own = $derived(votes ? ownVote.of(question) : null);
   const totals = $derived(question.options[0]!.votes.map((_, round) => question.options.reduce((sum, option) => sum + option.votes[round]!, 0)));
   const moment = $derived(`${question.id} ${question.round} ${question.phase} ${store.connection} ${access.view.student_id}`);
-  $effect(() => void (moment && votes && untrack(() => ownVote.load())));
+  const load = () => void (votes && untrack(() => ownVote.load()));
+  $effect(() => void (moment && load()));
 
   async function vote(option: number): Promise<void> {
     await ownVote.cast(question, option);
     if (alone && ownVote.of(question) === option) await teaching.send('next');
   }
 </script>
+
+<!-- The student may have voted on another device. -->
+<svelte:window onfocus={load} />
 
 <ol class="grid gap-8" data-testid="options" data-phase={question.phase} data-keeps-following>
   {#each question.options as option, index (index)}

@@ -15,7 +15,7 @@
   let name = $state(access.view.has_listed_name ? access.view.name : keptName() || access.view.name);
   const sat = $derived(attempts.list?.exams.filter(({ left_s }) => left_s !== null) ?? []);
   const title = $derived(sat.find(({ id }) => id === exam)?.title);
-  const file = $derived(fileNameOf(name, title && localize(title)));
+  const file = $derived(fileNameOf(`${access.view.student_id} ${name}`, title && localize(title)));
   let busy = $state(false);
   let link = $state('');
   let note = $state.raw({ text: '', bad: false });
