@@ -15,6 +15,7 @@ from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.teaching import ClassroomFile, Teaching
 from orrery.cluster import default_config
 from orrery.exercises.progress import AttemptProgress
+from orrery.lessons.format import Lesson
 from orrery.lessons.reading import read
 from orrery.run.documents import new_run
 from orrery.web.access.hosts import HostNames
@@ -61,11 +62,11 @@ class Device(TestClient):
 class ClassInProcess:
     """A second one with the same folder is the server after a crash."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, exam: Lesson = EXAM) -> None:
         secrets: list[str] = []
         self.manager = manager = RunManager(7, default_config(), RunStore(folder))
         self.people = People(is_class=True, on_secret=secrets.append, file=folder / "people.json")
-        self.conductor = Conductor(manager, Shelf([EXAM]), ClassroomFile(folder / "lessons.json"), has_class=True)
+        self.conductor = Conductor(manager, Shelf([exam]), ClassroomFile(folder / "lessons.json"), has_class=True)
         state = self.conductor.file.state
         state.teaching = state.teaching or Teaching(id="week", lesson=LESSON, alone=False, at=0)
         self.exam = next(iter(self.conductor.shelf.own()))

@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from class_in_process import CLASS_LIST, TASK, ClassInProcess
+from class_in_process import CLASS_LIST, EXAM, TASK, ClassInProcess
 from full_disk import full_disk
 
 from orrery.classroom.students.kept import KeptAttempt
@@ -92,6 +92,29 @@ def test_the_lecturer_opens_and_closes_an_exam(room, tmp_path):
     set_open(room, True)
     assert room.begin_exam(late).is_success and "only once" in room.begin_exam(early).text
     assert [row["left_s"] > 0 for row in room.presenter.ask("class")["exams"][0]["rows"]] == [False, True]
+
+
+def test_results_stay_when_the_exams_file_is_changed(room, tmp_path):
+    student = room.device()
+    room.take_exam(student)
+    hand_in(room, student, "Hana")
+    later = ClassInProcess(tmp_path, EXAM.model_copy(update={"title": "Mid-term"}))
+    student, other = later.device(student.cookies), later.device()
+    exams = later.presenter.ask("class")["exams"]
+    shown = {each["title"]["en"]: [row["earned"] for row in each["rows"]] for each in exams}
+    assert shown == {"Mid-term": [], "Practice exam": [], "Midterm (earlier file)": [1]} and later.roster == ["Hana"]
+    assert [len(each.ask("exercises")["exams"]) for each in (student, other)] == [3, 2]
+    assert hand_in(room, student, "Hana")["exam"] == "Midterm" and "not open" in later.begin_exam(other, room.exam).text
+    assert "open its file" in later.presenter.do("class/exam", exam=room.exam, is_open=True).text
+
+
+def test_an_exam_keeps_its_id_in_a_release_that_computes_another(room, tmp_path, monkeypatch):
+    student = room.device()
+    room.take_exam(student)
+    monkeypatch.setattr("orrery.classroom.shelf._id_of", lambda lesson: "another")
+    later = ClassInProcess(tmp_path)
+    assert [each["id"] for each in later.presenter.ask("class")["exams"]] == [room.exam, "exam"]
+    assert "only once" in later.begin_exam(later.device(student.cookies), room.exam).text
 
 
 def test_a_code_is_the_same_student_on_every_device(room, tmp_path):

@@ -65,7 +65,13 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
 
     @api.post("/exam")
     async def open_exam(asked: OpenExamRequest) -> ClassView:
-        (await desk.catalogue()).exam(asked.exam)
+        catalogue = await desk.catalogue()
+        catalogue.exam(asked.exam)
+        if asked.is_open and asked.exam in catalogue.earlier_exams:
+            raise ValueError(localized(
+                "this exam is kept only for its results: to hold it again, open its file",
+                "결과를 보기 위해 남겨 둔 시험입니다. 다시 치르려면 그 시험 파일을 여세요.",
+            ))
         conductor.file.state.set_open(asked.exam, asked.is_open)
         if not asked.is_open:
             await exams.close(asked.exam, people.students())

@@ -12,6 +12,7 @@ browsers   attempts that run in students' browsers
 claims     checks what these report
 exam_desk  begins, ends and closes exams
 exams      each student's clock in an exam
+exam_files copies of the exams that were begun
 class_list reads the lecturer's list of students
 overview   the list for a student, and the roster for the presenter
 """

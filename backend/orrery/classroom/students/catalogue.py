@@ -11,16 +11,19 @@ from orrery.lessons.format import Exercise, Lesson
 
 
 class ExerciseCatalogue(NamedTuple):
-    """By their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has decided."""
+    """By their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has decided.
+    `earlier_exams`: those that were begun from a file which the server no longer has."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
     own_exams: frozenset[str]
     open_exams: Mapping[str, bool] = {}
+    earlier_exams: frozenset[str] = frozenset()
 
     def is_open(self, exam: str, *, has_list: bool) -> bool:
         """For students. With a class list, the lecturer's own exams wait until they are opened."""
-        return self.open_exams.get(exam, not (has_list and exam in self.own_exams))
+        waits = has_list and exam in self.own_exams
+        return exam not in self.earlier_exams and self.open_exams.get(exam, not waits)
 
     def has_one_sitting(self, student: str, exam: str) -> bool:
         """The presenter, and somebody without a class, can repeat every exam."""
@@ -51,14 +54,18 @@ def exercises_of(exam: Lesson) -> dict[str, Exercise]:
     }
 
 
-def catalogue_of(conductor: Conductor) -> ExerciseCatalogue:
+def catalogue_of(conductor: Conductor, begun: Mapping[str, Lesson]) -> ExerciseCatalogue:
     """Of several with one id, that of the lesson being taught counts, then that of the lesson opened last. The first
-    call reads files."""
+    call reads files. An exam that was `begun` keeps its id, also in a release that computes another."""
     teaching, found = conductor.teaching, dict[str, Exercise]()
     lessons = [*([teaching.lesson] if teaching is not None else ()), *conductor.shelf.own().values()]
     own = (each for lesson in lessons if not lesson.exam for each in lesson.exercises.values())
     for exercise in (*own, *built_in_exercises()):
         found.setdefault(exercise.id, exercise)
-    exams = conductor.shelf.exams()
-    own_exams = frozenset(exams.keys() & conductor.shelf.own().keys())
-    return ExerciseCatalogue(found, exams, own_exams, conductor.file.state.open_exams)
+    exams = {
+        name if name in begun else next((key for key, each in begun.items() if each == exam), name): exam
+        for name, exam in conductor.shelf.exams().items()
+    }
+    earlier = {name: exam for name, exam in begun.items() if name not in exams}
+    own_exams = frozenset(exams.keys() & conductor.shelf.own().keys()).union(begun)
+    return ExerciseCatalogue(found, exams | earlier, own_exams, conductor.file.state.open_exams, frozenset(earlier))

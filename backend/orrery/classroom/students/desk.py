@@ -13,6 +13,7 @@ from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
 from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
+from orrery.classroom.students.exam_files import ExamFiles
 from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
@@ -58,10 +59,15 @@ class ExerciseDesk:
     def clocks(self) -> ExamClocks:
         return ExamClocks(self._manager.store.root / "exams")
 
+    @cached_property
+    def exam_files(self) -> ExamFiles:
+        return ExamFiles(self._manager.store.root / "exams" / "files")
+
     def load(self) -> None:
         """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
         self.attempts.load()
         self.clocks.forget_old()
+        self.exam_files.load(self.clocks.begun(), self._conductor.shelf.own())
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
@@ -82,9 +88,9 @@ class ExerciseDesk:
     async def catalogue(self) -> ExerciseCatalogue:
         async with self._reading:
             if not self._has_read:
-                await asyncio.to_thread(catalogue_of, self._conductor)
+                await asyncio.to_thread(catalogue_of, self._conductor, {})
                 self._has_read = True
-        return catalogue_of(self._conductor)
+        return catalogue_of(self._conductor, self.exam_files.kept)
 
     # -- attempts
 

@@ -26,6 +26,8 @@ class ExamDesk:
                     "this exam is not open: wait until your lecturer opens it",
                     "지금은 응시할 수 없는 시험입니다. 강사가 시험을 열 때까지 기다리세요.",
                 ))
+            if exam in catalogue.own_exams:
+                desk.exam_files.keep(exam, lesson)
             desk.clocks.begin(
                 student, exam, sum(part.minutes for part in lesson.parts),
                 has_one_sitting=catalogue.has_one_sitting(student, exam), points=exam_points(desk, student, exam),

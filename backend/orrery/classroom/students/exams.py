@@ -64,6 +64,10 @@ class ExamClocks:
             return {}
         return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
+    def begun(self) -> set[str]:
+        """The exams that anybody has a sitting of."""
+        return {exam for student in ("", *(path.stem for path in self._of_class())) for exam in self.sittings(student)}
+
     def is_sitting(self, student: str) -> bool:
         return any(each.left_s for each in self.sittings(student).values())
 

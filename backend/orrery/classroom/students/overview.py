@@ -39,7 +39,7 @@ def list_for(
     def view(name: str, exam: Lesson, sitting: ExamSitting | None) -> ExamView:
         left_s = sitting.left_s if sitting is not None else None
         return ExamView(
-            id=name, title=in_both(exam.title), minutes=round(sum(part.minutes for part in exam.parts)),
+            id=name, title=_title(catalogue, name), minutes=round(sum(part.minutes for part in exam.parts)),
             exercises=cards(exercises_of(exam), name), left_s=left_s,
             has_one_sitting=catalogue.has_one_sitting(student, name),
             is_open=not student or catalogue.is_open(name, has_list=has_list),
@@ -51,7 +51,10 @@ def list_for(
     sittings, own, playing = desk.clocks.sittings(student), desk.attempts.of(student), desk.seats.playing(student)
     return ExerciseList(
         exercises=cards(catalogue.exercises), student=own[0].label.number if own and not has_name else 0,
-        exams=tuple(view(name, exam, sittings.get(name)) for name, exam in catalogue.exams.items()),
+        exams=tuple(
+            view(name, exam, sittings.get(name)) for name, exam in catalogue.exams.items()
+            if name in sittings or name not in catalogue.earlier_exams
+        ),
     )
 
 
@@ -67,7 +70,7 @@ def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mappin
         rows = sorted((_row(desk, each, students[each.key.student]) for each in attempts), key=lambda row: row.student)
         rosters.append(ExerciseRoster(
             id=f"{exam}/{name}" if exam else name, title=_for_all(known[exam][name].title),
-            exam=in_both(catalogue.exams[exam].title) if exam else None,
+            exam=_title(catalogue, exam) if exam else None,
             goals=_goals(known[exam][name], attempts), rows=tuple(rows),
         ))
     return Roster(exercises=tuple(sorted(rosters, key=_busiest_first)))
@@ -86,12 +89,20 @@ def exam_rosters(
             ))
     return tuple(
         ExamRoster(
-            id=name, title=in_both(exam.title), is_open=catalogue.is_open(name, has_list=has_list),
+            id=name, title=_title(catalogue, name),
+            is_open=catalogue.is_open(name, has_list=has_list)
+            or (name in catalogue.earlier_exams and any(row.left_s for row in rows.get(name, ()))),
             points=sum(goal.points for each in exam.exercises.values() for goal in each.goals),
             rows=tuple(sorted(rows.get(name, ()), key=lambda row: (row.student_id, row.student))),
         )
         for name, exam in catalogue.exams.items()
     )
+
+
+def _title(catalogue: ExerciseCatalogue, exam: str) -> Words:
+    title = in_both(catalogue.exams[exam].title)
+    is_earlier = exam in catalogue.earlier_exams
+    return Words(en=f"{title.en} (earlier file)", ko=f"{title.ko} (이전 파일)") if is_earlier else title
 
 
 def _busiest_first(roster: ExerciseRoster) -> tuple[int, int, str]:
