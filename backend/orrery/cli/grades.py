@@ -29,6 +29,7 @@ class GradedFile:
     grades: dict[str, Grade] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     is_other_work: bool = False
+    shares_work: bool = False  # with another student's file
 
     @property
     def name(self) -> str:
@@ -172,6 +173,7 @@ def note_shared_work(files: Sequence[GradedFile]) -> None:
     for file, own_marks in marks.items():
         shared = {(mark[0], one): None for mark in own_marks for one in owners[mark] if one.student != file.student}
         if shared:
+            file.shares_work = True
             file.notes.append(
                 f"{', '.join(dict.fromkeys(name for name, _ in shared))}: the same actions at the same instants as in "
                 f"{_named(other for _, other in shared)}, so these files come from one attempt"
