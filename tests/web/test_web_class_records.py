@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import shutil
 from pathlib import Path
 
 import pytest
@@ -108,12 +109,19 @@ def test_results_stay_when_the_exams_file_is_changed(room, tmp_path):
     assert "open its file" in later.presenter.do("class/exam", exam=room.exam, is_open=True).text
 
 
-def test_an_exam_keeps_its_id_in_a_release_that_computes_another(room, tmp_path, monkeypatch):
+@pytest.mark.parametrize("has_copy", [True, False], ids=["this-release", "94ab0748"])
+def test_an_exam_stays_the_same_in_a_release_that_changes_its_built_in_task(room, tmp_path, has_copy):
     student = room.device()
     room.take_exam(student)
-    monkeypatch.setattr("orrery.classroom.shelf._id_of", lambda lesson: "another")
-    later = ClassInProcess(tmp_path)
-    assert [each["id"] for each in later.presenter.ask("class")["exams"]] == [room.exam, "exam"]
+    if not has_copy:
+        shutil.rmtree(tmp_path / "exams" / "files")
+    text = EXAM.model_dump()
+    text["parts"][0]["steps"][0]["exercise"]["minutes"] += 1
+    later = ClassInProcess(tmp_path, type(EXAM).model_validate(text))
+    assert later.exam != room.exam
+    assert [(each["id"], len(each["rows"])) for each in later.presenter.ask("class")["exams"]] == [
+        (room.exam, 1), ("exam", 0),
+    ]
     assert "only once" in later.begin_exam(later.device(student.cookies), room.exam).text
 
 

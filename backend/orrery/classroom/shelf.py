@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from orrery.kernel import localized
 from orrery.lessons.format import Lesson
-from orrery.lessons.library import BUILT_IN, built_in, built_in_exams
+from orrery.lessons.library import BUILT_IN, built_in, exam_names
 
 MOST_OPENED = 20  # the oldest one makes room
 
@@ -24,13 +24,13 @@ class Shelf:
         """Those that are not built in, the latest first."""
         return dict(reversed(self._opened.items())) | self._given
 
-    def exams(self) -> dict[str, Lesson]:
-        return {name: lesson for name, lesson in self.own().items() if lesson.exam} | built_in_exams()
+    def own_exams(self) -> dict[str, Lesson]:
+        return {name: lesson for name, lesson in self.own().items() if lesson.exam}
 
     def find(self, lesson_id: str) -> Lesson:
         """Raises ValueError."""
         found = self.all().get(lesson_id)
-        if found is None and lesson_id in self.exams():
+        if found is None and lesson_id in (*self.own_exams(), *exam_names()):
             raise ValueError(localized(
                 "this is a practice exam: begin it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."
             ))

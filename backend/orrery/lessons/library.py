@@ -16,7 +16,10 @@ def built_in(name: str) -> LessonFile:
     return load_built_in(FILES / f"{name}.yaml")
 
 
+def exam_names() -> list[str]:
+    """Of the files exam.yaml and exam-NAME.yaml."""
+    return [path.stem for path in (*FILES.glob("exam.yaml"), *sorted(FILES.glob("exam-*.yaml")))]
+
+
 def built_in_exams() -> dict[str, Lesson]:
-    """The files exam.yaml and exam-NAME.yaml."""
-    paths = (*FILES.glob("exam.yaml"), *sorted(FILES.glob("exam-*.yaml")))
-    return {path.stem: built_in(path.stem).lesson for path in paths}
+    return {name: built_in(name).lesson for name in exam_names()}

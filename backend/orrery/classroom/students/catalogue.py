@@ -4,10 +4,12 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from orrery.classroom.conductor import Conductor
+from orrery.classroom.students.exam_files import ExamFiles
 from orrery.exercises.attempt import AIDS
 from orrery.exercises.library import built_in_exercises
 from orrery.kernel import localized
 from orrery.lessons.format import Exercise, Lesson
+from orrery.lessons.library import built_in_exams
 
 
 class ExerciseCatalogue(NamedTuple):
@@ -54,18 +56,17 @@ def exercises_of(exam: Lesson) -> dict[str, Exercise]:
     }
 
 
-def catalogue_of(conductor: Conductor, begun: Mapping[str, Lesson]) -> ExerciseCatalogue:
+def catalogue_of(conductor: Conductor, begun: ExamFiles) -> ExerciseCatalogue:
     """Of several with one id, that of the lesson being taught counts, then that of the lesson opened last. The first
-    call reads files. An exam that was `begun` keeps its id, also in a release that computes another."""
+    call reads files."""
     teaching, found = conductor.teaching, dict[str, Exercise]()
     lessons = [*([teaching.lesson] if teaching is not None else ()), *conductor.shelf.own().values()]
     own = (each for lesson in lessons if not lesson.exam for each in lesson.exercises.values())
     for exercise in (*own, *built_in_exercises()):
         found.setdefault(exercise.id, exercise)
-    exams = {
-        name if name in begun else next((key for key, each in begun.items() if each == exam), name): exam
-        for name, exam in conductor.shelf.exams().items()
-    }
-    earlier = {name: exam for name, exam in begun.items() if name not in exams}
-    own_exams = frozenset(exams.keys() & conductor.shelf.own().keys()).union(begun)
-    return ExerciseCatalogue(found, exams | earlier, own_exams, conductor.file.state.open_exams, frozenset(earlier))
+    given = begun.as_begun(conductor.shelf.own_exams())
+    earlier = {name: exam for name, exam in begun.kept.items() if name not in given}
+    return ExerciseCatalogue(
+        found, given | built_in_exams() | earlier, frozenset(given | earlier), conductor.file.state.open_exams,
+        frozenset(earlier),
+    )

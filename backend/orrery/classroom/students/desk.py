@@ -26,6 +26,7 @@ from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
 from orrery.lessons.format import Exercise, in_both
+from orrery.lessons.library import exam_names
 from orrery.records.exercises import Aid
 from orrery.run.documents import RunDocument
 
@@ -67,7 +68,10 @@ class ExerciseDesk:
         """Finds the attempts of earlier servers, and the branches that they have again after a crash."""
         self.attempts.load()
         self.clocks.forget_old()
-        self.exam_files.load(self.clocks.begun(), self._conductor.shelf.own())
+        begun = {exam: set[str]() for exam in sorted(self.clocks.begun() - set(exam_names()))}
+        for key in (each.key for each in self.attempts if each.key.exam in begun):
+            begun[key.exam].add(key.exercise)
+        self.exam_files.load(begun, self._conductor.shelf.own_exams())
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
@@ -88,9 +92,9 @@ class ExerciseDesk:
     async def catalogue(self) -> ExerciseCatalogue:
         async with self._reading:
             if not self._has_read:
-                await asyncio.to_thread(catalogue_of, self._conductor, {})
+                await asyncio.to_thread(catalogue_of, self._conductor, self.exam_files)
                 self._has_read = True
-        return catalogue_of(self._conductor, self.exam_files.kept)
+        return catalogue_of(self._conductor, self.exam_files)
 
     # -- attempts
 
