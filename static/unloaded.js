@@ -1,12 +1,20 @@
-// The page's code removes the notice when it starts. If that code does not arrive, it is tried once more, then the notice is shown.
+// The page's code removes the notice when it starts. If that code or a style sheet does not arrive, the page is loaded once more.
 {
   const [TRIED, SLOW_MS] = ['orrery-reloaded', 20_000];
   const notice = () => document.getElementById('unloaded');
   const show = () => notice()?.removeAttribute('hidden');
 
+  function hasRules({ sheet }) {
+    try {
+      return sheet.cssRules.length > 0;
+    } catch {
+      return false;
+    }
+  }
+
   function check() {
     try {
-      if (!notice()) return sessionStorage.removeItem(TRIED);
+      if (!notice() && [...document.querySelectorAll('link[rel=stylesheet]')].every(hasRules)) return sessionStorage.removeItem(TRIED);
       if (sessionStorage.getItem(TRIED)) return show();
       sessionStorage.setItem(TRIED, 'yes');
       location.reload();

@@ -107,6 +107,16 @@ def test_the_pages_own_code_is_fetched_again_and_then_named(chromium, site_folde
         assert page.url.endswith("#/exercises") and page.locator("#unloaded").count() == 0
 
 
+def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
+    faults: list[Fault] = [lambda data: ("text/css", data[:100]), lambda data: ("text/css", data)]
+    with faulty_host(site_folder, Path(bundle(static_folder())["styles"][0]).name, faults) as address:
+        stage = visitor(chromium, address, service_workers="block")
+        loads = []
+        stage.page.on("load", loads.append)
+        stage.page.goto(address, wait_until="commit")
+        stage.wait("the page is loaded again", lambda: len(loads) == 2)
+
+
 def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):
     stage = visitor(chromium, site_address, site)
     stage.page.route("**/TerminalDrawer-*.js", lambda route: route.abort())

@@ -35,7 +35,7 @@ export const branches = {
   'site.restoring': 'Your last visit is being replayed, so that you can continue it.',
   'site.elsewhere': 'Your cluster now runs in another tab.',
   'site.here': 'Continue here',
-  'site.failed': 'The cluster has stopped: {reason}. Close other tabs, or try a current browser.',
+  'site.failed': 'The cluster has stopped: {reason}. Close other tabs, or try a current browser. If it stops in every browser, a file of the site is damaged.',
   'site.notLoaded': 'A download has failed ({reason}). Check the connection. If it fails again, tell the owner of this site.',
   'site.missing': 'A download has failed and is being repeated ({reason}). Check the connection, or reload if the site was updated.',
   'site.blocked': 'Your cluster is waiting for a download.',
