@@ -55,6 +55,9 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         phone.get_by_test_id("sign-out").click()
         expect(phone.get_by_test_id("enter-code")).to_be_visible()
         expect(desk.get_by_test_id("exams")).to_contain_text("0071 김하나")
+        with desk.expect_download() as saved:
+            desk.get_by_test_id("points-csv").click()
+        assert "'0071,김하나,Midterm,0,3" in saved.value.path().read_text(encoding="utf-8-sig")
     finally:
         laptop.close()
         phone.close()

@@ -95,6 +95,18 @@ def test_the_lecturer_opens_and_closes_an_exam(room, tmp_path):
     assert [row["left_s"] > 0 for row in room.presenter.ask("class")["exams"][0]["rows"]] == [False, True]
 
 
+def test_the_lecturer_saves_the_points_of_all_students(room):
+    hana, _ = room.load_list()
+    set_open(room, True)
+    room.take_exam(student := room.device(code=hana))
+    file = room.presenter.get("/api/class/points.csv").content.decode("utf-8-sig")
+    assert [*csv.reader(io.StringIO(file))] == [
+        ["id", "name", "exam", "points", "of"], ["'0071", "김하나", "Midterm", "1", "3"],
+        ["'0072", "Bo O'Neil", "Midterm", "", "3"],
+    ]
+    assert student.get("/api/class/points.csv").status_code == 403
+
+
 def test_results_stay_when_the_exams_file_is_changed(room, tmp_path):
     student = room.device()
     room.take_exam(student)

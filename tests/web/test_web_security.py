@@ -83,6 +83,7 @@ def test_get_requests_change_nothing() -> None:
 def test_only_who_may_act_gets_what_is_secret() -> None:
     secret = {f"GET /api/{path}" for path in (
         "kubeconfig", "runs", "lesson/votes.csv", "lesson/script", "roster", "class", "class/codes.csv",
+        "class/points.csv",
     )}
     assert {route for route, need in ROUTES.items() if route.startswith("GET") and need is not Need.LOOK} == secret
 

@@ -1,6 +1,7 @@
 """The routes with which the presenter manages a class: its list, its codes and its exams."""
 
 import asyncio
+from collections.abc import Iterable, Iterator
 
 from fastapi import APIRouter, Depends, Request, Response
 
@@ -59,9 +60,11 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
     @api.get("/codes.csv")
     async def codes() -> Response:
         rows = [("id", "name", "code"), *((each.student_id, each.name, each.code) for each in people.listed.values())]
-        return Response(spreadsheet(rows), media_type="text/csv; charset=utf-8", headers={
-            "content-disposition": 'attachment; filename="codes.csv"', "cache-control": "no-store",
-        })
+        return _download("codes.csv", rows)
+
+    @api.get("/points.csv")
+    async def points() -> Response:
+        return _download("points.csv", _point_rows(await view()))
 
     @api.post("/exam")
     async def open_exam(asked: OpenExamRequest) -> ClassView:
@@ -79,3 +82,20 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
         return await view()
 
     return api
+
+
+def _point_rows(shown: ClassView) -> Iterator[tuple[str | int, ...]]:
+    """Of the exams that somebody has begun. Listed students who have not begun one have an empty cell."""
+    yield "id", "name", "exam", "points", "of"
+    for exam in (each for each in shown.exams if each.rows):
+        present = {row.student_id for row in exam.rows}
+        for row in exam.rows:
+            yield row.student_id, row.name or f"student {row.student}", exam.title.en, row.earned, exam.points
+        for absent in (each for each in shown.students if each.student_id not in present):
+            yield absent.student_id, absent.name, exam.title.en, "", exam.points
+
+
+def _download(name: str, rows: Iterable[Iterable[str | int]]) -> Response:
+    return Response(spreadsheet(rows), media_type="text/csv; charset=utf-8", headers={
+        "content-disposition": f'attachment; filename="{name}"', "cache-control": "no-store",
+    })

@@ -73,6 +73,9 @@
       </details>
     {/if}
   {/each}
+  {#if loader.value?.exams.some(({ rows }) => rows.length > 0)}
+    <div class="toolbar"><a class="button text-ink" href={serverUrl('/api/class/points.csv')} download onclick={saveLinked} data-testid="points-csv"><Icon name="save" size={1.1} />{t('class.points')}</a></div>
+  {/if}
 </section>
 <section class="card column gap-12 rigid text-18" data-testid="class-list">
   <h2 class="muted text-16">{t('class.list')}</h2>

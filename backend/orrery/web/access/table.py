@@ -39,6 +39,7 @@ ROUTES: Mapping[str, Need] = {
     # The class list and exams
     "GET /api/class": Need.PRESENT,
     "GET /api/class/codes.csv": Need.PRESENT,
+    "GET /api/class/points.csv": Need.PRESENT,
     "POST /api/class/list": Need.PRESENT,
     "POST /api/class/list/remove": Need.PRESENT,
     "POST /api/class/code": Need.PRESENT,

@@ -45,7 +45,7 @@
     {#if !exam && sat.length > 0}
       <p class="notice brass leading-wide" data-testid="hand-in-no-exam">{t('exam.notInHandIn')}{#each sat as each, index (each.id)}{index ? ' · ' : ' '}<a class="text-blue" href="#/exercises/{each.id}" onclick={() => (open = false)}>{localize(each.title)}</a>{/each}</p>
     {/if}
-    <label class="grid gap-4 weight-600">{t('exercise.name')}<input bind:value={name} readonly={access.view.has_listed_name} maxlength="100" autocomplete="name" data-testid="hand-in-name" /></label>
+    <label class="grid gap-4 weight-600">{t(access.view.has_listed_name ? 'class.name' : 'exercise.name')}<input bind:value={name} readonly={access.view.has_listed_name} maxlength="100" autocomplete="name" data-testid="hand-in-name" /></label>
     {#if link}<input class="mono" readonly value={link} aria-label={t('exercise.link')} data-testid="hand-in-address" onfocus={(event) => event.currentTarget.select()} />{/if}
     <p class="break-anywhere {note.bad ? 'text-red' : 'text-ok'}" role="status">{note.text}</p>
   </div>
