@@ -204,7 +204,6 @@ def test_a_stale_conntrack_entry_loses_queries_until_kube_proxy_deletes_it() -> 
     assert "dport=5300" not in terminal.run(f"ssh {node} conntrack -L")
 
 
-@pytest.mark.long
 def test_queries_from_before_a_services_rules_are_lost_and_outsiders_need_a_route() -> None:
     terminal = small()
     run_pods(terminal, utils="registry.k8s.io/e2e-test-images/agnhost:2.53")

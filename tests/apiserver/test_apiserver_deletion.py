@@ -27,7 +27,6 @@ def test_a_deletion_returns_a_status_that_names_the_deleted_object(lab: Lab) -> 
     assert answer["details"] == {"name": "settings", "kind": "configmaps", "uid": made["metadata"]["uid"]}
 
 
-@pytest.mark.long
 def test_an_unscheduled_pod_is_deleted_at_once(lab: Lab) -> None:
     lab.ok("POST", PODS, pod())
     assert lab.ok("DELETE", f"{PODS}/web")["metadata"]["deletionGracePeriodSeconds"] == 0

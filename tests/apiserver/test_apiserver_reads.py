@@ -31,7 +31,6 @@ def test_a_list_is_sorted_by_name_and_has_a_resource_version(lab: Lab) -> None:
     assert listed["kind"] == "ConfigMapList" and int(listed["metadata"]["resourceVersion"]) > 1
 
 
-@pytest.mark.long
 def test_a_limited_list_continues_at_the_same_version(lab: Lab) -> None:
     first = lab.ok("GET", CONFIGMAPS, query={"limit": "2"})
     assert names(first) == ["a", "b"] and first["metadata"]["remainingItemCount"] == 3

@@ -25,7 +25,6 @@ def test_a_pod_has_a_token_that_ends_with_it() -> None:
     assert "You must be logged in to the server" in terminal.run(f"kubectl auth whoami --token={token}")
 
 
-@pytest.mark.long
 def test_a_pod_can_do_without_a_token() -> None:
     terminal = fresh()
     overrides = '{"spec":{"automountServiceAccountToken":false}}'

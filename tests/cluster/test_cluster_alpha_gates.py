@@ -80,7 +80,6 @@ def test_a_client_reads_one_stream_of_a_log(tmp_path: Path) -> None:
     assert 'Unsupported value: "err"' in terminal.run(LOG.format("stream=err"))
 
 
-@pytest.mark.long
 def test_without_the_gates_comparisons_are_refused_and_a_log_has_both_streams(tmp_path: Path) -> None:
     terminal = started(tmp_path, "AllAlpha=false")
     refusal = terminal.run(POD.format(name="bad", operator="Gt", value="high"))

@@ -105,7 +105,6 @@ def test_the_cloud_does_not_remove_a_taint_that_was_added_meanwhile() -> None:
         lab.ask(lambda api: set_taints(api, seen, [SHUTDOWN]))
 
 
-@pytest.mark.long
 def test_a_stopped_machine_is_reported_once_and_then_polled_quietly() -> None:
     config = default_config().replace(workers=worker_hosts(2), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))

@@ -33,7 +33,6 @@ def leader_of(terminal: TerminalClient, lease: str) -> str:
     return holder.partition("_")[0]
 
 
-@pytest.mark.long
 def test_everybody_on_the_machine_may_ask_for_the_health() -> None:
     terminal = fresh(host="cp-1")
     for url in (SCHEDULER, MANAGER):
@@ -53,7 +52,6 @@ def test_the_leading_controller_manager_lists_its_controllers() -> None:
     assert "[+]deployment-controller ok\n" in terminal.run(f"curl -sk '{MANAGER}/healthz?verbose'")
 
 
-@pytest.mark.long
 def test_metrics_and_settings_need_a_permission() -> None:
     terminal = fresh(host="cp-1")
     refused = json.loads(terminal.run(f"curl -sk {SCHEDULER}/metrics"))
@@ -70,7 +68,6 @@ def test_metrics_and_settings_need_a_permission() -> None:
     assert read(terminal, f"{MANAGER}/nowhere").startswith("{"), "a path without a permission is forbidden"
 
 
-@pytest.mark.long
 def test_a_component_asks_again_for_a_permission_after_ten_seconds() -> None:
     terminal = fresh(host="cp-1")
     asked = f"curl -sk {SCHEDULER}/metrics -o /dev/null -w '%{{http_code}} '"

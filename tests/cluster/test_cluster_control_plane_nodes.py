@@ -57,7 +57,6 @@ def test_without_the_taint_pods_are_scheduled_on_control_planes_too(lab: Cluster
     lab.until(lambda: not lab.objects(PODS, "default"), 60)
 
 
-@pytest.mark.long
 def test_in_a_small_pod_subnet_workers_get_their_subnets_first() -> None:
     config = default_config().replace(pod_subnet="10.8.0.0/22", workers=worker_hosts(2))
     assert config.pod_cidrs() == ["10.8.1.0/24", "10.8.2.0/24"]

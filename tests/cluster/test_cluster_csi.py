@@ -54,7 +54,6 @@ def test_the_disk_is_deleted_also_if_its_volume_is_deleted_before_its_claim() ->
     assert lab.done() == [*UP, *DOWN]
 
 
-@pytest.mark.long
 def test_a_volume_is_created_attached_staged_and_published_and_removed_in_reverse_order() -> None:
     lab = booted(CsiCallsLab)
     lab.make(a_claim(), a_pod())
@@ -113,7 +112,6 @@ def test_volumes_stay_attached_to_a_dead_node_for_six_minutes_unless_it_is_marke
     lab.until(lambda: lab.phase("next") == "Running", 30)
 
 
-@pytest.mark.long
 def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it() -> None:
     lab = booted(CsiCallsLab)
     plugin = lab.get(DAEMONSETS, "csi-node", "kube-system")
@@ -130,7 +128,6 @@ def test_without_a_registered_driver_nothing_is_attached_and_an_event_reports_it
     lab.until(lambda: lab.phase() == "Running", 90)
 
 
-@pytest.mark.long
 def test_a_claim_that_names_another_attributes_class_gets_its_volume_changed() -> None:
     lab = booted(CsiCallsLab)
     for name, parameters in (("silver", {"iops": "3000"}), ("gold", {"iops": "9000"}), ("wrong", {"colour": "red"})):

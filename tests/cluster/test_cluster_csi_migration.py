@@ -103,7 +103,6 @@ def test_the_driver_provisions_expands_and_deletes_for_a_class_of_its_plugin() -
     assert not lab.cluster.network_storage
 
 
-@pytest.mark.long
 def test_the_provisioner_can_have_a_name_that_no_driver_may_have() -> None:
     lab = booted(small_lab)
     install(lab, "nfs.example.com", "--provisioner=example.com/nfs")

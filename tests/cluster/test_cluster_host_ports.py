@@ -1,13 +1,11 @@
 """A hostPort, seen from another machine."""
 
-import pytest
 from terminal_client import fresh
 
 POD = """{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: worker-1,
  containers: [{name: web, image: nginx, ports: [{containerPort: 80, hostPort: 8088}]}]}}"""
 
 
-@pytest.mark.long
 def test_the_pod_sees_the_address_of_the_client() -> None:
     terminal = fresh()
     terminal.run(f"kubectl apply -f - <<'END'\n{POD}\nEND")

@@ -120,7 +120,6 @@ def test_health_checks_detect_a_crashed_api_server_host_and_close_its_connection
     assert lab.not_ready_nodes() == ["cp-3"], "it is also a Node, and its kubelet does not respond"
 
 
-@pytest.mark.long
 def test_another_scheduler_takes_over_when_the_leader_crashes() -> None:
     lab = booted(ClusterLab)
     first = [e for e in lab.marks if e.TYPE == "LeadershipChanged" and e.lease == "kube-system/kube-scheduler"][-1]

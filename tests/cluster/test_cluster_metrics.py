@@ -65,7 +65,6 @@ EOF""")
     assert 'aggregator_unavailable_apiservice{name="v1.apps"} 0\n' in text
 
 
-@pytest.mark.long
 def test_every_component_counts_its_health_checks() -> None:
     terminal = fresh(host="cp-1")
     terminal.run("kubectl create clusterrole m --verb=get --non-resource-url=/metrics/slis")
@@ -81,7 +80,6 @@ def test_every_component_counts_its_health_checks() -> None:
         assert total is not None and int(total[1]) >= 2, "the load balancer asks too"
 
 
-@pytest.mark.long
 def test_series_have_the_labels_of_the_real_components() -> None:
     terminal = fresh()
     terminal.wait(10)

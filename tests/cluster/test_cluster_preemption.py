@@ -84,7 +84,6 @@ def test_a_pod_that_never_preempts_waits_but_is_scheduled_before_pods_of_lower_p
     assert not node_name_of(lab.pod("plain") or {})
 
 
-@pytest.mark.long
 def test_preemption_prefers_pods_that_no_budget_protects() -> None:
     lab = booted(FullNodesLab)
     kept = lab.ask(lambda api: api.patch(PODS, "one", {"metadata": {"labels": {"app": "kept"}}}, "default"))
@@ -100,7 +99,6 @@ def test_preemption_prefers_pods_that_no_budget_protects() -> None:
     assert lab.pod("one") is not None and lab.pod("two") is None
 
 
-@pytest.mark.long
 def test_two_pods_of_equal_priority_get_one_node_each() -> None:
     lab = booted(FullNodesLab)
     lab.make("vip-1", "high")
@@ -109,7 +107,6 @@ def test_two_pods_of_equal_priority_get_one_node_each() -> None:
     assert sorted(name_of(pod) for pod in lab.pods()) == ["vip-1", "vip-2"]
 
 
-@pytest.mark.long
 def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
     lab = booted(FullNodesLab)
     lab.ask(lambda api: api.create(PRIORITYCLASSES, {"metadata": {"name": "highest"}, "value": 5000}))
@@ -125,7 +122,6 @@ def test_a_pod_of_higher_priority_replaces_a_nominated_pod() -> None:
     assert not dig(lab.pod(other), "status", "nominatedNodeName")
 
 
-@pytest.mark.long
 def test_several_victims_are_evicted_together() -> None:
     lab = booted(FullNodesLab)
     for name in ("one", "two"):

@@ -79,7 +79,6 @@ def test_it_schedules_the_pods_that_name_it_and_packs_them() -> None:
     assert all(each.source != process.id for each in lab.decisions if each.profile == "default-scheduler")
 
 
-@pytest.mark.long
 def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
     lab = booted(Lab)
     (first,) = lab.processes
@@ -90,7 +89,6 @@ def test_it_stops_with_its_pod_and_starts_again_in_the_replacement() -> None:
     assert second.name != first.name
 
 
-@pytest.mark.long
 def test_a_container_whose_program_is_killed_is_restarted() -> None:
     lab = booted(Lab)
     (process,) = lab.processes
@@ -139,7 +137,6 @@ def test_without_rbac_permissions_it_schedules_nothing() -> None:
     assert not [each for each in lab.decisions if each.profile == "my-scheduler"]
 
 
-@pytest.mark.long
 def test_after_a_power_failure_it_is_started_as_a_container_not_as_a_service() -> None:
     lab = booted(Lab)
     (process,) = lab.processes

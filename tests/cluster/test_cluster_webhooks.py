@@ -56,7 +56,6 @@ def test_the_webhook_image_changes_and_refuses_objects() -> None:
         lab.ask(lambda api: api.create(CONFIGMAPS, {"metadata": {"name": "bad"}}, "default"))
 
 
-@pytest.mark.long
 def test_the_webhook_image_converts_custom_resources() -> None:
     lab = ClusterLab(parse(CLUSTER))
     arguments = ["--convert=v2={'spec': {'minutes': object.spec.seconds / 60}}",

@@ -99,7 +99,6 @@ def test_nothing_is_evicted_when_all_nodes_are_unreachable() -> None:
     assert len(world.creations) == 4
 
 
-@pytest.mark.long
 def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small() -> None:
     """Both nodes of zone-a, which has failed completely, and one of the two nodes of zone-b."""
     world = booted(World)
@@ -110,7 +109,6 @@ def test_pods_are_evicted_from_three_of_four_nodes_because_all_zones_are_small()
     assert [("unreachable", "NoExecute") in taints(world, name) for name in WORKERS] == [True, True, True, False]
 
 
-@pytest.mark.long
 def test_every_node_gets_a_registered_event() -> None:
     world = booted(World)
     world.run(10)
@@ -118,7 +116,6 @@ def test_every_node_gets_a_registered_event() -> None:
     assert {f"Node {name} event: Registered Node {name} in Controller" for name in WORKERS} <= set(event_messages)
 
 
-@pytest.mark.long
 def test_the_pods_and_lease_of_a_permanently_deleted_node_are_deleted_too() -> None:
     world = booted(World)
     world.deployed(4)
@@ -161,7 +158,6 @@ def addresses(world: World) -> tuple[list[str], list[str]]:
     return sorted(ready), sorted(mirrored)
 
 
-@pytest.mark.long
 def test_endpoint_slices_and_endpoints_hold_the_ready_pods_of_a_service() -> None:
     world = booted(World)
     world.ask(lambda api: api.create(SERVICES, kube.service()))
@@ -258,7 +254,6 @@ def test_a_namespace_waits_for_an_aggregated_api_server_that_does_not_answer() -
         world.ask(lambda api: api.get(NAMESPACES, "room"))
 
 
-@pytest.mark.long
 def test_a_deleted_default_service_account_is_created_again() -> None:
     world = booted(World)
     world.ask(lambda api: api.delete(SERVICEACCOUNTS, "default", "default"))

@@ -44,7 +44,6 @@ def test_a_new_deployment_gets_a_replica_set_named_after_the_template_hash() -> 
     assert lab.messages("ScalingReplicaSet") == [f"Scaled up replica set {name_of(rs)} from 0 to 3"]
 
 
-@pytest.mark.long
 def test_the_status_reports_a_complete_rollout() -> None:
     lab = lab_of(3)
     (rs,) = lab.list(REPLICASETS)

@@ -6,7 +6,6 @@ Source: "Services without selectors" and "EndpointSlice mirroring" in Kubernetes
 from typing import Any
 
 import kube
-import pytest
 from apart import booted
 from cluster_lab import ClusterLab
 
@@ -45,7 +44,6 @@ def test_only_differences_are_written() -> None:
     assert changes([there], []).delete == [there]
 
 
-@pytest.mark.long
 def test_a_service_without_a_selector_follows_its_endpoints() -> None:
     lab = booted(ClusterLab)
 

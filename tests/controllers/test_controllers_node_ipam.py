@@ -51,7 +51,6 @@ def cidrs(world: World) -> dict[str, list[str]]:
     return {name_of(node): cidrs_of(node) for node in world.objects(NODES)}
 
 
-@pytest.mark.long
 def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
     world = booted(World)
     before = cidrs(world)
@@ -95,7 +94,6 @@ def test_with_dual_stack_a_node_gets_a_subnet_of_each_family_but_not_that_of_ser
     assert ipv4 not in others and ipv6 not in (*others, "fd00::/64")
 
 
-@pytest.mark.long
 def test_a_new_leader_allocates_no_subnet_twice() -> None:
     world = booted(World)
     create(world, "new-1")

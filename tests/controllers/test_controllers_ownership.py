@@ -127,7 +127,6 @@ def test_dependents_are_deleted_or_orphaned_according_to_the_propagation_policy(
     assert all(owners_of(rs) == [] for rs in world.all(REPLICASETS))
 
 
-@pytest.mark.long
 def test_a_deployment_with_the_same_template_adopts_the_orphaned_replica_set_and_its_pods() -> None:
     world = booted(World)
     world.deployed(2)

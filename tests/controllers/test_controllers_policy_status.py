@@ -2,7 +2,6 @@
 
 from typing import Any
 
-import pytest
 from cluster_lab import ClusterLab
 
 from orrery.cluster import parse
@@ -26,7 +25,6 @@ def policy(name: str, expression: str, group: str, resource: str) -> dict[str, A
     return {"metadata": {"name": name}, "spec": spec}
 
 
-@pytest.mark.long
 def test_expressions_that_do_not_fit_the_kind_get_a_warning() -> None:
     lab = ClusterLab(parse(CLUSTER))
     lab.ask(lambda api: api.create(CUSTOMRESOURCEDEFINITIONS, DEFINITION))

@@ -70,7 +70,6 @@ def poke(lab: RolloutLab, word: str) -> None:
         lab.change({"metadata": {"labels": {"touched": f"{word}-{number}"}}}, REPLICASETS)
 
 
-@pytest.mark.long
 def test_a_sync_waits_until_the_cache_has_seen_the_controllers_own_writes(monkeypatch: pytest.MonkeyPatch) -> None:
     lab = RolloutLab(kinds=(ReplicaSetController,))
     delay_the_cache(monkeypatch)

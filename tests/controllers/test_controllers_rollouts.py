@@ -51,7 +51,6 @@ def test_the_limits_check_detects_a_planted_bug(monkeypatch: pytest.MonkeyPatch)
     assert limits.fewest_ready < 3
 
 
-@pytest.mark.long
 def test_an_undo_restores_the_previous_replica_set_as_a_new_revision() -> None:
     world = booted(World)
     world.deployed(2)
@@ -80,7 +79,6 @@ def test_an_update_during_a_rollout_replaces_the_one_in_progress() -> None:
     assert limits.most <= 5 and limits.fewest_ready >= 3
 
 
-@pytest.mark.long
 def test_recreate_waits_until_every_old_pod_has_ended() -> None:
     world = booted(World)
     world.deployed(3, strategy={"type": "Recreate"})
@@ -127,7 +125,6 @@ def test_scaling_during_a_rollout_is_distributed_over_the_replica_sets() -> None
     assert world.ready(OLD) == 11
 
 
-@pytest.mark.long
 def test_the_status_has_what_kubectl_reads_and_events_record_each_step() -> None:
     world = booted(World)
     world.deployed(3)
@@ -159,7 +156,6 @@ def test_a_stuck_rollout_reports_a_timeout_and_continues_once_it_can() -> None:
     assert world.condition() == ("True", "NewReplicaSetAvailable")
 
 
-@pytest.mark.long
 def test_pods_become_available_after_min_ready_seconds() -> None:
     world = booted(World)
     world.create(3, minReadySeconds=20)
@@ -176,7 +172,6 @@ def test_pods_become_available_after_min_ready_seconds() -> None:
     assert rs["spec"]["minReadySeconds"] == 5
 
 
-@pytest.mark.long
 def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
     world = booted(World)
     world.deployed(1, revisionHistoryLimit=1)
@@ -187,7 +182,6 @@ def test_old_replica_sets_are_kept_up_to_the_history_limit() -> None:
     assert world.sizes() == {3: 0, 4: 1}
 
 
-@pytest.mark.long
 def test_the_change_cause_is_copied_to_the_replica_set_of_its_revision() -> None:
     world = booted(World)
     world.deployed(1)
@@ -211,7 +205,6 @@ def test_a_name_taken_by_another_template_is_a_collision_and_gives_a_new_name() 
     assert world.condition("Available")[0] == "True"
 
 
-@pytest.mark.long
 def test_everything_that_a_deployment_causes_belongs_to_its_flow() -> None:
     world = booted(World)
     flows: list[int] = []

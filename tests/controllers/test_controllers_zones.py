@@ -48,7 +48,6 @@ def test_safeguards_prevent_hints(endpoints: list[str], zones: list[str], why: s
         allocate(endpoints, [node(zone, 4) for zone in zones])
 
 
-@pytest.mark.long
 def test_hints_follow_the_nodes_and_replace_those_of_the_traffic_distribution() -> None:
     world = World(control_planes=control_plane_hosts(1))
 

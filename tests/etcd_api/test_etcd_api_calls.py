@@ -58,7 +58,6 @@ def put(key: bytes, value: bytes) -> Any:
     return rpc_pb2.PutRequest(key=key, value=value)
 
 
-@pytest.mark.long
 def test_a_call_is_traced_as_one_flow_and_answered_by_the_member_it_went_to() -> None:
     simulation = default_run()
     seen: list[Any] = []
@@ -107,7 +106,6 @@ def test_a_run_with_calls_from_etcd_clients_replays_exactly() -> None:
     assert again.kernel.trace.digest() == simulation.kernel.trace.digest()
 
 
-@pytest.mark.long
 def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
     client = Client(default_run())
     told = client.call(f"{KV}/Range", rpc_pb2.RangeRequest(key=b"/registry/minions/", range_end=b"/registry/minions0"))
@@ -118,7 +116,6 @@ def test_kubernetes_objects_have_their_usual_keys_in_etcd() -> None:
     assert b'"kind":"Node"' in answer.kvs[0].value
 
 
-@pytest.mark.long
 def test_calls_to_a_dead_member_fail_and_calls_to_a_hung_one_wait() -> None:
     simulation = default_run()
     client = Client(simulation)

@@ -37,7 +37,6 @@ def test_a_live_run_starts_with_a_ready_cluster() -> None:
     }
 
 
-@pytest.mark.long
 def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
     run = booted(RunViewer).live_run
     run.pace.pause()
@@ -57,7 +56,6 @@ def test_an_idle_cluster_runs_in_real_time() -> None:
     assert 2.9 * SECOND < seat.live_run.kernel.now_ns - before_ns < 3.2 * SECOND
 
 
-@pytest.mark.long
 def test_the_clock_slows_down_only_for_visible_pages() -> None:
     seat = booted(RunViewer)
     live_run = seat.live_run
@@ -184,7 +182,6 @@ def test_a_paused_run_stands_still_and_a_step_delivers_one_message_of_the_focuse
         assert len(arrived) == number
 
 
-@pytest.mark.long
 def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
     seat = booted(RunViewer)
     seat.control(action="pause")
@@ -212,7 +209,6 @@ def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> Non
     assert 0 < seat.live_run.kernel.now_ns - from_ns <= at_most_s * SECOND
 
 
-@pytest.mark.long
 def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     seat = booted(RunViewer)
     seat.control(action="pause")
@@ -268,7 +264,6 @@ def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
     assert again.kernel.trace.digest() == digest
 
 
-@pytest.mark.long
 def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
     seat = booted(RunViewer)
     records = {record.id: record for record in seat.snapshot.records}
@@ -328,7 +323,6 @@ def test_the_record_of_a_deleted_pod_is_removed() -> None:
     assert f"pod/{uid}" not in seat.live_run.store.records
 
 
-@pytest.mark.long
 def test_an_action_on_an_unknown_target_is_refused() -> None:
     seat = booted(RunViewer)
     with pytest.raises(ValueError, match="there is no component 'cp-9/etcd'"):

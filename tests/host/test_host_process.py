@@ -74,7 +74,6 @@ def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path, monkey
     assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
 
 
-@pytest.mark.long
 def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:

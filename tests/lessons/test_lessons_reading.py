@@ -99,7 +99,6 @@ def test_a_text_with_one_language_is_shown_in_both_and_stays_as_it_is() -> None:
     assert caption.text == in_both("<b>{x}</b> ${{ 1 }}")
 
 
-@pytest.mark.long
 def test_a_new_lesson_and_the_built_in_ones_match_the_schema(tmp_path: Path) -> None:
     file = tmp_path / "mine.yaml"
     assert CliRunner().invoke(command, ["new", str(file)]).exit_code == 0

@@ -27,7 +27,6 @@ def sample(folder: Path, seed: int = 1) -> list:
     return sorted(draw([path], seed, 100), key=lambda mutant: mutant.line)
 
 
-@pytest.mark.long
 def test_each_place_outside_of_annotations_gets_one_change_from_the_seed(tmp_path: Path) -> None:
     constant, comparison = sample(tmp_path)
     assert constant.after in ("LIMIT = 6", "LIMIT = 8") and constant.function_line == 0

@@ -152,7 +152,6 @@ def test_the_image_can_be_changed_again_and_again(lab: KubeletLab) -> None:
     assert "CrashLoopBackOff" not in str(lab.events("web"))
 
 
-@pytest.mark.long
 def test_another_image_ends_the_back_off_of_a_failing_container(lab: KubeletLab) -> None:
     lab.pod("crash", shell("exit 1"))
     lab.run(100)

@@ -5,7 +5,6 @@ Sources: the CSI specification (Node Service RPC); "CSI driver registration" and
 
 from functools import partial
 
-import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.images.drivers.csi.driver import csi_driver
@@ -206,7 +205,6 @@ def test_every_node_has_a_csinode_and_pods_without_claims_cause_no_csi_calls() -
     assert lab.do(lab.api.get(CSINODES, "worker-1"))["spec"] == {"drivers": []}
 
 
-@pytest.mark.long
 def test_a_missing_config_map_is_looked_for_after_growing_delays() -> None:
     lab = Lab()
     lab.pod("web", WEB, volumes=[{"name": "data", "configMap": {"name": "missing"}}])

@@ -48,7 +48,6 @@ def test_every_subject_is_drawn_small_or_has_a_remedy_and_changes_nothing(name: 
     assert (run.kernel.trace.count, run.kernel.cause) == before
 
 
-@pytest.mark.long
 def test_without_a_running_member_there_is_a_remedy() -> None:
     run = default_run()
     for host in run.cluster.config.etcd_hosts:

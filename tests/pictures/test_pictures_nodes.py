@@ -33,7 +33,6 @@ def test_calls_to_the_runtime_are_in_order_and_counted() -> None:
         "StopContainer", "StopPodSandbox", "DEL", "RemovePodSandbox"]
 
 
-@pytest.mark.long
 def test_the_time_line_has_init_containers_before_the_others() -> None:
     sandbox, init, web, _ = (row.stretches[0] for row in parts("pod-life", 1, Bar))
     assert sandbox.start < init.start < init.end < web.start
@@ -60,13 +59,11 @@ def test_use_is_drawn_against_request_and_limit() -> None:
     assert cpu.stretches[-1].end == 200 and "throttled" in text_of(cpu.result)
 
 
-@pytest.mark.long
 def test_memory_reaches_the_limit_where_the_kernel_kills() -> None:
     (plot,) = parts("resource-limits", 1, Plot)
     assert [value for at, value in plot.curves[0].points if at == plot.moments[0].at] == [128 * MIB, 0]
 
 
-@pytest.mark.long
 def test_an_evicted_pod_is_drawn_with_what_it_used() -> None:
     node, modest, greedy = parts("resource-limits", 3, Bar)
     assert "MemoryPressure" in text_of(node.result) and "evicted" in text_of(greedy.result)

@@ -129,7 +129,6 @@ def test_a_crowded_cluster_is_drawn_in_part_and_says_so():
     assert next(text_of(each.note) for each in parts_of(figure, Border) if each.id == "queue") == "and 2 more"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", ["placement", "decision", "schedulers"])
 def test_every_subject_can_be_drawn(name: str):
     subjects = [subject for subject, _ in PICTURES[name].subjects(crowded())]

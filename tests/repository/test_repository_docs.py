@@ -108,7 +108,6 @@ def listed(docstring: str) -> list[str]:
     return re.findall(r"\w+", " ".join(rows).replace(".py", ""))
 
 
-@pytest.mark.long
 def test_the_modules_in_a_packages_docstring_exist() -> None:
     missing = [
         f"{package.relative_to(BACKEND)}: {name}"
@@ -118,7 +117,6 @@ def test_the_modules_in_a_packages_docstring_exist() -> None:
     assert not missing, ", ".join(missing)
 
 
-@pytest.mark.long
 def test_a_docstring_that_lists_folders_lists_all_of_them() -> None:
     """A folder is listed at the start of a row, or anywhere as `name/`."""
     forgotten = []

@@ -64,7 +64,6 @@ def test_apply_removes_deleted_list_items_and_keeps_server_defaults() -> None:
     assert "extra" not in labels(world)
 
 
-@pytest.mark.long
 def test_the_page_lists_changes_and_deletes_custom_resources() -> None:
     world = default_run()
     fields = {"type": "object", "properties": {"trees": {"type": "integer"}}}

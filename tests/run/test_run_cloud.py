@@ -30,7 +30,6 @@ def listed(terminal: TerminalClient, kind: str) -> list[Any]:
     return [one.part for one in inside if (one.of, one.part.kind) == ("cloud/cloud-api", f"cloud-{kind}")]
 
 
-@pytest.mark.long
 def test_the_cloud_lists_its_machines_load_balancers_and_routes(terminal: TerminalClient) -> None:
     terminal.run("kubectl create service loadbalancer web --tcp=80; sleep 10")
     (balancer,) = listed(terminal, "balancer")

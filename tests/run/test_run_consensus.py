@@ -259,7 +259,6 @@ def test_a_planted_bug_violates_its_invariant_and_shows_a_counterexample() -> No
     assert invariant(record, "ElectionSafety").broken_ns == 30
 
 
-@pytest.mark.long
 def test_a_member_that_applies_old_changes_does_not_revert_the_membership() -> None:
     insight = EtcdClusterView(default_run().cluster)
     changed: Any = insight.handlers()[EtcdMembershipChanged]

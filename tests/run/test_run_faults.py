@@ -158,7 +158,6 @@ def test_a_one_way_link_cut_shows_its_direction() -> None:
     assert shown.arguments == {"host": "b", "peer": "a", "one_way": True}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("groups", [[], [["cp-1", "cp-2"]], [["cp-1"], []]])
 def test_a_partition_that_cuts_nothing_is_refused_unless_a_stored_run_has_it(groups: list[list[str]]) -> None:
     simulation = default_run()

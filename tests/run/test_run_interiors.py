@@ -174,7 +174,6 @@ def test_the_latest_writes_are_newest_first_without_lease_renewals(driver: RunDr
     assert not any(write.change == "update" and "/leases/" in write.key for write in writes)
 
 
-@pytest.mark.long
 def test_every_member_shows_an_alarm_until_it_is_disarmed() -> None:
     simulation = default_run()
     member = simulation.cluster.parts["cp-2/etcd"]

@@ -47,7 +47,6 @@ def test_a_hanging_process_that_the_kubelet_restarts_is_no_longer_broken() -> No
     assert (ending.kind, ending.subject, ending.over) == ("heal", "cp-1/kube-scheduler", (broken.id,))
 
 
-@pytest.mark.long
 def test_setting_a_clock_right_ends_the_fault_and_adds_a_heal_mark() -> None:
     live_run = LiveRun(7, default_config(), epoch_s=DEFAULT_EPOCH_S)
     live_run.actions.fault("skew-clock", host="cp-1", skew_ns=5_000_000_000)

@@ -1,7 +1,6 @@
 """What the panels of a Pod and of its node take from their status."""
 
 import orjson
-import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster.load import parse
@@ -9,7 +8,6 @@ from orrery.records.workloads import NodeRecord, PodRecord
 from orrery.run.simulation import Simulation
 
 
-@pytest.mark.long
 def test_a_pod_says_why_its_node_ended_it_and_the_node_names_its_images_by_tag() -> None:
     simulation = Simulation(7, parse("{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 1}"))
     terminal = TerminalClient(simulation)

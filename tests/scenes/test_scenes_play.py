@@ -328,7 +328,6 @@ def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: boo
     assert run.projections.objects.get(CONFIGMAPS, "default", "mine") is None and is_free(run)
 
 
-@pytest.mark.long
 def test_the_error_of_a_failed_scene_names_the_step() -> None:
     run = default_run(SEED)
     with pytest.raises(SceneFailed, match=r"scene wrong, step 1: waited 2 virtual seconds for: a miracle"):
@@ -384,7 +383,6 @@ def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     assert player.state == "done"
 
 
-@pytest.mark.long
 def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     run, wall = default_run(SEED), WallClock()
     player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from scheduler_objects import MIB, a_node, a_pod
@@ -117,7 +116,6 @@ actions = st.lists(
 )
 
 
-@pytest.mark.long
 @given(actions)
 def test_after_any_changes_a_nodes_usage_is_the_sum_of_its_pods(history: list[Any]) -> None:
     cache = Cache()

@@ -138,7 +138,6 @@ def test_columns_and_reference_agree_on_invalid_objects() -> None:
                 cache.assume(info, ours.selected)
 
 
-@pytest.mark.long
 def test_the_random_clusters_exercise_most_plugins() -> None:
     """Most plugins refuse or score nodes in some of the random clusters."""
     played = [play(seed) for seed in range(40)]

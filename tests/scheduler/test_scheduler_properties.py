@@ -64,7 +64,6 @@ def test_another_node_never_makes_a_pod_unschedulable(seed: int) -> None:
     assert before.selected is None or after.selected is not None
 
 
-@pytest.mark.long
 def test_no_random_number_is_drawn_if_one_node_is_best() -> None:
     class NoChance:
         def below(self, bound: int) -> int:

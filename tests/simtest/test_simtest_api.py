@@ -24,7 +24,6 @@ def test_no_guarantee_is_broken_under_random_faults() -> None:
     assert totals.facts["watch events"] > 3 * totals.facts["writes"] // 2
 
 
-@pytest.mark.long
 def test_the_same_seed_gives_the_same_run() -> None:
     assert run(5, members=1) == run(5, members=1)
     assert run(5, members=1, script=()).injected == {}

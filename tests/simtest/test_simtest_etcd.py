@@ -24,7 +24,6 @@ def test_no_guarantee_is_broken_under_random_faults(members: int, seeds: int) ->
     assert tally.facts["leases"] >= seeds
 
 
-@pytest.mark.long
 def test_the_same_seed_gives_the_same_run_and_a_script_replaces_its_faults() -> None:
     assert run(5) == run(5)
     calm = run(5, script=())

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import pytest
-
 from orrery.simtest.volumes.fitting import gets, obstacles
 from orrery.simtest.volumes.profile import run
 from orrery.simtest.volumes.worlds import drawn
 
 
-@pytest.mark.long
 def test_three_hundred_clusters_break_no_invariant() -> None:
     outcomes = [run(seed) for seed in range(300)]
     assert [outcome for outcome in outcomes if outcome.broken] == []

@@ -1,10 +1,8 @@
 """kubectl's commands for roles and bindings in the page's terminal."""
 
-import pytest
 from terminal_client import fresh
 
 
-@pytest.mark.long
 def test_roles_and_bindings_can_be_created_printed_and_described() -> None:
     terminal = fresh()
     verbs = "--verb=get,list,watch"
@@ -27,7 +25,6 @@ def test_roles_and_bindings_can_be_created_printed_and_described() -> None:
     assert "  ServiceAccount  robot  default\n" in terminal.run("kubectl describe rolebinding jane")
 
 
-@pytest.mark.long
 def test_mistakes_are_reported_as_kubectl_does() -> None:
     terminal = fresh()
     for line, message in (
@@ -42,7 +39,6 @@ def test_mistakes_are_reported_as_kubectl_does() -> None:
         assert terminal.run(f"kubectl create {line}").strip() == f"error: {message}"
 
 
-@pytest.mark.long
 def test_a_service_account_has_the_permissions_of_its_bindings() -> None:
     terminal = fresh()
     for line in (

@@ -36,7 +36,6 @@ def test_a_shell_in_a_container_has_its_own_prompt_and_state(user: TerminalClien
     assert user.run("echo $? $A; hostname") == "3\ncp-1\n"
 
 
-@pytest.mark.long
 def test_ctrl_c_ends_the_command_in_the_container_and_ctrl_d_its_shell(user: TerminalClient) -> None:
     user.run("kubectl exec -it web -- sh")
     for _ in range(2):

@@ -138,7 +138,6 @@ def test_scp_copies_a_file_to_another_host_over_the_network(terminal: TerminalCl
     )
 
 
-@pytest.mark.long
 def test_a_single_member_restored_with_the_default_flags_serves_the_same_keys() -> None:
     """Without --name and --initial-cluster, etcdutl restores the member "default" at http://localhost:2380."""
     config = default_config()

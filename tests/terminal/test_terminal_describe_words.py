@@ -1,6 +1,5 @@
 """Lines of ``describe`` that were compared with those of kubectl 1.37."""
 
-import pytest
 from terminal_client import fresh
 
 from orrery.terminal.kubectl.describe.generic import label
@@ -16,7 +15,6 @@ def test_an_acronym_keeps_its_plural() -> None:
     assert list(map(label, fields)) == ["Pod CIDRs", "Non Resource URLs", "Cluster I Ps", "API Version"]
 
 
-@pytest.mark.long
 def test_an_autoscaler_says_where_each_metric_comes_from() -> None:
     terminal = fresh()
     for line in f"cat > a.yaml <<EOF\n---\n{AUTOSCALER}\nEOF\nkubectl create -f a.yaml".splitlines():

@@ -111,7 +111,6 @@ def test_requests_follow_the_rules_of_their_family(mode: str, tool: str, rule: s
         assert [seen_as(terminal, url) for url in ("-6 both", "both")] == ["", "10.244.2.3"]
 
 
-@pytest.mark.long
 def test_without_ipv6_a_connection_to_such_an_address_fails_at_once() -> None:
     terminal = TerminalClient(Simulation(7, parse(f"apiVersion: orrery.dev/v1\nkind: Cluster\n{SMALL}")))
     assert "(7) Failed to connect to fd00::a port 80 after 0 ms" in terminal.run("curl 'http://[fd00::a]'")

@@ -71,7 +71,6 @@ def test_only_a_save_that_succeeds_is_an_action(page: TerminalClient) -> None:
     assert [(each.text, each.t_ns) for each in actions.kept] == [("nano /opt/note", saved_ns)]
 
 
-@pytest.mark.long
 def test_a_file_that_another_has_changed_is_overwritten_only_by_the_second_save(page: TerminalClient) -> None:
     opened(page, "vi /tmp/both")
     TerminalClient(page.simulation).run("echo other > /tmp/both")

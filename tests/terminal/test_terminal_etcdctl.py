@@ -23,7 +23,6 @@ def terminal() -> Iterator[TerminalClient]:
     yield from shared()
 
 
-@pytest.mark.long
 def test_cmd_09_streams_each_pod_as_it_is_written() -> None:
     terminal = fresh()
     terminal.stream("etcdctl watch --prefix /registry/pods/")
@@ -95,7 +94,6 @@ def test_status_and_members_are_printed_as_lines_or_tables(terminal: TerminalCli
     assert len(leaders) == 1
 
 
-@pytest.mark.long
 def test_a_member_serves_metrics_and_its_health_on_its_own_host() -> None:
     terminal = fresh(host="cp-1")
     assert terminal.run("curl -s http://127.0.0.1:2381/health") == '{"health":"true","reason":""}'
@@ -145,7 +143,6 @@ def test_external_etcd_members_are_the_default_endpoints() -> None:
     assert "etcd2, https://10.0.0.52:2380" in terminal.run("etcdctl member list")
 
 
-@pytest.mark.long
 def test_put_get_del() -> None:
     terminal = fresh()
     assert terminal.run("etcdctl put foo bar; etcdctl put foo1 bar1; etcdctl put foo2 bar2") == "OK\nOK\nOK\n"
@@ -167,7 +164,6 @@ def test_put_get_del() -> None:
     assert 'unknown command "frob" for "etcdctl"' in terminal.run("etcdctl frob")
 
 
-@pytest.mark.long
 def test_an_expired_lease_deletes_its_keys() -> None:
     terminal = fresh()
     granted = re.fullmatch(r"lease ([0-9a-f]{16}) granted with TTL\(10s\)\n", terminal.run("etcdctl lease grant 10"))
@@ -186,7 +182,6 @@ def test_an_expired_lease_deletes_its_keys() -> None:
     assert "requested lease not found" in terminal.run(f"etcdctl lease revoke {lease}")
 
 
-@pytest.mark.long
 def test_a_transaction_compares_and_writes_atomically() -> None:
     terminal = fresh()
     terminal.run("etcdctl put k 1")
@@ -197,7 +192,6 @@ def test_a_transaction_compares_and_writes_atomically() -> None:
     assert "malformed comparison" in terminal.run("etcdctl txn <<E\nfrob\nE")
 
 
-@pytest.mark.long
 def test_a_watch_from_a_compacted_revision_is_canceled() -> None:
     terminal = fresh()
     terminal.run("etcdctl put k 1; etcdctl put k 2")
@@ -209,7 +203,6 @@ def test_a_watch_from_a_compacted_revision_is_canceled() -> None:
     )
 
 
-@pytest.mark.long
 def test_a_lost_quorum_is_reported_and_a_watch_continues_after_it_returns() -> None:
     terminal = fresh()
     watcher = TerminalClient(terminal.simulation)
@@ -228,7 +221,6 @@ def test_a_lost_quorum_is_reported_and_a_watch_continues_after_it_returns() -> N
     assert "PUT\nk\nv\n" in watcher.printed
 
 
-@pytest.mark.long
 def test_a_lock_is_held_until_released_or_its_lease_ends() -> None:
     first = fresh()
     second, third = TerminalClient(first.simulation), TerminalClient(first.simulation, host="cp-2")
@@ -248,7 +240,6 @@ def test_a_lock_is_held_until_released_or_its_lease_ends() -> None:
     assert "lock takes a lock name argument" in first.run("etcdctl lock")
 
 
-@pytest.mark.long
 def test_an_election_has_one_leader_and_notifies_listeners() -> None:
     leader = fresh()
     listener, rival = TerminalClient(leader.simulation), TerminalClient(leader.simulation)

@@ -22,7 +22,6 @@ def test_wrong_syntax_is_refused_at_once(text: str) -> None:
     assert is_complete(f"{text}\n") and not is_valid(f"{text}\n")
 
 
-@pytest.mark.long
 @given(st.text("ab1 \n'\"\\$(){}[]<>|&;=#!:-`", max_size=30) | st.text(max_size=60))
 def test_any_input_is_parsed_or_refused(text: str) -> None:
     split_words(text)
@@ -55,7 +54,6 @@ def test_basic_and_extended_patterns_differ_as_in_grep() -> None:
     assert finds("a|b", "b", extended=True) and finds("^[[:digit:]]*x", "12x", extended=False)
 
 
-@pytest.mark.long
 def test_a_backslash_joins_two_lines_except_in_single_quotes_and_quoted_documents() -> None:
     terminal = fresh()
     printed = {

@@ -1,10 +1,8 @@
 """ssh and scp, the endpoints of etcdctl, and completion after other words."""
 
-import pytest
 from terminal_client import fresh
 
 
-@pytest.mark.long
 def test_what_is_typed_has_its_effect_or_is_refused() -> None:
     terminal = fresh()
     terminal.wait(5)

@@ -1,6 +1,5 @@
 """Commands of the terminal that show how the network decides."""
 
-import pytest
 from apart import booted
 from service_lab import POLICY, with_service
 from terminal_client import TerminalClient, fresh
@@ -9,7 +8,6 @@ TOKEN = "$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"
 API = "https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/default/pods"
 
 
-@pytest.mark.long
 def test_rules_connections_and_refusals_can_be_looked_up() -> None:
     terminal = booted(with_service)
     address = terminal.run("kubectl get svc web -o jsonpath='{.spec.clusterIP}'")
@@ -40,7 +38,6 @@ def test_rules_connections_and_refusals_can_be_looked_up() -> None:
     assert "default/deny has no rules" in terminal.run(f"ssh {server} journalctl -u kindnetd")
 
 
-@pytest.mark.long
 def test_a_node_always_reaches_its_own_pods_and_without_its_plugin_everybody_does() -> None:
     terminal = booted(with_service)
     fields = "jsonpath='{.items[0].status.podIP} {.items[0].spec.nodeName}'"
@@ -59,7 +56,6 @@ def test_a_node_always_reaches_its_own_pods_and_without_its_plugin_everybody_doe
     assert "timed out" in far.run(f"curl -m 1 {ip}:8080")
 
 
-@pytest.mark.long
 def test_a_pod_calls_the_api_with_its_token() -> None:
     terminal = booted(with_service)
     ask = f"kubectl exec c -- sh -c 'curl -sk -H \"Authorization: Bearer {TOKEN}\" {API}'"
@@ -71,7 +67,6 @@ def test_a_pod_calls_the_api_with_its_token() -> None:
     assert '"kind": "PodList"' in terminal.run(ask.replace("curl -sk -H", "wget -qO- --no-check-certificate --header"))
 
 
-@pytest.mark.long
 def test_kube_proxy_reads_its_configmap_when_it_is_restarted() -> None:
     terminal = fresh(host="worker-1")
     assert "mode: iptables" in terminal.run("kubectl get configmap kube-proxy -n kube-system -o yaml")
@@ -99,7 +94,6 @@ def test_kube_proxy_reads_its_configmap_when_it_is_restarted() -> None:
     assert "TCP  10.96.0.1:443 rr" in terminal.run("ipvsadm -Ln"), "the old rules stay"
 
 
-@pytest.mark.long
 def test_an_external_ip_works_from_outside_only_if_it_leads_to_a_node() -> None:
     terminal = booted(with_service)
     node = terminal.run("kubectl get node worker-1 -o jsonpath='{.status.addresses[0].address}'")
@@ -139,7 +133,6 @@ EOF""")
     assert "Couldn't connect" in terminal.run("curl -m 2 worker-1:8000")
 
 
-@pytest.mark.long
 def test_kubelet_and_kube_proxy_tell_their_machine_how_they_work() -> None:
     terminal = booted(with_service)
     terminal.run("ssh worker-1")
@@ -153,7 +146,6 @@ def test_kubelet_and_kube_proxy_tell_their_machine_how_they_work() -> None:
     assert "curl: (" in terminal.run("curl -sS http://worker-1:10249/proxyMode")
 
 
-@pytest.mark.long
 def test_ssh_runs_a_whole_command_line_on_the_other_host() -> None:
     terminal = fresh()
     line = "ssh worker-1 'mkdir -p /mnt/a && hostname > /mnt/a/name; cat /mnt/*/name'; hostname"

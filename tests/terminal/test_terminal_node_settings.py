@@ -46,7 +46,6 @@ def test_a_new_cpu_policy_needs_a_restart_and_a_new_state_file(terminal: Termina
     assert terminal.run("kubectl get nodes -o jsonpath={..allocatable.cpu}").split() == ["4", "3500m", "4"]
 
 
-@pytest.mark.long
 def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal: TerminalClient) -> None:
     ignored, bare = list[str](), KubeletConfig(node_name="worker-1", pod_cidr="")
     config = configured(bare, parse(f"{CLUSTER}\n---\n{SETTINGS}").kubelet)
@@ -64,7 +63,6 @@ def test_the_file_holds_all_settings_and_a_wrong_one_stops_the_kubelet(terminal:
     assert "failed to load kubelet config file" in terminal.run("ssh worker-2 journalctl -u kubelet")
 
 
-@pytest.mark.long
 def test_an_extended_resource_that_is_removed_from_the_capacity_is_no_longer_allocatable(
     terminal: TerminalClient,
 ) -> None:
@@ -75,7 +73,6 @@ def test_an_extended_resource_that_is_removed_from_the_capacity_is_no_longer_all
         assert terminal.run("kubectl get node worker-1 -o jsonpath={.status}").count("dongle") == shown
 
 
-@pytest.mark.long
 def test_node_ports_answer_at_the_external_addresses_of_nodes(terminal: TerminalClient) -> None:
     create(terminal, "echo", "image: registry.k8s.io/echoserver:1.10")
     terminal.run("kubectl create service nodeport echo --tcp=8080 --node-port=30001; sleep 2")
@@ -100,7 +97,6 @@ def test_the_pause_image_has_no_other_program(terminal: TerminalClient) -> None:
     assert "/pause" in terminal.run("kubectl logs idle -c look")
 
 
-@pytest.mark.long
 def test_components_speak_http_2_only_with_tls(terminal: TerminalClient) -> None:
     assert terminal.run("curl -si localhost:10249/proxyMode").startswith("HTTP/1.1 200 OK")
     assert terminal.run("curl -ski https://localhost:6443/livez").startswith("HTTP/2 200")

@@ -1,6 +1,5 @@
 """Probes that go to another machine, and datagrams that come in at a hostPort."""
 
-import pytest
 from terminal_client import fresh
 
 PROBES = {
@@ -13,7 +12,6 @@ PROBES = {
 }
 
 
-@pytest.mark.long
 def test_the_kubelet_probes_another_machine_from_its_node() -> None:
     terminal = fresh()
     containers = ", ".join(

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import json
 
-import pytest
 from terminal_client import fresh
 
 
-@pytest.mark.long
 def test_force_creates_a_pod_again_whose_update_is_refused() -> None:
     user = fresh()
     user.run("kubectl run web --image=nginx:1.27 --env=A=one; kubectl wait --for=condition=Ready pod/web")
@@ -19,7 +17,6 @@ def test_force_creates_a_pod_again_whose_update_is_refused() -> None:
     assert user.run("kubectl get pod web -o jsonpath={..env[0].value}") == "two"
 
 
-@pytest.mark.long
 def test_raw_requests_create_finalize_and_delete_a_namespace() -> None:
     user = fresh()
     user.run("""echo '{"metadata": {"name": "a"}, "spec": {"finalizers": ["example.com/stuck"]}}' > a.json""")

@@ -103,7 +103,6 @@ def test_syntax_errors_and_unknown_commands_are_reported(terminal: TerminalClien
     assert printed.startswith("-bash: frobnicate: command not found") and printed.endswith("help)\n127\n")
 
 
-@pytest.mark.long
 def test_a_killed_command_in_a_loop_is_reported() -> None:
     terminal = fresh()
     terminal.stream("for i in 1; do kubectl get pods -w; done; echo $?")
@@ -112,7 +111,6 @@ def test_a_killed_command_in_a_loop_is_reported() -> None:
     assert terminal.kind == "ready" and terminal.printed.endswith("Killed\n137\n")
 
 
-@pytest.mark.long
 def test_plugins_that_are_gone_or_migrated_are_named_in_events() -> None:
     terminal = fresh()
     terminal.run("""for p in nfs rbd azure-file; do kubectl apply -f - <<EOF
@@ -152,7 +150,6 @@ def test_an_alias_works_from_the_next_line_on(terminal: TerminalClient) -> None:
     assert terminal.run("for n in cp-2; do k node $n -o name; done") == "node/cp-2\n"
 
 
-@pytest.mark.long
 def test_a_new_user_gets_a_certificate_as_in_the_tutorial() -> None:
     terminal = fresh()
     terminal.run("openssl genrsa -out jane.key 3072; openssl req -new -key jane.key -out jane.csr -subj /CN=jane/O=dev")

@@ -115,7 +115,6 @@ def test_tab_completes_commands_files_hosts_units_and_subcommands(terminal: Term
     assert terminal.complete("kubectl descr") == ["describe"]
 
 
-@pytest.mark.long
 def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     terminal = fresh()
     terminal.stream("sleep 1000")
@@ -125,7 +124,6 @@ def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     assert "No route to host\n-- this terminal is on" in terminal.run("hostname")
 
 
-@pytest.mark.long
 def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:
     simulation = fresh().simulation
     for plane in ("cp-1", "cp-2", "cp-3"):
@@ -134,7 +132,6 @@ def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:
     assert TerminalClient(simulation).run("hostname") == "client\n"
 
 
-@pytest.mark.long
 def test_a_command_whose_process_is_killed_ends_with_a_message() -> None:
     terminal = fresh()
     terminal.stream("kubectl get pods -w")
@@ -156,7 +153,6 @@ def test_abandoned_sessions_are_closed() -> None:
     assert kinds[-3:] == ["terminal-close", "terminal-open", "terminal-line"]
 
 
-@pytest.mark.long
 def test_the_number_of_sessions_and_the_size_of_lines_and_files_are_limited() -> None:
     terminal = fresh()
     for _ in range(31):
@@ -168,7 +164,6 @@ def test_the_number_of_sessions_and_the_size_of_lines_and_files_are_limited() ->
     assert "No space left" in terminal.run("a=$(seq 9999); for n in $(seq 50); do echo \"$a\" > f$n; done")
 
 
-@pytest.mark.long
 def test_a_shell_is_not_shown_as_a_component_on_the_stage() -> None:
     terminal = fresh()
     terminal.run("hostname")
