@@ -28,6 +28,7 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     writer.line(0, f"Schedule:\t{spec.get('schedule')}")
     writer.line(0, f"Concurrency Policy:\t{spec.get('concurrencyPolicy')}")
     writer.line(0, f"Suspend:\t{printed_bool(spec.get('suspend'))}")
+    writer.line(0, f"Time Zone:\t{spec.get('timeZone', _UNSET)}")
     writer.line(0, f"Successful Job History Limit:\t{spec.get('successfulJobsHistoryLimit', _UNSET)}")
     writer.line(0, f"Failed Job History Limit:\t{spec.get('failedJobsHistoryLimit', _UNSET)}")
     writer.line(0, f"Starting Deadline Seconds:\t{_UNSET if deadline_s is None else f'{deadline_s}s'}")

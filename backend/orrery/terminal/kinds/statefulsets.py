@@ -27,6 +27,8 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
     writer.line(0, f"CreationTimestamp:\t{date(obj['metadata'].get('creationTimestamp'))}")
     writer.line(0, f"Selector:\t{selector_text(spec.get('selector'))}")
     writer.described(obj)
+    writer.line(0, f"Service Name:\t{spec.get('serviceName', '')}")
+    writer.line(0, f"Pod Management Policy:\t{spec.get('podManagementPolicy', '')}")
     writer.line(0, f"Replicas:\t{spec.get('replicas', 1)} desired | {status.get('replicas', 0)} total")
     writer.line(0, f"Update Strategy:\t{dig(spec, 'updateStrategy', 'type', default='')}")
     rolling = dig(spec, "updateStrategy", "rollingUpdate", default={})
@@ -34,6 +36,10 @@ async def _describe(context: DescribeContext, obj: Object) -> str:
         writer.line(1, f"Partition:\t{rolling['partition']}")
         if rolling.get("maxUnavailable") is not None:
             writer.line(1, f"MaxUnavailable:\t{rolling['maxUnavailable']}")
+    if retention := spec.get("persistentVolumeClaimRetentionPolicy"):
+        writer.line(0, "Persistent Volume Claim Retention Policy:")
+        writer.line(1, f"WhenDeleted:\t{retention.get('whenDeleted', '')}")
+        writer.line(1, f"WhenScaled:\t{retention.get('whenScaled', '')}")
     writer.line(0, f"Pods Status:\t{phases}")
     template(writer, spec["template"])
     _claims(writer, spec.get("volumeClaimTemplates") or ())

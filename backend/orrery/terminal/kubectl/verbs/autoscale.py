@@ -16,9 +16,16 @@ from orrery.terminal.kubectl.results import ResultPrinter, for_each
 from orrery.terminal.kubectl.verb import Kubectl, Verb
 from orrery.terminal.kubectl.verbs.generators import require
 
+_DEPRECATED = (
+    "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format "
+    "(e.g., '70%' for utilization or '500m' for milliCPU).\n"
+)
+
 
 async def run(kubectl: Kubectl) -> int:
     flags = kubectl.flags
+    if flags.given("cpu-percent"):
+        kubectl.invocation.stderr(_DEPRECATED)
     require(kubectl, "max")
     if flags["max"] < 1:
         raise error("--max=MAXPODS is required and must be at least 1, "

@@ -164,11 +164,8 @@ async def undo(kubectl: Kubectl) -> int:
     teller = ResultPrinter(kubectl)
 
     async def act(item: Found) -> None:
-        await roll_back(item)
-        if item.resource is DEPLOYMENTS and LAST_APPLIED in annotations_of(item.object):
+        if LAST_APPLIED in annotations_of(item.object):
             kubectl.warn(_APPLIED.format(f"{item.resource.plural}/{item.name}"))
-
-    async def roll_back(item: Found) -> None:
         if item.resource in _BY_REVISIONS:
             words, wanted_patch = await rollout_revisions.undoing(kubectl, item, kubectl.flags["to-revision"])
             obj = item.object if wanted_patch is None else await patched(teller, item, wanted_patch)
