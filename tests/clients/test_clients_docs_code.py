@@ -11,7 +11,6 @@ from manual_session import type_example
 from orrery.apiserver.policy import rules
 from orrery.apiserver.policy.bindings import default_objects
 from orrery.apiserver.policy.controllers import CONTROLLER_ROLES
-from orrery.controllers.manager import ControllerManager
 from orrery.controllers.registry import CONTROLLERS
 from orrery.images.catalogue import BUILT_IN
 from orrery.terminal import surroundings
@@ -38,7 +37,7 @@ def test_a_controller_is_added(monkeypatch: pytest.MonkeyPatch, request: pytest.
     default_objects.cache_clear()
     request.addfinalizer(default_objects.cache_clear)
     registered = (*CONTROLLERS, code_of(guide)["WelcomeController"])
-    monkeypatch.setattr(ControllerManager.__init__, "__defaults__", (None, registered))
+    monkeypatch.setattr("orrery.cluster.controller_flags.CONTROLLERS", registered)
     try_it(guide)
 
 

@@ -4,8 +4,9 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 const [files, names] = process.argv.slice(2);
-const { loadPyodide } = await import(`${files}/pyodide/pyodide.mjs`);
-const python = await loadPyodide({ indexURL: `${files}/pyodide/` });
+const { loadPyodide } = await import(`${files}/pyodide/pyodide.js`);
+const { default: createPyodideModule } = await import(`${files}/pyodide/pyodide.asm.js`);
+const python = await loadPyodide({ indexURL: `${files}/pyodide/`, createPyodideModule });
 const { loader, contents, native } = JSON.parse(readFileSync(`${files}/start.json`));
 for (const [path, name] of Object.entries(native)) {
   python.FS.mkdirTree(dirname(path));

@@ -19,6 +19,7 @@ MOST_KEPT = 4  # booted clusters, of about 60 MB each
 
 _kept: dict[Hashable, Any] = {}
 _place = ""  # "test" while a test's function runs here, "fork" while it runs in a fork
+_patches: pytest.MonkeyPatch | None = None  # of the test that runs
 
 
 class _NeedsFork(BaseException):
@@ -27,9 +28,11 @@ class _NeedsFork(BaseException):
 
 def booted(make: Callable[..., T], *arguments: Hashable) -> T:
     """The result of `make(*arguments)` for this test alone, but made only once: the test's function begins again in a
-    fork. So call it before anything that cannot be done twice, and before any patch of the code."""
+    fork. So call it before anything that cannot be done twice. After a `monkeypatch`, it is made anew."""
     global _place
     key = (make, arguments)
+    if _patches is not None and (_patches._setattr or _patches._setitem):
+        return make(*arguments)
     if _place == "fork" and key in _kept:
         return _kept.pop(key)
     if _place != "test" or sys.gettrace() is not None:  # coverage and debuggers do not follow a fork
@@ -43,8 +46,8 @@ def booted(make: Callable[..., T], *arguments: Hashable) -> T:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, object, object]:
-    global _place
-    _place = "test"
+    global _place, _patches
+    _place, _patches = "test", pyfuncitem.funcargs.get("monkeypatch")
     try:
         return (yield)
     except _NeedsFork:

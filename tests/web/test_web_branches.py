@@ -79,6 +79,7 @@ def test_the_recording_can_be_read_chapter_by_chapter(server: LiveServer) -> Non
 
 @pytest.mark.long
 def test_a_run_opened_from_its_link_or_file_has_the_same_digest(server: LiveServer, tmp_path: Path) -> None:
+    server.post("/api/fault", {"fault": "heal-all"})
     server.post("/api/control", {"action": "pause"})
     _, link = server.get("/api/run")
     assert link["code"] and link["inputs"] > 0
