@@ -22,7 +22,8 @@ def test_the_past_is_shown_as_it_was_and_can_be_branched(stage: Stage) -> None:
     stage.server.real_time()
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})
     stage.open()
-    came_ns = stage.wait("the clock is shown", lambda: _ns(stage))
+    first_ns = stage.wait("the clock is shown", lambda: _ns(stage))  # on a site it has waited for this page
+    came_ns = stage.wait("the clock runs", lambda: (now_ns := _ns(stage)) > first_ns + 5e8 and now_ns)
     stage.wait("the host is down", lambda: _host_up(stage, "worker-4") == "false")
 
     bar = stage.part("time-bar").bounding_box()
