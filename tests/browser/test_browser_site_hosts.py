@@ -100,11 +100,12 @@ def test_the_pages_own_code_is_fetched_again_and_then_named(chromium, site_folde
 
     entry = Path(bundle(static_folder())["script"]).name
     with faulty_host(site_folder, entry, [script(0.5), script(0.5), script(1)]) as address:
-        page = visitor(chromium, address, service_workers="block").page
+        stage = visitor(chromium, address, service_workers="block")
+        page = stage.page
         page.goto(f"{address}#/exercises", wait_until="commit")
         page.get_by_role("alert").get_by_role("button", name="Try again").click()
         page.get_by_test_id("site-loading").wait_for()
-        assert page.url.endswith("#/exercises") and page.locator("#unloaded").count() == 0
+        stage.expect(lambda: page.url.endswith("#/exercises") and page.locator("#unloaded").count() == 0)
 
 
 def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):

@@ -20,7 +20,7 @@ class FakeRuns:
 
     def __init__(self, *branches: str) -> None:
         self.asked: list[tuple[str, str, str, str]] = []
-        self.is_voting = False
+        self.waits_for_vote = lambda branch_id: False
         self.store = SimpleNamespace()
         self.branches = {name: self._branch(name) for name in ("main", *branches)}
 
