@@ -113,7 +113,7 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
     with faulty_host(site_folder, Path(bundle(static_folder())["styles"][0]).name, faults) as address:
         stage = visitor(chromium, address, service_workers="block")
         loads = []
-        stage.page.on("load", loads.append)
+        stage.page.on("load", lambda page: loads.append(page.url))
         stage.page.goto(address, wait_until="commit")
         stage.wait("the page is loaded again", lambda: len(loads) == 2)
 
