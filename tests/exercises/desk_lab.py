@@ -39,7 +39,6 @@ goals:
 hints: [{text: Use kubectl scale.}]
 """
 LESSON = read(TEXT).lesson
-EXAM = LESSON.model_copy(update={"exam": True})
 STUDENTS = ("ann", "bob", "cat")
 
 
@@ -59,10 +58,11 @@ def anywhere():
 
 
 class Class:
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, lesson=LESSON) -> None:
         store = RunStore(folder, 1 << 30)
         self.manager = RunManager(1, cluster_of("small"), store, checkpoint_memory=0)
-        conductor = Conductor(self.manager, Shelf((LESSON, EXAM)), ClassroomFile(None), has_class=True)
+        shelf = Shelf((lesson, lesson.model_copy(update={"exam": True})))
+        conductor = Conductor(self.manager, shelf, ClassroomFile(None), has_class=True)
         self.desk = ExerciseDesk(self.manager, conductor, in_browsers=True)
         self.browsers = BrowserAttempts(self.manager, self.desk)
         self.exams = ExamDesk(self.manager, self.desk)
@@ -92,15 +92,8 @@ class Class:
         report = AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json(), **more)
         await self.browsers.keep(student, AttemptReportRequest(holder=holder, takes=takes, report=report))
 
-    @asynccontextmanager
-    async def checking(self) -> AsyncIterator[None]:
-        task = asyncio.ensure_future(self.browsers.run())
-        try:
-            yield
-            assert not task.done()
-        finally:
-            task.cancel()
-            await asyncio.wait((task,))
+    def checking(self):
+        return running(self.browsers.run())
 
     async def checked(self, student="ann"):
         async with self.checking():
@@ -109,8 +102,19 @@ class Class:
 
 
 @asynccontextmanager
-async def a_class(folder: Path) -> AsyncIterator[Class]:
-    made = Class(folder)
+async def running(work) -> AsyncIterator[None]:
+    task = asyncio.ensure_future(work)
+    try:
+        yield
+        assert not task.done()
+    finally:
+        task.cancel()
+        await asyncio.wait((task,))
+
+
+@asynccontextmanager
+async def a_class(folder: Path, lesson=LESSON) -> AsyncIterator[Class]:
+    made = Class(folder, lesson)
     try:
         await made.begin()
         yield made

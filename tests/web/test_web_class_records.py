@@ -101,8 +101,8 @@ def test_the_lecturer_saves_the_points_of_all_students(room):
     room.take_exam(student := room.device(code=hana))
     file = room.presenter.get("/api/class/points.csv").content.decode("utf-8-sig")
     assert [*csv.reader(io.StringIO(file))] == [
-        ["id", "name", "exam", "points", "of"], ["'0071", "김하나", "Midterm", "1", "3"],
-        ["'0072", "Bo O'Neil", "Midterm", "", "3"],
+        ["id", "name", "exam", "points", "of", "note"], ["'0071", "김하나", "Midterm", "1", "3", ""],
+        ["'0072", "Bo O'Neil", "Midterm", "", "3", "not begun"],
     ]
     assert student.get("/api/class/points.csv").status_code == 403
 

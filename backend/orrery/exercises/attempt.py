@@ -20,6 +20,7 @@ from orrery.run.simulation import Simulation
 
 QUIET_NS = 5 * SECOND  # without actions and changes of Pods, before a goal is tried
 LONGEST_WAIT_NS = 60 * SECOND  # for that, and between two trials of a goal that has failed
+SETTLE_S = 120  # an attempt runs on after a change, so that its goals are met while the student is at the next one
 AIDS: tuple[Aid, ...] = ("why", "pictures")
 
 
@@ -96,6 +97,15 @@ class ExerciseAttempt:
     @property
     def points(self) -> int:
         return sum(self.goals[name].goal.points for name in self.earned)
+
+    @property
+    def settles_ns(self) -> int:
+        """Until when the last change may still meet goals; 0 once that time is over and all trials have a result."""
+        if (last := self.actions.last) is None or not self.is_open or self._broken:
+            return 0
+        end_ns = last.t_ns + SETTLE_S * SECOND
+        is_untried = any(each.goal.after and each.state in ("trying", "unknown") for each in self.goals.values())
+        return end_ns if self._run.kernel.now_ns < end_ns or is_untried else 0
 
     def _tick(self) -> None:
         """It goes on after the end, so that the positions of later inputs do not depend on the goals."""

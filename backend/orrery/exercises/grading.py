@@ -10,10 +10,10 @@ from math import inf
 
 from orrery.cluster import BootFailure
 from orrery.exercises.doubts import AmbiguousWord, ReplayDoubts, seen_as_met
-from orrery.exercises.exercise_run import TRIED, ExerciseRun
+from orrery.exercises.exercise_run import ExerciseRun
 from orrery.exercises.hand_in import HandedAttempt, resume
 from orrery.exercises.performing import ActionFailed
-from orrery.exercises.trials import outcome_of
+from orrery.exercises.trials import try_open_goals
 from orrery.kernel import SECOND
 from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.clusters import cluster_of
@@ -91,17 +91,10 @@ def _replayed(
 
 def _run_on(run: ExerciseRun, runs_on_s: int, seen: set[str]) -> None:
     attempt, kernel = run.begun_attempt(), run.kernel
-    _try_open_goals(run)
+    try_open_goals(run)
     end_ns, grace_ns = kernel.now_ns + runs_on_s * SECOND, kernel.now_ns + GRACE_NS
     while attempt.is_open and (
         kernel.now_ns < end_ns or (kernel.now_ns < grace_ns and not (kernel.inbox.exact and seen <= {*attempt.earned}))
     ):
         kernel.run_for(LOOKS_NS)
-        _try_open_goals(run)
-
-
-def _try_open_goals(run: ExerciseRun) -> None:
-    attempt = run.begun_attempt()
-    for each in attempt.goals.values():
-        if each.state == "trying" and attempt.is_open and not attempt.has_broken_rule:
-            run.kernel.inbox.take(TRIED, outcome_of(run, each.goal).model_dump(mode="json"))
+        try_open_goals(run)

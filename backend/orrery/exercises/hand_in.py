@@ -84,15 +84,6 @@ def handed_from(
     )
 
 
-def time_owed_s(attempts: Sequence[HandedAttempt]) -> int:
-    """How much longer the last attempts at their exercises must run, so that each has a minute after its inputs."""
-    ran_ns = (
-        each.until_ns - max(acted_ns) for each in {one.exercise: one for one in attempts}.values()
-        if (acted_ns := [one.time_ns for one in each.inputs if one.kind not in (TRY, TRIED, BLAMED)])
-    )
-    return max((RUNS_ON_S - min(RUNS_ON_S, max(0, each) // SECOND) for each in ran_ns), default=0)
-
-
 def read_hand_in(text: str) -> HandIn:
     """From the text of a file, a link, or its code. Raises RunError."""
     try:

@@ -17,7 +17,7 @@ class TakenHelp(Model):
 
 
 class AttemptProgress(Model):
-    """`unchecked`: the goals that could not be checked."""
+    """`unchecked`: the goals that could not be checked. `settles_ns`: see `ExerciseAttempt`."""
 
     begun_ns: int = 0
     met: tuple[str, ...] = ()
@@ -26,6 +26,7 @@ class AttemptProgress(Model):
     has_broken_rule: bool = False
     help: TakenHelp = TakenHelp()
     unchecked: tuple[str, ...] = ()
+    settles_ns: int = 0
 
     @property
     def rank(self) -> tuple[int, bool]:
@@ -43,4 +44,5 @@ def progress_of(attempt: ExerciseAttempt) -> AttemptProgress:
         points=attempt.points, passed_at=attempt.passed_at, has_broken_rule=attempt.has_broken_rule,
         help=TakenHelp(hints=tuple(attempt.hints), aids=tuple(attempt.aids)),
         unchecked=tuple(name for name, each in attempt.goals.items() if each.state == "unknown"),
+        settles_ns=attempt.settles_ns,
     )

@@ -4,7 +4,7 @@ from functools import partial
 from typing import Any
 
 from orrery.exercises.copies import CopyLost, in_copy
-from orrery.exercises.exercise_run import COPY, ExerciseRun
+from orrery.exercises.exercise_run import COPY, TRIED, ExerciseRun
 from orrery.exercises.goals import NOTHING, FailedCopy, TrialOutcome, found_for, not_checked
 from orrery.exercises.performing import ActionFailed, Performer
 from orrery.lessons.client_requests import LOOKS_NS
@@ -30,6 +30,14 @@ def outcome_of(run: ExerciseRun, goal: Goal) -> TrialOutcome:
     except (CelError, CopyLost) as error:
         return outcome.model_copy(update={"state": "unknown", "found": not_checked(error), "failed_in": None})
     return outcome
+
+
+def try_open_goals(run: ExerciseRun) -> None:
+    """Those that wait for a trial, without waiting for a quiet cluster."""
+    attempt = run.begun_attempt()
+    for each in attempt.goals.values():
+        if each.state == "trying" and attempt.is_open and not attempt.has_broken_rule:
+            run.kernel.inbox.take(TRIED, outcome_of(run, each.goal).model_dump(mode="json"))
 
 
 def _try(goal: Goal, each: Any, copy: ExerciseRun) -> str:

@@ -8,6 +8,7 @@ from orrery.exercises.doubts import ReplayDoubts
 from orrery.exercises.hand_in import HandedAttempt, resume
 from orrery.exercises.performing import ActionFailed
 from orrery.exercises.progress import TakenHelp, progress_of
+from orrery.exercises.trials import try_open_goals
 from orrery.host.calls import OpenCall
 from orrery.host.live_run import LiveRun, boot
 from orrery.lessons.format import Exercise
@@ -33,6 +34,8 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
         begin_step()
         if process_time() > end_s:
             raise ActionFailed("", f"simulating it takes more than {LONGEST_PREPARATION_S:g} seconds")
+    if asked.get("tries_goals"):
+        try_open_goals(run)
     carry_over(run, asked["help"])
     run.pace.focus = None
     run.store.drain()

@@ -3,6 +3,7 @@
 from pydantic import Field
 
 from orrery.records.base import Model, Words
+from orrery.records.student_work import ReplayCheck
 
 
 class ListedStudentView(Model):
@@ -21,6 +22,7 @@ class SittingRow(Model):
     left_s: float
     earned: int
     earlier_best: int           # points in earlier sittings
+    check: ReplayCheck          # after its end: why it may deserve more points
 
 
 class ExamRoster(Model):

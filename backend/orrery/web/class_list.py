@@ -13,7 +13,7 @@ from orrery.classroom.students.overview import exam_rosters
 from orrery.host.refusals import NO_CLASS, Refusal
 from orrery.kernel import localized
 from orrery.lessons.spreadsheet import spreadsheet
-from orrery.records.class_list import ClassView, ListedStudentView, NewCodeRequest, OpenExamRequest
+from orrery.records.class_list import ClassView, ListedStudentView, NewCodeRequest, OpenExamRequest, SittingRow
 from orrery.records.texts import words
 from orrery.web.access.people import People
 
@@ -86,13 +86,25 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
 
 def _point_rows(shown: ClassView) -> Iterator[tuple[str | int, ...]]:
     """Of the exams that somebody has begun. Listed students who have not begun one have an empty cell."""
-    yield "id", "name", "exam", "points", "of"
+    yield "id", "name", "exam", "points", "of", "note"
     for exam in (each for each in shown.exams if each.rows):
         present = {row.student_id for row in exam.rows}
         for row in exam.rows:
-            yield row.student_id, row.name or f"student {row.student}", exam.title.en, row.earned, exam.points
+            name = row.name or f"student {row.student}"
+            yield row.student_id, name, exam.title.en, row.earned, exam.points, "; ".join(_notes(row))
         for absent in (each for each in shown.students if each.student_id not in present):
-            yield absent.student_id, absent.name, exam.title.en, "", exam.points
+            yield absent.student_id, absent.name, exam.title.en, "", exam.points, "not begun"
+
+
+def _notes(row: SittingRow) -> Iterator[str]:
+    if row.left_s:
+        yield "still working"
+    if row.check == "waiting":
+        yield "may still rise: save this file again in a few minutes"
+    if row.check == "unchecked":
+        yield "a goal could not be checked: grade the hand-in"
+    if row.sitting > 1:
+        yield f"sitting {row.sitting}; best before: {row.earlier_best}"
 
 
 def _download(name: str, rows: Iterable[Iterable[str | int]]) -> Response:

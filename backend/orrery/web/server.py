@@ -23,6 +23,7 @@ from orrery.classroom.shelf import Shelf
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.seats import student_in
+from orrery.classroom.students.settling import AttemptSettler
 from orrery.classroom.teaching import ClassroomFile
 from orrery.cluster import ClusterConfig
 from orrery.lessons.format import Lesson
@@ -153,7 +154,8 @@ async def serve(
     people.forget_students(lambda student: bool(desk.attempts.of(student) or desk.clocks.sittings(student)))
     unsaved = UnsavedChanges(manager, people, conductor, desk)
     await etcd.update()
-    beside = [asyncio.ensure_future(work) for work in (etcd.run(), desk.run(), in_browsers.run(), unsaved.run())]
+    works = (etcd.run(), desk.run(), AttemptSettler(manager, desk).run(), in_browsers.run(), unsaved.run())
+    beside = [asyncio.ensure_future(work) for work in works]
     serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:
         await _started(servers, serving)

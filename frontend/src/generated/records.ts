@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 aa35aee9eac38a9114cd812604e8c59a3184266576d7695b55fad2adc064eeb9
+// schema sha256 2d2a06258863e53d63c5a86c39be141499a7a516d9953e94136b3ce94dbf5c1f
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2531,6 +2531,7 @@ export interface ExamRoster {
  * via the `definition` "SittingRow".
  */
 export interface SittingRow {
+  check: "" | "waiting" | "differs" | "unchecked";
   earlier_best: number;
   earned: number;
   left_s: number;

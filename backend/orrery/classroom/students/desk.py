@@ -18,7 +18,7 @@ from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
 from orrery.classroom.students.seats import Seats, student_in
-from orrery.exercises.hand_in import HandedAttempt, HandIn, time_owed_s
+from orrery.exercises.hand_in import HandedAttempt, HandIn
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
 from orrery.host.refusals import NO_HELP_IN_EXAM, cannot_answer
@@ -42,10 +42,10 @@ IN_A_BROWSER = localized(
 
 class ExerciseDesk:
     """`check_place` raises an error if a student cannot have another branch now. `in_browsers`: most attempts run
-    elsewhere."""
+    elsewhere. `has_settler`: stopped attempts are run on here; in a browser that would block the page."""
 
     def __init__(self, manager: RunManager, conductor: Conductor, *, in_browsers: bool = False) -> None:
-        self.in_browsers = in_browsers
+        self.in_browsers, self.has_settler = in_browsers, False
         self._expected = VARIANTS if conductor.has_class and not in_browsers else 1
         self._manager, self._conductor = manager, conductor
         self.attempts = KeptAttempts(manager.store)
@@ -54,7 +54,6 @@ class ExerciseDesk:
         self._turns: dict[str, asyncio.Lock] = {}
         self._waiting = Counter[str]()
         self._reading, self._has_read = asyncio.Lock(), False
-        self._started_s = time.time()
 
     @cached_property
     def clocks(self) -> ExamClocks:
@@ -241,14 +240,14 @@ class ExerciseDesk:
                     "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
                 ))
             self.check_saved(own)
-            attempts = await asyncio.to_thread(attempts_to_hand_in, own)
+            ended = [each for each in own if exam or self.seats.is_stopped(each)]
+            attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
             sitting, title = self.clocks.sitting(student, exam), in_both((await self.catalogue()).exam(exam).title)
-            owed_s = time_owed_s(attempts) if sitting.end_s < self._started_s else 0  # that server may have stopped
             return HandIn(
                 orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
-                runs_on_s=max(sitting.runs_on_s, owed_s), attempts=attempts,
+                runs_on_s=sitting.runs_on_s, attempts=attempts,
             )
 
     def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:

@@ -7,6 +7,7 @@ from orrery.classroom.students.catalogue import exercises_of
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.kept import KeptAttempt
 from orrery.kernel import localized
+from orrery.records.student_work import ReplayCheck
 
 
 class ExamDesk:
@@ -60,6 +61,12 @@ class ExamDesk:
 def exam_points(desk: ExerciseDesk, student: str, exam: str) -> int:
     """In the last sitting. The best attempt at each task counts."""
     return sum(max(each.confirmed.points for each in task.results) for task in _tasks(desk, student, exam))
+
+
+def exam_check(desk: ExerciseDesk, student: str, exam: str) -> ReplayCheck:
+    """Why the last sitting may deserve more points."""
+    checks = {task.check for task in _tasks(desk, student, exam)}
+    return "waiting" if "waiting" in checks else "unchecked" if "unchecked" in checks else ""
 
 
 def _tasks(desk: ExerciseDesk, student: str, exam: str) -> list[KeptAttempt]:

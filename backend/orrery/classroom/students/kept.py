@@ -10,7 +10,7 @@ An attempt that runs in a student's browser has an empty run, and its inputs in 
 import asyncio
 import logging
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from typing import NamedTuple
@@ -22,7 +22,7 @@ from orrery.branches.run_store import ATTEMPT, RunStore
 from orrery.classroom.students.prepared import PreparedCluster
 from orrery.classroom.students.results import AttemptResult, EarlierResults
 from orrery.exercises.attempt import RunPlace
-from orrery.exercises.hand_in import HandedAttempt, handed_from
+from orrery.exercises.hand_in import LONGEST_NS, HandedAttempt, handed_from
 from orrery.exercises.progress import AttemptProgress
 from orrery.host.damage import copy_of, read_copy, read_intact, write_twice
 from orrery.host.private_files import replace_file
@@ -70,7 +70,7 @@ class _Progress(Model):
 
 class KeptAttempt:
     """`progress`: as its run has told it, here or in a browser. `branch`: in which it plays, or played last.
-    `prepared`: the process that it was copied from."""
+    `prepared`: the process that it was copied from. `failed_to_settle`: the progress whose replay has failed."""
 
     def __init__(self, label: AttemptLabel, folder: RunFolder, progress: AttemptProgress) -> None:
         self.label, self.key, self.folder, self.progress = label, label.key, folder, progress
@@ -78,11 +78,41 @@ class KeptAttempt:
         self.result, self.earlier = AttemptResult(is_resumed=label.is_resumed), EarlierResults(folder.path)
         self.branch: Branch | None = None
         self.prepared: PreparedCluster | None = None
+        self.failed_to_settle: AttemptProgress | None = None
         self._is_unsaved = False
 
     @property
     def results(self) -> list[AttemptResult]:
         return [self.result, *self.earlier]
+
+    @property
+    def is_settling(self) -> bool:
+        """Whether its last change, on this server, may still earn points."""
+        return bool(self.progress.settles_ns) and not self.label.holder and not self._is_solved
+
+    @property
+    def check(self) -> ReplayCheck:
+        """Why it may deserve more points than it has."""
+        if self.is_settling:
+            return "unchecked" if self.failed_to_settle == self.progress else "waiting"
+        return "unchecked" if self.progress.unchecked and not self._is_solved else ""
+
+    @property
+    def _is_solved(self) -> bool:
+        return any(each.confirmed.passed_at is not None and not each.is_resumed for each in self.results)
+
+    def until_settled(self) -> HandedAttempt:
+        """With all the time that its last change has. Raises OSError and ValueError."""
+        handed, end_ns = self.handed(), min(self.progress.settles_ns - self.progress.begun_ns, LONGEST_NS)
+        return handed.model_copy(update={"until_ns": max(handed.until_ns, end_ns), "met": ()})
+
+    def note_settled(self, before: AttemptProgress, handed: HandedAttempt, found: AttemptProgress) -> None:
+        """What the replay of `until_settled` has found. The student may have gone on since `before`. Raises OSError."""
+        if found.rank > before.rank:
+            result = AttemptResult(found, is_resumed=self.label.is_resumed)
+            self.earlier.keep(result, handed.model_copy(update={"met": found.met}))
+        if self.progress == before:
+            self.note(before.model_copy(update={"settles_ns": 0, "unchecked": found.unchecked}))
 
     def note(self, progress: AttemptProgress) -> None:
         """If it cannot be written, `save_again` does that later."""
@@ -153,15 +183,17 @@ class KeptAttempt:
         """None if those of an earlier attempt are lost. Raises OSError and ValueError."""
         return self.earlier.handed(result) if result.file else self.handed()
 
-    def to_hand_in(self) -> list[HandedAttempt]:
-        """The earlier attempts that may be better, the best first, and then this one. Raises OSError and ValueError."""
+    def to_hand_in(self, *, runs_on: bool) -> list[HandedAttempt]:
+        """The earlier attempts that may be better, the best first, and then this one. `runs_on`: this one comes twice,
+        first with the time that its last change lacks. Raises OSError and ValueError."""
         least = max(each.confirmed.rank for each in self.results)
         better = [
             each for each in self.earlier
             if each.unconfirmed.rank >= least and each.unconfirmed.rank > self.result.confirmed.rank
         ]
         better.sort(key=lambda each: (each.confirmed.rank, each.expected.rank), reverse=True)
-        return [*filter(None, map(self.earlier.handed, better)), self.handed()]
+        longer = [self.until_settled()] if runs_on and self.is_settling else []
+        return [*filter(None, map(self.earlier.handed, better)), *longer, self.handed()]
 
     def handed(self) -> HandedAttempt:
         """From its files. Raises OSError and ValueError."""
@@ -280,8 +312,9 @@ def _continues(later: HandedAttempt, earlier: HandedAttempt) -> bool:
     return is_same_start and later.until_ns >= earlier.until_ns and shared == earlier.inputs
 
 
-def attempts_to_hand_in(attempts: Iterable[KeptAttempt]) -> tuple[HandedAttempt, ...]:
-    """If they are too many for a file, only the best at each exercise. Raises OSError and ValueError."""
-    found = [each.to_hand_in() for each in attempts]
+def attempts_to_hand_in(attempts: Iterable[KeptAttempt], ended: Container[KeptAttempt]) -> tuple[HandedAttempt, ...]:
+    """If they are too many for a file, only the best at each exercise. `ended`: those whose goals the student cannot
+    wait for. Raises OSError and ValueError."""
+    found = [each.to_hand_in(runs_on=each in ended) for each in attempts]
     fits = sum(map(len, found)) <= MOST_OF_ONE
     return tuple(handed for each in found for handed in (each if fits else each[:1]))

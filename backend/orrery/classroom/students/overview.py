@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from orrery.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import exam_points
+from orrery.classroom.students.exam_desk import exam_check, exam_points
 from orrery.classroom.students.exams import ExamSitting
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.classroom.students.results import AttemptResult
@@ -38,13 +38,14 @@ def list_for(
 
     def view(name: str, exam: Lesson, sitting: ExamSitting | None) -> ExamView:
         left_s = sitting.left_s if sitting is not None else None
+        is_settling = left_s == 0 and desk.has_settler and exam_check(desk, student, name) == "waiting"
         return ExamView(
             id=name, title=_title(catalogue, name), minutes=round(sum(part.minutes for part in exam.parts)),
             exercises=cards(exercises_of(exam), name), left_s=left_s,
             has_one_sitting=catalogue.has_one_sitting(student, name),
             is_open=not student or catalogue.is_open(name, has_list=has_list),
             is_time_up=sitting is not None and left_s == 0 and not sitting.is_ended_early,
-            runs_on=sitting is not None and sitting.runs_on_s > 0,
+            runs_on=sitting is not None and (sitting.runs_on_s > 0 or is_settling),
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
         )
 
@@ -86,6 +87,7 @@ def exam_rosters(
             rows.setdefault(exam, []).append(SittingRow(
                 student=number, student_id=who.id, name=who.name, sitting=sitting.number, left_s=sitting.left_s,
                 earned=exam_points(desk, student, exam), earlier_best=sitting.earlier_best,
+                check="" if sitting.left_s else exam_check(desk, student, exam),
             ))
     return tuple(
         ExamRoster(

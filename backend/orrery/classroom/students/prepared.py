@@ -93,9 +93,11 @@ class PreparedClusters:
         async with self._resuming:
             return await self.replayed(exercise, handed, taken)
 
-    async def replayed(self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp) -> PreparedRun:
-        """Like `resumed`, but at once."""
-        return await self._prepare(exercise, handed.seed, handed, taken)
+    async def replayed(
+        self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp, *, tries_goals: bool = False
+    ) -> PreparedRun:
+        """Like `resumed`, but at once. `tries_goals`: it ends with the trials that are open, as grading does."""
+        return await self._prepare(exercise, handed.seed, handed, taken, tries_goals=tries_goals)
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""
@@ -145,7 +147,8 @@ class PreparedClusters:
         return made
 
     async def _prepare(
-        self, exercise: Exercise, seed: int | None, handed: HandedAttempt | None = None, taken: TakenHelp | None = None
+        self, exercise: Exercise, seed: int | None, handed: HandedAttempt | None = None, taken: TakenHelp | None = None,
+        *, tries_goals: bool = False,
     ) -> PreparedRun:
         process = None
         try:
@@ -155,7 +158,7 @@ class PreparedClusters:
                 epoch_s, config = _now_s() if handed is None else handed.epoch_s, cluster_of(exercise.start.cluster)
                 process = await self._boot(new_run(_new_seed() if seed is None else seed, config, epoch_s))
             document, progress = await process.connection.ask("prepare", {
-                "exercise": exercise.model_dump_json(by_alias=True, exclude_defaults=True),
+                "exercise": exercise.model_dump_json(by_alias=True, exclude_defaults=True), "tries_goals": tries_goals,
                 "handed": handed and handed.model_dump_json(), "help": taken and taken.model_dump_json(),
             })
         except BaseException as error:

@@ -9,6 +9,7 @@ from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import StoreError
 from orrery.classroom.students.kept import KeptAttempt, KeptAttempts
+from orrery.exercises.hand_in import RUNS_ON_S
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 
@@ -37,6 +38,11 @@ class Seats:
 
     def playing(self, student: str) -> list[KeptAttempt]:
         return [each for each in self._attempts.of(student) if self.branch_of(each) is not None]
+
+    def is_stopped(self, attempt: KeptAttempt) -> bool:
+        """Whether no time passes in it: it has no process, or its exam is over."""
+        branch = self.branch_of(attempt)
+        return branch is None or branch.state in ("stored", "failed") or 0 < branch.ends_s <= time.time() - RUNS_ON_S
 
     def make(
         self, student: str, name: str, seed: int, write: Callable[[RunFolder], object], *,

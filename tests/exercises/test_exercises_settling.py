@@ -1,0 +1,122 @@
+"""A right answer earns its points also if the cluster is stopped before the goals are met."""
+
+import asyncio
+import json
+import time
+
+import pytest
+from desk_lab import a_class, anywhere, running, until
+
+from orrery.classroom.students.class_list import ListedStudent
+from orrery.classroom.students.kept import AttemptKey
+from orrery.classroom.students.overview import exam_rosters
+from orrery.classroom.students.settling import AttemptSettler
+from orrery.exercises.grading import grade
+from orrery.lessons.reading import read
+
+SLOW = read("""
+format: exercise/1
+id: scale
+title: One replica
+task: Scale web.
+start: {cluster: small, do: [{run: kubectl create deployment web --image=nginx:1.27 --replicas=0}]}
+goals:
+- {id: stays, text: It stays, check: "apps.web.ready == 1", holds: 100s}
+- id: returns
+  text: It returns
+  needs: [stays]
+  after: [{run: kubectl delete pods --all}, {wait: 20s}]
+  check: "apps.web.ready == 1"
+  points: 2
+""").lesson
+
+
+async def answer(room, replicas=1, *, in_exam=True):
+    key = AttemptKey("ann", "scale", room.exam * in_exam)
+    if in_exam:
+        await room.exams.begin("ann", room.exam, has_list=False)
+    branch = await room.desk.open(key, anywhere)
+    body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
+    assert (await branch.connection.request("POST", "/scale", body=body)).status == 200
+    answered_ns = branch.now_ns
+    await until(lambda: branch.now_ns > answered_ns + 5e8)
+    return branch
+
+
+async def graded(room, exam):
+    (exercise,), file = SLOW.exercises.values(), await room.desk.hand_in("ann", "ann", exam)
+    return max(sum(grade(exercise, each, time.process_time, file.runs_on_s).goals) for each in file.attempts)
+
+
+def sitting(room):
+    (row,) = exam_rosters(room.desk, room.catalogue, {"ann": ListedStudent("", "ann")}, has_list=False)[0].rows
+    return row.earned, row.check
+
+
+async def settle(room):
+    async with running(AttemptSettler(room.manager, room.desk).run()):
+        await until(lambda: not any(each.progress.settles_ns for each in room.desk.attempts))
+
+
+@pytest.mark.parametrize("in_exam", [True, False])
+def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monkeypatch, in_exam):
+    async def work():
+        async with a_class(tmp_path, SLOW) as room:
+            await answer(room, in_exam=in_exam)
+            monkeypatch.setattr("orrery.classroom.students.seats.MOST_PLAYING", 0)
+            room.desk.seats.make_room("ann")
+            assert not room.desk.seats.playing("ann") and room.card(in_exam=in_exam) == ("working", 0)
+            assert await graded(room, room.exam * in_exam) == 3
+            await settle(room)
+            assert room.card(in_exam=in_exam) == ("passed", 3) and room.row().is_passed
+            assert await graded(room, room.exam * in_exam) == 3
+
+    asyncio.run(work())
+
+
+@pytest.mark.parametrize(("replicas", "points"), [(1, 3), (2, 0)])
+def test_the_next_server_finishes_an_exams_last_answer(tmp_path, replicas, points):
+    async def work():
+        async with a_class(tmp_path, SLOW) as room:
+            await answer(room, replicas)
+            await room.exams.close(room.exam, ["ann"])
+        async with a_class(tmp_path, SLOW) as later:
+            assert sitting(later) == (0, "waiting")
+            await settle(later)
+        async with a_class(tmp_path, SLOW) as last:
+            assert sitting(last) == (points, "")
+
+    asyncio.run(work())
+
+
+def test_hand_in_and_roster_agree_on_an_answer_in_the_last_second(tmp_path, monkeypatch):
+    async def work():
+        async with a_class(tmp_path, SLOW) as room:
+            await answer(room)
+            await room.exams.close(room.exam, ["ann"])
+            assert await graded(room, room.exam) == 3
+            now = time.time
+            monkeypatch.setattr(time, "time", lambda: now() + 61)
+            await settle(room)
+            assert sitting(room) == (3, "")
+
+    asyncio.run(work())
+
+
+def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):
+    async def fail(*_, **__):
+        raise ValueError("its process has ended")
+
+    async def work():
+        async with a_class(tmp_path, SLOW) as room:
+            (await answer(room)).rest()
+            await room.exams.close(room.exam, ["ann"])
+            monkeypatch.setattr(room.desk.prepared, "replayed", fail)
+            async with running(AttemptSettler(room.manager, room.desk).run()):
+                await until(lambda: sitting(room) == (0, "unchecked"))
+            assert caplog.text.count("its process has ended") == 1
+        async with a_class(tmp_path, SLOW) as later:
+            await settle(later)
+            assert sitting(later) == (3, "")
+
+    asyncio.run(work())
