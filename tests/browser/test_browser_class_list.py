@@ -58,6 +58,10 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         with desk.expect_download() as saved:
             desk.get_by_test_id("points-csv").click()
         assert "'0071,김하나,Midterm,0,3" in saved.value.path().read_text(encoding="utf-8-sig")
+
+        (tmp_path / "shorter.csv").write_text("id,name\n71,김하나\n", encoding="utf-8")
+        desk.get_by_test_id("class-list-file").set_input_files(tmp_path / "shorter.csv")
+        expect(desk.get_by_test_id("class-dropped")).to_contain_text("1 student of the previous one (0072 Bo O'Neil)")
     finally:
         laptop.close()
         phone.close()
@@ -90,6 +94,16 @@ def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, 
         phone.get_by_test_id("code").fill(code)
         phone.get_by_test_id("code-go").click()
         expect(phone.get_by_test_id("option-1")).to_have_attribute("data-own", "true")
+        expect(desk.get_by_test_id("desk-votes")).to_contain_text("1 vote")
+
+        with chromium.new_page(reduced_motion="reduce") as tablet:
+            tablet.goto(server.address)
+            tablet.get_by_test_id("vote-0").click()
+            tablet.get_by_test_id("code").fill(code)
+            tablet.get_by_test_id("code-go").click()
+            expect(tablet.get_by_test_id("option-0")).to_have_attribute("data-own", "true")
+        phone.evaluate("dispatchEvent(new Event('focus'))")
+        expect(phone.get_by_test_id("option-0")).to_have_attribute("data-own", "true")
         expect(desk.get_by_test_id("desk-votes")).to_contain_text("1 vote")
     finally:
         laptop.close()

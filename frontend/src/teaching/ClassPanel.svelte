@@ -17,12 +17,17 @@
   const students = $derived(loader.value?.students ?? []);
   let picker: HTMLInputElement;
   let wrong = $state('');
+  const MOST_NAMED = 5;
+  /** The list that the last file has replaced. */
+  let replaced = $state.raw<ClassView['students']>([]);
+  const codes = $derived(new Set(students.map(({ code }) => code)));
+  const dropped = $derived(replaced.filter(({ code }) => !codes.has(code)).map(({ student_id, name }) => `${student_id} ${name}`.trim()));
   /** The codes are in the page only while the presenter looks at them. */
   let showsCodes = $state(false);
   let asked = $state.raw<{ title: string; text: string; run: () => Promise<ClassView> } | null>(null);
 
   async function change(work: Promise<ClassView>, say?: (sentence: string) => void): Promise<void> {
-    [asked, wrong] = [null, ''];
+    [asked, wrong, replaced] = [null, '', []];
     if (await attempt(work, say)) await loader.ask(Date.now(), api.classView, true);
   }
 
@@ -31,9 +36,11 @@
     if (!file) return;
     const text = await readTextFile(file).catch(() => undefined);
     const say = (sentence: string) => (wrong = `${file.name}: ${sentence}`);
+    const before = students;
     picker.value = '';
     if (text === undefined) say(t('class.unreadable'));
     else await change(api.loadClassList(text), say);
+    replaced = before;
     showsCodes ||= !wrong; // so that the lecturer sees whether the right columns were read
   }
 
@@ -56,15 +63,21 @@
       <button class="button" aria-label="{t(exam.is_open ? 'class.close' : 'class.open')}: {localize(exam.title)}" data-testid="exam-toggle" onclick={() => toggle(exam)}>{t(exam.is_open ? 'class.close' : 'class.open')}</button>
     </div>
     {#if exam.rows.length > 0}
+      {@const open = exam.rows.filter(({ check }) => check).length}
       <details>
-        <summary data-testid="exam-count">{t('class.sittings', { count: exam.rows.length, working: working(exam) })}</summary>
+        <summary data-testid="exam-count">{t('class.sittings', { count: exam.rows.length, working: working(exam) })}{#if open > 0}{' · '}<span class="text-amber">{t('class.notFinal', { count: open })}</span>{/if}</summary>
         <table class="table">
           <thead><tr><th>{t('roster.who')}</th><th>{t('exam.points')}</th><th>{t('exam.left')}</th></tr></thead>
           <tbody>
             {#each exam.rows as row, index (index)}
               <tr>
                 <td>{studentName(row)}</td>
-                <td>{row.earned}/{exam.points}{#if row.sitting > 1}{' '}<span class="muted">{t('class.earlier', { number: row.sitting, points: row.earlier_best })}</span>{/if}</td>
+                <td>
+                  {row.earned}/{exam.points}
+                  {#if row.check === 'waiting'}<span class="muted">{t('class.mayRise')}</span>
+                  {:else if row.check}<span class="text-amber" title={t('roster.uncheckedHint')}>{t('roster.unchecked')}</span>{/if}
+                  {#if row.sitting > 1}<span class="muted">{t('class.earlier', { number: row.sitting, points: row.earlier_best })}</span>{/if}
+                </td>
                 <td>{minutesText(row.left_s)}</td>
               </tr>
             {/each}
@@ -89,6 +102,9 @@
   </div>
   <input type="file" accept=".csv,.tsv,.txt" hidden bind:this={picker} onchange={picked} data-testid="class-list-file" />
   {#if wrong}<p class="notice red" role="alert">{wrong}</p>{/if}
+  {#if dropped.length > 0}
+    <p class="notice brass" role="status" data-testid="class-dropped">{t('class.dropped', { count: dropped.length, names: dropped.slice(0, MOST_NAMED).join(', ') + (dropped.length > MOST_NAMED ? ', …' : '') })}</p>
+  {/if}
   {#if students.length > 0}
     <details bind:open={showsCodes}>
       <summary data-testid="class-count">{t('class.count', { count: students.length, entered: students.filter(({ has_entered }) => has_entered).length })}</summary>

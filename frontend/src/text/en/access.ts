@@ -53,8 +53,11 @@ export const access = {
   'class.isClosed': 'closed',
   'class.open': 'Open the exam',
   'class.close': 'Close the exam',
-  'class.closeAsk': '{count} {count|student is|students are} still working. Their time ends now, and opening the exam again does not bring it back. Let the server run for another minute, so that their last commands count here.',
+  'class.closeAsk': '{count} {count|student is|students are} still working. Their time ends now, and opening the exam again does not bring it back.',
   'class.sittings': '{count} started · {working} still working',
+  'class.notFinal': '{count} not final',
+  'class.mayRise': 'may still rise',
+  'class.dropped': 'This list lacks {count} {count|student|students} of the previous one ({names}). Their work stays, but their codes work again only when you load a list that has them.',
   'class.earlier': '(sitting {number}; best before: {points})',
   'access.name': 'Your name',
 } as const;

@@ -53,8 +53,11 @@ export const access = {
   'class.isClosed': '응시 불가',
   'class.open': '시험 열기',
   'class.close': '시험 닫기',
-  'class.closeAsk': '{count}명이 아직 응시 중입니다. 지금 시험 시간이 끝나며, 시험을 다시 열어도 이어서 풀 수 없습니다. 마지막 명령이 여기 점수에 반영되도록 서버를 잠시 더 켜 두세요.',
+  'class.closeAsk': '{count}명이 아직 응시 중입니다. 지금 시험 시간이 끝나며, 시험을 다시 열어도 이어서 풀 수 없습니다.',
   'class.sittings': '{count}명 시작 · {working}명 응시 중',
+  'class.notFinal': '{count}명 점수 미확정',
+  'class.mayRise': '더 오를 수 있음',
+  'class.dropped': '이전 명단의 {count}명({names})이 새 명단에 없습니다. 기록은 유지되지만, 코드는 이 학생이 있는 명단을 불러와야 다시 쓸 수 있습니다.',
   'class.earlier': '({number}번째 응시, 이전 최고 {points}점)',
   'access.name': '이름',
 } as const;
