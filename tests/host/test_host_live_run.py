@@ -47,6 +47,15 @@ def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
     assert run.waiting_requests == 0
 
 
+def test_a_client_that_has_waited_for_a_vote_is_told_so(monkeypatch: pytest.MonkeyPatch) -> None:
+    run, sent = booted(RunViewer).live_run, []
+    run.is_frozen = True
+    monkeypatch.setattr("orrery.host.kubernetes_requests.MAX_PAUSED_S", 0)
+    asked = {"method": "GET", "path": "/api", "query": "", "headers": {}, "body": b""}
+    KubernetesRequests(run).serve(OpenCall(1, asked, "", sent.append))
+    assert b"while the class votes" in b"".join(sent)
+
+
 @pytest.mark.long
 def test_an_idle_cluster_runs_in_real_time() -> None:
     seat = booted(RunViewer)

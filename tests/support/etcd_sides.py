@@ -38,6 +38,10 @@ def found(name: str) -> str | None:
     return str(BINARIES / name) if (BINARIES / name).is_file() else shutil.which(name)
 
 
+class _EtcdRun(SimpleNamespace):
+    is_frozen, is_playing, is_running_within = False, LiveRun.is_playing, LiveRun.is_running_within
+
+
 class Side(Protocol):
     """One cluster. `ports` and `peer_urls` include the member that joins later."""
 
@@ -69,12 +73,11 @@ class OurEtcd:
             self.kernel.hosts[host].add_process("etcd", self._main(host, hosts, **options))
         desk = self.kernel.add_host("client", ip="10.0.0.200", role="client")
         self.calls = EtcdCalls(self.kernel, desk.add_process("kubectl", lambda process: process.event().wait()))
-        self.live_run: Any = SimpleNamespace(
+        self.live_run: Any = _EtcdRun(
             etcd_calls=self.calls, kernel=self.kernel, cluster=SimpleNamespace(parts=self.members),
             pace=SimpleNamespace(running=True, patience=Patience(time.monotonic)), waiting_requests=0,
             poke=lambda: None, note_client=lambda: None, timers=WallTimers(time.monotonic),
         )
-        self.live_run.is_running_within = partial(LiveRun.is_running_within, self.live_run)
         self.loop = asyncio.new_event_loop()
         self._branch = branch_of({
             "etcd": partial(etcd_call, self.live_run), "etcd-http": partial(etcd_http, self.live_run),

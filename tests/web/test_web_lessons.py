@@ -86,6 +86,11 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         assert "lesson/vote" not in server.log.read_text()
         fault = {"fault": "crash-host", "host": "cp-1"}
         assert "while the class votes" in second.http.post(f"/api/fault?branch={own}", json=fault).text
+        cookie = {"cookie": "; ".join(map("=".join, second.http.cookies.items()))}
+        address = f"ws://127.0.0.1:{server.port}/ws/terminal?branch={own}"
+        with connect(address, proxy=None, additional_headers=cookie) as terminal:
+            terminal.send(json.dumps({"type": "line", "text": "kubectl get nodes"}))
+            assert any("while the class votes" in terminal.recv(timeout=30) for _ in range(10))
         with watching(server, own) as socket:
             stopped_ns = json.loads(next(text for text in socket if '"snapshot"' in text[:30]))["now_ns"]
             presenter.send("again")

@@ -20,6 +20,7 @@ from orrery.host.client_times import Translator
 from orrery.host.credentials import identity_of, kept_headers
 from orrery.host.live_run import TIME_IS_UP, LiveRun
 from orrery.host.promises import Work
+from orrery.host.refusals import PAUSED_FOR_VOTE
 from orrery.machinery.encoding.bodies import JSON, encode_body, encode_watched, is_pretty
 from orrery.machinery.wire import ApiResponse, status_failure
 from orrery.run.actions.user_actions import ResponseHandler
@@ -49,8 +50,7 @@ class KubernetesRequests:
             _answer(call, failure(403, "Forbidden", str(TIME_IS_UP)))
             return
         if not is_running:
-            message = "the simulated cluster's clock is paused; press play and try again"
-            _answer(call, failure(504, "Timeout", message))
+            _answer(call, paused_failure(run))
             return
         query = dict(parse_qsl(asked["query"], keep_blank_values=True))
         kept = kept_headers(asked["headers"])
@@ -120,6 +120,11 @@ class _Exchange:
 
 def failure(code: int, reason: str, message: str) -> ApiResponse:
     return ApiResponse(code, status_failure(code, reason, message))
+
+
+def paused_failure(run: LiveRun) -> ApiResponse:
+    message = "the simulated cluster's clock is paused; press play and try again"
+    return failure(504, "Timeout", str(PAUSED_FOR_VOTE) if run.is_frozen else message)
 
 
 def encoded(response: ApiResponse, *, pretty: bool = False) -> tuple[int, list[list[str]], bytes]:

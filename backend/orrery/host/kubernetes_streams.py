@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl
 from orrery.host import outside_clock
 from orrery.host.calls import OpenCall
 from orrery.host.credentials import identity_of, kept_headers
-from orrery.host.kubernetes_requests import MAX_PAUSED_S, encoded, failure
+from orrery.host.kubernetes_requests import MAX_PAUSED_S, encoded, failure, paused_failure
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import Work
 from orrery.machinery.encoding.byte_text import ByteReader, bytes_of
@@ -54,7 +54,7 @@ class _StreamCall:
     async def _open(self) -> None:
         run, asked = self._run, self._call.arguments
         if not await run.is_running_within(MAX_PAUSED_S):
-            self._answer(failure(504, "Timeout", "the simulated cluster's clock is paused; press play and try again"))
+            self._answer(paused_failure(run))
             return
         words = [value for key, value in parse_qsl(asked["query"], keep_blank_values=True) if key == "command"]
         listener = StreamListener(self._answer, self._pass_on, self._end)

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import orrery
 from orrery.cluster import ClusterConfig
+from orrery.exercises.attempt import SETTLE_S
 from orrery.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
 from orrery.exercises.hand_in import RUNS_ON_S
 from orrery.exercises.shortcuts import ShortcutRefused
@@ -38,7 +39,6 @@ DIGEST_EVERY_S = 1.0
 ANSWER_S = 20.0  # how long an action waits for the cluster, also if its page is closed meanwhile
 CHECK_S = 0.05  # how often a client that waits for the clock looks at it
 ETCD = "etcd"  # the name of a member's process
-SETTLE_S = 120.0  # an attempt plays on after an action, so that its goals are met while the student is at the next one
 TIME_IS_UP = localized(
     "this exam is over, so nothing can be done in its cluster", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
 )
@@ -77,7 +77,7 @@ class LiveRun(ExerciseRun):
         self.saves_cpu = False  # it sends fewer batches while nothing happens: a class has a run for each student
         self.viewers = 0
         self._client_s = -CLIENT_S  # when a real client last asked for something
-        self._acted_s = -SETTLE_S
+        self._acted_s: float = -SETTLE_S
         self.hidden_viewers = 0  # those whose page is in the background
         self.waiting_requests = 0  # of real clients, held while the clock is paused
         self.player: ScenePlayer | None = None
@@ -171,9 +171,14 @@ class LiveRun(ExerciseRun):
         is_worked_with = now_s - self._client_s < CLIENT_S or now_s - self._acted_s < after_action_s
         return self.plays_unwatched or self.viewers > 0 or is_worked_with
 
+    @property
+    def is_playing(self) -> bool:
+        """Neither the page nor a vote has paused its clock."""
+        return self.pace.running and not self.is_frozen
+
     async def is_running_within(self, limit_s: float | None) -> bool:
         """Waits while the clock is paused; False if that takes too long. The page shows how many clients wait."""
-        if self.pace.running:
+        if self.is_playing:
             return True
         late_s = None if limit_s is None else self.timers.clock() + limit_s
         self.waiting_requests += 1
@@ -181,7 +186,7 @@ class LiveRun(ExerciseRun):
         try:
             while late_s is None or self.timers.clock() < late_s:
                 await self.timers.sleep(CHECK_S)
-                if self.pace.running:
+                if self.is_playing:
                     return True
             return False
         finally:

@@ -16,6 +16,10 @@ UNEXPECTED = localized(
     "서버에 예기치 못한 오류가 났습니다. 자세한 내용은 서버 로그에 있습니다.",
 )
 NO_HELP_IN_EXAM = localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다.")
+PAUSED_FOR_VOTE = localized(
+    "your branch is paused while the class votes, until the lesson shows the answer",
+    "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
+)
 NO_CLASS = localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다.")
 
 

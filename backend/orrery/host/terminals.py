@@ -22,8 +22,10 @@ from orrery.host import outside_clock
 from orrery.host.calls import OpenCall
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import WallTimer
+from orrery.host.refusals import PAUSED_FOR_VOTE
 from orrery.kernel.localized import error_message
 from orrery.pace.patience import WaitingClient
+from orrery.records.texts import words
 from orrery.terminal import MAX_LINE, Completion, PromptKind
 from orrery.userland.shell.editing import MAX_EDITED, SAVED
 
@@ -168,6 +170,8 @@ class _Session:
                 client.expect_output(self._run, str(frame["text"]))
                 outside_clock.note_content(self._run, str(frame["text"]))
                 terminal.type(session, str(frame["text"]), columns=columns, language=self._language)
+                if self._run.is_frozen:
+                    client.on_output(f"{getattr(words(PAUSED_FOR_VOTE), self._language)}\n")
             case "interrupt":
                 terminal.interrupt(session)
             case "end":

@@ -80,23 +80,19 @@ async def _results(live_run: LiveRun, flow: int) -> HttpReply:
     answered: Promise[list[ApplyResult]] = Promise()
     live_run.actions.on_results(flow, answered.resolve)
     live_run.poke()
-    if _is_playing(live_run) or live_run.viewers:
+    if live_run.is_playing or live_run.viewers:
         await live_run.timers.within(ANSWER_S, answered, [])
     if answered.done:
         return HttpReply(ApplyReply(flow=flow, results=tuple(answered.result())).model_dump_json().encode())
     message = localized(
         "the cluster has not answered yet: the action is recorded, and may still take effect",
         "클러스터가 아직 응답하지 않았습니다. 작업은 기록되었으며 나중에 반영될 수 있습니다.",
-    ) if _is_playing(live_run) else localized(
+    ) if live_run.is_playing else localized(
         "the clock is paused: the action is recorded, and takes effect when the run plays again",
         "시계가 멈춰 있습니다. 작업은 기록되었으며 다시 재생하면 반영됩니다.",
     )
     reply = ApplyReply(flow=flow, results=(), message=localize(message))
-    return HttpReply(reply.model_dump_json().encode(), status=OK if _is_playing(live_run) else ACCEPTED)
-
-
-def _is_playing(live_run: LiveRun) -> bool:
-    return live_run.pace.running and not live_run.is_frozen
+    return HttpReply(reply.model_dump_json().encode(), status=OK if live_run.is_playing else ACCEPTED)
 
 
 def fault_arguments(request: FaultRequest) -> dict[str, Any]:

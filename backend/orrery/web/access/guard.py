@@ -9,7 +9,7 @@ from starlette.requests import ClientDisconnect, HTTPConnection, Request
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
-from orrery.host.refusals import Refusal, refuse
+from orrery.host.refusals import PAUSED_FOR_VOTE, Refusal, refuse
 from orrery.kernel import localized
 from orrery.machinery.yaml import parse_json
 from orrery.web.access.hosts import HostNames, host_in
@@ -41,10 +41,6 @@ REFUSALS = {
         "지금은 보기만 할 수 있습니다. 직접 해 보려면 위의 '내 브랜치 만들기'를 누르세요.",
     ),
 }  # for actions in a branch of others
-PAUSED_FOR_VOTE = localized(
-    "your branch is paused while the class votes, until the lesson shows the answer",
-    "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
-)
 
 
 class Guard:
