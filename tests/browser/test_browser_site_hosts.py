@@ -67,15 +67,27 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
 
 @pytest.mark.parametrize(("name", "fault", "told"), [
     (WASM, broken_off, f"{WASM}: the download broke off"),
-    (WASM, lambda data: ("application/wasm", bytes(len(data))), "WebAssembly"),
+    (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
     ("worker-", without_type, "the host sends it as application/octet-stream"),
-], ids=["broken-off", "not-webassembly", "script-without-type"])
+], ids=["broken-off", "damaged", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
         stage.wait("the start ends", lambda: stage.shown("site-ended"), START_S)
         stage.expect(lambda: told in stage.shown("site-ended") and "Try again" in stage.shown("site-ended"))
+
+
+def test_a_start_ends_if_the_browser_cannot_compile_python(chromium, site_folder):
+    def without_webassembly(route) -> None:
+        refusal = "WebAssembly.instantiateStreaming = async () => { throw new WebAssembly.CompileError('too new') };"
+        route.fulfill(response=(answer := route.fetch()), body=refusal + answer.text())
+
+    with faulty_host(site_folder, WASM, [without_type]) as address:
+        stage = visitor(chromium, address, service_workers="block")
+        stage.page.context.route("**/pyodide.js", without_webassembly)
+        stage.page.goto(address)
+        stage.wait("the start ends", lambda: "too new" in stage.shown("site-ended"), START_S)
 
 
 @pytest.mark.long
@@ -112,10 +124,9 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
     faults: list[Fault] = [lambda data: ("text/css", data[:100]), lambda data: ("text/css", data)]
     with faulty_host(site_folder, Path(bundle(static_folder())["styles"][0]).name, faults) as address:
         stage = visitor(chromium, address, service_workers="block")
-        loads = []
-        stage.page.on("load", lambda page: loads.append(page.url))
         stage.page.goto(address, wait_until="commit")
-        stage.wait("the page is loaded again", lambda: len(loads) == 2)
+        stage.page.wait_for_function("() => getComputedStyle(document.body).marginTop === '0px'")
+        assert len(faults) == 1, "the first answer was the broken one"
 
 
 def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):

@@ -130,7 +130,7 @@ async def _student(running: Server, folder: str, at: int, reports: list[Report])
 
 
 def _download(device: Student, folder: str) -> None:
-    for path in json.loads(device.get(f"{folder}start.json"))["sizes"]:
+    for path in json.loads(device.get(f"{folder}start.json"))["files"]:
         device.get(f"{folder}{path}", is_packed=True)
 
 

@@ -1,6 +1,7 @@
 """Everything that the page's worker fetches (`frontend/src/site/python.ts`): start.json, pyodide/ and python/."""
 
 import json
+import zlib
 
 from orrery.in_browser.loader import FOLDER
 from orrery.in_browser.settings import SiteSettings
@@ -31,6 +32,6 @@ def worker_files(settings: SiteSettings, say: Say) -> Files:
         "contents": json.dumps({name: pack.modules for name, pack in python.packs.items()}),
         "first": [name for name, pack in python.packs.items() if pack.is_first],
         "later": [name for name, pack in python.packs.items() if not pack.is_first],
-        "sizes": {name: len(data) for name, data in files.items()},
+        "files": {name: {"size": len(data), "crc": zlib.crc32(data)} for name, data in files.items()},
     }
     return files | {"start.json": json.dumps(start).encode()}

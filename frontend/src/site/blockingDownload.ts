@@ -1,6 +1,6 @@
 /** The download of a pack that Python needs at once. An import can neither wait for a promise nor fail without changing
  * the run, so the whole worker waits, and tries until it has the file. */
-import { causeOfWrong, fileOf, PAUSES_MS, STALL_S, type DownloadProblem } from './downloads';
+import { causeOfWrong, crcOf, fileOf, PAUSES_MS, STALL_S, type DownloadProblem, type KnownFile } from './downloads';
 
 const LONGEST_TRY_S = 320;
 
@@ -14,7 +14,7 @@ function sleep(ms: number): void {
   }
 }
 
-function once(url: string, size: number, limitS: number): Uint8Array | Pick<DownloadProblem, 'cause' | 'detail'> {
+function once(url: string, { size, crc }: KnownFile, limitS: number): Uint8Array | Pick<DownloadProblem, 'cause' | 'detail'> {
   const request = new XMLHttpRequest();
   request.open('GET', url, false);
   request.responseType = 'arraybuffer';
@@ -26,14 +26,14 @@ function once(url: string, size: number, limitS: number): Uint8Array | Pick<Down
   }
   if (request.status !== 200) return { cause: request.status ? 'status' : 'unreachable', detail: String(request.status) };
   const bytes = new Uint8Array(request.response as ArrayBuffer);
-  return bytes.length === size ? bytes : { cause: causeOfWrong(request.getResponseHeader('content-type') ?? ''), detail: '' };
+  return bytes.length === size && crcOf(bytes) === crc ? bytes : { cause: causeOfWrong(request.getResponseHeader('content-type') ?? ''), detail: '' };
 }
 
 /** `retrying` is told why it tries again, and null when it has the file after that. */
-export function downloadNow(url: string, size: number, retrying: (problem: DownloadProblem | null) => void): Uint8Array {
+export function downloadNow(url: string, known: KnownFile, retrying: (problem: DownloadProblem | null) => void): Uint8Array {
   let [address, limitS] = [url, STALL_S];
   for (let failures = 0; ; failures++) {
-    const result = once(address, size, limitS);
+    const result = once(address, known, limitS);
     if (result instanceof Uint8Array) {
       if (failures > 0) retrying(null);
       return result;

@@ -1,4 +1,11 @@
 /** Downloads that always end: with the whole file, or with the cause. */
+import { buf } from 'crc-32';
+
+/** What the site says about one of its files. A page on plain HTTP has no `crypto.subtle` for a better checksum. */
+export interface KnownFile {
+  size: number;
+  crc: number;
+}
 
 /** `detail`: the HTTP status, or the content type. `isFinal`: all tries have failed. */
 export interface DownloadProblem {
@@ -24,6 +31,8 @@ export const STALL_S = 20;
 const TEXT = /\.(js|json)$/;
 
 export const fileOf = (url: string): string => url.slice(url.lastIndexOf('/') + 1);
+/** `before`: that of the bytes before these. */
+export const crcOf = (bytes: Uint8Array, before = 0): number => buf(bytes, before) >>> 0;
 export const asBytes = async (response: Response): Promise<Uint8Array<ArrayBuffer>> => new Uint8Array(await response.arrayBuffer());
 
 const failure = (url: string, cause: DownloadProblem['cause'], detail = '') => new DownloadError({ file: fileOf(url), cause, detail, isFinal: false });
@@ -44,11 +53,11 @@ export class Downloads {
     private readonly retrying: (problem: DownloadProblem | null) => void = () => {},
   ) {}
 
-  /** Throws a DownloadError after the last try, and at once any other error of `read` with a file of the right size. */
-  async get<T>(url: string, read: Reader<T>, size?: number): Promise<T> {
+  /** Throws a DownloadError after the last try, and at once any other error of `read` with the right file. */
+  async get<T>(url: string, read: Reader<T>, known?: KnownFile): Promise<T> {
     for (let failures = 0; ; failures++) {
       try {
-        const result = await this.unlessStalled(url, (signal) => this.once(url, size, failures, signal, read));
+        const result = await this.unlessStalled(url, (signal) => this.once(url, known, failures, signal, read));
         if (this.problems.delete(url)) this.retrying([...this.problems.values()].at(-1) ?? null);
         return result;
       } catch (error) {
@@ -78,32 +87,34 @@ export class Downloads {
       .finally(() => clearInterval(timer));
   }
 
-  private async once<T>(url: string, size: number | undefined, failures: number, signal: AbortSignal, read: Reader<T>): Promise<T> {
-    const count = (done: number) => size !== undefined && this.count(url, size, done);
+  private async once<T>(url: string, known: KnownFile | undefined, failures: number, signal: AbortSignal, read: Reader<T>): Promise<T> {
+    const count = (done: number) => known && this.count(url, known.size, done);
     count(0);
     // A cache may hold the wrong answer.
     const response = await fetch(url, { signal, cache: failures > 0 ? 'reload' : 'default' }).catch(() => Promise.reject(failure(url, 'unreachable')));
     if (!response.ok) throw failure(url, 'status', String(response.status));
     const [whole, type] = [response.clone(), typeOf(response)];
-    const length = await this.lengthOf(response, count).catch(() => Promise.reject(failure(url, 'broken')));
+    const { size, crc } = await this.measure(response, count).catch(() => Promise.reject(failure(url, 'broken')));
+    const isRight = size === known?.size && crc === known.crc;
     if (url.endsWith('.js') && !/(java|ecma)script/.test(type)) throw failure(url, type === 'text/html' ? 'page' : 'type', type || '""');
-    if (size !== undefined && length !== size && !TEXT.test(url)) throw failure(url, causeOfWrong(type));
+    if (known && !isRight && !TEXT.test(url)) throw failure(url, causeOfWrong(type));
     count(Infinity);
     return read(whole, failures, signal).catch((error: unknown) => {
       // A script is fetched again when it is run, normally from the cache.
       if (error instanceof TypeError) throw failure(url, 'broken');
-      throw length === size ? error : failure(url, causeOfWrong(type));
+      throw isRight ? error : failure(url, causeOfWrong(type));
     });
   }
 
-  private async lengthOf(response: Response, count: (done: number) => unknown): Promise<number> {
+  private async measure(response: Response, count: (done: number) => unknown): Promise<KnownFile> {
     const reader = response.body?.getReader();
-    let length = 0;
+    let [size, crc] = [0, 0];
     for (let piece; (piece = (await reader?.read())?.value); ) {
       this.pieces += 1;
-      count((length += piece.length));
+      crc = crcOf(piece, crc);
+      count((size += piece.length));
     }
-    return length;
+    return { size, crc };
   }
 
   private count(url: string, size: number, done: number): void {

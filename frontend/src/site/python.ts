@@ -1,12 +1,12 @@
 /** Downloads and starts Python in the worker, and imports Orrery. */
 import type { PyodideAPI } from 'pyodide';
 import { downloadNow } from './blockingDownload';
-import { asBytes, Downloads, type DownloadProblem, type Reader } from './downloads';
+import { asBytes, Downloads, type DownloadProblem, type KnownFile, type Reader } from './downloads';
 import { Interpreter } from './interpreter';
 import type { Snapshot } from './snapshot';
 
 /** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs; `later`: the others. `native`: the
- * files of modules in WebAssembly, by their paths in Python. `sizes`: of all files, by their paths. */
+ * files of modules in WebAssembly, by their paths in Python. `files`: all of them, by their paths. */
 interface Start {
   loader: string;
   settings: string;
@@ -14,7 +14,7 @@ interface Start {
   first: string[];
   later: string[];
   native: Record<string, string>;
-  sizes: Record<string, number>;
+  files: Record<string, KnownFile>;
 }
 
 export interface DownloadNews {
@@ -49,8 +49,8 @@ export async function startPython(files: string, news: DownloadNews, from?: Snap
   const downloads = new Downloads(news.loaded, news.retrying);
   const start = await downloads.get<Start>(`${files}start.json`, (response) => response.json());
   const urlOf = (name: string) => `${files}python/${name}.pack`;
-  const sizeOf = (url: string) => start.sizes[url.slice(files.length)]!;
-  const download = <T>(url: string, read: Reader<T>) => downloads.get(url, read, sizeOf(url));
+  const known = (url: string) => start.files[url.slice(files.length)]!;
+  const download = <T>(url: string, read: Reader<T>) => downloads.get(url, read, known(url));
   const named = async (name: string, url: string): Promise<[string, Uint8Array]> => [name, await download(url, asBytes)];
   const native = Promise.all(Object.entries(start.native).map(([path, name]) => named(path, files + name)));
   const [interpreter, fetchedPacks] = await Promise.all([
@@ -61,7 +61,7 @@ export async function startPython(files: string, news: DownloadNews, from?: Snap
   const wanted = new Set(start.later);
   const waitFor = (url: string) => {
     news.blocked(true);
-    const pack = downloadNow(url, sizeOf(url), news.retrying);
+    const pack = downloadNow(url, known(url), news.retrying);
     news.blocked(false);
     return pack;
   };
@@ -87,6 +87,6 @@ export async function startPython(files: string, news: DownloadNews, from?: Snap
     }
   };
   // A page on plain HTTP has no service worker that would keep them. After a failure, the import fetches the pack.
-  const keep = (name: string) => new Downloads().get(urlOf(name), asBytes, sizeOf(urlOf(name))).then((pack) => fetchedPacks.set(name, pack), () => {});
+  const keep = (name: string) => new Downloads().get(urlOf(name), asBytes, known(urlOf(name))).then((pack) => fetchedPacks.set(name, pack), () => {});
   return { python, settings: start.settings, snapshot, fetchRest: () => void setTimeout(() => wanted.forEach(keep), LATER_MS) };
 }
