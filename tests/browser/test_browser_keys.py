@@ -108,7 +108,6 @@ def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
 
 def test_hosts_are_split_into_groups_by_keyboard(stage: Stage) -> None:
     stage.open()
-    stage.wait("the run is live", lambda: stage.messages)  # a site shows its opening first
     press(stage, "x")
     stage.part("split-hosts").locator("summary").focus()
     press(stage, "Enter")

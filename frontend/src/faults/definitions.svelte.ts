@@ -6,6 +6,7 @@ const RETRY_MS = 2000;
 
 class Definitions {
   private all = $state.raw<ReadonlyMap<string, FaultDefinition>>(new Map());
+  private readonly waiting: (() => void)[] = [];
 
   /** Fetches the definitions, and retries until the server answers. */
   async load(): Promise<void> {
@@ -18,6 +19,12 @@ class Definitions {
 
   set(definitions: readonly FaultDefinition[]): void {
     this.all = new Map(definitions.map((definition) => [definition.name, definition]));
+    for (const resolve of this.waiting.splice(0)) resolve();
+  }
+
+  /** On a site they arrive only when its cluster has started. */
+  async arrived(): Promise<void> {
+    if (this.all.size === 0) await new Promise<void>((resolve) => this.waiting.push(resolve));
   }
 
   get(name: string): FaultDefinition | undefined {

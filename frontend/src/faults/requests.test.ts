@@ -105,3 +105,15 @@ it('does not undo a fault that is already repaired, which would restart a runnin
   expect(toasts.items).toEqual([]);
   sent.mockRestore();
 });
+
+it('undoes a fault that was sent before the definitions had arrived', async () => {
+  const sent = vi.spyOn(api, 'fault').mockResolvedValue(undefined as never);
+  definitions.set([]);
+  const done = fault({ fault: 'fill-disk', host: 'a' });
+  await new Promise((resolve) => setTimeout(resolve));
+  definitions.set(DEFINITIONS);
+  await done;
+  undo();
+  expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' });
+  sent.mockRestore();
+});

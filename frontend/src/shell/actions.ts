@@ -45,10 +45,10 @@ export function control(request: ControlRequest): void {
 
 /** Breaks or repairs something, and says what to watch. It is undone in the same run, whatever is on the screen then. */
 export function fault(request: FaultRequest): Promise<void> {
-  const repair = undoOf(request);
-  const watch = watchText(request);
+  const described = definitions.arrived().then(() => ({ repair: undoOf(request), watch: watchText(request) }));
   const done = inThePresent(async (run) => {
     await run.fault(request);
+    const { repair, watch } = await described;
     const back = () => {
       if (last?.back === back) forget();
       void attempt(run.fault(repair!));
