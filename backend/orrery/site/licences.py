@@ -14,12 +14,15 @@ OF_KUBERNETES = (
     "## Kubernetes\n\nThe schemas of its API and their descriptions are Copyright The Kubernetes Authors, under the "
     "Apache License 2.0. Its text is above, under orrery."
 )
+OF_THE_WORKER = (  # the bundler lists only the page's libraries
+    "## crc-32\n\nCopyright SheetJS LLC, under the Apache License 2.0. Its text is above, under orrery."
+)
 
 
 def licences(parts: SiteParts, static: Path) -> str:
     wheels = sorted(distributions(path=[str(parts.wheels)]), key=lambda each: each.name)
     sections = [*map(_of_distribution, (distribution("orrery"), distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
-    sections.append(OF_KUBERNETES)
+    sections += [OF_KUBERNETES, OF_THE_WORKER]
     return "\n\n".join((*sections, (static / OF_THE_PAGE).read_text(encoding="utf-8")))
 
 

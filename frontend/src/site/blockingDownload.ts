@@ -1,6 +1,6 @@
 /** The download of a pack that Python needs at once. An import can neither wait for a promise nor fail without changing
  * the run, so the whole worker waits, and tries until it has the file. */
-import { causeOfWrong, crcOf, fileOf, PAUSES_MS, STALL_S, type DownloadProblem, type KnownFile } from './downloads';
+import { causeOfWrong, fileOf, PAUSES_MS, STALL_S, type DownloadProblem, type KnownFile } from './downloads';
 
 const LONGEST_TRY_S = 320;
 
@@ -14,7 +14,7 @@ function sleep(ms: number): void {
   }
 }
 
-function once(url: string, { size, crc }: KnownFile, limitS: number): Uint8Array | Pick<DownloadProblem, 'cause' | 'detail'> {
+function once(url: string, known: KnownFile, limitS: number): Uint8Array | Pick<DownloadProblem, 'cause' | 'detail'> {
   const request = new XMLHttpRequest();
   request.open('GET', url, false);
   request.responseType = 'arraybuffer';
@@ -26,7 +26,7 @@ function once(url: string, { size, crc }: KnownFile, limitS: number): Uint8Array
   }
   if (request.status !== 200) return { cause: request.status ? 'status' : 'unreachable', detail: String(request.status) };
   const bytes = new Uint8Array(request.response as ArrayBuffer);
-  return bytes.length === size && crcOf(bytes) === crc ? bytes : { cause: causeOfWrong(request.getResponseHeader('content-type') ?? ''), detail: '' };
+  return known.matches([bytes]) ? bytes : { cause: causeOfWrong(request.getResponseHeader('content-type') ?? ''), detail: '' };
 }
 
 /** `retrying` is told why it tries again, and null when it has the file after that. */

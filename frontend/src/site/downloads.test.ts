@@ -1,6 +1,8 @@
+import { buf } from 'crc-32';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { downloadNow } from './blockingDownload';
-import { asBytes, crcOf, DownloadError, Downloads, STALL_S, type DownloadProblem, type Reader } from './downloads';
+import { asBytes, DownloadError, Downloads, STALL_S, type DownloadProblem, type Reader } from './downloads';
+import { knownFile } from './knownFile';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => (vi.useRealTimers(), vi.unstubAllGlobals(), vi.restoreAllMocks()));
@@ -8,7 +10,7 @@ afterEach(() => (vi.useRealTimers(), vi.unstubAllGlobals(), vi.restoreAllMocks()
 type Answer = () => Response | Promise<Response>;
 const SIZE = 8;
 const piece = (length: number) => new Uint8Array(length).fill(7);
-const known = (bytes: Uint8Array) => ({ size: bytes.length, crc: crcOf(bytes) });
+const known = (bytes: Uint8Array) => knownFile({ size: bytes.length, crc: buf(bytes) >>> 0 });
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const FILE = known(piece(SIZE));
 const whole: Answer = () => new Response(piece(SIZE));
@@ -42,7 +44,7 @@ const FAULTS: [string, Answer, Partial<DownloadProblem>][] = [
 ];
 
 it("computes the checksum that Python's zlib gives, also in pieces", () => {
-  expect(crcOf(utf8('56789'), crcOf(utf8('1234')))).toBe(0xcbf43926);
+  expect(knownFile({ size: 9, crc: 0xcbf43926 }).matches([utf8('1234'), utf8('56789')])).toBe(true);
 });
 
 describe.each(FAULTS)('a download with %s', (_, fault, problem) => {

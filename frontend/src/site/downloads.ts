@@ -1,10 +1,8 @@
 /** Downloads that always end: with the whole file, or with the cause. */
-import { buf } from 'crc-32';
 
-/** What the site says about one of its files. A page on plain HTTP has no `crypto.subtle` for a better checksum. */
 export interface KnownFile {
   size: number;
-  crc: number;
+  matches: (pieces: readonly Uint8Array[]) => boolean;
 }
 
 /** `detail`: the HTTP status, or the content type. `isFinal`: all tries have failed. */
@@ -31,8 +29,6 @@ export const STALL_S = 20;
 const TEXT = /\.(js|json)$/;
 
 export const fileOf = (url: string): string => url.slice(url.lastIndexOf('/') + 1);
-/** `before`: that of the bytes before these. */
-export const crcOf = (bytes: Uint8Array, before = 0): number => buf(bytes, before) >>> 0;
 export const asBytes = async (response: Response): Promise<Uint8Array<ArrayBuffer>> => new Uint8Array(await response.arrayBuffer());
 
 const failure = (url: string, cause: DownloadProblem['cause'], detail = '') => new DownloadError({ file: fileOf(url), cause, detail, isFinal: false });
@@ -94,8 +90,8 @@ export class Downloads {
     const response = await fetch(url, { signal, cache: failures > 0 ? 'reload' : 'default' }).catch(() => Promise.reject(failure(url, 'unreachable')));
     if (!response.ok) throw failure(url, 'status', String(response.status));
     const [whole, type] = [response.clone(), typeOf(response)];
-    const { size, crc } = await this.measure(response, count).catch(() => Promise.reject(failure(url, 'broken')));
-    const isRight = size === known?.size && crc === known.crc;
+    const pieces = await this.piecesOf(response, count).catch(() => Promise.reject(failure(url, 'broken')));
+    const isRight = known?.matches(pieces);
     if (url.endsWith('.js') && !/(java|ecma)script/.test(type)) throw failure(url, type === 'text/html' ? 'page' : 'type', type || '""');
     if (known && !isRight && !TEXT.test(url)) throw failure(url, causeOfWrong(type));
     count(Infinity);
@@ -106,15 +102,15 @@ export class Downloads {
     });
   }
 
-  private async measure(response: Response, count: (done: number) => unknown): Promise<KnownFile> {
+  private async piecesOf(response: Response, count: (done: number) => unknown): Promise<Uint8Array[]> {
     const reader = response.body?.getReader();
-    let [size, crc] = [0, 0];
-    for (let piece; (piece = (await reader?.read())?.value); ) {
+    const pieces: Uint8Array[] = [];
+    for (let piece, size = 0; (piece = (await reader?.read())?.value); ) {
       this.pieces += 1;
-      crc = crcOf(piece, crc);
+      pieces.push(piece);
       count((size += piece.length));
     }
-    return { size, crc };
+    return pieces;
   }
 
   private count(url: string, size: number, done: number): void {

@@ -1,8 +1,9 @@
 /** Downloads and starts Python in the worker, and imports Orrery. */
 import type { PyodideAPI } from 'pyodide';
 import { downloadNow } from './blockingDownload';
-import { asBytes, Downloads, type DownloadProblem, type KnownFile, type Reader } from './downloads';
+import { asBytes, Downloads, type DownloadProblem, type Reader } from './downloads';
 import { Interpreter } from './interpreter';
+import { knownFile, type ListedFile } from './knownFile';
 import type { Snapshot } from './snapshot';
 
 /** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs; `later`: the others. `native`: the
@@ -14,7 +15,7 @@ interface Start {
   first: string[];
   later: string[];
   native: Record<string, string>;
-  files: Record<string, KnownFile>;
+  files: Record<string, ListedFile>;
 }
 
 export interface DownloadNews {
@@ -49,7 +50,7 @@ export async function startPython(files: string, news: DownloadNews, from?: Snap
   const downloads = new Downloads(news.loaded, news.retrying);
   const start = await downloads.get<Start>(`${files}start.json`, (response) => response.json());
   const urlOf = (name: string) => `${files}python/${name}.pack`;
-  const known = (url: string) => start.files[url.slice(files.length)]!;
+  const known = (url: string) => knownFile(start.files[url.slice(files.length)]!);
   const download = <T>(url: string, read: Reader<T>) => downloads.get(url, read, known(url));
   const named = async (name: string, url: string): Promise<[string, Uint8Array]> => [name, await download(url, asBytes)];
   const native = Promise.all(Object.entries(start.native).map(([path, name]) => named(path, files + name)));
