@@ -25,7 +25,6 @@
   import ViewBar from './shell/ViewBar.svelte';
   import PresentControls from './shell/PresentControls.svelte';
   import RunNotice from './shell/RunNotice.svelte';
-  import ShareDialog from './shell/ShareDialog.svelte';
   import { side } from './shell/side.svelte';
   import { takeCluster, takeCode } from './shell/sharing';
   import Toasts from './shell/Toasts.svelte';
@@ -174,7 +173,7 @@
   {#if hasClock}<BottomBar />{/if}
 </div>
 <YamlDialog bind:open={dialogs.yaml} />
-<ShareDialog bind:open={dialogs.share} />
+{#await import('./shell/ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog bind:open={dialogs.share} />{/await}
 <Menu />
 {#if dialogs.finder}<Finder />{/if}
 <KeysDialog />
