@@ -15,7 +15,7 @@ def replay_with(room, found):
     """Replaces the replays by `found(seed)`. Returns the seeds, in the order in which their replays begin."""
     seeds = []
 
-    async def prepare(exercise, seed, *_):
+    async def prepare(exercise, seed, *_, **__):
         seeds.append(seed)
         return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=await found(seed))
 
