@@ -18,7 +18,9 @@ from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[1]
 BROWSER_FOLDER = "tests/browser"
-SERVER_FOLDERS = ("tests/branches", "tests/cli", "tests/clients", "tests/compat", "tests/remote", "tests/web")
+SERVER_FOLDERS = tuple(
+    f"tests/{name}" for name in ("branches", "cli", "clients", "compat", "exercises", "remote", "web")
+)
 ON_ALL_CORES = ("-n", "auto", "--dist", "worksteal")
 FAILED, NO_TESTS = 1, 5  # pytest's exit codes
 

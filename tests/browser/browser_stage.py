@@ -27,6 +27,27 @@ PODS = """
 }
 """
 
+# About 20 a second: without a graphics processor, drawing takes almost half of a test's CPU time.
+FEWER_FRAMES = """
+const [request, due] = [requestAnimationFrame, new Map()];
+let [count, lastMs, isAsked] = [0, 0, false];
+function draw(nowMs) {
+  [lastMs, isAsked] = [nowMs, false];
+  for (const id of [...due.keys()]) {
+    const callback = due.get(id);
+    if (due.delete(id)) try { callback(nowMs); } catch (error) { reportError(error); }
+  }
+}
+window.requestAnimationFrame = (callback) => {
+  if (!isAsked && window.allFrames) request(draw);
+  else if (!isAsked) setTimeout(() => request(draw), lastMs + 40 - performance.now());
+  isAsked = true;
+  due.set(++count, callback);
+  return count;
+};
+window.cancelAnimationFrame = (id) => void due.delete(id);
+"""
+
 VIEWS = (
     "overview", "applications", "scenes", "atlas", "pictures", "objects", "terminal", "raft", "sequence", "scheduling",
     "explain", "events", "charts", "compare", "access", "stage",
@@ -73,6 +94,7 @@ class Stage:
 
     def __init__(self, page: Page, server: PageApi | None, screenshots: bool) -> None:
         connect(page, server)
+        page.add_init_script(f"{{ {FEWER_FRAMES} }}")
         self.page = page
         self.server = server
         self._screenshots = screenshots
@@ -134,7 +156,8 @@ class Stage:
         return found
 
     def record(self, script: str) -> None:
-        """Starts a script in the page; it can use PODS."""
+        """Starts a script in the page, which then draws as many frames as it can. The script can use PODS."""
+        self.page.evaluate("window.allFrames = true")
         self.page.evaluate(script.replace("PODS", PODS))
 
     def go(self, view: str) -> None:
