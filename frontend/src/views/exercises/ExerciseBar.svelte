@@ -36,7 +36,8 @@
     <div class="aligned gap-8 pad-4-8">
       <button class="button min-w-0" aria-expanded={open} title={t('exercise.task')} data-testid="exercise-peek" onclick={() => (open = !open)}>
         <Icon name={record.state === 'passed' ? 'tick' : 'exercises'} tone={record.state === 'passed' ? 'ok' : 'brass'} /><span class="clip"><Marked text={record.title} /></span>
-        <span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span><Icon name="chevron" size={1} turn={open ? 180 : 0} />
+        <!-- After an exam, the server may count goals that this cluster has not had the time to meet. -->
+        {#if !attempts.ended}<span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span>{/if}<Icon name="chevron" size={1} turn={open ? 180 : 0} />
       </button>
       {#if attempts.ended}<b class="text-red clip">{t(attempts.ended.is_time_up ? 'exam.timeUp' : 'exam.over')}</b>{:else if exam}<ExamClock {exam} />{/if}
       {#if isOwn}
