@@ -114,6 +114,32 @@ def test_a_typed_address_is_followed_unless_it_may_have_been_wrong(monkeypatch):
     assert graded(right, ADDRESSED).goals == (1,)
 
 
+def test_a_typed_uid_that_cannot_be_followed_is_no_zero(monkeypatch):
+    uid = "objects['pods/' + apps.web.pods[0]].metadata.uid"
+    text = TEXT.replace("goals:", f"""goals:
+  - {{id: noted, text: It is noted, check: "objects['configmaps/notes'].data.a == {uid}"}}""")
+    run = prepared(exercise(text), 3)
+    types(run, f"kubectl create configmap notes --from-literal=a={run.attempt.observer.value(uid)}", then_s=2.1)
+    handed = without_references(handed_attempt(run))
+    assert graded(handed, text).goals == (1, 0, 0)
+    add_a_random_draw(monkeypatch)
+    found = graded(handed, text)
+    assert found.goals[0] is None and "in line 1, 'kubectl create configmap notes" in found.doubt
+
+
+@pytest.mark.parametrize(("line", "is_doubted"), [
+    ("ping -c1 10.244.77.7 > /root/a", True), ("kubectl delete pods -l pod-template-hash=7d9f8c6b5", True),
+    ("curl worker-1:31999 > /root/a", True), ("crictl stop 0a1b2c3d4e5f6", True),
+    ("echo 10.244.77.0/24 8.8.8.8 123456 https YWJj+4ctwx/Z > /root/a", False),
+    ("kubectl create service nodeport a --tcp=80 --node-port=31999", False),
+    ("kubectl get pods -l pod-template-hash=7d9f8c6b5", False),
+])
+def test_what_only_the_students_run_may_have_had_leaves_the_goals_open(line, is_doubted):
+    run = prepared(exercise(), 3)
+    TerminalClient(run).run(line)
+    assert graded(without_references(handed_attempt(run))).goals == ((None, None) if is_doubted else (0, 0))
+
+
 def test_an_input_is_taken_although_its_words_cannot_be_described(monkeypatch):
     run = prepared(exercise(), 3)
     monkeypatch.setattr("orrery.run.generated.references.generated_words", lambda payload: 1 / 0)

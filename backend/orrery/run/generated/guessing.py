@@ -2,13 +2,15 @@
 
 import re
 
+from orrery.apiserver.config import ApiServerConfig
 from orrery.machinery.resources import PODS, SERVICES
-from orrery.run.generated.index import GeneratedIndex, GeneratedObject, stem_of
+from orrery.run.generated.index import HASH, SUFFIX, UID, GeneratedIndex, GeneratedObject, stem_of
 
 # Words that people put at the end of a name, and that look like a random suffix.
 _REAL_WORDS = ("https", "httpd", "mssql", "pgsql", "smtps", "sshfs", "tmpfs")
 _FIXED_SERVICES = ("kubernetes", "kube-dns")
 _MOST_TYPOS = 1
+_NODE_PORTS = range(ApiServerConfig().node_port_first, ApiServerConfig().node_port_last + 1)
 
 
 def objects_for_name(index: GeneratedIndex, word: str, text: str) -> list[GeneratedObject] | None:
@@ -49,6 +51,26 @@ def services_for_address(index: GeneratedIndex, word: str, text: str) -> list[Ge
     if not any(other[0] == first[0] and int(other[1]) >> 4 == int(first[1]) >> 4 for other in near if len(other) == 4):
         return None
     return [each for each in services if each.stored.name not in _FIXED_SERVICES]
+
+
+def is_other_value(index: GeneratedIndex, word: str, text: str) -> bool:
+    """Whether a word that nothing has here may have been a UID, a template's hash, a container's id, a node port, or a
+    Pod's address or suffix. Such a word does not show which object it belonged to."""
+    if re.fullmatch(UID, word):
+        return True
+    if not re.search(rf"(?<![\w+/]){re.escape(word)}(?![\w+]|/\d)", text):  # in base64, or a range of addresses
+        return False
+    if re.fullmatch(HASH, word) and re.search(rf"hash\W{{1,5}}{word}", text):
+        return True
+    if word.isdecimal():
+        return int(word) in _NODE_PORTS and f":{word}" in text and not re.search(r"(?i)node-?port", text)
+    if re.fullmatch(SUFFIX, word) and not word.isalpha():
+        return not any(each.stored.name.endswith(word) for each in index)
+    if re.fullmatch("[0-9a-f]+", word):
+        return "crictl" in text
+    return word.count(".") == 3 and any(
+        each.values.get("podIP/0", "").split(".")[:2] == word.split(".")[:2] for each in index
+    )
 
 
 def _kind_names(known: GeneratedObject) -> set[str]:

@@ -155,7 +155,7 @@ class References:
         if values:
             self.guesses[word] = Guess(values[self.choices.get(word, 0) % len(values)], len(values))
             self.has_other_names |= self.guesses[word].value != word
-        elif found is not None:
+        elif found is not None or guessing.is_other_value(self._index, word, text):
             self._lose(word)
         return self.guesses.get(word)
 
