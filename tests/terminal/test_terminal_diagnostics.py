@@ -36,6 +36,12 @@ def terminal() -> TerminalClient:
     ("apt-get -V update > updated", "-V", "test -s updated"),
     ("sed --debug s/a/b/ f > changed", "--debug", "grep b changed"),
     ("curl -sk --trace-time https://cp-1:6443/livez > live", "--trace-time", "grep ok live"),
+    ("curl -#k https://cp-1:6443/livez > live", "-#", "grep ok live"),
+    ("date --debug > today", "--debug", "test -s today"),
+    ("cp --debug f copied", "--debug", "test -f copied"),
+    ("sort --debug f > sorted", "--debug", "grep a sorted"),
+    ("crictl --enable-tracing ps > listed", "--enable-tracing", "grep etcd listed"),
+    ("kubeadm token list --log-file=log > listed", "--log-file", "test -f listed"),
     ("bash -v -c 'touch made'", "-v", "test -f made"),
 ])
 def test_the_command_runs_and_says_once_what_is_missing(
@@ -46,7 +52,10 @@ def test_the_command_runs_and_says_once_what_is_missing(
     assert terminal.run("cat said").count(f": the extra output of {option} is not simulated\n") == 1
 
 
-@pytest.mark.parametrize("line", ["kubectl get nodes -v=0", "etcdctl --debug=false get a", "kubeadm version -v 0"])
+@pytest.mark.parametrize("line", [
+    "kubectl get nodes -v=0", "etcdctl --debug=false get a", "kubeadm version -v 0",
+    "kubeadm certs check-expiration --skip-headers",
+])
 def test_nothing_is_missing_while_the_option_is_off(terminal: TerminalClient, line: str) -> None:
     assert terminal.run(f"{line} > /dev/null; echo $?") == "0\n"
 

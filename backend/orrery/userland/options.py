@@ -80,7 +80,7 @@ class OptionSyntax:
         self, options: str = "", *, harmless: str = "", diagnostics: str = "", mixed: bool = True, number: str = ""
     ) -> None:
         self._mixed, self._number = mixed, number
-        self._diagnostics = re.findall(r"-[\w-]+", diagnostics)
+        self._diagnostics = re.findall(r"-[\w#-]+", diagnostics)
         self._listed = " ".join(option.partition("|")[0].rstrip("[=]") for option in options.split()) or "none"
         self.known: dict[str, tuple[str, str]] = {}  # by spelling: the name, and "=", "[=]" or ""
         self.names = [option.rpartition("|")[2].rstrip("[=]").lstrip("-") for option in options.split()]

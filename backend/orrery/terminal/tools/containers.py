@@ -25,7 +25,8 @@ from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError, pat
 SETTINGS = "/etc/crictl.yaml"
 _VERBOSE = "-v|--verbose"
 GLOBAL = OptionSyntax(
-    "-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", diagnostics="-D|--debug", mixed=False
+    "-r|--runtime-endpoint= -i|--image-endpoint=", harmless="-t|--timeout=", mixed=False,
+    diagnostics="-D|--debug --enable-tracing",
 )
 VERBS = {
     "ps": OptionSyntax(

@@ -44,8 +44,11 @@ _COMMANDS: dict[str, tuple[str, Callable[[KubeadmCall], Awaitable[None]]]] = {
     "version": ("-o|--output=", versions.version),
 }
 _VERBOSITY = "-v|--v="
+_LOG_FORMAT = "--add-dir-header[=] --log-file-max-size= --one-output[=] --skip-headers[=] --skip-log-headers[=]"
 VERBS = {
-    name: OptionSyntax(options, diagnostics="" if _VERBOSITY in options else _VERBOSITY)
+    name: OptionSyntax(
+        options, harmless=_LOG_FORMAT, diagnostics=f"--log-file= {'' if _VERBOSITY in options else _VERBOSITY}"
+    )
     for name, (options, _) in _COMMANDS.items()
 }
 _TRAILER = "To see the stack trace of this error execute with --v=5 or higher"

@@ -47,7 +47,7 @@ def _is_skipped(call: ToolCall, source: str, target: str) -> bool:
 
 @operand_tool(
     f"{_PLACING} -r|-R|--recursive -a|--archive -p|--preserve[=] --no-preserve= -n|--no-clobber -u|--update "
-    "-L|--dereference -P|-d|--no-dereference -i|--interactive", least=1,
+    "-L|--dereference -P|-d|--no-dereference -i|--interactive", diagnostics="--debug", least=1,
 )
 async def cp(call: ToolCall) -> None:
     for source, target in _pairs(call):

@@ -51,7 +51,7 @@ _FAILURES: dict[type[RpcError], tuple[int, str]] = {
     "-w|--write-out= -g|--globoff --url= --resolve= --retry= --retry-delay= --retry-connrefused --retry-all-errors "
     f"-V|--version {tls_options.OPTIONS}",
     harmless="-q|--disable -N|--no-buffer --no-progress-meter --compressed --noproxy=", status=2,
-    diagnostics="--trace= --trace-ascii= --trace-time",
+    diagnostics="--trace= --trace-ascii= --trace-time -#|--progress-bar",
 )
 async def curl(call: NetCall) -> int:
     given = call.given

@@ -16,6 +16,7 @@ _DATE_FORMS = {
 
 
 @operand_tool("-u|--utc -d|--date= -r|--reference= -R|--rfc-email --iso-8601[=] --rfc-3339=", most=1,
+              diagnostics="--debug",
               before=lambda words: [f"--iso-8601={word[2:]}" if word[:2] == "-I" else word for word in words])
 async def date(call: ToolCall) -> None:
     time_ns, model, zone = call.context.wall_ns(), call.given.last("reference"), call.shell.environment().get("TZ", "")

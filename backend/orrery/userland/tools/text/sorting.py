@@ -71,7 +71,7 @@ def _sort_key(job: TextJob, spec: str) -> tuple[Callable[[str], Any], bool]:
 
 @text_tool(
     "-k|--key= -t|--field-separator= -u|--unique -s|--stable -o|--output= -c|--check "
-    + " ".join(f"-{letter}|--{name}" for letter, name in _ORDERS.items()), status=2,
+    + " ".join(f"-{letter}|--{name}" for letter, name in _ORDERS.items()), diagnostics="--debug", status=2,
 )
 async def _sort(job: TextJob) -> None:
     given, lines, job.failure = job.given, list[str](), 2
