@@ -61,6 +61,8 @@ def rule(check: str) -> list[dict[str, str]]:
     ("objects['services/' + saved.app].spec.type == ''", "'services/shop'"),
     ("'pod/debug' in objects", "did you mean 'pods'?"), ("objects.exists(k, k.startsWith('pod/'))", "'pods'?"),
     ("can['system:serviceaccount:default:robt']['get pods']", "'serviceaccounts/robt'"),
+    ("gained.exists(u, gained[u].exists(r, r.startsWith('delete secerts')))", "did you mean 'secrets'?"),
+    ("'gte pods default' in rights.jane", "did you mean 'get'?"),
     ("can.jane['list deployments default']", "did you mean 'deployments.apps'?"),
     ("can.jane['gte secrets default']", "did you mean 'get'?"), ("apps.wbe.running > 0", "did you mean 'web'?"),
     ("'pods/visitr' in objects", "did you mean 'pods/visitor'?"), (f"{DNS}.data.mdoe == 'a'", "did you mean 'mode'?"),
@@ -82,6 +84,7 @@ def test_a_rule_that_cannot_work_is_reported(check: str, said: str) -> None:
     "leaders.etcd in ['', 'cp-1'] && type(seconds) == int && sets.contains([1], [1])",
     "can.jane['get pods/log default'] || can['system:serviceaccount:default:robot']['* widgets.example.com']",
     f"{DNS}.data.mode == {DNS}.data.other || apps.web2.running > 0 || 'cp-2' in nodes",
+    "rights.jane.exists(r, r.startsWith('get pod') || r.startsWith('lis') || r in ['get /healthz', '* *.* *'])",
     "can.jane['escalate secrets'] || can.jane['own-verb pods']",
     "cel.bind(web, apps.web, {'a': web.ready}.all(key, value, value > 0))",
 ])

@@ -142,6 +142,8 @@ class _NameJudge:
 
     def _unknown_resource(self, words: list[str]) -> Iterator[str]:
         resource = "".join(words[1:2]).partition("/")[0]
+        if resource.endswith(REST) and not any(fits(resource, each) for each in self._kinds.resources):
+            yield from _mistyped("there is no resource", resource.removesuffix(REST), self._kinds.resources)
         is_special = resource.partition(".")[0] in _VIRTUAL or resource.endswith((REST, ".*", "metrics.k8s.io"))
         if resource and not is_special and resource not in self._kinds.resources:
             known = self._kinds.resources

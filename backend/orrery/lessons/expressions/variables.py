@@ -29,6 +29,7 @@ def _fields(**properties: Schema) -> Schema:
 
 
 _APP, _HOST, _KEY, _USER = _name("app"), _name("host"), _name("object"), _name("user")
+_REQUEST = _name("request")
 _PODS = {**NUMBER, COUNTS_PODS: True}
 _ALLOWED = _map(_APP, _list(_fields(namespace=TEXT, labels=_map(TEXT, TEXT), port=TEXT)))
 _ROLES = ("kube-apiserver", "etcd", "kube-scheduler", "kube-controller-manager", "kubelet")
@@ -43,8 +44,8 @@ SCHEMAS: dict[str, Schema] = {
         image=TEXT, text=TEXT, dnsQueries=NUMBER,
     )),
     "logs": _map(_APP, _list(TEXT)), "files": _map(_APP, _map(TEXT, TEXT)),
-    "can": _map(_USER, _map(_name("request"), BOOL)), "rights": _map(_USER, _list(TEXT)),
-    "gained": _map(_USER, _list(TEXT)), "ingress": _ALLOWED, "egress": _ALLOWED,
+    "can": _map(_USER, _map(_REQUEST, BOOL)), "rights": _map(_USER, _list(_REQUEST)),
+    "gained": _map(_USER, _list(_REQUEST)), "ingress": _ALLOWED, "egress": _ALLOWED,
     "nodes": _map(_HOST, _fields(ready=BOOL, zone=TEXT)),
     "kubeadm": _map(_HOST, _fields(version=TEXT, upgradedTo=TEXT, kubeletUpgradedAt=TEXT)),
     "components": _map(_name("component"), _fields(running=BOOL, ready=BOOL)),
