@@ -1,9 +1,20 @@
-// The page's code removes the notice when it starts. If that code or a style sheet does not arrive, the page is loaded once more.
+// If the page's code or a style sheet does not arrive, the page is loaded once more, and then says so. That code empties #app when it starts.
 {
   const [TRIED, SLOW_MS] = ['orrery-reloaded', 20_000];
-  const FIRST_STYLES = 'link[rel=stylesheet]:not([crossorigin])'; // the others are added later, and may still be loading
-  const notice = () => document.getElementById('unloaded');
-  const show = () => notice()?.removeAttribute('hidden');
+  const NOTICE = `<div id="unloaded" role="alert" style="position: fixed; z-index: 100; inset: 40% 1rem auto; padding: 1rem; text-align: center; color: CanvasText; background: Canvas; border: 1px solid">
+    <p lang="en">The code of this page has not arrived. Check the network.</p>
+    <p lang="ko">페이지의 코드를 받지 못했습니다. 네트워크를 확인하세요.</p>
+    <button class="button primary"><span lang="en">Try again</span> · <span lang="ko">다시 시도</span></button>
+  </div>`;
+  const byId = (id) => document.getElementById(id);
+  const hasStarted = () => byId('app')?.querySelector('#unstarted, #unloaded, template') === null;
+  // The others are added later, and may still be loading.
+  const firstStyles = () => [...document.querySelectorAll('link[rel=stylesheet]:not([crossorigin])')];
+
+  function show() {
+    document.body ??= document.createElement('body');
+    if (!byId('unloaded')) (byId('app') ?? document.body).insertAdjacentHTML('beforeend', NOTICE);
+  }
 
   function hasRules({ sheet }) {
     try {
@@ -15,7 +26,7 @@
 
   function check() {
     try {
-      if (!notice() && [...document.querySelectorAll(FIRST_STYLES)].every(hasRules)) return sessionStorage.removeItem(TRIED);
+      if (hasStarted() && firstStyles().every(hasRules)) return sessionStorage.removeItem(TRIED);
       if (sessionStorage.getItem(TRIED)) return show();
       sessionStorage.setItem(TRIED, 'yes');
       location.reload();
@@ -24,8 +35,16 @@
     }
   }
 
+  /** A browser paints nothing while it waits for a style sheet or a plain script. */
+  function onSlow() {
+    if (hasStarted()) return;
+    if (document.readyState !== 'loading' && firstStyles().every(({ sheet }) => sheet)) return show();
+    stop();
+    check();
+  }
+
   addEventListener('click', ({ target }) => target.closest?.('#unloaded button') && location.reload());
-  setTimeout(show, SLOW_MS);
+  setTimeout(onSlow, SLOW_MS);
   if (document.readyState === 'complete') check();
   else addEventListener('load', check);
 }

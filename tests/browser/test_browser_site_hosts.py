@@ -68,8 +68,9 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
 @pytest.mark.parametrize(("name", "fault", "told"), [
     (WASM, broken_off, f"{WASM}: the download broke off"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
+    ("pyodide-lock", lambda data: ("application/json", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
     ("worker-", without_type, "the host sends it as application/octet-stream"),
-], ids=["broken-off", "damaged", "script-without-type"])
+], ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:
         stage = visitor(chromium, address, service_workers="block")
@@ -127,6 +128,27 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
         stage.page.goto(address, wait_until="commit")
         stage.page.wait_for_function("() => getComputedStyle(document.body).marginTop === '0px'")
         assert len(faults) == 1, "the first answer was the broken one"
+
+
+@pytest.mark.parametrize("name", ["style sheet", "theme.js"])
+@pytest.mark.parametrize("is_stalled", [False, True])
+def test_a_first_file_that_never_arrives_is_noticed(chromium, site_folder, name, is_stalled):
+    is_over = threading.Event()
+
+    def never(data: bytes) -> tuple[str, bytes]:
+        is_over.wait(START_S * is_stalled)
+        return "text/css", b""
+
+    file = Path(bundle(static_folder())["styles"][0]).name if name == "style sheet" else name
+    with faulty_host(site_folder, file, [never]) as address, chromium.new_page(service_workers="block") as page:
+        page.add_init_script("{ const set = setTimeout; setTimeout = (run, ms) => set(run, ms >= 2e4 ? ms / 20 : ms) }")
+        page.route("**/start.json", lambda route: route.abort())
+        page.goto(address, wait_until="commit")
+        try:
+            is_needed = is_stalled or name == "style sheet"
+            page.locator("#unloaded button" if is_needed else "[data-testid=site-loading]").wait_for()
+        finally:
+            is_over.set()
 
 
 def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_address):

@@ -42,6 +42,7 @@ const script = <T>(url: string, download: Download) => download(url, (_, failure
 
 /** The host's own response if possible: with that, the browser keeps the compiled code. */
 async function typed(name: string, response: Response): Promise<Response> {
+  if (name.endsWith('.json')) await response.clone().json(); // Pyodide would find the damage only after the last try
   const isRight = !name.endsWith('.wasm') || response.headers.get('content-type') === WASM_TYPE;
   return isRight ? response : new Response(await response.arrayBuffer(), { headers: { 'content-type': WASM_TYPE } });
 }
