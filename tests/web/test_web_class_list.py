@@ -25,6 +25,14 @@ TABLES = {
 }
 
 
+def test_one_damaged_name_does_not_refuse_the_list():
+    assert len(read_class_list("id,name\n1,M\ufffdller\n2,Bo\n".encode())) == 2
+
+
+def test_a_list_of_a_western_excel_is_read():
+    assert [each.name for each in read_class_list("id;name\n1;José Müller\n".encode("cp1252"))] == ["José Müller"]
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "cp949", "utf-16"])
 def test_a_list_is_read_however_it_was_saved(encoding):
     assert {name: read_class_list(text.encode(encoding)) for name, text in TABLES.items()} == dict.fromkeys(
@@ -48,7 +56,7 @@ def test_a_list_may_have_one_column_or_commas_in_names(text, students):
     (b"id,name\n", "needs 1 to 2000"),
     (b"".join(b"%d,a\n" % (1000 + at) for at in range(MOST_LISTED + 1)), "needs 1 to 2000"),
     (b"PK\3\4abc", "CSV UTF-8"),
-    ("1,José Peña\n".encode("cp1252"), "CSV UTF-8"),
+    (b"1,\x81\x8d\n", "CSV UTF-8"),
     (b"id,name\n1,a\n\n1,b\n", "lines 2 and 4 have the same id 1"),
     (b"id,name\n1,a\n,b\n", "line 3 lacks"),
     (b"id,name\n2.02601E+11,a\n", "line 2: Excel has rounded"),

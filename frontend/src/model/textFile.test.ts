@@ -18,6 +18,10 @@ test('reads a file in the code page of a Korean Windows', async () => {
   expect(await readTextFile(new Blob(['name: ', new Uint8Array([0xbc, 0xf6, 0xbe, 0xf7]), '\n']))).toBe(TEXT);
 });
 
+test('reads a Western code page where the caller allows it', async () => {
+  expect(await readTextFile(new Blob(['M', new Uint8Array([0xfc]), 'ller']), { orWestern: true })).toBe('Müller');
+});
+
 test('does not take a Western code page for the Korean one', async () => {
   expect(await readTextFile(new Blob(['don', new Uint8Array([0x92]), 't']))).toBeUndefined();
 });

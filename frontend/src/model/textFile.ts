@@ -1,8 +1,10 @@
-/** Reads the text of a file as people save it: UTF-8, or UTF-16 or CP949 as Windows does; else undefined. Python has the same rule in `encoding/text.py`. */
-export async function readTextFile(file: Blob): Promise<string | undefined> {
+/** Reads the text of a file as people save it: UTF-8, or UTF-16 or CP949 as Windows does; else undefined. Python has the same rule in `encoding/text.py`.
+ * `orWestern`: any other file is taken for Windows-1252, so the person must get to see the text. */
+export async function readTextFile(file: Blob, { orWestern = false } = {}): Promise<string | undefined> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const encoding = encodingOf(bytes);
-  return decoded(bytes, encoding) ?? (encoding === 'utf-8' && looksKorean(bytes) ? decoded(bytes, CP949) : undefined);
+  const text = decoded(bytes, encoding) ?? (encoding === 'utf-8' && looksKorean(bytes) ? decoded(bytes, CP949) : undefined);
+  return text ?? (orWestern && !bytes.includes(0) ? decoded(bytes, 'windows-1252') : undefined);
 }
 
 const CP949 = 'euc-kr'; // its name in browsers

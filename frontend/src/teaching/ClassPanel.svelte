@@ -34,7 +34,7 @@
   async function picked(): Promise<void> {
     const file = picker.files?.[0];
     if (!file) return;
-    const text = await readTextFile(file).catch(() => undefined);
+    const text = await readTextFile(file, { orWestern: true }).catch(() => undefined);
     const say = (sentence: string) => (wrong = `${file.name}: ${sentence}`);
     const before = students;
     picker.value = '';

@@ -63,7 +63,7 @@ def _text(data: bytes) -> str:
     try:
         text = "\0" if data.startswith(WORKBOOKS) else decoded(data)
     except NotText:
-        text = "\0"
+        text = data.decode("cp1252", "replace").replace("\ufffd", "\0")  # as a Western Excel saves it
     if "\0" in text:
         raise ValueError(localized(
             "this file cannot be read as text: in Excel, save it as 'CSV UTF-8'",
