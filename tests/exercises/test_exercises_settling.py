@@ -11,24 +11,27 @@ from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import exam_rosters
 from orrery.classroom.students.settling import AttemptSettler
+from orrery.exercises.attempt import settling_ns
 from orrery.exercises.grading import grade
+from orrery.kernel import SECOND
 from orrery.lessons.reading import read
 
-SLOW = read("""
+TEXT = """
 format: exercise/1
 id: scale
 title: One replica
 task: Scale web.
 start: {cluster: small, do: [{run: kubectl create deployment web --image=nginx:1.27 --replicas=0}]}
 goals:
-- {id: stays, text: It stays, check: "apps.web.ready == 1", holds: 100s}
+- {id: stays, text: It stays, check: "apps.web.ready == 1", holds: 150s}
 - id: returns
   text: It returns
   needs: [stays]
   after: [{run: kubectl delete pods --all}, {wait: 20s}]
   check: "apps.web.ready == 1"
   points: 2
-""").lesson
+"""
+SLOW = read(TEXT).lesson
 
 
 async def answer(room, replicas=1, *, in_exam=True):
@@ -101,6 +104,14 @@ def test_hand_in_and_roster_agree_on_an_answer_in_the_last_second(tmp_path, monk
             assert sitting(room) == (3, "")
 
     asyncio.run(work())
+
+
+@pytest.mark.parametrize(("text", "seconds"), [
+    (TEXT.replace("150s", "10s"), 120), (TEXT.replace("150s", "3m"), 240), (f"{TEXT}within: 5m", 300),
+], ids=["usual", "holds", "within"])
+def test_a_slow_exercise_gives_its_last_change_more_time(text, seconds):
+    (exercise,) = read(text).lesson.exercises.values()
+    assert settling_ns(exercise) == seconds * SECOND
 
 
 def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):

@@ -7,7 +7,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.exercises.goals import GoalProgress, TrialOutcome, filled
 from orrery.exercises.performing import Performer
 from orrery.exercises.student_actions import StudentActions
-from orrery.kernel import SECOND
+from orrery.kernel import MINUTE, SECOND
 from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.format import Exercise, Goal, Text
 from orrery.machinery.cel import CelError
@@ -22,6 +22,12 @@ QUIET_NS = 5 * SECOND  # without actions and changes of Pods, before a goal is t
 LONGEST_WAIT_NS = 60 * SECOND  # for that, and between two trials of a goal that has failed
 SETTLE_S = 120  # an attempt runs on after a change, so that its goals are met while the student is at the next one
 AIDS: tuple[Aid, ...] = ("why", "pictures")
+
+
+def settling_ns(exercise: Exercise) -> int:
+    """How much time a change has for meeting the goals."""
+    held_ns = max((goal.holds_ns for goal in exercise.goals), default=0) + MINUTE
+    return max(SETTLE_S * SECOND, exercise.within_ns, held_ns)
 
 
 class RunPlace(NamedTuple):
@@ -103,7 +109,7 @@ class ExerciseAttempt:
         """Until when the last change may still meet goals; 0 once that time is over and all trials have a result."""
         if (last := self.actions.last) is None or not self.is_open or self._broken:
             return 0
-        end_ns = last.t_ns + SETTLE_S * SECOND
+        end_ns = last.t_ns + settling_ns(self.exercise)
         is_untried = any(each.goal.after and each.state in ("trying", "unknown") for each in self.goals.values())
         return end_ns if self._run.kernel.now_ns < end_ns or is_untried else 0
 
