@@ -113,6 +113,7 @@
     border-color: transparent;
     background: var(--red);
     color: var(--on-red);
+    pointer-events: none;
   }
 
   progress {

@@ -34,7 +34,7 @@ class Toasts {
 
   private add(made: Omit<Toast, 'id'>): void {
     const toast = { ...made, id: (this.count += 1) };
-    this.items = [...this.items.slice(-3), toast];
+    this.items = [...this.items.filter(({ tone, text }) => tone !== 'bad' || text !== made.text).slice(-3), toast];
     setTimeout(() => this.dismiss(toast.id), STANDS_MS[toast.tone]);
   }
 }
