@@ -68,7 +68,7 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
 @pytest.mark.parametrize(("name", "fault", "told"), [
     (WASM, broken_off, f"{WASM}: the download broke off"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
-    ("pyodide-lock", lambda data: ("application/json", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
+    ("pyodide-lock", lambda data: ("text/plain", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
     ("worker-", without_type, "the host sends it as application/octet-stream"),
 ], ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
