@@ -2,6 +2,7 @@
   /** The presenter's own window: notes, the next step, the clock, the votes and the roster. */
   import { onMount, untrack } from 'svelte';
   import { access } from '../access/access.svelte';
+  import Dialog from '../parts/Dialog.svelte';
   import { saveLinked } from '../saving/serverFile';
   import { attempt } from '../shell/actions';
   import LanguageButton from '../shell/LanguageButton.svelte';
@@ -22,6 +23,7 @@
   const desk = $derived(playing?.desk);
   const question = $derived(playing?.question);
   const isOpen = $derived(question?.phase === 'voting' || question?.phase === 'closed');
+  let resetting = $state(false);
   let nowMs = $state(Date.now());
   const beganMs = $derived(desk?.used_s == null ? null : Date.now() - 1000 * desk.used_s);
   const beforeS = $derived(60 * (playing?.lesson.parts.slice(0, playing.part).reduce((sum, { minutes }) => sum + minutes, 0) ?? 0));
@@ -45,6 +47,8 @@
     if (teaching.leads && !hasLed) store.reconnect();
   }
 
+  // Closes the dialog when the vote ends, so that it cannot reset the next question.
+  $effect(() => void (isOpen || (resetting = false)));
   $effect(() => void (store.connection === 'open' && untrack(checkRole)));
   onMount(() => {
     void attempt(access.start());
@@ -98,7 +102,7 @@
             {#if isOpen}
               <p class="flex wrapping gap-8">
                 <button class="button" disabled={question.round > 1} data-testid="vote-again" onclick={() => teaching.send('again')}>{t('teach.again')}</button>
-                <button class="button" onclick={() => teaching.send('reset')}>{t('teach.reset')}</button>
+                <button class="button" data-testid="vote-reset" onclick={() => (resetting = true)}>{t('teach.reset')}</button>
               </p>
             {/if}
           </section>
@@ -116,6 +120,7 @@
     <LessonTools {playing} />
   {:else}
     <div class="column gap-16 scroll">
+      {#if store.connection === 'lost'}<p class="notice red" role="alert">{t('teach.lost')}</p>{/if}
       <p class="muted">{t(playing || !teaching.leads ? 'teach.notPresenter' : 'teach.none')}</p>
       {#if !playing && access.isKnown && teaching.leads}
         {#if access.view.is_class}<ClassPanel />{/if}
@@ -125,6 +130,16 @@
   {/if}
   <Toasts />
 </main>
+
+{#if resetting}
+  <Dialog bind:open={resetting} title={t('teach.reset')} width={30} testid="vote-reset-dialog">
+    <p class="above-6 leading-wide">{t('teach.resetAsk')}</p>
+    {#snippet actions()}
+      <button class="button" onclick={() => (resetting = false)}>{t('exercise.cancel')}</button>
+      <button class="button primary" data-testid="vote-reset-yes" onclick={() => ((resetting = false), teaching.send('reset'))}>{t('teach.reset')}</button>
+    {/snippet}
+  </Dialog>
+{/if}
 
 <style>
   main {

@@ -5,6 +5,7 @@
   import { attempt } from '../shell/actions';
   import { toasts } from '../shell/toasts.svelte';
   import { apiOf } from '../state/api';
+  import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import { plain } from '../views/exercises/markup';
   import type { RosterRow } from '../wire';
@@ -60,7 +61,7 @@
       {/if}
       {#if projector.shown}<button class="button primary" data-testid="roster-back" onclick={back}><Icon name="undo" size={1.1} />{t('roster.back')}</button>{/if}
     </div>
-    {#if loader.failed}<p class="notice red" role="alert">{t('teach.lost')}</p>{/if}
+    {#if loader.failed && store.connection !== 'lost'}<p class="notice red" role="alert">{t('teach.lost')}</p>{/if}
     {#if roster}
       <ClassProgress {roster} />
       <table class="table">
