@@ -1,5 +1,6 @@
 """A lecturer loads a class list and holds an exam; a student enters their code on a phone."""
 
+import re
 from pathlib import Path
 
 import classroom
@@ -12,6 +13,14 @@ format: lesson/1
 title: Midterm
 exam: true
 parts: [{title: Tasks, minutes: 30, steps: [{exercise: blocked-drain}]}]
+"""
+HELD = """\
+format: exercise/1
+id: held
+title: Held
+task: Label cp-1.
+start: {cluster: small}
+goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'].metadata.labels", holds: 4s}]
 """
 
 
@@ -105,7 +114,47 @@ def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, 
         phone.evaluate("dispatchEvent(new Event('focus'))")
         expect(phone.get_by_test_id("option-0")).to_have_attribute("data-own", "true")
         expect(desk.get_by_test_id("desk-votes")).to_contain_text("1 vote")
+
+        desk.get_by_test_id("vote-reset").click()
+        expect(desk.get_by_test_id("desk-votes")).to_contain_text("1 vote")
+        desk.get_by_test_id("vote-reset-yes").click()
+        expect(desk.get_by_test_id("desk-votes")).to_contain_text("0 votes")
     finally:
         laptop.close()
         phone.close()
+        server.close()
+
+
+def test_a_student_gets_back_to_their_task_after_a_new_code_and_sees_it_solved(chromium: Browser, tmp_path: Path):
+    (tmp_path / "held.yaml").write_text(HELD)
+    server = classroom.start(tmp_path, "--lesson", str(tmp_path / "held.yaml"))
+    page = chromium.new_page(viewport={"width": 1280, "height": 720}, reduced_motion="reduce", locale="en-US")
+
+    def enter(listed) -> None:
+        page.get_by_test_id("code").fill(listed.raise_for_status().json()["students"][0]["code"])
+        with page.expect_navigation():
+            page.get_by_test_id("code-go").click()
+        page.get_by_test_id("lab").wait_for()
+
+    try:
+        expect.set_options(timeout=60_000)
+        presenter = classroom.Member(server, presents=True).http
+        listed = presenter.post("/api/class/list", content="id,name\n0071,Hana\n")
+        page.goto(f"{server.address}/#/exercise/held")
+        enter(listed)
+        expect(page).to_have_url(re.compile("branch="))
+        with chromium.new_page() as other:
+            other.goto(page.url)
+            expect(other.get_by_test_id("code-dialog")).to_be_visible()
+            expect(other).to_have_url(f"{server.address}/#/exercise/held")
+
+        enter(presenter.post("/api/class/code", json={"student_id": "0071"}))
+        expect(page.locator(".xterm-rows")).to_contain_text("root@cp-1")
+        page.locator(".xterm").click()
+        page.keyboard.type("kubectl label node cp-1 done=yes\n")
+        expect(page.locator(".xterm-rows")).to_contain_text("labeled")
+        page.get_by_test_id("all-exercises").click()
+        expect(page.get_by_test_id("exercise-held")).to_have_attribute("data-state", "passed")
+    finally:
+        page.close()
         server.close()

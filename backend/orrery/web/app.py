@@ -55,6 +55,7 @@ def create_api(
     privacy = Privacy(lambda branch_id: manager.branches.get(branch_id))
     viewers = Viewers(manager, MAX_VIEWERS, privacy)
     manager.on_branches_ended = viewers.branch_ended
+    people.on_signed_out = viewers.leave_hidden
     manager.on_silence, manager.on_change = viewers.tell_silence, viewers.tell_branches
 
     def owner_of(branch_id: str) -> str | None:

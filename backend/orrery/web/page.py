@@ -27,6 +27,10 @@ def add_page(app: FastAPI, worker: WorkerFiles | None = None) -> None:
 
     @app.get("/", response_class=HTMLResponse)
     async def page(request: Request) -> Response:
+        if guard.privacy.hides(guard.person(request), request.query_params.get("branch", "")):
+            # After a restart, the id of a student's branch may be another student's.
+            query = request.url.remove_query_params("branch").query
+            return RedirectResponse(f"./?{query}" if query else "./")
         language, theme = preferences(request)
         known = {"bundle": bundle(static), "version": __version__, "language": language, "theme": theme, "files": "."}
         response = templates.TemplateResponse(request, "page.html", known | {"worker": worker and worker.path})

@@ -135,8 +135,12 @@ class Viewers:
         self._presented, self._privacy.presented = view.model_dump_json(), view.branch
         for viewer in self._viewers:
             viewer.tell("presenter", self._presented)
-            if self._is_hidden_from(viewer):
-                viewer.branch_ended()
+        self.leave_hidden()
+
+    def leave_hidden(self) -> None:
+        """Pages that may no longer see their branch get the main one."""
+        for viewer in filter(self._is_hidden_from, self._viewers):
+            viewer.branch_ended()
 
     def _is_hidden_from(self, viewer: Viewer) -> bool:
         return viewer.person is not None and self._privacy.hides(viewer.person, viewer.branch)

@@ -33,8 +33,10 @@ export async function attempt<T>(work: Promise<T>, say: Say = toast): Promise<T 
   try {
     return await work;
   } catch (error) {
-    if (error instanceof ApiError && error.field === 'code' && !access.enteringCode) access.enteringCode = true;
-    else say(error instanceof Error && error.message ? error.message : t('app.failed'), true);
+    if (error instanceof ApiError && error.field === 'code' && !access.enteringCode) {
+      access.enteringCode = true;
+      access.load().catch(() => undefined); // the lecturer may have signed this device out
+    } else say(error instanceof Error && error.message ? error.message : t('app.failed'), true);
     return undefined;
   }
 }

@@ -90,7 +90,8 @@ class Guard:
             if request.url.path == "/api/branch":
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
-            self.privacy.check(person, branch, request.url.path)
+            if request.url.path != "/":  # that route redirects to the main branch instead
+                self.privacy.check(person, branch, request.url.path)
             is_of_student = need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER
             if is_of_student and self.waits_for_vote(branch):
                 raise Refusal(403, PAUSED_FOR_VOTE, "role")

@@ -77,6 +77,7 @@ class People:
     ) -> None:
         self.is_class = is_class
         self._on_secret = on_secret
+        self.on_signed_out: Callable[[], object] = lambda: None
         self._clock = clock
         self._file = PeopleFile(file if is_class else None)
         self._count = 0
@@ -259,8 +260,10 @@ class People:
             ))
         self._forget(old)
         new = self.listed[student_id] = self._kept[old.id] = copy(old)
-        new.code, new.sockets, old.role = _new_code(), 0, ClassRole.VIEWER
+        new.code, new.sockets = _new_code(), 0
+        old.id, old.role = self._new_person("").id, ClassRole.VIEWER  # open websockets still have this one
         self._keep()
+        self.on_signed_out()
 
     # -- details
 

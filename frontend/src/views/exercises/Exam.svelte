@@ -21,7 +21,7 @@
 
   $effect(() => {
     if (!runsOn && !waits) return;
-    const timer = setInterval(() => attempts.load(), LOAD_EVERY_MS);
+    const timer = setInterval(() => attempts.refresh(), LOAD_EVERY_MS);
     return () => clearInterval(timer);
   });
 

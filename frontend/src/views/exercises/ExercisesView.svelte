@@ -31,6 +31,15 @@
   // Otherwise a card would show the exam's closed attempt at the same exercise.
   $effect(() => void (!route.part && route.view === 'exercises' && attempts.ended && untrack(() => attempts.leave())));
 
+  // An attempt goes on after the student has left it, and may meet its goals then.
+  const REFRESH_MS = 5000;
+  const hasOpen = $derived((exam?.exercises ?? cards).some(({ state }) => state === 'working') && exam?.left_s !== 0);
+  $effect(() => {
+    if (!hasOpen) return;
+    const timer = setInterval(() => attempts.refresh(), REFRESH_MS);
+    return () => clearInterval(timer);
+  });
+
   onMount(() => {
     attempts.problem = '';
     void attempts.load();

@@ -31,6 +31,11 @@ class Attempts {
     if (list) this.take(list);
   }
 
+  /** Without an answer the list stays as it is: the page already says that the connection is lost. */
+  refresh(): void {
+    if (!document.hidden) api.exercises().then((list) => this.take(list), () => undefined);
+  }
+
   take(list: ExerciseList): void {
     [this.list, this.listedMs] = [list, Date.now()];
   }
