@@ -25,13 +25,14 @@
   }
 
   function check() {
+    const isComplete = hasStarted() && firstStyles().every(hasRules);
     try {
-      if (hasStarted() && firstStyles().every(hasRules)) return sessionStorage.removeItem(TRIED);
+      if (isComplete) return sessionStorage.removeItem(TRIED);
       if (sessionStorage.getItem(TRIED)) return show();
       sessionStorage.setItem(TRIED, 'yes');
       location.reload();
     } catch {
-      show();
+      if (!isComplete) show(); // a browser may forbid storage
     }
   }
 
