@@ -106,8 +106,12 @@ def test_events_are_filtered_and_stepped_through(stage: Stage) -> None:
     first = stage.wait("an event is selected", choose)
     stage.part("inspector-layers").wait_for()
     at_ns = stage.now_ns()
-    stage.page.keyboard.press("ArrowUp")
-    stage.wait("the timeline follows the selected event", lambda: stage.now_ns() < at_ns)
+
+    def goes_back() -> bool:
+        stage.page.keyboard.press("ArrowUp")  # several events may have the same time
+        return stage.now_ns() < at_ns
+
+    stage.wait("the timeline follows the selected event", goes_back)
     stage.expect(lambda: chosen.get_attribute("id") != first)
     stage.save_screenshots("6-events")
     stage.part("events-tab-logs").click()
