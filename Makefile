@@ -70,10 +70,11 @@ test-browser: browser kubectl ## the page in a real Chromium (ARGS=--screenshots
 fix: $(VENV)/dev.stamp ## fix what ruff can fix
 	$(BIN)/ruff check --fix .
 
-types: setup ## TypeScript types of the records, from the pydantic models
+types: setup ## TypeScript types of the records, and the table of routes
 	mkdir -p build
 	$(PY) -m orrery.records.schema > build/records.schema.json
 	$(NPM) run types
+	$(PY) -m orrery.web.routes > frontend/src/generated/routes.ts
 
 bench: $(VENV)/dev.stamp ## measure, as ratios side by side
 	$(BIN)/orrery bench

@@ -11,7 +11,7 @@ from live_server import LiveServer
 from playwright.sync_api import Browser
 from real_tools import tools
 
-from orrery.web.access.table import ROUTES, Need
+from orrery.web.routes import ROUTES, Need
 
 Enter = Callable[..., Stage]
 
@@ -80,7 +80,7 @@ def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: L
     viewer.page.evaluate("location.hash = '#/terminal'")
     viewer.part("terminal").wait_for()
     viewer.wait("the terminal is refused", lambda: REFUSAL in viewer.page.locator(".xterm-rows").inner_text())
-    actions = [path.split()[1] for path, need in ROUTES.items() if path.startswith("POST") and need is not Need.LOOK]
+    actions = [path.split()[1] for path, to in ROUTES.items() if path.startswith("POST") and to.need is not Need.LOOK]
     assert set(viewer.page.evaluate(TRY, actions)) == {403}
     after = classroom.get("/api/run")[1]["inputs"]
     assert after == before, "nothing has reached the cluster"

@@ -11,8 +11,8 @@ from exercise_lab import types
 
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
-from orrery.classroom.conductor import Conductor
-from orrery.classroom.shelf import Shelf
+from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.library import LessonLibrary
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.desk import ExerciseDesk
@@ -61,9 +61,9 @@ class Class:
     def __init__(self, folder: Path, lesson=LESSON) -> None:
         store = RunStore(folder, 1 << 30)
         self.manager = RunManager(1, cluster_of("small"), store, checkpoint_memory=0)
-        shelf = Shelf((lesson, lesson.model_copy(update={"exam": True})))
-        conductor = Conductor(self.manager, shelf, ClassroomFile(None), has_class=True)
-        self.desk = ExerciseDesk(self.manager, conductor, in_browsers=True)
+        shelf = LessonLibrary((lesson, lesson.model_copy(update={"exam": True})))
+        lessons = LessonService(self.manager, shelf, ClassroomFile(None), has_class=True)
+        self.desk = ExerciseDesk(self.manager, lessons, in_browsers=True)
         self.browsers = BrowserAttempts(self.manager, self.desk)
         self.exams = ExamDesk(self.manager, self.desk)
         self.desk.load()

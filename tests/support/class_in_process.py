@@ -8,8 +8,8 @@ from starlette.testclient import TestClient
 
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
-from orrery.classroom.conductor import Conductor
-from orrery.classroom.shelf import Shelf
+from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.library import LessonLibrary
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.teaching import ClassroomFile, Teaching
@@ -66,16 +66,17 @@ class ClassInProcess:
         secrets: list[str] = []
         self.manager = manager = RunManager(7, default_config(), RunStore(folder))
         self.people = People(is_class=True, on_secret=secrets.append, file=folder / "people.json")
-        self.conductor = Conductor(manager, Shelf([exam]), ClassroomFile(folder / "lessons.json"), has_class=True)
-        state = self.conductor.file.state
+        file = ClassroomFile(folder / "lessons.json")
+        self.lessons = LessonService(manager, LessonLibrary([exam]), file, has_class=True)
+        state = self.lessons.file.state
         state.teaching = state.teaching or Teaching(id="week", lesson=LESSON, alone=False, at=0)
-        self.exam = next(iter(self.conductor.shelf.own()))
-        self.desk = ExerciseDesk(manager, self.conductor)
+        self.exam = next(iter(self.lessons.library.own()))
+        self.desk = ExerciseDesk(manager, self.lessons)
         self.desk.prepared.expect = self.desk.prepared.expect_any = lambda *_: None  # they would boot clusters
         self.desk.load()
         self._app = create_api(
             manager, hosts=HostNames("127.0.0.1"), people=self.people, kubeconfig=str.__add__,
-            conductor=self.conductor, desk=self.desk,
+            lessons=self.lessons, desk=self.desk,
         )
         add_page(self._app)
         manager.store.on_open = lambda folder: None  # it needs an event loop
@@ -93,7 +94,7 @@ class ClassInProcess:
         return device
 
     def save_again(self) -> None:
-        asyncio.run(UnsavedChanges(self.manager, self.people, self.conductor, self.desk).save())
+        asyncio.run(UnsavedChanges(self.manager, self.people, self.lessons, self.desk).save())
 
     def load_list(self, data: bytes = CLASS_LIST) -> list[str]:
         """The codes."""

@@ -45,13 +45,13 @@ class Member:
         return self.http.post("/api/lesson", json={"action": action, **fields}).raise_for_status().json()["playing"]
 
     def arrive(self, step: int) -> Any:
-        """Hurries until the lesson waits at a step."""
+        """Hurries as a program would, until the lesson waits at a step and has its live copy."""
         def arrived() -> Any:
             playing = self.lesson
             assert playing["problem"] is None, playing["problem"]
             if playing["branch"] and not playing["waits"]:
                 self.http.post(f"/api/scene/hurry?branch={playing['branch']}", json={})
-            return playing["step"] == step and playing["waits"] and not playing["is_preparing"] and playing
+            return playing["step"] == step and playing["waits"] and playing["branch"] and playing
 
         return until(arrived)
 

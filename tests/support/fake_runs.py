@@ -34,7 +34,7 @@ class FakeRuns:
 
         return SimpleNamespace(
             id=name, name=name, owner="", state="ready", is_of_exercise=False, is_private=False,
-            connection=SimpleNamespace(request=request),
+            connection=SimpleNamespace(request=request), use=lambda: None,
         )
 
 

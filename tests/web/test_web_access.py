@@ -22,13 +22,13 @@ from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames
 from orrery.web.access.log import outline_of_body, outline_of_command
 from orrery.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole, People, Person
-from orrery.web.access.table import ROUTES, Need, need_of
 from orrery.web.gateway import Gateway
 from orrery.web.kubeconfig import token_for
+from orrery.web.routes import ROUTES, Need, page_table, route_of
 
 PUBLIC = "0.0.0.0"
 URL = "http://10.0.0.5:8000"
-ACTIONS = [path for path, need in ROUTES.items() if path.startswith("POST") and need is not Need.LOOK]
+ACTIONS = [path for path, to in ROUTES.items() if path.startswith("POST") and to.need is not Need.LOOK]
 
 
 class Classroom:
@@ -57,7 +57,8 @@ def test_the_table_has_every_route_and_no_other() -> None:
     found |= {f"{method} /api{path}" for routes in (RUN_ROUTES, GENERAL_ROUTES) for method, path in routes.paths()}
     found |= {"GET /static/{path}", "GATEWAY kubernetes", "GATEWAY etcd"}
     assert found == set(ROUTES)
-    assert need_of("POST", "/api/new") is Need.PRESENT and need_of("HEAD", "/api/info") is Need.LOOK
+    assert route_of("POST", "/api/new").need is Need.PRESENT and route_of("HEAD", "/api/info").need is Need.LOOK
+    assert (Path(__file__).parents[2] / "frontend/src/generated/routes.ts").read_text() == page_table(), "make types"
 
 
 @pytest.mark.parametrize("action", ACTIONS)

@@ -2,6 +2,7 @@
 
 import contextlib
 import csv
+import gzip
 import io
 import json
 from collections.abc import Iterator
@@ -53,12 +54,6 @@ def watching(server: LiveServer, branch: str) -> Iterator[object]:
         yield socket
 
 
-def arrive(server: LiveServer, presenter: Member, step: int) -> dict:
-    playing = until(lambda: (found := presenter.lesson)["branch"] and not found["is_preparing"] and found)
-    with watching(server, playing["branch"]):
-        return presenter.arrive(step)
-
-
 def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
     (tmp_path / "mine.yaml").write_text(LESSON)
     arguments = ("--lesson", str(tmp_path / "mine.yaml"))
@@ -69,9 +64,18 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         mine = presenter.http.get("/api/lessons").json()["lessons"][0]["id"]
         assert first.http.post("/api/lesson", json={"action": "start", "id": mine}).status_code == 403
         presenter.send("start", id=mine)
-        assert arrive(server, presenter, 0)["desk"]["notes"]["en"] == "PRIVATE-NOTE"
+        assert presenter.arrive(0)["desk"]["notes"]["en"] == "PRIVATE-NOTE"
         presenter.send("next")
-        playing = arrive(server, presenter, 1)
+        playing = presenter.arrive(1)
+        script = presenter.http.get("/api/lesson/script", params={"id": mine}).json()
+        pods, table, *branches = (f"/api/prepared/{each['key']}" for each in script["sections"])
+        sent = [gzip.decompress(first.http.get(f"{pods}/{name}").content) for name in ("0", "1", "1-details")]
+        assert b"Does it survive?" in sent[1] and not any(b"PRIVATE" in each or b"crash-host" in each for each in sent)
+        later = [f"{pods}/2", f"{pods}/2-details", f"{table}/0", *(f"{each}/0" for each in branches)]
+        assert {first.http.get(each).status_code for each in (*later, f"/api/lesson/script?id={mine}")} == {403}
+        ahead = {"name": "ahead", "prepared": {"key": playing["shown"]["key"], "step": 2}}
+        assert first.http.post("/api/access/branch", json=ahead).status_code == 403
+        assert first.http.get("/api/lesson/script?id=raft").is_success
 
         assert [each.status_code for each in (first.vote(1), first.vote(0), second.vote(0))] == [200] * 3
         assert first.vote(2).status_code == 422
@@ -103,13 +107,13 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         first.http.get("/")
         assert first.http.get("/api/lesson/vote").json()["options"] == [0, 1]
         assert first.vote(1).status_code == second.vote(1).status_code == 200
-        assert arrive(server, presenter, 1)["desk"]["split"] == [[2, 0], [0, 2]]
+        assert presenter.arrive(1)["desk"]["split"] == [[2, 0], [0, 2]]
 
         assert presenter.send("next")["question"]["phase"] == "closed" and first.vote(0).status_code == 422
         assert "while the class votes" in second.http.post(f"/api/fault?branch={own}", json=fault).text
         assert [each["votes"] for each in first.lesson["question"]["options"]] == [[2, 0], [0, 2]]
         presenter.send("next")
-        answered = arrive(server, presenter, 2)
+        answered = presenter.arrive(2)
         wrong, right = first.lesson["question"]["options"]
         assert (wrong["right"], wrong["why"]["en"], right["right"]) == (False, "PRIVATE-REASON", True)
         rows = list(csv.reader(io.StringIO(presenter.http.get("/api/lesson/votes.csv").content.decode("utf-8-sig"))))
@@ -117,19 +121,23 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
             ["'=SUM(A1)", "A", "no", "no", "2", "0"], ["'=SUM(A1)", "B", "yes", "yes", "0", "2"],
         ]
 
-        for action in ("branch", "leave"):
-            presenter.send(action)
-            assert until(lambda: (found := presenter.lesson)["away"] and found)["branch"] != answered["branch"]
-            assert presenter.send("return")["branch"] == answered["branch"]
+        assert first.http.get(f"{pods}/2").is_success and first.http.get(f"{branches[0]}/0").status_code == 403
+        assert presenter.send("branch")["away"]["en"] == "no" and first.http.get(f"{branches[0]}/0").is_success
+        assert presenter.send("return")["shown"]["key"] == answered["shown"]["key"]
+        copy = presenter.arrive(2)["branch"]
+        presenter.send("leave")
+        assert until(lambda: (found := presenter.lesson)["is_live"] and found)["branch"] == copy
+        assert not presenter.send("return")["is_live"]
         presenter.send("next")
-        arrive(server, presenter, 3)
+        presenter.arrive(3)
         assert presenter.send("guess", column=1)["table"]["rows"][0]["guesses"] == [None, True]
         presenter.send("next")
         assert until(lambda: presenter.lesson["table"]["rows"][0]["results"]) == [False, True]
-        branch = presenter.lesson["branch"]
+        branch = presenter.arrive(3)["branch"]
         presenter.http.post(f"/api/fault?branch={branch}", json=fault).raise_for_status()
+        until(lambda: presenter.lesson["is_live"])
         presenter.send("restart")
-        assert arrive(server, presenter, 3)["branch"] != branch
+        assert presenter.arrive(3)["branch"] != branch
         assert presenter.send("next")["is_over"] and presenter.send("next") is None
         until(lambda: [each["id"] for each in presenter.http.get("/api/branches").json()] == ["main", own])
         assert presenter.http.get("/api/lessons").json()["has_votes"]

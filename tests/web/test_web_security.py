@@ -12,7 +12,7 @@ from run_viewer import RunViewer
 from orrery.host.api import ROUTES as RUN_ROUTES
 from orrery.host.refusals import HttpReply
 from orrery.web.access.people import People
-from orrery.web.access.table import ROUTES, Need
+from orrery.web.routes import ROUTES, Need
 
 ROOT = Path(__file__).parents[2]
 PUBLIC = "0.0.0.0"
@@ -82,10 +82,10 @@ def test_get_requests_change_nothing() -> None:
 
 def test_only_who_may_act_gets_what_is_secret() -> None:
     secret = {f"GET /api/{path}" for path in (
-        "kubeconfig", "runs", "lesson/votes.csv", "lesson/script", "roster", "class", "class/codes.csv",
+        "kubeconfig", "runs", "lesson/votes.csv", "roster", "class", "class/codes.csv",
         "class/points.csv",
     )}
-    assert {route for route, need in ROUTES.items() if route.startswith("GET") and need is not Need.LOOK} == secret
+    assert {route for route, to in ROUTES.items() if route.startswith("GET") and to.need is not Need.LOOK} == secret
 
 
 def test_giving_up_a_role_clears_what_the_browser_has_kept() -> None:

@@ -68,7 +68,7 @@ def test_made_up_cookies_do_not_vote(room):
 
 
 def test_a_device_of_an_earlier_release_keeps_its_vote_and_can_vote_again(room):
-    room.conductor.teaching.ballot.cast(hashlib.sha256(b"voted").hexdigest()[:24], 1, 0)
+    room.lessons.teaching.ballot.cast(hashlib.sha256(b"voted").hexdigest()[:24], 1, 0)
     voted, waiting = (room.device({"orrery-voter-8000": name}) for name in ("voted", "waiting"))
     assert [each.ask("lesson/vote")["options"] for each in (voted, waiting)] == [[0], [None]]
     assert voted.vote(1).is_success and room.presenter.split == [0, 1]
@@ -94,7 +94,7 @@ def test_each_code_has_one_vote_which_is_stored_without_its_student(room, tmp_pa
     assert room.presenter.split == [1, 2] and room.device(code=hana).ask("lesson/vote")["options"] == [1]
     votes, people = ((tmp_path / name).read_text() for name in ("lessons.json", "people.json"))
     assert not any(each in votes for each in (hana, '"0071"', "김하나", early.ask("access")["person"]))
-    assert not any(voter in people for voter in room.conductor.teaching.ballot.rounds[0].votes)
+    assert not any(voter in people for voter in room.lessons.teaching.ballot.rounds[0].votes)
 
 
 def test_a_vote_on_a_full_disk_is_saved_when_there_is_room(room, tmp_path):
@@ -112,5 +112,5 @@ def test_votes_that_were_not_saved_are_saved_when_the_server_stops(room, tmp_pat
     with full_disk():
         room.device().vote(1).raise_for_status()
         room.presenter.do("lesson", action="end").raise_for_status()
-    room.conductor.stop()
+    room.lessons.stop()
     assert ",B,all,,1," in ClassInProcess(tmp_path).presenter.get("/api/lesson/votes.csv").text

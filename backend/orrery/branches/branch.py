@@ -15,7 +15,6 @@ from orrery.host.protocol import CLIENT_S
 from orrery.host.recording_files import last_state
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
-from orrery.records.scenes import SceneProgress
 from orrery.records.texts import localize
 from orrery.records.time import BranchView
 from orrery.run.documents import difference
@@ -59,8 +58,7 @@ class Branch:
         self.feed: Feed | RecordedFeed | None = None
         self.client_seen_s = -CLIENT_S  # when a real client has asked for something
         self.recovery = Recovery(folder)
-        self.scene_progress: SceneProgress | None = None  # of the scene that plays in it
-        self.on_scene: Callable[[], object] = lambda: None
+        self.on_use: Callable[[], object] = lambda: None
         self.is_of_exercise = False  # a student's attempt or its copy, and not an ordinary branch from one
         self.is_private = False  # one of those, or a branch from one: classmates must not see it
         self.prepared: ProcessLink | None = None  # a process with the beginning of a new branch's run
@@ -75,6 +73,12 @@ class Branch:
         if self.process is None or self.state != "ready":
             raise RunLost("the run is not ready")
         return self.process.connection
+
+    def use(self) -> None:
+        """Somebody acts in it, or connects a terminal or a real client."""
+        if not self.is_used:
+            self.is_used = True
+            self.on_use()
 
     async def written(self) -> None:
         """Waits until a new branch would survive a crash, or has failed."""
@@ -113,10 +117,6 @@ class Branch:
         elif name == "state":
             self.now_ns, self.digest, self.is_running = data["now_ns"], data["digest"], data["running"]
             self.etcd = [(host, listens) for host, listens in data["etcd"]]
-            progress = SceneProgress.model_validate_json(data["scene"]) if data["scene"] else None
-            if progress != self.scene_progress:
-                self.scene_progress = progress
-                self.on_scene()
         elif name == "attempt":
             self.attempt = AttemptProgress.model_validate_json(data)
             self.on_attempt()
@@ -169,9 +169,8 @@ class Branch:
 
     @property
     def is_unused(self) -> bool:
-        """No page shows it, no client waits for anything, and no lesson prepares or shows it."""
-        is_of_lesson = self.scene_name and not self.scene
-        if is_of_lesson or (self.scene_progress is not None and self.scene_progress.is_held):
+        """No page shows it, no client waits for anything, and it is no live copy of a lesson."""
+        if self.scene_name and not self.scene:
             return False
         return self.state == "ready" and self.feed is not None and not self.feed.listeners and self.connection.is_idle
 
@@ -186,8 +185,7 @@ class Branch:
             self.making.cancel()
         if self.process is not None:
             self.process.end()
-        self.process, self.etcd, self.scene_progress = None, [], None
-        self.on_scene()
+        self.process, self.etcd = None, []
 
     def view(self, *, clients: bool) -> BranchView:
         return BranchView(

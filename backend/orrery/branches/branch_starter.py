@@ -175,8 +175,6 @@ class BranchStarter:
             return
         log.error("The process of branch '%s' ended unexpectedly.", branch.name)
         branch.state, branch.progress, branch.etcd, branch.feed = "making", 0.0, [], None
-        branch.scene_progress = None
-        branch.on_scene()
         branch.show_recording()
         self._owner.on_branches_ended()
         self._owner.announce()

@@ -78,6 +78,11 @@ class RunManager:
         self.run_bytes = run_memory or run_bytes()
         self._starter = BranchStarter(self.processes, pace, plugins, self.run_bytes, self)
 
+    @property
+    def seed(self) -> int:
+        """That of the main run."""
+        return self.branches[MAIN].seed if MAIN in self.branches else self._seed
+
     # -- finding a run
 
     @property

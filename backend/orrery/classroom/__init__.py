@@ -1,11 +1,14 @@
-"""Teaches a lesson on a server: one at a time, for all its pages.
+"""Teaches lessons on a server. Each section is recorded once; pages play the recordings.
 
-conductor    where the lesson is, and what each command does
-section_run  a section of the lesson in a branch of its own, prepared before it is needed
-teaching     what is kept through a crash: the place, the clock, votes and tables
-class_folder where that and the class's people are in the data folder
-ballots      the votes on a question, and all votes as CSV
-views        what the class is told, and what only the presenter is
-shelf        the lessons that can be started
-students/    exercises, exams and the roster
+position        the class's position and votes, as a pure state machine: begin here
+teaching        its state, and the file that keeps it through a crash
+ballots         the votes on a question, and all votes as CSV
+lesson_service  carries out the state machine's effects
+views           what the class is told, and what only the presenter is
+script          all of a lesson, for a page that plays it by itself
+library         the lessons that can be started
+preparing       records sections in the background; `section_cache` keeps them on the disk
+live_copy       a live run at the moment of a prepared step
+class_folder    where the lesson's state and the class's people are in the data folder
+students/       exercises, exams and the roster
 """

@@ -1,20 +1,22 @@
-"""What is kept of a lesson, so that it continues after a crash: its place, its clock, its votes and its tables."""
+"""The state of the lesson that is taught. Its place, clock, votes and tables are kept, so that it survives a crash."""
 
 import asyncio
 import logging
 import secrets
 import time
 from collections.abc import Iterator
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple
 
-from pydantic import BaseModel, Field, ValidationError
+from pydantic import BaseModel, Field, SkipValidation, ValidationError
 
 from orrery.classroom.ballots import Ballot, ResultRow, rows_of
 from orrery.host.private_files import replace_file
 from orrery.lessons.format import Lesson, in_both
-from orrery.lessons.outline import Caption, Outline
+from orrery.lessons.outline import Caption, Outline, Section
+from orrery.records.base import Words
 
 log = logging.getLogger("orrery.classroom")
 
@@ -29,6 +31,36 @@ class TableAnswers(BaseModel):
     results: dict[int, tuple[bool, ...]] = {}
 
 
+class Detour(NamedTuple):
+    """A section that is shown instead of the lesson's own, and the step in it."""
+
+    section: Section
+    step: int = 0
+    is_row: bool = False
+
+
+@dataclass(slots=True)
+class Showing:
+    """How the current step is shown; a crash loses it. See `ShownStep` for `move`, `from_ms` and `plays`."""
+
+    move: int = 0
+    detour: Detour | None = None
+    from_ms: int | None = 0
+    plays: bool = True
+    duration_ms: int | None = None  # None until it is prepared
+    results: dict[str, tuple[bool, ...]] = field(default_factory=dict)
+    problem: Words | None = None
+    waits: bool = False
+    trying: tuple[int, ...] = ()  # rows of its table
+    is_going_live: bool = False
+    live: str = ""  # the branch that is shown instead
+    is_over: bool = False  # Page Down was pressed at the last step; another one ends the lesson
+
+    @property
+    def is_preparing(self) -> bool:
+        return self.is_going_live or (self.duration_ms is None and self.problem is None)
+
+
 class Teaching(BaseModel):
     """`at`: the caption. `clock_s`: the wall time at which the timetable began, with a step forward or an exercise.
     Ballots and tables are kept by the place of their step."""
@@ -41,6 +73,7 @@ class Teaching(BaseModel):
     clock_s: float | None = None
     ballots: dict[str, Ballot] = {}
     tables: dict[str, TableAnswers] = {}
+    showing: SkipValidation[Showing] = Field(default_factory=Showing, exclude=True)
 
     @cached_property
     def outline(self) -> Outline:
@@ -56,7 +89,37 @@ class Teaching(BaseModel):
 
     @property
     def table(self) -> TableAnswers:
-        return self.tables.setdefault(self.caption.placed.place, TableAnswers())
+        return self.table_at(self.caption.placed.place)
+
+    def table_at(self, place: str) -> TableAnswers:
+        return self.tables.setdefault(place, TableAnswers())
+
+    @property
+    def shown(self) -> tuple[Section, int]:
+        """The section on the screen, and the step in it."""
+        detour = self.showing.detour
+        return (detour.section, detour.step) if detour else self._step_of(self.caption)
+
+    @property
+    def ahead(self) -> list[tuple[Section, int]]:
+        """The step that Page Down will show, unless that follows a question."""
+        detour, following = self.showing.detour, self.outline.captions[self.at + 1 : self.at + 2]
+        if detour is not None:
+            return [(detour.section, detour.step + 1)] if detour.step + 1 < detour.section.shown_steps else []
+        return [self._step_of(each) for each in following if self.caption.kind != "question"]
+
+    def _step_of(self, caption: Caption) -> tuple[Section, int]:
+        return self.outline.sections[caption.section], caption.number
+
+    def withholds(self, section: int, step: int) -> bool:
+        """Whether a step of one of `all_sections` lies after an open question, or gives an answer. A built-in scene
+        has no secrets."""
+        captions, sections = self.outline.captions, self.outline.sections
+        if section >= len(sections):
+            return True
+        asked = next((each for each in captions[self.at :] if each.kind == "question"), None)
+        is_later = asked is not None and (section, step) > (asked.section, asked.number)
+        return is_later and sections[section].steps[0].step.scene is None
 
     @property
     def is_voting(self) -> bool:
@@ -69,10 +132,10 @@ class Teaching(BaseModel):
         """A question that was passed without votes can be voted on when the lesson returns to it."""
         self.ballots = {place: ballot for place, ballot in self.ballots.items() if ballot.has_votes}
 
-    def start_clock(self) -> None:
+    def start_clock(self, now_s: float) -> None:
         """The parts before the first one count as taught."""
         if self.clock_s is None:
-            self.clock_s = time.time() - 60 * sum(part.minutes for part in self.lesson.parts[: self.caption.part])
+            self.clock_s = now_s - 60 * sum(part.minutes for part in self.lesson.parts[: self.caption.part])
 
     def rows(self) -> Iterator[ResultRow]:
         asked = [caption.placed for caption in self.outline.captions if caption.kind == "question"]

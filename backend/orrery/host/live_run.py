@@ -9,6 +9,7 @@ Nothing here waits: the program around the run calls `play` and `timers.run_due`
 import secrets
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from contextlib import nullcontext
+from pathlib import Path
 from time import monotonic, time
 from typing import Any, NamedTuple
 
@@ -55,17 +56,18 @@ class SentBatch(NamedTuple):
 
 
 class LiveRun(ExerciseRun):
-    """A simulation that viewers watch. Without a `recorder` its past cannot be shown."""
+    """A simulation that viewers watch. Without a `recorder` its past cannot be shown. `clock` limits the
+    computing time of a frame."""
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int, on_line: Callable[[bytes], object] | None = None,
-        recorder: Recorder | None = None,
+        recorder: Recorder | None = None, clock: Callable[[], float] = monotonic,
     ) -> None:
         self.id = secrets.token_hex(6)
         super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
         _ = self.history  # keeps events from now on
         self.memory = RunMemory(self.kernel)
-        self.pace = PaceController(self.kernel, self.store, self.projections, monotonic)
+        self.pace = PaceController(self.kernel, self.store, self.projections, clock)
         self.branch = self.name = "main"
         self.begun_ns = self.kernel.now_ns
         self.timers = WallTimers(monotonic)
@@ -98,6 +100,10 @@ class LiveRun(ExerciseRun):
     def recording_problem(self) -> str:
         """Why the recording cannot be written; "" if it can."""
         return self._recorder.problem if self._recorder is not None else ""
+
+    @property
+    def recording_folder(self) -> Path | None:
+        return self._recorder.folder if self._recorder is not None else None
 
     # -- exercises
 

@@ -101,10 +101,10 @@ def _play_scene(run: LiveRun, call: OpenCall) -> None:
 
 
 def _prepare_section(run: LiveRun, call: OpenCall) -> None:
-    """A section of a lesson, up to the caption `first`. Its progress is in the news of the run's state."""
-    scene = scene_of(Section.model_validate_json(call.arguments["section"]))
+    """Plays a section of a lesson up to its first caption."""
+    section = Section.model_validate_json(call.arguments["section"])
     run.pace.mode, run.pace.factor = "cinematic", 1.0
-    _play(run, call, ScenePlayer(scene, run, presented=True, held_at=call.arguments["first"]))
+    _play(run, call, ScenePlayer(scene_of(section), run, presented=True, held_at=section.first))
 
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:

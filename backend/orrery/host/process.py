@@ -14,7 +14,7 @@ import os
 import signal
 import sys
 import warnings
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import suppress
 from functools import cache
 from itertools import islice
@@ -37,9 +37,11 @@ from orrery.host.pipe import ProcessPipe, RunPipe
 from orrery.host.protocol import Kind, Messages, pack
 from orrery.host.recording_files import Recorder
 from orrery.host.run_folder import SAME_STEP_NS, Journal, Position, RunFolder
+from orrery.host.section_recorder import record_section
 from orrery.host.side_fork import SideFork
 from orrery.host.step_limit import begin_step, end_on_limit
 from orrery.kernel.localized import error_message
+from orrery.lessons.outline import Section
 from orrery.run.documents import RunDocument
 from orrery.scheduler.custom.loading import keep
 
@@ -49,6 +51,8 @@ CALM_S = 1 / 6  # and in a student's branch while time passes in real time and n
 CALM_AFTER_S = 1.0  # since the last request
 LONGEST_S = 0.1  # real time that a step covers at most, so that a laptop that slept does not jump ahead
 WAIT_S = 0.05  # between two attempts to connect
+JOB_S = 0.02  # computing time between two looks at the connection during other long work
+BACKGROUND_NICENESS = 10
 REPLAY_S = 0.1  # computing time between two looks at the connection while an earlier run is replayed
 
 log = logging.getLogger("orrery.run")
@@ -77,6 +81,7 @@ class RunProcess:
         self._left: list[CallServer] = []
         self._opening: OpenCall | None = None
         self._replaying: Generator[int, None, None] | None = None
+        self._job: Iterator[object] | None = None  # long work for a call; the run does not play meanwhile
         self._run: LiveRun | None = None
         self._prepared: LiveRun | None = None  # for an exercise
         self._progress: AttemptProgress | None = None  # that the program knows
@@ -107,6 +112,7 @@ class RunProcess:
             if self._replaying is not None:
                 self._replaying.close()
                 self._replaying = None
+            self._job = None
             self._run.leave_clients()
             self._left.append(self._server)
         self._pipe = pipe
@@ -114,7 +120,7 @@ class RunProcess:
         self._state, self._problem, self._progress, self._waits_for_turn = None, "", None, False
         self._server = CallServer({
             "open": self._open, "http": answer_general, "fork": _fork, "ping": OpenCall.end, "boot": self._boot,
-            "prepare": self._prepare,
+            "prepare": self._prepare, "record": lambda call: self._begin_job(_record(call)),
         }, pipe.send)
 
     def _release(self) -> None:
@@ -147,6 +153,8 @@ class RunProcess:
             return
         if self._replaying is not None:
             self._replay()
+        elif self._job is not None:
+            self._work(self._job)
         elif self._run is not None and self._journal is not None:
             self._step(self._run, self._journal)
         self._pipe.flush()
@@ -156,6 +164,14 @@ class RunProcess:
             self._journal.close()
         if self._run is not None:
             self._run.release_recording()
+
+    def _begin_job(self, job: Iterator[object]) -> None:
+        self._job = job
+
+    def _work(self, job: Iterator[object]) -> None:
+        deadline_s = monotonic() + JOB_S
+        if not any(monotonic() >= deadline_s for _ in job):
+            self._job = None
 
     # -- preparing an exercise
 
@@ -257,7 +273,10 @@ class RunProcess:
         run.kernel.inbox.on_input = self._journal.add
         run.listeners.append(self._tell_batch)
         self._server.operations.update(operations_of(run))
-        self._server.operations |= {"resume": self._resume, "side-work": lambda call: self._do_side_work(run, call)}
+        self._server.operations |= {
+            "resume": self._resume, "side-work": lambda call: self._do_side_work(run, call),
+            "continue": lambda call: self._begin_job(_continue(run, call)),
+        }
         self._take_checkpoint(run, at_once=not self._document.until_ns)  # a new run can be replayed from its beginning
         carry_over(run, self._opening.arguments.get("help", ""))
         run.ends_s = self._opening.arguments.get("ends_s", 0.0)
@@ -274,8 +293,8 @@ class RunProcess:
     def wait_s(self) -> float:
         """How long to wait for messages."""
         run = self._run
-        if run is None:
-            return 3600.0
+        if run is None or self._job is not None:
+            return 3600.0 if self._job is None else 0.0
         if self._replaying is not None or run.poked or (run.player is not None and run.player.runs_ahead):
             return 0.0
         frame_s = self._frame_s(run) if run.pace.running and self._is_awake(run) else IDLE_S
@@ -361,11 +380,30 @@ class RunProcess:
         """Tells what the program needs to know all the time: the run's time, and etcd's members."""
         state = {
             "now_ns": run.kernel.now_ns, "digest": digest[:12], "etcd": run.etcd_members(), "running": run.pace.running,
-            "scene": run.player.progress().model_dump_json() if run.player is not None else "",
         }
         if state != self._state:
             self._state = state
             self._server.tell("state", state)
+
+
+def _record(call: OpenCall) -> Iterator[None]:
+    """Records a section; the call's items are its files."""
+    if call.arguments["in_background"] and hasattr(os, "nice"):
+        os.nice(BACKGROUND_NICENESS)
+    for file in record_section(Section.model_validate_json(call.arguments["section"]), call.arguments["seed"]):
+        if file is not None:
+            call.put(list(file))
+        yield
+    call.end()
+
+
+def _continue(run: LiveRun, call: OpenCall) -> Iterator[object]:
+    """Replays the rest of a run's document; ends with False if the run has gone on by itself."""
+    rest = RunDocument.model_validate_json(call.arguments["run"])
+    is_untouched = run.kernel.now_ns == call.arguments["from_ns"] and not run.pace.running
+    if is_untouched and run.kernel.now_ns < rest.until_ns:
+        yield from run.replay(rest.taken(), rest.until_ns, rest.until_steps or None)
+    call.end(is_untouched)
 
 
 def _fork(call: OpenCall) -> None:

@@ -12,8 +12,9 @@ import orjson
 from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
-from orrery.classroom.conductor import Conductor
-from orrery.classroom.shelf import Shelf
+from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.library import LessonLibrary
+from orrery.classroom.section_cache import SectionCache
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.collector import collect_rarely, ignore_ended_clusters
@@ -30,6 +31,7 @@ from orrery.web.access.people import People
 from orrery.web.app import create_api
 
 DATA_BYTES = 100 << 20  # the data folder is in the tab's memory
+CACHE_BYTES = 30 << 20  # of sections that are prepared here
 TAB_BYTES = 4 << 30  # what WebAssembly can address
 LOOK_S = 0.05
 
@@ -64,13 +66,13 @@ class BrowserServer:
             given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(_ahead),
             run_memory=TAB_BYTES,
         )
-        classroom = ClassroomFile(data / "lessons.json")
-        self._conductor = Conductor(manager, Shelf(given.lessons), classroom, has_class=False)
-        own = StudentDesk(manager, self._conductor, student, data / "exercises") if student else None
-        self._desk = own or ExerciseDesk(manager, self._conductor)
+        classroom, cache = ClassroomFile(data / "lessons.json"), SectionCache(data.with_name("sections"), CACHE_BYTES)
+        self._lessons = LessonService(manager, LessonLibrary(given.lessons), classroom, has_class=False, cache=cache)
+        own = StudentDesk(manager, self._lessons, student, data / "exercises") if student else None
+        self._desk = own or ExerciseDesk(manager, self._lessons)
         self._app = create_api(
             manager, hosts=HostNames(HOST), people=OneStudent(student) if student else People(is_class=False),
-            kubeconfig=_no_kubeconfig, conductor=self._conductor, desk=self._desk,
+            kubeconfig=_no_kubeconfig, lessons=self._lessons, desk=self._desk,
             first=own.router() if own is not None else None,
         )
         self._kept = KeptFiles(data)
@@ -84,7 +86,7 @@ class BrowserServer:
         while self._has_main and manager.branches[MAIN].state != "ready":
             self._page.restoring(manager.branches[MAIN].progress)
             await asyncio.sleep(LOOK_S)
-        self._conductor.resume(new=False)
+        self._lessons.resume(new=False)
         self._desk.load()
         self._begin(self._desk.run())
 

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.feed import Batches
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.conductor import Conductor
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.catalogue import ExerciseCatalogue
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.kept import AttemptKey
@@ -61,8 +61,8 @@ class OneStudent(People):
 class StudentDesk(ExerciseDesk):
     """It knows the exercises that it was given, which it keeps in `folder`."""
 
-    def __init__(self, manager: RunManager, conductor: Conductor, student: str, folder: Path) -> None:
-        super().__init__(manager, conductor)
+    def __init__(self, manager: RunManager, lessons: LessonService, student: str, folder: Path) -> None:
+        super().__init__(manager, lessons)
         self._student, self._folder = student, folder
         make_folder(folder)
         kept = (Exercise.model_validate_json(path.read_bytes()) for path in sorted(folder.glob("*.json")))

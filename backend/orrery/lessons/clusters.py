@@ -6,9 +6,11 @@ import yaml
 
 from orrery.cluster import EXAMPLES, ClusterConfig, parse
 from orrery.cluster.load import API_VERSION
+from orrery.kernel import localized
 
 _KEYS: dict[str, dict[str, Any]] = {"default": {}, "small": {"controlPlanes": 1, "workers": 2}}
 NAMED = (*_KEYS, "lecture")
+MAX_WORKERS = 20
 
 
 def cluster_text(source: str | dict[str, Any]) -> str:
@@ -24,3 +26,12 @@ def cluster_text(source: str | dict[str, Any]) -> str:
 def cluster_of(source: str | dict[str, Any]) -> ClusterConfig:
     """Raises ConfigError. The cluster can name no further files, and so no plugins."""
     return parse(cluster_text(source))
+
+
+def check_cluster(source: str | dict[str, Any]) -> None:
+    """Raises ValueError."""
+    if len(cluster_of(source).workers) > MAX_WORKERS:
+        raise ValueError(localized(
+            "a lesson's cluster has at most {most} workers", "수업의 클러스터는 워커가 {most}개까지입니다",
+            most=MAX_WORKERS,
+        ))

@@ -1,15 +1,19 @@
 """A lesson as sections, which each play on one cluster, and as captions, at which it waits."""
 
 from dataclasses import dataclass
+from functools import cached_property
+from itertools import count
 from typing import Any, Literal
 
 from pydantic import BaseModel
 
 from orrery.cluster import ClusterConfig, default_config
-from orrery.lessons.clusters import cluster_of
+from orrery.kernel import localized
+from orrery.lessons.clusters import check_cluster, cluster_of
 from orrery.lessons.format import (
     Lesson,
     LessonAction,
+    LessonPart,
     LessonStep,
     Shown,
     Start,
@@ -23,6 +27,8 @@ from orrery.scenes import MERGED, SCENES, Scene
 from orrery.scenes.scene import Say
 
 SHOWN_KEYS = set(Shown.model_fields)
+SCENE_PREFIX = "scene-"  # of the id of a lesson that is one scene
+BOOTED = localized("This cluster was booted from the edited file.", "수정한 파일로 부팅한 클러스터입니다.")
 
 
 class PlacedStep(BaseModel):
@@ -49,6 +55,11 @@ class Section(BaseModel):
         step = self.steps[0].step
         return step.start or Start(cluster="default" if step.exercise is None else "small")
 
+    @property
+    def shown_steps(self) -> int:
+        """The number of captions from `first` on."""
+        return sum(len(captions_of(each.step)) for each in self.steps) - self.first
+
     def config(self) -> ClusterConfig:
         scene = self.steps[0].step.scene
         return (scene_named(scene).config or default_config)() if scene else cluster_of(self.start.cluster)
@@ -66,6 +77,11 @@ class Caption:
     notes: Words
     placed: PlacedStep
 
+    @property
+    def exercise(self) -> str:
+        """Its id; "" if the step has none."""
+        return self.placed.step.exercise.id if self.placed.step.exercise is not None else ""
+
 
 def scene_named(scene_id: str) -> Scene:
     return SCENES[MERGED.get(scene_id, scene_id)]
@@ -82,15 +98,26 @@ def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answ
     return [("say" if step.table is None else "table", in_both(step.say))]
 
 
+def scene_lesson(scene_id: str) -> Lesson:
+    """A scene as a lesson with one section. Raises ValueError."""
+    if scene_id not in SCENES and scene_id not in MERGED:
+        raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=scene_id))
+    scene = scene_named(scene_id)
+    title, step = _text(words(scene.title)), LessonStep.model_validate({"scene": scene.id})
+    part = LessonPart(title=title, minutes=1, steps=(step,))
+    return Lesson(format="lesson/1", title=title, text=_text(words(scene.text)), parts=(part,))
+
+
 def scene_section(scene_id: str) -> Section:
-    placed = PlacedStep(place=scene_id, step=LessonStep.model_validate({"scene": scene_id}))
-    return Section(title=words(scene_named(scene_id).title), steps=(placed,))
+    """Raises ValueError."""
+    return Outline(scene_lesson(scene_id)).sections[0]
 
 
-def file_section(text: str, title: Words) -> Section:
-    """A cluster's file beside what it has created."""
-    step = _step(Shown(show="file"), _text(title), (), start=Start(cluster=f"{text.rstrip()}\n"))
-    return Section(title=title, steps=(PlacedStep(place="file", step=step),))
+def file_section(text: str) -> Section:
+    """A cluster's file beside what it has created. Raises ValueError."""
+    check_cluster(text)
+    step = _step(Shown(show="file"), _text(words(BOOTED)), (), start=Start(cluster=f"{text.rstrip()}\n"))
+    return Section(title=words(BOOTED), steps=(PlacedStep(place="file", step=step),))
 
 
 class Outline:
@@ -113,10 +140,37 @@ class Outline:
                     self.captions.append(Caption(at, len(groups) - 1, before + number, kind, text, notes, placed))
         self.sections = [Section(title=title, steps=tuple(steps)) for title, steps in groups]
 
-    def index(self, section: int, number: int) -> int:
-        """The place of a section's caption among all captions."""
-        own = [at for at, caption in enumerate(self.captions) if caption.section == section]
-        return own[min(number, len(own) - 1)]
+    @property
+    def has_answers(self) -> bool:
+        return any(caption.kind != "say" for caption in self.captions)
+
+    @cached_property
+    def all_sections(self) -> list[Section]:
+        """The lesson's own, then those of its options and rows."""
+        return [*self.sections, *(each for found in self._branches for each in found if each is not None)]
+
+    @cached_property
+    def branches(self) -> list[tuple[int | None, ...]]:
+        """For each caption, the place in `all_sections` of each option of its answer, or each row of its table."""
+        places = count(len(self.sections))
+        return [tuple(None if each is None else next(places) for each in found) for found in self._branches]
+
+    @cached_property
+    def _branches(self) -> list[list[Section | None]]:
+        def of(caption: Caption) -> list[Section | None]:
+            question, table = caption.placed.step.question, caption.placed.step.table
+            if question is not None and caption.kind == "answer":
+                options = enumerate(question.options)
+                return [self.alternative(caption, at) if each.instead else None for at, each in options]
+            return [self.row(caption, at) for at in range(len(table.rows) if table is not None else 0)]
+
+        return [of(caption) for caption in self.captions]
+
+    def order_from(self, section: int) -> list[int]:
+        """The places in `all_sections`, in the order in which a presenter needs them from a section on."""
+        steps = sorted(zip(self.captions, self.branches, strict=True), key=lambda each: each[0].section < section)
+        needed = (each for caption, branches in steps for each in (caption.section, *branches) if each is not None)
+        return list(dict.fromkeys(needed))
 
     def start_of_part(self, part: int) -> int:
         return next(at for at, caption in enumerate(self.captions) if caption.part == part)

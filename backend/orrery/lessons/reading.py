@@ -14,7 +14,7 @@ from orrery.kernel.faults import find_fault
 from orrery.kernel.localized import error_message
 from orrery.lessons import showing
 from orrery.lessons.actions import LONGEST_WAIT_NS
-from orrery.lessons.clusters import NAMED, cluster_of
+from orrery.lessons.clusters import NAMED, check_cluster
 from orrery.lessons.expressions.places import expressions_of, is_time, models_in, within
 from orrery.lessons.format import (
     Alternative,
@@ -41,7 +41,6 @@ ONLY_EXERCISE = "parts[0].steps[0].exercise"  # its place, when an exercise's ow
 MAX_BYTES = 1 << 20  # of a lesson with its files, and with its aliases unfolded
 READ_SUFFIX = ".json"
 MAX_VALUES = 100_000
-MAX_WORKERS = 20
 MOST_MISTAKES = 20
 _CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|title|en|ko): +[^ "'|>{#].*\S #\S""")
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
@@ -298,15 +297,6 @@ def _exercise(model: Exercise | Goal) -> Iterator[tuple[str, str]]:
                 "목표마다 id가 달라야 하고, needs에는 위에 있는 목표만 쓸 수 있습니다",
             )
         earlier.append(goal.id)
-
-
-def check_cluster(source: str | dict[str, Any]) -> None:
-    """Raises ValueError."""
-    if len(cluster_of(source).workers) > MAX_WORKERS:
-        raise ValueError(localized(
-            "a lesson's cluster has at most {most} workers", "수업의 클러스터는 워커가 {most}개까지입니다",
-            most=MAX_WORKERS,
-        ))
 
 
 def _cluster(source: str | dict[str, Any]) -> Iterator[tuple[str, str]]:

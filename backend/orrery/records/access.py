@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from orrery.records.base import DisplayText, Model
+from orrery.records.steps import StepAddress
 
 
 class AccessView(Model):
@@ -38,6 +39,7 @@ class JoinRequest(Model):
 
     name: str = Field(min_length=1, max_length=40)
     t_ns: int | None = Field(default=None, ge=0)
+    prepared: StepAddress | None = None     # instead of a branch
 
 
 class PresenterView(Model):
@@ -47,3 +49,4 @@ class PresenterView(Model):
     branch: str = Field(max_length=60)
     route: str = Field(max_length=500)     # the part of the page's address after "#": its view and selection
     t_ns: int | None = Field(ge=0)         # an instant of the past; None: the present
+    step: str = Field(default="", max_length=80)    # the prepared step that it shows instead of a branch: "KEY/STEP"

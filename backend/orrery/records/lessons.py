@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from orrery.records.base import Model, Words
+from orrery.records.steps import StepAddress
 
 QuestionPhase = Literal["voting", "closed", "playing", "answered"]
 
@@ -23,6 +24,7 @@ class LessonView(Model):
     parts: tuple[PartView, ...]
     steps: int                  # the number of captions
     questions: int
+    scene: str = ""             # its id, if the lesson is one scene
 
 
 class LessonList(Model):
@@ -75,21 +77,33 @@ class PresenterDesk(Model):
     pages: int                  # that the class has open; the presenter's do not count
 
 
+class ShownStep(Model):
+    """The prepared step that pages play, and from where."""
+    key: str
+    step: int
+    move: int                   # changes whenever pages must go to `from_ms`
+    from_ms: int | None         # None: its end
+    plays: bool
+    ahead: tuple[StepAddress, ...]  # to fetch meanwhile
+
+
 class PlayingLesson(Model):
     lesson: LessonView
-    branch: str                 # where it plays now; "": its first cluster is being prepared
+    branch: str                 # a live copy of the step; "": it is not ready yet
     part: int
     step: int                   # from 0
     caption: Words
     waits: bool                 # the caption is reached
     alone: bool                 # one student, who answers on the page and reads the notes
-    is_preparing: bool          # the next cluster is not ready yet
+    is_preparing: bool          # the step, or the live cluster, is not ready yet
     is_over: bool               # the next Page Down ends the lesson
     away: Words | None          # the title of a detour, or of the live cluster
     result: bool | None         # in the branch of a table's row: that of the column on the screen
     problem: Words | None
     question: QuestionView | None
     table: TableView | None
+    shown: ShownStep
+    is_live: bool               # pages show `branch` instead of the recording
     desk: PresenterDesk | None = None
     exercise: str = ""          # the id of this step's exercise, which every student can open now
 
@@ -104,7 +118,7 @@ class LessonRequest(Model):
     """POST /api/lesson. `number` is a part (start, part), an option (branch) or a row (try, look, guess)."""
     action: Literal[
         "start", "end", "next", "previous", "restart", "part", "leave", "return", "detour", "boot", "again", "reset",
-        "hands", "branch", "try", "look", "guess",
+        "hands", "branch", "try", "look", "guess", "seek",
     ]
     id: str = Field(default="", max_length=100)         # of a lesson, or of a detour's scene
     number: int = Field(default=0, ge=0, le=100)
@@ -113,6 +127,9 @@ class LessonRequest(Model):
     alone: bool = False
     text: str = Field(default="", max_length=100_000)   # a cluster's file to boot
     hands: tuple[int, ...] = Field(default=(), max_length=4)
+    ms: int | None = Field(default=None, ge=0, le=10**9)    # seek: from the step's beginning; None: its end
+    plays: bool = False                                 # seek: it plays on from there
+    t_ns: int | None = Field(default=None, ge=0)        # leave: an instant before the step's end
 
 
 class LessonFileRequest(Model):

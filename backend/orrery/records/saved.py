@@ -1,11 +1,13 @@
-"""What the page asks for when it saves a run or a lesson as one file."""
+"""The script of a lesson, and what the page asks for when it saves a run as one file."""
 
-from typing import Annotated
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
 from orrery.records.base import Model, Words
-from orrery.records.lessons import LessonView, QuestionView, TableView
+from orrery.records.lessons import DetourView, LessonView, QuestionView, TableView
+
+DetailKind = Literal["stories", "flows", "objects", "lists", "pictures", "messages", "events", "heartbeats"]
 
 
 class AnswersRequest(Model):
@@ -14,12 +16,32 @@ class AnswersRequest(Model):
     paths: tuple[Annotated[str, Field(max_length=2_000)], ...] = Field(max_length=400)
 
 
+class DetailsRequest(Model):
+    """POST /api/details: the next answers that the page may need about the recording between two instants, the most
+    important first. `full`: the kinds for which the page has no more room."""
+    holder: str = Field(max_length=40)
+    action: Literal["begin", "continue", "cancel"]
+    from_ns: int
+    to_ns: int
+    full: tuple[DetailKind, ...] = Field(max_length=20)
+
+
+class DetailsReply(Model):
+    """`answers`: [path, status, body]. `missing`: how many more were left out. `share`: of the work, from 0 to 1."""
+    kind: DetailKind
+    answers: tuple[tuple[str, int, Any], ...]
+    missing: int
+    share: float
+    is_over: bool
+
+
 class ScriptSection(Model):
     """What plays on one cluster. Captions before `first` are preparation."""
     title: Words
     first: int
     captions: int
-    places: tuple[str, ...]     # of its steps, as keys of `Rehearsal.results`
+    places: tuple[str, ...]     # of its steps, as keys of `PreparedStep.results`
+    key: str                    # of its prepared steps
 
 
 class ScriptStep(Model):
@@ -39,7 +61,8 @@ class LessonScript(Model):
     """GET /api/lesson/script: all of a lesson that is known without playing it."""
     lesson: LessonView
     steps: tuple[ScriptStep, ...]
-    sections: tuple[ScriptSection, ...]
+    sections: tuple[ScriptSection, ...]     # those of options and rows come after the lesson's own
+    detours: tuple[tuple[DetourView, ...], ...]     # of each part
 
 
 class RehearsalRequest(Model):

@@ -3,6 +3,7 @@
 The version alone is not enough: nearly every change to the simulation between two releases changes what happens.
 """
 
+from collections.abc import Sequence
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -14,19 +15,32 @@ PACKAGES = (
     "apiserver", "client", "cluster", "controllers", "etcd", "etcd_api", "images", "kernel", "machinery", "node",
     "raft", "run", "scheduler", "terminal", "userland",
 )
-STAMP = "release.txt"  # has the answer in a static site, which has no source
+# Those that cannot change the recording of a lesson's section; all others can.
+ABOVE_RECORDINGS = ("bench", "branches", "classroom", "cli", "in_browser", "remote", "site", "web")
+STAMP = "release.txt"  # has both answers in a static site, which has no source
+HOME = Path(orrery.__file__).parent
 
 
 @cache
 def release() -> str:
     """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
-    home = Path(orrery.__file__).parent
-    if (home / STAMP).exists():
-        return (home / STAMP).read_text()
+    return (HOME / STAMP).read_text().split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES)
+
+
+@cache
+def recording_release() -> str:
+    """The same for all code that shapes a recording: also scenes, pictures, the pace and records."""
+    if (HOME / STAMP).exists():
+        return (HOME / STAMP).read_text().split()[1]
+    packages = sorted(path.parent.name for path in HOME.glob("*/__init__.py"))
+    return _hash_of([package for package in packages if package not in ABOVE_RECORDINGS])
+
+
+def _hash_of(packages: Sequence[str]) -> str:
     found = sha256()
-    for package in PACKAGES:
-        for file in sorted((home / package).rglob("*")):
+    for package in packages:
+        for file in sorted((HOME / package).rglob("*")):
             if file.suffix in (".py", ".yaml"):
-                found.update(file.relative_to(home).as_posix().encode() + b"\0")
+                found.update(file.relative_to(HOME).as_posix().encode() + b"\0")
                 found.update(file.read_bytes())
     return f"{orrery.__version__}+{found.hexdigest()[:12]}"

@@ -66,7 +66,8 @@ class ScenePlayer:
         self._steps: tuple[Step, ...] = (*CLEANUP, *scene.steps)
         self._step = 0
         self._first = self._next_caption() if START not in scene.steps else self._steps.index(START)  # not preparation
-        self._caption: Say | None = None
+        self.caption: Say | None = None
+        self.picture: SceneFocus | None = None  # of this caption; None until it can be drawn
         self._caption_step = -1  # its place in the steps
         self._inputs: int | None = None  # how many the run had when the caption was reached; None: it is not reached
         self._interruption: Interruption | None = None
@@ -107,7 +108,7 @@ class ScenePlayer:
 
     def interrupt(self) -> None:
         """A person is about to change the cluster. A presented scene stays at its step, and time passes."""
-        if self._presented and self.state == "playing" and self._caption is not None:
+        if self._presented and self.state == "playing" and self.caption is not None:
             if self._interruption is None:
                 self._interruption = self._at_caption or Interruption(self.run, self._user_actions)
             self._interruption.is_repaired = False
@@ -169,7 +170,7 @@ class ScenePlayer:
 
     @property
     def _is_starting(self) -> bool:
-        return self.state == "playing" and (self._caption is None or self.runs_ahead)
+        return self.state == "playing" and (self.caption is None or self.runs_ahead)
 
     def _is_paused(self, pace: PaceController) -> bool:
         """A caption delays real clients only for a short time; a presenter delays them like any paused clock."""
@@ -179,7 +180,7 @@ class ScenePlayer:
     def _is_preparing(self) -> bool:
         """Whether this is only preparation (as all before the first caption) or clean-up, to be played fast."""
         step = self._steps[self._step] if self._step < len(self._steps) else None
-        return self._is_busy and isinstance(step, Wait) and (step.aside or self._caption is None)
+        return self._is_busy and isinstance(step, Wait) and (step.aside or self.caption is None)
 
     @property
     def _is_busy(self) -> bool:
@@ -255,9 +256,9 @@ class ScenePlayer:
             return
         if any(isinstance(step, Do | Wait) for step in self._steps[self._step : self._caption_step]):
             self.run.step_ns = self.run.kernel.now_ns
-        if self._caption is None:
+        if self.caption is None:
             self.run.started_ns = self.run.step_ns
-        self._caption = caption
+        self.caption, self.picture = caption, None
         self._captions += 1
         self._read_s = 0.0 if self._presented else self._clock() + reading_s(caption.text)
         self._redraw_s = 0.0
@@ -265,14 +266,14 @@ class ScenePlayer:
 
     def _redraw(self) -> None:
         """The picture follows the run; the previous one stays while this one's subjects do not exist."""
-        caption = self._caption
+        caption = self.caption
         if not self._animated or self.state != "playing" or caption is None or caption.show is None:
             return
         is_fast = self._hurries or self.runs_ahead
         if self._caption_step == len(self._steps) or is_fast or self._clock() < self._redraw_s:
             return
         with suppress(Exception):  # an error that remains at the end of the steps fails the scene
-            self._focus = caption.show(self.run)
+            self._focus = self.picture = caption.show(self.run)
             self._touch()
         self._redraw_s = self._clock() + REDRAW_S
 
@@ -286,7 +287,7 @@ class ScenePlayer:
                 return True
             self._inputs = len(kernel.inbox.inputs)
             self._at_caption = Interruption(self.run, self._user_actions) if self._presented else None
-            self._focus = caption.show(self.run) if caption.show is not None else None
+            self._focus = self.picture = caption.show(self.run) if caption.show is not None else None
             self._waits_for_presenter, self._hurries = self._presented, False
             if not self._presented:
                 self._read_s = max(self._read_s, self._clock() + LOOK_AT_LEAST_S)
@@ -301,7 +302,7 @@ class ScenePlayer:
         """A wait is checked at each write and each answer, so that it ends at the same moment at any pace."""
         is_answer = type(event) is MessageReceived and event.source == CLIENT
         is_write = type(event) is EtcdApplied and not event.quiet
-        if (is_answer or is_write) and self._caption is not None and event.time_ns >= self._check_ns:
+        if (is_answer or is_write) and self.caption is not None and event.time_ns >= self._check_ns:
             self.run.kernel.stop()
 
     def _is_over(self, wait: Wait) -> bool:
@@ -356,7 +357,7 @@ class ScenePlayer:
         return SceneRecord(
             scene=self.scene.id, title=words(self.scene.title), state=self.state, steps=steps,
             step=steps if self.state == "done" else max(self._captions - 1, 0),
-            say=words(self._caption.text) if self._caption is not None else None, show=self._focus, reason=self._reason,
+            say=words(self.caption.text) if self.caption is not None else None, show=self._focus, reason=self._reason,
             presented=self._presented, waits=self._waits_for_presenter,
             interrupted=self._interruption is not None,
         )

@@ -20,7 +20,7 @@ from orrery.host.private_files import replace_file
 from orrery.in_browser.settings import lesson_json
 from orrery.lessons.library import FILES
 from orrery.lessons.reading import READ_SUFFIX, load
-from orrery.run.release import STAMP, release
+from orrery.run.release import STAMP, recording_release, release
 from orrery.site.parts import Say, SiteParts, node
 
 HOME = Path(orrery.__file__).parent
@@ -124,7 +124,7 @@ def _libraries(parts: SiteParts) -> Iterator[tuple[str, bytes]]:
 def _own() -> Iterator[tuple[str, bytes]]:
     left_out = tuple(f"orrery/{folder}/" for folder in (*ONLY_ON_A_MACHINE, "in_browser/replacements"))
     yield from ((name, data) for name, data in _files_in(HOME, HOME.parent) if not name.startswith(left_out))
-    yield f"orrery/{STAMP}", release().encode()
+    yield f"orrery/{STAMP}", f"{release()} {recording_release()}".encode()
     for path in sorted(FILES.rglob("*.yaml")):
         yield path.relative_to(HOME.parent).with_suffix(READ_SUFFIX).as_posix(), lesson_json(load(path).lesson).encode()
     replacements = HOME / "in_browser" / "replacements"

@@ -2,7 +2,6 @@
 `locks/`, and use the registries that they are configured for."""
 
 import hashlib
-import os
 import shutil
 import subprocess
 import sys
@@ -11,6 +10,8 @@ from collections.abc import Callable, Sequence
 from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple
+
+from orrery.classroom.section_cache import cache_folder
 
 LOCKS = Path(__file__).parent / "locks"
 # as the Pyodide in the lock file wants them
@@ -70,7 +71,7 @@ def node(*arguments: str | Path, failure: str, given: str = "") -> str:
 
 def _cache() -> Path:
     locked = hashlib.sha256(b"".join(path.read_bytes() for path in sorted(LOCKS.iterdir()))).hexdigest()[:12]
-    return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "orrery" / f"site-{locked}"
+    return cache_folder() / f"site-{locked}"
 
 
 def _download(folder: Path) -> None:

@@ -12,23 +12,24 @@ from starlette.exceptions import HTTPException
 from orrery import __version__
 from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.conductor import Conductor
-from orrery.classroom.shelf import Shelf
+from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.library import LessonLibrary
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.exam_desk import ExamDesk
 from orrery.classroom.students.seats import alias_of
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
-from orrery.web import browsers, class_list, exercises, lessons
+from orrery.web import browsers, class_list, exercises, prepared
+from orrery.web import lessons as lesson_routes
+from orrery.web.access import routes as access_routes
 from orrery.web.access.guard import Guard
 from orrery.web.access.hosts import HostNames, host_in
 from orrery.web.access.people import People, Person
 from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import BehindProxy, is_https, proxy_of
-from orrery.web.access.routes import router as access_router
 from orrery.web.access.voters import Voters
-from orrery.web.api import router
+from orrery.web.api import branches, forwarding, general, prometheus, recording, rehearsals, runs, scenes, schema
 from orrery.web.api.forwarding import ask_run, branch_of
 from orrery.web.errors import add_error_answers
 from orrery.web.terminals import REFUSED, Terminals, close_reason
@@ -46,7 +47,7 @@ WORKER_POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'"
 
 def create_api(
     manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
-    conductor: Conductor | None = None, desk: ExerciseDesk | None = None, in_browsers: BrowserAttempts | None = None,
+    lessons: LessonService | None = None, desk: ExerciseDesk | None = None, in_browsers: BrowserAttempts | None = None,
     first: APIRouter | None = None,
 ) -> FastAPI:
     """`kubeconfig` gets the name by which the client has reached this server, and a branch. `first`: further routes."""
@@ -64,9 +65,9 @@ def create_api(
 
     guard = app.state.guard = Guard(hosts, people, owner_of)
     guard.waits_for_vote, guard.privacy = manager.waits_for_vote, privacy
-    conductor = conductor or Conductor(manager, Shelf(), ClassroomFile(None), has_class=people.is_class)
-    desk = desk or ExerciseDesk(manager, conductor)
-    voters = app.state.voters = Voters(conductor.file.state, people)
+    lessons = lessons or LessonService(manager, LessonLibrary(), ClassroomFile(None), has_class=people.is_class)
+    desk = desk or ExerciseDesk(manager, lessons)
+    voters = app.state.voters = Voters(lessons.file.state, people)
     terminals = Terminals(manager, guard.check_branch)
 
     @app.middleware("http")
@@ -103,12 +104,17 @@ def create_api(
     _add_sockets(app, guard, viewers, terminals)
     if first is not None:
         app.include_router(first)
-    app.include_router(access_router(manager, guard, viewers))
-    app.include_router(lessons.router(conductor, viewers, voters))
-    app.include_router(class_list.router(conductor, desk, ExamDesk(manager, desk), people))
-    app.include_router(exercises.router(manager, desk, people))
-    app.include_router(browsers.router(manager, in_browsers or BrowserAttempts(manager, desk), people))
-    app.include_router(router(manager, conductor.shelf))
+    api = APIRouter(prefix="/api")
+    access_routes.add(api, manager, guard, viewers, lessons)
+    lesson_routes.add(api, manager, lessons, viewers, voters)
+    class_list.add(api, lessons, desk, ExamDesk(manager, desk), people)
+    exercises.add(api, manager, desk, people)
+    browsers.add(api, manager, in_browsers or BrowserAttempts(manager, desk), people, lessons)
+    for of_lessons in (branches, prepared, rehearsals):
+        of_lessons.add(api, manager, lessons)
+    for of_runs in (general, prometheus, recording, runs, scenes, schema, forwarding):  # the last takes what is left
+        of_runs.add(api, manager)
+    app.include_router(api)
     add_error_answers(app)
     if hosts.public_url is not None:
         app.add_middleware(BehindProxy, url=hosts.public_url)

@@ -7,6 +7,7 @@ from fastapi import APIRouter, Request
 
 from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.kept import AttemptKey
 from orrery.host.refusals import Refusal
@@ -24,13 +25,12 @@ from orrery.run.documents import InputDocument, to_text
 from orrery.web.access.branch_limits import owner_for
 from orrery.web.access.people import People, person_of
 from orrery.web.api.forwarding import branch_of
+from orrery.web.prepared import run_at
 
 MOST_INPUTS = 20_000  # of a run that a browser repeats
 
 
-def router(manager: RunManager, attempts: BrowserAttempts, people: People) -> APIRouter:
-    api = APIRouter(prefix="/api")
-
+def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: People, lessons: LessonService) -> None:
     def student_of(request: Request) -> str:
         if not attempts.are_allowed:  # a task has the hints, and a report changes the roster
             raise Refusal(422, localized(
@@ -61,18 +61,19 @@ def router(manager: RunManager, attempts: BrowserAttempts, people: People) -> AP
     async def own_branch(asked: JoinRequest, request: Request, branch: str = "", fork: bool = False) -> BrowserBranch:
         """`fork`: the name is only that of the branch."""
         student_of(request)
-        here = branch_of(manager, branch)
-        t_ns = here.now_ns if asked.t_ns is None else asked.t_ns
-        here.check_reached(t_ns)
-        text = await asyncio.to_thread(_run_until, here, t_ns, asked.name)
+        if asked.prepared is not None:
+            text = to_text(await run_at(lessons, request, asked.prepared, asked.t_ns, asked.name))
+        else:
+            here = branch_of(manager, branch)
+            t_ns = here.now_ns if asked.t_ns is None else asked.t_ns
+            here.check_reached(t_ns)
+            text = await asyncio.to_thread(_run_until, here, t_ns, asked.name)
         people.join(person_of(request), "" if fork else asked.name)
         return BrowserBranch(text=text)
 
     @api.post("/roster/show")
     async def show(asked: ShowStudentRequest) -> ExerciseReply:
         return ExerciseReply(branch=(await attempts.show(asked.exercise, asked.student)).id)
-
-    return api
 
 
 def _run_until(branch: Branch, t_ns: int, name: str) -> str:

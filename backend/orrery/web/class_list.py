@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from orrery.classroom.conductor import Conductor
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.class_list import read_class_list
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.exam_desk import ExamDesk
@@ -18,17 +18,17 @@ from orrery.records.texts import words
 from orrery.web.access.people import People
 
 
-def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: People) -> APIRouter:
+def add(api: APIRouter, lessons: LessonService, desk: ExerciseDesk, exams: ExamDesk, people: People) -> None:
     async def check_class() -> None:
         if not people.is_class:
             raise Refusal(404, NO_CLASS)
 
-    api = APIRouter(prefix="/api/class", dependencies=[Depends(check_class)])
+    in_a_class = [Depends(check_class)]
 
-    @api.get("")
+    @api.get("/class", dependencies=in_a_class)
     async def view() -> ClassView:
         catalogue, entered = await desk.catalogue(), people.with_device()
-        problem = people.problem or conductor.file.problem or desk.clocks.problem
+        problem = people.problem or lessons.file.problem or desk.clocks.problem
         return ClassView(
             students=tuple(
                 ListedStudentView(student_id=one.student_id, name=one.name, code=one.code, has_entered=one in entered)
@@ -42,31 +42,31 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
             )) if problem else None,
         )
 
-    @api.post("/list")
+    @api.post("/class/list", dependencies=in_a_class)
     async def load(request: Request) -> ClassView:
         people.set_list(await asyncio.to_thread(read_class_list, await request.body()))
         return await view()
 
-    @api.post("/list/remove")
+    @api.post("/class/list/remove", dependencies=in_a_class)
     async def remove() -> ClassView:
         people.set_list(())
         return await view()
 
-    @api.post("/code")
+    @api.post("/class/code", dependencies=in_a_class)
     async def new_code(asked: NewCodeRequest) -> ClassView:
         people.replace_code(asked.student_id)
         return await view()
 
-    @api.get("/codes.csv")
+    @api.get("/class/codes.csv", dependencies=in_a_class)
     async def codes() -> Response:
         rows = [("id", "name", "code"), *((each.student_id, each.name, each.code) for each in people.listed.values())]
         return _download("codes.csv", rows)
 
-    @api.get("/points.csv")
+    @api.get("/class/points.csv", dependencies=in_a_class)
     async def points() -> Response:
         return _download("points.csv", _point_rows(await view()))
 
-    @api.post("/exam")
+    @api.post("/class/exam", dependencies=in_a_class)
     async def open_exam(asked: OpenExamRequest) -> ClassView:
         catalogue = await desk.catalogue()
         catalogue.exam(asked.exam)
@@ -75,13 +75,11 @@ def router(conductor: Conductor, desk: ExerciseDesk, exams: ExamDesk, people: Pe
                 "this exam is kept only for its results: to hold it again, open its file",
                 "결과를 보기 위해 남겨 둔 시험입니다. 다시 치르려면 그 시험 파일을 여세요.",
             ))
-        conductor.file.state.set_open(asked.exam, asked.is_open)
+        lessons.file.state.set_open(asked.exam, asked.is_open)
         if not asked.is_open:
             await exams.close(asked.exam, people.students())
-        await conductor.file.save()
+        await lessons.file.save()
         return await view()
-
-    return api
 
 
 def _point_rows(shown: ClassView) -> Iterator[tuple[str | int, ...]]:

@@ -27,8 +27,8 @@ from orrery.web.api.forwarding import branch_of
 from orrery.web.reading import read_in_thread
 
 
-def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter:
-    api, exams = APIRouter(prefix="/api"), ExamDesk(manager, desk)
+def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People) -> None:
+    exams = ExamDesk(manager, desk)
 
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
@@ -109,5 +109,3 @@ def router(manager: RunManager, desk: ExerciseDesk, people: People) -> APIRouter
     @api.get("/roster")
     async def roster() -> Roster:
         return roster_of(desk, await desk.catalogue(), people.students())
-
-    return api

@@ -18,8 +18,8 @@ from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import MAX_BYTES, RunStore
 from orrery.classroom.class_folder import ClassFolder
-from orrery.classroom.conductor import Conductor
-from orrery.classroom.shelf import Shelf
+from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.library import LessonLibrary
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.classroom.students.seats import student_in
@@ -115,11 +115,11 @@ async def serve(
     )
     people = People(is_class=options.is_class, on_secret=on_secret, file=folder.people)
     classroom = ClassroomFile(folder.lessons)
-    conductor = Conductor(manager, Shelf(options.lessons), classroom, has_class=options.is_class)
-    desk = ExerciseDesk(manager, conductor, in_browsers=options.worker is not None)
+    lessons = LessonService(manager, LessonLibrary(options.lessons), classroom, has_class=options.is_class)
+    desk = ExerciseDesk(manager, lessons, in_browsers=options.worker is not None)
     in_browsers = BrowserAttempts(manager, desk)
     app = create_api(
-        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, conductor=conductor, desk=desk,
+        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, lessons=lessons, desk=desk,
         in_browsers=in_browsers,
     )
     add_page(app, options.worker)
@@ -133,7 +133,7 @@ async def serve(
     etcd = EtcdServers(lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say)
 
     def end() -> None:
-        conductor.stop()
+        lessons.stop()
         gateway.close()
         for server in servers:
             server.should_exit = True
@@ -149,10 +149,10 @@ async def serve(
     await manager.start(new=options.new)
     if manager.is_continued:
         say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
-    conductor.resume(new=options.new)
+    lessons.resume(new=options.new)
     desk.load()
     people.forget_students(lambda student: bool(desk.attempts.of(student) or desk.clocks.sittings(student)))
-    unsaved = UnsavedChanges(manager, people, conductor, desk)
+    unsaved = UnsavedChanges(manager, people, lessons, desk)
     await etcd.update()
     works = (etcd.run(), desk.run(), AttemptSettler(manager, desk).run(), in_browsers.run(), unsaved.run())
     beside = [asyncio.ensure_future(work) for work in works]

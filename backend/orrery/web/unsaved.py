@@ -4,7 +4,7 @@ import asyncio
 from typing import NamedTuple
 
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.conductor import Conductor
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.desk import ExerciseDesk
 from orrery.web.access.people import People
 
@@ -14,7 +14,7 @@ AGAIN_S = 1.0
 class UnsavedChanges(NamedTuple):
     manager: RunManager
     people: People
-    conductor: Conductor
+    lessons: LessonService
     desk: ExerciseDesk
 
     async def run(self) -> None:
@@ -29,5 +29,5 @@ class UnsavedChanges(NamedTuple):
         for attempt in self.desk.attempts:
             attempt.save_again()
         await self.desk.clocks.save_again()
-        if self.conductor.file.problem:
-            await self.conductor.save()
+        if self.lessons.file.problem:
+            await self.lessons.save()

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 2d2a06258863e53d63c5a86c39be141499a7a516d9953e94136b3ce94dbf5c1f
+// schema sha256 f55a0f3ff69201db49cd4e937e5e4e2c686e2219201ef5817d69ce7d896e15db
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2429,6 +2429,15 @@ export interface PlaybackSegment {
   wall_ms: number;
 }
 /**
+ * POST /api/lesson/boot: a section that shows a cluster's file beside what it creates.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "BootRequest".
+ */
+export interface BootRequest {
+  text: string;
+}
+/**
  * For a page that is away: the branches that are everybody's or its person's, whenever they have changed.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2657,6 +2666,28 @@ export interface ControlRequest {
   step?: ("event" | "message" | "milestone") | null;
 }
 /**
+ * POST /api/lesson/copy: a paused branch at the end of a prepared step, or at `t_ns` within it. Each `holder` has
+ * one; without `at` it is closed.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "CopyRequest".
+ */
+export interface CopyRequest {
+  at: StepAddress | null;
+  holder: string;
+  t_ns?: number | null;
+}
+/**
+ * `key`: of its section.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StepAddress".
+ */
+export interface StepAddress {
+  key: string;
+  step: number;
+}
+/**
  * What a scheduling cycle decided about a Pod, and why.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2699,6 +2730,36 @@ export interface DeleteRequest {
   name: string;
   namespace?: string;
   resource: string;
+}
+/**
+ * `answers`: [path, status, body]. `missing`: how many more were left out. `share`: of the work, from 0 to 1.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DetailsReply".
+ */
+export interface DetailsReply {
+  answers: unknown[][];
+  is_over: boolean;
+  kind: "stories" | "flows" | "objects" | "lists" | "pictures" | "messages" | "events" | "heartbeats";
+  missing: number;
+  share: number;
+}
+/**
+ * POST /api/details: the next answers that the page may need about the recording between two instants, the most
+ * important first. `full`: the kinds for which the page has no more room.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DetailsRequest".
+ */
+export interface DetailsRequest {
+  action: "begin" | "continue" | "cancel";
+  from_ns: number;
+  /**
+   * @maxItems 20
+   */
+  full: ("stories" | "flows" | "objects" | "lists" | "pictures" | "messages" | "events" | "heartbeats")[];
+  holder: string;
+  to_ns: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3103,6 +3164,14 @@ export interface FaultRequest {
   [k: string]: unknown;
 }
 /**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "FigureVersion".
+ */
+export interface FigureVersion {
+  at_ms: number;
+  figure: Figure;
+}
+/**
  * GET /api/flow/<flow>: the messages and decisions of a flow in order, without heartbeats.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3120,6 +3189,7 @@ export interface FlowReply {
  */
 export interface ForkRequest {
   name?: string;
+  prepared?: StepAddress | null;
   t_ns: number;
 }
 /**
@@ -3187,6 +3257,7 @@ export interface HelpRequest {
  */
 export interface JoinRequest {
   name: string;
+  prepared?: StepAddress | null;
   t_ns?: number | null;
 }
 /**
@@ -3260,6 +3331,7 @@ export interface LessonView {
   id: string;
   parts: PartView[];
   questions: number;
+  scene: string;
   steps: number;
   text: Words;
   title: Words;
@@ -3297,7 +3369,8 @@ export interface LessonRequest {
     | "branch"
     | "try"
     | "look"
-    | "guess";
+    | "guess"
+    | "seek";
   alone?: boolean;
   column?: number;
   /**
@@ -3305,8 +3378,11 @@ export interface LessonRequest {
    */
   hands?: number[];
   id?: string;
+  ms?: number | null;
   number?: number;
+  plays?: boolean;
   step?: number;
+  t_ns?: number | null;
   text?: string;
 }
 /**
@@ -3316,6 +3392,7 @@ export interface LessonRequest {
  * via the `definition` "LessonScript".
  */
 export interface LessonScript {
+  detours: DetourView[][];
   lesson: LessonView;
   sections: ScriptSection[];
   steps: ScriptStep[];
@@ -3329,6 +3406,7 @@ export interface LessonScript {
 export interface ScriptSection {
   captions: number;
   first: number;
+  key: string;
   places: string[];
   title: Words;
 }
@@ -3412,6 +3490,7 @@ export interface PlayingLesson {
   caption: Words;
   desk: PresenterDesk | null;
   exercise: string;
+  is_live: boolean;
   is_over: boolean;
   is_preparing: boolean;
   lesson: LessonView;
@@ -3419,6 +3498,7 @@ export interface PlayingLesson {
   problem: Words | null;
   question: QuestionView | null;
   result: boolean | null;
+  shown: ShownStep;
   step: number;
   table: TableView | null;
   waits: boolean;
@@ -3436,6 +3516,20 @@ export interface PresenterDesk {
   pages: number;
   split: number[][];
   used_s: number | null;
+}
+/**
+ * The prepared step that pages play, and from where.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ShownStep".
+ */
+export interface ShownStep {
+  ahead: StepAddress[];
+  from_ms: number | null;
+  key: string;
+  move: number;
+  plays: boolean;
+  step: number;
 }
 /**
  * GET /api/logs: one page, oldest first.
@@ -3724,41 +3818,44 @@ export interface PodCreation {
   steps: LectureStep[];
 }
 /**
- * What the presenter looks at. POST /api/access/view sends it, and all pages get it over the websocket.
+ * How many sections of a lesson are prepared.
  *
  * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "PresenterView".
+ * via the `definition` "Preparation".
  */
-export interface PresenterView {
-  branch: string;
-  route: string;
-  t_ns: number | null;
-  type: "presenter";
+export interface Preparation {
+  all: number;
+  done: number;
 }
 /**
- * POST /api/record: what was done in a run, as the text of a lesson.
+ * POST /api/lesson/prepare: prepares a lesson in the background, beginning with a section of its script.
  *
  * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordRequest".
+ * via the `definition` "PrepareRequest".
  */
-export interface RecordRequest {
+export interface PrepareRequest {
+  id: string;
+  section?: number;
+}
+/**
+ * GET /api/prepared/KEY/STEP, as gzip: one caption of a section. Its batches continue those of the step before.
+ * GET /api/prepared/KEY/STEP-details has what the page may ask about it, as a list of [path, status, answer].
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PreparedStep".
+ */
+export interface PreparedStep {
+  batches: Batch[];
+  duration_ms: number;
+  figures: FigureVersion[];
   from_ns: number;
-  /**
-   * @minItems 1
-   * @maxItems 100
-   */
-  steps: RecordedStep[];
-  title: string;
-}
-/**
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "RecordedStep".
- */
-export interface RecordedStep {
-  say: string;
-  subject: string;
-  t_ns: number;
-  view: string;
+  results: {
+    [k: string]: boolean[];
+  };
+  say: Words;
+  show: SceneFocus;
+  snapshot: RecordSnapshot | null;
+  to_ns: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3825,6 +3922,44 @@ export interface RunInfo {
   process: number;
   seed: number;
   version: string;
+}
+/**
+ * What the presenter looks at. POST /api/access/view sends it, and all pages get it over the websocket.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PresenterView".
+ */
+export interface PresenterView {
+  branch: string;
+  route: string;
+  step: string;
+  t_ns: number | null;
+  type: "presenter";
+}
+/**
+ * POST /api/record: what was done in a run, as the text of a lesson.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RecordRequest".
+ */
+export interface RecordRequest {
+  from_ns: number;
+  /**
+   * @minItems 1
+   * @maxItems 100
+   */
+  steps: RecordedStep[];
+  title: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RecordedStep".
+ */
+export interface RecordedStep {
+  say: string;
+  subject: string;
+  t_ns: number;
+  view: string;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema

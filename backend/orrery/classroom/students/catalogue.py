@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from orrery.classroom.conductor import Conductor
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.exam_files import ExamFiles
 from orrery.exercises.attempt import AIDS
 from orrery.exercises.library import built_in_exercises
@@ -56,17 +56,17 @@ def exercises_of(exam: Lesson) -> dict[str, Exercise]:
     }
 
 
-def catalogue_of(conductor: Conductor, begun: ExamFiles) -> ExerciseCatalogue:
+def catalogue_of(lessons: LessonService, begun: ExamFiles) -> ExerciseCatalogue:
     """Of several with one id, that of the lesson being taught counts, then that of the lesson opened last. The first
     call reads files."""
-    teaching, found = conductor.teaching, dict[str, Exercise]()
-    lessons = [*([teaching.lesson] if teaching is not None else ()), *conductor.shelf.own().values()]
-    own = (each for lesson in lessons if not lesson.exam for each in lesson.exercises.values())
+    teaching, found = lessons.teaching, dict[str, Exercise]()
+    with_exercises = [*([teaching.lesson] if teaching is not None else ()), *lessons.library.own().values()]
+    own = (each for lesson in with_exercises if not lesson.exam for each in lesson.exercises.values())
     for exercise in (*own, *built_in_exercises()):
         found.setdefault(exercise.id, exercise)
-    given = begun.as_begun(conductor.shelf.own_exams())
+    given = begun.as_begun(lessons.library.own_exams())
     earlier = {name: exam for name, exam in begun.kept.items() if name not in given}
     return ExerciseCatalogue(
-        found, given | built_in_exams() | earlier, frozenset(given | earlier), conductor.file.state.open_exams,
+        found, given | built_in_exams() | earlier, frozenset(given | earlier), lessons.file.state.open_exams,
         frozenset(earlier),
     )

@@ -11,7 +11,7 @@ from typing import Any
 from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
-from orrery.classroom.conductor import PREPARED_AHEAD, Conductor
+from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.classroom.students.exam_files import ExamFiles
 from orrery.classroom.students.exams import ExamClocks
@@ -34,6 +34,7 @@ TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
 RESUME_S = 900.0  # for one hand-in of a member of a class
 NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
+SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
 IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",
     "이 실습은 브라우저에서 실행 중입니다. 페이지에서 '서버로 옮기기'를 누르세요.",
@@ -44,10 +45,10 @@ class ExerciseDesk:
     """`check_place` raises an error if a student cannot have another branch now. `in_browsers`: most attempts run
     elsewhere. `has_settler`: stopped attempts are run on here; in a browser that would block the page."""
 
-    def __init__(self, manager: RunManager, conductor: Conductor, *, in_browsers: bool = False) -> None:
+    def __init__(self, manager: RunManager, lessons: LessonService, *, in_browsers: bool = False) -> None:
         self.in_browsers, self.has_settler = in_browsers, False
-        self._expected = VARIANTS if conductor.has_class and not in_browsers else 1
-        self._manager, self._conductor = manager, conductor
+        self._expected = VARIANTS if lessons.has_class and not in_browsers else 1
+        self._manager, self._lessons = manager, lessons
         self.attempts = KeptAttempts(manager.store)
         self.seats = Seats(manager, self.attempts)
         self.prepared = PreparedClusters(manager)
@@ -70,7 +71,7 @@ class ExerciseDesk:
         begun = {exam: set[str]() for exam in sorted(self.clocks.begun() - set(exam_names()))}
         for key in (each.key for each in self.attempts if each.key.exam in begun):
             begun[key.exam].add(key.exercise)
-        self.exam_files.load(begun, self._conductor.shelf.own_exams())
+        self.exam_files.load(begun, self._lessons.library.own_exams())
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
@@ -91,9 +92,9 @@ class ExerciseDesk:
     async def catalogue(self) -> ExerciseCatalogue:
         async with self._reading:
             if not self._has_read:
-                await asyncio.to_thread(catalogue_of, self._conductor, self.exam_files)
+                await asyncio.to_thread(catalogue_of, self._lessons, self.exam_files)
                 self._has_read = True
-        return catalogue_of(self._conductor, self.exam_files)
+        return catalogue_of(self._lessons, self.exam_files)
 
     # -- attempts
 
@@ -369,7 +370,7 @@ class ExerciseDesk:
         attempt.note(attempt.progress)
         branch, before = self.seats.branch_of(attempt), self.seats.branch_of(earlier)
         had_clients = before is not None and self._manager.has_clients(before)
-        if branch is not None and branch.state == "ready" and (had_clients or not self._conductor.has_class):
+        if branch is not None and branch.state == "ready" and (had_clients or not self._lessons.has_class):
             self._manager.attach(branch.id)
         self._manager.announce()
 
@@ -408,8 +409,8 @@ class ExerciseDesk:
         return sitting.end_s if sitting is not None else time.time()
 
     def _next_of_lesson(self) -> Exercise | None:
-        teaching = self._conductor.teaching
-        ahead = teaching.outline.sections[teaching.caption.section :][: 1 + PREPARED_AHEAD] if teaching else ()
+        teaching = self._lessons.teaching
+        ahead = teaching.outline.sections[teaching.caption.section :][:SECTIONS_AHEAD] if teaching else ()
         return next(filter(None, (section.steps[0].step.exercise for section in ahead)), None)
 
 

@@ -2,12 +2,11 @@
 
 hosts         the names and addresses of this server, and the check of Host headers
 public_url    its address behind a proxy, and the path below which the page is there
-table         who may do what: every route, websocket and gateway
 people        the people who use the server, their roles and limits; the class list and its codes
 people_file   keeps them on the disk
 voters        whose vote a request is
 branch_limits how many branches a person may have
-guard         checks each request with hosts, table and people
+guard         checks each request with hosts, people and the table in `orrery.web.routes`
 log           who did what
 routes        what the page asks about people: roles, a branch of one's own, the presenter's view, the QR code
 

@@ -1,5 +1,5 @@
 """Checks each request before it is answered: the Host header, the page that it comes from, its size, how many requests
-the person sends, and whether they may do this (`table`).
+the person sends, and whether they may do this (`orrery.web.routes`).
 """
 
 import re
@@ -17,16 +17,10 @@ from orrery.web.access.log import is_logged, note, outline_of_body
 from orrery.web.access.people import MAX_SOCKETS, ClassRole, People, Person
 from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import is_https, proxy_of, public_url_of
-from orrery.web.access.table import Need, need_of
 from orrery.web.api.forwarding import response_of
+from orrery.web.routes import Need, route_of
 
 SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
-MAX_BODY = 1 << 20
-LARGER_BODIES = {
-    "/api/open": 32 << 20, "/api/exercises/resume": 32 << 20, "/api/explain": 8 << 20, "/api/lessons": 4 << 20,
-    "/api/browser/report": 2 << 20,
-}  # these contain files
-NOT_LOGGED = ("/api/lesson/vote", "/api/browser/report")  # votes are anonymous, and reports come all the time
 COOKIE = "orrery-person"
 COOKIE_S = 30 * 24 * 3600
 
@@ -57,7 +51,7 @@ class Guard:
     async def serve(self, request: Request, answer: Callable[[Request], Awaitable[Response]]) -> Response:
         """Answers a request, or refuses it, and logs what it does."""
         sent = ""
-        is_noted = request.method not in SAFE_METHODS and request.url.path not in NOT_LOGGED
+        is_noted = request.method not in SAFE_METHODS and route_of(request.method, request.url.path).is_logged
         try:
             await self.check(request)
             if is_logged() and is_noted:
@@ -86,12 +80,13 @@ class Guard:
             )
         if self.people.is_class:
             branch = request.query_params.get("branch", "")
-            need = need_of(request.method, request.url.path)
+            route = route_of(request.method, request.url.path)
+            need = route.need
             if request.url.path == "/api/branch":
                 branch, need = await _named_branch(request, need)
             self._check_role(person, need, branch)
             if request.url.path != "/":  # that route redirects to the main branch instead
-                self.privacy.check(person, branch, request.url.path)
+                self.privacy.check(person, branch, route)
             is_of_student = need in (Need.ACT, Need.MAKE_BRANCH) and person.role is not ClassRole.PRESENTER
             if is_of_student and self.waits_for_vote(branch):
                 raise Refusal(403, PAUSED_FOR_VOTE, "role")
@@ -102,7 +97,7 @@ class Guard:
         _check_origin(socket)
         person = self.person(socket)
         if self.people.is_class:
-            need = need_of("WEBSOCKET", socket.url.path)
+            need = route_of("WEBSOCKET", socket.url.path).need
             self._check_role(person, need, socket.query_params.get("branch", ""))
         if self._tells_apart and person.sockets >= MAX_SOCKETS:
             raise Refusal(
@@ -220,7 +215,7 @@ def _check_origin(connection: HTTPConnection, *, needs_cookies: bool = False) ->
 def _check_size(request: Request) -> None:
     if not request.headers.get("content-length", "").isdecimal():
         raise Refusal(411, "the request does not say how long it is", "Content-Length")
-    most = LARGER_BODIES.get(request.url.path, MAX_BODY)
+    most = route_of(request.method, request.url.path).most_bytes
     if int(request.headers["content-length"]) > most:
         raise Refusal(
             413,

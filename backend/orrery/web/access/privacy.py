@@ -6,8 +6,7 @@ from orrery.branches.branch import Branch
 from orrery.host.refusals import Refusal
 from orrery.kernel import localized
 from orrery.web.access.people import ClassRole, Person
-
-WHOLE_RUN = ("/api/run", "/api/run/file")  # they have the problem's actions and all hints
+from orrery.web.routes import Route
 
 
 class Privacy:
@@ -21,12 +20,12 @@ class Privacy:
         branch = self._private(person, branch_id)
         return branch is not None and branch.owner != person.id and branch_id != self.presented
 
-    def check(self, person: Person, branch_id: str, path: str) -> None:
+    def check(self, person: Person, branch_id: str, route: Route) -> None:
         """Raises Refusal."""
         branch = self._private(person, branch_id)
         if branch is None:
             return
-        if path in WHOLE_RUN:
+        if route.has_whole_run:
             raise Refusal(403, localized(
                 "in a class, an exercise cannot be shared as a run: use 'Hand in' to save your work",
                 "수업에서는 실습을 실행 파일로 공유할 수 없습니다. 작업을 저장하려면 '제출'을 누르세요.",

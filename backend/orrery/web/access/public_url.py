@@ -12,7 +12,7 @@ from starlette.requests import HTTPConnection
 from starlette.responses import RedirectResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from orrery.web.access.table import ROUTES
+from orrery.web.routes import ROUTES
 
 DEFAULT_PORTS = {"http": 80, "https": 443}
 EXAMPLE = "https://class.example.org/orrery/"

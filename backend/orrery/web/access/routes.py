@@ -5,6 +5,7 @@ import io
 from fastapi import APIRouter, Request, Response
 
 from orrery.branches.run_manager import RunManager
+from orrery.classroom.lesson_service import LessonService
 from orrery.host.refusals import NO_CLASS, Refusal
 from orrery.kernel import localized
 from orrery.records.access import AccessView, CodeRequest, JoinRequest, PresenterView, SecretRequest
@@ -16,19 +17,18 @@ from orrery.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses
 from orrery.web.access.log import note
 from orrery.web.access.people import Person, person_of
 from orrery.web.api.forwarding import branch_of
+from orrery.web.prepared import run_at
 from orrery.web.viewers import Viewers
 
 
-def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
-    """The routes below /api/access."""
-    api = APIRouter(prefix="/api/access")
+def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers, lessons: LessonService) -> None:
     people = guard.people
 
-    @api.get("")
+    @api.get("/access")
     async def access(request: Request) -> AccessView:
         return view(request, person_of(request))
 
-    @api.get("/code.svg")
+    @api.get("/access/code.svg")
     async def code(request: Request) -> Response:
         """The address for viewers as a QR code."""
         address = address_for_others(request)
@@ -36,7 +36,7 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
             raise Refusal(404, localized("other machines cannot connect", "다른 기기에서 접속할 수 없습니다."))
         return Response(qr_code(address), media_type="image/svg+xml; charset=utf-8")
 
-    @api.post("/presenter")
+    @api.post("/access/presenter")
     async def present(asked: SecretRequest, request: Request, response: Response) -> AccessView:
         """Makes the person who knows the secret the presenter."""
         person = person_of(request)
@@ -55,7 +55,7 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
         give_token(request, response, token)
         return view(request, people.find(token, person.address))
 
-    @api.post("/code")
+    @api.post("/access/code")
     async def sign_in(asked: CodeRequest, request: Request, response: Response) -> AccessView:
         """Makes this device that of a student of the class list."""
         token = people.sign_in(token_of(request), asked.code, address_of(request))
@@ -67,7 +67,7 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
         give_token(request, response, token)
         return view(request, people.find(token, ""))
 
-    @api.post("/leave")
+    @api.post("/access/leave")
     async def leave(request: Request, response: Response) -> AccessView:
         """Gives up the role: the cookie is not valid any more, and the person's branches are closed, unless
         they have another device. A student's attempts and exams stay."""
@@ -79,17 +79,21 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
         response.headers["clear-site-data"] = '"cache"'  # what only the role could see
         return view(request, people.find(token, ""))
 
-    @api.post("/branch")
+    @api.post("/access/branch")
     async def join(asked: JoinRequest, request: Request, branch: str = "") -> BranchView:
         """Makes a branch of one's own. A viewer becomes a participant."""
         person = person_of(request)
+        run = asked.prepared and await run_at(lessons, request, asked.prepared, asked.t_ns, asked.name)
         check_branch_limit(manager, person)
-        here = branch_of(manager, branch)
-        made = manager.fork(here.id, here.now_ns if asked.t_ns is None else asked.t_ns, asked.name)
+        if run:
+            made = manager.open(run)
+        else:
+            here = branch_of(manager, branch)
+            made = manager.fork(here.id, here.now_ns if asked.t_ns is None else asked.t_ns, asked.name)
         people.join(person, asked.name)
         return await hand_over(manager, made, person)
 
-    @api.post("/view")
+    @api.post("/access/view")
     async def show(asked: PresenterView) -> None:
         """The presenter looks at something else."""
         if not people.is_class:
@@ -114,8 +118,6 @@ def router(manager: RunManager, guard: Guard, viewers: Viewers) -> APIRouter:
             name = next(iter(names), "")
         port = request.url.port
         return f"{request.url.scheme}://{guard.hosts.for_clients(name)}{f':{port}' if port else ''}" if name else ""
-
-    return api
 
 
 def qr_code(text: str) -> bytes:

@@ -11,23 +11,20 @@ from orrery.records.actions import ApplyRequest
 from orrery.records.objects import TryRequest
 from orrery.web.access.people import person_of
 from orrery.web.reading import as_json
+from orrery.web.routes import Scope, route_of
 
 WITH_OBJECTS: dict[str, type[ApplyRequest] | type[TryRequest]] = {
     "apply": ApplyRequest,
     "try": TryRequest,
 }  # their texts are read here, so that a long one does not delay the run
 
-WITHOUT_EFFECT = (
-    "control", "try", "scene/next", "scene/hurry", "scene/stop", "scene/rehearse", "record", "answers",
-)  # on the cluster
-
 
 def add(api: APIRouter, manager: RunManager) -> None:
     @api.api_route("/{path:path}", methods=["GET", "POST"], include_in_schema=False)
     async def forward(path: str, request: Request) -> Response:
         branch = branch_of(manager, request.query_params.get("branch", ""))
-        if request.method == "POST" and path not in WITHOUT_EFFECT:
-            branch.is_used = True
+        if request.method == "POST" and route_of("POST", f"/api/{path}").scope is Scope.CHANGE:
+            branch.use()
         body = await request.body()
         if path in WITH_OBJECTS:
             body = await as_json(body, WITH_OBJECTS[path])

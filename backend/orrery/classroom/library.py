@@ -6,11 +6,14 @@ from collections.abc import Sequence
 from orrery.kernel import localized
 from orrery.lessons.format import Lesson
 from orrery.lessons.library import BUILT_IN, built_in, exam_names
+from orrery.lessons.outline import SCENE_PREFIX, scene_lesson
 
 MOST_OPENED = 20  # the oldest one makes room
 
 
-class Shelf:
+class LessonLibrary:
+    """The lessons of a server, by their ids."""
+
     def __init__(self, given: Sequence[Lesson] = ()) -> None:
         self._given = {_id_of(lesson): lesson for lesson in given}
         self._opened: dict[str, Lesson] = {}
@@ -28,8 +31,10 @@ class Shelf:
         return {name: lesson for name, lesson in self.own().items() if lesson.exam}
 
     def find(self, lesson_id: str) -> Lesson:
-        """Raises ValueError."""
-        found = self.all().get(lesson_id)
+        """Also a scene as a lesson, by its id after SCENE_PREFIX. Raises ValueError."""
+        if lesson_id.startswith(SCENE_PREFIX):
+            return scene_lesson(lesson_id.removeprefix(SCENE_PREFIX))
+        found = built_in(lesson_id).lesson if lesson_id in BUILT_IN else self.all().get(lesson_id)
         if found is None and lesson_id in (*self.own_exams(), *exam_names()):
             raise ValueError(localized(
                 "this is a practice exam: begin it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."

@@ -1,0 +1,95 @@
+"""A live run at the moment of a prepared step, for when somebody acts."""
+
+import asyncio
+from collections.abc import Callable
+from contextlib import suppress
+
+from orrery.branches.branch import Branch
+from orrery.branches.connection import RunCallFailed, RunLost
+from orrery.branches.run_manager import RunManager
+from orrery.branches.run_store import StoreError
+from orrery.classroom.preparing import Preparer
+from orrery.lessons.outline import Section
+from orrery.run.documents import RunDocument
+
+OF_A_LESSON = "lesson"  # as the `scene_name` of a branch without a scene
+LINGER_S = 2.0  # until pages have left a branch
+
+
+class LiveCopy:
+    """A paused branch that follows a presenter: within a section it continues, otherwise it is replayed anew.
+    `on_use` is called when somebody acts in it."""
+
+    def __init__(self, manager: RunManager, preparer: Preparer, on_use: Callable[[], object] = lambda: None) -> None:
+        self._manager, self._preparer, self._on_use = manager, preparer, on_use
+        self._branch: Branch | None = None
+        self._key, self._reached = "", (0, 0)  # the instant, and the number of inputs
+        self._wanted: object = None
+        self._turn = asyncio.Lock()
+
+    async def move_to(self, key: str, step: int, t_ns: int | None = None) -> Branch | None:
+        """None if another moment was asked for meanwhile. Raises ValueError and Refusal."""
+        wanted = self._wanted = (key, step, t_ns)
+        run = (await self._preparer.summary(key, step)).run_until(step, t_ns)
+        moving = asyncio.ensure_future(self._move(wanted, key, run))
+        moving.add_done_callback(lambda task: task.cancelled() or task.exception())
+        return await asyncio.shield(moving)  # a replay that was cut short could not be continued
+
+    def close(self) -> None:
+        self._wanted = None
+        self._drop()
+
+    async def _move(self, wanted: object, key: str, run: RunDocument) -> Branch | None:
+        async with self._turn:
+            if wanted == self._wanted and not (key == self._key and await self._continues(run)):
+                self._drop()
+                await self._open(key, run)
+            return self._branch if wanted == self._wanted else None
+
+    async def _continues(self, run: RunDocument) -> bool:
+        branch, (reached_ns, inputs) = self._branch, self._reached
+        if branch is None or branch.is_used or not self._manager.is_wanted(branch) or run.until_ns < reached_ns:
+            return False
+        with suppress(RunLost, RunCallFailed):
+            rest = run.model_copy(update={"inputs": run.inputs[inputs:]})
+            if await branch.connection.ask("continue", {"from_ns": reached_ns, "run": rest.model_dump_json()}):
+                self._reached, branch.now_ns = (run.until_ns, len(run.inputs)), run.until_ns
+                return True
+        return False
+
+    async def _open(self, key: str, run: RunDocument) -> None:
+        branch = self._branch = open_branch(self._manager, self._preparer.section(key), run)
+        branch.on_use = self._on_use
+        self._key, self._reached = key, (run.until_ns, len(run.inputs))
+        assert branch.making is not None
+        await asyncio.wait([branch.making])
+        if branch.state != "ready" and branch is self._branch:
+            self._drop()
+            raise ValueError(branch.message)
+
+    def _drop(self) -> None:
+        if self._branch is not None:
+            self._branch.on_use = lambda: None
+            close_soon(self._manager, self._branch, LINGER_S if self._branch.pages else 0.0)
+        self._branch = None
+
+
+def open_branch(manager: RunManager, section: Section, run: RunDocument) -> Branch:
+    """A branch for a section's run; a server that has crashed does not continue it."""
+    name = " / ".join(dict.fromkeys((section.title.ko, section.title.en)))[:80]
+    branch = manager.open(run.model_copy(update={"name": name}))
+    branch.scene_name = OF_A_LESSON
+    manager.announce()
+    return branch
+
+
+def close_soon(manager: RunManager, branch: Branch, delay_s: float) -> None:
+    """Its run is deleted, unless somebody has acted in it."""
+    def close() -> None:
+        if manager.is_wanted(branch):
+            manager.remove(branch.id)
+            if not branch.is_used:
+                with suppress(LookupError, OSError, StoreError):
+                    manager.store.delete(branch.folder.id)
+
+    asyncio.get_running_loop().call_later(delay_s, close)
