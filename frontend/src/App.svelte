@@ -9,11 +9,12 @@
   import { faultPanel } from './faults/panel.svelte';
   import Panel from './inspector/Panel.svelte';
   import IconButton from './parts/IconButton.svelte';
+  import { player } from './player/player.svelte';
   import BottomBar from './shell/BottomBar.svelte';
   import BudgetNotice from './shell/BudgetNotice.svelte';
   import BlankScreen from './shell/BlankScreen.svelte';
   import { presentation } from './shell/presentation.svelte';
-  import { keyboard, pointer } from './shell/keyboard';
+  import { clicker, keyboard, pointer } from './shell/keyboard';
   import Finder from './shell/finder/Finder.svelte';
   import KeysDialog from './shell/KeysDialog.svelte';
   import { attempt } from './shell/actions';
@@ -36,25 +37,26 @@
   import { eachFrame } from './state/frames';
   import { currentBranch } from './state/currentBranch.svelte';
   import { route } from './state/route.svelte';
-  import { inClass, saved, site } from './state/server';
+  import { inClass, saved, site } from './backends/current';
   import { settings } from './state/settings.svelte';
   import { store } from './state/store.svelte';
-  import { t } from './text/index.svelte';
+  import { localize, t } from './text/index.svelte';
   import { projector } from './teaching/projector.svelte';
   import { teaching } from './teaching/teaching.svelte';
   import { exercise } from './views/exercises/exercise.svelte';
-  import { presenter } from './views/scenes/presenter.svelte';
-  import { presentByAddress } from './views/scenes/playing';
-  import SceneStrip from './views/scenes/SceneStrip.svelte';
-  import { lesson } from './views/sequence/lesson.svelte';
+  import { playByAddress } from './views/scenes/playing';
+  import { sixteenMessages } from './views/sequence/sixteenMessages.svelte';
   import { drawer } from './views/terminal/drawer.svelte';
-  import { LOADS } from './views/registry';
+  import { loadView } from './views/registry';
   import ViewPlace from './views/ViewPlace.svelte';
 
   const SLOWEST_FRAME_MS = 250;
 
   /** The lecture's sixteen messages have their own column, so that they cover nothing. */
-  const guided = $derived(lesson.on && !presenter.on);
+  const guided = $derived(sixteenMessages.on);
+  const hasStrip = $derived(!guided && (player.step !== null || teaching.playing !== null));
+  /** In the place of the view: what is about to be played, or the step that cannot be. */
+  const title = $derived(player.starting ?? (player.step?.state === 'failed' && teaching.playing ? localize(player.step.title) : null));
   const { phone, upright } = $derived(settings);
   /** A phone that follows the presenter shows the picture and its caption, and little else. */
   const following = $derived(phone && access.follows && !presentation.on);
@@ -62,12 +64,12 @@
   /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
   const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (upright || !phone));
   const notesInHead = $derived(hasHead && !phone);
-  const hasDrawer = $derived(drawer.open && route.view !== 'terminal' && !route.isExercises && access.actsHere);
+  const hasDrawer = $derived(drawer.open && !store.prepared && route.view !== 'terminal' && !route.isExercises && access.actsHere);
   const hasFaults = $derived(faultPanel.open && access.may('faults'));
   /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
-  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || presenter.on || teaching.hasStrip));
+  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
   const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
-  const welcomes = $derived(route.isCluster && !exercise.record && !presenter.on && !store.lesson && !guided && !crowded && (phone || toasts.items.length === 0));
+  const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone || toasts.items.length === 0));
 
   onMount(() => {
     void attempt(access.start());
@@ -79,9 +81,9 @@
     const stopRoute = route.start();
     if (route.isExercises) access.following = false;
     void definitions.load();
+    const stopPresenting = playByAddress();
     store.connect();
-    const stopProjecting = projector.listen(() => teaching.leads);
-    const stopPresenting = presentByAddress();
+    const stopProjecting = projector.listen(() => access.may('present'));
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
     return () => {
       stopFrames();
@@ -120,12 +122,12 @@
   $effect.pre(() => settings.apply());
 </script>
 
-<svelte:window onkeydown={keyboard} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
+<svelte:window onkeydown={keyboard} onkeydowncapture={clicker} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
 {#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
-{#if site}<SiteNotice {site} />{/if}
+{#if site}<SiteNotice {site} isAwaited={teaching.isWaiting} />{/if}
 <div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
   {#if hasBars}
     <TopBar />
@@ -143,9 +145,14 @@
     <BudgetNotice />
     <div class="place grow min-h-0 relative" class:two={side.two}>
       <RunNotice />
-      {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await LOADS[route.cluster]() then { default: Picture }}<Picture />{/await}</div>{/if}
+      {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await loadView(route.cluster) then Picture}<Picture />{/await}</div>{/if}
       <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
-        {#if store.run || !(site || inClass)}<ViewPlace />{/if}
+        {#if title !== null}
+          <div class="h-full column middle items-center gap-12 pad-16 text-center" role="status" data-testid="scene-starting">
+            <b class="title text-brass">{title}</b>
+            {#if player.starting !== null}<p class="muted text-20">{t('teach.preparing')}</p><progress aria-hidden="true"></progress>{/if}
+          </div>
+        {:else if store.run || !(site || inClass)}<ViewPlace />{/if}
         {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top"><Panel /></aside>{/if}
       </div>
       {#if presentation.on}<PresentControls />{/if}
@@ -156,12 +163,13 @@
       {#await import('./views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
     {#if teaching.recording}{#await import('./teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
-    {#if presenter.on || teaching.hasStrip}<SceneStrip />{:else if !guided && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if hasStrip}{#await import('./teaching/CaptionStrip.svelte') then { default: CaptionStrip }}<CaptionStrip />{/await}{/if}
+    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
     {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">
-      {#await import('./views/sequence/LessonSteps.svelte') then { default: LessonSteps }}<LessonSteps />{/await}
+      {#await import('./views/sequence/SixteenMessages.svelte') then { default: SixteenMessages }}<SixteenMessages />{/await}
       {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render faults()}</div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
     </aside>
   {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar">{@render faults()}</aside>{:else if side.panel && !side.under}
@@ -180,7 +188,8 @@
 <BlankScreen />
 <Access />
 {#if inClass && access.isKnown}{#await import('./site/class/InClass.svelte') then { default: InClass }}<InClass link={inClass} />{/await}{/if}
-{#if store.lesson && access.isKnown}{#await import('./teaching/LessonFollower.svelte') then { default: LessonFollower }}<LessonFollower />{/await}{/if}
+{#if store.table('scene').size > 0}{#await import('./teaching/LiveScene.svelte') then { default: LiveScene }}<LiveScene />{/await}{/if}
+{#if teaching.playing && access.isKnown}{#await import('./teaching/LessonFollower.svelte') then { default: LessonFollower }}<LessonFollower />{/await}{/if}
 
 <style>
   .shell {
@@ -201,6 +210,10 @@
 
   .head {
     min-height: 3.1rem;
+  }
+
+  .title {
+    font-size: var(--text-32);
   }
 
   .said {

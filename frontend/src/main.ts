@@ -8,7 +8,7 @@ import './style/layout.css';
 import './style/phone.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
-import { saved } from './state/server';
+import { saved } from './backends/current';
 import { settings } from './state/settings.svelte';
 import { teaching } from './teaching/teaching.svelte';
 

@@ -73,8 +73,6 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         assert b"Does it survive?" in sent[1] and not any(b"PRIVATE" in each or b"crash-host" in each for each in sent)
         later = [f"{pods}/2", f"{pods}/2-details", f"{table}/0", *(f"{each}/0" for each in branches)]
         assert {first.http.get(each).status_code for each in (*later, f"/api/lesson/script?id={mine}")} == {403}
-        ahead = {"name": "ahead", "prepared": {"key": playing["shown"]["key"], "step": 2}}
-        assert first.http.post("/api/access/branch", json=ahead).status_code == 403
         assert first.http.get("/api/lesson/script?id=raft").is_success
 
         assert [each.status_code for each in (first.vote(1), first.vote(0), second.vote(0))] == [200] * 3

@@ -45,7 +45,7 @@ class LessonService:
         self.on_change: Callable[[bool], object] = lambda is_for_all: None
         self.copy_id = ""
         self._manager = manager
-        self._copy = LiveCopy(manager, self.preparer, self._used)
+        self._copy = LiveCopy(manager, self._used)
         self._tasks: dict[object, asyncio.Task[None]] = {}  # by what they are for
         self._keys: list[str] = []
 
@@ -92,8 +92,16 @@ class LessonService:
         teaching = self.teaching
         if teaching is None or key == self.preparer.key_of(teaching.shown[0]) and step <= teaching.shown[1]:
             return
-        if key in self._keys and all(teaching.withholds(at, step) for at, own in enumerate(self._keys) if own == key):
+        places = [at for at, own in enumerate(self._keys_of(teaching)) if own == key]
+        if places and all(teaching.withholds(at, step) for at in places):
             raise Refusal(403, WITHHELD, "role")
+
+    def _keys_of(self, teaching: Teaching) -> list[str]:
+        """Of all its sections. They change with the seed."""
+        sections = teaching.outline.all_sections
+        if self._keys[:1] != [self.preparer.key_of(sections[0])]:
+            self._keys = [self.preparer.key_of(each) for each in sections]
+        return self._keys
 
     def _apply(self, command: position.Command) -> None:
         for effect in position.apply(self.file.state, command, time.time()):
@@ -117,16 +125,15 @@ class LessonService:
     async def _show(self, section: Section, step: int) -> None:
         teaching, key = self.teaching, self.preparer.key_of(section)
         assert teaching is not None
-        waiting = asyncio.ensure_future(self.preparer.summary(key, step))
-        self._keys = [self.preparer.key_of(each) for each in teaching.outline.all_sections]
-        summary = (await waiting).steps[step]
+        summary = (await self.preparer.summary(key, step)).steps[step]
         self._apply(position.Ready(summary.duration_ms, summary.results))
-        self.preparer.prepare([self._keys[at] for at in teaching.outline.order_from(teaching.caption.section)])
+        keys = self._keys_of(teaching)
+        self.preparer.prepare([keys[at] for at in teaching.outline.order_from(teaching.at)])
         await self.save()
         await asyncio.sleep(FOLLOW_AFTER_S)
         if not teaching.showing.is_going_live and not teaching.showing.live:
             with suppress(ValueError):  # the presenter is told when the copy is needed
-                if (branch := await self._copy.move_to(key, step)) is not None:
+                if (branch := await self._copy.move_to(key, summary.run)) is not None:
                     self.copy_id = branch.id
                     self.on_change(True)
 
@@ -138,8 +145,9 @@ class LessonService:
     async def _go_live(self, t_ns: int | None, branch_id: str = "") -> None:
         assert self.teaching is not None
         section, step = self.teaching.shown
-        branch = self._manager.branches.get(branch_id)
-        if branch := branch or await self._copy.move_to(self.preparer.key_of(section), step, t_ns):
+        key = self.preparer.key_of(section)
+        run = (await self.preparer.summary(key, step)).steps[step].run.until(t_ns)
+        if branch := self._manager.branches.get(branch_id) or await self._copy.move_to(key, run):
             await branch.connection.request("POST", "/control", "", b'{"action": "play"}')
             self._apply(position.WentLive(branch.id))
 

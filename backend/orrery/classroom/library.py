@@ -15,7 +15,7 @@ class LessonLibrary:
     """The lessons of a server, by their ids."""
 
     def __init__(self, given: Sequence[Lesson] = ()) -> None:
-        self._given = {_id_of(lesson): lesson for lesson in given}
+        self._given = {id_of(lesson): lesson for lesson in given}
         self._opened: dict[str, Lesson] = {}
 
     def all(self) -> dict[str, Lesson]:
@@ -46,9 +46,9 @@ class LessonLibrary:
     def add(self, lesson: Lesson) -> str:
         """It replaces an earlier version with the same title. Returns its id."""
         others = [(key, each) for key, each in self._opened.items() if each.title != lesson.title]
-        self._opened = dict([*others, (_id_of(lesson), lesson)][-MOST_OPENED:])
-        return _id_of(lesson)
+        self._opened = dict([*others, (id_of(lesson), lesson)][-MOST_OPENED:])
+        return id_of(lesson)
 
 
-def _id_of(lesson: Lesson) -> str:
+def id_of(lesson: Lesson) -> str:
     return hashlib.sha256(lesson.model_dump_json().encode()).hexdigest()[:12]

@@ -8,8 +8,6 @@ from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import StoreError
-from orrery.classroom.preparing import Preparer
-from orrery.lessons.outline import Section
 from orrery.run.documents import RunDocument
 
 OF_A_LESSON = "lesson"  # as the `scene_name` of a branch without a scene
@@ -20,17 +18,16 @@ class LiveCopy:
     """A paused branch that follows a presenter: within a section it continues, otherwise it is replayed anew.
     `on_use` is called when somebody acts in it."""
 
-    def __init__(self, manager: RunManager, preparer: Preparer, on_use: Callable[[], object] = lambda: None) -> None:
-        self._manager, self._preparer, self._on_use = manager, preparer, on_use
+    def __init__(self, manager: RunManager, on_use: Callable[[], object] = lambda: None) -> None:
+        self._manager, self._on_use = manager, on_use
         self._branch: Branch | None = None
         self._key, self._reached = "", (0, 0)  # the instant, and the number of inputs
         self._wanted: object = None
         self._turn = asyncio.Lock()
 
-    async def move_to(self, key: str, step: int, t_ns: int | None = None) -> Branch | None:
-        """None if another moment was asked for meanwhile. Raises ValueError and Refusal."""
-        wanted = self._wanted = (key, step, t_ns)
-        run = (await self._preparer.summary(key, step)).run_until(step, t_ns)
+    async def move_to(self, key: str, run: RunDocument) -> Branch | None:
+        """To the end of a section's run. None if another moment was asked for meanwhile. Raises ValueError."""
+        wanted = self._wanted = (key, run.until_ns)
         moving = asyncio.ensure_future(self._move(wanted, key, run))
         moving.add_done_callback(lambda task: task.cancelled() or task.exception())
         return await asyncio.shield(moving)  # a replay that was cut short could not be continued
@@ -58,8 +55,8 @@ class LiveCopy:
         return False
 
     async def _open(self, key: str, run: RunDocument) -> None:
-        branch = self._branch = open_branch(self._manager, self._preparer.section(key), run)
-        branch.on_use = self._on_use
+        branch = self._branch = self._manager.open(run)
+        branch.on_use, branch.scene_name = self._on_use, OF_A_LESSON  # a crashed server does not continue it
         self._key, self._reached = key, (run.until_ns, len(run.inputs))
         assert branch.making is not None
         await asyncio.wait([branch.making])
@@ -72,15 +69,6 @@ class LiveCopy:
             self._branch.on_use = lambda: None
             close_soon(self._manager, self._branch, LINGER_S if self._branch.pages else 0.0)
         self._branch = None
-
-
-def open_branch(manager: RunManager, section: Section, run: RunDocument) -> Branch:
-    """A branch for a section's run; a server that has crashed does not continue it."""
-    name = " / ".join(dict.fromkeys((section.title.ko, section.title.en)))[:80]
-    branch = manager.open(run.model_copy(update={"name": name}))
-    branch.scene_name = OF_A_LESSON
-    manager.announce()
-    return branch
 
 
 def close_soon(manager: RunManager, branch: Branch, delay_s: float) -> None:

@@ -90,12 +90,6 @@ class Preparer:
             del self._known[next(iter(self._known))]
         return key
 
-    def section(self, key: str) -> Section:
-        """Raises Refusal."""
-        if key not in self._known:
-            raise Refusal(404, UNKNOWN, "key")
-        return self._known[key][0]
-
     def prepare(self, keys: Sequence[str]) -> Preparation:
         """These come next, in this order. Where all runs share one thread, nothing is prepared unasked."""
         missing = [key for key in keys if key not in self._done and not self._cache.has(key)]
@@ -119,7 +113,8 @@ class Preparer:
             task.cancel()
 
     async def _until(self, key: str, is_there: Callable[[PreparedSection], bool]) -> PreparedSection:
-        self.section(key)
+        if key not in self._known:
+            raise Refusal(404, UNKNOWN, "key")
         section = self._sections.pop(key, None)
         if section is None or (section.has_failed and not is_there(section)):
             section = PreparedSection()

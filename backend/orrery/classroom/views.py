@@ -6,8 +6,15 @@ from orrery.classroom.script import detours_of, lesson_view, question_of, table_
 from orrery.classroom.teaching import Teaching
 from orrery.kernel import localized
 from orrery.lessons.outline import Section
-from orrery.records.lessons import PlayingLesson, PresenterDesk, QuestionPhase, QuestionView, ShownStep, TableView
-from orrery.records.steps import StepAddress
+from orrery.records.lessons import (
+    PlayingLesson,
+    PresenterDesk,
+    QuestionPhase,
+    QuestionView,
+    ShownStep,
+    StepAddress,
+    TableView,
+)
 from orrery.records.texts import words
 
 LIVE = localized("The live cluster", "라이브 클러스터")
@@ -59,9 +66,10 @@ def _question(teaching: Teaching) -> QuestionView | None:
     split, options = ballot.split(len(question.options)), []
     for at, option in enumerate(question.options):
         right = ballot.right[at] if phase == "answered" else None
+        is_wrong = teaching.caption.kind == "answer" and ballot.right[at : at + 1] == (False,)  # pages keep its room
         options.append(option.model_copy(update={
             "votes": tuple(each[at] for each in split) if phase != "voting" and ballot.has_votes else (),
-            "right": right, "why": option.why if right is False else None,
+            "right": right, "why": option.why if is_wrong else None,
             "has_branch": right is False and branches[at] is not None,
         }))
     return question.model_copy(update={"phase": phase, "round": len(ballot.rounds), "options": tuple(options)})

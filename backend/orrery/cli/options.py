@@ -108,14 +108,14 @@ def read_lesson(path: Path) -> "LessonFile":
         raise click.ClickException(f"the lesson {path} cannot be read: {error.strerror}.") from None
 
 
-def checked_lesson(path: Path) -> "Lesson":
-    """That of `--lesson`. Raises ClickException."""
+def checked_lesson(path: Path, option: str = "--lesson ") -> "Lesson":
+    """Raises ClickException."""
     from orrery.lessons.reading import LessonError
 
     try:
         return read_lesson(path).lesson
     except LessonError as error:
-        raise click.ClickException(f"--lesson {path}: {error}.") from None
+        raise click.ClickException(f"{option}{path}: {error}.") from None
 
 
 def read_config(path: Path | None, plugins: tuple[Path, ...] = ()) -> "ClusterConfig":

@@ -41,7 +41,7 @@ TOO_LARGE = localized(
 
 
 class StepSummary(Model):
-    """`run`: the section's run up to the step's end, with only the inputs of this step."""
+    """`run`: the section's run up to the step's end."""
 
     duration_ms: int
     results: dict[str, tuple[bool, ...]]
@@ -53,15 +53,6 @@ class SectionSummary(Model):
 
     steps: tuple[StepSummary, ...] = ()
     problem: Words | None = None
-
-    def run_until(self, step: int, t_ns: int | None = None) -> RunDocument:
-        """The run up to the end of a step, or up to an earlier instant."""
-        run = self.steps[step].run
-        inputs = tuple(each for earlier in self.steps[: step + 1] for each in earlier.run.inputs)
-        if t_ns is None or t_ns >= run.until_ns:
-            return run.model_copy(update={"inputs": inputs})
-        before = tuple(each for each in inputs if each.time_ns <= t_ns)
-        return run.model_copy(update={"inputs": before, "until_ns": t_ns, "until_steps": 0, "digest": ""})
 
 
 class SectionFile(NamedTuple):
@@ -153,18 +144,16 @@ class _SectionRecorder:
             mark for _, each in self._figures for mark in each.marks
             if mark.startswith("pod:") and mark.replace(":", "/") not in run.store.records
         ]  # they stay subjects as long as they exist
-        whole = document_of(run.kernel, run.config)
-        inputs = whole.inputs[sum(len(each.run.inputs) for each in self._steps) :]
-        summary = StepSummary(
-            duration_ms=round(ends_ms[-1]), results=player.progress().results,
-            run=whole.model_copy(update={"inputs": inputs}),
-        )
+        title = self._section.title
+        document = document_of(run.kernel, run.config, " / ".join(dict.fromkeys((title.ko, title.en)))[:80])
+        summary = StepSummary(duration_ms=round(ends_ms[-1]), results=player.progress().results, run=document)
         self._steps.append(summary)
         assert player.caption is not None
         return {
             "snapshot": start | {"records": _without_scene(start["records"])} if is_first else None, "batches": batches,
             "from_ns": start["now_ns"], "to_ns": run.kernel.now_ns, "duration_ms": summary.duration_ms,
             "say": words(player.caption.text).model_dump(), "results": summary.results,
+            "run": document.model_dump_json(),
             "show": last.model_copy(update={"marks": tuple(dict.fromkeys((*last.marks, *gone)))}).model_dump(),
             "figures": [
                 {"at_ms": round(ends_ms[at]), "figure": each.figure.model_dump()}

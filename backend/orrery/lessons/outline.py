@@ -166,10 +166,11 @@ class Outline:
 
         return [of(caption) for caption in self.captions]
 
-    def order_from(self, section: int) -> list[int]:
-        """The places in `all_sections`, in the order in which a presenter needs them from a section on."""
-        steps = sorted(zip(self.captions, self.branches, strict=True), key=lambda each: each[0].section < section)
-        needed = (each for caption, branches in steps for each in (caption.section, *branches) if each is not None)
+    def order_from(self, caption: int) -> list[int]:
+        """The places in `all_sections`, in the order in which a presenter needs them from a caption on."""
+        steps = list(zip(self.captions, self.branches, strict=True))
+        steps = steps[caption:] + steps[:caption]
+        needed = (each for own, branches in steps for each in (own.section, *branches) if each is not None)
         return list(dict.fromkeys(needed))
 
     def start_of_part(self, part: int) -> int:

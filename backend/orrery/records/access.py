@@ -5,7 +5,6 @@ from typing import Literal
 from pydantic import Field
 
 from orrery.records.base import DisplayText, Model
-from orrery.records.steps import StepAddress
 
 
 class AccessView(Model):
@@ -39,7 +38,7 @@ class JoinRequest(Model):
 
     name: str = Field(min_length=1, max_length=40)
     t_ns: int | None = Field(default=None, ge=0)
-    prepared: StepAddress | None = None     # instead of a branch
+    run: str = ""               # that of a prepared step, instead of a branch
 
 
 class PresenterView(Model):

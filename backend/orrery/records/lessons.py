@@ -5,7 +5,6 @@ from typing import Literal
 from pydantic import Field
 
 from orrery.records.base import Model, Words
-from orrery.records.steps import StepAddress
 
 QuestionPhase = Literal["voting", "closed", "playing", "answered"]
 
@@ -75,6 +74,12 @@ class PresenterDesk(Model):
     detours: tuple[DetourView, ...]
     split: tuple[tuple[int, ...], ...]  # the votes of each round, by option
     pages: int                  # that the class has open; the presenter's do not count
+
+
+class StepAddress(Model):
+    """`key`: of its section."""
+    key: str
+    step: int
 
 
 class ShownStep(Model):

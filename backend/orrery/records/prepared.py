@@ -6,7 +6,6 @@ from orrery.records.base import Model, Words
 from orrery.records.figures import Figure
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.scenes import SceneFocus
-from orrery.records.steps import StepAddress
 
 
 class FigureVersion(Model):
@@ -26,12 +25,13 @@ class PreparedStep(Model):
     show: SceneFocus            # its figure is that of the last frame
     figures: tuple[FigureVersion, ...]  # before the first one there is no figure yet
     results: dict[str, tuple[bool, ...]]    # what the section has found so far, by the place of each step
+    run: str                    # the file of the run up to its end
 
 
 class PrepareRequest(Model):
-    """POST /api/lesson/prepare: prepares a lesson in the background, beginning with a section of its script."""
+    """POST /api/lesson/prepare: prepares a lesson in the background, from one of its steps on."""
     id: str = Field(max_length=100)
-    section: int = Field(default=0, ge=0)
+    step: int = Field(default=0, ge=0)
 
 
 class Preparation(Model):
@@ -47,7 +47,8 @@ class BootRequest(Model):
 
 class CopyRequest(Model):
     """POST /api/lesson/copy: a paused branch at the end of a prepared step, or at `t_ns` within it. Each `holder` has
-    one; without `at` it is closed."""
+    one; without `run` it is closed."""
     holder: str = Field(min_length=1, max_length=40)
-    at: StepAddress | None
+    key: str = Field(default="", max_length=64)
+    run: str = ""               # of the step
     t_ns: int | None = Field(default=None, ge=0)

@@ -6,7 +6,6 @@ from pydantic import Field
 
 from orrery.machinery.resources import OPTIONAL, SERVED
 from orrery.records.base import DisplayText, Model
-from orrery.records.steps import StepAddress
 
 KINDS = {resource.plural: resource.kind for resource in (*SERVED, *OPTIONAL)}
 
@@ -86,7 +85,7 @@ class ForkRequest(Model):
 
     t_ns: int = Field(ge=0)
     name: str = Field(default="", max_length=60)
-    prepared: StepAddress | None = None     # instead of a branch
+    run: str = ""               # that of a prepared step, instead of a branch
 
 
 class BranchRequest(Model):

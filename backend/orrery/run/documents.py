@@ -80,6 +80,13 @@ class RunDocument(Model):
             ))
         return config
 
+    def until(self, t_ns: int | None) -> "RunDocument":
+        """The run up to an earlier instant; None: all of it."""
+        if t_ns is None or t_ns >= self.until_ns:
+            return self
+        inputs = tuple(each for each in self.inputs if each.time_ns <= t_ns)
+        return self.model_copy(update={"inputs": inputs, "until_ns": t_ns, "until_steps": 0, "digest": ""})
+
     def taken(self) -> list[Input]:
         """The inputs for the kernel's inbox."""
         return [

@@ -12,6 +12,7 @@ import hashlib
 import os
 import re
 import shutil
+from collections.abc import Callable
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, select_autoescape
@@ -22,6 +23,7 @@ from orrery.site.licences import OF_THE_PAGE, licences
 from orrery.site.opening import opening
 from orrery.site.packs import Files
 from orrery.site.parts import Say, SiteError, check_programs, site_parts
+from orrery.site.prepared import STEPS
 from orrery.site.worker_files import worker_files
 from orrery.web.page import TEMPLATES, bundle, static_folder
 
@@ -30,8 +32,9 @@ VERSION = re.compile(r"files-[0-9a-f]{12}")
 OWN_TEMPLATES = Path(__file__).parent / "templates"
 
 
-def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
-    """Returns the site's size in bytes. Raises SiteError, BootFailure and OSError."""
+def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable[[], Files]) -> int:
+    """`lessons`: makes the files of `orrery.site.prepared`. Returns the site's size in bytes. Raises
+    SiteError, BootFailure and OSError."""
     earlier = _earlier_version(folder)
     check_programs()
     static = static_folder()
@@ -39,6 +42,7 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
     if page is None or not (static / OF_THE_PAGE).exists():
         raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
     files = {"opening.json": opening(settings.run)} | worker_files(settings, say) | _page_files(static, say)
+    files |= lessons()
     templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
     sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
     version = f"files-{hashlib.sha256(b''.join((*sources, *files.values()))).hexdigest()[:12]}"
@@ -49,7 +53,9 @@ def build_site(folder: Path, settings: SiteSettings, say: Say) -> int:
         (folder / version / name).write_bytes(data)
     (folder / LICENCES).write_bytes(files[LICENCES])
     (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
-    worker = templates.get_template(SERVICE_WORKER).render(version=version, names=sorted(files))
+    worker = templates.get_template(SERVICE_WORKER).render(
+        version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS
+    )
     (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
     (folder / INDEX).write_text(index, encoding="utf-8")
     for path in folder.iterdir():

@@ -29,7 +29,18 @@ from orrery.web.access.people import People, Person
 from orrery.web.access.privacy import Privacy
 from orrery.web.access.public_url import BehindProxy, is_https, proxy_of
 from orrery.web.access.voters import Voters
-from orrery.web.api import branches, forwarding, general, prometheus, recording, rehearsals, runs, scenes, schema
+from orrery.web.api import (
+    branches,
+    catalogue,
+    forwarding,
+    general,
+    prometheus,
+    recording,
+    rehearsals,
+    runs,
+    scenes,
+    schema,
+)
 from orrery.web.api.forwarding import ask_run, branch_of
 from orrery.web.errors import add_error_answers
 from orrery.web.terminals import REFUSED, Terminals, close_reason
@@ -105,15 +116,17 @@ def create_api(
     if first is not None:
         app.include_router(first)
     api = APIRouter(prefix="/api")
-    access_routes.add(api, manager, guard, viewers, lessons)
+    access_routes.add(api, manager, guard, viewers)
     lesson_routes.add(api, manager, lessons, viewers, voters)
     class_list.add(api, lessons, desk, ExamDesk(manager, desk), people)
     exercises.add(api, manager, desk, people)
-    browsers.add(api, manager, in_browsers or BrowserAttempts(manager, desk), people, lessons)
-    for of_lessons in (branches, prepared, rehearsals):
-        of_lessons.add(api, manager, lessons)
-    for of_runs in (general, prometheus, recording, runs, scenes, schema, forwarding):  # the last takes what is left
-        of_runs.add(api, manager)
+    browsers.add(api, manager, in_browsers or BrowserAttempts(manager, desk), people)
+    prepared.add(api, manager, lessons)
+    rehearsals.add(api, manager, lessons)
+    catalogue.add(api)
+    for area in (branches, general, prometheus, recording, runs, scenes, schema):
+        area.add(api, manager)
+    forwarding.add(api, manager)  # takes what the others leave
     app.include_router(api)
     add_error_answers(app)
     if hosts.public_url is not None:

@@ -7,7 +7,6 @@ from fastapi import APIRouter, Request
 
 from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.kept import AttemptKey
 from orrery.host.refusals import Refusal
@@ -25,12 +24,12 @@ from orrery.run.documents import InputDocument, to_text
 from orrery.web.access.branch_limits import owner_for
 from orrery.web.access.people import People, person_of
 from orrery.web.api.forwarding import branch_of
-from orrery.web.prepared import run_at
+from orrery.web.reading import read_step_run
 
 MOST_INPUTS = 20_000  # of a run that a browser repeats
 
 
-def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: People, lessons: LessonService) -> None:
+def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: People) -> None:
     def student_of(request: Request) -> str:
         if not attempts.are_allowed:  # a task has the hints, and a report changes the roster
             raise Refusal(422, localized(
@@ -61,8 +60,8 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
     async def own_branch(asked: JoinRequest, request: Request, branch: str = "", fork: bool = False) -> BrowserBranch:
         """`fork`: the name is only that of the branch."""
         student_of(request)
-        if asked.prepared is not None:
-            text = to_text(await run_at(lessons, request, asked.prepared, asked.t_ns, asked.name))
+        if run := await read_step_run(asked.run, asked.t_ns, asked.name):
+            text = to_text(run)
         else:
             here = branch_of(manager, branch)
             t_ns = here.now_ns if asked.t_ns is None else asked.t_ns

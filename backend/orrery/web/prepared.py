@@ -16,9 +16,9 @@ from orrery.lessons.reading import read
 from orrery.records.lessons import LessonFileRequest, LessonList, LessonView
 from orrery.records.prepared import BootRequest, CopyRequest, Preparation, PrepareRequest
 from orrery.records.saved import LessonScript, ScriptSection
-from orrery.records.steps import StepAddress
-from orrery.run.documents import RunDocument
+from orrery.run.documents import read_run
 from orrery.web.access.people import ClassRole, person_of
+from orrery.web.reading import read_in_thread
 
 MOST_COPIES = 3  # for pages that play a lesson by themselves; the oldest one makes room
 BEING_TAUGHT = localized(
@@ -52,7 +52,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
     @api.post("/lesson/prepare")
     async def prepare(asked: PrepareRequest) -> Preparation:
         outline = Outline(await asyncio.to_thread(lessons.library.find, asked.id))
-        return preparer.prepare([preparer.key_of(outline.all_sections[at]) for at in outline.order_from(asked.section)])
+        return preparer.prepare([preparer.key_of(outline.all_sections[at]) for at in outline.order_from(asked.step)])
 
     @api.post("/lesson/boot")
     async def boot(asked: BootRequest) -> ScriptSection:
@@ -68,23 +68,16 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
     @api.post("/lesson/copy")
     async def copy(asked: CopyRequest) -> str:
         """Its branch; "" if the holder has asked for another moment meanwhile."""
-        own = copies.pop(asked.holder, None) or LiveCopy(manager, preparer)
-        if asked.at is None:
+        run = await read_in_thread(read_run, asked.run) if asked.run else None
+        own = copies.pop(asked.holder, None) or LiveCopy(manager)
+        if run is None:
             own.close()
             return ""
         copies[asked.holder] = own
         if len(copies) > MOST_COPIES:
             copies.pop(next(iter(copies))).close()
-        branch = await own.move_to(asked.at.key, asked.at.step, asked.t_ns)
+        branch = await own.move_to(asked.key, run.until(asked.t_ns))
         return branch.id if branch is not None else ""
-
-
-async def run_at(lessons: LessonService, request: Request, at: StepAddress, t_ns: int | None, name: str) -> RunDocument:
-    """The run of a prepared step, for a branch of one's own. Raises Refusal."""
-    if _is_student(request):
-        lessons.check_shown(at.key, at.step)
-    summary = await lessons.preparer.summary(at.key, at.step)
-    return summary.run_until(at.step, t_ns).model_copy(update={"name": name})
 
 
 def _is_student(request: Request) -> bool:

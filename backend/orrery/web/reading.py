@@ -11,6 +11,7 @@ from pydantic import ValidationError
 from orrery.host.pasted_documents import read_objects
 from orrery.records.actions import ApplyRequest
 from orrery.records.objects import TryRequest
+from orrery.run.documents import RunDocument, read_run
 
 T = TypeVar("T")
 
@@ -31,3 +32,9 @@ async def as_json(body: bytes, model: type[ApplyRequest] | type[TryRequest]) -> 
     objects = await read_in_thread(read_objects, request.text)
     text = orjson.dumps({"apiVersion": "v1", "kind": "List", "items": objects}).decode()
     return request.model_copy(update={"text": text}).model_dump_json().encode()
+
+
+async def read_step_run(text: str, t_ns: int | None, name: str) -> RunDocument | None:
+    """The run of a prepared step up to an instant, for a branch; None without a text."""
+    run = await read_in_thread(read_run, text) if text else None
+    return run and run.until(t_ns).model_copy(update={"name": name})

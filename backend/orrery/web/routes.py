@@ -57,14 +57,14 @@ ROUTES: Mapping[str, Route] = {
     # People
     **_all(Need.LOOK, Scope.CLASS, "GET", "/api/access /api/access/code.svg"),
     **_all(Need.LOOK, Scope.CLASS, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
-    "POST /api/access/branch": Route(Need.LOOK, Scope.CLASS),
+    "POST /api/access/branch": Route(Need.LOOK, Scope.CLASS, 4 * MIB),
     "POST /api/access/view": Route(Need.PRESENT, Scope.CLASS),
     # The class list and exams
     **_all(Need.PRESENT, Scope.CLASS, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
     **_all(Need.PRESENT, Scope.CLASS, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
     # Branches
     "GET /api/branches": Route(Need.LOOK, Scope.SERVER),
-    "POST /api/fork": Route(Need.MAKE_BRANCH, Scope.SERVER),
+    "POST /api/fork": Route(Need.MAKE_BRANCH, Scope.SERVER, 4 * MIB),
     "POST /api/open": Route(Need.MAKE_BRANCH, Scope.SERVER, 32 * MIB),
     "POST /api/branch": Route(Need.ACT, Scope.SERVER),
     "POST /api/run": Route(Need.PRESENT, Scope.SERVER, has_whole_run=True),
@@ -80,7 +80,7 @@ ROUTES: Mapping[str, Route] = {
     **_all(Need.LOOK, Scope.CLASS, "GET", "/api/lessons /api/lesson/script /api/prepared/{key}/{name}"),
     "POST /api/lessons": Route(Need.PRESENT, Scope.CLASS, 4 * MIB),
     "POST /api/lesson/prepare": Route(Need.PRESENT, Scope.CLASS, is_logged=False),
-    "POST /api/lesson/copy": Route(Need.PRESENT, Scope.CLASS, is_logged=False),
+    "POST /api/lesson/copy": Route(Need.PRESENT, Scope.CLASS, 4 * MIB, is_logged=False),
     **_all(Need.PRESENT, Scope.CLASS, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
     "POST /api/scene/rehearse": Route(Need.PRESENT, Scope.CLOCK),
     "POST /api/record": Route(Need.ACT, Scope.CLOCK),

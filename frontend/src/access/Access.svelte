@@ -4,7 +4,7 @@
   import Dialog from '../parts/Dialog.svelte';
   import { attempt } from '../shell/actions';
   import { currentPlace } from '../shell/place';
-  import { serverUrl } from '../state/server';
+  import { serverUrl } from '../backends/backend';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
@@ -17,7 +17,7 @@
   const sender = new ViewSender();
   const presents = $derived(access.view.is_class && access.view.role === 'presenter');
   const follows = $derived(access.follows);
-  const shownBranch = $derived(store.run?.branch);
+  const shownBranch = $derived(store.prepared || store.run?.branch);
   let isFirst = true;
   let isPostponed = false;
   /** Counts the dialogs after which the page catches up with the presenter. */

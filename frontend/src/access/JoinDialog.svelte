@@ -6,7 +6,7 @@
   import { currentPlace } from '../shell/place';
   import { toasts } from '../shell/toasts.svelte';
   import { api, apiOf } from '../state/api';
-  import { inClass } from '../state/server';
+  import { inClass } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import type { BranchView } from '../wire';

@@ -1,7 +1,7 @@
 /** What this person may do. Without a class everybody may do everything. */
 import { api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
-import { saved } from '../state/server';
+import { saved } from '../backends/current';
 import { store } from '../state/store.svelte';
 import { exercise } from '../views/exercises/exercise.svelte';
 import type { AccessView, BranchView } from '../wire';
@@ -25,6 +25,8 @@ class Access {
   view = $state.raw<AccessView>({ is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false });
   /** Whether the server has told the role. */
   isKnown = $state(false);
+  /** Resolves when the first answer about the role has come, or has failed. */
+  known: Promise<unknown> = Promise.resolve();
   /** The QR code is on the screen. */
   inviting = $state(false);
   /** This page shows what the presenter looks at. */
@@ -70,7 +72,13 @@ class Access {
   }
 
   /** Reads the role; with the secret in the address, this person becomes the presenter. */
-  async start(): Promise<void> {
+  start(): Promise<void> {
+    const started = this.signIn();
+    this.known = started.catch(() => undefined);
+    return started;
+  }
+
+  private async signIn(): Promise<void> {
     const secret = takeSecret();
     try {
       if (secret) {

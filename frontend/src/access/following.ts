@@ -14,13 +14,14 @@ export function viewHere(): PresenterView {
     type: 'presenter',
     branch: currentBranch.id,
     route: formatAddress({ view, choice, open, ...(part ? { part } : {}) }).slice(1),
+    step: store.prepared,
     t_ns: store.live ? null : Math.round(store.ns),
   };
 }
 
 /** Shows the same as the presenter. */
 export function follow(wanted: PresenterView): void {
-  if (store.lesson && wanted.branch !== store.lesson.branch) return; // the lesson is ahead of the presenter's page
+  if (store.lesson?.is_live ? wanted.branch !== store.lesson.branch : wanted.step !== store.prepared) return; // one of the two pages is behind the lesson
   if (store.branches.some((branch) => branch.id === wanted.branch && ['ready', 'stored'].includes(branch.state))) store.goTo(wanted.branch);
   if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`));
   if (wanted.t_ns !== null) store.scrubTo(wanted.t_ns);

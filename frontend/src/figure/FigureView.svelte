@@ -11,7 +11,8 @@
   import ListingView from './ListingView.svelte';
   import PlotView from './PlotView.svelte';
 
-  const { figure, label, most }: { figure: Figure; label: string; most?: number } = $props();
+  /** `versions`: all that it will have within the step. */
+  const { figure, label, most }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number } = $props();
   const fit = new Fit();
   const across = $derived(figure.across && !fit.upright);
   const shape = $derived(presentation.on ? undefined : figure.panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));

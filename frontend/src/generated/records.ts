@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f55a0f3ff69201db49cd4e937e5e4e2c686e2219201ef5817d69ce7d896e15db
+// schema sha256 b5383eaea90b081adedfb26c71caee3ad94bea79bd9b7c5d77ea410aa8adb537
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2667,25 +2667,16 @@ export interface ControlRequest {
 }
 /**
  * POST /api/lesson/copy: a paused branch at the end of a prepared step, or at `t_ns` within it. Each `holder` has
- * one; without `at` it is closed.
+ * one; without `run` it is closed.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "CopyRequest".
  */
 export interface CopyRequest {
-  at: StepAddress | null;
   holder: string;
+  key?: string;
+  run?: string;
   t_ns?: number | null;
-}
-/**
- * `key`: of its section.
- *
- * This interface was referenced by `Records`'s JSON-Schema
- * via the `definition` "StepAddress".
- */
-export interface StepAddress {
-  key: string;
-  step: number;
 }
 /**
  * What a scheduling cycle decided about a Pod, and why.
@@ -3189,7 +3180,7 @@ export interface FlowReply {
  */
 export interface ForkRequest {
   name?: string;
-  prepared?: StepAddress | null;
+  run?: string;
   t_ns: number;
 }
 /**
@@ -3257,7 +3248,7 @@ export interface HelpRequest {
  */
 export interface JoinRequest {
   name: string;
-  prepared?: StepAddress | null;
+  run?: string;
   t_ns?: number | null;
 }
 /**
@@ -3529,6 +3520,16 @@ export interface ShownStep {
   key: string;
   move: number;
   plays: boolean;
+  step: number;
+}
+/**
+ * `key`: of its section.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StepAddress".
+ */
+export interface StepAddress {
+  key: string;
   step: number;
 }
 /**
@@ -3828,14 +3829,14 @@ export interface Preparation {
   done: number;
 }
 /**
- * POST /api/lesson/prepare: prepares a lesson in the background, beginning with a section of its script.
+ * POST /api/lesson/prepare: prepares a lesson in the background, from one of its steps on.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "PrepareRequest".
  */
 export interface PrepareRequest {
   id: string;
-  section?: number;
+  step?: number;
 }
 /**
  * GET /api/prepared/KEY/STEP, as gzip: one caption of a section. Its batches continue those of the step before.
@@ -3852,6 +3853,7 @@ export interface PreparedStep {
   results: {
     [k: string]: boolean[];
   };
+  run: string;
   say: Words;
   show: SceneFocus;
   snapshot: RecordSnapshot | null;

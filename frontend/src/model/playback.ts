@@ -64,6 +64,11 @@ export class Playback {
     this.direction = 0;
   }
 
+  /** For a clock that is moved from outside. */
+  standAt(ns: number): void {
+    this.liveNs = ns;
+  }
+
   push(segment: PlaybackSegment): void {
     this.queue.push(segment);
     this.queuedMs += segment.wall_ms;

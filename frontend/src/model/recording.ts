@@ -33,7 +33,7 @@ interface Opened {
 }
 
 export class Recording {
-  readonly live = new Timeline();
+  live = new Timeline();
   /** The timeline that contains the instant on the screen. */
   shown: Timeline = this.live;
   /** Instants from here on can be shown. */
@@ -46,7 +46,8 @@ export class Recording {
   constructor(private readonly archive: Archive) {}
 
   /** Starts another run and drops the old one. */
-  begin(horizonNs: number): void {
+  begin(horizonNs: number, live = this.live): void {
+    this.live = live;
     this.generation += 1;
     this.fetching = null;
     this.chapters = [];

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { clockText } from '../text/format';
   import { t } from '../text/index.svelte';
-  import { DETAILS, type Omissions } from './contents';
+  import type { Detail, Omissions } from './contents';
 
   const { omissions }: { omissions: Omissions } = $props();
-  const cut = $derived(DETAILS.flatMap((detail) => (omissions.details[detail]?.missing ? [{ detail, ...omissions.details[detail] }] : [])));
+  const cut = $derived(Object.entries(omissions.details).flatMap(([detail, count]) => (count.missing ? [{ detail: detail as Detail, ...count }] : [])));
 </script>
 
 {#if omissions.beforeNs || cut.length > 0}

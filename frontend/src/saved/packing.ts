@@ -17,6 +17,8 @@ export function base64(bytes: Uint8Array): string {
   return btoa(text);
 }
 
+export const bytesOf = (text: string): Uint8Array<ArrayBuffer> => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+
 export async function compress(text: string): Promise<string> {
   const packed = new Response(text).body!.pipeThrough(new CompressionStream('deflate'));
   return base64(new Uint8Array(await new Response(packed).arrayBuffer()));

@@ -1,7 +1,7 @@
 /** Pure functions on the recording that a file holds. */
 import type { ChapterText } from '../model/recording';
-import type { Passage } from '../views/scenes/passages';
-import type { Batch, Pace, RecordChange, RecordSnapshot, SceneRecord } from '../wire';
+import { type Passage, passagesOf } from '../player/passages';
+import type { Batch, Pace, RecordSnapshot } from '../wire';
 
 const JOINED_MS = 2000;
 const SAME_PACE = 1.3;
@@ -61,32 +61,8 @@ export function joined(batches: readonly Batch[]): Batch[] {
   }));
 }
 
-/** Every version of every record, those of the snapshot first. */
-export function changesOf({ snapshot, batches }: ChapterText): RecordChange[] {
-  return [...snapshot.records.map((record) => ({ t_ns: snapshot.now_ns, id: record.id, record })), ...batches.flatMap(({ changes }) => changes)];
-}
-
-export const sceneIn = ({ changes }: Batch): SceneRecord | undefined => changes.map(({ record }) => record).findLast((record) => record?.type === 'scene');
-
 /** The captions of all scenes that were played. */
-export function captionsIn(recording: ChapterText, endNs: number): Passage[] {
-  const found: Passage[] = [];
-  let open: Passage | undefined;
-  for (const { t_ns, record } of changesOf(recording).filter(({ id }) => id === 'scene')) {
-    const scene = record?.type === 'scene' && record.state === 'playing' && record.say ? record : undefined;
-    if (open && scene?.scene === open.record.scene && scene.step === open.record.step) open.record = scene;
-    else {
-      if (open) open.toNs = t_ns;
-      open = scene && { record: scene, fromNs: t_ns, toNs: endNs };
-      if (open) found.push(open);
-    }
-  }
-  return found;
-}
-
-/** At most `most` of the instants: the first, the last, and those after which nothing changes for the longest time. */
-export function thinned(instants: Iterable<number>, most: number): number[] {
-  const sorted = [...new Set(instants)].sort((a, b) => a - b);
-  const calm = sorted.map((t, at) => ({ t, ns: at === 0 ? Number.MAX_VALUE : (sorted[at + 1] ?? Number.MAX_VALUE) - t }));
-  return calm.sort((a, b) => b.ns - a.ns).slice(0, most).map(({ t }) => t).sort((a, b) => a - b);
+export function captionsIn({ snapshot, batches }: ChapterText, endNs: number): Passage[] {
+  const changes = [...snapshot.records.map((record) => ({ t_ns: snapshot.now_ns, id: record.id, record })), ...batches.flatMap((batch) => batch.changes)];
+  return passagesOf(changes.flatMap(({ t_ns, id, record }) => (id === 'scene' ? { t: t_ns, record } : []))).map((each) => ({ ...each, toNs: Math.min(each.toNs, endNs) }));
 }

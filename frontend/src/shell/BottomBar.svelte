@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { saved } from '../state/server';
+  import { saved } from '../backends/current';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { clockText, rateText } from '../text/format';

@@ -5,13 +5,13 @@
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import { play } from '../views/scenes/playing';
+  import { playScene } from '../views/scenes/playing';
   import { COMMANDS } from './commands';
   import { kubectl } from './nodes';
 
   const OFFERS = [
     { id: 'pod', icon: 'sequence', run: COMMANDS['create-pod'].run },
-    { id: 'crash', icon: 'bolt', run: () => play('worker-crash', t('first.crash'), false) },
+    { id: 'crash', icon: 'bolt', run: () => playScene('worker-crash', t('first.crash'), false) },
     { id: 'kubectl', icon: 'terminal', run: () => kubectl('get pods -A') },
   ] as const;
   const left = $derived(OFFERS.filter(({ id }) => !settings.tried.includes(id)));

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Glyph from '../parts/Glyph.svelte';
-  import { presenter } from '../views/scenes/presenter.svelte';
-  import { lesson } from '../views/sequence/lesson.svelte';
+  import { player } from '../player/player.svelte';
   import { narrator } from './narration.svelte';
 
   const sentence = $derived(narrator.current);
@@ -19,7 +18,7 @@
 </script>
 
 <!-- Hidden while a scene's caption or the lecture's messages are shown. -->
-<p class="narration {sentence.tone} aligned weight-600 gap-12 text-18 max-w-full border on-card" class:silent={presenter.on || lesson.on} role="status" aria-live="polite" data-testid="narration" title={sentence.text} bind:clientWidth={width}>
+<p class="narration {sentence.tone} aligned weight-600 gap-12 text-18 max-w-full border on-card" class:silent={player.on} role="status" aria-live="polite" data-testid="narration" title={sentence.text} bind:clientWidth={width}>
   {#if sentence.protocol}<Glyph protocol={sentence.protocol} />{:else}<i class="rigid circle"></i>{/if}
   <span class="clip" bind:this={words} data-lines="1">{sentence.text}</span>
 </p>

@@ -4,6 +4,7 @@
   import { currentBranch } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
   import { projector } from '../teaching/projector.svelte';
+  import { teaching } from '../teaching/teaching.svelte';
   import { localize, t } from '../text/index.svelte';
   import { exercise } from '../views/exercises/exercise.svelte';
   import { attempt } from './actions';
@@ -19,12 +20,12 @@
   const happened = $derived(restoring ? '' : sentence());
   let read = $state('');
   /** The earlier run, if another one has taken its place. */
-  const earlier = $derived(store.change?.kind === 'replaced' && !store.lesson ? store.change.earlier : undefined);
+  const earlier = $derived(store.change?.kind === 'replaced' && !teaching.playing ? store.change.earlier : undefined);
 
   function sentence(): string {
     if (!store.change || exercise.moving || projector.shown) return '';
     const { kind, restarted } = store.change;
-    if (kind !== 'continued' && store.lesson) return restarted ? t('teach.continued') : ''; // a lesson replaces its branches
+    if (kind !== 'continued' && teaching.playing) return ''; // a lesson replaces its branches
     if (kind === 'continued') return problem ? '' : t(restarted ? 'run.restored' : 'run.continued');
     return t(kind === 'replaced' && restarted ? 'run.restarted' : `run.${kind}`);
   }

@@ -7,8 +7,9 @@
   import { saveLinked } from '../saving/serverFile';
   import { api } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
-  import { saved } from '../state/server';
+  import { saved } from '../backends/current';
   import { store } from '../state/store.svelte';
+  import { teaching } from '../teaching/teaching.svelte';
   import { clockText } from '../text/format';
   import { t } from '../text/index.svelte';
   import type { LessonView, RunLink } from '../wire';
@@ -86,7 +87,7 @@
     <div class="toolbar">
       <p class="muted leading-wide grow">{t('saved.hint')}</p>
       <button class="button" data-testid="share-page" onclick={() => saveAsPage(link!)}><Icon name="save" size={1.1} />{t('saved.save')}</button>
-      {#if store.lesson}<button class="button" data-need="present" data-testid="share-lesson" onclick={() => saveAsPage(link!, store.lesson?.lesson)}>{t('saved.wholeLesson')}</button>{/if}
+      {#if teaching.playing}<button class="button" data-need="present" data-testid="share-lesson" onclick={() => saveAsPage(link!, teaching.playing?.lesson)}>{t('saved.wholeLesson')}</button>{/if}
     </div>
   {/if}
   <h3 data-need="branch">{t('share.open')}</h3>

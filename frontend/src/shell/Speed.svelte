@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { saved } from '../state/server';
+  import { saved } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -15,6 +15,7 @@
 
 <div class="flex gap-8">
   <select class="weight-600"
+    hidden={store.prepared !== ''}
     aria-label={t('speed.label')}
     data-testid="speed-mode"
     value={mode.value}

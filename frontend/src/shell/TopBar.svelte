@@ -6,7 +6,7 @@
   import { saveLinked } from '../saving/serverFile';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
-  import { inClass, isInBrowser, saved } from '../state/server';
+  import { backend, inClass, saved } from '../backends/current';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
@@ -59,7 +59,7 @@
         <button class="list-row" data-testid={id} data-need={need} aria-pressed={isOn?.()} onclick={run}><Icon name={icon} />{t(word)}</button>
       {/each}
       {#if inClass}{#await import('../site/class/MoveButton.svelte') then { default: MoveButton }}<MoveButton look="list-row" />{/await}{/if}
-      {#if access.view.is_class && !isInBrowser(currentBranch.id)}
+      {#if access.view.is_class && !backend.runsHere(currentBranch.id)}
         <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
       {/if}
     </Dropdown>

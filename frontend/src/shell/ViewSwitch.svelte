@@ -1,7 +1,7 @@
 <!-- The switch between the views of one entry of the navigation. -->
 <script lang="ts" module>
   import { route } from '../state/route.svelte';
-  import { saved } from '../state/server';
+  import { saved } from '../backends/current';
 
   const SCHEDULING = ['scheduling', 'explain'] as const;
   export const hasSwitch = () => route.isCluster || (!saved && SCHEDULING.some((view) => view === route.view));

@@ -1,7 +1,7 @@
 /** Branches: acting in the past creates one, and a link or file is opened as one. */
 import { type Api, apiOf, api } from '../state/api';
 import { currentBranch } from '../state/currentBranch.svelte';
-import { isInBrowser } from '../state/server';
+import { backend } from '../backends/current';
 import { store } from '../state/store.svelte';
 import { clockText } from '../text/format';
 import { localize, t } from '../text/index.svelte';
@@ -61,7 +61,7 @@ export async function openStored(run: string): Promise<void> {
 export async function whenReady(made: BranchView): Promise<BranchView> {
   const { id } = made;
   // A worker tells nothing while it boots a cluster.
-  if (isInBrowser(id) && !store.branches.some((each) => each.id === id)) store.follow([...store.branches.filter((each) => isInBrowser(each.id)), made]);
+  if (backend.runsHere(id) && !store.branches.some((each) => each.id === id)) store.follow([...store.branches.filter((each) => backend.runsHere(each.id)), made]);
   newBranches.await(id);
   try {
     for (let missingMs = 0; missingMs < MISSING_MS; missingMs += LOOK_MS) {
@@ -95,6 +95,7 @@ const forks = new Map<string, Promise<BranchView>>();
 
 /** Acts in the run on the screen. In the past it first creates a branch and acts there, and the branch plays on. */
 export async function inThePresent<T>(act: (run: Api) => Promise<T>): Promise<T> {
+  if (store.prepared) return act(api); // its first change continues it live
   if (store.live) return act(apiOf(onScreen()));
   store.stopPlayback();
   const from = `${onScreen()} ${store.ns}`;

@@ -3,12 +3,12 @@ import type { Need } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import type { IconName } from '../parts/icons';
 import { route } from '../state/route.svelte';
-import { saved } from '../state/server';
+import { saved } from '../backends/current';
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../teaching/teaching.svelte';
 import type { TextKey } from '../text/index.svelte';
-import { lesson } from '../views/sequence/lesson.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
 import { drawer } from '../views/terminal/drawer.svelte';
 import { apply, attempt, freshName, heal, sampleDeployment, undo } from './actions';
 import { dialogs } from './dialogs.svelte';
@@ -29,7 +29,7 @@ export interface Command {
 const savePicture = (format: 'svg' | 'png') => attempt(import('../saving/picture').then((module) => module.savePicture(format)));
 
 const commands = {
-  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => lesson.begin() },
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => sixteenMessages.begin() },
   'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
   'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
   faults: { word: 'faults.title', icon: 'bolt', need: 'faults', run: () => faultPanel.toggle() },

@@ -2,7 +2,7 @@
 import type { Need } from '../access/access.svelte';
 import type { IconName } from '../parts/icons';
 import { CLUSTER_PICTURES, route, type ViewName } from '../state/route.svelte';
-import { saved } from '../state/server';
+import { saved } from '../backends/current';
 import type { TextKey } from '../text/index.svelte';
 
 export interface Entry {

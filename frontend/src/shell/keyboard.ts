@@ -1,20 +1,21 @@
-/** The page's keyboard shortcuts, as a table, which `?` lists. Clickers send Page Up, Page Down and B; while a scene
- * is played, the first two are its own (views/scenes/presenter). */
+/** The page's keyboard shortcuts, as a table, which `?` lists. Clickers send Page Up, Page Down and B. */
 import { access, type Need } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
+import { player } from '../player/player.svelte';
 import { stageKey } from '../stage/keys';
 import { route } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
 import { store } from '../state/store.svelte';
+import { teaching } from '../teaching/teaching.svelte';
 import type { TextKey } from '../text/index.svelte';
 import { drawer } from '../views/terminal/drawer.svelte';
-import { undo } from './actions';
+import { attempt, undo } from './actions';
 import { dialogs } from './dialogs.svelte';
 import { ENTRIES, viewOf } from './entries';
 import { toggleStage } from './toggleStage';
 import { stepBack } from './past';
 import { presentation } from './presentation.svelte';
-import { numberOf, pressed } from './pressed';
+import { isInFileEditor, numberOf, pressed } from './pressed';
 import { timeZoom } from './timezoom.svelte';
 import { goOn, playOrPause, skip } from './transport';
 
@@ -68,6 +69,16 @@ export function pointer(): void {
 function keepsKey(target: Element, key: string): boolean {
   if (target.closest(WRITING) || document.querySelector('dialog[open]')) return true;
   return target.closest(CHOOSING) !== null && (!pointed || CHOOSING_KEYS.includes(key));
+}
+
+/** For the capture phase: while the player shows a step, a clicker works wherever the focus is. */
+export function clicker(event: KeyboardEvent): void {
+  const by = ({ PageDown: 1, PageUp: -1 } as const)[event.key];
+  if (!by || !player.source || (teaching.playing && (teaching.leads || store.prepared)) || presentation.blank || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (isInFileEditor(event) || document.querySelector('dialog[open]')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  void attempt(player.move(by));
 }
 
 export function keyboard(event: KeyboardEvent): void {

@@ -6,7 +6,7 @@ import { access } from '../access/access.svelte';
 import { faultPanel } from '../faults/panel.svelte';
 import { route, type ViewName } from '../state/route.svelte';
 import { settings } from '../state/settings.svelte';
-import { presenter } from '../views/scenes/presenter.svelte';
+import { player } from '../player/player.svelte';
 import { presentation } from './presentation.svelte';
 
 /** Minimum width, in units, for a view with the panel next to it. */
@@ -26,13 +26,13 @@ class Side {
   readonly two = $derived(settings.beside && !route.isCluster && !route.isExercises && access.may('pictures') && !presentation.on && settings.roomForTwo);
   private readonly roomy = $derived(settings.units >= (this.two ? THREE : (WIDTHS[route.view] ?? WIDTH)));
   private readonly asked = $derived.by(() => {
-    if (route.choice === null || route.choice === presenter.chosen || TOLD[route.view]?.includes(route.choice.kind)) return false;
+    if (route.choice === null || route.choice === player.chosen || TOLD[route.view]?.includes(route.choice.kind)) return false;
     // In a picture of the cluster only the panel shows what was clicked.
     return settings.panel || route.isCluster || this.two;
   });
   /** The view already shows everything that the panel would. */
   readonly isInView = $derived(route.view === 'explain' || (route.view === 'objects' && !this.asked));
-  readonly panel = $derived(!faultPanel.open && !this.isInView && !route.isExercises && access.may('pictures') && (this.asked || (!presentation.on && !presenter.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
+  readonly panel = $derived(!faultPanel.open && !this.isInView && !route.isExercises && access.may('pictures') && (this.asked || (!presentation.on && !player.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
   /** Below the view, when stage and view are side by side and there is no room for a third column. */
   readonly under = $derived(this.two && settings.units < THREE);
 

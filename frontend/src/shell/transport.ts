@@ -1,7 +1,8 @@
 /** The playback buttons: in the present they control the server's clock, in the past the recording. */
-import { saved } from '../state/server';
+import { saved } from '../backends/current';
 import { store } from '../state/store.svelte';
 import { access } from '../access/access.svelte';
+import { teaching } from '../teaching/teaching.svelte';
 import { control } from './actions';
 import { type Step, stepForward } from './past';
 
@@ -9,7 +10,7 @@ export function playOrPause(): void {
   if (store.live && saved === 'run') {
     store.scrubTo(0);
     store.playPast(1);
-  } else if (store.live && !access.actsHere && !saved) store.scrubTo(store.ns); // pauses only this page
+  } else if (store.live && !access.actsHere && !saved && !(store.prepared && teaching.own)) store.scrubTo(store.ns); // pauses only this page
   else if (store.live) control({ action: store.pace.paused ? 'play' : 'pause' });
   else if (store.direction === 1) store.stopPlayback();
   else store.playPast(1);

@@ -3,18 +3,19 @@
   import type { Snippet } from 'svelte';
   import { dialogs } from '../shell/dialogs.svelte';
   import { toasts } from '../shell/toasts.svelte';
+  import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { exercise } from '../views/exercises/exercise.svelte';
-  import { presenter } from '../views/scenes/presenter.svelte';
+  import { player } from '../player/player.svelte';
   import type { SiteLink } from './link.svelte';
   import { lossOf } from './losses';
   import { downloadText } from './problems';
 
   /** `starting`: the sentence until the cluster is live and while it `isBusy`, with `children` beside it. `warning`: one for the time after that. */
-  const { site, starting, isBusy = false, warning = '', children }: { site: SiteLink; starting?: string; isBusy?: boolean; warning?: string; children?: Snippet } = $props();
+  const { site, starting, isBusy = false, isAwaited = false, warning = '', children }: { site: SiteLink; starting?: string; isBusy?: boolean; isAwaited?: boolean; warning?: string; children?: Snippet } = $props();
   const CHANGES = ['deploy', 'scale', 'delete', 'fault'];
-  const hasChanges = $derived(!presenter.on && !store.lesson && store.marks.some(({ kind }) => CHANGES.includes(kind)));
+  const hasChanges = $derived(!player.on && !store.prepared && store.marks.some(({ kind }) => CHANGES.includes(kind)));
   const loss = $derived(lossOf({ isEmbedded: site.isEmbedded, isOfClass: site.isOfClass, isExercise: !!exercise.record, hasChanges }));
   const problem = $derived(warning || (site.unsaved ? t('site.unsaved', { reason: site.unsaved }) : loss && t(`site.loss.${loss}`)));
   /** A note that was closed comes back when an exercise is solved, since there is more to lose then. */
@@ -22,7 +23,9 @@
   const now = $derived(site.state);
   let read = $state.raw<string[]>([]);
   let isHandingIn = $state(false);
-  const sceneIsOver = $derived(!presenter.starting && presenter.record !== undefined && presenter.record.state !== 'playing');
+  const sceneIsOver = $derived(player.step !== null && player.step.state !== 'playing');
+  /** A prepared step needs no cluster, until somebody asks for one. */
+  const isNeeded = $derived(currentBranch.id !== PREPARED || isAwaited);
 
   function ending(): string {
     if (now.phase !== 'failed') return t('site.elsewhere');
@@ -32,7 +35,7 @@
 
   // Requests that fail now have the cause that the notice names.
   $effect(() => {
-    if (site.hasEnded && toasts.items.length > 0) toasts.items = [];
+    if (isNeeded && site.hasEnded && toasts.items.length > 0) toasts.items = [];
   });
 
   // The slides around an embedded scene get their keys back.
@@ -41,16 +44,16 @@
   });
 </script>
 
-{#if now.phase === 'waiting'}
+{#if isNeeded && now.phase === 'waiting'}
   <button class="cover centered" data-testid="site-start" onclick={() => site.start()}><span class="button primary">{t('site.start')}</span></button>
-{:else if site.hasEnded}
+{:else if isNeeded && site.hasEnded}
   <div class="cover ended centered" role="alert" data-testid="site-ended">
     <p class="note grid gap-12 pad-8-16 break-anywhere">
       <span>{ending()}</span>
       <button class="button primary" onclick={() => location.reload()}>{t(now.phase === 'failed' ? 'site.again' : 'site.here')}</button>
     </p>
   </div>
-{:else if now.phase !== 'live' || isBusy || site.isBlocked || site.missing}
+{:else if isNeeded && (now.phase !== 'live' || isBusy || site.isBlocked || site.missing)}
   <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} role="status" data-testid="site-loading">
     {#if site.missing}<span class="break-anywhere" data-testid="site-missing">{t('site.missing', { reason: downloadText(site.missing) })}</span>
     {:else if site.isBlocked}<span>{t('site.blocked')}</span>
@@ -58,7 +61,7 @@
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
     {@render children?.()}
   </p>
-{:else if problem && !read.includes(occasion)}
+{:else if isNeeded && problem && !read.includes(occasion)}
   <p class="note low high aligned wrapping gap-4-8 pad-6-16" role="alert" data-testid="site-unsaved">
     <span class="sentence">{problem}</span>
     {#if !warning}<button class="button small rigid primary" data-testid="site-save" onclick={() => (exercise.record ? (isHandingIn = true) : (dialogs.share = true))}>{t('site.save')}</button>{/if}

@@ -71,7 +71,7 @@ export class SiteLink {
   /** `files`: the address of the site's files. `isDesk`: the presenter's window uses the worker of the main one.
    * `student`: the person's id, if the page belongs to a class's server. */
   constructor(
-    private readonly files: string,
+    readonly files: string,
     { isDesk = false, student }: { isDesk?: boolean; student?: Promise<string> },
   ) {
     [this.isDesk, this.student] = [isDesk, student];
@@ -79,7 +79,6 @@ export class SiteLink {
     if (port instanceof BroadcastChannel) port.onmessage = ({ data }: MessageEvent<FromWorker>) => this.take(data);
     [this.port, this.prefix] = [port, isDesk ? `desk ${Date.now()} ` : ''];
     if (isDesk) this.state = { phase: 'live' };
-    else if (!this.isEmbedded) this.start();
     // Safari would freeze the worker of a page that was left, and with it the database for the next visit.
     addEventListener('pagehide', () => (isDesk ? this.sockets.forEach((socket) => socket.close()) : this.port.terminate?.()));
     addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
@@ -91,6 +90,11 @@ export class SiteLink {
 
   get hasEnded(): boolean {
     return this.state.phase === 'failed' || this.state.phase === 'elsewhere';
+  }
+
+  /** Python is fetched when something needs it, or after a lesson's first picture. */
+  wake(): void {
+    if (!this.isEmbedded) this.start();
   }
 
   start(): void {
@@ -109,6 +113,7 @@ export class SiteLink {
 
   fetch(address: string, { method = 'GET', body = '' }: { method?: string; body?: string }): Promise<Response> {
     const id = this.newId();
+    this.wake();
     return new Promise((resolve, reject) => {
       if (this.hasEnded) return reject(new Error());
       this.requests.set(id, (reply) => (reply ? resolve(reply) : reject(new Error())));

@@ -4,7 +4,7 @@ import { faultPanel } from '../faults/panel.svelte';
 import { choiceOf } from '../figure/addresses';
 import { type Choice, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
-import { presenter } from '../views/scenes/presenter.svelte';
+import { player } from '../player/player.svelte';
 import { camera } from './camera.svelte';
 import { hostOfChoice, type Subject, subjectOf } from './subject';
 
@@ -19,7 +19,7 @@ const among = (hosts: readonly string[]) => subjectOf(hosts.map((name) => store.
 export class Attention {
   /** The host of the selection. */
   readonly host = $derived(hostOf(route.choice));
-  private readonly marked = $derived(among((presenter.focus?.marks ?? []).map((mark) => hostOf(choiceOf(mark)))));
+  private readonly marked = $derived(among((player.focus?.marks ?? []).map((mark) => hostOf(choiceOf(mark)))));
   private readonly wanted = $derived.by(() => {
     const flow = store.table('flow').get(`flow/${route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus}`);
     return among([this.host]) ?? among([flow?.subject.split('/')[0] ?? '']);

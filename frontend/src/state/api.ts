@@ -7,10 +7,12 @@ import type {
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
   EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
   ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, Roster, ClassView, OpenExamRequest,
+  CopyRequest, LessonScript, Preparation, ScriptSection,
 } from '../wire';
 import { localize } from '../text/index.svelte';
-import { currentBranch } from './currentBranch.svelte';
-import { ask } from './server';
+import { currentBranch, PREPARED } from './currentBranch.svelte';
+import type { Address, Backend, Sent } from '../backends/backend';
+import { backend } from '../backends/current';
 
 export class ApiError extends Error {
   constructor(
@@ -22,11 +24,20 @@ export class ApiError extends Error {
   }
 }
 
-/** The answer at an address, if it is no refusal. */
-export async function serverFile(...request: Parameters<typeof ask>): Promise<Response> {
+const OF_PREPARED = new RegExp(`[?&]branch=${PREPARED}$`);
+let askPrepared: Backend['fetch'] = (address, request) => backend.fetch(address, request);
+
+/** Names who answers the requests about a prepared step. */
+export function divertPrepared(ask: Backend['fetch']): void {
+  askPrepared = ask;
+}
+
+/** The answer at an address of `serverUrl`, if it is no refusal. */
+export async function serverFile(url: string, request: Sent = {}): Promise<Response> {
+  const address = url.slice(1);
   let response: Response;
   try {
-    response = await ask(...request);
+    response = await (OF_PREPARED.test(address) ? askPrepared(address.replace(OF_PREPARED, ''), request) : backend.fetch(address, request));
   } catch {
     throw new ApiError('', 0);
   }
@@ -72,7 +83,7 @@ function asked(wanted: Asked): string {
 
 /** The server's API for one branch; without it, for the branch that is on the screen when a request is sent. */
 export function apiOf(branch?: string) {
-  const call = <T>(method: 'GET' | 'POST', path: string, body?: unknown) => send<T>(method, path, body, branch);
+  const call = <T>(...[method, path, body]: ['GET', Address<'GET'>] | ['POST', Address<'POST'>, unknown?]) => send<T>(method, path, body, branch);
   return {
     branch: branch ?? '',
     control: (request: ControlRequest) => call<Pace>('POST', '/api/control', request),
@@ -103,7 +114,7 @@ export function apiOf(branch?: string) {
       call<MetricsReply>('GET', `/api/metrics?${asked({ from_ns: Math.max(0, Math.round(fromNs)), to_ns: Math.round(toNs), points: Math.min(1000, Math.max(10, points)) })}`),
     atlas: () => call<ConceptView[]>('GET', '/api/atlas'),
     scenes: () => call<SceneView[]>('GET', '/api/scenes'),
-    scene: (id: string, name: string, presented: boolean) => call<BranchView>('POST', '/api/scene', { id, name, presented }),
+    scene: (id: string, name: string) => call<BranchView>('POST', '/api/scene', { id, name }),
     sceneNext: () => call<unknown>('POST', '/api/scene/next'),
     sceneHurry: () => call<unknown>('POST', '/api/scene/hurry'),
     pictures: (name: string) => call<PictureView[]>('GET', `/api/pictures?${asked({ name })}`),
@@ -113,6 +124,10 @@ export function apiOf(branch?: string) {
     lessons: () => call<LessonList>('GET', '/api/lessons'),
     addLesson: (text: string) => call<LessonView>('POST', '/api/lessons', { text }),
     lesson: (request: LessonRequest) => call<LessonState>('POST', '/api/lesson', request),
+    script: (id: string) => call<LessonScript>('GET', `/api/lesson/script?${asked({ id })}`),
+    prepare: (id: string, step: number) => call<Preparation>('POST', '/api/lesson/prepare', { id, step }),
+    boot: (text: string) => call<ScriptSection>('POST', '/api/lesson/boot', { text }),
+    copyOfStep: (request: CopyRequest) => call<string>('POST', '/api/lesson/copy', request),
     ownVotes: () => call<OwnVotes>('GET', '/api/lesson/vote'),
     vote: (request: BallotRequest) => call<OwnVotes>('POST', '/api/lesson/vote', request),
     exercises: () => call<ExerciseList>('GET', '/api/exercises'),
@@ -122,7 +137,7 @@ export function apiOf(branch?: string) {
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),
     classView: () => call<ClassView>('GET', '/api/class'),
-    loadClassList: async (text: string) => (await (await serverFile('/api/class/list', { method: 'POST', body: text })).json()) as ClassView,
+    loadClassList: async (text: string) => (await (await serverFile('./api/class/list', { method: 'POST', body: text })).json()) as ClassView,
     removeClassList: () => call<ClassView>('POST', '/api/class/list/remove', {}),
     newCode: (student_id: string) => call<ClassView>('POST', '/api/class/code', { student_id }),
     openExam: (request: OpenExamRequest) => call<ClassView>('POST', '/api/class/exam', request),

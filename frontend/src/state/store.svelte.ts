@@ -11,17 +11,20 @@ import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
 import { Table as Records } from '../model/table';
-import type { Cursor, Timeline } from '../model/timeline';
+import { type Cursor, Timeline } from '../model/timeline';
 import { api } from './api';
-import { currentBranch } from './currentBranch.svelte';
+import { currentBranch, PREPARED } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
 import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
-import { isInBrowser, openSocket, takesPacked } from './server';
+import { backend } from '../backends/current';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
 /** May return how many milliseconds its next frame can wait; what moves returns 0. */
 export type FrameListener = (ns: number, wallMs: number) => number | void;
+
+/** Moves the time of a prepared step on. */
+export type PreparedClock = (wallMs: number) => { ns: number; paused: boolean };
 
 const TYPES: RecordType[] = [
   'host',
@@ -79,6 +82,8 @@ export class Store {
   presented = $state.raw<PresenterView | null>(null);
   /** The lesson that the server teaches. */
   lesson = $state.raw<PlayingLesson | null>(null);
+  /** The prepared step on the screen, as "KEY/STEP"; "": a branch is. */
+  prepared = $state('');
   /** The branches whose processes do not answer now. */
   silent = $state.raw<readonly string[]>([]);
   /** The last change of the run on the screen that the user has not asked for. */
@@ -110,6 +115,8 @@ export class Store {
   private slowTick = 0;
   private measured = 0;
   private retryMs = 0;
+  private clock: PreparedClock | null = null;
+  private last: Map<RecordType, Map<string, AnyRecord>> | null = null;
   private readonly listeners = new Set<FrameListener>();
   private readonly resets = new Set<() => void>();
 
@@ -152,15 +159,16 @@ export class Store {
     this.socket = new FrameSocket({
       hello: () => {
         this.silent = []; // the server says it again
-        this.awaitsLesson = !isInBrowser(currentBranch.id);
-        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch: currentBranch.id, packs: takesPacked(currentBranch.id) };
+        const branch = currentBranch.id;
+        this.awaitsLesson = !backend.runsHere(branch);
+        return { type: 'hello', run: this.run?.id ?? null, seq: this.seq, branch, is_away: branch === PREPARED, packs: !backend.runsHere(branch) && typeof DecompressionStream !== 'undefined' };
       },
       frame: (frame) => this.take(frame),
       state: (state) => {
         if (this.connection !== state) this.connection = state;
         if (state === 'lost') this.lost = true;
       },
-    }, () => openSocket('/ws', currentBranch.id));
+    }, () => backend.socket('/ws', currentBranch.id));
     this.socket.open();
     document.addEventListener('visibilitychange', this.tellSeen);
     this.tellSeen();
@@ -197,8 +205,35 @@ export class Store {
     this.socket?.restart();
   }
 
+  /** Shows a recording instead of a branch, from an instant on. The websocket then tells only of the lesson and the branches. */
+  showPrepared(name: string, snapshot: RecordSnapshot, batches: readonly Batch[], fromNs: number): void {
+    const timeline = new Timeline(Infinity);
+    timeline.load(snapshot, false);
+    for (const batch of batches) timeline.extend(batch);
+    this.goTo(PREPARED);
+    this.recording.begin(snapshot.now_ns, timeline);
+    [this.prepared, this.horizonNs, this.change, this.lost, this.last] = [name, fromNs, null, false, null];
+    [this.run, this.present, this.cursor] = [{ ...snapshot.run, id: name, branch: PREPARED }, snapshot.pace, timeline.cursor()];
+    [this.firstLeader, this.marksSeen] = [firstLeaderOf(snapshot.records, snapshot.marks, snapshot.now_ns), NaN];
+  }
+
+  /** The prepared step goes on at another instant, at once. */
+  jumpWith(clock: PreparedClock): void {
+    this.clock = clock;
+    this.playback.reset(clock(0).ns);
+    this.jumped();
+    this.frame(0);
+  }
+
+  /** The records at the end of the prepared step, for which its picture is laid out; without one, those on the screen. */
+  lastTable<T extends RecordType>(type: T): Table<T> {
+    if (!this.prepared) return this.table(type);
+    this.last ??= byType(this.recording.live.all(Infinity));
+    return this.last.get(type) as unknown as Table<T>;
+  }
+
   scrubTo(ns: number): void {
-    const wanted = Math.min(Math.max(ns, this.horizonNs), this.recording.live.endNs);
+    const wanted = Math.min(Math.max(ns, this.horizonNs), this.prepared ? this.playback.presentNs : this.recording.live.endNs);
     this.playback.scrubTo(wanted);
     this.retryMs = 0;
     this.followPlayback();
@@ -232,8 +267,9 @@ export class Store {
 
   /** One animation frame. Returns how many milliseconds the next one can wait. */
   frame(wallMs: number): number {
-    this.playback.paused = this.pace.paused;
     const before = this.playback.presentNs;
+    if (this.clock) this.standAt(this.clock(wallMs));
+    this.playback.paused = this.pace.paused;
     const ns = this.playback.advance(wallMs);
     if (wallMs > 0) this.measure((this.playback.presentNs - before) / 1e6 / wallMs);
     this.retryMs -= wallMs;
@@ -253,7 +289,15 @@ export class Store {
     return waitMs;
   }
 
+  private standAt({ ns, paused }: ReturnType<PreparedClock>): void {
+    const focus = this.recording.live.focusAt(ns);
+    this.playback.standAt(ns);
+    if (focus !== this.present.focus || paused !== this.present.paused) this.present = { ...this.present, focus, paused };
+  }
+
   private begin(snapshot: RecordSnapshot): void {
+    if (this.prepared) this.recording.begin(0, new Timeline());
+    [this.prepared, this.clock] = ['', null];
     this.change = runChange({ run: this.run, wanted: currentBranch.id, lost: this.lost }, snapshot) ?? this.change;
     const { live } = this.recording;
     const known = this.run?.id === snapshot.run.id;
@@ -296,9 +340,9 @@ export class Store {
   }
 
   /** Takes the list of the server's branches or of those in this browser, and notices when the run on the screen continues. */
-  follow(branches: readonly BranchView[], inBrowser = branches.some(({ id }) => isInBrowser(id))): void {
+  follow(branches: readonly BranchView[], inBrowser = branches.some(({ id }) => backend.runsHere(id))): void {
     const before = this.branch;
-    const others = this.branches.filter(({ id }) => isInBrowser(id) !== inBrowser);
+    const others = this.branches.filter(({ id }) => backend.runsHere(id) !== inBrowser);
     this.branches = inBrowser ? [...others, ...branches] : [...branches, ...others];
     const { branch } = this;
     if (branch?.state !== 'ready') return;
@@ -374,10 +418,7 @@ export class Store {
     const changed = this.cursor.moveTo(ns);
     if (this.stale || changed === null) {
       this.stale = false;
-      const all = this.timeline.all(ns);
-      const fresh = new Map<RecordType, Map<string, AnyRecord>>(TYPES.map((type) => [type, new Map()]));
-      for (const [id, record] of all) fresh.get(record.type)?.set(id, record);
-      for (const [type, records] of fresh) this.tables.set(type, new Records(records));
+      for (const [type, records] of byType(this.timeline.all(ns))) this.tables.set(type, new Records(records));
       return;
     }
     if (changed.size === 0) return;
@@ -400,7 +441,9 @@ export class Store {
   }
 
   private readMarks(): void {
-    const { marks, endNs } = this.recording.live;
+    const { live } = this.recording;
+    const endNs = this.prepared ? this.playback.presentNs : live.endNs;
+    const marks = this.prepared ? live.marks.filter(({ t_ns }) => t_ns <= endNs) : live.marks;
     const last = marks.at(-1)?.id ?? -1;
     const seen = marks.length * 1e6 + last;
     if (seen !== this.marksSeen) {
@@ -418,6 +461,12 @@ export class Store {
     const next = this.measured + (rate - this.measured) * 0.12;
     this.measured = this.pace.paused && next < 0.001 ? 0 : next;
   }
+}
+
+function byType(records: ReadonlyMap<string, AnyRecord>): Map<RecordType, Map<string, AnyRecord>> {
+  const found = new Map<RecordType, Map<string, AnyRecord>>(TYPES.map((type) => [type, new Map()]));
+  for (const [id, record] of records) found.get(record.type)?.set(id, record);
+  return found;
 }
 
 export const store = new Store();

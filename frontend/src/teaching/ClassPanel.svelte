@@ -6,7 +6,7 @@
   import { saveLinked } from '../saving/serverFile';
   import { attempt } from '../shell/actions';
   import { apiOf } from '../state/api';
-  import { serverUrl } from '../state/server';
+  import { serverUrl } from '../backends/backend';
   import { localize, t } from '../text/index.svelte';
   import type { ClassView, ExamRoster } from '../wire';
   import { polled, studentName } from './roster.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** A cluster's file beside what it has created. Choosing a line shows its things, and choosing a thing its lines. */
+  import { access } from '../access/access.svelte';
   import FigureView from '../figure/FigureView.svelte';
   import Dialog from '../parts/Dialog.svelte';
   import { attempt } from '../shell/actions';
   import { presentation } from '../shell/presentation.svelte';
-  import { api } from '../state/api';
   import { settings } from '../state/settings.svelte';
   import { t } from '../text/index.svelte';
   import type { Border, Box, Figure, FileLine } from '../wire';
@@ -54,7 +54,7 @@
   }
 
   async function boot(): Promise<void> {
-    if (await attempt(api.lesson({ action: 'boot', text }), (sentence) => (mistake = sentence))) editing = false;
+    if (await attempt(teaching.request({ action: 'boot', text }).then(() => true), (sentence) => (mistake = sentence))) editing = false;
   }
 </script>
 
@@ -68,7 +68,7 @@
         </p>
       {/each}
     </div>
-    {#if teaching.leads && presentation.hasControls}<button class="button absolute" data-stays data-testid="edit-file" onclick={edit}>{t('teach.edit')}</button>{/if}
+    {#if access.may('present') && presentation.hasControls}<button class="button absolute" data-stays data-testid="edit-file" onclick={edit}>{t('teach.edit')}</button>{/if}
   </div>
   <!-- The lines are the way for the keyboard. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->

@@ -7,11 +7,12 @@
   import { attempt } from '../shell/actions';
   import LanguageButton from '../shell/LanguageButton.svelte';
   import Toasts from '../shell/Toasts.svelte';
-  import { serverUrl } from '../state/server';
+  import { serverUrl } from '../backends/backend';
   import { settings } from '../state/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import ClassPanel from './ClassPanel.svelte';
+  import { watchOpener } from './deskLink.svelte';
   import { lessonKey } from './keys';
   import LessonTools from './LessonTools.svelte';
   import RosterPanel from './RosterPanel.svelte';
@@ -19,7 +20,7 @@
   import { minutesText, timeLeft } from './timetable';
   import { letterOf } from './votes.svelte';
 
-  const playing = $derived(store.lesson);
+  const playing = $derived(teaching.playing);
   const desk = $derived(playing?.desk);
   const question = $derived(playing?.question);
   const isOpen = $derived(question?.phase === 'voting' || question?.phase === 'closed');
@@ -50,6 +51,7 @@
   // Closes the dialog when the vote ends, so that it cannot reset the next question.
   $effect(() => void (isOpen || (resetting = false)));
   $effect(() => void (store.connection === 'open' && untrack(checkRole)));
+  onMount(watchOpener);
   onMount(() => {
     void attempt(access.start());
     store.connect();
@@ -93,7 +95,7 @@
               <p class="aligned gap-12" class:text-ok={option.right}>
                 <b>{letterOf(index)}</b><span class="grow">{localize(option.text)}</span>
                 {#each desk.split as counts, round (round)}
-                  {#if isOpen && !access.view.is_class && round === desk.split.length - 1}<input type="number" min="0" max="2000" data-hands {@attach showing(counts[index]!)} aria-label="{letterOf(index)}: {t('teach.hands')}" oninput={count} />
+                  {#if isOpen && (!access.view.is_class || teaching.own) && round === desk.split.length - 1}<input type="number" min="0" max="2000" data-hands {@attach showing(counts[index]!)} aria-label="{letterOf(index)}: {t('teach.hands')}" oninput={count} />
                   {:else}{#if round > 0}<span class="muted">→</span>{/if}<b class="clock" class:muted={round < desk.split.length - 1} data-testid="split-{index}-{round}">{counts[index]}</b>{/if}
                 {/each}
                 {#if option.has_branch}<button class="button" onclick={() => teaching.send('branch', { number: index })}>{t('teach.instead')}</button>{/if}
@@ -107,14 +109,14 @@
             {/if}
           </section>
         {/if}
-        {#if playing.exercise}<RosterPanel wanted={playing.exercise} wantedTitle={localize(playing.caption)} />{/if}
+        {#if playing.exercise && !teaching.own}<RosterPanel wanted={playing.exercise} wantedTitle={localize(playing.caption)} />{/if}
         <section class="card column gap-8">
           <h2 class="muted text-16">{t('teach.next')}</h2>
           <p data-testid="desk-next">{desk.next ? localize(desk.next) : t('teach.end')}</p>
         </section>
-        {#if !playing.exercise}<RosterPanel quiet />{/if}
-        <a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked}>{t('teach.csv')}</a>
-        {#if access.view.is_class}<ClassPanel />{/if}
+        {#if !playing.exercise && !teaching.own}<RosterPanel quiet />{/if}
+        {#if !teaching.own}<a class="text-brass text-16" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked}>{t('teach.csv')}</a>{/if}
+        {#if access.view.is_class && access.may('present')}<ClassPanel />{/if}
       </div>
     </div>
     <LessonTools {playing} />

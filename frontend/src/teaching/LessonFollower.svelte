@@ -1,44 +1,74 @@
+<!-- Keeps this page with its lesson or scene, as long as there is one. -->
 <script lang="ts">
-  /** Keeps this page with the lesson, as long as there is one. */
   import { onMount, untrack } from 'svelte';
   import { access } from '../access/access.svelte';
+  import { player } from '../player/player.svelte';
+  import { attempt } from '../shell/actions';
   import { presentation } from '../shell/presentation.svelte';
+  import { readingMs } from '../shell/reading';
+  import { divertPrepared } from '../state/api';
+  import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
+  import { localize } from '../text/index.svelte';
   import { drawer } from '../views/terminal/drawer.svelte';
+  import './CaptionStrip.svelte';
+  import { serveDesk } from './deskLink.svelte';
   import { lessonKey } from './keys';
+  import { lessonSource } from './lessonSource.svelte';
   import Pen from './Pen.svelte';
-  import { projector } from './projector.svelte';
+  import { askPrepared } from './preparedRequests';
   import { teaching } from './teaching.svelte';
 
-  const branch = $derived(store.lesson?.branch ?? '');
-  const step = $derived(store.lesson?.step);
-  const comesAlong = $derived(teaching.leads || access.follows);
-  let shown = '';
+  const COPY_AFTER_MS = 1000;
+  const LOOK_MS = 2000;
+  const { playback } = $derived(lessonSource);
+  const comesAlong = $derived(teaching.leads || access.follows || lessonSource.isHere);
+  const fillsScreen = $derived(teaching.leads && !teaching.playsOn);
+  const waits = $derived(lessonSource.step?.waits === true && lessonSource.step.state === 'playing' && !lessonSource.step.isChanged);
+  const wantsTerminal = $derived(!!playback && access.actsHere && (drawer.open || route.view === 'terminal'));
 
+  serveDesk();
+  $effect.pre(() => {
+    const [{ playing }, along] = [teaching, comesAlong];
+    untrack(() => void lessonSource.follow(playing, along));
+  });
+  $effect(() => void (access.follows && untrack(() => teaching.own && teaching.send('end'))));
   $effect(() => {
-    void step;
-    if (!branch || !comesAlong) return;
-    untrack(() => {
-      if (branch !== shown && !store.lesson?.away) drawer.open = false; // a terminal would interrupt the new step
-      if (route.view === 'exercise') route.go(route.cluster);
-      if (projector.shown) projector.tell('');
-      store.goTo((shown = branch));
-      if (!store.live) store.backToLive();
-    });
+    const on = fillsScreen;
+    untrack(() => presentation.set(on));
+  });
+  $effect(() => void (playback?.isAtEnd && teaching.own?.playing.waits === false && untrack(() => playback === lessonSource.playback && !lessonSource.isFetching && teaching.own?.send({ action: 'played' }))));
+  $effect(() => void (wantsTerminal && untrack(() => attempt(lessonSource.goLive()).then((branch) => (drawer.open &&= !!branch)))));
+  // The live copy follows in the background. For a class, the server does that.
+  $effect(() => {
+    if (!playback || !teaching.own || teaching.collecting) return;
+    const timer = setTimeout(() => teaching.playing?.is_preparing || lessonSource.copy().catch(() => undefined), COPY_AFTER_MS); // told when it is needed
+    return () => clearTimeout(timer);
   });
   $effect(() => {
-    const leads = teaching.leads;
-    untrack(() => presentation.set(leads));
+    if (!teaching.playsOn || !teaching.leads || !waits || !playback) return;
+    const timer = setTimeout(() => lessonSource.next(), Math.max(LOOK_MS, readingMs(localize(playback.step.say)) + LOOK_MS - playback.step.duration_ms));
+    return () => clearTimeout(timer);
   });
-  onMount(() => () => {
-    presentation.set(false);
-    teaching.tool = null;
-    if (shown && comesAlong) store.goTo('main');
-    if (comesAlong) route.set({ view: teaching.leads ? 'scenes' : 'overview', choice: null });
+  onMount(() => {
+    const home = currentBranch.home;
+    const stop = player.add(lessonSource);
+    divertPrepared(askPrepared);
+    return () => {
+      const wasHere = currentBranch.id === PREPARED || lessonSource.isHere;
+      const led = presentation.on || teaching.playsOn;
+      stop();
+      void lessonSource.follow(null, false);
+      presentation.set(false);
+      [teaching.tool, teaching.playsOn] = [null, false];
+      if (!wasHere) return;
+      store.goTo(access.follows ? 'main' : home);
+      route.set({ view: led || access.may('present') ? 'scenes' : 'overview', choice: null });
+    };
   });
 </script>
 
 <svelte:window onkeydowncapture={lessonKey} />
 
-{#if teaching.tool}{#key `${branch} ${step}`}<Pen />{/key}{/if}
+{#if teaching.tool}{#key player.step?.id}<Pen />{/key}{/if}

@@ -7,17 +7,18 @@
   import { COMMANDS } from '../shell/commands';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
-  import { serverUrl } from '../state/server';
+  import { serverUrl } from '../backends/backend';
   import { settings } from '../state/settings.svelte';
   import { localize, t } from '../text/index.svelte';
+  import { playLesson } from '../views/scenes/playing';
   import type { LessonList, LessonView } from '../wire';
-  import { openLessonFile, startLesson } from './opening';
+  import { openLessonFile } from './opening';
 
   const loader = new Loader<LessonList>();
   $effect(() => void loader.ask(route.visits, api.lessons, true));
   let picker: HTMLInputElement;
   const parts = $state<Record<string, number>>({});
-  const handout = async (lesson: LessonView) => (await import('./handout')).saveHandout(lesson);
+  const handout = (lesson: LessonView) => attempt(import('./handout').then(({ saveHandout }) => saveHandout(lesson)));
   const saveAsPage = async (lesson: LessonView) => (await attempt(import('../saved/making')))?.saveLesson(lesson);
 
   function picked(): void {
@@ -26,15 +27,15 @@
   }
 </script>
 
-<div class="aligned wrapping gap-8 pad-4-0" data-need="present">
+<div class="aligned wrapping gap-8 pad-4-0">
   <h3 class="aligned text-brass gap-8 grow"><Icon name="projector" size={1.25} />{t('teach.lessons')}</h3>
-  {#if loader.value?.has_votes}<a class="button text-ink" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked} data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
-  <button class="button" data-testid="lesson-open" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('teach.openFile')}</button>
-  <button class="button" data-testid="lesson-record" onclick={COMMANDS.record.run}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
+  {#if loader.value?.has_votes}<a class="button text-ink" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked} data-need="present" data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
+  <button class="button" data-need="present" data-testid="lesson-open" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('teach.openFile')}</button>
+  <button class="button" data-need="present" data-testid="lesson-record" onclick={COMMANDS.record.run}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
   <input type="file" accept=".yaml,.yml,.json" hidden bind:this={picker} onchange={picked} data-testid="lesson-file" />
 </div>
 {#if loader.failed}<p class="notice red" role="alert">{loader.failed}</p>{/if}
-<ul class="grid gap-16 tiles" data-need="present" data-testid="lessons">
+<ul class="grid gap-16 tiles" data-testid="lessons">
   {#each loader.value?.lessons ?? [] as lesson (lesson.id)}
     <li class="card column gap-8" data-testid="lesson-{lesson.id}">
       <h4 class="text-18">{localize(lesson.title)}</h4>
@@ -44,8 +45,8 @@
         {#each lesson.parts as part, index (index)}<option>{t('teach.from', { number: index + 1, title: localize(part.title) })}</option>{/each}
       </select>
       <div class="flex wrapping gap-8">
-        <button class="button primary" data-testid="teach-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id])}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
-        <button class="button" data-testid="study-{lesson.id}" onclick={() => startLesson(lesson.id, parts[lesson.id], true)}>{t('teach.alone')}</button>
+        <button class="button primary" data-need="present" data-testid="teach-{lesson.id}" onclick={() => playLesson(lesson.id, localize(lesson.title), false, parts[lesson.id])}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
+        <button class="button" data-testid="study-{lesson.id}" onclick={() => playLesson(lesson.id, localize(lesson.title), true, parts[lesson.id])}>{t('teach.alone')}</button>
         <button class="button" data-testid="handout-{lesson.id}" onclick={() => handout(lesson)}>{t('teach.handout')}</button>
         <button class="button" title={t('saved.hint')} data-testid="save-{lesson.id}" onclick={() => saveAsPage(lesson)}>{t('saved.saveLesson')}</button>
       </div>

@@ -1,25 +1,27 @@
 <script lang="ts">
   /** The presenter's buttons during a lesson. */
+  import { access } from '../access/access.svelte';
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { saved } from '../state/server';
   import { settings } from '../state/settings.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { PlayingLesson } from '../wire';
-  import { LESSON_KEYS } from './keys';
+  import { LESSON_KEYS, move } from './keys';
+  import { lessonSource } from './lessonSource.svelte';
+  import Scrubber from './Scrubber.svelte';
   import { teaching } from './teaching.svelte';
 
   const { playing }: { playing: PlayingLesson } = $props();
-  const isInline = $derived(playing.alone || teaching.isDesk);
-  const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 4 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && !(saved && ['teach.leave', 'access.invite'].includes(word))));
+  const isInline = $derived(playing.alone || teaching.isDesk || settings.phone);
+  const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 5 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && (word !== 'teach.leave' || access.may('server')) && (word !== 'access.invite' || (access.view.is_class && access.may('present')))));
 </script>
 
-<div class="flex gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
+<div class="flex items-center gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
   <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
     {#snippet face()}<span class="clip">{localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
     {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
   </Dropdown>
-  {#if playing.desk?.detours.length}
+  {#if playing.desk?.detours.length && access.may('server')}
     <Dropdown class="button rigid" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
       {#snippet face()}{t('teach.detours')}{/snippet}
       {#each playing.desk.detours as { scene, title } (scene)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene })}>{localize(title)}</button>{/each}
@@ -30,9 +32,10 @@
     {#each others as { keys, word, act } (word)}<button class="list-row between gap-16" onclick={act}>{t(word)}<kbd>{keys[0]!.toUpperCase()}</kbd></button>{/each}
     <button class="list-row" data-testid="lesson-end" onclick={() => teaching.send('end')}>{t('teach.end')}</button>
   </Dropdown>
-  <button class="button rigid push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => teaching.send('previous')}><Icon name="back" fill size={1} /></button>
-  {#if playing.away}<button class="button" data-testid="lesson-return" onclick={() => teaching.send('return')}>{t('teach.return')}</button>{/if}
-  <button class="button primary rigid" disabled={playing.alone && playing.is_preparing} data-testid="scene-next" onclick={() => teaching.send('next')}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
+  {#if lessonSource.playback && !settings.upright}<Scrubber playback={lessonSource.playback} />{/if}
+  <button class="button rigid push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => move(-1)}><Icon name="back" fill size={1} /></button>
+  {#if playing.away || !(teaching.isDesk || lessonSource.isHere)}<button class="button" data-testid="lesson-return" onclick={() => teaching.send('return')}>{t('teach.return')}</button>{/if}
+  <button class="button primary rigid" data-testid="scene-next" onclick={() => move(1)}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
 </div>
 
 <style>

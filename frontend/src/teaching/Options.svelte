@@ -13,15 +13,17 @@
   /** `isAnswered`: the picture shows the outcome by now. */
   const { question, isAnswered, alone }: { question: QuestionView; isAnswered: boolean; alone: boolean } = $props();
   const votes = $derived(alone || !teaching.leads);
-  const own = $derived(votes ? ownVote.of(question) : null);
+  const own = $derived(!votes ? null : teaching.own ? (teaching.own.ownVote ?? null) : ownVote.of(question));
   const totals = $derived(question.options[0]!.votes.map((_, round) => question.options.reduce((sum, option) => sum + option.votes[round]!, 0)));
   const moment = $derived(`${question.id} ${question.round} ${question.phase} ${store.connection} ${access.view.student_id}`);
-  const load = () => void (votes && untrack(() => ownVote.load()));
+  const load = () => void (votes && !teaching.own && untrack(() => ownVote.load()));
   $effect(() => void (moment && load()));
 
   async function vote(option: number): Promise<void> {
-    await ownVote.cast(question, option);
-    if (alone && ownVote.of(question) === option) await teaching.send('next');
+    await (teaching.own ? teaching.own.send({ action: 'vote', number: option }) : ownVote.cast(question, option));
+    if (!alone || own !== option) return;
+    if (!teaching.playing?.waits) await teaching.send('seek');
+    await teaching.send('next');
   }
 </script>
 
@@ -36,7 +38,7 @@
         <b class="letter centered rigid rounded" class:on-brass={own === index}>{letterOf(index)}</b>
         <span class="grow">{localize(option.text)}</span>
         {#if !alone && question.phase !== 'closed' && totals.length > 0}<span class="text-blue nowrap" title={t('teach.count', { count: option.votes.at(-1)! })}>{option.votes.join(' → ')}</span>{/if}
-        {#if right !== null}<Icon name={right ? 'tick' : 'cross'} size={1.6} tone={right ? 'ok' : 'red-ink'} /><span class="sr">{t(right ? 'teach.right' : 'teach.wrong')}</span>{/if}
+        {#if question.phase === 'playing' || question.phase === 'answered'}<span class="flex" class:unseen={right === null}><Icon name={right ? 'tick' : 'cross'} size={1.6} tone={right ? 'ok' : 'red-ink'} /><span class="sr">{t(right ? 'teach.right' : 'teach.wrong')}</span></span>{/if}
       </p>
       {#if !alone && question.phase === 'closed'}
         {#each option.votes as count, round (round)}
@@ -46,7 +48,7 @@
           </p>
         {/each}
       {/if}
-      {#if isAnswered && option.why}<p class="leading-tight">{localize(option.why)}</p>{/if}
+      {#if option.why}<p class="leading-tight" class:unseen={!isAnswered}>{localize(option.why)}</p>{/if}
       {#if isAnswered && option.has_branch && teaching.leads && presentation.hasControls}
         <button class="button" data-stays data-testid="instead-{index}" onclick={() => teaching.send('branch', { number: index })}><Icon name="branch" size={1} />{t('teach.instead')}</button>
       {/if}

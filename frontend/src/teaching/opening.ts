@@ -1,20 +1,79 @@
 /** Starts lessons, and adds those that people bring. */
+import { access } from '../access/access.svelte';
+import { backend } from '../backends/current';
 import { readTextFile } from '../model/textFile';
+import { player } from '../player/player.svelte';
+import { runCaptions } from '../player/runCaptions.svelte';
 import { attempt } from '../shell/actions';
-import { presentation } from '../shell/presentation.svelte';
+import { show, whenReady } from '../shell/branches';
+import { currentPlace } from '../shell/place';
 import { toasts } from '../shell/toasts.svelte';
-import { api } from '../state/api';
+import { api, apiOf } from '../state/api';
+import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { route } from '../state/route.svelte';
+import { store } from '../state/store.svelte';
 import { localize, t } from '../text/index.svelte';
 import { isHandIn, offerHandIn } from '../views/exercises/handIn';
-import { teaching } from './teaching.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import type { LessonRequest } from '../wire';
+import './LessonFollower.svelte';
+import './LiveScene.svelte';
+import { OwnLesson } from './ownLesson.svelte';
+import { KEPT_LESSON, teaching } from './teaching.svelte';
 
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
+const BEGINS_MS = 10_000;
 
-export async function startLesson(id: string, part = 0, alone = false, step = 0): Promise<void> {
-  presentation.set(true); // full screen is allowed only right after a click
-  if (await teaching.send('start', { id, number: part, step, alone })) route.set({ view: 'overview', choice: null });
-  else presentation.set(false);
+/** A page that was opened for a lesson has no run to fall back on. */
+async function orHome(work: () => Promise<unknown>): Promise<void> {
+  try {
+    await access.known;
+    await work();
+  } catch (error) {
+    if (currentBranch.id === PREPARED && !teaching.playing) store.goTo(currentBranch.home);
+    throw error;
+  }
+}
+
+function playOwn(lesson: OwnLesson): void {
+  access.following = false;
+  teaching.own = lesson;
+}
+
+/** The server keeps the position if others may follow it; otherwise this page does. */
+export function openLesson(asked: LessonRequest, isForClass = () => true): Promise<void> {
+  return orHome(async () => {
+    if (sixteenMessages.on) sixteenMessages.close();
+    if (!backend.keepsLesson || !access.may('present') || asked.alone || !isForClass()) return playOwn(await OwnLesson.start(asked));
+    const { playing } = await api.lesson(asked);
+    store.lesson ??= playing;
+    if (teaching.own) await teaching.own.send({ action: 'end' });
+  });
+}
+
+export const resumeLesson = (kept: string): Promise<void> => orHome(() => OwnLesson.resume(kept).then(playOwn, (error: unknown) => (sessionStorage.removeItem(KEPT_LESSON), Promise.reject(error))));
+
+/** During a lesson it is a detour. */
+export async function openScene(scene: string, presented: boolean): Promise<unknown> {
+  if (teaching.leads && teaching.playing && !teaching.playing.lesson.scene) return teaching.request({ action: 'detour', id: scene });
+  teaching.playsOn = !presented;
+  return openLesson({ action: 'start', id: `scene-${scene}` }, () => access.view.is_class);
+}
+
+export async function openLiveScene(scene: string): Promise<void> {
+  if (teaching.leads && teaching.playing) await teaching.request({ action: 'end' });
+  if (sixteenMessages.on) sixteenMessages.close();
+  const from = runCaptions.home ?? currentBranch.home;
+  const title = (await api.scenes()).find(({ id }) => id === scene)?.title ?? scene;
+  const asked = currentPlace();
+  const branch = await apiOf(currentBranch.home).scene(scene, localize(title));
+  if (branch.id === currentBranch.id || (await show(await whenReady(branch), asked))) {
+    runCaptions.home = branch.id === from ? null : from;
+    route.set({ view: 'overview', choice: null, open: null });
+    const isPlaying = () => runCaptions.record?.scene === scene && runCaptions.record.state === 'playing';
+    for (const lateMs = performance.now() + BEGINS_MS; !isPlaying() && performance.now() < lateMs; ) await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+  player.starting = null;
 }
 
 /** Puts a lesson at the top of the list, and shows that. `name`: of its file, for errors. */

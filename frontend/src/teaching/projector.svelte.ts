@@ -3,6 +3,7 @@ import { presentation } from '../shell/presentation.svelte';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { type Address, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
+import { teaching } from './teaching.svelte';
 
 /** `show`: from the presenter's window; "" returns. `shown`: the projector's answer. */
 type Note = { show: string } | { shown: string };
@@ -39,7 +40,7 @@ class Projector {
       route.set({ view: route.cluster, choice: null, open: null });
       store.goTo(branch);
     } else if (before) {
-      store.goTo(store.lesson?.branch || before.branch);
+      void (store.lesson ? teaching.send('return') : store.goTo(before.branch));
       route.set(before.address);
       presentation.set(before.wasPresenting);
     }

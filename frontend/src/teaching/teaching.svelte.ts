@@ -1,43 +1,53 @@
-/** The lesson that the server teaches, as this page takes part in it. The rest of this folder is loaded when it is needed. */
+/** The lesson or scene that this page takes part in: its own, or else the class's. The rest of this folder is loaded when it is needed. */
 import { access } from '../access/access.svelte';
+import { DESK } from '../backends/current';
 import { attempt } from '../shell/actions';
 import { presentation } from '../shell/presentation.svelte';
 import { api } from '../state/api';
-import { currentBranch } from '../state/currentBranch.svelte';
-import { route } from '../state/route.svelte';
-import { DESK } from '../state/server';
 import { store } from '../state/store.svelte';
-import { exercise } from '../views/exercises/exercise.svelte';
-import type { LessonRequest } from '../wire';
+import type { LessonRequest, PlayingLesson } from '../wire';
+import type { Command } from './ownPosition';
+
+export const KEPT_LESSON = `orrery-lesson ${typeof location === 'undefined' ? '' : location.pathname}`;
+
+/** A lesson that no server keeps. */
+export interface LessonOfPage {
+  readonly playing: PlayingLesson;
+  readonly ownVote?: number | null;
+  send(command: Command): Promise<unknown>;
+  copy?(): Promise<string>;
+}
 
 class Teaching {
   /** This window is the presenter's own, with notes and clock. */
   readonly isDesk = typeof location !== 'undefined' && location.hash === DESK;
+  own = $state.raw<LessonOfPage | null>(null);
   /** What the presenter's pointer does on the picture. */
   tool = $state<'pointer' | 'pen' | null>(null);
   /** What the user does is recorded as steps of a lesson. */
   recording = $state(false);
-  /** The steps are played fast, and their frames are collected for a handout. */
+  /** The frames of the steps are collected for a handout. */
   collecting = $state(false);
+  /** A scene goes on by itself when its caption has been read. */
+  playsOn = $state(false);
+  /** Somebody has waited a while for a step, or waits for the live cluster. */
+  isWaiting = $state(false);
+
+  get playing(): PlayingLesson | null {
+    return this.own?.playing ?? store.lesson;
+  }
 
   get leads(): boolean {
-    return access.view.role === 'presenter';
+    return this.own !== null || access.view.role === 'presenter';
   }
 
-  /** Whether this page shows the lesson; a student may be in a branch of their own. */
-  get isHere(): boolean {
-    return store.lesson !== null && (this.leads || access.follows || currentBranch.id === store.lesson.branch);
-  }
-
-  /** A student who is elsewhere gets the questions too, and the offer of an exercise. */
-  get hasStrip(): boolean {
-    const offered = store.lesson?.exercise;
-    if (this.isHere && (this.leads || route.view !== 'exercise')) return true;
-    return store.lesson?.question?.phase === 'voting' || (!!offered && offered !== exercise.record?.exercise && !exercise.moving);
+  /** Rejects with a sentence for the user. */
+  request(asked: LessonRequest): Promise<unknown> {
+    return this.own?.send(asked) ?? api.lesson(asked);
   }
 
   send(action: LessonRequest['action'], fields: Omit<LessonRequest, 'action'> = {}): Promise<unknown> {
-    return attempt(api.lesson({ action, ...fields }));
+    return attempt(this.request({ action, ...fields }));
   }
 
   openDesk(): void {

@@ -1,27 +1,22 @@
 <script lang="ts">
-  import { type Component, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { access } from '../access/access.svelte';
   import { glide, remember } from '../figure/moving';
   import { OF_A_SERVER } from '../shell/entries';
-  import { route, type ViewName } from '../state/route.svelte';
-  import { saved } from '../state/server';
+  import { route } from '../state/route.svelte';
+  import { saved } from '../backends/current';
+  import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { needOf } from './exercises/exercise.svelte';
-  import OverviewView from './overview/OverviewView.svelte';
-  import { FIRST, LOADS } from './registry';
+  import { loadedViews, loadView } from './registry';
 
-  let shown = $state.raw<{ view: ViewName; component: Component }>({ view: FIRST, component: OverviewView });
   let failed = $state(false);
+  const View = $derived(loadedViews.get(route.view));
 
   $effect(() => {
     const { view } = route;
     failed = false;
-    LOADS[view]().then(
-      (module) => {
-        if (route.view === view) shown = { view, component: module.default };
-      },
-      () => (failed = route.view === view),
-    );
+    untrack(() => loadView(view)).catch(() => (failed = route.view === view));
   });
   // Things move from one picture to the next. Figures start that themselves; the machines have their places a frame later.
   const main = () => document.querySelector('main')!;
@@ -30,11 +25,10 @@
     untrack(() => main() && remember(main()));
   });
   $effect(() => {
-    if (shown.view === 'stage') requestAnimationFrame(() => requestAnimationFrame(() => glide(main())));
+    if (View && route.view === 'stage') requestAnimationFrame(() => requestAnimationFrame(() => glide(main())));
   });
   /** What an exercise has not allowed, although this view needs it. */
   const need = $derived([needOf(route.view)].find((each) => each && access.isOwnHere && !access.may(each)));
-  const View = $derived(shown.component);
 </script>
 
 {#if saved && OF_A_SERVER.includes(route.view)}
@@ -43,7 +37,7 @@
   <p class="empty muted" role="alert">{t('app.failed')}</p>
 {:else if need}
   {#await import('./exercises/ClosedView.svelte') then { default: ClosedView }}<ClosedView {need} />{/await}
-{:else if shown.view === route.view || LOADS[shown.view] === LOADS[route.view]}
+{:else if View && !(store.prepared && route.view === 'terminal')}
   <View />
 {:else}
   <p class="empty muted">{t('app.loading')}</p>

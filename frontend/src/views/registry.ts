@@ -3,17 +3,15 @@
  * shell/entries.ts, and an icon and a text with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
  */
 import type { Component } from 'svelte';
+import { SvelteMap } from 'svelte/reactivity';
 import type { ViewName } from '../state/route.svelte';
 import OverviewView from './overview/OverviewView.svelte';
 
 type Load = () => Promise<{ default: Component }>;
 
-/** This view is part of the first bundle; the others are loaded when they are opened. */
-export const FIRST: ViewName = 'overview';
-
 const scenes: Load = () => import('./scenes/ScenesView.svelte');
 
-export const LOADS: Record<ViewName, Load> = {
+const LOADS: Record<ViewName, Load> = {
   overview: () => Promise.resolve({ default: OverviewView }),
   applications: () => import('./applications/ApplicationsView.svelte'),
   pictures: () => import('./pictures/PicturesView.svelte'),
@@ -33,3 +31,11 @@ export const LOADS: Record<ViewName, Load> = {
   exercises: () => import('./exercises/ExercisesView.svelte'),
   exercise: () => import('./exercises/Lab.svelte'),
 };
+
+/** The Overview is part of the first bundle. */
+export const loadedViews = new SvelteMap<ViewName, Component>([['overview', OverviewView]]);
+
+export async function loadView(view: ViewName): Promise<Component> {
+  if (!loadedViews.has(view)) loadedViews.set(view, (await LOADS[view]()).default);
+  return loadedViews.get(view)!;
+}

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import click
 
-from orrery.cli.options import read_lesson
+from orrery.cli.options import checked_lesson, read_lesson, seed_option
 from orrery.cli.progress import Progress
 
 SCHEMA_FILE = "lesson.schema.json"
@@ -18,7 +18,7 @@ TOO_LONG = 1.15  # of the planned duration
 
 @click.group()
 def command() -> None:
-    """Write and check lessons. docs/reference/lessons.md describes the file."""
+    """Write, check, prepare and export lessons. docs/reference/lessons.md describes the file."""
 
 
 @command.command()
@@ -111,6 +111,62 @@ def check(file: Path, seeds: int) -> int:
     if not report.mistakes:
         click.echo(f"No mistakes with {seeds} seed{'s' * (seeds > 1)}.")
     return int(bool(report.mistakes))
+
+
+@command.command()
+@click.argument("files", type=click.Path(path_type=Path), nargs=-1, metavar="[FILE]...")
+@click.option("--scenes", "with_scenes", is_flag=True, help="Prepare all scenes too.")
+@seed_option
+def prepare(files: tuple[Path, ...], with_scenes: bool, seed: int) -> None:
+    """Simulate lessons beforehand, so that no step has to wait in class. Use the same --seed as for 'orrery serve'.
+
+    FILE may also be a built-in lesson: lecture, raft or scheduling. Without one, these three are prepared.
+
+    The recordings are kept in ~/.cache/orrery/sections, up to 500 MB. A section is simulated again when it changes,
+    and after an update of Orrery.
+    """
+    from orrery.cli import preparation
+    from orrery.lessons.library import BUILT_IN
+    from orrery.lessons.outline import scene_lesson
+    from orrery.scenes import SCENES
+
+    lessons = [checked_lesson(file, option="") for file in files or map(Path, BUILT_IN)]
+    lessons += [scene_lesson(name) for name in SCENES if with_scenes]
+    sizes = [sum(map(len, made.values())) for _, made in preparation.prepare(lessons, seed)]
+    click.echo(f"{len(sizes)} section{'s are' if len(sizes) != 1 else ' is'} prepared ({sum(sizes) / 1e6:.1f} MB).")
+
+
+@command.command()
+@click.argument("file", type=click.Path(path_type=Path))
+@click.argument("output", type=click.Path(path_type=Path, dir_okay=False, writable=True))
+@click.option("--handout", is_flag=True, help="Write a page to print, with a picture of each step.")
+@click.option("--lang", type=click.Choice(["en", "ko"]), default="en", show_default=True,
+              help="The handout's language.")
+@click.option("--browser", metavar="PROGRAM", help="Chrome, Chromium or Edge.  [default: the first that is found]")
+@seed_option
+def export(file: Path, output: Path, handout: bool, lang: str, browser: str | None, seed: int) -> None:
+    """Write a lesson as one HTML file that plays without Orrery, or as a handout.
+
+    FILE may also be a built-in lesson: lecture, raft or scheduling. It is prepared first, if it is not yet. The
+    pictures are drawn by a browser without a window.
+    """
+    from orrery.classroom.library import id_of
+    from orrery.cli import headless, preparation
+    from orrery.lessons.library import BUILT_IN
+
+    lesson, program = checked_lesson(file, option=""), headless.find_browser(browser)
+    if lesson.exam:
+        raise click.ClickException(f"{file} is an exam, which has no steps to show.")
+    if not output.absolute().parent.is_dir():
+        raise click.ClickException(f"the folder {output.parent} does not exist.")
+    if output.exists() and file.exists() and output.samefile(file):
+        raise click.ClickException(f"{output} is the lesson itself: name another file.")
+    for _ in preparation.prepare([lesson], seed):
+        pass
+    name = id_of(lesson) if file.is_file() or str(file) not in BUILT_IN else str(file)
+    with headless.own_server([f"--seed={seed}", f"--lesson={file}"]) as page:
+        html = headless.exported(program, f"{page}?lang={lang}#/export/{'handout' if handout else 'file'}/{name}")
+    click.echo(f"Wrote {output} ({output.write_bytes(html.encode()) / 1e6:.1f} MB).")
 
 
 def _schema() -> str:

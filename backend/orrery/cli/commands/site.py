@@ -10,25 +10,52 @@ from orrery.cli.options import checked_lesson, config_option, lessons_option, re
 @click.command()
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False), metavar="DIR")
 @lessons_option
+@click.option("--prepare", "wanted", metavar="NAMES", default="all", show_default=True,
+              help="Which built-in lessons and scenes play at once: all, none, or names such as lecture,leader-crash. "
+              "A visitor's browser has to simulate the others. Those of --lesson are always prepared.")
 @config_option
 @seed_option
-def command(folder: Path, lessons: tuple[Path, ...], config: Path | None, seed: int) -> None:
+def command(folder: Path, lessons: tuple[Path, ...], wanted: str, config: Path | None, seed: int) -> None:
     """Write a static site into DIR, for any web host. Every visitor's browser runs a cluster of its own.
 
     The first build needs the network: it downloads Pyodide and Python packages, and keeps them in ~/.cache/orrery.
     Every build needs Node, which comes with: pip install '.[site]'
 
+    The first build also simulates all lessons and scenes, which takes some minutes.
+
     To update a site, run the same command again. To try it: python -m http.server --directory DIR
     """
+    from orrery.classroom.library import LessonLibrary
+    from orrery.cli.preparation import prepare
     from orrery.cluster import BootFailure
     from orrery.in_browser.settings import SiteSettings
     from orrery.run.documents import new_run
     from orrery.site.building import build_site
     from orrery.site.parts import SiteError
+    from orrery.site.prepared import lesson_files
 
     settings = SiteSettings(run=new_run(seed, read_config(config), 0), lessons=tuple(map(checked_lesson, lessons)))
+    library = LessonLibrary(settings.lessons)
+    ids = [*(name for name in library.own() if name not in library.own_exams()), *_built_in(wanted)]
     try:
-        size = build_site(folder, settings, lambda text: click.echo(text, err=True))
+        size = build_site(
+            folder, settings, lambda text: click.echo(text, err=True), lambda: lesson_files(library, ids, seed, prepare)
+        )
     except (SiteError, BootFailure) as error:
         raise click.ClickException(f"{str(error).rstrip('.')}.") from None
     click.echo(f"Wrote {folder} ({size / 1e6:.0f} MB). Copy it to a web host; opened from the disk it does not start.")
+
+
+def _built_in(wanted: str) -> list[str]:
+    """The ids for --prepare. Raises UsageError."""
+    from orrery.lessons.library import BUILT_IN
+    from orrery.lessons.outline import SCENE_PREFIX
+    from orrery.scenes import SCENES
+
+    ids = {name: SCENE_PREFIX + name for name in SCENES} | {name: name for name in BUILT_IN}
+    names = {"all": list(ids), "none": []}.get(wanted, [name.strip() for name in wanted.split(",")])
+    if unknown := [name for name in names if name not in ids]:
+        raise click.UsageError(
+            f"--prepare: '{unknown[0]}' is none of {', '.join(BUILT_IN)} and no scene: see 'orrery lesson names'."
+        )
+    return [ids[name] for name in names]

@@ -1,6 +1,7 @@
-// Keeps one whole version of the site, so that it opens without a network.
+// Keeps one version of the site, so that it opens without a network. Prepared steps are kept once they were fetched.
 const VERSION = {{ version | tojson }};
 const NAMES = {{ names | tojson }};
+const STEPS = {{ steps | tojson }};
 const { scope } = registration;
 const CACHE = `orrery ${scope} ${VERSION}`;
 const SLOW_MS = 4000;
@@ -24,10 +25,17 @@ async function page(request) {
   return latest ?? new Response(kept.body, kept); // a host may have redirected it, which a page must not be
 }
 
+async function keep(request) {
+  const response = await fetch(request);
+  const copy = response.ok && !response.headers.get('content-type')?.includes('html') && response.clone();
+  if (copy) caches.open(CACHE).then((cache) => cache.put(request, copy)).catch(() => undefined); // the disk may be full
+  return response;
+}
+
 /** A download that is repeated asks the host first: the kept file may be the wrong one. */
 async function file(request, address) {
   const kept = await caches.match(address);
-  if (!kept) return fetch(request);
+  if (!kept) return address.startsWith(`${scope}${VERSION}/${STEPS}`) ? keep(request) : fetch(request);
   return request.cache === 'reload' || request.url.includes('?try=') ? fetch(request).catch(() => kept) : kept;
 }
 

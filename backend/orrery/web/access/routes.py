@@ -5,7 +5,6 @@ import io
 from fastapi import APIRouter, Request, Response
 
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.lesson_service import LessonService
 from orrery.host.refusals import NO_CLASS, Refusal
 from orrery.kernel import localized
 from orrery.records.access import AccessView, CodeRequest, JoinRequest, PresenterView, SecretRequest
@@ -17,11 +16,11 @@ from orrery.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses
 from orrery.web.access.log import note
 from orrery.web.access.people import Person, person_of
 from orrery.web.api.forwarding import branch_of
-from orrery.web.prepared import run_at
+from orrery.web.reading import read_step_run
 from orrery.web.viewers import Viewers
 
 
-def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers, lessons: LessonService) -> None:
+def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> None:
     people = guard.people
 
     @api.get("/access")
@@ -83,7 +82,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers, les
     async def join(asked: JoinRequest, request: Request, branch: str = "") -> BranchView:
         """Makes a branch of one's own. A viewer becomes a participant."""
         person = person_of(request)
-        run = asked.prepared and await run_at(lessons, request, asked.prepared, asked.t_ns, asked.name)
+        run = await read_step_run(asked.run, asked.t_ns, asked.name)
         check_branch_limit(manager, person)
         if run:
             made = manager.open(run)

@@ -6,18 +6,16 @@ from fastapi import APIRouter, Request
 
 from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.lesson_service import LessonService
 from orrery.cluster import parse
 from orrery.host.refusals import Refusal
 from orrery.records.time import BranchRequest, BranchView, ForkRequest, OpenRequest, RunInfo, RunRequest
 from orrery.run.documents import RunDocument, new_run, read_run
 from orrery.web.access.branch_limits import check_branch_limit, hand_over
 from orrery.web.access.people import person_of
-from orrery.web.prepared import run_at
-from orrery.web.reading import read_in_thread
+from orrery.web.reading import read_in_thread, read_step_run
 
 
-def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
+def add(api: APIRouter, manager: RunManager) -> None:
     @api.get("/branches")
     async def branches() -> tuple[BranchView, ...]:
         return manager.views()
@@ -25,7 +23,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
     @api.post("/fork")
     async def fork(asked: ForkRequest, request: Request, branch: str = "") -> BranchView:
         """A new branch from an instant of this one's past; it is made in the background."""
-        run = asked.prepared and await run_at(lessons, request, asked.prepared, asked.t_ns, asked.name)
+        run = await read_step_run(asked.run, asked.t_ns, asked.name)
         check_branch_limit(manager, person_of(request))
         made = manager.open(run) if run else manager.fork(branch, asked.t_ns, asked.name)
         return await hand_over(manager, made, person_of(request))

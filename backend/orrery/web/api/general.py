@@ -1,4 +1,4 @@
-"""What does not depend on a run: the atlas, faults, schemas, and simulations on request."""
+"""Simulations on request, which belong to no run."""
 
 import asyncio
 
@@ -7,14 +7,6 @@ from fastapi import APIRouter, Request, Response
 from orrery.branches.run_manager import RunManager
 from orrery.host.refusals import HttpReply, Refusal
 from orrery.kernel import localized
-from orrery.records.actions import FaultDefinition
-from orrery.records.lessons import KeywordView
-from orrery.records.scenes import ConceptView
-from orrery.records.texts import words
-from orrery.run.actions.fault_definitions import fault_definitions
-from orrery.scenes import SCENES
-from orrery.scenes.atlas import ATLAS
-from orrery.scenes.atlas.keywords import KEYWORDS
 from orrery.web.access.people import person_of
 from orrery.web.api.forwarding import response_of
 
@@ -25,27 +17,6 @@ def add(api: APIRouter, manager: RunManager) -> None:
     busy = asyncio.Semaphore(1)
     waiting: list[Request] = []
     losses: list[HttpReply] = []
-
-    @api.get("/atlas")
-    async def atlas() -> list[ConceptView]:
-        """Every concept that a scene shows, in the lecture's order."""
-        return [
-            ConceptView(id=each.id, title=words(each.title), text=words(each.text), scene=each.scene,
-                        scene_title=words(SCENES[each.scene].title), page=each.page, step=each.step)
-            for each in ATLAS.values()
-        ]
-
-    @api.get("/keywords")
-    async def keywords() -> list[KeywordView]:
-        return [
-            KeywordView(id=each.id, group=words(each.group), title=words(each.title), concepts=each.concepts)
-            for each in KEYWORDS
-        ]
-
-    @api.get("/faults")
-    async def faults() -> tuple[FaultDefinition, ...]:
-        """Every fault and repair: its target, arguments, undo and texts."""
-        return fault_definitions()
 
     @api.post("/explain")
     async def explain(request: Request) -> Response:

@@ -1,14 +1,13 @@
-"""The list of scenes, and playing one."""
+"""Plays a scene on a live cluster."""
 
 from fastapi import APIRouter, Request
 
 from orrery.branches.run_manager import RunManager
 from orrery.branches.scene_branches import SceneBranches
 from orrery.kernel import localized
-from orrery.records.scenes import SceneRequest, SceneView
-from orrery.records.texts import words
+from orrery.records.scenes import SceneRequest
 from orrery.records.time import BranchView
-from orrery.scenes import CHAPTERS, MERGED, SCENES, Chapter, Scene
+from orrery.scenes import MERGED, SCENES
 from orrery.web.access.branch_limits import check_branch_limit, owner_for
 from orrery.web.access.people import person_of
 from orrery.web.api.forwarding import branch_of
@@ -16,10 +15,6 @@ from orrery.web.api.forwarding import branch_of
 
 def add(api: APIRouter, manager: RunManager) -> None:
     scene_branches = SceneBranches(manager)
-
-    @api.get("/scenes")
-    async def scenes() -> list[SceneView]:
-        return [_view(chapter, scene) for chapter in CHAPTERS for scene in chapter.scenes]
 
     @api.post("/scene")
     async def scene(asked: SceneRequest, request: Request, branch: str = "") -> BranchView:
@@ -34,10 +29,3 @@ def add(api: APIRouter, manager: RunManager) -> None:
             check=lambda: check_branch_limit(manager, person),
         )
         return found.view(clients=False)
-
-
-def _view(chapter: Chapter, scene: Scene) -> SceneView:
-    return SceneView(
-        id=scene.id, title=words(scene.title), text=words(scene.text), chapter=chapter.id,
-        chapter_title=words(chapter.title), steps=scene.captions, own_cluster=scene.config is not None,
-    )

@@ -76,7 +76,7 @@ export class PageParts {
   }
 
   /** Only `title` is written as text; all else that people have typed is in base64. */
-  html(kind: 'run' | 'lesson', title: string, data: readonly string[]): string {
+  html(kind: 'run' | 'lesson', title: string, data: readonly string[], prepared: readonly string[]): string {
     const nonce = base64(crypto.getRandomValues(new Uint8Array(18)));
     const policy = `default-src 'none'; script-src 'nonce-${nonce}'; style-src 'unsafe-inline'; img-src data: blob:; font-src data:; base-uri 'none'; form-action 'none'`;
     return `<!doctype html>
@@ -95,6 +95,7 @@ export class PageParts {
 <script nonce="${nonce}">addEventListener('DOMContentLoaded', () => (${begin})(${decompress}, '${nonce}'))</script>
 <style>${this.faces.map((face) => this.fonts.get(face) ?? '').join('')}</style>
 <script type="text/plain" id="page">${this.lines}</script>
+<script type="text/plain" id="prepared">${prepared.join('\n')}</script>
 <script type="text/plain" id="data">${data.join('\n')}</script>
 </body>
 </html>

@@ -14,7 +14,7 @@ export async function makeRunFile(branch: string, minutes: number, { signal, pro
   // The run goes on meanwhile; the file ends where its document does.
   const document = await draft.text('/run/file', branch);
   const { until_ns: untilNs, digest } = JSON.parse(document) as { until_ns: number; digest: string };
-  if (!(await draft.add([[0, '/run/file', [200, document]]], draft.room / 4))) draft.count('document', 1, 1);
+  if (!(await draft.add([['/run/file', 200, document]], draft.room / 4))) draft.count('document', 1, 1);
   await draft.copy('/faults', '/atlas');
   const marks = (await draft.ask<Mark[]>('/marks', branch)).filter(({ t_ns }) => t_ns <= untilNs);
   const all = (await draft.ask<RecordingIndex>('/recording', branch)).chapters.filter(({ from_ns }) => from_ns <= untilNs);
@@ -24,7 +24,7 @@ export async function makeRunFile(branch: string, minutes: number, { signal, pro
   for (const chapter of all.toReversed()) {
     const { snapshot, batches } = trimmed(await draft.ask<ChapterText>(`/recording/${chapter.number}`, branch), untilNs);
     const text = { snapshot, batches: joined(batches) };
-    const bytes = await draft.add([[0, `/recording/${chapter.number}`, [200, text]]], chapters.length > 0 ? room : Infinity);
+    const bytes = await draft.add([[`/recording/${chapter.number}`, 200, text]], chapters.length > 0 ? room : Infinity);
     if (!bytes) break;
     room -= bytes;
     chapters.unshift({ ...chapter, to_ns: chapters[0]?.from_ns ?? untilNs });
@@ -41,7 +41,7 @@ export async function makeRunFile(branch: string, minutes: number, { signal, pro
   const end = { ...state, marks, run: { ...state.run, digest: digest.slice(0, 12), horizon_ns: fromNs } };
   const passages = captionsIn(recording, end.now_ns);
   const scene = passages.at(-1)?.record;
-  await draft.add([[0, '/contents/run', [200, { end, chapters, passages }]]]);
-  await collectDetails(draft, { branch, section: 0, recording, room: draft.room, isThorough: true, progress: (share) => progress(RECORDING_TIME + (1 - RECORDING_TIME) * share) });
+  await draft.add([['/contents/run', 200, { end, chapters, passages }]]);
+  await collectDetails(draft, branch, fromNs, end.now_ns, (share) => progress(RECORDING_TIME + (1 - RECORDING_TIME) * share));
   return draft.finish('run', `orrery-${scene?.scene || `seed-${end.run.seed}`}`, `Orrery: ${scene ? localize(scene.title) : end.run.cluster}`);
 }

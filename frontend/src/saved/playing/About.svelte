@@ -1,7 +1,7 @@
 <!-- What this file is, what it lacks, and the way to a live cluster. -->
 <script lang="ts">
   import { download } from '../../saving/download';
-  import { saved } from '../../state/server';
+  import { saved } from '../../backends/current';
   import { t } from '../../text/index.svelte';
   import type { Omissions } from '../contents';
   import LeftOut from '../LeftOut.svelte';

@@ -1,23 +1,16 @@
 <!-- In the place of a view that needs a server. A saved lesson begins here. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import { presentation } from '../../shell/presentation.svelte';
   import { route } from '../../state/route.svelte';
-  import { teaching } from '../../teaching/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import type { LessonScript } from '../../wire';
+  import { playLesson } from '../../views/scenes/playing';
+  import type { LessonView } from '../../wire';
   import About from './About.svelte';
   import { contents } from './start';
 
-  const lesson = contents.part<LessonScript>('/contents/lesson')?.lesson;
+  const lesson = contents.part<LessonView>('/contents/lesson');
   let part = $state(0);
-
-  /** The view changes first: the step arrives before the reply, and opens its own. */
-  function start(alone: boolean): void {
-    presentation.set(true);
-    route.set({ view: 'overview', choice: null });
-    void teaching.send('start', { number: part, alone });
-  }
+  const start = (alone: boolean) => playLesson(lesson!.id, localize(lesson!.title), alone, part);
 </script>
 
 <div class="h-full scroll pad-16">

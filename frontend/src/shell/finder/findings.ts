@@ -10,7 +10,7 @@ import { en } from '../../text/en';
 import { localize, t, type TextKey } from '../../text/index.svelte';
 import { ko } from '../../text/ko';
 import type { DisplayText } from '../../wire';
-import { play } from '../../views/scenes/playing';
+import { playScene } from '../../views/scenes/playing';
 import { sceneSearch } from '../../views/scenes/search.svelte';
 import { actionsFor, nameOf } from '../actions';
 import { COMMANDS } from '../commands';
@@ -51,7 +51,7 @@ export function ofTheMachines(): Finding[] {
 export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
   async () =>
     (await api.scenes()).map(({ id, title, text, chapter_title }) =>
-      finding('scene', 'scenes', title, () => (access.may('faults') ? play(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
+      finding('scene', 'scenes', title, () => (access.may('faults') ? playScene(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
     ),
   async () =>
     (await api.exercises()).exercises.map(({ id, title, topic }) =>

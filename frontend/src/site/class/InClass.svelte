@@ -6,20 +6,20 @@
   import { toasts } from '../../shell/toasts.svelte';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { route } from '../../state/route.svelte';
-  import { openSocket } from '../../state/server';
+  import { server } from '../../backends/backend';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { exercise } from '../../views/exercises/exercise.svelte';
   import type { BranchView, ServerFrame } from '../../wire';
   import { downloadText } from '../problems';
   import SiteNotice from '../SiteNotice.svelte';
-  import { type ClassLink, isInBrowser } from './classLink.svelte';
+  import type { ClassLink } from './classLink.svelte';
   import { keep, kept } from './kept';
 
   const { link }: { link: ClassLink } = $props();
   const REPORT_MS = 2000;
   const { own, reporter } = $derived(link);
-  const isHere = $derived(isInBrowser(currentBranch.id));
+  const isHere = $derived(link.runsHere(currentBranch.id));
   const phase = $derived(own?.state.phase);
   const progress = $derived(`${exercise.record?.state} ${exercise.record?.goals.map(({ state }) => state === 'met')}`);
   const problem = $derived(reporter.problem === 'lost' ? t('class.lost') : reporter.problem && t('class.unsent', { reason: localize(reporter.problem.told ?? reporter.problem.message) }));
@@ -56,7 +56,7 @@
     return () => clearInterval(timer);
   });
   $effect(() => void (isHere && progress && untrack(report)));
-  $effect(() => (isHere ? untrack(() => listen(() => openSocket('/ws'), (frame) => store.take(frame), (isLost) => (isServerLost = isLost))) : undefined));
+  $effect(() => (isHere ? untrack(() => listen(() => server.socket('/ws', 'main'), (frame) => store.take(frame), (isLost) => (isServerLost = isLost))) : undefined));
   $effect(() => (own && phase === 'live' ? untrack(() => listen(() => own.socket('/ws', false), (frame) => frame.type === 'branches' && takeOwn(frame.branches))) : undefined));
   // The download begins while the lecturer still explains the exercise.
   $effect(() => void (store.lesson?.exercise && !own && !link.usesServer && access.view.role !== 'presenter' && untrack(() => link.start())));

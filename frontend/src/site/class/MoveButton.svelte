@@ -7,15 +7,14 @@
   import { toasts } from '../../shell/toasts.svelte';
   import { api, serverFile } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { inClass } from '../../state/server';
+  import { backend, inClass } from '../../backends/current';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import { attempts } from '../../views/exercises/attempts.svelte';
   import { exercise } from '../../views/exercises/exercise.svelte';
-  import { isInBrowser } from './classLink.svelte';
 
   const { look, onfail }: { look: string; onfail?: () => void } = $props();
-  const isHere = $derived(isInBrowser(currentBranch.id));
+  const isHere = $derived(backend.runsHere(currentBranch.id));
   const isOfExam = $derived(!!attempts.list?.exams.some(({ branches }) => branches.includes(currentBranch.id)));
   const isOffered = $derived(access.view.role === 'participant' && access.isOwnHere && !isOfExam && exercise.record?.state !== 'copy');
 
@@ -37,7 +36,7 @@
     toasts.say(t('class.moving'));
     if (exercise.record) await attempts.open(exercise.record.exercise, (sentence) => toasts.say(sentence, true));
     else await attempt(moveBranch());
-    if (isInBrowser(currentBranch.id) !== toServer) return toasts.say(t(toServer ? 'class.onServer' : 'class.inBrowser'));
+    if (backend.runsHere(currentBranch.id) !== toServer) return toasts.say(t(toServer ? 'class.onServer' : 'class.inBrowser'));
     link.choose(before);
     onfail?.();
   }

@@ -1,21 +1,17 @@
 /** In a class with `--in-browser` the page has two servers: the class's, and one in its worker for the student's own
  * clusters. This sends each request to the right one, and moves runs to where the student wants them. */
+import { type Backend, posting, scopeOf, type Sent, server } from '../../backends/backend';
 import type { PageSocket } from '../../model/socket';
 import type { AccessView, BrowserBranch, BrowserTask, ExerciseRequest } from '../../wire';
 import { SiteLink } from '../link.svelte';
 import { isWeak, noteWeak, takeCrash, watchWorker } from './device';
 import { keep, kept } from './kept';
-import { posting, type Sent } from './requests';
 import { Reporter } from './reporter.svelte';
 
-/** These concern the class, whatever branch is on the screen. */
-const OF_THE_CLASS = /^\/api\/(access|class|lessons?|exercises|roster|runs|atlas|faults|keywords)(\/|$)/;
 const LIST_WAITS_MS = 1000;
 
-/** By the length of its number (`orrery.in_browser.student`). */
-export const isInBrowser = (branch: string): boolean => /^b\d{7}$/.test(branch);
-
-export class ClassLink {
+export class ClassLink implements Backend {
+  readonly keepsLesson = true;
   /** Null until it is needed. */
   own = $state.raw<SiteLink | null>(null);
   /** Where the student's next exercise or branch will run. */
@@ -41,6 +37,7 @@ export class ClassLink {
   start(): SiteLink {
     if (this.own && !this.own.hasEnded) return this.own;
     this.own = new SiteLink(this.files, { student: person().then(({ person }) => person) });
+    this.own.wake();
     // A student who has asked for the browser, or for a branch that only it has, may wait longer.
     watchWorker(this.own, () => !this.usesServer && kept().usesServer === undefined && this.giveUp('slow'));
     return this.own;
@@ -48,7 +45,7 @@ export class ClassLink {
 
   async fetch(address: string, request: Sent): Promise<Response> {
     const { pathname: path, searchParams } = new URL(address, 'http://localhost');
-    const onServer = () => fetch(`.${address}`, request);
+    const onServer = () => server.fetch(address, request);
     const inBrowser = () => this.current().fetch(address, request);
     const asked = request.method === 'POST' ? path : '';
     if (asked === '/api/exercise') {
@@ -58,18 +55,23 @@ export class ClassLink {
       if (action === 'open') return (isHere && (await this.unlessEnded(this.take(exercise)))) || this.reporter.handOver(exam ? '' : exercise, onServer);
       if (action === 'begin-exam' || action === 'end-exam') return onServer();
     }
-    if (asked === '/api/branch') return isInBrowser((JSON.parse(request.body!) as { id: string }).id) ? inBrowser() : onServer();
+    if (asked === '/api/branch') return this.runsHere((JSON.parse(request.body!) as { id: string }).id) ? inBrowser() : onServer();
     if (asked === '/api/open') return ((await this.isWanted()) && (await this.unlessEnded(this.start().fetch(address, request)))) || onServer();
     if (asked === '/api/exercises/hand-in') await this.reporter.send();
     if (path === '/api/exercises') await Promise.race([this.reporter.send().catch(() => undefined), new Promise((resolve) => setTimeout(resolve, LIST_WAITS_MS))]);
-    if (isInBrowser(searchParams.get('branch') ?? '')) return OF_THE_CLASS.test(path) ? onServer() : inBrowser();
+    if (this.runsHere(searchParams.get('branch') ?? '')) return ['class', 'fixed'].includes(scopeOf(address, request)) ? onServer() : inBrowser();
     const isCopy = (asked === '/api/access/branch' || asked === '/api/fork') && (await this.isWanted());
     if (asked === '/api/fork') searchParams.set('fork', 'true');
     return (isCopy && (await this.unlessEnded(this.copy(searchParams, request)))) || onServer();
   }
 
-  socket(path: string): PageSocket {
-    return this.current().socket(path, false);
+  socket(address: string, branch: string): PageSocket {
+    return this.runsHere(branch) ? this.current().socket(address, false) : server.socket(address, branch);
+  }
+
+  /** By its id (`orrery.in_browser.student`). */
+  runsHere(branch: string): boolean {
+    return branch.startsWith('own-');
   }
 
   private giveUp(weakness: NonNullable<ClassLink['weakness']>): void {

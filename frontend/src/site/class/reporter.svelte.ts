@@ -2,7 +2,7 @@
  * earlier attempt can overtake a move. */
 import type { AttemptReport, ErrorDetail } from '../../wire';
 import { kept } from './kept';
-import { posting, type Sent } from './requests';
+import { posting, type Sent } from '../../backends/backend';
 
 const ELSEWHERE = 409;
 /** Without an action only the cluster's clock has changed. */

@@ -14,6 +14,7 @@ export const saved = {
   'saved.leftOut': 'Left out, because the file is limited to {size} MB or the run no longer had it:',
   'saved.before': 'Everything before {time}',
   'saved.detail.document': 'The run’s own file, with which it can be continued',
+  'saved.detail.steps': 'Details, such as objects, stories and messages, in {percent}% of the steps',
   'saved.detail.stories': 'Stories and Why?: {percent}%',
   'saved.detail.flows': 'Flows and sequence diagrams: {percent}%',
   'saved.detail.objects': 'Versions of objects: {percent}%',

@@ -3,17 +3,17 @@ export const scenes = {
   'scene.done': 'finished',
   'scene.failed': 'failed',
 
-  'scene.key.next': 'in a scene: continue, or leave the recording',
-  'scene.key.previous': 'in a scene: the recording of the previous step',
+  'scene.key.next': 'in a scene: the end of this step, then the next one',
+  'scene.key.previous': 'in a scene: the previous step',
 
   'scenes.title': 'Scenes',
-  'scenes.lead': 'Guided demonstrations on the running cluster. Each one does something, waits for the result and tells you what to watch.',
+  'scenes.lead': 'Guided demonstrations. Each one does something, waits for the result and tells you what to watch. Break something, and the cluster goes on live.',
   'scenes.steps': '{count} {count|step|steps}',
-  'scenes.own': 'on its own cluster',
+  'scenes.live': 'Play it live on my cluster',
+  'scenes.liveOwn': 'Play it live, on a cluster of its own',
   'scenes.again': 'Again',
   'scenes.start': 'Play',
   'scene.caption': 'Current scene',
-  'scene.recorded': 'recording of step {step} of {steps}',
   'scene.previous': 'Previous',
   'scene.continue': 'Continue',
   'scene.next': 'Next',
@@ -26,5 +26,4 @@ export const scenes = {
   'scenes.present': 'Present',
   'scenes.presentHint': 'Waits after every sentence until you press Page Down or the button',
   'scenes.startHint': 'Plays automatically',
-  'scene.starting': 'Preparing the cluster …',
 } as const;

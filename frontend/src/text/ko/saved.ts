@@ -14,6 +14,7 @@ export const saved = {
   'saved.leftOut': '파일 크기 제한({size} MB)을 넘거나 실행에 더 이상 남아 있지 않아 빠진 내용:',
   'saved.before': '{time} 이전의 모든 내용',
   'saved.detail.document': '이어서 실행하는 데 필요한 실행 파일',
+  'saved.detail.steps': '전체 단계 중 {percent}%의 세부 정보(오브젝트, 이야기, 메시지 등)',
   'saved.detail.stories': '이야기와 ‘왜?’: {percent}%',
   'saved.detail.flows': '흐름과 시퀀스 다이어그램: {percent}%',
   'saved.detail.objects': '오브젝트의 버전: {percent}%',

@@ -3,17 +3,17 @@ export const scenes = {
   'scene.done': '끝',
   'scene.failed': '실패',
 
-  'scene.key.next': '장면에서: 계속, 기록에서 돌아오기',
-  'scene.key.previous': '장면에서: 이전 단계의 기록 보기',
+  'scene.key.next': '장면에서: 이 단계의 끝, 그다음은 다음 단계',
+  'scene.key.previous': '장면에서: 이전 단계',
 
   'scenes.title': '장면',
-  'scenes.lead': '실행 중인 클러스터에서 보여 주는 시연입니다. 장면마다 작업을 하고, 결과를 기다리고, 무엇을 볼지 알려 줍니다.',
+  'scenes.lead': '안내가 있는 시연입니다. 작업을 하고 결과를 기다리며 무엇을 봐야 하는지 알려 줍니다. 무언가를 고장 내면 클러스터가 라이브로 이어집니다.',
   'scenes.steps': '{count}단계',
-  'scenes.own': '전용 클러스터에서',
+  'scenes.live': '내 클러스터에서 라이브로 실행',
+  'scenes.liveOwn': '전용 클러스터에서 라이브로 실행',
   'scenes.again': '다시',
   'scenes.start': '자동 재생',
   'scene.caption': '진행 중인 장면',
-  'scene.recorded': '{steps}단계 중 {step}단계의 기록',
   'scene.previous': '이전',
   'scene.continue': '계속',
   'scene.next': '다음',
@@ -26,5 +26,4 @@ export const scenes = {
   'scenes.present': '발표하기',
   'scenes.presentHint': '설명마다 멈추고, Page Down이나 버튼을 눌러야 계속합니다',
   'scenes.startHint': '자동으로 진행합니다',
-  'scene.starting': '클러스터를 준비하고 있습니다 …',
 };

@@ -7,7 +7,7 @@
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import { type Drawn, EVERY, OWN, pictureOf, type Tables } from './picture';
 
   const RECENT_S = 60;
@@ -34,8 +34,8 @@
     if (choice?.kind === 'pod' || choice?.kind === 'object') untrack(() => shows !== 'opened' && (opened = `${choice.kind}:${choice.id}`));
   });
 
-  const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
-  const sinceNs = $derived(presenter.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
+  const marks = $derived(player.focus?.marks.join(' ') ?? '');
+  const sinceNs = $derived(player.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
   // Records change all the time, but seldom in what is drawn here.
   const text = $derived(JSON.stringify(pictureOf(tables, { marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow })));
@@ -49,7 +49,7 @@
 </script>
 
 <div class="applications column h-full" class:cards={shows === 'cards'} data-testid="applications" data-shows={shows} bind:clientWidth={width}>
-  {#if !presenter.focus && presentation.hasControls}
+  {#if !player.focus && presentation.hasControls}
     <div class="flex wrapping items-center gap-8 pad-8-16">
       {#if shows === 'opened'}
         <button class="button" data-testid="applications-all" onclick={showAll}>← {t('apps.back')}</button>
@@ -65,9 +65,9 @@
   {/if}
   <div class="picture min-h-0">
     {#if shows === 'nothing'}
-      <p class="empty muted" role="status">{presenter.focus ? '' : t('apps.empty')}</p>
+      <p class="empty muted" role="status">{player.focus ? '' : t('apps.empty')}</p>
     {:else}
-      <FigureView {figure} label={t('view.applications')} most={shows === 'cards' ? 1 : presenter.focus ? undefined : 1.4} />
+      <FigureView {figure} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
     {/if}
   </div>
 </div>

@@ -13,6 +13,7 @@
   import { route } from '../../state/route.svelte';
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
+  import { teaching } from '../../teaching/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { shells } from '../terminal/shells.svelte';
@@ -47,8 +48,8 @@
   const cards = $derived(exam?.exercises ?? byTopic(attempts.list?.exercises ?? []).flatMap((group) => group.cards));
   const card = $derived(cards.find((each) => each.id === id));
   /** While a lesson is taught, the only way on is the exercise of its step. */
-  const isTaught = $derived(!exam && store.lesson !== null && !store.lesson.is_over);
-  const taught = $derived(isTaught ? (store.lesson?.exercise ?? '') : '');
+  const isTaught = $derived(!exam && teaching.playing?.is_over === false);
+  const taught = $derived(isTaught ? (teaching.playing?.exercise ?? '') : '');
   const next = $derived(isTaught ? cards.find((each) => each.id === taught && each.id !== id) : nextOf(cards, id));
   const isPassed = $derived(record?.state === 'passed');
   const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);

@@ -9,7 +9,7 @@
   import MoveButton from '../../site/class/MoveButton.svelte';
   import { type Api, apiOf } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { isInBrowser, site } from '../../state/server';
+  import { backend, site } from '../../backends/current';
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -81,7 +81,7 @@
 </Dialog>
 <Dialog bind:open={dialogs.kubectl} title={t('exercise.kubectl')} width={38} testid="kubectl-dialog">
   <div class="grid gap-12 above-6 leading-wide one-column">
-    {#if site || isInBrowser(currentBranch.id)}<p>{t(site ? 'site.kubectl' : 'class.kubectl')}</p>{:else}
+    {#if backend.runsHere(currentBranch.id)}<p>{t(site ? 'site.kubectl' : 'class.kubectl')}</p>{:else}
       <p>{t('exercise.kubectlHow')}</p>
       <p><Marked text={USE} copies /></p>
       <p class="muted">{t('exercise.kubectlNote')}</p>
@@ -89,7 +89,7 @@
   </div>
   {#snippet actions()}
     <button class="button" onclick={() => (dialogs.kubectl = false)}>{t('toast.close')}</button>
-    {#if isInBrowser(currentBranch.id)}<MoveButton look="button primary" onfail={() => (dialogs.kubectl = false)} />{:else if !site}
+    {#if backend.runsHere(currentBranch.id)}<MoveButton look="button primary" onfail={() => (dialogs.kubectl = false)} />{:else}
       <a class="button primary" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-testid="exercise-kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
     {/if}
   {/snippet}

@@ -14,7 +14,7 @@
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import { type Course, courseOf, exchangesOf } from './arrows';
   import { overviewOf, Subjects } from './overview';
 
@@ -23,12 +23,12 @@
   let root = $state<HTMLElement>();
   let courses = $state.raw(new Map<string, Course | null>());
 
-  const marks = $derived(presenter.focus?.marks.join(' ') ?? '');
+  const marks = $derived(player.focus?.marks.join(' ') ?? '');
   const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright));
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
-  const sinceNs = $derived(presenter.focus?.since_ns);
+  const sinceNs = $derived(player.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
   const hops = $derived([...store.table('hop').values()].filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target))));
   const exchanges = $derived(exchangesOf(hops));
@@ -116,10 +116,6 @@
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
       'outages outages outages outages outages outages outages' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
-  }
-
-  .unseen {
-    visibility: hidden;
   }
 
   .wide {

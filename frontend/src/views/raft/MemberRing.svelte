@@ -11,7 +11,7 @@
   import { durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';
   import type { MessageView } from '../../wire';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import { Flights } from './flights';
   import { leaderOf, type Member, type Point, ringOf, timerLeft } from './raft';
   import TraceArrows from './TraceArrows.svelte';
@@ -52,7 +52,7 @@
     return () => (isWanted = false);
   });
   const traces = $derived.by(() => {
-    const { focus } = presenter;
+    const { focus } = player;
     if (sinceNs === null || !focus) return [];
     const leader = leaderOf(members);
     return tracesOf([...missed.filter(({ sent_ns }) => sent_ns <= store.ns), ...store.messages.sentBetween(sinceNs - 1, store.ns)], focus.marks, {
@@ -62,7 +62,7 @@
     });
   });
   /** On the frame at which a step waits, the arrows stand for the messages. */
-  const still = $derived(large && presenter.record?.waits === true && !presenter.record.interrupted);
+  const still = $derived(large && player.step?.waits === true && !player.step.isChanged);
   const isCutOff = (member: Member) => members.length > 1 && members.every((other) => other === member || cutOf(member, other));
 
   /** A member's latest vote, or its vote in the current election. */

@@ -5,7 +5,7 @@
   import { termShade } from '../../stage/strip';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import MemberRing from './MemberRing.svelte';
   import { gridColumns, measureOf, type Member, rowOf } from './raft';
   import { StepStart } from './step.svelte';
@@ -17,7 +17,7 @@
   const belonging = $derived(members.filter(({ raft }) => raft.standing !== 'outside'));
   const columns = $derived(gridColumns(belonging, ENTRIES_SHOWN));
   const measure = $derived(measureOf(belonging)?.raft ?? null);
-  const only = $derived(presenter.focus?.marks.includes('part:only') ?? false);
+  const only = $derived(player.focus?.marks.includes('part:only') ?? false);
   const start = new StepStart();
   const last = $derived(start.ns === null ? null : lastRequest(store.table('hop').values(), start.ns));
 </script>

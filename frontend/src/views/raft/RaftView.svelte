@@ -4,7 +4,7 @@
   import { settings } from '../../state/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import ElectionCard from './ElectionCard.svelte';
   import Legends from './Legends.svelte';
   import LogGrid from './LogGrid.svelte';
@@ -34,7 +34,7 @@
 
 {#if route.part === 'sizes'}
 <SizesPart />
-{:else if members.length > 0 && (presentation.on || presenter.focus)}
+{:else if members.length > 0 && (presentation.on || player.focus)}
 <PresentedRaft {members} />
 {:else}
 <section class="raft scroll grid h-full gap-12" class:narrow aria-label={t('view.raft')} bind:clientWidth={width} data-testid="raft-view">

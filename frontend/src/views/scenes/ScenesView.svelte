@@ -3,15 +3,15 @@
   import Icon from '../../parts/Icon.svelte';
   import type { IconName } from '../../parts/icons';
   import { Loader } from '../../inspector/loader.svelte';
+  import { player } from '../../player/player.svelte';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
-  import { store } from '../../state/store.svelte';
   import LessonList from '../../teaching/LessonList.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ConceptView, KeywordView, SceneView } from '../../wire';
   import { chaptersOf } from './chapters';
   import Concept from './Concept.svelte';
-  import { play } from './playing';
+  import { playLive, playScene } from './playing';
   import { sceneSearch } from './search.svelte';
 
   const ICONS: Record<string, IconName> = {
@@ -30,7 +30,7 @@
   const keyword = $derived(withConcepts ? sceneSearch.keyword : null);
   const indexed = $derived(concepts.filter(({ id }) => keyword?.concepts.includes(id) ?? true));
   const chapters = $derived(chaptersOf(scenes.filter(({ id }) => !keyword || indexed.some(({ scene }) => scene === id)), indexed, sceneSearch.text));
-  const scene = $derived(store.table('scene').get('scene'));
+  const scene = $derived(player.step);
   const playing = $derived(scene?.state === 'playing');
 </script>
 
@@ -63,11 +63,12 @@
             <p class="muted text leading-wide">{localize(item.text)}</p>
             {#each withConcepts ? item.concepts : item.found as concept (concept.id)}<Concept {concept} />{/each}
             <div class="foot aligned wrapping">
-              {#if !on}<span class="muted">{t('scenes.steps', { count: item.steps })}{#if item.own_cluster}{' · '}{t('scenes.own')}{/if}</span>{/if}
-              {#if on && scene}<span class="state {scene.state} text-brass weight-600">{t(`scene.${scene.state}`, { step: Math.min(scene.step + 1, scene.steps), steps: scene.steps })}</span>{/if}
-              <span class="flex push-end gap-8" data-need="act">
-                <button class="button" title={t('scenes.presentHint')} data-testid="present-{item.id}" aria-label="{t('scenes.present')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), true)}><Icon name="projector" size={1.1} />{t('scenes.present')}</button>
-                <button class="button" title={t('scenes.startHint')} data-testid="scene-{item.id}" aria-label="{t('scenes.start')}: {localize(item.title)}" onclick={() => play(item.id, localize(item.title), false)}><Icon name="play" fill size={1} />{t('scenes.start')}</button>
+              {#if !on}<span class="muted">{t('scenes.steps', { count: item.steps })}</span>{/if}
+              {#if on && scene}<span class="state {scene.state} text-brass weight-600">{t(`scene.${scene.state}`, { step: scene.number + 1, steps: scene.count })}</span>{/if}
+              <span class="flex push-end gap-8">
+                <button class="button" data-need="act" title={t(item.own_cluster ? 'scenes.liveOwn' : 'scenes.live')} data-testid="live-{item.id}" aria-label="{t('scenes.live')}: {localize(item.title)}" onclick={() => playLive(item.id, localize(item.title))}><Icon name="bolt" size={1.1} /></button>
+                <button class="button" title={t('scenes.presentHint')} data-testid="present-{item.id}" aria-label="{t('scenes.present')}: {localize(item.title)}" onclick={() => playScene(item.id, localize(item.title), true)}><Icon name="projector" size={1.1} />{t('scenes.present')}</button>
+                <button class="button" title={t('scenes.startHint')} data-testid="scene-{item.id}" aria-label="{t('scenes.start')}: {localize(item.title)}" onclick={() => playScene(item.id, localize(item.title), false)}><Icon name="play" fill size={1} />{t('scenes.start')}</button>
               </span>
             </div>
           </li>

@@ -1,49 +1,51 @@
+/** Starts scenes and lessons. What plays them is loaded only then. */
+import { player } from '../../player/player.svelte';
 import { attempt } from '../../shell/actions';
-import { show, whenReady } from '../../shell/branches';
-import { currentPlace } from '../../shell/place';
 import { presentation } from '../../shell/presentation.svelte';
-import { api } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
-import { route } from '../../state/route.svelte';
-import { store } from '../../state/store.svelte';
-import { teaching } from '../../teaching/teaching.svelte';
-import { localize } from '../../text/index.svelte';
-import { lesson } from '../sequence/lesson.svelte';
-import { presenter } from './presenter.svelte';
+import { KEPT_LESSON } from '../../teaching/teaching.svelte';
 
-/** Starts a scene and shows it: on the branch with the scene's cluster. `presented`: it fills the screen, and pauses at each
- * caption until the presenter continues. */
-export async function play(scene: string, title: string, presented: boolean): Promise<void> {
-  if (store.lesson && teaching.leads) return void (await teaching.send('detour', { id: scene }));
-  const from = presenter.home ?? currentBranch.id;
-  const asked = currentPlace();
-  lesson.close();
-  presenter.starting = title;
-  if (presented) presentation.set(true);
+type Opening = typeof import('../../teaching/opening');
+
+/** `title`: stands on the screen until the first step does. Full screen is allowed only right after a click. */
+async function start(title: string, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {
+  player.starting = title;
+  if (fillsScreen) presentation.set(true);
+  if (await attempt(import('../../teaching/opening').then(open).then(() => true))) return;
+  player.starting = null;
+  presentation.set(false);
+}
+
+/** Plays a prepared scene. `presented`: it fills the screen, and waits at each caption. */
+export const playScene = (scene: string, title: string, presented: boolean): Promise<void> => start(title, presented, (opening) => opening.openScene(scene, presented));
+/** Plays a scene on the user's own cluster, or on a new one if that is in use. */
+export const playLive = (scene: string, title: string): Promise<void> => start(title, false, (opening) => opening.openLiveScene(scene));
+export const playLesson = (id: string, title: string, alone: boolean, number = 0, step = 0): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
+
+function keptLesson(): string {
   try {
-    const branch = await attempt(api.scene(scene, title, presented));
-    if (!branch || (branch.id !== currentBranch.id && !(await attempt(whenReady(branch).then((made) => show(made, asked)))))) return presentation.set(false);
-    presenter.home = branch.id === from ? null : from;
-    if (!store.table('scene').get('scene')?.show || store.table('scene').get('scene')?.scene !== scene) route.set({ view: 'overview', choice: null, open: null });
-    await presenter.begun(scene);
-  } finally {
-    presenter.starting = '';
+    return sessionStorage.getItem(KEPT_LESSON) ?? '';
+  } catch {
+    return '';
   }
 }
 
-/** Starts the scene or lesson of an address such as `#/present/leader-crash` or `#/teach/lecture/2`, now and when the address changes. Returns a function that
- * stops listening. */
-export function presentByAddress(): () => void {
-  const read = async () => {
-    const [, kind, id, part, step] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/.exec(location.hash) ?? [];
-    if (!id) return;
+/** Starts the scene or lesson of an address such as `#/present/leader-crash` or `#/teach/lecture/2`, now and when the address
+ * changes; after a reload, continues the page's own. Returns a function that stops listening. */
+export function playByAddress(): () => void {
+  const read = () => {
+    const [, kind, id, part = 1, step = 1] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/.exec(location.hash) ?? [];
+    if (!id) return false;
     history.replaceState(null, '', '#/'); // a reload must not start it again
-    if (kind !== 'present') return (await import('../../teaching/opening')).startLesson(id, Math.max(0, Number(part ?? 1) - 1), kind === 'study', Math.max(0, Number(step ?? 1) - 1));
-    if (!store.lesson) presenter.starting = id;
-    const title = (await attempt(api.scenes()))?.find((scene) => scene.id === id)?.title ?? id;
-    await play(id, localize(title), true);
+    void (kind === 'present' ? playScene(id, '', true) : playLesson(id, '', kind === 'study', Math.max(0, Number(part) - 1), Math.max(0, Number(step) - 1)));
+    return true;
   };
-  void read();
+  const kept = keptLesson();
+  const [, format, exported] = /^#\/export\/(\w+)\/(.+)/.exec(location.hash) ?? [];
+  if (exported && 'orreryExported' in window) void import('../../teaching/exporting').then(({ exportLesson }) => exportLesson(format!, exported));
+  const isAsked = read();
+  if (kept && !isAsked) void start('', false, (opening) => opening.resumeLesson(kept));
+  if (kept || isAsked) currentBranch.awaitPrepared();
   addEventListener('hashchange', read);
   return () => removeEventListener('hashchange', read);
 }

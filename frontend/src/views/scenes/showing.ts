@@ -1,16 +1,9 @@
 /** Converts what a scene's step shows, written as in the page's address, to a view, a selection and page elements. Pure functions. */
 import { choiceOf } from '../../figure/addresses';
-import { line } from '../../figure/make';
 import { type Address, parseAddress } from '../../state/route.svelte';
-import type { Figure, Listing, PodRecord, SceneRecord } from '../../wire';
+import type { PodRecord, SceneRecord } from '../../wire';
 
 type Focus = NonNullable<SceneRecord['show']>;
-
-/** The terminals of a recording from before figures, as a figure. */
-export function figureOfTerminals(terminals: SceneRecord['terminals']): Figure {
-  const listing = ({ line: command, output }: SceneRecord['terminals'][number]): Listing => ({ form: 'listing', command, marked: [], lines: output.trimEnd().split('\n').map((text) => line(text)) });
-  return { across: false, panels: terminals.map((each) => ({ title: each.host, body: listing(each) })) };
-}
 
 /** The view for a step. Views that show a single item show the first mark; the stage highlights all marks. */
 export function placeOf(show: Focus, podOf: (uid: string) => PodRecord | undefined): Address {

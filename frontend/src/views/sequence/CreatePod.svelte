@@ -2,14 +2,14 @@
   import Icon from '../../parts/Icon.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
-  import { lesson } from './lesson.svelte';
+  import { sixteenMessages } from './sixteenMessages.svelte';
 
   let busy = $state(false);
 
   async function create(): Promise<void> {
     busy = true;
     setTimeout(() => (busy = false), 1500);
-    await lesson.begin();
+    await sixteenMessages.begin();
   }
 </script>
 

@@ -12,7 +12,7 @@
   import { clockText } from '../../text/format';
   import { t } from '../../text/index.svelte';
   import type { SequenceStep } from '../../wire';
-  import { presenter } from '../scenes/presenter.svelte';
+  import { player } from '../../player/player.svelte';
   import Diagram from './Diagram.svelte';
   import { mermaidText, svgText } from './export';
   import { layoutSequence } from './layout';
@@ -36,7 +36,7 @@
   const sequence = $derived(source.value);
   let pod = $state<string | null>(null);
   /** Whether only the lecture's messages are shown. On by default during a scene. */
-  let lecture = $state(presenter.on);
+  let lecture = $state(player.on);
   let follow = $state(true);
   let room = $state(1200);
   let opened = $state.raw<ReadonlySet<string>>(new Set());

@@ -3,9 +3,9 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
 import { inThePresent } from '../../shell/branches';
-import { currentBranch } from '../../state/currentBranch.svelte';
+import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
 import type { PageSocket } from '../../model/socket';
-import { openSocket } from '../../state/server';
+import { backend } from '../../backends/current';
 import { settings } from '../../state/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
@@ -118,7 +118,7 @@ export class Shell {
 
   /** Reconnects if the page has switched to another branch. */
   follow(): void {
-    if (!this.opened || this.branch === currentBranch.id) return;
+    if (!this.opened || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
     this.forget();
     this.notice.clear();
     this.announceMove();
@@ -140,7 +140,7 @@ export class Shell {
   private connect(): void {
     this.branch = currentBranch.id;
     const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id });
-    const socket = openSocket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
+    const socket = backend.socket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
     socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
     socket.onclose = (event) => {

@@ -17,7 +17,7 @@ vi.mock('../../shell/branches', () => ({}));
 vi.mock('../../state/currentBranch.svelte', () => ({ currentBranch: { id: 'main' } }));
 vi.mock('../../state/route.svelte', () => ({ route: {} }));
 vi.mock('../exercises/exercise.svelte', () => ({ exercise: {} }));
-vi.mock('../../state/server', () => ({ openSocket: (path: string) => new WebSocket(path) }));
+vi.mock('../../backends/current', () => ({ backend: { socket: (path: string) => new WebSocket(path) } }));
 vi.mock('../../state/settings.svelte', () => ({ settings: { rem: 16, language: 'en' } }));
 vi.mock('../../state/store.svelte', () => ({ store: {} }));
 vi.mock('../../text/index.svelte', () => ({ t: (key: string) => key }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { serverUrl, socketUrl } from './server';
+import { serverUrl, socketUrl } from './backend';
 
 const sources = import.meta.glob<string>(['../**/*.{svelte,ts}', '!../**/*.test.ts'], { query: '?raw', import: 'default', eager: true });
 

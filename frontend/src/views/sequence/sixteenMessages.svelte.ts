@@ -1,12 +1,8 @@
-/**
- * Creates one Pod and highlights the 16 messages of the lecture next to the stage as they happen.
- */
+/** The player's source that creates one Pod, and highlights the 16 messages of the lecture next to the stage as they happen. */
 import { RUNTIMES } from '../../parts/runtimes';
 import { faultPanel } from '../../faults/panel.svelte';
 import { attempt, control } from '../../shell/actions';
 import { inThePresent } from '../../shell/branches';
-import { isInFileEditor } from '../../shell/pressed';
-import { presentation } from '../../shell/presentation.svelte';
 import { toasts } from '../../shell/toasts.svelte';
 import { currentSituation } from '../../shell/situation';
 import { camera } from '../../stage/camera.svelte';
@@ -14,7 +10,7 @@ import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import type { FlowRecord, SequenceStep } from '../../wire';
-import { presenter } from '../scenes/presenter.svelte';
+import { player, type Source, type Step } from '../../player/player.svelte';
 import { ENDS, instantOf, Pointer, reached } from './lecture';
 import { SequenceSource } from './source.svelte';
 
@@ -59,7 +55,7 @@ export function freshPod(taken: ReadonlySet<string>): string {
   }
 }
 
-class Lesson {
+class SixteenMessages implements Source {
   on = $state(false);
   pod = $state('');
   /** The number of the highlighted message; 0: none yet. */
@@ -77,8 +73,20 @@ class Lesson {
   /** The recorded message at which the page is paused. */
   private pinned: { number: number; ns: number } | null = null;
 
+  readonly step = $derived.by((): Step => ({
+    id: `message ${this.at}`, scene: '', title: { en: this.pod, ko: this.pod }, number: this.at - 1, count: ENDS.length, say: null, show: null, figures: [], waits: !store.live, state: 'playing', problem: null, isChanged: false,
+  }));
+
+  next(): void {
+    if (!store.live) this.stand(this.at + 1);
+  }
+
+  previous(): void {
+    this.stand(this.at - 1);
+  }
+
   /** The recorded step for a message of the lecture, if it was sent. */
-  step(number: number): SequenceStep | undefined {
+  message(number: number): SequenceStep | undefined {
     const sequence = this.source.value;
     const event = [...(sequence?.numbers(`default/${this.pod}`) ?? [])].find(([, known]) => known === number)?.[0];
     return event === undefined ? undefined : sequence?.step(event);
@@ -94,7 +102,8 @@ class Lesson {
   }
 
   async begin(): Promise<void> {
-    if (presenter.on) await presenter.leave();
+    if (player.source !== this) await attempt(Promise.resolve(player.source?.close()));
+    while (store.prepared) await new Promise(requestAnimationFrame);
     const pods = [...store.table('pod').values()].filter((pod) => pod.namespace === 'default');
     const hosts = [...store.table('host').values()].filter((host) => host.role === 'worker');
     const dead = (host: string) => ['kubelet', ...RUNTIMES].some((name) => (store.table('component').get(`${host}/${name}`)?.state ?? 'running') !== 'running');
@@ -146,23 +155,16 @@ class Lesson {
   }
 
   private instantOf(number: number, way: number): number | undefined {
-    return instantOf((known) => this.step(known), number, way);
+    return instantOf((known) => this.message(known), number, way);
   }
 
   /** Called when the list of messages is shown. Returns a function that stops the updates. */
   start(): () => void {
     const stopResets = store.onReset(() => this.pointer.jump(this.come(store.playback.displayNs)));
     const stopFrames = store.onFrame((ns, wallMs) => this.pass(ns, wallMs));
-    const keys = (event: KeyboardEvent) => {
-      const by = { PageDown: 1, PageUp: -1 }[event.key];
-      if (!by || isInFileEditor(event) || presentation.blank || document.querySelector('dialog[open]')) return;
-      event.preventDefault();
-      event.stopPropagation();
-      if (by < 0 || !store.live) this.stand(this.at + by);
-    };
-    addEventListener('keydown', keys, true);
+    const stopPlaying = player.add(this);
     return () => {
-      removeEventListener('keydown', keys, true);
+      stopPlaying();
       store.playback.patient = store.playback.held = false;
       stopResets();
       stopFrames();
@@ -194,7 +196,7 @@ class Lesson {
 
   /** How many messages were sent up to an instant. In the present this never decreases, even while the diagram is reloaded. */
   private come(ns: number): number {
-    const come = reached((number) => (this.step(number)?.t_ns ?? Infinity) <= ns);
+    const come = reached((number) => (this.message(number)?.t_ns ?? Infinity) <= ns);
     return store.live && come > 0 ? Math.max(this.count, come) : come;
   }
 
@@ -209,4 +211,4 @@ class Lesson {
   }
 }
 
-export const lesson = new Lesson();
+export const sixteenMessages = new SixteenMessages();

@@ -8,46 +8,46 @@
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { ENDS } from './lecture';
-  import { lesson } from './lesson.svelte';
+  import { sixteenMessages } from './sixteenMessages.svelte';
 
-  onMount(() => lesson.start());
+  onMount(() => sixteenMessages.start());
   let list: HTMLOListElement;
   // The list may be too short for all messages, so it scrolls to the highlighted one.
-  $effect(() => list.children[lesson.at - 1]?.scrollIntoView({ block: 'nearest' }));
-  const problem = $derived(lesson.problem);
+  $effect(() => list.children[sixteenMessages.at - 1]?.scrollIntoView({ block: 'nearest' }));
+  const problem = $derived(sixteenMessages.problem);
   const own = $derived.by(() => {
-    void [lesson.at, store.second];
-    const step = lesson.step(lesson.at);
+    void [sixteenMessages.at, store.second];
+    const step = sixteenMessages.message(sixteenMessages.at);
     return step ? shortLabel(localize(step.label)).replace('default/', '') : '';
   });
 </script>
 
-<section class="column grow min-h-0 keep-words on-bar" data-testid="lesson" data-at={lesson.at} data-count={lesson.count} aria-label={t('sequence.sixteen')}>
+<section class="column grow min-h-0 keep-words on-bar" data-testid="lesson" data-at={sixteenMessages.at} data-count={sixteenMessages.count} aria-label={t('sequence.sixteen')}>
   <header class="aligned between rigid gap-8">
-    <h2 class="text-brass text-18">{t('lesson.title', { pod: lesson.pod })}</h2>
-    <IconButton icon="cross" label={t('toast.close')} data-testid="lesson-close" onclick={() => lesson.close()} />
+    <h2 class="text-brass text-18">{t('lesson.title', { pod: sixteenMessages.pod })}</h2>
+    <IconButton icon="cross" label={t('toast.close')} data-testid="lesson-close" onclick={() => sixteenMessages.close()} />
   </header>
   <ol bind:this={list} class="scroll column grow min-h-0">
     {#each ENDS as [from, to], i (i)}
       {@const number = i + 1}
-      <li class="grid muted rounded" class:now={number === lesson.at} class:done={number < lesson.at} aria-current={number === lesson.at ? 'step' : undefined}>
-        <button class="grid items-center w-full text-start gap-0-8" disabled={number > lesson.count} title={t('lesson.replay')} data-testid="lesson-{number}" onclick={() => lesson.replay(number)}>
+      <li class="grid muted rounded" class:now={number === sixteenMessages.at} class:done={number < sixteenMessages.at} aria-current={number === sixteenMessages.at ? 'step' : undefined}>
+        <button class="grid items-center w-full text-start gap-0-8" disabled={number > sixteenMessages.count} title={t('lesson.replay')} data-testid="lesson-{number}" onclick={() => sixteenMessages.replay(number)}>
           <b class="number centered text-16 circle">{number}</b>
           <span class="ends nowrap text-end text-16">{t(`lesson.end.${from}`)}{#if from !== to}<i>{'→'}</i>{t(`lesson.end.${to}`)}{/if}</span>
           <span class="words nowrap weight-650 text-20 leading-tight">{t(`sequence.step.${number}` as 'sequence.step.1')}</span>
-          {#if number === lesson.at && own}<span class="own mono clip">{own}</span>{/if}
+          {#if number === sixteenMessages.at && own}<span class="own mono clip">{own}</span>{/if}
         </button>
       </li>
     {/each}
   </ol>
   <footer class="aligned between rigid gap-8" aria-live="polite">
-    {#if lesson.done}
-      <span class="end aligned text-ok weight-650 gap-6" data-testid="lesson-done">{#if store.live}<Icon name="tick" size={1.2} />{t('lesson.done', { pod: lesson.pod, node: lesson.node })}{/if}</span>
-      <button class="button" data-testid="lesson-again" onclick={() => lesson.replay(1)}><Icon name="restart" fill size={1} />{t('lesson.again')}</button>
-    {:else if lesson.at === 0 && !lesson.stuck}<span class="muted">{narrator.current.text}</span>
+    {#if sixteenMessages.done}
+      <span class="end aligned text-ok weight-650 gap-6" data-testid="lesson-done">{#if store.live}<Icon name="tick" size={1.2} />{t('lesson.done', { pod: sixteenMessages.pod, node: sixteenMessages.node })}{/if}</span>
+      <button class="button" data-testid="lesson-again" onclick={() => sixteenMessages.replay(1)}><Icon name="restart" fill size={1} />{t('lesson.again')}</button>
+    {:else if sixteenMessages.at === 0 && !sixteenMessages.stuck}<span class="muted">{narrator.current.text}</span>
     {:else if problem}
       <span class="bad text-red weight-600" data-testid="lesson-stuck">{t('lesson.stuck', { text: situationSentence(problem) })}</span>
-    {:else if lesson.stuck}<span class="muted">{t('lesson.waits')}</span>
+    {:else if sixteenMessages.stuck}<span class="muted">{t('lesson.waits')}</span>
     {/if}
   </footer>
 </section>

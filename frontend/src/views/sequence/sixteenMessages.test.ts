@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freshPod, samplePod } from './lesson.svelte';
+import { freshPod, samplePod } from './sixteenMessages.svelte';
 
 it('chooses an unused Pod name', () => {
   expect(freshPod(new Set())).toBe('nginx');

@@ -1,7 +1,10 @@
-/** Answers the page's questions from what the file holds. */
-import { searchable } from '../../parts/search';
-import type { DisplayText, EventPage, EventRow, LogPage, LogRow, ObjectList, ObjectReply, SequenceReply, Story } from '../../wire';
-import { type Answer, type Entry, keyOf, pathOf } from '../contents';
+/** Answers the page's questions from what was collected with a recording (`orrery.host.api.details`). */
+import { searchable } from '../parts/search';
+import type { DisplayText, EventPage, EventRow, LogPage, LogRow, ObjectList, ObjectReply, SequenceReply, Story } from '../wire';
+
+export type Answer = [status: number, body: unknown];
+/** `path`: below /api; a saved file's own parts are below /contents. */
+export type Entry = [path: string, ...answer: Answer];
 
 const LEVELS = ['debug', 'info', 'warning', 'error', 'fatal'];
 /** Their queries are answered from all rows, or with all there is. */
@@ -9,7 +12,16 @@ const WHOLE = ['/events', '/logs', '/metrics', '/pictures'];
 
 type Version = { atNs: number; answer: Answer };
 
-const keyIn = (section: number, address: string) => `${section} ${keyOf(WHOLE.find((path) => address.startsWith(`${path}?`)) ?? address).key}`;
+export const pathOf = (path: string, query: Record<string, string | number>): string => `${path}?${new URLSearchParams(query as Record<string, string>)}`;
+const instantOf = (address: string) => Number(/[?&]at_ns=([^&]+)/.exec(address)?.[1] ?? NaN);
+
+/** The same for all requests that differ only in their instant. */
+function keyOf(address: string): string {
+  const [path = '', text] = address.split('?');
+  const kept = [...new URLSearchParams(text)].filter(([name, value]) => value !== '' && !['at_ns', 'near', 'branch'].includes(name));
+  return WHOLE.includes(path) ? path : JSON.stringify([path, ...kept.sort()]);
+}
+
 const contains = (wanted: string | null, ...texts: DisplayText[]) => !wanted || searchable(...texts).includes(searchable(wanted));
 
 /** A page of rows, as the server's lists have it. */
@@ -42,38 +54,35 @@ function isWantedLine(row: LogRow, query: URLSearchParams): boolean {
 
 export class Answers {
   private readonly versions = new Map<string, Version[]>();
-  /** Of a lesson: the one on the screen. */
-  section = 0;
 
   constructor(entries: readonly Entry[]) {
-    for (const [section, path, answer] of entries) {
-      const [key, version] = [keyIn(section, path), { atNs: keyOf(path).atNs ?? 0, answer }];
+    for (const [path, ...answer] of entries) {
+      const [key, version] = [keyOf(path), { atNs: instantOf(path) || 0, answer }];
       if (!this.versions.get(key)?.push(version)) this.versions.set(key, [version]);
     }
     for (const versions of this.versions.values()) versions.sort((a, b) => a.atNs - b.atNs);
   }
 
   /** A part that belongs to no instant. */
-  part<T>(path: string, section = 0): T | undefined {
-    return this.versions.get(keyIn(section, path))?.[0]?.answer[1] as T | undefined;
+  part<T>(path: string): T | undefined {
+    return this.all(path).at(-1)?.answer[1] as T | undefined;
   }
 
-  /** Undefined: it is not in the file. `endNs`: what comes later has not happened yet. */
+  /** Undefined: it was not collected. `endNs`: what comes later has not happened yet. */
   answer(address: string, endNs: number): Answer | undefined {
     const [path = '', text] = address.split('?');
     const query = new URLSearchParams(text);
-    const atNs = keyOf(address).atNs ?? endNs;
-    if (['/faults', '/atlas', '/keywords'].includes(path)) return [200, this.part(path)];
+    const atNs = Number.isNaN(instantOf(address)) ? endNs : instantOf(address);
     if (path === '/events' || path === '/logs') return this.list(path, query, endNs);
     if (path === '/object') return this.object(query, atNs);
     if (path === '/story/why' || path.startsWith('/story/flow/')) return this.story(address, query.get('subject') ?? '', atNs);
     const found = this.at(address, atNs);
-    const sequence = !found && path.startsWith('/sequence/') && this.part<SequenceReply>(`${path}?after=0`, this.section);
+    const sequence = !found && path.startsWith('/sequence/') && this.part<SequenceReply>(`${path}?after=0`);
     return sequence ? [200, { ...sequence, steps: [], more: false, upto: Number(query.get('after')) }] : found;
   }
 
   private all(address: string): Version[] {
-    return this.versions.get(keyIn(this.section, address)) ?? [];
+    return this.versions.get(keyOf(address)) ?? [];
   }
 
   private at(address: string, atNs: number): Answer | undefined {
@@ -107,7 +116,7 @@ export class Answers {
   private list(path: '/events' | '/logs', query: URLSearchParams, endNs: number): Answer | undefined {
     const pages = this.all(path).filter(({ answer }) => answer[0] === 200).map(({ answer }) => answer[1] as EventPage | LogPage);
     if (pages.length === 0) return undefined;
-    const all = pages.flatMap((page): (EventRow | LogRow)[] => page.rows).filter(({ t_ns }) => t_ns <= endNs);
+    const all = [...new Map(pages.flatMap((page): (EventRow | LogRow)[] => page.rows).map((row) => [row.event, row])).values()].filter(({ t_ns }) => t_ns <= endNs);
     const rows = all.filter((row) => ('kind' in row ? isWantedLine(row, query) : isWantedEvent(row, query)));
     return [200, { ...pages[0], ...paged(rows, query), last: rows.at(-1)?.event ?? 0, quiet_from_ns: endNs }];
   }

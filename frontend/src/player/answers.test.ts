@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Entry } from '../contents';
-import { Answers } from './answers';
+import { Answers, type Entry } from './answers';
 
 const END = 1000;
-const answers = (...entries: [string, unknown][]) => new Answers(entries.map(([path, body]): Entry => [0, path, [200, body]]));
+const answers = (...entries: [string, unknown][]) => new Answers(entries.map(([path, body]): Entry => [path, 200, body]));
 
-describe('the answers of a saved file', () => {
+describe('the answers of a recording', () => {
   it('tell a story as far as it had come, and a running wait up to the instant', () => {
     const waiting = { running: true, start_ns: 10, end_ns: 10 };
     const file = answers(['/story/why?subject=pod%3A1&at_ns=50', { title: 'late', lines: [] }], ['/story/why?subject=pod%3A1&at_ns=10', { title: 'early', lines: [waiting] }]);
