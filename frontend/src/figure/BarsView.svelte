@@ -7,16 +7,21 @@
   import { clamp } from './geometry';
   import LineView from './LineView.svelte';
   import Opener from './Opener.svelte';
+  import { placesOf, widest } from './places';
+  import Reserved from './Reserved.svelte';
   import { hueOf } from './tones';
 
   /** `halved`: another panel stands beside it. */
-  const { bars, halved }: { bars: Bars; halved: boolean } = $props();
+  const { bars, versions, halved }: { bars: Bars; versions: readonly (Bars | undefined)[]; halved: boolean } = $props();
   const fit = useFit();
   const room = $derived(fit.upright ? 21 : halved ? 15 : 30);
-  const share = (value: number) => clamp((value - bars.low) / (bars.high - bars.low || 1), 0, 1);
+  const axis = $derived(widest(bars, versions, ({ low, high }) => [low, high]));
+  /** Rows with one name are told apart by their order. */
+  const named = (each: Bars | undefined) => (each?.rows ?? []).map((row, at, all) => ({ ...row, id: `${localize(row.title)} ${all.slice(0, at).filter(({ title }) => localize(title) === localize(row.title)).length}` }));
+  const share = (value: number) => clamp((value - axis.low) / (axis.high - axis.low || 1), 0, 1);
   const placed = (pins: readonly Pin[]) => pins.map((pin) => ({ ...pin, at: share(pin.at) }));
 
-  function drawn(row: Bar) {
+  function drawn(row: Pick<Bar, 'stretches' | 'pins'> = { stretches: [], pins: [] }) {
     const shares = row.stretches.map((each) => ({ ...each, start: share(each.start), end: share(each.end), text: localize(each.label) }));
     const pins = placed(row.pins);
     const places = labelPlaces(shares, shares.map(({ text }) => text), room, pins.map(({ at }) => at));
@@ -27,30 +32,32 @@
 </script>
 
 <div class="bars grid" class:upright={fit.upright} style:--room="{room}em">
-  <div class="axis"><AxisLabels pins={placed(bars.rules)} /></div>
-  {#each bars.rows as row, index (index)}
+  <div class="axis"><AxisLabels pins={placed(bars.rules)} versions={versions.map((each) => each?.rules)} /></div>
+  {#each placesOf(named(bars), versions.map(named), ({ id }) => id) as { now: row, versions: all }, index (index)}
     {@const { stretches, pins, labels } = drawn(row)}
-    {@const raised = !fit.upright && labels.some(({ label }) => label)}
-    <div class="name relative" class:raised class:muted={row.faint} data-thing="bar {index}">
-      <Opener address={row.address} name={localize(row.title)} />
-      {#if row.kind}<span class="fig-line muted">{localize(row.kind)}</span>{/if}
-      <span class="title fig-line" class:weight-650={!row.faint}>{localize(row.title)}</span>
+    {@const allLabels = all.map((each) => drawn(each).labels)}
+    {@const raised = !fit.upright && [labels, ...allLabels].flat().some(({ label }) => label)}
+    <div class="name relative" class:raised class:muted={row?.faint} data-thing={row && `bar ${index}`}>
+      {#if row}<Opener address={row.address} name={localize(row.title)} />{/if}
+      <Reserved now={row} versions={all.map((each) => each && { kind: each.kind, title: each.title, faint: each.faint })}>
+        {#snippet children({ kind, title, faint })}<div>{#if kind}<span class="fig-line muted">{localize(kind)}</span>{/if}<span class="title fig-line" class:weight-650={!faint}>{localize(title)}</span></div>{/snippet}
+      </Reserved>
     </div>
     <div class="lane relative column middle">
       {#each placed(bars.rules) as rule, at (at)}<i class="rule absolute" style:left="{rule.at * 100}%" style:--hue={hueOf(rule.tone)}></i>{/each}
-      <div class="track relative">
+      <div class="track relative" class:unseen={!row}>
         {#each stretches as { start, end, text, tone, hollow, place }, at (at)}
-          <span class="stretch absolute flex items-center middle" class:hollow style:left="{start * 100}%" style:width="{(end - start) * 100}%" style:--hue={hueOf(row.faint ? 'plain' : tone)}>
+          <span class="stretch absolute flex items-center middle" class:hollow style:left="{start * 100}%" style:width="{(end - start) * 100}%" style:--hue={hueOf(row?.faint ? 'plain' : tone)}>
             {#if text && place !== 'below'}<span class="nowrap weight-650 {place}">{text}</span>{/if}
           </span>
         {/each}
         {#each pins as pin, at (at)}<i class="pin absolute circle" style:left="{pin.at * 100}%" style:--hue={hueOf(pin.tone)}></i>{/each}
       </div>
-      <AxisLabels pins={labels} />
+      <AxisLabels pins={labels} versions={allLabels} />
     </div>
-    <div class="result" class:raised>{#if row.result}<LineView line={row.result} />{/if}</div>
+    <div class="result" class:raised><Reserved now={row?.result} versions={all.map((each) => each?.result)}>{#snippet children(line)}<LineView {line} />{/snippet}</Reserved></div>
   {/each}
-  <div class="axis"><AxisLabels pins={placed(bars.ticks)} /></div>
+  <div class="axis"><AxisLabels pins={placed(axis.ticks)} versions={versions.map((each) => each?.ticks)} /></div>
 </div>
 
 <style>

@@ -4,40 +4,48 @@
   import { localize } from '../text/index.svelte';
   import type { Border } from '../wire';
   import { attributeOf } from './addresses';
-  import BorderView from './BorderView.svelte';
-  import BoxView from './BoxView.svelte';
   import { useFit } from './fit.svelte';
   import LineView from './LineView.svelte';
   import { line } from './make';
   import Opener from './Opener.svelte';
+  import { placesOf } from './places';
+  import Reserved from './Reserved.svelte';
+  import Things from './Things.svelte';
   import { hueOf } from './tones';
 
-  /** `children`: drawn instead of its items, above the title. */
-  const { border, children }: { border: Border; children?: Snippet } = $props();
+  /** `children`: drawn instead of its items, above the title. `isAbsent`: it only keeps its room. */
+  const { border, versions = [], isAbsent = false, children }: { border: Border; versions?: readonly (Border | undefined)[]; isAbsent?: boolean; children?: Snippet } = $props();
   const fit = useFit();
-  const narrow = $derived(border.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : 2);
-  const perRow = $derived(Math.max(1, Math.min(border.items.length, fit.upright ? narrow : border.per_row)));
+  const last = $derived(versions.findLast(Boolean) ?? border);
+  const [items, allItems] = $derived([isAbsent ? [] : border.items, versions.map((each) => each?.items)]);
+  const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : 2);
+  const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
+  const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
 </script>
 
-<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} style:--hue={hueOf(border.tone)} data-thing={border.id} data-tone={border.tone} {...attributeOf(border.address)}>
+<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names}>
   {@render children?.()}
-  <div class="head relative flex wrapping between items-center">
-    <Opener address={border.address} name={localize(border.title)} />
-    <span class="fig-title" class:hue={border.tone !== 'plain'}>{localize(border.title)}</span>
-    {#if border.state}<LineView line={line(border.state, { tone: border.tone })} />{/if}
-  </div>
-  {#if !border.faint}<Countdown address={border.address} />{/if}
-  {#if !children}
-    <div class="items grid" style:grid-template-columns="repeat({perRow}, auto)">
-      {#each border.items as item (item.id)}
-        {#if item.type === 'box'}<BoxView box={item} />{:else}<BorderView border={item} />{/if}
-      {/each}
-    </div>
-  {/if}
-  {#if border.note}<span class="fig-line hue weight-600">{localize(border.note)}</span>{/if}
+  <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>
+    {#snippet children({ address, title, tone, state, faint })}
+      <div class="top column">
+        <div class="head relative flex wrapping between items-center">
+          <Opener {address} name={localize(title)} />
+          <span class="fig-title" class:hue={tone !== 'plain'}>{localize(title)}</span>
+          {#if state}<LineView line={line(state, { tone })} />{/if}
+        </div>
+        {#if !faint}<Countdown {address} />{/if}
+      </div>
+    {/snippet}
+  </Reserved>
+  {#if !children}<div class="items grid" style:grid-template-columns="repeat({perRow}, auto)"><Things now={items} versions={allItems} /></div>{/if}
+  <Reserved now={border.note} versions={versions.map((each) => each?.note)}>{#snippet children(note)}<span class="fig-line hue weight-600">{localize(note)}</span>{/snippet}</Reserved>
 </div>
 
 <style>
+  .top {
+    gap: 0.45em;
+  }
+
   .head {
     gap: 0 0.6em;
     min-height: 24px;

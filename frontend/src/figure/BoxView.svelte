@@ -11,12 +11,15 @@
   import Opener from './Opener.svelte';
   import Sign from './Sign.svelte';
   import { hueOf } from './tones';
+  import { isUnseen } from './Unseen.svelte';
 
   const { box }: { box: Box } = $props();
   /** The box as it was last drawn: a step begins before the page draws it. */
   let drawn: Box;
   $effect(() => void (drawn = box));
+  const isSeen = !isUnseen();
   onMount(() => {
+    if (!isSeen) return;
     const read = () => drawn;
     changes.shown.add(read);
     return () => changes.shown.delete(read);

@@ -18,6 +18,8 @@
   let fonts = $state(0);
   let scrolls = $state(false);
   const GROWS_AFTER_MS = 1500;
+  /** A step's last frame gives up no more of its type size for the earlier ones. */
+  const MOST_LOSS = 1.3;
   let fittedTo = '';
   /** Counts the times when the content has stopped changing. */
   let calms = $state(0);
@@ -42,9 +44,13 @@
     void [shape, width];
     fit.tooWide = false;
   });
+  $effect.pre(() => {
+    void [store.prepared, width, height, settings.language];
+    fit.isCrowded = false;
+  });
   $effect(() => {
     void [content, waits];
-    const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, calms].join();
+    const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
     const element = room;
     if (!element || width === 0) return;
     // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
@@ -57,15 +63,24 @@
     return () => clearTimeout(timer);
   });
 
-  function choose(room: HTMLElement): void {
-    room.classList.add('measuring');
+  function largest(room: HTMLElement): number {
     let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
     while (low < high) {
       const size = Math.ceil((low + high) / 2);
       if (fits(room, size)) low = size;
       else high = size - 1;
     }
+    return low;
+  }
+
+  function choose(room: HTMLElement): void {
+    room.classList.add('measuring');
+    const low = largest(room);
+    room.classList.add('measuring-last');
+    const costsMuch = store.prepared && low * MOST_LOSS <= settings.rem * most && fits(room, low * MOST_LOSS);
+    room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
+    if (store.prepared && (scrolls || costsMuch)) fit.isCrowded = true;
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;

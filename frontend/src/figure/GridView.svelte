@@ -4,24 +4,31 @@
   import { useFit } from './fit.svelte';
   import LineView from './LineView.svelte';
   import { line } from './make';
+  import { placesOf } from './places';
+  import Reserved from './Reserved.svelte';
   import { hueOf } from './tones';
 
-  const { grid }: { grid: Grid } = $props();
+  const { grid, versions }: { grid: Grid; versions: readonly (Grid | undefined)[] } = $props();
   const fit = useFit();
-  const hasFewColumns = $derived(!fit.upright && grid.rows.every(({ cells }) => cells.length <= 4));
+  const byIndex = <T,>(of: (each: Grid) => readonly T[] | undefined) => placesOf(of(grid) ?? [], versions.map((each) => each && of(each)), (_, index) => `${index}`);
+  const hasFewColumns = $derived(!fit.upright && [grid, ...versions].every((each) => !each || each.rows.every(({ cells }) => cells.length <= 4)));
 </script>
 
 <div class="grid content-start table-room">
   <table class:narrow-table={fit.upright} class:long-meters={hasFewColumns}>
-    {#if grid.heads.some(Boolean)}
-      <thead><tr>{#each grid.heads as head, index (index)}<svelte:element this={head ? 'th' : 'td'} class="muted weight-500">{localize(head)}</svelte:element>{/each}</tr></thead>
+    {#if [grid, ...versions].some((each) => each?.heads.some(Boolean))}
+      <thead>
+        <tr>{#each byIndex(({ heads }) => heads) as head, index (index)}<svelte:element this={head.now ? 'th' : 'td'} class="muted weight-500"><Reserved now={head.now} versions={head.versions}>{#snippet children(text)}<span>{localize(text)}</span>{/snippet}</Reserved></svelte:element>{/each}</tr>
+      </thead>
     {/if}
     <tbody>
-      {#each grid.rows as row, index (index)}
-        <tr class:framed={row.tone !== 'plain'} class:muted={row.faint} style:--frame={hueOf(row.tone)} data-thing="row {index}">
-          {#each row.cells as { text, tone, share, mono }, at (at)}
-            <td class:first={at === 0} class:sign={!text} class:tinted-cell={at > 0 && share === null && tone !== 'plain' && !row.faint} style:--hue={hueOf(tone === 'plain' ? 'blue' : tone)}>
-              <div class="column items-center"><LineView line={line(text, { tone, mono })} />{#if share !== null}<i class="fig-meter" style:--share="{share * 100}%"></i>{/if}</div>
+      {#each byIndex(({ rows }) => rows) as { now: row }, index (index)}
+        <tr class:framed={row && row.tone !== 'plain'} class:muted={row?.faint} style:--frame={hueOf(row?.tone ?? 'plain')} data-thing={row && `row ${index}`}>
+          {#each byIndex(({ rows }) => rows[index]?.cells) as { now, versions: all }, at (at)}
+            <td class:first={at === 0} class:tinted-cell={at > 0 && now?.share === null && now.tone !== 'plain' && !row?.faint} style:--hue={hueOf(!now || now.tone === 'plain' ? 'blue' : now.tone)}>
+              <Reserved {now} versions={all}>
+                {#snippet children({ text, tone, share, mono })}<div class="column items-center middle" class:sign={!text}><LineView line={line(text, { tone, mono })} />{#if share !== null}<i class="fig-meter" style:--share="{share * 100}%"></i>{/if}</div>{/snippet}
+              </Reserved>
             </td>
           {/each}
         </tr>
@@ -68,6 +75,7 @@
   }
 
   .sign {
+    margin: 0.07em 0.14em;
     font-size: 1.3em;
   }
 

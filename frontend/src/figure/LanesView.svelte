@@ -1,38 +1,48 @@
 <script lang="ts">
-  import type { Lanes } from '../wire';
+  import type { Arrow, Lanes } from '../wire';
   import ArrowLabel from './ArrowLabel.svelte';
   import BoxView from './BoxView.svelte';
   import { useFit } from './fit.svelte';
+  import { distinct, placesOf } from './places';
+  import Reserved from './Reserved.svelte';
   import Sign from './Sign.svelte';
   import { hueOf } from './tones';
 
-  const { lanes }: { lanes: Lanes } = $props();
+  const { lanes, versions }: { lanes: Lanes; versions: readonly (Lanes | undefined)[] } = $props();
   const fit = useFit();
+  const heads = $derived(placesOf(lanes.lanes, versions.map((each) => each?.lanes), ({ id }) => id));
   /** A lane has two columns of the grid; its line is between them. */
-  const lineOf = (id: string) => 2 * lanes.lanes.findIndex((lane) => lane.id === id) + 2;
+  const lineOf = (id: string) => 2 * heads.findIndex(({ now, versions: all }) => [now, ...all].some((lane) => lane?.id === id)) + 2;
   /** On a phone a label has a row of its own, above its arrow. */
   const perRow = $derived(fit.upright ? 2 : 1);
-  const rows = $derived(lanes.arrows.map((arrow) => ({ arrow, from: lineOf(arrow.source), to: lineOf(arrow.target) })).filter(({ from, to }) => from > 0 && to > 0));
+  const rowsOf = (each: Lanes | undefined) => (each?.arrows ?? []).filter(({ source, target }) => [source, target].every((id) => each!.lanes.some((lane) => lane.id === id)));
+  const rows = $derived(placesOf(rowsOf(lanes), versions.map(rowsOf), (_, index) => `${index}`));
 </script>
 
-<div class="lanes grid" class:upright={fit.upright} class:crowded={fit.upright && lanes.lanes.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * lanes.lanes.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
-  {#each lanes.lanes as lane, index (lane.id)}
-    <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><BoxView box={lane} /></div>
-    <i class="lifeline" style:grid-column={2 * index + 2}></i>
+{#snippet message(arrow: Arrow, index: number, unseen: boolean)}
+  {@const [from, to] = [lineOf(arrow.source), lineOf(arrow.target)]}
+  {@const row = (index + 1) * perRow + 1}
+  {#if fit.upright}
+    <div class="said flex" class:unseen class:note={from === to} style:grid-area="{row - 1} / 1 / span 1 / -1" style:--hue={hueOf(arrow.tone)} style:--at={(from + to - 2) / 4 / heads.length}><ArrowLabel {arrow} /></div>
+  {/if}
+  {#if from === to}
+    {#if !fit.upright}<div class="note flex middle" class:unseen style:grid-area="{row} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>{/if}
+  {:else}
+    <div class="message relative flex middle" class:unseen class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{row} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow={unseen ? undefined : `${arrow.source}>${arrow.target}`}>
+      {#if !fit.upright}<ArrowLabel {arrow} />{/if}
+      {#if arrow.refused}<span class="end refused absolute circle on-ground flex"><Sign name="cross" /></span>{:else if arrow.head}<i class="end tip absolute"></i>{/if}
+    </div>
+  {/if}
+{/snippet}
+
+<div class="lanes grid" class:upright={fit.upright} class:crowded={fit.upright && heads.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
+  {#each heads as head, index (head.id)}
+    <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><Reserved now={head.now} versions={head.versions}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved></div>
+    <i class="lifeline" class:unseen={!head.now} style:grid-column={2 * index + 2}></i>
   {/each}
-  {#each rows as { arrow, from, to }, index (index)}
-    {@const row = (index + 1) * perRow + 1}
-    {#if fit.upright}
-      <div class="said flex" class:note={from === to} style:grid-area="{row - 1} / 1 / span 1 / -1" style:--hue={hueOf(arrow.tone)} style:--at={(from + to - 2) / 4 / lanes.lanes.length}><ArrowLabel {arrow} /></div>
-    {/if}
-    {#if from === to}
-      {#if !fit.upright}<div class="note flex middle" style:grid-area="{row} / {from - 1} / span 1 / span 2" style:--hue={hueOf(arrow.tone)}><ArrowLabel {arrow} /></div>{/if}
-    {:else}
-      <div class="message relative flex middle" class:back={to < from} class:dashed={arrow.dashed || arrow.refused} style:grid-area="{row} / {Math.min(from, to)} / span 1 / {Math.max(from, to)}" style:--hue={arrow.faint ? 'var(--line-strong)' : hueOf(arrow.tone)} data-arrow="{arrow.source}>{arrow.target}">
-        {#if !fit.upright}<ArrowLabel {arrow} />{/if}
-        {#if arrow.refused}<span class="end refused absolute circle on-ground flex"><Sign name="cross" /></span>{:else if arrow.head}<i class="end tip absolute"></i>{/if}
-      </div>
-    {/if}
+  {#each rows as { now, versions: all }, index (index)}
+    {#each distinct(all) as [key, arrow] (key)}{@render message(arrow, index, true)}{/each}
+    {#if now}{@render message(now, index, false)}{/if}
   {/each}
 </div>
 

@@ -2,22 +2,27 @@
   import { localize } from '../text/index.svelte';
   import type { Listing } from '../wire';
   import { useFit } from './fit.svelte';
+  import Reserved from './Reserved.svelte';
   import { hueOf } from './tones';
 
-  const { listing }: { listing: Listing } = $props();
+  const { listing: now, versions }: { listing: Listing; versions: readonly (Listing | undefined)[] } = $props();
   const fit = useFit();
-  const marks = $derived(new RegExp(`(${listing.marked.filter(Boolean).map((word) => word.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `[${/[\\\]^]/.test(sign) ? '\\' : ''}${sign}]`)).join('|') || '(?!)'})`, 'u'));
+  const marks = $derived(new RegExp(`(${now.marked.filter(Boolean).map((word) => word.replace(/[^\p{L}\p{N}\s]/gu, (sign) => `[${/[\\\]^]/.test(sign) ? '\\' : ''}${sign}]`)).join('|') || '(?!)'})`, 'u'));
 </script>
 
 {#snippet marked(text: string)}{#each text.split(marks) as piece, index (index)}{#if index % 2}<mark class="weight-650">{piece}</mark>{:else}{piece}{/if}{/each}{/snippet}
 
 <div class="grid listing-room">
-  <div class="listing mono on-bar" class:upright={fit.upright} data-testid="listing" data-thing="listing">
-    {#if listing.command}<p class="weight-650">{'$ '}{@render marked(listing.command)}</p>{/if}
-    {#each listing.lines as line, index (index)}
-      <p class:fig-struck={line.struck} style:color={line.tone === 'plain' && listing.marked.length === 0 ? undefined : hueOf(line.tone)}>{@render marked(localize(line.text))}</p>
-    {/each}
-  </div>
+  <Reserved {now} {versions}>
+    {#snippet children(listing)}
+      <div class="listing mono on-bar" class:upright={fit.upright} data-testid="listing" data-thing="listing">
+        {#if listing.command}<p class="weight-650">{'$ '}{@render marked(listing.command)}</p>{/if}
+        {#each listing.lines as line, index (index)}
+          <p class:fig-struck={line.struck} style:color={line.tone === 'plain' && listing.marked.length === 0 ? undefined : hueOf(line.tone)}>{@render marked(localize(line.text))}</p>
+        {/each}
+      </div>
+    {/snippet}
+  </Reserved>
 </div>
 
 <style>

@@ -4,9 +4,11 @@
   import { presentation } from '../shell/presentation.svelte';
   import { route } from '../state/route.svelte';
   import { choiceOf } from './addresses';
+  import { isUnseen } from './Unseen.svelte';
 
   const { address, name }: { address: string; name: string } = $props();
-  const choice = $derived(address ? choiceOf(address) : null);
+  const isSeen = !isUnseen();
+  const choice = $derived(address && isSeen ? choiceOf(address) : null);
   const chosen = $derived(choice !== null && route.choice?.kind === choice.kind && route.choice.id === choice.id);
 </script>
 

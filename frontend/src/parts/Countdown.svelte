@@ -1,16 +1,19 @@
 <script lang="ts">
   /** The timer that runs for a node or a Pod, if there is one. */
+  import { isUnseen } from '../figure/Unseen.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
 
   /** `address`: "pod:UID" or "host:NAME". `brief`: only the time, for small cards. `onEdge`: on the upper edge of a card. */
   const { address, brief = false, onEdge = false }: { address: string; brief?: boolean; onEdge?: boolean } = $props();
-  const wait = $derived(address ? store.table('wait').get(`wait/${address}`) : undefined);
+  /** Then it takes the room of any timer of the step, at its beginning. */
+  const reserves = isUnseen();
+  const wait = $derived(address ? (reserves ? store.stepTables : [store]).map((each) => each.table('wait').get(`wait/${address}`)).findLast(Boolean) : undefined);
 </script>
 
 {#if wait}
   {@const length = (wait.due_ns - wait.from_ns) / 1e9}
-  {@const left = Math.max(0, Math.min(length, wait.due_ns / 1e9 - store.second))}
+  {@const left = reserves ? length : Math.max(0, Math.min(length, wait.due_ns / 1e9 - store.second))}
   {@const time = t('wait.seconds', { value: Math.floor(left) })}
   {@const text = t(`wait.${wait.kind}`, { time })}
   <span class="countdown nowrap weight-600" class:edge={onEdge} role="timer" aria-label={text} title="{text} · {localize(wait.setting)}" data-testid="countdown" data-kind={wait.kind}>

@@ -20,6 +20,7 @@ import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, Presenter
 import { backend } from '../backends/current';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
+export type Tables = Pick<Store, 'table'>;
 /** May return how many milliseconds its next frame can wait; what moves returns 0. */
 export type FrameListener = (ns: number, wallMs: number) => number | void;
 
@@ -61,6 +62,8 @@ const TYPES: RecordType[] = [
 ];
 const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false };
 
+const DRAWN: RecordType[] = ['host', 'component', 'link', 'node', 'pod', 'app', 'traffic', 'wait', 'quorum'];
+const MOST_INSTANTS = 40;
 const RETRY_MS = 1500;
 const FAST_FORWARD = 100;
 
@@ -84,6 +87,8 @@ export class Store {
   lesson = $state.raw<PlayingLesson | null>(null);
   /** The prepared step on the screen, as "KEY/STEP"; "": a branch is. */
   prepared = $state('');
+  /** The records at the instants of the prepared step, so that a picture can be laid out for all of them. */
+  stepTables = $state.raw<readonly Tables[]>([]);
   /** The branches whose processes do not answer now. */
   silent = $state.raw<readonly string[]>([]);
   /** The last change of the run on the screen that the user has not asked for. */
@@ -116,7 +121,6 @@ export class Store {
   private measured = 0;
   private retryMs = 0;
   private clock: PreparedClock | null = null;
-  private last: Map<RecordType, Map<string, AnyRecord>> | null = null;
   private readonly listeners = new Set<FrameListener>();
   private readonly resets = new Set<() => void>();
 
@@ -212,7 +216,8 @@ export class Store {
     for (const batch of batches) timeline.extend(batch);
     this.goTo(PREPARED);
     this.recording.begin(snapshot.now_ns, timeline);
-    [this.prepared, this.horizonNs, this.change, this.lost, this.last] = [name, fromNs, null, false, null];
+    [this.prepared, this.horizonNs, this.change, this.lost] = [name, fromNs, null, false];
+    this.stepTables = instantsOf(batches, fromNs).map((ns) => tablesAt(timeline, ns));
     [this.run, this.present, this.cursor] = [{ ...snapshot.run, id: name, branch: PREPARED }, snapshot.pace, timeline.cursor()];
     [this.firstLeader, this.marksSeen] = [firstLeaderOf(snapshot.records, snapshot.marks, snapshot.now_ns), NaN];
   }
@@ -223,13 +228,6 @@ export class Store {
     this.playback.reset(clock(0).ns);
     this.jumped();
     this.frame(0);
-  }
-
-  /** The records at the end of the prepared step, for which its picture is laid out; without one, those on the screen. */
-  lastTable<T extends RecordType>(type: T): Table<T> {
-    if (!this.prepared) return this.table(type);
-    this.last ??= byType(this.recording.live.all(Infinity));
-    return this.last.get(type) as unknown as Table<T>;
   }
 
   scrubTo(ns: number): void {
@@ -297,7 +295,7 @@ export class Store {
 
   private begin(snapshot: RecordSnapshot): void {
     if (this.prepared) this.recording.begin(0, new Timeline());
-    [this.prepared, this.clock] = ['', null];
+    [this.prepared, this.clock, this.stepTables] = ['', null, []];
     this.change = runChange({ run: this.run, wanted: currentBranch.id, lost: this.lost }, snapshot) ?? this.change;
     const { live } = this.recording;
     const known = this.run?.id === snapshot.run.id;
@@ -467,6 +465,18 @@ function byType(records: ReadonlyMap<string, AnyRecord>): Map<RecordType, Map<st
   const found = new Map<RecordType, Map<string, AnyRecord>>(TYPES.map((type) => [type, new Map()]));
   for (const [id, record] of records) found.get(record.type)?.set(id, record);
   return found;
+}
+
+/** The beginning of a step, some instants at which what pictures draw changes, and its end. */
+function instantsOf(batches: readonly Batch[], fromNs: number): number[] {
+  const changes = batches.flatMap((batch) => batch.changes).filter(({ t_ns, id, record }) => t_ns >= fromNs && (record ? DRAWN.includes(record.type) : !id.startsWith('hop/')));
+  const all = [...new Set(changes.map(({ t_ns }) => t_ns))].sort((a, b) => a - b);
+  return [fromNs, ...all.filter((_, at) => at % Math.ceil(all.length / MOST_INSTANTS) === 0), Infinity];
+}
+
+function tablesAt(timeline: Timeline, ns: number): Tables {
+  let found: ReturnType<typeof byType> | undefined;
+  return { table: <T extends RecordType>(type: T) => (found ??= byType(timeline.all(ns))).get(type) as unknown as Table<T> };
 }
 
 export const store = new Store();

@@ -16,7 +16,7 @@
   const CROWD = 150;
   const CALM_MS = 400;
 
-  const read = (): Tables => ({ records: store.table('app'), pods: [...store.table('pod').values()], traffic: [...store.table('traffic').values()] });
+  const read = (from: Pick<typeof store, 'table'> = store): Tables => ({ records: from.table('app'), pods: [...from.table('pod').values()], traffic: [...from.table('traffic').values()] });
   let tables = $state.raw(read());
   let timer: ReturnType<typeof setTimeout> | undefined;
   let namespace = $state(OWN);
@@ -25,7 +25,7 @@
 
   $effect.pre(() => {
     const size = store.table('pod').size + store.table('traffic').size + store.table('app').size;
-    if (size <= CROWD) tables = read();
+    if (size <= CROWD || store.prepared) tables = read();
     else timer ??= setTimeout(() => ([tables, timer] = [read(), undefined]), CALM_MS);
   });
   $effect(() => () => clearTimeout(timer));
@@ -38,9 +38,12 @@
   const sinceNs = $derived(player.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
   // Records change all the time, but seldom in what is drawn here.
-  const text = $derived(JSON.stringify(pictureOf(tables, { marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow })));
+  const wanted = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow });
+  const text = $derived(JSON.stringify(pictureOf(tables, wanted)));
   const { graph, shows, namespaces } = $derived(JSON.parse(text) as Drawn);
-  const figure = $derived({ across: false, panels: [{ title: '', body: graph }] });
+  const figureOf = (body: Drawn['graph']) => ({ across: false, panels: [{ title: '', body }] });
+  const figure = $derived(figureOf(graph));
+  const versions = $derived(player.focus ? store.stepTables.map((each) => figureOf(pictureOf(read(each), wanted).graph)) : []);
 
   function showAll(): void {
     opened = '';
@@ -67,7 +70,7 @@
     {#if shows === 'nothing'}
       <p class="empty muted" role="status">{player.focus ? '' : t('apps.empty')}</p>
     {:else}
-      <FigureView {figure} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
+      <FigureView {figure} {versions} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
     {/if}
   </div>
 </div>

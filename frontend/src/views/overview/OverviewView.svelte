@@ -11,12 +11,16 @@
   import { rectIn } from '../../figure/geometry';
   import { box, line } from '../../figure/make';
   import Opener from '../../figure/Opener.svelte';
+  import { placesOf } from '../../figure/places';
+  import Reserved from '../../figure/Reserved.svelte';
+  import Things from '../../figure/Things.svelte';
   import { route } from '../../state/route.svelte';
-  import { store } from '../../state/store.svelte';
+  import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';
+  import type { Box } from '../../wire';
   import { type Course, courseOf, exchangesOf } from './arrows';
-  import { overviewOf, Subjects } from './overview';
+  import { type Overview, overviewOf, type Role, Subjects } from './overview';
 
   const MOST_OTHERS = 20;
   const fit = new Fit();
@@ -30,16 +34,28 @@
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
   const sinceNs = $derived(player.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
-  const hops = $derived([...store.table('hop').values()].filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target))));
-  const exchanges = $derived(exchangesOf(hops));
   const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
-  // Records change all the time, but seldom in what is drawn here.
-  const text = $derived(JSON.stringify(overviewOf(
-    { hosts: all(store.table('host')), components: all(store.table('component')), nodes: all(store.table('node')), pods: all(store.table('pod')), links: all(store.table('link')), quorum: store.table('quorum').get('quorum') },
+  const hopsIn = (tables: Tables) => all(tables.table('hop')).filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target)));
+  const exchanges = $derived(exchangesOf(hopsIn(store)));
+  const stepTables = $derived(player.focus ? store.stepTables : []);
+  const busy = $derived(new Set(hopsIn(stepTables.at(-1) ?? store).flatMap(({ source, target }) => [source, target])));
+  const overviewIn = (tables: Tables) => overviewOf(
+    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
     subjects,
-    new Set(hops.flatMap(({ source, target }) => [source, target])),
-  )));
-  const { client, roles, workers, others, addons, waiting } = $derived(JSON.parse(text) as ReturnType<typeof overviewOf>);
+    busy,
+  );
+  // Records change all the time, but seldom in what is drawn here.
+  const text = $derived(JSON.stringify(overviewIn(store)));
+  const now = $derived(JSON.parse(text) as Overview);
+  const allVersions = $derived(stepTables.map(overviewIn));
+  const versions = $derived(fit.reserved(allVersions));
+  const roleOf = (role: Role) => (each: Overview) => each.roles[role];
+
+  function othersOf({ others }: Overview): Box | null {
+    const chips = [...others].sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok')).slice(0, MOST_OTHERS);
+    return others.length > 0 ? box('others', t('overview.others', { count: others.length }), { stack: others.length, chips: others.length > MOST_OTHERS ? [...chips, line('…')] : chips }) : null;
+  }
+
   const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
   const keyOf = ({ arrow }: (typeof exchanges)[number]) => `${arrow.source}>${arrow.target}`;
 
@@ -55,6 +71,12 @@
   });
 </script>
 
+{#snippet place(name: string, boxOf: (each: Overview) => Box | null | undefined, unseen = false)}
+  {#if [now, ...versions].some(boxOf)}
+    <div class={name} class:unseen><Reserved now={boxOf(now)} versions={versions.map(boxOf)}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved></div>
+  {/if}
+{/snippet}
+
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
@@ -62,25 +84,25 @@
     <div class="overview relative grid" class:upright={fit.upright} data-testid="overview" bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
-      {#if addons}<div class="addons"><BoxView box={addons} /></div>{/if}
-      <div class="client grid"><BoxView box={client} /></div>
+      {@render place('addons', ({ addons }) => addons)}
+      {@render place('client grid', ({ client }) => client)}
       <div class="deciders flex">
-        {#each [roles['kube-scheduler'], roles['kube-controller-manager'], roles['cloud-controller-manager']] as role, index (index)}{#if role}<div class="grid middle" class:unseen={isLeftOut(role.id)}><BoxView box={role} /></div>{/if}{/each}
+        {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place('grid middle', roleOf(role), isLeftOut(role))}{/each}
       </div>
-      {#if waiting}<div class="waiting"><BoxView box={waiting} /></div>{/if}
-      {#if roles['kube-apiserver']}<div class="api grid"><BoxView box={roles['kube-apiserver']} /></div>{/if}
-      {#if roles.etcd}<div class="etcd grid" class:unseen={isLeftOut('etcd')}><BoxView box={roles.etcd} /></div>{/if}
+      {@render place('waiting', ({ waiting }) => waiting)}
+      {@render place('api grid', roleOf('kube-apiserver'))}
+      {@render place('etcd grid', roleOf('etcd'), isLeftOut('etcd'))}
       <div class="workers grid" class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
-        {#each workers as { frame, parts, pods, chips } (frame.id)}
-          <BorderView border={frame}>
-            <div class="parts grid" class:three={parts.length > 2}>{#each parts as part (part.id)}<BoxView box={part} />{/each}</div>
-            <div class="pods flex wrapping content-start grow">{#each pods as pod (pod.id)}<BoxView box={pod} />{/each}<Chips {chips} /></div>
+        {#each placesOf(now.workers, versions.map(({ workers }) => workers), ({ frame }) => frame.id) as { id, now: worker, versions: each } (id)}
+          <BorderView border={(worker ?? each.findLast(Boolean)!).frame} versions={each.map((one) => one?.frame)} isAbsent={!worker}>
+            <div class="parts grid" class:three={[worker, ...each].some((one) => one && one.parts.length > 2)}><Things now={worker?.parts ?? []} versions={each.map((one) => one?.parts)} /></div>
+            <div class="pods flex wrapping content-start grow">
+              <Things now={worker?.pods ?? []} versions={each.map((one) => one?.pods)} />
+              <Reserved now={worker?.chips} versions={each.map((one) => (one?.chips.length ? one.chips : null))}>{#snippet children(chips)}<Chips {chips} />{/snippet}</Reserved>
+            </div>
           </BorderView>
         {/each}
-        {#if others.length > 0}
-          {@const chips = [...others].sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok')).slice(0, MOST_OTHERS)}
-          <div class="others grid"><BoxView box={box('others', t('overview.others', { count: others.length }), { stack: others.length, chips: others.length > MOST_OTHERS ? [...chips, line('…')] : chips })} /></div>
-        {/if}
+        {@render place('others grid', othersOf)}
       </div>
       {#if outages && subjects.all}<p class="outages text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
@@ -147,7 +169,7 @@
     gap: 0.9em;
   }
 
-  .deciders > div {
+  .deciders > :global(div) {
     flex: 1;
   }
 
@@ -205,13 +227,13 @@
   }
 
   /* The name of a worker stays in sight when many Pods make the picture scroll. */
-  .overview:not(.upright) .workers :global(.head) {
+  .overview:not(.upright) .workers :global(.top) {
     position: sticky;
     bottom: 0;
     background: color-mix(in srgb, var(--hue) 6%, var(--ground));
   }
 
-  .overview:not(.upright) .workers :global(.faint .head) {
+  .overview:not(.upright) .workers :global(.faint .top) {
     background: var(--ground);
   }
 

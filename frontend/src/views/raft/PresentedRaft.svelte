@@ -3,7 +3,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { memberHost } from '../../parts/names';
   import { termShade } from '../../stage/strip';
-  import { store } from '../../state/store.svelte';
+  import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';
   import MemberRing from './MemberRing.svelte';
@@ -19,7 +19,10 @@
   const measure = $derived(measureOf(belonging)?.raft ?? null);
   const only = $derived(player.focus?.marks.includes('part:only') ?? false);
   const start = new StepStart();
-  const last = $derived(start.ns === null ? null : lastRequest(store.table('hop').values(), start.ns));
+  const requestIn = (tables?: Tables) => (start.ns === null || !tables ? null : lastRequest(tables.table('hop').values(), start.ns));
+  const now = $derived(requestIn(store));
+  /** One that is still to come has its room already. */
+  const last = $derived(now ?? requestIn(store.stepTables.at(-1)));
 </script>
 
 <section class="raft grid h-full gap-16 pad-16" class:only aria-label={t('view.raft')} data-testid="raft-view" data-presented>
@@ -58,7 +61,7 @@
     </div>
     {#if last}
       {@const failed = last.answer?.failed ?? last.request.failed}
-      <div class="grid rounded-card tinted pad-8-16" style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid="raft-request">
+      <div class="grid rounded-card tinted pad-8-16" class:unseen={!now} style:--hue="var(--{failed ? 'red-ink' : last.answer ? 'ok' : 'amber'})" data-testid={now && 'raft-request'}>
         <span class="aligned gap-6 text-18"><Icon name="person" size={1.3} />{localize(last.request.label)}</span>
         <b class="hue aligned gap-6 text-24 leading-tight"><Icon name={failed ? 'cross' : last.answer ? 'tick' : 'dots'} size={1.5} />{last.answer ? localize(last.answer.label) : t(failed ? 'raft.trace.lost' : 'raft.shown.waits')}</b>
       </div>
