@@ -82,8 +82,9 @@ bench: $(VENV)/dev.stamp ## measure, as ratios side by side
 bench-release: $(VENV)/dev.stamp ## run the first release and today's code in turns, and compare (ARGS="cluster api" for some)
 	$(PY) tests/compat/release_speed.py $(ARGS)
 
-bench-browser: $(VENV)/dev.stamp browser ## measure the page and a static site (ARGS="--soak 30" watches its memory for long)
+bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a static site (ARGS="--soak 30" watches its memory for long)
 	$(BIN)/orrery bench --only browser $(ARGS)
+	$(BIN)/orrery bench --only lessons $(ARGS)
 	$(BIN)/orrery bench --only site $(ARGS)
 
 bench-scheduler: $(VENV)/dev.stamp ## kube-scheduler's own workloads (ARGS="--check" fails if they are slower than required)

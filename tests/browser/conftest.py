@@ -20,6 +20,7 @@ from orrery.bench.chromium import ARGUMENTS, BROWSERS
 from orrery.cli.application import run as orrery
 
 HEADLESS = "chromium-headless-shell"  # without toolbars, a page opens with half the work
+PREPARED = "first-deployment"  # on the site that tests share; its worker simulates the others
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -87,7 +88,7 @@ def live_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer
 @pytest.fixture(scope="session")
 def site_folder(tmp_path_factory: pytest.TempPathFactory, bundle: None) -> Path:
     folder = tmp_path_factory.mktemp("host") / "course"
-    assert orrery(["site", str(folder), "--seed", "7"]) == 0
+    assert orrery(["site", str(folder), "--seed", "7", "--prepare", PREPARED]) == 0
     return folder
 
 

@@ -27,12 +27,15 @@ MEASURES = Path(__file__).with_name("frame_measures.js").read_text()
 MOST_WORDS, MOST_CONTROLS, MOST_SMALL = 70, 4, 0.02
 PER_SHEET = 12
 PATIENCE_MS = 240_000
-# Whether the step waits, or the scene has ended. Page Down plays the rest of a step fast.
+# The state of a step, once it is on the screen.
 ARRIVED = """(step) => {
   const scene = document.querySelector('[data-testid=scene]');
   if (!scene || Number(scene.dataset.step) < step) return scene?.dataset.state === 'failed' && 'failed';
   return scene.dataset.state !== 'playing' ? scene.dataset.state : scene.dataset.waits === 'true' ? 'waits' : 'plays';
 }"""
+# Page Down, if it would end the step and not begin the next one.
+FINISH = """() => document.querySelector('[data-testid=scene][data-waits=false]') &&
+  document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'PageDown', bubbles: true}))"""
 SETTLED = """async () => {
   const frame = () => new Promise(requestAnimationFrame);
   for (let calm = 0; calm < 3; calm += 1) {
@@ -69,54 +72,41 @@ def open_page(browser: Browser, size: tuple[int, int] = (1280, 720)) -> Page:
 def present(
     page: Page, server: PageApi, scene: str, languages: Sequence[str], theme: str = "dark"
 ) -> Iterator[Frame]:
-    """Presents a scene on a new cluster. Each frame is on the page while it is yielded."""
-    page.goto("about:blank")
-    server.begin_again()
-    page.goto(f"{server.address}/?lang={languages[0]}&theme={theme}#/present/{scene}")
-    step = 0
-    while True:
-        state = page.wait_for_function(ARRIVED, arg=step, polling=50).json_value()
-        if state == "plays":
-            for branch in server.get("/api/branches")[1]:
-                server.post(f"/api/scene/hurry?branch={branch['id']}", {})
-            page.wait_for_timeout(150)
-            continue
-        if state == "failed":
-            raise AssertionError(f"{scene}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
-        if state == "done":
-            return
+    """Presents a scene. Each frame is on the page while it is yielded."""
+    for step in steps_of(page, server, f"?lang={languages[0]}&theme={theme}#/present/{scene}"):
         yield from _measured(page, scene, step, languages)
-        step += 1
-        if page.get_by_test_id("scene").get_attribute("data-steps") == str(step):
-            return
-        page.keyboard.press("PageDown")
 
 
 def teach(
-    page: Page, server: LiveServer, lesson: str, languages: Sequence[str], theme: str = "dark"
+    page: Page, server: PageApi, lesson: str, languages: Sequence[str], theme: str = "dark"
 ) -> Iterator[Frame]:
-    """Teaches a lesson with Page Down. Its frames are grouped like those of scenes, six at a time."""
-    page.goto(f"{server.address}/?lang={languages[0]}&theme={theme}#/teach/{lesson}")
-    steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
-    for step in range(steps):
-        while True:
-            playing = server.get("/api/lesson")[1]["playing"]
-            state = page.evaluate(ARRIVED, step)
-            if state == "failed" or playing["problem"]:
-                raise AssertionError(f"{lesson}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
-            rows = playing["table"]["rows"] if playing["table"] and playing["step"] == step else ()
-            if state == "waits" and all(row["results"] for row in rows):
-                break
-            if state == "waits" and not any(row["is_tried_now"] for row in rows):
-                page.keyboard.press("PageDown")
-            elif state == "plays" and playing["branch"] and not playing["waits"]:
-                server.post(f"/api/scene/hurry?branch={playing['branch']}", {})
-            page.wait_for_timeout(150)
+    """Teaches a lesson. Its frames are grouped like those of scenes, six at a time."""
+    for step in steps_of(page, server, f"?lang={languages[0]}&theme={theme}#/teach/{lesson}"):
         yield from _measured(page, f"{lesson}-{step // 6 + 1:02}", step, languages)
-        if step + 1 < steps:
-            page.keyboard.press("PageDown")
+
+
+def steps_of(page: Page, server: PageApi, address: str) -> Iterator[int]:
+    page.goto("about:blank")
+    page.goto(f"{server.address}/{address}")
+    yield from page_through(page)
     page.goto("about:blank")
     server.post("/api/lesson", {"action": "end"})
+
+
+def page_through(page: Page, first: int = 0) -> Iterator[int]:
+    """Goes through a lesson or scene with Page Down, and stops at the end of each step."""
+    steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
+    for step in range(first, steps):
+        if page.wait_for_function(ARRIVED, arg=step, polling=30).json_value() == "failed":
+            raise AssertionError(f"{page.url}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
+        page.evaluate(FINISH)
+        page.locator("[data-testid=scene][data-waits=true]").wait_for()
+        for row in page.locator("[data-testid^=row-]:not(:has([data-result]))").element_handles():
+            page.keyboard.press("PageDown")
+            row.wait_for_selector("[data-result]")
+        yield step
+        if step + 1 < steps:
+            page.keyboard.press("PageDown")
 
 
 def _measured(page: Page, scene: str, step: int, languages: Sequence[str]) -> Iterator[Frame]:

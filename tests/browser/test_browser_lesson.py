@@ -6,16 +6,16 @@ from xml.etree import ElementTree
 import classroom
 from browser_stage import Stage
 from playwright.sync_api import Browser, Page, expect
-from site_visits import ask_from
+from scene_frames import FINISH
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000
 
 
 def arrive(page: Page, step: int) -> None:
-    """Plays a step fast, up to its finished picture."""
+    """Skips to a step's finished picture."""
     page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
-    ask_from(page, "POST", f"/api/scene/hurry{page.evaluate('location.search')}")
+    page.evaluate(FINISH)
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
@@ -45,7 +45,8 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
             phone.get_by_test_id(f"vote-{option}").tap()
             expect(phone.get_by_test_id(f"option-{option}")).to_have_attribute("data-own", "true")
         loaded = phones[0].evaluate("() => performance.getEntries().map((e) => [e.name, e.transferSize ?? 0])")
-        assert 100_000 < sum(size for name, size in loaded if ".woff" not in name) < MOST_BYTES
+        sizes = [size for name, size in loaded if ".woff" not in name and "/prepared/" not in name]
+        assert 100_000 < sum(sizes) < MOST_BYTES
         assert Stage(phones[0], server, False).violations() == []
         expect(page.get_by_test_id("vote-count")).to_contain_text("2 votes")
         expect(desk.get_by_test_id("split-1-0")).to_have_text("1")

@@ -66,10 +66,21 @@ def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> 
     stage.part("action-crash-host").click()
     worker = stage.page.locator("[data-host='worker-2']")
     stage.wait("the worker is off", lambda: worker.get_attribute("data-tone") == "bad")
-    stage.part("scene-interrupted").wait_for()
+    stage.part("lesson-away").wait_for()
     stage.page.keyboard.press("PageDown")
-    stage.wait("the scene continues", lambda: caption(stage) not in ("", first) and waits(stage), 90)
-    stage.expect(lambda: worker.get_attribute("data-tone") == "plain", "it was repaired")
+    stage.expect(lambda: caption(stage) == first and worker.get_attribute("data-tone") == "plain", "the step is back")
+
+
+@pytest.mark.long
+def test_a_scene_plays_on_ones_own_cluster_and_can_be_stepped_back(stage: Stage) -> None:
+    stage.open()
+    stage.go("scenes")
+    stage.part("live-first-deployment").click()
+    first = stage.wait("the first caption", lambda: stage.part("scene-stop").count() and caption(stage), 60)
+    stage.wait("the second one", lambda: caption(stage) != first, 90)
+    stage.page.keyboard.press("PageUp")
+    stage.expect(lambda: caption(stage) == first)
+    assert [row["name"] for row in stage.server.get("/api/objects")[1]["rows"] if row["kind"] == "Deployment"][1:]
 
 
 def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: Stage) -> None:

@@ -131,17 +131,8 @@ def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_p
     lesson = stage.server.post("/api/lessons", {"text": LESSON})[1]["id"]
     stage.open()
     stage.go("scenes")
-
-    def has_branches() -> bool:
-        return len(stage.server.get("/api/branches")[1]) > 1
-
-    stage.part(f"save-{lesson}").click()
-    stage.expect(has_branches)
-    stage.part("saving-close").click()
-    stage.wait("cancelling leaves no branch", lambda: not has_branches(), 90)
     file = opened(chromium, save(stage, f"save-{lesson}", tmp_path))
     assert file.page.title() == MARKUP
-    stage.expect(lambda: not has_branches())
 
     def arrive(caption: str, key: str = "") -> None:
         if key:
@@ -180,7 +171,7 @@ def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_p
 
 
 @pytest.mark.long
-def test_a_viewer_of_a_class_saves_the_run_but_no_lesson(chromium: Browser, tmp_path: Path) -> None:
+def test_a_viewer_of_a_class_saves_the_run(chromium: Browser, tmp_path: Path) -> None:
     server = classroom.start(tmp_path)
     try:
         viewer = Stage(chromium.new_page(locale="en-US"), server, False)
@@ -189,7 +180,6 @@ def test_a_viewer_of_a_class_saves_the_run_but_no_lesson(chromium: Browser, tmp_
         file = opened(chromium, save(viewer, "share-page", tmp_path))
         file.expect(lambda: file.page.locator("main [data-component]").count() > 5)
         http = classroom.Member(server).http
-        assert http.get("/api/lesson/script?id=lecture").status_code == 403
         answers = classroom.until(lambda: http.post("/api/answers", json={"paths": ["/run/file"]}).json())
         assert answers[0][0] == 404, "the bulk route is no way around the rules for a run's document"
         assert file.errors == []

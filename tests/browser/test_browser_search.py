@@ -75,9 +75,8 @@ def test_the_end_of_a_scene_leads_to_the_next_one(stage: Stage) -> None:
     stage.part("scene").wait_for(timeout=60_000)
 
     def has_ended() -> bool:
-        stage.server.post("/api/scene/next" + stage.page.evaluate("location.search"), {})
-        stage.server.post("/api/scene/hurry" + stage.page.evaluate("location.search"), {})
-        return bool(stage.part("scene-following").count())
+        stage.page.wait_for_timeout(200)
+        return bool(stage.part("scene-following").count() or stage.page.keyboard.press("PageDown"))
 
     stage.wait("the scene has ended", has_ended, 90)
     stage.expect(lambda: stage.part("scene-following").get_attribute("title") == scenes[at + 1]["title"]["en"])

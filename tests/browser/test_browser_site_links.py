@@ -36,12 +36,30 @@ def type_line(stage: Stage, line: str) -> None:
     stage.page.keyboard.type(f"{line}\n")
 
 
-def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
+def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, site_address):
+    stage, held = visitor(chromium, site_address, service_workers="block"), []
+    stage.page.context.route("**/start.json", lambda route: held.append(route))
+    stage.page.goto(f"{site_address}#/present/first-deployment")
+    stage.page.locator("[data-testid=scene][data-waits=true]").wait_for()
+    stage.expect(lambda: "201 Created" in stage.shown("hop-kube-apiserver>kubectl"))
+    stage.page.keyboard.press("PageDown")
+    stage.page.locator("[data-testid=scene][data-step='1']").wait_for()
+    stage.page.mouse.move(600, 30, steps=3)
+    stage.part("open-host:worker-2").click()
+    stage.expect(lambda: "worker-2" in stage.shown("inspector") and not stage.shown("site-loading"))
+    stage.part("action-crash-host").click()
+    stage.wait("the click is acknowledged", lambda: stage.shown("lesson-preparing") and stage.shown("site-loading"))
+    stage.page.context.unroute("**/start.json")
+    stage.page.locator("[data-host='worker-2'][data-tone=bad]").wait_for()
+    assert held and stage.errors == []
+
+
+@pytest.mark.long
+def test_a_link_opens_a_step_of_a_lesson_that_the_browser_has_to_simulate(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/1/2")
     stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
     stage.page.evaluate("location.hash = '#/study/lecture/6/1'")
-    stage.wait("another part is shown", lambda: "Goal 2" not in (stage.shown("scene-say") or "Goal 2"), START_S)
-    assert ask_from(stage.page, "GET", "/api/lesson")["playing"]["part"] == 5
+    stage.wait("another part is shown", lambda: stage.shown("lesson-parts").startswith("Authentication"), START_S)
     assert stage.errors == []
 
 
@@ -143,7 +161,7 @@ def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, 
 
         lesson = tmp_path / "lesson.yaml"
         lesson.write_text("{format: lesson/1, title: New, parts: [{title: One, minutes: 1, steps: [{say: Hello.}]}]}")
-        assert orrery(["site", str(folder), "--seed", "7", "--lesson", str(lesson)]) == 0
+        assert orrery(["site", str(folder), "--seed", "7", "--prepare", "none", "--lesson", str(lesson)]) == 0
         (new,) = {path.name for path in folder.glob("files-*")} - {old}
         stage.go("terminal")
         type_line(stage, "etcdctl member list && kubectl create deployment hello --image=nginx")

@@ -15,7 +15,7 @@ START_S = 300
 
 @pytest.mark.long
 def test_the_cluster_waits_for_a_missing_pack_and_goes_on(chromium, bundle, tmp_path):
-    assert orrery(["site", str(tmp_path)]) == 0
+    assert orrery(["site", str(tmp_path), "--prepare", "none"]) == 0
     pack = next(tmp_path.glob("files-*/python/libraries-later.pack"))
     away = pack.rename(tmp_path / "away")
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path)) as host:

@@ -18,7 +18,7 @@ AT_ONCE = 5  # starting Pyodide takes as long as a scene
 @pytest.fixture(scope="module")
 def files(tmp_path_factory):
     folder = tmp_path_factory.mktemp("site")
-    assert orrery(["site", str(folder)]) == 0
+    assert orrery(["site", str(folder), "--prepare", "none"]) == 0
     return next(folder.glob("files-*"))
 
 

@@ -39,7 +39,8 @@ class PageApi(ABC):
         assert self.post("/api/control", {"action": "factor", "factor": factor})[0] == 200
 
     def begin_again(self) -> None:
-        """A new run, and no other branches."""
+        """A new run, no lesson, and no other branches."""
+        self.post("/api/lesson", {"action": "end"})
         assert self.post("/api/run", {"seed": 7})[0] == 200
         for branch in self.get("/api/branches")[1][1:]:
             assert self.post("/api/branch", {"id": branch["id"], "action": "close"})[0] == 200

@@ -1,4 +1,4 @@
-"""A static site in Chromium: its download, its start beside that of a server, its speed and its memory."""
+"""A static site in Chromium: its download, its start, a lesson's first step, its speed and its memory."""
 
 import contextlib
 import gzip
@@ -19,22 +19,21 @@ from orrery.bench.browser_pictures import COUNT_FRAMES, FRAMES
 from orrery.bench.browser_speed import PAINT, PAINT_MS, deployment
 from orrery.bench.chromium import new_page
 from orrery.bench.measure import BenchRow
-from orrery.bench.server import Server, server
-from orrery.cluster import default_config
-from orrery.in_browser.settings import SiteSettings
-from orrery.run.documents import new_run
-from orrery.site.building import INDEX, SERVICE_WORKER, build_site
+from orrery.bench.server import Server, command_s
+from orrery.site.building import INDEX, SERVICE_WORKER
 
 Say = Callable[[str], object]
 
 DOWNLOAD_MB = 13.0
-SERVER_STARTS = 2.5
+LIVE_S = 10.0
+LESSON_S, LESSON_MB = 2.0, 1.5
 AGAIN_S = 3.0
 IDLE_FACTOR = 60.0
 MEMORY_MB = 600.0
 PODS, PODS_S = 100, 15
 SETTLE_S, IDLE_S = 60, 10  # virtual and real seconds
 EXERCISE = "run-this-pod"
+FIRST_STEP = "() => document.querySelector('main:has([data-testid=scene]) [data-thing]') && performance.now()"
 
 # Notes when the worker says that the cluster is live, and asks it as the page does.
 WATCH_WORKER = """
@@ -69,7 +68,8 @@ class Visit(NamedTuple):
     live_s: float
     again_s: float
     exercise_s: float
-    server_s: float
+    lesson_s: float
+    lesson_mb: float
 
 
 class WorkerServer(Server):
@@ -93,21 +93,21 @@ class WorkerServer(Server):
 
 
 def measure(browser: Any, repetitions: int, say: Say) -> tuple[list[BenchRow], list[BenchRow]]:
-    """Rows with a limit, and rows with a minimum. Raises SiteError and OSError."""
+    """Rows with a limit, and rows with a minimum. Raises OSError."""
     with _hosted_site(say) as host:
         visit = Visit(*map(median, zip(*(_visit(browser, host, say) for _ in range(repetitions)), strict=True)))
         page = _opened(browser, host, "")
         speeds = [_idle(page, say), _frames(page, say)]
         memory_mb = _memory_mb(browser)
         page.close()
-    start = f"{SERVER_STARTS} times a server's start"
-    limit_s = SERVER_STARTS * visit.server_s
     return [
         BenchRow("download until the cluster is live, compressed", "MB", DOWNLOAD_MB, visit.download_mb, 1.0),
         BenchRow("first picture", "ms", PAINT_MS, visit.picture_ms, 1.0),
-        BenchRow(f"live, first visit; {start}", "s", limit_s, visit.live_s, 1.0),
-        BenchRow("live, after a reload", "s", AGAIN_S, visit.again_s),
-        BenchRow("an exercise is ready, first visit", "s", limit_s, visit.exercise_s),
+        BenchRow("live, first visit", "s", LIVE_S, visit.live_s, 1.0),
+        BenchRow("live, after a reload", "s", AGAIN_S, visit.again_s, 1.0),
+        BenchRow("an exercise is ready, first visit", "s", LIVE_S, visit.exercise_s),
+        BenchRow("the lecture's first step, first visit", "s", LESSON_S, visit.lesson_s, 1.0),
+        BenchRow("download until then, compressed, without fonts", "MB", LESSON_MB, visit.lesson_mb, 1.0),
         BenchRow(f"memory of the tab with {PODS} Pods", "MB", MEMORY_MB, memory_mb, 1.0),
     ], speeds
 
@@ -117,7 +117,7 @@ def _hosted_site(say: Say) -> Iterator[WebHost]:
     """On loopback, so that the download takes no time; gzipped, as web hosts send it."""
     say("building a site ...")
     with tempfile.TemporaryDirectory() as folder:
-        build_site(Path(folder), SiteSettings(run=new_run(1, default_config(), 0)), say)
+        command_s("site", folder, "--prepare", "lecture")
         files = {
             f"/{path.relative_to(folder).as_posix()}": gzip.compress(path.read_bytes(), 6)
             for path in Path(folder).rglob("*") if path.is_file()
@@ -152,11 +152,6 @@ def _hosted_site(say: Say) -> Iterator[WebHost]:
 
 
 def _visit(browser: Any, host: WebHost, say: Say) -> Visit:
-    say("starting a server ...")
-    begun_s = time.monotonic()
-    with server() as started:
-        started.now_s()
-        server_s = time.monotonic() - begun_s
     say("visiting the site ...")
     host.sent.clear()
     page = _opened(browser, host, "")
@@ -171,7 +166,13 @@ def _visit(browser: Any, host: WebHost, say: Say) -> Visit:
     page.locator("[data-testid=lab][aria-busy=false] [data-testid=task]").wait_for()
     exercise_s = page.evaluate("() => performance.now()") / 1000
     page.close()
-    return Visit(download_mb, picture_ms, live_s, again_s, exercise_s, server_s)
+    host.sent.clear()
+    page = new_page(browser)
+    page.goto(f"{host.address}?lang=en&theme=dark#/teach/lecture", wait_until="commit")
+    lesson_s = page.wait_for_function(FIRST_STEP).json_value() / 1000
+    lesson_mb = sum(size for path, size in host.sent if ".woff" not in path) / 1e6
+    page.close()
+    return Visit(download_mb, picture_ms, live_s, again_s, exercise_s, lesson_s, lesson_mb)
 
 
 def _opened(browser: Any, host: WebHost, view: str) -> Any:

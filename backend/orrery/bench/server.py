@@ -61,6 +61,15 @@ class Server:
             time.sleep(1)
 
 
+def command_s(*arguments: str) -> float:
+    """Runs a command of `orrery`, and returns its seconds. Raises OSError if it fails."""
+    begun_s = time.monotonic()
+    done = subprocess.run([sys.executable, "-m", "orrery.cli", *arguments], capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise OSError(done.stderr.strip().rpartition("\n")[2])
+    return time.monotonic() - begun_s
+
+
 @contextlib.contextmanager
 def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator[Server]:
     """A server with a cluster of this YAML, or the default one. Raises OSError where none comes up."""

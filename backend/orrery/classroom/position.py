@@ -11,7 +11,7 @@ An effect cancels an earlier one that is not answered yet, except that rows are 
 | `TryRow` | `RowTried` |
 | `Stop` | |
 
-A page without a class decides the same for itself (`frontend/src/teaching/ownLesson.ts`). The transcripts in
+A page without a class decides the same for itself (`frontend/src/teaching/ownPosition.ts`). The transcripts in
 `tests/classroom/transcripts` hold for both.
 """
 
@@ -149,8 +149,8 @@ def _request(teaching: Teaching, asked: LessonRequest, now_s: float) -> list[Eff
             return _go(teaching, _start_of_part(teaching, asked.number if asked.action == "part" else caption.part))
         case "seek" if not showing.live:
             return _seek(teaching, asked.ms, plays=asked.plays)
-        case "leave" if not showing.live and showing.problem is None:
-            showing.is_going_live = True
+        case "leave" if not showing.live and (showing.problem is None or showing.duration_ms is not None):
+            showing.is_going_live, showing.problem = True, None
             return [GoLive(asked.t_ns)]
         case "again" if caption.kind == "question":
             teaching.ballot.again()

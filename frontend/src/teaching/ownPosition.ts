@@ -100,7 +100,7 @@ export class OwnPosition {
       case 'next': return showing.isOver ? { kind: 'stop' } : this.next(nowS);
       case 'previous': case 'return': return this.back(command.action === 'return');
       case 'seek': return only(!showing.live, () => this.seek(command.ms ?? null, command.plays ?? false));
-      case 'leave': return only(!showing.live && !showing.problem, () => (showing.isGoingLive = true)) ?? { kind: 'live', t_ns: command.t_ns ?? null };
+      case 'leave': return only(!showing.live && (!showing.problem || showing.step), () => Object.assign(showing, { isGoingLive: true, problem: null })) ?? { kind: 'live', t_ns: command.t_ns ?? null };
       case 'visit': return this.show({ section: command.section, step: 0, isRow: false });
       case 'again': return only(isAsked && ballot.rounds.length < 2, () => Object.assign(ballot, { isClosed: false, own: null, rounds: [ballot.rounds[0]!, ballot.rounds[0]!.map(() => 0)] }));
       case 'reset': return only(isAsked, () => delete state.ballots[step.question!.id]);

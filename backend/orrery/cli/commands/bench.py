@@ -9,7 +9,8 @@ from orrery.bench import measure
 from orrery.cli.progress import Progress
 
 PARTS = (
-    "kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser", "site", "class",
+    "kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "browser", "lessons", "site",
+    "class",
 )
 QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for memory, when all parts are measured
 
@@ -61,8 +62,8 @@ def command(
               ten minutes at full size
     browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
-    site      a static site in Chromium: download, start beside that of a server, speed, memory. Needs what
-              'orrery site' needs
+    lessons   the lecture in Chromium: preparing it, each key, going live, the handout and the HTML file
+    site      a static site in Chromium: download, start, a lesson, speed, memory. Needs what 'orrery site' needs
     class     a server with 300 scripted students and three browsers whose clusters run in the browser; takes six
               minutes, and only runs when it is named
 
@@ -87,6 +88,7 @@ def command(
             "server": lambda: _server(scale or 1, progress),
             "laptop": lambda: _laptop(scale or 1, progress),
             "browser": lambda: _in_chromium("Browser", lambda browser: _browser(browser, repetitions, progress, soak)),
+            "lessons": lambda: _in_chromium("Lessons", lambda browser: _lessons(browser, progress)),
             "site": lambda: _in_chromium("Site", lambda browser: _site(browser, min(repetitions, 3), progress)),
             "class": lambda: _in_chromium("A large class", lambda browser: _large_class(browser, progress)),
         }
@@ -270,6 +272,12 @@ def _browser(browser: Any, repetitions: int, progress: Progress, soak: float) ->
     with started(browser_crowd.CLUSTER) as server:
         rows = browser_crowd.measure(browser, server, repetitions, say)
     yield measure.table("Browser, full", "first", "second", rows)
+
+
+def _lessons(browser: Any, progress: Progress) -> Iterator[str]:
+    from orrery.bench import browser_lessons
+
+    yield measure.table("Lessons", "limit", "measured", browser_lessons.measure(browser, progress.say))
 
 
 def _large_class(browser: Any, progress: Progress) -> Iterator[str]:

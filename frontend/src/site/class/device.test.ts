@@ -9,6 +9,7 @@ vi.mock('../link.svelte', () => ({
     state: SiteState = { phase: 'loading', share: 0 };
     hasEnded = false;
     stop = () => (this.hasEnded = true);
+    wake = () => undefined;
   },
 }));
 

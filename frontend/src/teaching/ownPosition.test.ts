@@ -1,0 +1,48 @@
+/** The transcripts of the server's state machine (tests/classroom/test_classroom_position.py) hold for the page's too. */
+import { expect, test } from 'vitest';
+import type { LessonScript } from '../wire';
+import { type Command, newPosition, OwnPosition } from './ownPosition';
+import { viewOf } from './ownView';
+
+const files = import.meta.glob<string>('../../../tests/classroom/transcripts/*.{txt,json}', { query: '?raw', import: 'default', eager: true });
+const script = JSON.parse(Object.entries(files).find(([name]) => name.endsWith('.json'))![1]) as LessonScript;
+const transcripts = Object.entries(files).filter(([name]) => name.endsWith('.txt'));
+const problem = { en: 'broken', ko: 'broken' };
+
+function commandOf(line: string): Command {
+  const [action, ...words] = line.trim().split(' ');
+  const [first, second] = words.filter((word) => !word.includes('=')).map((word) => JSON.parse(word) as unknown) as [number, boolean[]];
+  const named = Object.fromEntries(words.filter((word) => word.includes('=')).map((word) => [word.split('=')[0]!, JSON.parse(word.split('=')[1]!) as boolean[]]));
+  if (action === 'ready') return { action, step: { duration_ms: first, results: { [script.steps[1]!.question!.id]: named['right'] ?? [] } } };
+  if (action === 'tried') return { action, section: script.steps[3]!.branches[first]!, results: second, problem: second.length > 0 ? null : problem };
+  return { action, problem, branch: 'b1', ...named } as Command;
+}
+
+function told(position: OwnPosition, line: string): string {
+  const effect = position.apply(commandOf(line), 0)?.kind;
+  if (effect === 'refuse' || effect === 'stop') return effect === 'stop' ? effect : 'refused';
+  const view = viewOf(position, 0);
+  const flags = { preparing: view.is_preparing, waits: view.waits, 'is-live': view.is_live, away: view.away, over: view.is_over, problem: view.problem, paused: !view.shown.plays };
+  return [
+    ...(effect ? [effect] : []), view.step, `${view.shown.key}/${view.shown.step}@${view.shown.from_ms}`,
+    ...Object.entries(flags).flatMap(([name, isSo]) => (isSo ? [name] : [])),
+    ...(view.question ? [view.question.phase, ...view.question.options.map(({ votes, right }) => JSON.stringify([votes, right]))] : []),
+    ...(view.table?.rows.map(({ guesses, results, is_tried_now }) => JSON.stringify([guesses, results, is_tried_now])) ?? []),
+  ].join(' ');
+}
+
+test('there are transcripts', () => {
+  expect(transcripts.length).toBeGreaterThan(3);
+});
+
+test.each(transcripts)('%s', (_, text) => {
+  const [position, lines] = [new OwnPosition(script, newPosition(false)), text.trim().split('\n').filter((line) => !line.startsWith('#'))];
+  expect(lines.map((line) => line.split('|')[0]!).map((command) => `${command}| ${told(position, command)}`)).toEqual(lines);
+});
+
+test('a student who is alone gets the answer with one key after voting', () => {
+  const position = new OwnPosition(script, newPosition(true));
+  for (const line of ['start step=1', 'ready 0', 'vote number=0']) told(position, line);
+  expect(told(position, 'next')).toMatch(/^show 2 /);
+  expect(position.ballot.own).toBe(0);
+});
