@@ -3,10 +3,11 @@
 from pathlib import Path
 from xml.etree import ElementTree
 
-import classroom
 from browser_stage import Stage
 from playwright.sync_api import Browser, Page, expect
 from scene_frames import FINISH
+
+import classroom
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000

@@ -4,10 +4,11 @@ import json
 from functools import partial
 from pathlib import Path
 
-import classroom
 import pytest
 from browser_stage import Stage
 from playwright.sync_api import Browser
+
+import classroom
 
 MARKUP = "</script><img src=x onerror=alert(1)><!--"
 POD = json.dumps({
