@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 
 /** The lazy parts that need a server. */
-const LEFT_OUT = /\/src\/(views\/(terminal|exercises|explain|compare|access)\/|saved\/making\/|teaching\/(Recorder|handout|exporting))/;
+const LEFT_OUT = /\/src\/(views\/(terminal|exercises|explain|compare|access)\/|teaching\/(saved\/making\/|Recorder|handout|exporting))/;
 const PRELOADS = /__vite__mapDeps\(\[[\d,]*\]\)/g;
 
 export function savedPage(): Plugin {

@@ -7,10 +7,10 @@ import './parts/parts.css';
 import './style/layout.css';
 import './style/phone.css';
 import { mount } from 'svelte';
-import App from './App.svelte';
+import App from './app/App.svelte';
 import { saved } from './backends/current';
-import { settings } from './state/settings.svelte';
-import { teaching } from './teaching/teaching.svelte';
+import { settings } from './settings/settings.svelte';
+import { teaching } from './actions/teaching.svelte';
 
 const target = document.getElementById('app');
 if (!target) throw new Error('the page shell has no element with the id "app"');
@@ -26,5 +26,5 @@ const show = () => {
   else mount(App, { target });
 };
 
-if (saved) import('./saved/playing/start').then(({ openSaved }) => openSaved()).then(show, () => (document.getElementById('unreadable')!.hidden = false));
+if (saved) import('./teaching/saved/playing/start').then(({ openSaved }) => openSaved()).then(show, () => (document.getElementById('unreadable')!.hidden = false));
 else show();

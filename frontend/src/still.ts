@@ -3,8 +3,8 @@
  * when the bundle is built.
  */
 import { render } from 'svelte/server';
-import App from './App.svelte';
-import { settings, type Language } from './state/settings.svelte';
+import App from './app/App.svelte';
+import { settings, type Language } from './settings/settings.svelte';
 
 export function still(language: Language): string {
   settings.language = language;

@@ -192,7 +192,7 @@ def test_the_concepts_of_the_request_pipeline_have_an_entry_with_a_step_that_the
 
 
 def test_the_concepts_of_nodes_and_network_have_an_entry_and_a_part_that_the_page_knows() -> None:
-    cards = " ".join(path.read_text() for path in Path("frontend/src/stage/inside").glob("*.svelte"))
+    cards = " ".join(path.read_text() for path in Path("frontend/src/pictures/stage/inside").glob("*.svelte"))
     for entry_id, (_, part, _) in ON_THE_STAGE.items():
         assert ATLAS[entry_id].scene in SCENES
         assert not part or f'part="{re.sub("^loop-.*", "loop-{loop.name}", part)}"' in cards, entry_id

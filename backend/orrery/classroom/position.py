@@ -11,7 +11,7 @@ An effect cancels an earlier one that is not answered yet, except that rows are 
 | `TryRow` | `RowTried` |
 | `Stop` | |
 
-A page without a class decides the same for itself (`frontend/src/teaching/ownPosition.ts`). The transcripts in
+A page without a class decides the same for itself (`frontend/src/player/ownPosition.ts`). The transcripts in
 `tests/classroom/transcripts` hold for both.
 """
 

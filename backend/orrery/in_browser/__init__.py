@@ -10,5 +10,5 @@
 
     replacements/  stand in for libraries that have no wheel for browsers
 
-`orrery.site` builds the site, and `frontend/src/site` is the page's side.
+`orrery.site` builds the site, and `frontend/src/backends/site` is the page's side.
 """

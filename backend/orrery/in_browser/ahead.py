@@ -1,5 +1,5 @@
 """Boots the main run's cluster before there is a server. At that moment Python has no tasks and no open files, so the
-worker can keep its memory for the next visit (`frontend/src/site/snapshot.ts`)."""
+worker can keep its memory for the next visit (`frontend/src/backends/site/snapshot.ts`)."""
 
 import gc
 import time

@@ -1,4 +1,4 @@
-"""The files from which a site plays lessons and scenes without Python (`frontend/src/site/siteBackend.ts`)."""
+"""The files from which a site plays lessons and scenes without Python (`frontend/src/backends/site/siteBackend.ts`)."""
 
 from collections.abc import Callable, Iterable, Mapping
 

@@ -1,4 +1,4 @@
-"""Everything that the page's worker fetches (`frontend/src/site/python.ts`): start.json, pyodide/ and python/."""
+"""Everything that the page's worker fetches (`frontend/src/backends/site/python.ts`): start.json, pyodide/ and python/."""
 
 import json
 import zlib

@@ -1,7 +1,7 @@
 /** The backend of this page, which its HTML names. */
-import { ClassLink } from '../site/class/classLink.svelte';
-import { SiteLink } from '../site/link.svelte';
-import { SiteBackend } from '../site/siteBackend';
+import { ClassLink } from './site/class/classLink.svelte';
+import { SiteLink } from './site/link.svelte';
+import { SiteBackend } from './site/siteBackend';
 import { type Backend, server } from './backend';
 
 export const DESK = '#/presenter';

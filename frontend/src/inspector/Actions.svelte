@@ -1,8 +1,8 @@
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
   import { loadPurposes, purposeOf } from '../parts/purpose.svelte';
-  import { actionsFor } from '../shell/actions';
-  import { open, type Opened } from '../stage/opened.svelte';
+  import { actionsFor } from '../actions/actions';
+  import { open, type Opened } from '../pictures/stage/opened.svelte';
   import { type Choice, route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { t, tryText } from '../text/index.svelte';

@@ -5,7 +5,7 @@
   import { endsText } from '../parts/names';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
-  import { shortLabel } from '../stage/words';
+  import { shortLabel } from '../pictures/stage/words';
   import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
   import { t } from '../text/index.svelte';

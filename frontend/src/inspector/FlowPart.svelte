@@ -1,12 +1,12 @@
 <script lang="ts">
   /** A flow as its story; one click shows all its messages instead. */
   import { flowTitle } from '../parts/flows';
-  import { access } from '../access/access.svelte';
-  import { control } from '../shell/actions';
+  import { access } from '../state/access.svelte';
+  import { control } from '../actions/actions';
   import { api } from '../state/api';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
-  import AidOffer from '../views/exercises/AidOffer.svelte';
+  import AidOffer from './AidOffer.svelte';
   import type { Story } from '../wire';
   import FlowMessages from './FlowMessages.svelte';
   import { Loader } from './loader.svelte';

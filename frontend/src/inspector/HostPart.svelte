@@ -4,9 +4,9 @@
   import { store } from '../state/store.svelte';
   import { bytesText, cpuText, durationText, secondsText } from '../text/format';
   import { t } from '../text/index.svelte';
-  import { shortPodName } from '../stage/pods';
-  import HostMismatch from '../stage/inside/HostMismatch.svelte';
-  import FaultSliders from '../faults/FaultSliders.svelte';
+  import { shortPodName } from '../pictures/stage/pods';
+  import HostMismatch from '../pictures/stage/inside/HostMismatch.svelte';
+  import FaultSliders from './faults/FaultSliders.svelte';
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';

@@ -2,7 +2,7 @@
   import { store } from '../state/store.svelte';
   import { durationText } from '../text/format';
   import { t } from '../text/index.svelte';
-  import FaultSliders from '../faults/FaultSliders.svelte';
+  import FaultSliders from './faults/FaultSliders.svelte';
   import Actions from './Actions.svelte';
 
   const { id }: { id: string } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import IconButton from '../parts/IconButton.svelte';
   import { route } from '../state/route.svelte';
-  import { settings } from '../state/settings.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import BurstPart from './BurstPart.svelte';
@@ -14,7 +14,7 @@
   import ObjectPart from './ObjectPart.svelte';
   import RecentPart from './RecentPart.svelte';
   import PodPart from './PodPart.svelte';
-  import Outages from '../stage/Outages.svelte';
+  import Outages from '../pictures/stage/Outages.svelte';
   import { stepsThatFit } from './steps';
   import { Throttled } from './throttled.svelte';
 

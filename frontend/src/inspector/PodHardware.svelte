@@ -2,8 +2,8 @@
 <script lang="ts">
   import Facts from '../parts/Facts.svelte';
   import { RUNTIMES } from '../parts/runtimes';
-  import DeviceLine from '../stage/inside/DeviceLine.svelte';
-  import { Items } from '../stage/inside/items';
+  import DeviceLine from '../pictures/stage/inside/DeviceLine.svelte';
+  import { Items } from '../pictures/stage/inside/items';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import type { PodRecord } from '../wire';

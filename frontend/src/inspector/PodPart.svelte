@@ -3,9 +3,9 @@
   import { store } from '../state/store.svelte';
   import { clockText, secondsText } from '../text/format';
   import { t } from '../text/index.svelte';
-  import PodActivity from '../stage/inside/PodActivity.svelte';
-  import PodMismatch from '../stage/PodMismatch.svelte';
-  import { podMismatch, podLook } from '../stage/pods';
+  import PodActivity from '../pictures/stage/inside/PodActivity.svelte';
+  import PodMismatch from '../pictures/stage/PodMismatch.svelte';
+  import { podMismatch, podLook } from '../pictures/stage/pods';
   import Actions from './Actions.svelte';
   import DecisionPart from './DecisionPart.svelte';
   import Facts from '../parts/Facts.svelte';

@@ -1,9 +1,9 @@
 <!-- The containers of a Pod whose programs are not simulated, and what runs in their place. -->
 <script lang="ts">
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import { RUNTIMES } from '../parts/runtimes';
-  import { defineImage } from '../shell/dialogs.svelte';
-  import { Items } from '../stage/inside/items';
+  import { defineImage } from '../state/dialogs.svelte';
+  import { Items } from '../pictures/stage/inside/items';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { PodRecord } from '../wire';

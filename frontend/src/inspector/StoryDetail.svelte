@@ -1,10 +1,10 @@
 <script lang="ts">
   /** An opened line of a story: what Kubernetes said about it, and the messages that led to it. */
-  import { choiceOf } from '../figure/addresses';
+  import { choiceOf } from '../pictures/figure/addresses';
   import { eventTitle } from '../parts/eventTitle';
   import Glyph from '../parts/Glyph.svelte';
   import { endsText } from '../parts/names';
-  import { shortLabel } from '../stage/words';
+  import { shortLabel } from '../pictures/stage/words';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
   import { t } from '../text/index.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The lines of a story. A line opens into its messages. */
-  import { hueOf } from '../figure/tones';
+  import { hueOf } from '../pictures/figure/tones';
   import { durationText } from '../text/format';
   import { localize, t } from '../text/index.svelte';
   import type { StoryLine } from '../wire';

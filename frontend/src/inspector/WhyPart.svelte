@@ -1,11 +1,11 @@
 <script lang="ts">
   /** Why a thing is as it is at the instant on the screen, and the timer that runs for it. */
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import Countdown from '../parts/Countdown.svelte';
   import { api } from '../state/api';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
-  import AidOffer from '../views/exercises/AidOffer.svelte';
+  import AidOffer from './AidOffer.svelte';
   import type { Story } from '../wire';
   import { Loader } from './loader.svelte';
   import StoryLines from './StoryLines.svelte';

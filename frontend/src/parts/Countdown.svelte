@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The timer that runs for a node or a Pod, if there is one. */
-  import { isUnseen } from '../figure/Unseen.svelte';
+  import { isUnseen } from './Unseen.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
 

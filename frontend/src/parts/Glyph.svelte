@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Protocol } from '../wire';
-  import { colourOf, PROTOCOLS, SHAPES } from '../stage/protocols';
+  import { colourOf, PROTOCOLS, SHAPES } from './protocols';
 
   const { protocol, size = 1.1, hollow = false }: { protocol: Protocol | null; size?: number; hollow?: boolean } = $props();
   const shape = $derived(protocol ? SHAPES[PROTOCOLS[protocol].shape] : SHAPES.ring);

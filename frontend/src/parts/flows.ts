@@ -1,5 +1,5 @@
 /** A flow's title in the page's language. Commands typed at a terminal are shown unchanged. */
-import { definitions } from '../faults/definitions.svelte';
+import { definitions } from '../state/definitions.svelte';
 import { fillWords, tryText } from '../text/index.svelte';
 import type { FlowRecord } from '../wire';
 import { subjectName } from './names';

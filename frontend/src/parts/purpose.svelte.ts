@@ -1,7 +1,7 @@
 /** What a part of the cluster is for, in a sentence or two, from the atlas if it has an entry. */
 import { api } from '../state/api';
 import type { Choice } from '../state/route.svelte';
-import { settings } from '../state/settings.svelte';
+import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
 import { t, tryText } from '../text/index.svelte';
 import type { ConceptView } from '../wire';

@@ -1,5 +1,5 @@
 /** Answers the page's questions from what was collected with a recording (`orrery.host.api.details`). */
-import { searchable } from '../parts/search';
+import { searchable } from '../text/search';
 import type { DisplayText, EventPage, EventRow, LogPage, LogRow, ObjectList, ObjectReply, SequenceReply, Story } from '../wire';
 
 export type Answer = [status: number, body: unknown];

@@ -1,5 +1,5 @@
 /** The source for a scene that plays, or has played, in the run on the screen: on one's own cluster, or in a saved run. */
-import { line } from '../figure/make';
+import { line } from '../pictures/figure/make';
 import { api } from '../state/api';
 import { store } from '../state/store.svelte';
 import type { Figure, SceneRecord } from '../wire';

@@ -1,24 +1,24 @@
 <!-- The strip below the picture: the step's output, its caption or question, its progress and its buttons. -->
 <script lang="ts">
-  import { access } from '../access/access.svelte';
-  import FigureView from '../figure/FigureView.svelte';
+  import { access } from '../state/access.svelte';
+  import FigureView from '../pictures/figure/FigureView.svelte';
   import Icon from '../parts/Icon.svelte';
   import { player } from '../player/player.svelte';
-  import { presentation } from '../shell/presentation.svelte';
+  import { presentation } from '../settings/presentation.svelte';
   import { route } from '../state/route.svelte';
-  import { settings } from '../state/settings.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { localize, t } from '../text/index.svelte';
   import { attempts } from '../views/exercises/attempts.svelte';
-  import { exercise } from '../views/exercises/exercise.svelte';
-  import { showSteps } from '../views/scenes/steps.svelte';
+  import { exercise } from '../state/exercise.svelte';
+  import { showSteps } from './scenes/steps.svelte';
   import { lessonSource } from './lessonSource.svelte';
   import LessonTools from './LessonTools.svelte';
   import Options from './Options.svelte';
   import Preparing from './Preparing.svelte';
-  import { projector } from './projector.svelte';
+  import { projector } from '../actions/projector.svelte';
   import SceneTools from './SceneTools.svelte';
   import StepProgress from './StepProgress.svelte';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { step } = $derived(player);
   const isInLab = $derived(route.view === 'exercise');

@@ -3,14 +3,14 @@
   import { readTextFile } from '../model/textFile';
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { saveLinked } from '../saving/serverFile';
-  import { attempt } from '../shell/actions';
+  import { saveLinked } from '../actions/serverFile';
+  import { attempt } from '../actions/actions';
   import { apiOf } from '../state/api';
   import { serverUrl } from '../backends/backend';
   import { localize, t } from '../text/index.svelte';
   import type { ClassView, ExamRoster } from '../wire';
   import { polled, studentName } from './roster.svelte';
-  import { minutesText } from './timetable';
+  import { minutesText } from '../text/timetable';
 
   const api = apiOf('main');
   const loader = polled(api.classView);

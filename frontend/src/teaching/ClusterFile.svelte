@@ -1,14 +1,14 @@
 <script lang="ts">
   /** A cluster's file beside what it has created. Choosing a line shows its things, and choosing a thing its lines. */
-  import { access } from '../access/access.svelte';
-  import FigureView from '../figure/FigureView.svelte';
+  import { access } from '../state/access.svelte';
+  import FigureView from '../pictures/figure/FigureView.svelte';
   import Dialog from '../parts/Dialog.svelte';
-  import { attempt } from '../shell/actions';
-  import { presentation } from '../shell/presentation.svelte';
-  import { settings } from '../state/settings.svelte';
+  import { attempt } from '../actions/actions';
+  import { presentation } from '../settings/presentation.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { t } from '../text/index.svelte';
   import type { Border, Box, Figure, FileLine } from '../wire';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { file, figure }: { file: readonly FileLine[]; figure: Figure } = $props();
   const stepsChoice = $derived(file.flatMap(({ chosen }, index) => (chosen ? [index] : [])).join());

@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The presenter's own window: notes, the next step, the clock, the votes and the roster. */
   import { onMount, untrack } from 'svelte';
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import Dialog from '../parts/Dialog.svelte';
-  import { saveLinked } from '../saving/serverFile';
-  import { attempt } from '../shell/actions';
-  import LanguageButton from '../shell/LanguageButton.svelte';
-  import Toasts from '../shell/Toasts.svelte';
+  import { saveLinked } from '../actions/serverFile';
+  import { attempt } from '../actions/actions';
+  import LanguageButton from '../parts/LanguageButton.svelte';
+  import Toasts from '../parts/Toasts.svelte';
   import { serverUrl } from '../backends/backend';
-  import { settings } from '../state/settings.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import ClassPanel from './ClassPanel.svelte';
@@ -16,8 +16,8 @@
   import { lessonKey } from './keys';
   import LessonTools from './LessonTools.svelte';
   import RosterPanel from './RosterPanel.svelte';
-  import { teaching } from './teaching.svelte';
-  import { minutesText, timeLeft } from './timetable';
+  import { teaching } from '../actions/teaching.svelte';
+  import { minutesText, timeLeft } from '../text/timetable';
   import { letterOf } from './votes.svelte';
 
   const playing = $derived(teaching.playing);

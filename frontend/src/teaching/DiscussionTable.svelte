@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The class's guesses, and what happened when each row was tried. */
-  import Fitted from '../figure/Fitted.svelte';
+  import Fitted from '../pictures/figure/Fitted.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { presentation } from '../shell/presentation.svelte';
+  import { presentation } from '../settings/presentation.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { TableView } from '../wire';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { table }: { table: TableView } = $props();
   const acts = $derived(teaching.leads && presentation.hasControls);

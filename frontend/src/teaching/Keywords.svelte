@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The lecture's keywords. Each opens the list of its concepts. */
-  import Fitted from '../figure/Fitted.svelte';
+  import Fitted from '../pictures/figure/Fitted.svelte';
   import { groupBy } from '../model/groupBy';
   import Icon from '../parts/Icon.svelte';
   import type { IconName } from '../parts/icons';
-  import { presentation } from '../shell/presentation.svelte';
+  import { presentation } from '../settings/presentation.svelte';
   import { localize, t } from '../text/index.svelte';
-  import { sceneSearch } from '../views/scenes/search.svelte';
+  import { sceneSearch } from './scenes/search.svelte';
   import { keywords as all } from './keywords';
 
   const HUES = ['blue', 'teal', 'violet', 'green'];

@@ -1,24 +1,24 @@
 <!-- Keeps this page with its lesson or scene, as long as there is one. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import { player } from '../player/player.svelte';
-  import { attempt } from '../shell/actions';
-  import { presentation } from '../shell/presentation.svelte';
-  import { readingMs } from '../shell/reading';
+  import { attempt } from '../actions/actions';
+  import { presentation } from '../settings/presentation.svelte';
+  import { readingMs } from '../model/reading';
   import { divertPrepared } from '../state/api';
   import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { localize } from '../text/index.svelte';
-  import { drawer } from '../views/terminal/drawer.svelte';
+  import { drawer } from '../state/drawer.svelte';
   import './CaptionStrip.svelte';
   import { serveDesk } from './deskLink.svelte';
   import { lessonKey } from './keys';
   import { lessonSource } from './lessonSource.svelte';
   import Pen from './Pen.svelte';
   import { askPrepared } from './preparedRequests';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const COPY_AFTER_MS = 1000;
   const LOOK_MS = 2000;

@@ -2,15 +2,15 @@
   /** The lessons, above the scenes. */
   import { Loader } from '../inspector/loader.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { saveLinked } from '../saving/serverFile';
-  import { attempt } from '../shell/actions';
-  import { COMMANDS } from '../shell/commands';
+  import { saveLinked } from '../actions/serverFile';
+  import { attempt } from '../actions/actions';
+  import { COMMANDS } from '../app/commands';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
   import { serverUrl } from '../backends/backend';
-  import { settings } from '../state/settings.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { localize, t } from '../text/index.svelte';
-  import { playLesson } from '../views/scenes/playing';
+  import { playLesson } from './scenes/playing';
   import type { LessonList, LessonView } from '../wire';
   import { openLessonFile } from './opening';
 
@@ -19,7 +19,7 @@
   let picker: HTMLInputElement;
   const parts = $state<Record<string, number>>({});
   const handout = (lesson: LessonView) => attempt(import('./handout').then(({ saveHandout }) => saveHandout(lesson)));
-  const saveAsPage = async (lesson: LessonView) => (await attempt(import('../saved/making')))?.saveLesson(lesson);
+  const saveAsPage = async (lesson: LessonView) => (await attempt(import('./saved/making')))?.saveLesson(lesson);
 
   function picked(): void {
     if (picker.files?.[0]) void openLessonFile(picker.files[0]);

@@ -1,15 +1,15 @@
 <script lang="ts">
   /** The presenter's buttons during a lesson. */
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { settings } from '../state/settings.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { PlayingLesson } from '../wire';
   import { LESSON_KEYS, move } from './keys';
   import { lessonSource } from './lessonSource.svelte';
   import Scrubber from './Scrubber.svelte';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { playing }: { playing: PlayingLesson } = $props();
   const isInline = $derived(playing.alone || teaching.isDesk || settings.phone);

@@ -1,13 +1,13 @@
 <script lang="ts">
   /** The options of a question: to vote on, then with the votes of each round, then with the run's answer. */
   import { untrack } from 'svelte';
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { presentation } from '../shell/presentation.svelte';
+  import { presentation } from '../settings/presentation.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import type { QuestionView } from '../wire';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
   import { letterOf, ownVote } from './votes.svelte';
 
   /** `isAnswered`: the picture shows the outcome by now. */

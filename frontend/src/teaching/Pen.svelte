@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A pointer that the back row can see, or a pen. Its lines go with the step, or when it is put away. */
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   let at = $state<{ x: number; y: number } | null>(null);
   let lines = $state<string[]>([]);

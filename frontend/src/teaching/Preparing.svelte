@@ -1,11 +1,11 @@
 <!-- Says when the lesson waits for a step or for the live cluster, and how much of it is prepared. It moves nothing else. -->
 <script lang="ts">
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import { api } from '../state/api';
   import { t } from '../text/index.svelte';
   import type { PlayingLesson, Preparation } from '../wire';
   import { lessonSource } from './lessonSource.svelte';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { playing }: { playing: PlayingLesson } = $props();
   const NOTICED_MS = 250;

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Collects captions with their instants and pictures. The run knows what was done in between. */
-  import { download } from '../saving/download';
-  import { attempt } from '../shell/actions';
-  import { toasts } from '../shell/toasts.svelte';
+  import { download } from '../actions/download';
+  import { attempt } from '../actions/actions';
+  import { toasts } from '../state/toasts.svelte';
   import { apiOf } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
@@ -10,7 +10,7 @@
   import { t } from '../text/index.svelte';
   import type { RecordedStep } from '../wire';
   import { addLesson } from './opening';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const MOST_STEPS = 100;
   const from_ns = Math.round(store.ns);

@@ -2,15 +2,15 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Icon from '../parts/Icon.svelte';
-  import { attempt } from '../shell/actions';
-  import { toasts } from '../shell/toasts.svelte';
+  import { attempt } from '../actions/actions';
+  import { toasts } from '../state/toasts.svelte';
   import { apiOf } from '../state/api';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
   import { plain } from '../views/exercises/markup';
   import type { RosterRow } from '../wire';
   import ClassProgress from './ClassProgress.svelte';
-  import { projector } from './projector.svelte';
+  import { projector } from '../actions/projector.svelte';
   import { liveRoster, studentName } from './roster.svelte';
 
   /** `wanted`: the exercise of the lesson's step. `quiet`: nothing is shown while nobody works on an exercise. */

@@ -1,23 +1,23 @@
 <!-- The buttons of a scene, prepared or live. -->
 <script lang="ts">
-  import { access } from '../access/access.svelte';
+  import { access } from '../state/access.svelte';
   import { Loader } from '../inspector/loader.svelte';
   import Icon from '../parts/Icon.svelte';
   import { player, type Step } from '../player/player.svelte';
   import { runCaptions } from '../player/runCaptions.svelte';
-  import { attempt } from '../shell/actions';
-  import { presentation } from '../shell/presentation.svelte';
-  import { readingMs } from '../shell/reading';
+  import { attempt } from '../actions/actions';
+  import { presentation } from '../settings/presentation.svelte';
+  import { readingMs } from '../model/reading';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
-  import { sceneAfter } from '../views/scenes/chapters';
-  import { playLive, playScene } from '../views/scenes/playing';
+  import { sceneAfter } from './scenes/chapters';
+  import { playLive, playScene } from './scenes/playing';
   import type { SceneView } from '../wire';
   import { lessonSource } from './lessonSource.svelte';
   import Scrubber from './Scrubber.svelte';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { step }: { step: Step } = $props();
   /** How long the caption stays after a successful live scene, in addition to the time needed to read it. */

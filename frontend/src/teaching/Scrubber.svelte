@@ -3,7 +3,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { StepPlayback } from '../player/stepPlayback.svelte';
   import { t } from '../text/index.svelte';
-  import { teaching } from './teaching.svelte';
+  import { teaching } from '../actions/teaching.svelte';
 
   const { playback }: { playback: StepPlayback } = $props();
   const msOf = (event: Event) => Math.round((event.currentTarget as HTMLInputElement).valueAsNumber);

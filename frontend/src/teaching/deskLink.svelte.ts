@@ -1,6 +1,6 @@
 /** Joins the presenter's window with a lesson that its opener plays by itself. They use messages, because files have no common origin. */
 import type { LessonRequest, PlayingLesson } from '../wire';
-import { teaching } from './teaching.svelte';
+import { teaching } from '../actions/teaching.svelte';
 
 const ASK_MS = 1000;
 const origin = () => (location.protocol === 'file:' ? '*' : location.origin);

@@ -7,7 +7,7 @@ declare const orreryExported: (reply: string) => void;
 async function make(kind: string, id: string): Promise<string> {
   const { lesson } = await api.script(id);
   if (kind === 'handout') return (await import('./handout')).makeHandout(lesson);
-  return (await (await import('../saved/making/lesson')).makeLessonFile(lesson, { signal: new AbortController().signal, progress: () => undefined })).html;
+  return (await (await import('./saved/making/lesson')).makeLessonFile(lesson, { signal: new AbortController().signal, progress: () => undefined })).html;
 }
 
 export async function exportLesson(kind: string, id: string): Promise<void> {

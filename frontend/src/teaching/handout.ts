@@ -1,16 +1,16 @@
 /** Goes through a prepared lesson, and saves its frames, questions and notes as one page to print. */
 import { player } from '../player/player.svelte';
-import { download } from '../saving/download';
-import { drawingOf, svgOf, xml } from '../saving/drawing';
-import { pictureElement } from '../saving/picture';
-import { toasts } from '../shell/toasts.svelte';
+import { download } from '../actions/download';
+import { drawingOf, svgOf, xml } from '../pictures/drawing';
+import { pictureElement } from '../pictures/picture';
+import { toasts } from '../state/toasts.svelte';
 import { api } from '../state/api';
-import { settings } from '../state/settings.svelte';
+import { settings } from '../settings/settings.svelte';
 import { localize, t } from '../text/index.svelte';
 import type { LessonView, PlayingLesson } from '../wire';
 import { lessonSource } from './lessonSource.svelte';
 import { openLesson } from './opening';
-import { teaching } from './teaching.svelte';
+import { teaching } from '../actions/teaching.svelte';
 import { letterOf } from './votes.svelte';
 
 const LOOK_MS = 15;

@@ -1,12 +1,12 @@
 /** The keys of a lesson, on the projector and in the presenter's window. They come before the page's own. */
-import { access } from '../access/access.svelte';
+import { access } from '../state/access.svelte';
 import { player } from '../player/player.svelte';
-import { attempt } from '../shell/actions';
-import { isInFileEditor, pressed } from '../shell/pressed';
-import { presentation } from '../shell/presentation.svelte';
+import { attempt } from '../actions/actions';
+import { isInFileEditor, pressed } from '../model/pressed';
+import { presentation } from '../settings/presentation.svelte';
 import type { TextKey } from '../text/index.svelte';
 import { lessonSource } from './lessonSource.svelte';
-import { teaching } from './teaching.svelte';
+import { teaching } from '../actions/teaching.svelte';
 
 const CLICKER = ['PageDown', 'PageUp'];
 const use = (tool: 'pointer' | 'pen') => (teaching.tool = teaching.tool === tool ? null : tool);

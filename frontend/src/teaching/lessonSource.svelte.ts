@@ -2,7 +2,7 @@
  * The player's source for prepared lessons and scenes. It follows `teaching.playing`: it fetches the step and its view, and then
  * changes caption, picture and options at once. Until then the previous step stays.
  */
-import { access } from '../access/access.svelte';
+import { access } from '../state/access.svelte';
 import { backend } from '../backends/current';
 import { player, type Source, type Step } from '../player/player.svelte';
 import { stepsUpTo } from '../player/preparedSteps';
@@ -11,12 +11,12 @@ import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { parseAddress, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
-import { loadView } from '../views/registry';
-import { drawer } from '../views/terminal/drawer.svelte';
+import { loadView } from '../app/registry';
+import { drawer } from '../state/drawer.svelte';
 import type { PlayingLesson, PreparedStep, Words } from '../wire';
 import { loadKeywords } from './keywords';
-import { projector } from './projector.svelte';
-import { teaching } from './teaching.svelte';
+import { projector } from '../actions/projector.svelte';
+import { teaching } from '../actions/teaching.svelte';
 
 const RETRY_MS = 2000;
 

@@ -1,13 +1,13 @@
 /** Starts lessons, and adds those that people bring. */
-import { access } from '../access/access.svelte';
+import { access } from '../state/access.svelte';
 import { backend } from '../backends/current';
 import { readTextFile } from '../model/textFile';
 import { player } from '../player/player.svelte';
 import { runCaptions } from '../player/runCaptions.svelte';
-import { attempt } from '../shell/actions';
-import { show, whenReady } from '../shell/branches';
-import { currentPlace } from '../shell/place';
-import { toasts } from '../shell/toasts.svelte';
+import { attempt } from '../actions/actions';
+import { show, whenReady } from '../actions/branches';
+import { currentPlace } from '../actions/place';
+import { toasts } from '../state/toasts.svelte';
 import { api, apiOf } from '../state/api';
 import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { route } from '../state/route.svelte';
@@ -19,7 +19,7 @@ import type { LessonRequest } from '../wire';
 import './LessonFollower.svelte';
 import './LiveScene.svelte';
 import { OwnLesson } from './ownLesson.svelte';
-import { KEPT_LESSON, teaching } from './teaching.svelte';
+import { KEPT_LESSON, teaching } from '../actions/teaching.svelte';
 
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
 const BEGINS_MS = 10_000;

@@ -3,9 +3,9 @@ import { stepAt } from '../player/preparedSteps';
 import { api, apiOf } from '../state/api';
 import { t } from '../text/index.svelte';
 import type { LessonRequest, LessonScript, PlayingLesson, PreparedStep } from '../wire';
-import { type Command, newPosition, OwnPosition, type Position, stepsOf } from './ownPosition';
-import { viewOf } from './ownView';
-import { KEPT_LESSON, type LessonOfPage, teaching } from './teaching.svelte';
+import { type Command, newPosition, OwnPosition, type Position, stepsOf } from '../player/ownPosition';
+import { viewOf } from '../player/ownView';
+import { KEPT_LESSON, type LessonOfPage, teaching } from '../actions/teaching.svelte';
 
 /** Names this page's live copy on the server. */
 const HOLDER = crypto.getRandomValues(new Uint32Array(2)).join('-');

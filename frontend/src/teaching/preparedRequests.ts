@@ -5,7 +5,7 @@ import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import type { ControlRequest } from '../wire';
 import { lessonSource } from './lessonSource.svelte';
-import { teaching } from './teaching.svelte';
+import { teaching } from '../actions/teaching.svelte';
 
 const NEW_BRANCHES = ['/api/fork', '/api/access/branch'];
 

@@ -1,6 +1,6 @@
 /** This device's vote. The server keeps it, so that it survives a reload. */
-import { access } from '../access/access.svelte';
-import { attempt } from '../shell/actions';
+import { access } from '../state/access.svelte';
+import { attempt } from '../actions/actions';
 import { api } from '../state/api';
 import type { BallotRequest, OwnVotes, QuestionView } from '../wire';
 

@@ -1,5 +1,5 @@
 /** Several instructions in one sentence. */
-import { settings } from '../state/settings.svelte';
+import { settings } from '../settings/settings.svelte';
 
 /** "uncordon worker-1, label it and add a toleration"; in Korean they are separated by commas. */
 export function allOf(clauses: readonly string[], language = settings.language): string {

@@ -1,5 +1,5 @@
 /** Provides all texts of the page in the selected language. */
-import { settings, type Language } from '../state/settings.svelte';
+import { settings, type Language } from '../settings/settings.svelte';
 import { en, type TextKey } from './en';
 import { ko } from './ko';
 import type { DisplayText, Words } from '../wire';

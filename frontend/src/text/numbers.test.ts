@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { linesOf, LESSONS, ports } from '../views/terminal/lessons';
 import { store } from '../state/store.svelte';
-import { hostMismatch } from '../stage/nodeState';
+import { hostMismatch } from '../pictures/stage/nodeState';
 import type { HostRecord, NodeRecord, SettingsRecord, RecordSnapshot } from '../wire';
 import { en } from './en';
 import { ko } from './ko';

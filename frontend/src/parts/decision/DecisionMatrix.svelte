@@ -2,7 +2,7 @@
   import Icon from '../Icon.svelte';
   import Meter from '../Meter.svelte';
   import { glide } from '../glide';
-  import { reducedMotion, settings } from '../../state/settings.svelte';
+  import { reducedMotion, settings } from '../../settings/settings.svelte';
   import { t, tryText } from '../../text/index.svelte';
   import { grouped, ordered, rawScales, rowsOf, wordsOf, type Decided, type Order, type Row } from './matrix';
   import MatrixTools from './MatrixTools.svelte';

@@ -1,6 +1,6 @@
 /** Keys that control the replay of a decision. They take precedence over the page's shortcuts. */
-import { presentation } from '../../shell/presentation.svelte';
-import { pressed } from '../../shell/pressed';
+import { presentation } from '../../settings/presentation.svelte';
+import { pressed } from '../../model/pressed';
 import type { Player } from './player.svelte';
 
 const OWN_KEYS = 'input, textarea, select, dialog, [contenteditable], [role=menu], [role=slider]';

@@ -1,5 +1,5 @@
 /** Replays a decision: play, pause, one step forward or back, to the start, to the end. */
-import { reducedMotion } from '../../state/settings.svelte';
+import { reducedMotion } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import type { Decided } from './matrix';
 import { lengthOf, placeAt, seenAt, startOf, stepsOf, type Seen, type Step, type StepName } from './replay';

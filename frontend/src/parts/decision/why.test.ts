@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import type { RemedyView, WayInView } from '../../wire';
 import { eventText, remedyText, wayInText } from './why';
 

@@ -3,7 +3,7 @@
   import LongName from '../../parts/LongName.svelte';
   import { api } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import type { Subject } from '../../wire';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { inThePresent } from '../../shell/branches';
+  import { inThePresent } from '../../actions/branches';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';

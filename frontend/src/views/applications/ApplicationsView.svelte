@@ -1,10 +1,10 @@
 <script lang="ts">
   /** What users deploy, and where its requests went. */
   import { untrack } from 'svelte';
-  import FigureView from '../../figure/FigureView.svelte';
-  import { presentation } from '../../shell/presentation.svelte';
+  import FigureView from '../../pictures/figure/FigureView.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';

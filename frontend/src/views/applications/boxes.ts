@@ -1,7 +1,7 @@
 /** The boxes of owners, Pods, Services, Ingresses, claims and policies. Pure functions. */
-import { border, box, line, podBox, podChip } from '../../figure/make';
-import type { Tone } from '../../figure/tones';
-import { podLook, shortPodName } from '../../stage/pods';
+import { border, box, line, podBox, podChip } from '../../pictures/figure/make';
+import type { Tone } from '../../pictures/figure/tones';
+import { podLook, shortPodName } from '../../pictures/stage/pods';
 import { localize, t } from '../../text/index.svelte';
 import type { AppRecord, Border, Box, Line, PodRecord } from '../../wire';
 import type { Group } from './applications';

@@ -1,5 +1,5 @@
 /** Many applications at once: one card for each, by namespace. Pure functions. */
-import { border, box, line } from '../../figure/make';
+import { border, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
 import { t } from '../../text/index.svelte';
 import type { AppRecord, Box, Graph, Line, TrafficRecord } from '../../wire';

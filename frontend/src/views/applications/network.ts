@@ -1,5 +1,5 @@
 /** Applications with their Services, from the clients at the left to the Pods at the right. Pure functions. */
-import { arrow, box, line } from '../../figure/make';
+import { arrow, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
 import { localize, t } from '../../text/index.svelte';
 import type { AppRecord, Arrow, Border, Box, Graph, TrafficRecord } from '../../wire';

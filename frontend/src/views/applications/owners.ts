@@ -1,5 +1,5 @@
 /** Applications without Services or requests: who owns what. Pure functions. */
-import { arrow, border, box } from '../../figure/make';
+import { arrow, border, box } from '../../pictures/figure/make';
 import type { AppRecord, Arrow, Border, Box, Graph, PodRecord } from '../../wire';
 import { type Application, type Group, isTied, podAddress, podsOf, type Selection } from './applications';
 import { chipsOf, claimBox, gonePodBox, idOf, livePodBox, missingBoxes, objectBox, ownerBox, shortened, standingOf, volumeBox } from './boxes';

@@ -1,5 +1,5 @@
 /** The arrows of requests and DNS queries. Pure functions. */
-import { arrow } from '../../figure/make';
+import { arrow } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
 import { localize } from '../../text/index.svelte';
 import type { Arrow, TrafficRecord } from '../../wire';

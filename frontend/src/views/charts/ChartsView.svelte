@@ -4,7 +4,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { api } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import type { MetricsReply } from '../../wire';

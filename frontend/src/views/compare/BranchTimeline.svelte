@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Band } from '../../model/bands';
-  import { placeMarks, shareOf, type Window } from '../../shell/timebar';
-  import { termInk, termShade } from '../../stage/strip';
+  import { placeMarks, shareOf, type Window } from '../../model/timebar';
+  import { termInk, termShade } from '../../pictures/stage/strip';
   import { t } from '../../text/index.svelte';
   import type { Mark } from '../../wire';
 

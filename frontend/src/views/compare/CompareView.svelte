@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import { bandsOf, firstLeaderOf } from '../../model/bands';
   import Icon from '../../parts/Icon.svelte';
   import { subjectName } from '../../parts/names';
-  import { attempt } from '../../shell/actions';
-  import { branchName, fork } from '../../shell/branches';
+  import { attempt } from '../../actions/actions';
+  import { branchName, fork } from '../../actions/branches';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';

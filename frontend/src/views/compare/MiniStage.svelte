@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { AnyRecord, HostRecord, PodRecord } from '../../wire';
-  import { podLook } from '../../stage/pods';
+  import { podLook } from '../../pictures/stage/pods';
 
   const { records, label }: { records: Iterable<AnyRecord>; label: string } = $props();
   const all = $derived([...records]);

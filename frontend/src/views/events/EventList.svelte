@@ -5,12 +5,12 @@
   import Icon from '../../parts/Icon.svelte';
   import Name from '../../parts/Name.svelte';
   import { shortName } from '../../parts/names';
-  import { toggleStage } from '../../shell/toggleStage';
-  import { pressed } from '../../shell/pressed';
+  import { toggleStage } from '../toggleStage';
+  import { pressed } from '../../model/pressed';
   import { api } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { t, tryText } from '../../text/index.svelte';

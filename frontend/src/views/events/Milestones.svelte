@@ -1,7 +1,7 @@
 <script lang="ts">
   import { flowTitle } from '../../parts/flows';
   import Icon from '../../parts/Icon.svelte';
-  import { markSentence } from '../../shell/sentences';
+  import { markSentence } from '../../pictures/narration/sentences';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';

@@ -1,6 +1,6 @@
 <script lang="ts" generics="R extends { event: number; t_ns: number }">
   import { type Snippet, untrack } from 'svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import { countUntil, indexOf } from './pages';

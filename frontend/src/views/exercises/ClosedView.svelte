@@ -3,10 +3,10 @@
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
   import { t } from '../../text/index.svelte';
-  import AidOffer from './AidOffer.svelte';
+  import AidOffer from '../../inspector/AidOffer.svelte';
   import { attempts } from './attempts.svelte';
   import ExamOver from './ExamOver.svelte';
-  import { exercise, type Permission } from './exercise.svelte';
+  import { exercise, type Permission } from '../../state/exercise.svelte';
 
   const { need }: { need: Permission } = $props();
   const id = $derived(exercise.record?.exercise ?? '');

@@ -1,11 +1,11 @@
 <!-- Says that the cluster on the screen is a copy in which a goal about the future has failed. -->
 <script lang="ts">
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { attempts } from './attempts.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import Marked from './Marked.svelte';
 
   const { record }: { record: ExerciseRecord } = $props();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import StoryLines from '../../inspector/StoryLines.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { minutesText } from '../../teaching/timetable';
+  import { minutesText } from '../../text/timetable';
   import { t } from '../../text/index.svelte';
   import type { Debrief, ExerciseRecord } from '../../wire';
   import Marked from './Marked.svelte';

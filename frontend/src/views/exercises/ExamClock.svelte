@@ -1,11 +1,11 @@
 <!-- The time that is left in an exam. At its end, the page shows the result. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
-  import { minutesText } from '../../teaching/timetable';
+  import { minutesText } from '../../text/timetable';
   import { t } from '../../text/index.svelte';
   import type { ExamView } from '../../wire';
   import { attempts } from './attempts.svelte';

@@ -1,18 +1,18 @@
 <!-- Above the other views while an exercise is open: its title, its goals and the way back. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
-  import { presentation } from '../../shell/presentation.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
-  import { projector } from '../../teaching/projector.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { projector } from '../../actions/projector.svelte';
   import { t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
   import CopyBanner from './CopyBanner.svelte';
   import ExamClock from './ExamClock.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import GoalNews from './GoalNews.svelte';
   import Goals from './Goals.svelte';
   import Marked from './Marked.svelte';

@@ -3,14 +3,14 @@
   import { onMount, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
-  import { teaching } from '../../teaching/teaching.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { teaching } from '../../actions/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
   import Cards from './Cards.svelte';
   import Exam from './Exam.svelte';
   import ExamClock from './ExamClock.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import { offerHandIn } from './handIn';
   import HandInDialog from './HandInDialog.svelte';
   import { byTopic } from './progress';

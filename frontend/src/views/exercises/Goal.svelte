@@ -1,12 +1,12 @@
 <!-- A goal: its state as a sign and a word, what is expected and what was found. -->
 <script lang="ts">
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Meter from '../../parts/Meter.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ExerciseRecord, GoalView } from '../../wire';
   import { attempts } from './attempts.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import Marked from './Marked.svelte';
 
   const { goal, record }: { goal: GoalView; record: ExerciseRecord } = $props();

@@ -1,11 +1,11 @@
 <!-- Saves all attempts, or those of an exam, as one file or link. -->
 <script lang="ts">
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import { copyText } from '../../parts/clipboard';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { download } from '../../saving/download';
-  import { attempt } from '../../shell/actions';
+  import { download } from '../../actions/download';
+  import { attempt } from '../../actions/actions';
   import { api } from '../../state/api';
   import { localize, t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';

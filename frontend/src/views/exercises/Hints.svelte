@@ -1,7 +1,7 @@
 <!-- The hints that were given, the next one, and the ways to the pictures. A click leaves the focus in the terminal. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import { attempt } from '../../shell/actions';
+  import { attempt } from '../../actions/actions';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { t } from '../../text/index.svelte';

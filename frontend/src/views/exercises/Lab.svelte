@@ -6,14 +6,14 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import Tabs from '../../parts/Tabs.svelte';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
-  import { teaching } from '../../teaching/teaching.svelte';
+  import { teaching } from '../../actions/teaching.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { shells } from '../terminal/shells.svelte';
@@ -23,7 +23,7 @@
   import Debrief from './Debrief.svelte';
   import ExamClock from './ExamClock.svelte';
   import ExamOver from './ExamOver.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import GoalNews from './GoalNews.svelte';
   import Goals from './Goals.svelte';
   import Hints from './Hints.svelte';

@@ -4,19 +4,19 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Dropdown from '../../parts/Dropdown.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { saveLinked } from '../../saving/serverFile';
-  import { attempt } from '../../shell/actions';
-  import MoveButton from '../../site/class/MoveButton.svelte';
+  import { saveLinked } from '../../actions/serverFile';
+  import { attempt } from '../../actions/actions';
+  import MoveButton from './MoveButton.svelte';
   import { type Api, apiOf } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { backend, site } from '../../backends/current';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { attempts } from './attempts.svelte';
   import CurrentHandIn from './CurrentHandIn.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import Marked from './Marked.svelte';
 
   const { record }: { record: ExerciseRecord } = $props();

@@ -1,7 +1,7 @@
 <!-- One paragraph of an exercise. With `copies`, a click on code copies it. -->
 <script lang="ts">
   import { copyText } from '../../parts/clipboard';
-  import { attempt } from '../../shell/actions';
+  import { attempt } from '../../actions/actions';
   import { localize, t } from '../../text/index.svelte';
   import type { DisplayText } from '../../wire';
   import { spansOf } from './markup';

@@ -1,13 +1,13 @@
 <!-- Offers to continue from a hand-in that the user has brought. -->
 <script lang="ts">
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Dialog from '../../parts/Dialog.svelte';
-  import { attempt } from '../../shell/actions';
-  import { toasts } from '../../shell/toasts.svelte';
+  import { attempt } from '../../actions/actions';
+  import { toasts } from '../../state/toasts.svelte';
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
 
   let busy = $state(false);
   let problem = $state('');

@@ -5,7 +5,7 @@
   import { t } from '../../text/index.svelte';
   import type { ExerciseRecord } from '../../wire';
   import { attempts } from './attempts.svelte';
-  import { exercise } from './exercise.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import Marked from './Marked.svelte';
 
   const { record }: { record: ExerciseRecord } = $props();

@@ -1,8 +1,8 @@
 <!-- Who this student is for the lecturer: somebody of the class list, or a number if they have given no name. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { access } from '../../access/access.svelte';
-  import { attempt } from '../../shell/actions';
+  import { access } from '../../state/access.svelte';
+  import { attempt } from '../../actions/actions';
   import { api } from '../../state/api';
   import { t } from '../../text/index.svelte';
   import { attempts } from './attempts.svelte';

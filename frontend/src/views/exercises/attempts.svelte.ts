@@ -1,14 +1,14 @@
 /** What a student asks of the server, and the list of exercises with their progress. */
-import { access } from '../../access/access.svelte';
-import { attempt } from '../../shell/actions';
-import { toasts } from '../../shell/toasts.svelte';
+import { access } from '../../state/access.svelte';
+import { attempt } from '../../actions/actions';
+import { toasts } from '../../state/toasts.svelte';
 import { api } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import type { ExamView, ExerciseList, ExerciseRequest, StudentAction } from '../../wire';
-import { exercise } from './exercise.svelte';
+import { exercise } from '../../state/exercise.svelte';
 
 const LOOK_MS = 30;
 const ARRIVES_MS = 15_000;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatAddress, parseAddress } from '../../state/route.svelte';
 import type { ExerciseCard, GoalView } from '../../wire';
-import { needOf } from './exercise.svelte';
+import { needOf } from '../../state/exercise.svelte';
 import { fileNameOf, handInLink, isHandIn } from './handIn';
 import { paragraphsOf, plain, spansOf } from './markup';
 import { byTopic, mostStuck, newsOf, nextOf, pointsOf } from './progress';

@@ -1,9 +1,9 @@
 /** Hand-ins as files and links, and the name on them. */
 import { readTextFile } from '../../model/textFile';
-import { toasts } from '../../shell/toasts.svelte';
+import { toasts } from '../../state/toasts.svelte';
 import { route } from '../../state/route.svelte';
 import { t } from '../../text/index.svelte';
-import { exercise, HAND_IN_MARK } from './exercise.svelte';
+import { exercise, HAND_IN_MARK } from '../../state/exercise.svelte';
 
 const KEY = 'orrery-student';
 const HEAD_BYTES = 200;

@@ -2,8 +2,8 @@
   import Tabs from '../../parts/Tabs.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { readTextFile } from '../../model/textFile';
-  import { attempt } from '../../shell/actions';
-  import { toasts } from '../../shell/toasts.svelte';
+  import { attempt } from '../../actions/actions';
+  import { toasts } from '../../state/toasts.svelte';
   import { api } from '../../state/api';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';

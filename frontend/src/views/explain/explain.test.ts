@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aDecision } from '../../parts/decision/decision.fixture';
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import type { ExplainedPod, FixView } from '../../wire';
 import { differs, movedPods, pairsOf } from './compare';
 import { applied, fixText } from './fixing';

@@ -1,5 +1,5 @@
 /** Describes a fix, and applies it to the text by changing only the necessary fields. */
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import { allOf } from '../../text/clauses';
 import { localize } from '../../text/index.svelte';
 import type { FixView, ObjectEdit } from '../../wire';

@@ -3,8 +3,8 @@
   import Tabs from '../../parts/Tabs.svelte';
   import { Loader } from '../../inspector/loader.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { attempt } from '../../shell/actions';
-  import { inThePresent } from '../../shell/branches';
+  import { attempt } from '../../actions/actions';
+  import { inThePresent } from '../../actions/branches';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';

@@ -4,7 +4,7 @@
   import { fullName } from '../../parts/names';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { t } from '../../text/index.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import Name from '../../parts/Name.svelte';
-  import { openMenu } from '../../shell/menu.svelte';
+  import { openMenu } from '../../state/menu.svelte';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { type Choice, route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText, secondsText } from '../../text/format';
   import { t } from '../../text/index.svelte';

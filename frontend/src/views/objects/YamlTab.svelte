@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { attempt } from '../../shell/actions';
-  import { pressed } from '../../shell/pressed';
-  import { toasts } from '../../shell/toasts.svelte';
+  import { attempt } from '../../actions/actions';
+  import { pressed } from '../../model/pressed';
+  import { toasts } from '../../state/toasts.svelte';
   import { api, ApiError } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
   import { store } from '../../state/store.svelte';

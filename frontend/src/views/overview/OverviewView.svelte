@@ -1,19 +1,19 @@
 <script lang="ts">
   /** The lecture's diagram: one box for each role, with the messages of the flow in focus, or of a scene's step. */
   import { untrack } from 'svelte';
-  import ArrowLabel from '../../figure/ArrowLabel.svelte';
-  import ArrowLine from '../../figure/ArrowLine.svelte';
-  import BorderView from '../../figure/BorderView.svelte';
-  import BoxView from '../../figure/BoxView.svelte';
-  import Chips from '../../figure/Chips.svelte';
-  import { Fit } from '../../figure/fit.svelte';
-  import Fitted from '../../figure/Fitted.svelte';
-  import { rectIn } from '../../figure/geometry';
-  import { box, line } from '../../figure/make';
-  import Opener from '../../figure/Opener.svelte';
-  import { placesOf } from '../../figure/places';
-  import Reserved from '../../figure/Reserved.svelte';
-  import Things from '../../figure/Things.svelte';
+  import ArrowLabel from '../../pictures/figure/ArrowLabel.svelte';
+  import ArrowLine from '../../pictures/figure/ArrowLine.svelte';
+  import BorderView from '../../pictures/figure/BorderView.svelte';
+  import BoxView from '../../pictures/figure/BoxView.svelte';
+  import Chips from '../../pictures/figure/Chips.svelte';
+  import { Fit } from '../../pictures/figure/fit.svelte';
+  import Fitted from '../../pictures/figure/Fitted.svelte';
+  import { rectIn } from '../../pictures/figure/geometry';
+  import { box, line } from '../../pictures/figure/make';
+  import Opener from '../../pictures/figure/Opener.svelte';
+  import { placesOf } from '../../pictures/figure/places';
+  import Reserved from '../../pictures/figure/Reserved.svelte';
+  import Things from '../../pictures/figure/Things.svelte';
   import { route } from '../../state/route.svelte';
   import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';

@@ -1,9 +1,9 @@
 /** The Overview's arrows: one for each pair of roles and direction, numbered in order. Pure functions. */
-import { middle, type Point, type Rect, straight } from '../../figure/geometry';
-import { arrow } from '../../figure/make';
-import type { Tone } from '../../figure/tones';
+import { middle, type Point, type Rect, straight } from '../../pictures/figure/geometry';
+import { arrow } from '../../pictures/figure/make';
+import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
-import { PROTOCOLS } from '../../stage/protocols';
+import { PROTOCOLS } from '../../parts/protocols';
 import { localize } from '../../text/index.svelte';
 import type { Arrow, HopRecord } from '../../wire';
 

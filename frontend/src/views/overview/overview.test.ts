@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import type { ComponentRecord, HopRecord, HostRecord, PodRecord } from '../../wire';
 import { exchangesOf } from './arrows';
 import { type Cluster, overviewOf, Subjects } from './overview';

@@ -1,9 +1,9 @@
 /** The Overview's boxes, from the records. Pure functions. */
-import { border, box, line, podBox, podChip } from '../../figure/make';
-import type { Tone } from '../../figure/tones';
+import { border, box, line, podBox, podChip } from '../../pictures/figure/make';
+import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
 import { RUNTIMES } from '../../parts/runtimes';
-import { isProxyPod, shortPodName } from '../../stage/pods';
+import { isProxyPod, shortPodName } from '../../pictures/stage/pods';
 import { t } from '../../text/index.svelte';
 import type { Border, Box, ComponentRecord, HostRecord, Line, LinkRecord, NodeRecord, PodRecord, QuorumRecord } from '../../wire';
 

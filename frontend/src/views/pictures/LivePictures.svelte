@@ -1,7 +1,7 @@
 <script lang="ts">
-  import FigureView from '../../figure/FigureView.svelte';
+  import FigureView from '../../pictures/figure/FigureView.svelte';
   import { groupBy } from '../../model/groupBy';
-  import { presentation } from '../../shell/presentation.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
   import { memberHost } from '../../parts/names';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { Member } from './raft';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { termShade } from '../../stage/strip';
+  import { termShade } from '../../pictures/stage/strip';
   import { t } from '../../text/index.svelte';
 
   const MESSAGES = [

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { memberHost } from '../../parts/names';
-  import { settings } from '../../state/settings.svelte';
-  import { termInk, termShade } from '../../stage/strip';
+  import { settings } from '../../settings/settings.svelte';
+  import { termInk, termShade } from '../../pictures/stage/strip';
   import { t } from '../../text/index.svelte';
   import { gridColumns, leaderOf, type LogCell, measureOf, type Member, rowOf } from './raft';
 

@@ -2,11 +2,11 @@
   import { onMount, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { memberHost, memberName } from '../../parts/names';
-  import { openMenu } from '../../shell/menu.svelte';
-  import { presentation } from '../../shell/presentation.svelte';
-  import { rem } from '../../stage/units';
+  import { openMenu } from '../../state/menu.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
+  import { rem } from '../../pictures/stage/units';
   import { route } from '../../state/route.svelte';
-  import { reducedMotion, settings } from '../../state/settings.svelte';
+  import { reducedMotion, settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';

@@ -2,7 +2,7 @@
   /** Raft for the back row: the ring, the quorum, the end of each log, and what became of the last request. */
   import Icon from '../../parts/Icon.svelte';
   import { memberHost } from '../../parts/names';
-  import { termShade } from '../../stage/strip';
+  import { termShade } from '../../pictures/stage/strip';
   import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
   import type { QuorumRecord } from '../../wire';
   import QuorumDial from './QuorumDial.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { presentation } from '../../shell/presentation.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';

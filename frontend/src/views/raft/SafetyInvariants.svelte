@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { localize, t } from '../../text/index.svelte';

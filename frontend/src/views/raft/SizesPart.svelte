@@ -2,7 +2,7 @@
   import { Loader } from '../../inspector/loader.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { api } from '../../state/api';
-  import { reducedMotion } from '../../state/settings.svelte';
+  import { reducedMotion } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
   import type { ClusterLosses } from '../../wire';
   import { endOf, type Role, stateAt, strokes } from './sizes';

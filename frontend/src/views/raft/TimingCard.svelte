@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { Latest, type Send } from '../../faults/latest';
-  import Slider from '../../faults/Slider.svelte';
-  import { attempt } from '../../shell/actions';
-  import { inThePresent } from '../../shell/branches';
-  import { settings } from '../../state/settings.svelte';
+  import { Latest, type Send } from '../../inspector/faults/latest';
+  import Slider from '../../inspector/faults/Slider.svelte';
+  import { attempt } from '../../actions/actions';
+  import { inThePresent } from '../../actions/branches';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The messages of a step, as arrows that stay. */
   import Icon from '../../parts/Icon.svelte';
-  import { rem } from '../../stage/units';
+  import { rem } from '../../pictures/stage/units';
   import { t } from '../../text/index.svelte';
   import type { Point } from './raft';
   import type { Trace } from './traces';

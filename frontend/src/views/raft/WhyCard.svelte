@@ -1,6 +1,6 @@
 <script lang="ts">
   import { memberHost } from '../../parts/names';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
   import type { QuorumRecord } from '../../wire';
   import { sayingTheSame } from './raft';

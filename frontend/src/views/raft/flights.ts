@@ -5,7 +5,7 @@
  * takes `MIN_MS` of real time. A lost message stops with a cross.
  */
 import type { MessageSource } from '../../model/messages';
-import { element } from '../../stage/svg';
+import { element } from '../../pictures/stage/svg';
 import type { MessageView } from '../../wire';
 import { type Look, lookOf, type Point } from './raft';
 

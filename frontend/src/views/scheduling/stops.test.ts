@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { aDecision } from '../../parts/decision/decision.fixture';
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import type { BindingRecord, PlacementRecord } from '../../wire';
 import { stopsOf } from './stops';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { PROTOCOLS } from '../../stage/protocols';
-  import { rem } from '../../stage/units';
-  import { settings } from '../../state/settings.svelte';
+  import { PROTOCOLS } from '../../parts/protocols';
+  import { rem } from '../../pictures/stage/units';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText, durationText } from '../../text/format';
   import { t } from '../../text/index.svelte';

@@ -3,11 +3,11 @@
   import { copyText } from '../../parts/clipboard';
   import { flowTitle } from '../../parts/flows';
   import Icon from '../../parts/Icon.svelte';
-  import { toasts } from '../../shell/toasts.svelte';
+  import { toasts } from '../../state/toasts.svelte';
   import { api } from '../../state/api';
-  import { download } from '../../saving/download';
+  import { download } from '../../actions/download';
   import { route } from '../../state/route.svelte';
-  import { settings, type Theme } from '../../state/settings.svelte';
+  import { settings, type Theme } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { t } from '../../text/index.svelte';

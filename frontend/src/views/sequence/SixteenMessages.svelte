@@ -2,9 +2,9 @@
   import IconButton from '../../parts/IconButton.svelte';
   import { onMount } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { narrator } from '../../shell/narration.svelte';
-  import { situationSentence } from '../../shell/sentences';
-  import { shortLabel } from '../../stage/words';
+  import { narrator } from '../../pictures/narration/narration.svelte';
+  import { situationSentence } from '../../pictures/narration/sentences';
+  import { shortLabel } from '../../pictures/stage/words';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { ENDS } from './lecture';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PROTOCOLS } from '../../stage/protocols';
+  import { PROTOCOLS } from '../../parts/protocols';
   import { store } from '../../state/store.svelte';
   import { durationText } from '../../text/format';
   import { localize, t } from '../../text/index.svelte';

@@ -1,5 +1,5 @@
 /** The shapes of one arrow, used on the screen and in exported pictures. */
-import { PROTOCOLS, SHAPES } from '../../stage/protocols';
+import { PROTOCOLS, SHAPES } from '../../parts/protocols';
 import type { SequenceStep } from '../../wire';
 import { ARROW, type StepRow } from './layout';
 

@@ -1,5 +1,5 @@
 /** Exports the whole diagram as a picture or as text. */
-import { settings, type Theme } from '../../state/settings.svelte';
+import { settings, type Theme } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { clockText, durationText } from '../../text/format';
 import { t } from '../../text/index.svelte';

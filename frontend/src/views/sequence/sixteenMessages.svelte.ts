@@ -1,11 +1,11 @@
 /** The player's source that creates one Pod, and highlights the 16 messages of the lecture next to the stage as they happen. */
 import { RUNTIMES } from '../../parts/runtimes';
-import { faultPanel } from '../../faults/panel.svelte';
-import { attempt, control } from '../../shell/actions';
-import { inThePresent } from '../../shell/branches';
-import { toasts } from '../../shell/toasts.svelte';
-import { currentSituation } from '../../shell/situation';
-import { camera } from '../../stage/camera.svelte';
+import { faultPanel } from '../../state/panel.svelte';
+import { attempt, control } from '../../actions/actions';
+import { inThePresent } from '../../actions/branches';
+import { toasts } from '../../state/toasts.svelte';
+import { currentSituation } from '../../pictures/narration/situation';
+import { camera } from '../../pictures/stage/camera.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';

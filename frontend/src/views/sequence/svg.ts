@@ -1,5 +1,5 @@
 /** The diagram as a self-contained SVG: no style sheet, no script, fixed colours, fonts by name. */
-import { PROTOCOLS, SHAPES } from '../../stage/protocols';
+import { PROTOCOLS, SHAPES } from '../../parts/protocols';
 import type { Protocol } from '../../wire';
 import { type Arrow, arrowOf, GLYPH_SCALE } from './draw';
 import { ARROW, BAR, type Diagram, type FoldRow, GAP_HEIGHT, HEAD_HEIGHT, heightOf, STEP_HEIGHT, type StepRow, textWidth } from './layout';

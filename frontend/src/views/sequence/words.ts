@@ -1,7 +1,7 @@
 /** Names and labels in the diagram, in the page's language. */
 import { componentName, fullName } from '../../parts/names';
 import { upperBound } from '../../model/timeline';
-import { shortLabel } from '../../stage/words';
+import { shortLabel } from '../../pictures/stage/words';
 import { store } from '../../state/store.svelte';
 import { durationText } from '../../text/format';
 import { localize, t, tryText } from '../../text/index.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import IconButton from '../../parts/IconButton.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
-  import { drawer } from './drawer.svelte';
+  import { drawer } from '../../state/drawer.svelte';
   import Lessons from './Lessons.svelte';
   import TerminalPane from './TerminalPane.svelte';
 

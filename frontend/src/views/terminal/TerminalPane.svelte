@@ -3,9 +3,9 @@
   import '@xterm/xterm/css/xterm.css';
   import { onMount, type Snippet } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { control } from '../../shell/actions';
+  import { control } from '../../actions/actions';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import ExtraKeys from './ExtraKeys.svelte';

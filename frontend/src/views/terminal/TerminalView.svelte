@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { access } from '../../access/access.svelte';
+  import { access } from '../../state/access.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { route } from '../../state/route.svelte';
-  import { settings } from '../../state/settings.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { t } from '../../text/index.svelte';
-  import { drawer } from './drawer.svelte';
+  import { drawer } from '../../state/drawer.svelte';
   import Lessons from './Lessons.svelte';
   import { shells } from './shells.svelte';
   import TerminalPane from './TerminalPane.svelte';

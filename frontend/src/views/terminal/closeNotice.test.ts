@@ -3,7 +3,7 @@ import { CloseNotice } from './closeNotice';
 
 const exercise = vi.hoisted(() => ({ moving: true }));
 vi.mock('../../state/route.svelte', () => ({ route: { view: 'exercise' } }));
-vi.mock('../exercises/exercise.svelte', () => ({ exercise }));
+vi.mock('../../state/exercise.svelte', () => ({ exercise }));
 afterEach(() => void vi.useRealTimers());
 
 it('says a reason in an exercise only if it lasts, with its particles chosen', () => {

@@ -1,7 +1,7 @@
 /** When a terminal says why its connection has ended. */
 import { route } from '../../state/route.svelte';
 import { withParticles } from '../../text/particles';
-import { exercise } from '../exercises/exercise.svelte';
+import { exercise } from '../../state/exercise.svelte';
 
 /** Longer than the page takes to reconnect and to open its exercise again. */
 const HELD_MS = 6000;

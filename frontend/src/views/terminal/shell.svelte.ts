@@ -2,11 +2,11 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
-import { inThePresent } from '../../shell/branches';
+import { inThePresent } from '../../actions/branches';
 import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
 import type { PageSocket } from '../../model/socket';
 import { backend } from '../../backends/current';
-import { settings } from '../../state/settings.svelte';
+import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import { placeAfter, width } from './cells';

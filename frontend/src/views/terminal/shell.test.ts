@@ -13,12 +13,12 @@ vi.mock('@xterm/xterm', () => ({
     write = (text: string) => written.push(text);
   },
 }));
-vi.mock('../../shell/branches', () => ({}));
+vi.mock('../../actions/branches', () => ({}));
 vi.mock('../../state/currentBranch.svelte', () => ({ currentBranch: { id: 'main' } }));
 vi.mock('../../state/route.svelte', () => ({ route: {} }));
-vi.mock('../exercises/exercise.svelte', () => ({ exercise: {} }));
+vi.mock('../../state/exercise.svelte', () => ({ exercise: {} }));
 vi.mock('../../backends/current', () => ({ backend: { socket: (path: string) => new WebSocket(path) } }));
-vi.mock('../../state/settings.svelte', () => ({ settings: { rem: 16, language: 'en' } }));
+vi.mock('../../settings/settings.svelte', () => ({ settings: { rem: 16, language: 'en' } }));
 vi.mock('../../state/store.svelte', () => ({ store: {} }));
 vi.mock('../../text/index.svelte', () => ({ t: (key: string) => key }));
 vi.mock('./theme', () => ({ terminalTheme: () => ({}) }));

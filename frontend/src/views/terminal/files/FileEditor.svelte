@@ -1,7 +1,7 @@
 <!-- vi or nano, in the place of the terminal's text. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { settings } from '../../../state/settings.svelte';
+  import { settings } from '../../../settings/settings.svelte';
   import { t } from '../../../text/index.svelte';
   import { insertSpaces } from './buffer';
   import type { Editing } from './editing.svelte';

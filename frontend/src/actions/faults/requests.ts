@@ -1,0 +1,45 @@
+/** Requests that inject faults: how to undo them, and what to watch afterwards. */
+import { store } from '../../state/store.svelte';
+import { durationText } from '../../text/format';
+import { fillWords, t } from '../../text/index.svelte';
+import type { FaultArgument, FaultRequest } from '../../wire';
+import { amountOf, definitions } from '../../state/definitions.svelte';
+
+/** The request that undoes a fault; null if the request is itself a repair, for example a delay of 0 ms. */
+export function undoOf(request: FaultRequest): FaultRequest | null {
+  const definition = definitions.get(request.fault);
+  const undo = definitions.get(definition?.undo ?? '');
+  const amount = definition && amountOf(definition);
+  if (!undo || (amount && request[amount.name] === 0)) return null;
+  const taken = undo.arguments.map(({ name }) => [name, request[name]] as const).filter(([, value]) => value !== undefined);
+  return { ...Object.fromEntries(taken), fault: undo.name };
+}
+
+/** Whether a request has the same effect as `repair`. The two hosts of a link may be in either order. */
+export function repairs(request: FaultRequest, repair: FaultRequest): boolean {
+  const names = definitions.get(repair.fault)?.arguments.map(({ name }) => name) ?? [];
+  const places = (of: FaultRequest) => names.map((name) => JSON.stringify(of[name])).sort().join();
+  const name = definitions.get(request.fault)?.undo ?? request.fault;
+  return request.fault === 'heal-all' || (undoOf(request) === null && name === repair.fault && places(request) === places(repair));
+}
+
+/** What to watch after a fault; empty for a repair. */
+export function watchText(request: FaultRequest): string {
+  const watch = definitions.get(request.fault)?.watch ?? {};
+  const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
+  return found ? fillWords(found) : '';
+}
+
+/** The keys under which a fault may have a text for the request's target, most specific first. */
+function placesOf({ component, host, one_way }: FaultRequest): string[] {
+  const part = store.table('component').get(String(component))?.name;
+  const role = store.table('host').get(`host/${host}`)?.role;
+  const etcd = store.table('component').has(`${host}/etcd`) ? 'etcd' : undefined;
+  return [one_way ? 'one-way' : undefined, part, role, etcd].filter((place) => place !== undefined);
+}
+
+/** Formats an amount, for example "+250 ms", "30 %" or "normal". */
+export function amountText({ kind }: FaultArgument, value: number): string {
+  if (value === 0) return t('faults.none');
+  return kind === 'share' ? `${Math.round(value * 100)} %` : `${value < 0 ? '−' : '+'}${durationText(Math.abs(value) * 1e6)}`;
+}

@@ -1,0 +1,37 @@
+/**
+ * Cordon, drain and uncordon with kubectl in the terminal below the stage, which shows the command, what a drain waits for,
+ * and errors. The commands are inputs of the run.
+ */
+import { route } from '../state/route.svelte';
+import { store } from '../state/store.svelte';
+import { t } from '../text/index.svelte';
+import { drawer } from '../state/drawer.svelte';
+import { type Action, attempt, canUndo } from './actions';
+import { toasts } from '../state/toasts.svelte';
+
+/** Options for draining a node of the lecture: DaemonSet Pods stay, emptyDir data is deleted. */
+const DRAIN = '--ignore-daemonsets --delete-emptydir-data';
+
+async function type(line: string): Promise<void> {
+  // Loaded with the first terminal, because it is large.
+  const { shells } = await import('../views/terminal/shells.svelte');
+  if (route.view !== 'terminal' && route.view !== 'exercise') drawer.open = true;
+  shells.free().run([line]);
+}
+
+export const kubectl = (words: string) => void attempt(type(`kubectl ${words}`));
+
+export function nodeActions(name: string): Action[] {
+  const node = store.table('node').get(`node/${name}`);
+  if (!node) return [];
+  const uncordon = () => kubectl(`uncordon ${name}`);
+  const closing = (words: string, watch: string) => () => {
+    kubectl(words);
+    canUndo(uncordon);
+    toasts.watch(watch, uncordon);
+  };
+  const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name })) };
+  return node.unschedulable
+    ? [{ id: 'uncordon', label: t('act.uncordon'), icon: 'tick', run: uncordon }, drain]
+    : [{ id: 'cordon', label: t('act.cordon'), icon: 'cordon', run: closing(`cordon ${name}`, t('act.watch.cordon', { node: name })) }, drain];
+}

@@ -1,0 +1,311 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Access from './access/Access.svelte';
+  import { access } from '../state/access.svelte';
+  import FollowingBars from './access/FollowingBars.svelte';
+  import JoinButton from './access/JoinButton.svelte';
+  import CutOverlay from './faults/CutOverlay.svelte';
+  import { definitions } from '../state/definitions.svelte';
+  import { faultPanel } from '../state/panel.svelte';
+  import Panel from '../inspector/Panel.svelte';
+  import IconButton from '../parts/IconButton.svelte';
+  import { player } from '../player/player.svelte';
+  import BottomBar from './BottomBar.svelte';
+  import BudgetNotice from './BudgetNotice.svelte';
+  import BlankScreen from './BlankScreen.svelte';
+  import { presentation } from '../settings/presentation.svelte';
+  import { clicker, keyboard, pointer } from './keyboard';
+  import Finder from './finder/Finder.svelte';
+  import KeysDialog from './KeysDialog.svelte';
+  import { attempt } from '../actions/actions';
+  import { openCluster, open as openRun } from '../actions/branches';
+  import { dialogs } from '../state/dialogs.svelte';
+  import FirstVisit from './FirstVisit.svelte';
+  import Menu from './Menu.svelte';
+  import Narration from './Narration.svelte';
+  import ViewBar from './ViewBar.svelte';
+  import PresentControls from './PresentControls.svelte';
+  import RunNotice from './RunNotice.svelte';
+  import { side } from './side.svelte';
+  import { takeCluster, takeCode } from './sharing';
+  import Toasts from '../parts/Toasts.svelte';
+  import { toasts } from '../state/toasts.svelte';
+  import TopBar from './TopBar.svelte';
+  import ViewSwitch, { hasSwitch } from './ViewSwitch.svelte';
+  import YamlDialog from './YamlDialog.svelte';
+  import SiteNotice from './site/SiteNotice.svelte';
+  import { eachFrame } from '../state/frames';
+  import { currentBranch } from '../state/currentBranch.svelte';
+  import { route } from '../state/route.svelte';
+  import { inClass, saved, site } from '../backends/current';
+  import { settings } from '../settings/settings.svelte';
+  import { store } from '../state/store.svelte';
+  import { localize, t } from '../text/index.svelte';
+  import { projector } from '../actions/projector.svelte';
+  import { teaching } from '../actions/teaching.svelte';
+  import { exercise } from '../state/exercise.svelte';
+  import { playByAddress } from '../teaching/scenes/playing';
+  import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+  import { drawer } from '../state/drawer.svelte';
+  import { loadView } from './registry';
+  import ViewPlace from './ViewPlace.svelte';
+
+  const SLOWEST_FRAME_MS = 250;
+
+  /** The lecture's sixteen messages have their own column, so that they cover nothing. */
+  const guided = $derived(sixteenMessages.on);
+  const hasStrip = $derived(!guided && (player.step !== null || teaching.playing !== null));
+  /** In the place of the view: what is about to be played, or the step that cannot be. */
+  const title = $derived(player.starting ?? (player.step?.state === 'failed' && teaching.playing ? localize(player.step.title) : null));
+  const { phone, upright } = $derived(settings);
+  /** A phone that follows the presenter shows the picture and its caption, and little else. */
+  const following = $derived(phone && access.follows && !presentation.on);
+  const hasBars = $derived(!presentation.on && !following);
+  /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
+  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (upright || !phone));
+  const notesInHead = $derived(hasHead && !phone);
+  const hasDrawer = $derived(drawer.open && !store.prepared && route.view !== 'terminal' && !route.isExercises && access.actsHere);
+  const hasFaults = $derived(faultPanel.open && access.may('faults'));
+  /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
+  const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
+  const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
+  const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone || toasts.items.length === 0));
+
+  onMount(() => {
+    void attempt(access.start());
+    const stopHandIns = exercise.watchAddress();
+    currentBranch.start();
+    openLinked();
+    addEventListener('hashchange', openLinked); // before the route's listener
+    if (!saved) addEventListener('vite:preloadError', tellMissingPart);
+    const stopRoute = route.start();
+    if (route.isExercises) access.following = false;
+    void definitions.load();
+    const stopPresenting = playByAddress();
+    store.connect();
+    const stopProjecting = projector.listen(() => access.may('present'));
+    const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
+    return () => {
+      stopFrames();
+      stopPresenting();
+      stopProjecting();
+      store.disconnect();
+      stopRoute();
+      stopHandIns();
+      removeEventListener('hashchange', openLinked);
+      removeEventListener('vite:preloadError', tellMissingPart);
+    };
+  });
+
+  /** Opens the run or the cluster in the address, once the route has followed it. */
+  function openLinked(): void {
+    const [code, cluster] = [takeCode(), takeCluster()];
+    if (code || cluster) setTimeout(() => attempt<unknown>(code ? openRun(code) : openCluster(cluster!)));
+  }
+
+  /** A browser does not try a failed import again until the page is reloaded. */
+  function tellMissingPart(): void {
+    const text = t('app.partMissing');
+    if (!toasts.items.some((toast) => toast.text === text)) toasts.say(text, true);
+  }
+
+  const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
+  /** A file that no view has taken is a hand-in or a lesson. */
+  function drop(event: DragEvent): void {
+    const file = event.dataTransfer?.files[0];
+    if (!file || event.defaultPrevented) return;
+    event.preventDefault();
+    void import('../teaching/opening').then(({ openDropped }) => openDropped(file));
+  }
+
+  // Must run before anything is drawn: canvases read their colours from the page.
+  $effect.pre(() => settings.apply());
+</script>
+
+<svelte:window onkeydown={keyboard} onkeydowncapture={clicker} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
+
+{#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
+
+{#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
+{#if site}<SiteNotice {site} isAwaited={teaching.isWaiting} />{/if}
+<div class="shell grid" class:presenting={presentation.on} class:resting={!presentation.hasControls} class:phone class:upright>
+  {#if hasBars}
+    <TopBar />
+    <ViewBar />
+  {:else if following}<FollowingBars />{/if}
+  <main class="column min-w-0 min-h-0" id="stage">
+    {#if exercise.record && route.view !== 'exercise'}{#await import('../views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
+    {#if hasHead}
+      <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
+        <ViewSwitch />
+        {#if welcomes}<FirstVisit />{/if}
+        {#if notesInHead}<div class="flex min-w-0 push-end"><Toasts /></div>{/if}
+      </div>
+    {/if}
+    <BudgetNotice />
+    <div class="place grow min-h-0 relative" class:two={side.two}>
+      <RunNotice />
+      {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await loadView(route.cluster) then Picture}<Picture />{/await}</div>{/if}
+      <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>
+        {#if title !== null}
+          <div class="h-full column middle items-center gap-12 pad-16 text-center" role="status" data-testid="scene-starting">
+            <b class="title text-brass">{title}</b>
+            {#if player.starting !== null}<p class="muted text-20">{t('teach.preparing')}</p><progress aria-hidden="true"></progress>{/if}
+          </div>
+        {:else if store.run || !(site || inClass)}<ViewPlace />{/if}
+        {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top"><Panel /></aside>{/if}
+      </div>
+      {#if presentation.on}<PresentControls />{/if}
+      {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
+    </div>
+    {#if !notesInHead}<div class="flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if hasDrawer}
+      {#await import('../views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
+    {/if}
+    {#if teaching.recording}{#await import('../teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
+    {#if hasStrip}{#await import('../teaching/CaptionStrip.svelte') then { default: CaptionStrip }}<CaptionStrip />{/await}{/if}
+    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
+  </main>
+  {#if guided}
+    <aside class="guided min-h-0 line-left on-bar column">
+      {#await import('../views/sequence/SixteenMessages.svelte') then { default: SixteenMessages }}<SixteenMessages />{/await}
+      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render faults()}</div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
+    </aside>
+  {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar">{@render faults()}</aside>{:else if side.panel && !side.under}
+    <aside class="min-h-0 relative line-left on-bar">
+      <Panel />
+      {#if phone && !route.choice}<span class="close absolute"><IconButton icon="cross" label={t('panel.close')} onclick={() => side.toggle()} /></span>{/if}
+    </aside>
+  {/if}
+  {#if hasClock}<BottomBar />{/if}
+</div>
+<YamlDialog bind:open={dialogs.yaml} />
+{#await import('./ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog bind:open={dialogs.share} />{/await}
+<Menu />
+{#if dialogs.finder}<Finder />{/if}
+<KeysDialog />
+<BlankScreen />
+<Access />
+{#if inClass && access.isKnown}{#await import('./site/InClass.svelte') then { default: InClass }}<InClass link={inClass} />{/await}{/if}
+{#if store.table('scene').size > 0}{#await import('../teaching/LiveScene.svelte') then { default: LiveScene }}<LiveScene />{/await}{/if}
+{#if teaching.playing && access.isKnown}{#await import('../teaching/LessonFollower.svelte') then { default: LessonFollower }}<LessonFollower />{/await}{/if}
+
+<style>
+  .shell {
+    height: 100dvh;
+    grid-template:
+      'top top top' 3.5rem
+      'rail main side' minmax(0, 1fr)
+      'bottom bottom bottom' auto / auto minmax(0, 1fr) auto;
+  }
+
+  main {
+    grid-area: main;
+  }
+
+  main > :global(:not(.place)) {
+    flex: none;
+  }
+
+  .head {
+    min-height: 3.1rem;
+  }
+
+  .title {
+    font-size: var(--text-32);
+  }
+
+  .said {
+    padding: var(--space-16);
+  }
+
+  .two {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+  }
+
+  .two .part + .part {
+    border-left: var(--stroke) solid var(--line);
+  }
+
+  .presenting {
+    grid-template: 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
+  }
+
+  .resting {
+    cursor: none;
+  }
+
+  .halved {
+    display: grid;
+    grid-template-rows: minmax(0, 1fr) minmax(0, 45%);
+  }
+
+  aside {
+    grid-area: side;
+    width: clamp(17rem, 23vw, 25.5rem);
+  }
+
+  .wide {
+    width: clamp(21rem, 25vw, 28rem);
+  }
+
+  .guided {
+    width: 27rem;
+  }
+
+  .under {
+    width: auto;
+    border-left: 0;
+  }
+
+  .phone:not(.presenting) {
+    grid-template:
+      'top top top' 3.3rem
+      'rail main side' minmax(0, 1fr)
+      'rail bottom bottom' auto / auto minmax(0, 1fr) auto;
+  }
+
+  .phone aside {
+    width: min(24rem, 48vw);
+    overflow-y: auto;
+  }
+
+  .phone .said {
+    padding: var(--space-4) var(--space-8);
+  }
+
+  /* On an upright phone the column next to the view is a sheet below it. */
+  .shell.phone.upright {
+    grid-template: 'top' auto 'main' minmax(0, 1fr) 'side' auto 'bottom' auto 'rail' auto / minmax(0, 1fr);
+  }
+
+  .upright > :global(header) {
+    height: 3.3rem;
+  }
+
+  .upright aside {
+    width: auto;
+    height: 46dvh;
+    border: 0;
+    border-top: var(--stroke-strong) solid var(--line-strong);
+    border-radius: var(--radius-card) var(--radius-card) 0 0;
+  }
+
+  .close {
+    top: 0;
+    right: var(--space-8);
+  }
+
+  .skip {
+    position: fixed;
+    z-index: 60;
+    left: 0.5rem;
+    top: -4rem;
+  }
+
+  .skip:focus {
+    top: 0.5rem;
+  }
+</style>

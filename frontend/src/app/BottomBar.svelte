@@ -1,0 +1,155 @@
+<script lang="ts">
+  import { saved } from '../backends/current';
+  import { settings } from '../settings/settings.svelte';
+  import { store } from '../state/store.svelte';
+  import { clockText, rateText } from '../text/format';
+  import { t } from '../text/index.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import IconButton from '../parts/IconButton.svelte';
+  import { attempt } from '../actions/actions';
+  import { fork } from '../actions/branches';
+  import Speed from './Speed.svelte';
+  import TimeBar from './TimeBar.svelte';
+  import Transport from './Transport.svelte';
+
+  const rate = $derived(store.pace.paused ? store.rate : store.rate || store.pace.rate);
+  let forking = $state(false);
+  let expanded = $state(false);
+  /** A phone has one row until it is expanded. */
+  const brief = $derived(settings.phone && !expanded);
+
+  /** Updated no faster than people can read, because each change makes the browser draw most of the screen again. */
+  const DIGITS_MS = 120;
+  let digits = $state(clockText(store.ns));
+  let changedAt = 0;
+
+  $effect(() => {
+    const ns = store.ns;
+    const change = () => {
+      digits = clockText(ns);
+      changedAt = performance.now();
+    };
+    // Changes together with what else this frame changes, and after the last frame of all.
+    if (performance.now() - changedAt >= DIGITS_MS) change();
+    else {
+      const later = setTimeout(change, changedAt + 2 * DIGITS_MS - performance.now());
+      return () => clearTimeout(later);
+    }
+  });
+
+  async function branchHere(): Promise<void> {
+    forking = true;
+    await attempt(fork(store.ns));
+    forking = false;
+  }
+</script>
+
+<footer class="grid gap-24 line-top on-bar" class:phone={settings.phone} class:brief>
+  <div class="left grid gap-4">
+    <Transport {brief} />
+    {#if !brief}<div data-need={saved === 'run' ? undefined : 'act'}><Speed /></div>{/if}
+  </div>
+  <div class="clock grid min-w-0" class:idle={store.live}>
+    <output class="mono time weight-500 tight text-24" class:past={!store.live} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
+    <p class="muted aligned nowrap gap-8">
+      {#if !store.live}
+        <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(saved === 'run' ? 'saved.end' : 'clock.live')}</button>
+        <button data-need="branch" class="here touch aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
+      {:else if store.pace.waiting_requests > 0 && store.pace.paused}
+        <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
+      {:else}
+        <span class="rate text-ink weight-650" data-testid="rate">{rate < 1e-4 ? t('speed.still') : t('speed.rate', { rate: rateText(rate) })}</span>
+        {#if store.run}
+          <span class="mono run clip tight" title={t('clock.digest', { digest: store.run.digest })} data-testid="run-info"
+            >{t('clock.seed', { seed: store.run.seed })} · {store.run.digest.slice(0, 6)}</span
+          >
+        {/if}
+      {/if}
+    </p>
+  </div>
+  <div class="line grid min-w-0"><TimeBar /></div>
+  {#if settings.phone}<IconButton icon="chevron" label={t('transport.all')} aria-expanded={expanded} data-testid="clock-expand" onclick={() => (expanded = !expanded)} />{/if}
+</footer>
+
+<style>
+  footer {
+    grid-area: bottom;
+    /* The text next to the clock changes in width; the timeline must stay in place under the pointer. */
+    grid-template-columns: auto 15.4rem minmax(0, 1fr);
+    align-items: stretch;
+    height: 6.6rem;
+    padding: var(--space-12) var(--space-16) var(--space-8) var(--space-16);
+  }
+
+  .left {
+    align-content: space-between;
+  }
+
+  .clock {
+    align-content: space-between;
+  }
+
+  .time {
+    line-height: 2.9rem;
+  }
+
+  .past {
+    color: var(--brass);
+  }
+
+  p {
+    min-height: 2rem;
+  }
+
+  .rate {
+    min-width: 3.2rem;
+  }
+
+  .live {
+    padding: var(--space-2) var(--space-12);
+  }
+
+  .here {
+    padding: var(--space-2) var(--space-8);
+    border: var(--stroke) solid var(--brass);
+  }
+
+  @media (max-width: 1000px) {
+    .run {
+      display: none;
+    }
+  }
+
+  .phone {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-4) var(--space-8);
+    height: auto;
+    padding: var(--space-4) var(--space-8);
+  }
+
+  .phone .left,
+  .phone .clock {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-4) var(--space-8);
+  }
+
+  .phone .left :global(.flex) {
+    flex-wrap: wrap;
+  }
+
+  .phone .line {
+    flex: 1 1 7rem;
+  }
+
+  .phone:not(.brief) .line {
+    flex-basis: 70%;
+  }
+
+  .brief :is(.idle, .time, .here) {
+    display: none;
+  }
+</style>

@@ -1,0 +1,74 @@
+<!-- Three things for a newcomer to try. Each is offered until it was tried, or until the offer is dismissed. -->
+<script lang="ts">
+  import Icon from '../parts/Icon.svelte';
+  import IconButton from '../parts/IconButton.svelte';
+  import { settings } from '../settings/settings.svelte';
+  import { store } from '../state/store.svelte';
+  import { t } from '../text/index.svelte';
+  import { playScene } from '../teaching/scenes/playing';
+  import { COMMANDS } from './commands';
+  import { kubectl } from '../actions/nodes';
+
+  const OFFERS = [
+    { id: 'pod', icon: 'sequence', run: COMMANDS['create-pod'].run },
+    { id: 'crash', icon: 'bolt', run: () => playScene('worker-crash', t('first.crash'), false) },
+    { id: 'kubectl', icon: 'terminal', run: () => kubectl('get pods -A') },
+  ] as const;
+  const left = $derived(OFFERS.filter(({ id }) => !settings.tried.includes(id)));
+</script>
+
+{#if left.length > 0 && store.run}
+  <section class="aligned grow min-w-0 gap-4-8" class:upright={settings.upright} aria-label={t('first.title')} data-need="act" data-testid="first-visit">
+    <b class="text-brass">{t('first.title')}</b>
+    {#each left as { id, icon, run } (id)}
+      <button class="button" data-testid="first-{id}" disabled={store.restoring} onclick={() => { run(); settings.tried = [...settings.tried, id]; }}><Icon name={icon} size={1.1} tone="brass" />{t(`first.${id}`)}</button>
+    {/each}
+    <IconButton icon="cross" label={t('first.dismiss')} data-testid="first-dismiss" onclick={() => (settings.tried = OFFERS.map(({ id }) => id))} />
+  </section>
+{/if}
+
+<style>
+  section {
+    container-type: inline-size;
+    justify-content: flex-end;
+    line-height: 1.1;
+  }
+
+  .button {
+    white-space: normal;
+  }
+
+  .upright {
+    display: grid;
+    flex-basis: 100%;
+    grid-template-columns: 1fr 1fr 1fr;
+    gap: 0 var(--space-4);
+  }
+
+  .upright b {
+    grid-area: 1 / 1 / 2 / 3;
+  }
+
+  .upright > :global(:last-child) {
+    grid-area: 1 / 3;
+    justify-self: end;
+  }
+
+  .upright .button {
+    height: 100%;
+    padding: var(--space-4);
+    text-align: center;
+  }
+
+  @container (max-width: 50rem) {
+    .button :global(svg) {
+      display: none;
+    }
+  }
+
+  @container (max-width: 34rem) {
+    section:not(.upright) b {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,73 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Glyph from '../parts/Glyph.svelte';
+  import { player } from '../player/player.svelte';
+  import { narrator } from '../pictures/narration/narration.svelte';
+
+  const sentence = $derived(narrator.current);
+  let words = $state<HTMLElement>();
+  let width = $state(0);
+  onMount(() => narrator.start());
+
+  // A sentence that is too long for one line is set smaller, in two lines.
+  $effect(() => {
+    if (!words || !sentence.text || !width) return;
+    words.dataset.lines = '1';
+    if (words.scrollWidth > words.clientWidth) words.dataset.lines = '2';
+  });
+</script>
+
+<!-- Hidden while a scene's caption or the lecture's messages are shown. -->
+<p class="narration {sentence.tone} aligned weight-600 gap-12 text-18 max-w-full border on-card" class:silent={player.on} role="status" aria-live="polite" data-testid="narration" title={sentence.text} bind:clientWidth={width}>
+  {#if sentence.protocol}<Glyph protocol={sentence.protocol} />{:else}<i class="rigid circle"></i>{/if}
+  <span class="clip" bind:this={words} data-lines="1">{sentence.text}</span>
+</p>
+
+<style>
+  .narration {
+    justify-self: center;
+    min-width: min(34rem, 100%);
+    height: 2.75rem;
+    padding: 0 var(--space-24);
+    border-radius: var(--radius-pill);
+  }
+
+  .silent {
+    visibility: hidden;
+  }
+
+  .narration :global([data-lines='2']) {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    font-size: var(--text-16);
+    line-height: 1.2;
+    white-space: normal;
+  }
+
+  .narration i {
+    width: 0.7rem;
+    height: 0.7rem;
+    background: var(--brass);
+  }
+
+  .calm i {
+    background: var(--grey);
+  }
+
+  .good i {
+    background: var(--ok);
+  }
+
+  .bad {
+    background: color-mix(in srgb, var(--red) 16%, var(--card));
+    border-color: color-mix(in srgb, var(--red) 60%, transparent);
+  }
+
+  .bad i {
+    border-radius: var(--radius-small);
+    rotate: 45deg;
+    background: var(--red);
+  }
+</style>

@@ -1,0 +1,47 @@
+<script lang="ts">
+  /** The tools of a presenter. They come when the pointer moves, or with Tab. */
+  import { faultPanel } from '../state/panel.svelte';
+  import Dropdown from '../parts/Dropdown.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import { store } from '../state/store.svelte';
+  import { teaching } from '../actions/teaching.svelte';
+  import { t } from '../text/index.svelte';
+  import { drawer } from '../state/drawer.svelte';
+  import { COMMANDS } from './commands';
+  import LanguageButton from '../parts/LanguageButton.svelte';
+  import PictureSwitch from './PictureSwitch.svelte';
+  import { presentation } from '../settings/presentation.svelte';
+  import { playOrPause } from './transport';
+
+  /** A finger on a button wants that button; on a phone the tools would cover the picture. */
+  function press({ pointerType, target }: PointerEvent): void {
+    if (pointerType !== 'touch' || presentation.hasControls || !(target instanceof Element && target.closest('button'))) presentation.wake();
+  }
+</script>
+
+<svelte:window onpointermove={(event) => event.pointerType !== 'touch' && (event.movementX || event.movementY) && presentation.wake()} onpointerdown={press} onkeydowncapture={({ key }) => (key === 'Tab' ? presentation.wake() : key.startsWith('Page') && presentation.rest())} />
+
+{#if presentation.hasControls && !teaching.tool}
+  <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
+    <PictureSwitch />
+    <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
+    <button class="button" data-need="faults" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
+    <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
+    <Dropdown class="button" label={t('teach.png')} testid="present-save" opens="below-end">
+      {#snippet face()}<Icon name="save" size={1.1} />{/snippet}
+      {#each [COMMANDS['save-svg'], COMMANDS['save-png']] as { word, run } (word)}<button class="list-row" onclick={run}>{t(word)}</button>{/each}
+    </Dropdown>
+    <LanguageButton />
+    <button class="button" data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} />{t('present.leave')}</button>
+  </div>
+{/if}
+
+<style>
+  div {
+    z-index: 20;
+    top: var(--space-4);
+    right: var(--space-4);
+    max-width: calc(100% - var(--space-8));
+    box-shadow: var(--shadow);
+  }
+</style>

@@ -1,0 +1,99 @@
+<!-- Roles of a class: sends or follows the presenter's view, and shows the QR code. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import { attempt } from '../../actions/actions';
+  import { currentPlace } from '../../actions/place';
+  import { serverUrl } from '../../backends/backend';
+  import { settings } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { t } from '../../text/index.svelte';
+  import type { PresenterView } from '../../wire';
+  import { access, NEEDS } from '../../state/access.svelte';
+  import { follow, viewHere, ViewSender } from './following';
+  import JoinDialog from './JoinDialog.svelte';
+
+  const QUIET_KEYS = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'Escape'];
+  const sender = new ViewSender();
+  const presents = $derived(access.view.is_class && access.view.role === 'presenter');
+  const follows = $derived(access.follows);
+  const shownBranch = $derived(store.prepared || store.run?.branch);
+  let isFirst = true;
+  let isPostponed = false;
+  /** Counts the dialogs after which the page catches up with the presenter. */
+  let closed = $state(0);
+
+  $effect(() => {
+    document.documentElement.dataset['denied'] = NEEDS.filter((need) => !access.may(need)).join(' ');
+  });
+  $effect(() => {
+    if (presents) sender.show(viewHere());
+  });
+  $effect(() => {
+    if (!isFirst || !follows || !shownBranch) return;
+    isFirst = false;
+    // A page that is opened or reloaded in the person's own branch stays there.
+    if (access.actsHere) access.following = false;
+  });
+  $effect(() => {
+    const wanted = store.presented;
+    void closed;
+    // Once more when the branch has arrived, for the instant in it.
+    if (follows && wanted && shownBranch) untrack(() => followUnlessBusy(wanted));
+  });
+
+  /** The page does not change below an open dialog: somebody may be typing there. */
+  function followUnlessBusy(wanted: PresenterView): void {
+    isPostponed = currentPlace().dialog !== null;
+    if (!isPostponed) follow(wanted);
+  }
+
+  /** People who look around by themselves stop following. On a phone that takes a tap: scrolling does not count. */
+  function lookAround(event: Event): void {
+    if (!follows || (event instanceof KeyboardEvent && QUIET_KEYS.includes(event.key))) return;
+    if (event.type === (settings.phone ? 'pointerdown' : 'click')) return;
+    if (event.target instanceof Element && event.target.closest('[data-keeps-following], dialog')) return;
+    access.following = false;
+  }
+</script>
+
+<svelte:window onpointerdowncapture={lookAround} onclickcapture={lookAround} onkeydowncapture={lookAround} onclosecapture={() => isPostponed && closed++} />
+
+<JoinDialog />
+{#if access.enteringCode}{#await import('./CodeDialog.svelte') then { default: CodeDialog }}<CodeDialog />{/await}{/if}
+{#if presents}
+  <Dialog bind:open={access.inviting} title={t('access.invite')} width={40} testid="invitation">
+    {#if access.view.address}
+      <p class="address text-20" data-testid="invitation-address">{access.view.address}</p>
+      {#if access.inviting}<img src={serverUrl('/api/access/code.svg')} alt={access.view.address} />{/if}
+      <p>{t('access.scan')}</p>
+    {:else}
+      <p data-testid="invitation-closed">{t('access.unreachable')}</p>
+    {/if}
+    {#snippet actions()}
+      <button class="button" data-testid="stop-presenting" onclick={() => attempt(access.leave())}>{t('access.stop')}</button>
+      <!-- svelte-ignore a11y_autofocus -->
+      <button class="button primary" autofocus onclick={() => (access.inviting = false)}>{t('access.close')}</button>
+    {/snippet}
+  </Dialog>
+{/if}
+
+<style>
+  p {
+    margin: var(--space-12) 0;
+    text-align: center;
+  }
+
+  .address {
+    font-size: var(--text-32);
+    font-weight: 650;
+    overflow-wrap: anywhere;
+  }
+
+  img {
+    display: block;
+    width: min(24rem, 55dvh);
+    margin: 0 auto;
+    border-radius: var(--radius);
+  }
+</style>

@@ -1,0 +1,52 @@
+/** The presenter's view: the presenter's page sends it, and the pages that follow show it. */
+import { api } from '../../state/api';
+import { currentBranch } from '../../state/currentBranch.svelte';
+import { formatAddress, parseAddress, route } from '../../state/route.svelte';
+import { store } from '../../state/store.svelte';
+import type { PresenterView } from '../../wire';
+
+const EVERY_MS = 300;
+
+/** What this page shows. */
+export function viewHere(): PresenterView {
+  const { view, part, choice, open } = route;
+  return {
+    type: 'presenter',
+    branch: currentBranch.id,
+    route: formatAddress({ view, choice, open, ...(part ? { part } : {}) }).slice(1),
+    step: store.prepared,
+    t_ns: store.live ? null : Math.round(store.ns),
+  };
+}
+
+/** Shows the same as the presenter. */
+export function follow(wanted: PresenterView): void {
+  if (store.lesson?.is_live ? wanted.branch !== store.lesson.branch : wanted.step !== store.prepared) return; // one of the two pages is behind the lesson
+  if (store.branches.some((branch) => branch.id === wanted.branch && ['ready', 'stored'].includes(branch.state))) store.goTo(wanted.branch);
+  if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`));
+  if (wanted.t_ns !== null) store.scrubTo(wanted.t_ns);
+  else if (!store.live) store.backToLive();
+}
+
+/** Sends views, the latest at most every `EVERY_MS`. */
+export class ViewSender {
+  private sent = '';
+  private waiting: PresenterView | null = null;
+  private timer: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(private readonly send: (view: PresenterView) => Promise<unknown> = api.showView) {}
+
+  show(view: PresenterView): void {
+    this.waiting = view;
+    if (this.timer === null) this.next();
+  }
+
+  private next(): void {
+    this.timer = null;
+    const text = JSON.stringify(this.waiting);
+    if (!this.waiting || text === this.sent) return;
+    this.sent = text;
+    this.send(this.waiting).catch(() => (this.sent = '')); // the next view is sent anyway
+    this.timer = setTimeout(() => this.next(), EVERY_MS);
+  }
+}

@@ -1,0 +1,55 @@
+/** What people can do from anywhere on the page. The menu of the top bar lists some commands; the search finds all. */
+import type { Need } from '../state/access.svelte';
+import { faultPanel } from '../state/panel.svelte';
+import type { IconName } from '../parts/icons';
+import { route } from '../state/route.svelte';
+import { saved } from '../backends/current';
+import { settings } from '../settings/settings.svelte';
+import { store } from '../state/store.svelte';
+import { teaching } from '../actions/teaching.svelte';
+import type { TextKey } from '../text/index.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import { drawer } from '../state/drawer.svelte';
+import { apply, attempt, freshName, heal, sampleDeployment, undo } from '../actions/actions';
+import { dialogs } from '../state/dialogs.svelte';
+import { presentation } from '../settings/presentation.svelte';
+import { side } from './side.svelte';
+import { toggleStage } from '../views/toggleStage';
+import { playOrPause, skip } from './transport';
+
+export interface Command {
+  word: TextKey;
+  icon: IconName;
+  run: () => unknown;
+  need?: Need;
+  /** For a command that switches something on and off. */
+  isOn?: () => boolean;
+}
+
+const savePicture = (format: 'svg' | 'png') => attempt(import('../pictures/picture').then((module) => module.savePicture(format)));
+
+const commands = {
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => sixteenMessages.begin() },
+  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
+  'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
+  faults: { word: 'faults.title', icon: 'bolt', need: 'faults', run: () => faultPanel.toggle() },
+  'heal-all': { word: 'top.fault.heal', icon: 'heal', need: 'repair', run: heal },
+  undo: { word: 'command.undo', icon: 'restart', need: 'repair', run: undo },
+  play: { word: 'command.play', icon: 'play', run: playOrPause },
+  skip: { word: 'transport.skip', icon: 'skip', need: 'act', run: skip },
+  live: { word: 'command.live', icon: 'clock', run: () => store.backToLive() },
+  present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
+  'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
+  'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
+  record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => ((teaching.recording = true), route.go(route.cluster)) },
+  share: { word: saved ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
+  'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
+  'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },
+  beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },
+  theme: { word: 'command.theme', icon: 'moon', run: () => settings.switchTheme() },
+  language: { word: 'top.language', icon: 'globe', run: () => settings.switchLanguage() },
+  keys: { word: 'top.keys', icon: 'question', run: () => (presentation.help = true) },
+} satisfies Record<string, Command>;
+
+export type CommandId = keyof typeof commands;
+export const COMMANDS: Record<CommandId, Command> = commands;

@@ -1,0 +1,93 @@
+<!-- The search of Ctrl-K. It is mounted each time it opens. -->
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { t } from '../../text/index.svelte';
+  import { attempt } from '../../actions/actions';
+  import { dialogs } from '../../state/dialogs.svelte';
+  import { OF_THE_SERVER, ofTheMachines, ofThePage } from './findings';
+  import { type Finding, ranked } from './ranking';
+
+  const MOST = 40;
+  let all = $state.raw([...ofThePage(), ...ofTheMachines()]);
+  let search = $state('');
+  let at = $state(0);
+  let pending = $state(OF_THE_SERVER.length);
+  let problem = $state('');
+  const found = $derived(ranked(all, search));
+  const shown = $derived(found.slice(0, MOST));
+
+  onMount(() =>
+    OF_THE_SERVER.forEach(async (load) => {
+      const more = await attempt(load(), (sentence) => (problem = sentence));
+      all = [...all, ...(more ?? [])];
+      pending -= 1;
+    }),
+  );
+  $effect(() => document.getElementById(`finding-${at}`)?.scrollIntoView({ block: 'nearest' }));
+
+  async function choose(finding: Finding | undefined): Promise<void> {
+    if (!finding) return;
+    dialogs.finder = false;
+    await tick();
+    finding.run();
+  }
+
+  function keys(event: KeyboardEvent): void {
+    if (event.isComposing) return;
+    const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (by) at = (at + by + shown.length) % Math.max(1, shown.length);
+    else if (event.key === 'Enter') void choose(shown[at]);
+    else return;
+    event.preventDefault();
+  }
+</script>
+
+<Dialog bind:open={dialogs.finder} title={t('find.title')} width={48} testid="finder">
+  <input
+    class="w-full text-18 above-6 below-8"
+    role="combobox"
+    aria-label={t('find.title')}
+    aria-expanded={shown.length > 0}
+    aria-controls="findings"
+    aria-activedescendant={shown[at] && `finding-${at}`}
+    placeholder={t('find.hint')}
+    maxlength="200"
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+    data-testid="finder-text"
+    bind:value={search}
+    oninput={() => (at = 0)}
+    onkeydown={keys}
+  />
+  <div class="scroll" id="findings" role="listbox" aria-label={t('find.results')} aria-busy={pending > 0}>
+    {#each shown as finding, index (finding)}
+      <button class="list-row" id="finding-{index}" role="option" tabindex="-1" aria-selected={index === at} data-testid="finding" data-kind={finding.kind} onclick={() => choose(finding)}>
+        <Icon name={finding.icon} tone="brass" />
+        <span class="grow min-w-0 break-anywhere"><b class="weight-600">{finding.title}</b> <span class="muted">{finding.detail}</span></span>
+        <span class="muted rigid">{t(`find.kind.${finding.kind}`)}</span>
+      </button>
+    {/each}
+  </div>
+  {#snippet actions()}
+    <p class="grow" class:muted={!problem} class:text-red={problem} role="status">{problem || (pending > 0 ? t('inspect.loading') : t(found.length > MOST ? 'find.many' : 'find.count', { count: found.length }))}</p>
+    <button class="button" onclick={() => (dialogs.finder = false)}>{t('share.close')}</button>
+  {/snippet}
+</Dialog>
+
+<style>
+  input {
+    height: 2.9rem;
+  }
+
+  #findings {
+    height: min(30rem, 94dvh - 13rem);
+  }
+
+  [aria-selected='true'] {
+    border-color: var(--brass);
+    background: var(--card-high);
+  }
+</style>

@@ -1,0 +1,66 @@
+/** Everything that the search can find, and what choosing it does. */
+import { access } from '../../state/access.svelte';
+import { definitions } from '../../state/definitions.svelte';
+import { iconOf } from '../../parts/icons';
+import { searchable } from '../../text/search';
+import { api } from '../../state/api';
+import { type Choice, route, VIEWS } from '../../state/route.svelte';
+import { store } from '../../state/store.svelte';
+import { en } from '../../text/en';
+import { localize, t, type TextKey } from '../../text/index.svelte';
+import { ko } from '../../text/ko';
+import type { DisplayText } from '../../wire';
+import { playScene } from '../../teaching/scenes/playing';
+import { sceneSearch } from '../../teaching/scenes/search.svelte';
+import { actionsFor, nameOf } from '../../actions/actions';
+import { COMMANDS } from '../commands';
+import { ENTRIES } from '../entries';
+import type { Finding } from './ranking';
+
+const inBoth = (key: TextKey) => ({ en: en[key], ko: ko[key] });
+
+function finding(kind: Finding['kind'], icon: Finding['icon'], title: DisplayText, run: Finding['run'], detail: DisplayText = '', ...about: DisplayText[]): Finding {
+  return { kind, icon, run, title: localize(title), detail: localize(detail), names: searchable(title), about: searchable(detail, ...about) };
+}
+
+/** Views and commands. */
+export function ofThePage(): Finding[] {
+  const views = VIEWS.flatMap((view) => {
+    if (view === 'exercise') return []; // each is found by its title
+    const entry = ENTRIES.find(({ views }) => views.includes(view))!;
+    return access.may(entry.need) ? [finding('view', view, inBoth(`view.${view}`), () => route.go(view), '', inBoth(entry.word))] : [];
+  });
+  const commands = Object.values(COMMANDS).filter(({ need }) => access.may(need));
+  return [...views, ...commands.map(({ icon, word, run }) => finding('action', icon, inBoth(word), run))];
+}
+
+/** Machines and their processes, and what can be done to them, to Deployments and to the selection. */
+export function ofTheMachines(): Finding[] {
+  const hosts = [...store.table('host').values()].map(({ name }) => ({ choice: { kind: 'host', id: name } as Choice, icon: 'node' as const }));
+  const components = [...store.table('component').values()].map(({ id, name }) => ({ choice: { kind: 'component', id } as Choice, icon: iconOf(name) }));
+  const things = [...hosts, ...components];
+  const selected = route.choice && route.choice.kind !== 'host' && route.choice.kind !== 'component' ? [route.choice] : [];
+  const deployments = [...store.table('object').values()].filter(({ kind, id }) => kind === 'Deployment' && id !== route.choice?.id).map(({ id }): Choice => ({ kind: 'object', id }));
+  const actions = [...selected, ...deployments, ...things.map(({ choice }) => choice)].flatMap((choice) =>
+    actionsFor(choice).map(({ id, icon, label, run }) => ({ ...finding('fault', icon, label, run, nameOf(choice)), names: searchable(label, id, definitions.get(id)?.action ?? '', String(choice.id)) })),
+  );
+  return [...things.map(({ choice, icon }) => finding('object', icon, nameOf(choice), () => route.set({ view: route.cluster, choice }), '', String(choice.id))), ...actions];
+}
+
+/** What only the server knows; each list arrives by itself. */
+export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
+  async () =>
+    (await api.scenes()).map(({ id, title, text, chapter_title }) =>
+      finding('scene', 'scenes', title, () => (access.may('faults') ? playScene(id, localize(title), false) : sceneSearch.show(title)), chapter_title, text, id),
+    ),
+  async () =>
+    (await api.exercises()).exercises.map(({ id, title, topic }) =>
+      finding('exercise', 'exercises', title, () => route.set({ view: 'exercise', part: id, choice: null }), inBoth(`exercise.topic.${topic}`), id),
+    ),
+  async () => (await api.atlas()).map(({ title, text, scene_title }) => finding('concept', 'atlas', title, () => sceneSearch.show(title), scene_title, text)),
+  async () => (await api.pictures('')).map(({ name, title, text }) => finding('picture', 'pictures', title, () => route.set({ view: 'pictures', part: name, choice: null }), '', text, name)),
+  async () =>
+    (await api.objects(store.live ? null : Math.round(store.ns))).rows.map(({ id, kind, name, namespace }) =>
+      finding('object', 'objects', name, () => route.set({ view: 'objects', choice: { kind: 'object', id } }), `${kind} ${namespace}`.trim()),
+    ),
+];

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { searchable } from '../../text/search';
+import { type Finding, ranked } from './ranking';
+
+const finding = (kind: Finding['kind'], en: string, ko = '', about = ''): Finding => ({ kind, title: en, detail: '', icon: 'eye', names: searchable({ en, ko }), about, run: () => undefined });
+const ALL = [finding('fault', 'Crash worker-1'), finding('scene', 'Eviction', '축출', 'worker-1 stops'), finding('scene', 'A drain of worker-1'), finding('object', 'worker-1'), finding('view', 'Raft')];
+const titles = (search: string) => ranked(ALL, search).map(({ title }) => title);
+
+it('lists the exact name first, and descriptions last', () => expect(titles('Worker-1')).toEqual(['worker-1', 'A drain of worker-1', 'Crash worker-1', 'Eviction']));
+it('needs every word, in any order and either language', () => expect([titles('worker crash'), titles('축출 stops'), titles('crash raft')]).toEqual([['Crash worker-1'], ['Eviction'], []]));
+it('offers views and actions before anything is typed', () => expect(titles(' ')).toEqual(['Raft']));

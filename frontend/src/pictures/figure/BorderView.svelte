@@ -1,0 +1,60 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Countdown from '../../parts/Countdown.svelte';
+  import { localize } from '../../text/index.svelte';
+  import type { Border } from '../../wire';
+  import { attributeOf } from './addresses';
+  import { useFit } from './fit.svelte';
+  import LineView from './LineView.svelte';
+  import { line } from './make';
+  import Opener from './Opener.svelte';
+  import { placesOf } from './places';
+  import Reserved from './Reserved.svelte';
+  import Things from './Things.svelte';
+  import { hueOf } from './tones';
+
+  /** `children`: drawn instead of its items, above the title. `isAbsent`: it only keeps its room. */
+  const { border, versions = [], isAbsent = false, children }: { border: Border; versions?: readonly (Border | undefined)[]; isAbsent?: boolean; children?: Snippet } = $props();
+  const fit = useFit();
+  const last = $derived(versions.findLast(Boolean) ?? border);
+  const [items, allItems] = $derived([isAbsent ? [] : border.items, versions.map((each) => each?.items)]);
+  const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : 2);
+  const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
+  const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
+</script>
+
+<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names}>
+  {@render children?.()}
+  <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>
+    {#snippet children({ address, title, tone, state, faint })}
+      <div class="top column">
+        <div class="head relative flex wrapping between items-center">
+          <Opener {address} name={localize(title)} />
+          <span class="fig-title" class:hue={tone !== 'plain'}>{localize(title)}</span>
+          {#if state}<LineView line={line(state, { tone })} />{/if}
+        </div>
+        {#if !faint}<Countdown {address} />{/if}
+      </div>
+    {/snippet}
+  </Reserved>
+  {#if !children}<div class="items grid" style:grid-template-columns="repeat({perRow}, auto)"><Things now={items} versions={allItems} /></div>{/if}
+  <Reserved now={border.note} versions={versions.map((each) => each?.note)}>{#snippet children(note)}<span class="fig-line hue weight-600">{localize(note)}</span>{/snippet}</Reserved>
+</div>
+
+<style>
+  .top {
+    gap: 0.45em;
+  }
+
+  .head {
+    gap: 0 0.6em;
+    min-height: 24px;
+    border-radius: 0.3em;
+  }
+
+  .items {
+    flex: 1;
+    align-content: start;
+    gap: var(--item-gap, 0.55em);
+  }
+</style>

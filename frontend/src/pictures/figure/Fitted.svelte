@@ -1,0 +1,94 @@
+<script lang="ts">
+  /** Draws its content with the largest type that fits, but never smaller than the page's text; then it scrolls. */
+  import { type Snippet, untrack } from 'svelte';
+  import { presentation } from '../../settings/presentation.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { Fit, provideFit } from './fit.svelte';
+  import { glide, remember } from './moving';
+  import './figure.css';
+
+  /** `content`: changes when the content does. `most`: the largest type, in rem. `shape`: if there is one, content
+   * that is too wide is turned upright, until its shape or the room changes. */
+  const { content, label, most = 1.7, shape, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; fit?: Fit; children: Snippet } = $props();
+  untrack(() => provideFit(fit));
+  let room = $state<HTMLElement>();
+  let width = $state(0);
+  let height = $state(0);
+  let fonts = $state(0);
+  let scrolls = $state(false);
+  const GROWS_AFTER_MS = 1500;
+  /** A step's last frame gives up no more of its type size for the earlier ones. */
+  const MOST_LOSS = 1.3;
+  let fittedTo = '';
+  /** Counts the times when the content has stopped changing. */
+  let calms = $state(0);
+  /** Countdowns take room in boxes. */
+  const waits = $derived([...store.table('wait').values()].map((wait) => wait.id + wait.kind).join());
+
+  function fits(element: HTMLElement, size: number): boolean {
+    element.style.fontSize = `${size}px`;
+    return element.scrollWidth <= element.clientWidth && element.scrollHeight <= element.clientHeight;
+  }
+
+  $effect(() => {
+    const loaded = () => (fonts += 1);
+    document.fonts.addEventListener('loadingdone', loaded);
+    return () => document.fonts.removeEventListener('loadingdone', loaded);
+  });
+  $effect.pre(() => {
+    void content;
+    untrack(() => room && remember(room));
+  });
+  $effect(() => {
+    void [shape, width];
+    fit.tooWide = false;
+  });
+  $effect.pre(() => {
+    void [store.prepared, width, height, settings.language];
+    fit.isCrowded = false;
+  });
+  $effect(() => {
+    void [content, waits];
+    const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
+    const element = room;
+    if (!element || width === 0) return;
+    // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
+    const staysSmall = !presentation.on && frame === fittedTo && untrack(() => !scrolls && fits(element, fit.em));
+    const timer = staysSmall ? setTimeout(() => (calms += 1), GROWS_AFTER_MS) : undefined;
+    if (!staysSmall) choose(element);
+    fittedTo = frame;
+    untrack(() => (fit.layouts += 1));
+    glide(element);
+    return () => clearTimeout(timer);
+  });
+
+  function largest(room: HTMLElement): number {
+    let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
+    while (low < high) {
+      const size = Math.ceil((low + high) / 2);
+      if (fits(room, size)) low = size;
+      else high = size - 1;
+    }
+    return low;
+  }
+
+  function choose(room: HTMLElement): void {
+    room.classList.add('measuring');
+    const low = largest(room);
+    room.classList.add('measuring-last');
+    const costsMuch = store.prepared && low * MOST_LOSS <= settings.rem * most && fits(room, low * MOST_LOSS);
+    room.classList.remove('measuring-last');
+    scrolls = !fits(room, low);
+    if (store.prepared && (scrolls || costsMuch)) fit.isCrowded = true;
+    if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
+    room.classList.remove('measuring');
+    fit.em = low;
+  }
+</script>
+
+<!-- What scrolls must be reachable by keyboard. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section class="figure h-full w-full" class:scroll={scrolls} class:upright={fit.upright} tabindex={scrolls ? 0 : undefined} aria-label={label} data-testid="figure" data-fits={!scrolls} bind:this={room} bind:offsetWidth={width} bind:offsetHeight={height}>
+  <div class="figure-content column">{@render children()}</div>
+</section>

@@ -1,0 +1,154 @@
+<script lang="ts">
+  /** The browser lays out the columns; then they are measured, and the arrows are drawn between them. */
+  import { untrack } from 'svelte';
+  import type { Arrow, Border, Box, Graph } from '../../wire';
+  import ArrowLabel from './ArrowLabel.svelte';
+  import ArrowLine from './ArrowLine.svelte';
+  import { useFit } from './fit.svelte';
+  import { middle, type Point, type Rect, rectIn } from './geometry';
+  import { placesOf } from './places';
+  import Reserved from './Reserved.svelte';
+  import { gapOf, routeArrows } from './routes';
+  import Things from './Things.svelte';
+  import { isUnseen } from '../../parts/Unseen.svelte';
+
+  const { graph, versions }: { graph: Graph; versions: readonly (Graph | undefined)[] } = $props();
+  const [fit, isSeen] = [useFit(), !isUnseen()];
+  let root = $state<HTMLElement>();
+  let ways = $state.raw(new Map<string, Point[]>());
+
+  const idsOf = (item: Box | Border): string[] => [item.id, ...(item.type === 'border' ? item.items.flatMap(idsOf) : [])];
+  /** A column is known by a thing that it has in the last version. */
+  function columnsOf(each: Graph | undefined) {
+    const last = (versions.findLast(Boolean) ?? graph).columns.map((column) => column.flatMap(idsOf));
+    const all = (each?.columns ?? []).map((items, at) => ({ items, at, known: last.findIndex((ids) => items.some(({ id }) => ids.includes(id))) }));
+    const keepsOrder = each?.columns.length === last.length || all.some(({ known }, at) => known >= 0 && all.slice(0, at).some((other) => other.known >= known));
+    return all.filter(({ items }) => items.length > 0).map(({ items, at, known }) => ({ items, id: keepsOrder ? `${at}` : known < 0 ? `other ${at}` : `${known}` }));
+  }
+  const columns = $derived(placesOf(columnsOf(graph), versions.map(columnsOf), ({ id }) => id));
+  const indexOf = (items: (index: number) => readonly (Box | Border)[]) => columns.flatMap((_, index) => items(index).flatMap(idsOf).map((id) => [id, index] as const));
+  const columnOf = $derived(new Map([...indexOf((at) => columns[at]!.versions.flatMap((each) => each?.items ?? [])), ...indexOf((at) => columns[at]!.now?.items ?? [])]));
+
+  function arrowsOf(each: Graph | undefined) {
+    const [seen, ids] = [new Map<string, number>(), new Set(each?.columns.flat().flatMap(idsOf))];
+    return (each?.arrows ?? []).filter(({ source, target }) => ids.has(source) && ids.has(target)).map((arrow: Arrow) => {
+      const ends = `${arrow.source}>${arrow.target}`;
+      seen.set(ends, (seen.get(ends) ?? 0) + 1);
+      return { arrow, key: `${ends} ${seen.get(ends)}`, from: columnOf.get(arrow.source)!, to: columnOf.get(arrow.target)! };
+    });
+  }
+  /** Those that are still to come are routed too, so that the others keep their ways. */
+  const arrows = $derived(placesOf(arrowsOf(graph), versions.map(arrowsOf), ({ key }) => key, ({ from, to }) => `${from} ${to}`).map((place) => {
+    const { arrow, from, to } = place.now ?? place.versions.findLast(Boolean)!;
+    return { arrow, from, to, gap: gapOf(from, to), key: place.id, isShown: !!place.now, all: place.versions.map((each) => each?.arrow) };
+  }));
+
+  /** Routes go from left to right; on a phone the graph is turned. */
+  const turned = <T extends Point>(value: T): T => (fit.upright ? { ...value, x: value.y, y: value.x } : value);
+  const turnedRect = (rect: Rect): Rect => (fit.upright ? { x: rect.y, y: rect.x, w: rect.h, h: rect.w } : rect);
+
+  function measure(graphElement: HTMLElement): void {
+    const all = (selector: string, within = graphElement) => [...within.querySelectorAll<HTMLElement>(selector)];
+    const rectOf = (element: HTMLElement) => turnedRect(rectIn(element, graphElement));
+    const places = all('[data-place]').flatMap((place) => (JSON.parse(place.dataset['place']!) as string[]).map((id) => [id, rectOf(place)] as const));
+    const things = new Map([...places, ...all('[data-thing]').map((thing) => [thing.dataset['thing']!, rectOf(thing)] as const)]);
+    const labels = new Map(all('[data-label]').map((label) => [label.dataset['label'], label]));
+    const wanted = arrows.map(({ arrow, from, to, key }) => {
+      const { w, h } = rectOf(labels.get(key)!);
+      return { from: { id: arrow.source, rect: things.get(arrow.source)!, column: from }, to: { id: arrow.target, rect: things.get(arrow.target)!, column: to }, w, h };
+    });
+    const measured = all('[data-column]').map((column) => ({ rect: rectOf(column), items: all(':scope > *', column).map(rectOf) }));
+    const found = routeArrows(wanted, measured, fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, fit.em);
+    const moves = arrows.map(({ key }, index) => ({ label: labels.get(key)!, to: turned(found[index]!.label), from: middle(rectIn(labels.get(key)!, graphElement)) }));
+    // A label beside an arrow in the last column goes to its other side if there is no room.
+    for (const { label, to } of moves) if (to.x + label.offsetWidth / 2 > graphElement.offsetWidth + fit.em) to.x -= label.offsetWidth + fit.em;
+    for (const { label, from, to } of moves) label.style.translate = `${to.x - from.x}px ${to.y - from.y}px`;
+    ways = new Map(arrows.map(({ key }, index) => [key, found[index]!.points.map(turned)]));
+  }
+
+  $effect(() => {
+    void fit.layouts;
+    untrack(() => root && isSeen && measure(root));
+  });
+</script>
+
+{#snippet label({ arrow, isShown, all }: (typeof arrows)[number])}
+  <Reserved now={isShown ? arrow : null} versions={all}>{#snippet children(arrow)}<div class="grid"><ArrowLabel {arrow} /></div>{/snippet}</Reserved>
+{/snippet}
+
+<div class="graph relative flex middle" class:upright={fit.upright} bind:this={root}>
+  {#each columns as column, index (column.id)}
+    {#if index > 0}
+      {@const here = arrows.filter(({ gap }) => gap === index - 1)}
+      <div class="gap flex items-center middle" class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
+        {#each here as each (each.key)}<div class="label relative" data-label={each.key}>{@render label(each)}</div>{/each}
+      </div>
+    {/if}
+    <div class="things flex middle" class:joined-items={arrows.some(({ from, to }) => from === index && to === index)} data-column>
+      <Things now={column.now?.items ?? []} versions={column.versions.map((each) => each?.items)} />
+    </div>
+  {/each}
+  <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
+    {#each arrows.filter(({ isShown }) => isShown) as { arrow, key, gap } (key)}
+      {@const points = ways.get(key)}
+      {#if points}<ArrowLine {arrow} {points} bend={gap < 0 ? undefined : fit.upright ? 'y' : 'x'} />{/if}
+    {/each}
+  </svg>
+  {#each arrows.filter(({ gap }) => gap < 0) as each (each.key)}<div class="label fig-loose" data-label={each.key}>{@render label(each)}</div>{/each}
+</div>
+
+<style>
+  .things {
+    flex: none;
+    flex-direction: column;
+    gap: var(--item-gap, 0.9em);
+  }
+
+  .joined-items {
+    --item-gap: 2.7em;
+  }
+
+  .gap {
+    flex: 1 0 auto;
+    flex-direction: column;
+    gap: 0.35em;
+    max-width: calc(var(--label-width, 12em) + 5em);
+    padding: 0 1.3em;
+  }
+
+  .gap:has(:global(.fig-label)) {
+    padding: 0 2.1em;
+  }
+
+  .gap.empty-gap {
+    max-width: 2em;
+    padding: 0 0.4em;
+  }
+
+  .label {
+    z-index: 1;
+  }
+
+  .label :global(.fig-label) {
+    place-self: center;
+  }
+
+  .upright {
+    --label-width: 9em;
+    flex-direction: column;
+  }
+
+  .upright > :is(.things, .gap) {
+    flex-flow: row wrap;
+    max-width: none;
+  }
+
+  .upright > .gap:not(.empty-gap) {
+    max-height: 9em;
+    padding: 1.4em 0;
+  }
+
+  .upright > .empty-gap {
+    padding: 0.3em;
+  }
+</style>

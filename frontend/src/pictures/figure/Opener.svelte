@@ -1,0 +1,27 @@
+<script lang="ts">
+  /** Makes the thing around it clickable. While a presenter's pointer rests, the picture has no controls. */
+  import { openMenu } from '../../state/menu.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
+  import { route } from '../../state/route.svelte';
+  import { choiceOf } from './addresses';
+  import { isUnseen } from '../../parts/Unseen.svelte';
+
+  const { address, name }: { address: string; name: string } = $props();
+  const isSeen = !isUnseen();
+  const choice = $derived(address && isSeen ? choiceOf(address) : null);
+  const chosen = $derived(choice !== null && route.choice?.kind === choice.kind && route.choice.id === choice.id);
+</script>
+
+{#if choice && presentation.hasControls}
+  <button class="cover" aria-label={name} aria-current={chosen || undefined} data-testid="open-{address}" onclick={() => route.choose(choice)} oncontextmenu={(event) => openMenu(event, choice)}></button>
+{/if}
+
+<style>
+  button {
+    border-radius: inherit;
+  }
+
+  button:hover {
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+  }
+</style>

@@ -1,0 +1,194 @@
+/**
+ * The sentence at the top: what is happening now.
+ *
+ * It follows the story of the flow in focus. Other sentences stay long enough to be read, unless they are no longer true or
+ * something breaks: marks of the timeline, then the newest message in focus if the pace shows every message or the flow has
+ * no story. While nothing happens, it names the worst problem or says that the cluster is idle.
+ */
+import { settings } from '../../settings/settings.svelte';
+import { store } from '../../state/store.svelte';
+import type { Mark, MessageView, MessageOutcome, Protocol, StoryLine, StoryRecord } from '../../wire';
+import { readingMs } from '../../model/reading';
+import { hopSentence, markSentence, situationSentence, storySentence } from './sentences';
+import { currentSituation, isStillTrue } from './situation';
+
+export interface Sentence {
+  text: string;
+  tone: 'calm' | 'good' | 'bad' | 'busy';
+  protocol: Protocol | null;
+}
+
+/** Events older than this are not reported any more. */
+const NEWS_MS = 6000;
+const LOOK_MS = 90;
+/** Instants this close count as the same. */
+const NEAR_NS = 1000;
+/** After a jump in time, events up to this age are reported. */
+const JUST_NS = 2e9;
+
+/** A line of a story stays at least this long: a little less than the pace stays at it. */
+const LINE_MS = 900;
+
+const BAD = ['no-leader', 'fault', 'node-not-ready', 'unschedulable', 'component-crash', 'eviction', 'alert', 'budget'];
+const GOOD = ['leader', 'heal', 'node-ready', 'pod-running', 'alert-resolved'];
+const SILENT = ['request'];
+/** A story tells these in its own words. */
+const IN_STORIES = ['deploy', 'scale', 'delete', 'scheduled', 'pod-running'];
+const toneOf = (mark: Mark) => (BAD.includes(mark.kind) ? 'bad' : GOOD.includes(mark.kind) ? 'good' : 'busy');
+const rank = (mark: Mark) => ['busy', 'good', 'bad'].indexOf(toneOf(mark));
+const table: Parameters<typeof isStillTrue>[1] = (type) => store.table(type);
+
+class Narrator {
+  current = $state.raw<Sentence>({ text: '', tone: 'calm', protocol: null });
+  /** Whether the current sentence is still true; null: it describes the idle state. */
+  private holds: ((ns: number) => boolean) | null = null;
+  /** The message that the sentence describes. */
+  private hop: MessageView | null = null;
+  /** Makes the current sentence again, when the language changes. */
+  private words = () => '';
+  private language = settings.language;
+  private saidMs = 0;
+  private news: Mark | null = null;
+  private newsMs = 0;
+  /** The line of a story that is waiting to be said, and the event of the latest one that was noticed. */
+  private line: StoryLine | null = null;
+  private lineEvent = 0;
+  private lookedNs = -1;
+  /** The newest mark that was noticed. Another can come later, for the same instant. */
+  private heardId = 0;
+  private sinceMs = 0;
+
+  start(): () => void {
+    const stopFrames = store.onFrame((ns, wallMs) => {
+      this.saidMs += wallMs;
+      this.newsMs += wallMs;
+      this.sinceMs += wallMs;
+      if (this.sinceMs < LOOK_MS) return;
+      this.sinceMs = 0;
+      this.look(ns);
+    });
+    const stopResets = store.onReset(() => {
+      this.lookedNs = -1;
+      this.news = this.line = null;
+      this.lineEvent = this.heardId = 0;
+      this.holds = null;
+      this.hop = null;
+    });
+    return () => {
+      stopFrames();
+      stopResets();
+    };
+  }
+
+  private look(ns: number): void {
+    if (this.language !== settings.language) this.current = { ...this.current, text: this.words() };
+    this.language = settings.language;
+    const from = this.lookedNs < 0 || ns < this.lookedNs ? ns - JUST_NS : this.lookedNs;
+    this.lookedNs = ns;
+    const story = this.story();
+    this.hear(from, ns, story);
+    const stepped = this.steppedTo(ns);
+    if (stepped) return this.sayHop(stepped, ns);
+    const { hop } = this;
+    if (hop && outcomeAt(hop, ns) && !this.holds?.(ns)) return this.sayHop(hop, ns); // reports at once how the message ended
+    const news = this.news && this.newsMs < NEWS_MS && isStillTrue(this.news, table, marksAfter(this.news, ns)) ? this.news : null;
+    const urgent = news !== null && toneOf(news) === 'bad' && this.current.tone !== 'bad';
+    const holds = this.holds?.(ns) ?? false;
+    if (this.line && !news && (!holds || this.saidMs >= LINE_MS)) return this.sayLine(this.line);
+    if (holds && this.saidMs < readingMs(this.current.text) && !urgent) return;
+    if (news) return this.sayMark(news);
+    const next = this.hopAt(from, ns, story !== undefined);
+    if (next) return this.sayHop(next, ns);
+    // Otherwise another sentence would appear briefly between two messages of a flow.
+    if (holds && this.saidMs < 2 * readingMs(this.current.text)) return;
+    this.sayRest(ns);
+  }
+
+  /** The story that the sentence follows. Elections, and requests that change no object, are told by their messages. */
+  private story(): StoryRecord | undefined {
+    const { focus, every_message } = store.pace;
+    const story = every_message ? undefined : store.table('story').get(`story/${focus}`);
+    const flow = store.table('flow').get(`flow/${focus}`);
+    const hasOnlyMessages = flow?.kind === 'request' && story?.steps === 1 && flow.what === '' && !flow.title.startsWith('kubectl');
+    return flow?.kind === 'election' || hasOnlyMessages ? undefined : story;
+  }
+
+  /** Events since the last call: faults first, then repairs, then the rest. */
+  private hear(from: number, ns: number, story: StoryRecord | undefined): void {
+    if (story && story.latest.event !== this.lineEvent) {
+      this.lineEvent = story.latest.event;
+      this.line = story.latest.end_ns >= from - NEAR_NS ? story.latest : null;
+    }
+    for (const mark of store.timeline.marks) {
+      if (mark.t_ns < from || mark.t_ns > ns || (mark.t_ns === from && mark.id <= this.heardId)) continue;
+      this.heardId = Math.max(this.heardId, mark.id);
+      if (SILENT.includes(mark.kind) || (story && IN_STORIES.includes(mark.kind))) continue;
+      if (this.news && this.newsMs < NEWS_MS && rank(this.news) > rank(mark)) continue;
+      this.news = mark;
+      this.newsMs = 0;
+    }
+  }
+
+  /** When stepping message by message: the message at whose arrival time stopped. */
+  private steppedTo(ns: number): MessageView | undefined {
+    const isPaused = store.live ? store.pace.paused : store.direction === 0;
+    if (!isPaused || (this.news && this.news.t_ns > ns - NEAR_NS)) return undefined;
+    return store.messages.endedBetween(ns - NEAR_NS, ns + NEAR_NS).filter((message) => !message.quiet && message.flow > 0).at(-1);
+  }
+
+  /** The message in focus that was just lost, or else the latest one in flight. */
+  private hopAt(from: number, ns: number, onlyLost: boolean): MessageView | undefined {
+    const { focus } = store.pace;
+    if (focus === null) return undefined;
+    const own = (message: MessageView) => message.flow === focus && !message.quiet;
+    const lost = store.messages.endedBetween(from, ns).find((message) => own(message) && store.messages.lost(message));
+    if (lost || onlyLost) return lost;
+    return store.messages.inFlight(ns).filter(own).sort((a, b) => b.sent_ns - a.sent_ns)[0];
+  }
+
+  private sayLine(line: StoryLine): void {
+    this.line = null;
+    const tone = line.tone === 'bad' ? 'bad' : line.tone === 'ok' ? 'good' : 'busy';
+    this.say(() => storySentence(line), { tone, protocol: null }, (ns) => ns >= line.end_ns);
+  }
+
+  private sayMark(mark: Mark): void {
+    this.news = null;
+    if (this.line && this.line.end_ns <= mark.t_ns) this.line = null;
+    this.say(() => markSentence(mark), { tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
+  }
+
+  private sayHop(message: MessageView, ns: number): void {
+    const outcome = outcomeAt(message, ns);
+    const tone = outcome?.state === 'dropped' ? 'bad' : 'busy';
+    this.say(() => hopSentence(message, outcome), { tone, protocol: message.protocol }, (now) => outcomeAt(message, now) === outcome);
+    this.hop = message;
+  }
+
+  private sayRest(ns: number): void {
+    const rest = currentSituation(table, store.pace.paused, ns);
+    this.say(() => situationSentence(rest), { tone: rest.bad ? 'bad' : 'calm', protocol: null }, null);
+  }
+
+  private say(words: () => string, look: Omit<Sentence, 'text'>, holds: Narrator['holds']): void {
+    const next = { ...look, text: words() };
+    this.words = words;
+    this.holds = holds;
+    this.hop = null;
+    if (next.text === this.current.text && next.tone === this.current.tone) return;
+    this.saidMs = 0;
+    this.current = next;
+  }
+}
+
+function marksAfter(mark: Mark, ns: number): Mark[] {
+  return store.timeline.marks.filter((other) => other.id > mark.id && other.t_ns <= ns);
+}
+
+/** How a message had ended at an instant, or what delayed it; null: it arrived normally or is on its way. */
+function outcomeAt(message: MessageView, ns: number): MessageOutcome | null {
+  const outcome = store.messages.outcome(message.id);
+  return outcome && outcome.t_ns <= ns && (outcome.state === 'dropped' || outcome.arrives_ns === null || outcome.arrives_ns > ns) ? outcome : null;
+}
+
+export const narrator = new Narrator();

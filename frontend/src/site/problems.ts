@@ -1,5 +1,0 @@
-/** Words for what goes wrong in a browser's own cluster. */
-import { t } from '../text/index.svelte';
-import type { DownloadProblem } from './downloads';
-
-export const downloadText = ({ file, cause, detail }: DownloadProblem): string => `${file}: ${t(`download.${cause}`, { detail })}`;

@@ -1,0 +1,43 @@
+/** The exercise in the branch on the screen. This file and `AidOffer` are in the first bundle; the rest of the folder is loaded when it is needed. */
+import type { ViewName } from './route.svelte';
+import { store } from './store.svelte';
+import type { ExerciseRecord } from '../wire';
+
+export type Permission = ExerciseRecord['allowed'][number];
+export const HAND_IN_MARK = '#/hand-in/';
+
+const NEEDS: Partial<Record<ViewName, Permission | null>> = { exercises: null, exercise: null, terminal: null, explain: null, scenes: 'faults', atlas: 'faults' };
+
+/** What an exercise must allow before a view is shown. */
+export const needOf = (view: ViewName): Permission | undefined => (view in NEEDS ? (NEEDS[view] ?? undefined) : 'pictures');
+
+class Exercise {
+  /** The page is on its way to another branch of an exercise. */
+  moving = $state(false);
+  /** The text of a hand-in that the user has brought, until they have decided whether to continue from it. */
+  offered = $state('');
+  /** The attempt as it is now, also while the past is on the screen. */
+  readonly record: ExerciseRecord | undefined = $derived.by(() => {
+    if (store.live) return store.table('exercise').get('exercise');
+    void store.endNs;
+    return (store.recording.live.at('exercise', Infinity) as ExerciseRecord | null) ?? undefined;
+  });
+
+  allows(permission: Permission): boolean {
+    return this.record?.allowed.includes(permission) ?? true;
+  }
+
+  /** Takes a hand-in out of the address, now and when that changes. Must listen before the route does. Returns a function that stops. */
+  watchAddress(): () => void {
+    const read = () => {
+      if (!location.hash.startsWith(HAND_IN_MARK)) return;
+      this.offered = location.hash.slice(HAND_IN_MARK.length);
+      history.replaceState(null, '', '#/exercises');
+    };
+    read();
+    addEventListener('hashchange', read);
+    return () => removeEventListener('hashchange', read);
+  }
+}
+
+export const exercise = new Exercise();
