@@ -8,7 +8,7 @@ import './style/layout.css';
 import './style/phone.css';
 import { mount } from 'svelte';
 import App from './app/App.svelte';
-import { saved } from './backends/current';
+import { file } from './backends/current';
 import { settings } from './settings/settings.svelte';
 import { teaching } from './actions/teaching.svelte';
 
@@ -26,5 +26,5 @@ const show = () => {
   else mount(App, { target });
 };
 
-if (saved) import('./teaching/saved/playing/start').then(({ openSaved }) => openSaved()).then(show, () => (document.getElementById('unreadable')!.hidden = false));
+if (file) import('./teaching/saved/playing/start').then(({ openSaved }) => openSaved(file!)).then(show, () => (document.getElementById('unreadable')!.hidden = false));
 else show();

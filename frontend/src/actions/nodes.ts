@@ -6,20 +6,16 @@ import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
-import { type Action, attempt, canUndo } from './actions';
+import { type Action, canUndo } from './actions';
 import { toasts } from '../state/toasts.svelte';
 
 /** Options for draining a node of the lecture: DaemonSet Pods stay, emptyDir data is deleted. */
 const DRAIN = '--ignore-daemonsets --delete-emptydir-data';
 
-async function type(line: string): Promise<void> {
-  // Loaded with the first terminal, because it is large.
-  const { shells } = await import('../views/terminal/shells.svelte');
+export function kubectl(words: string): void {
   if (route.view !== 'terminal' && route.view !== 'exercise') drawer.open = true;
-  shells.free().run([line]);
+  drawer.waiting = [...drawer.waiting, `kubectl ${words}`];
 }
-
-export const kubectl = (words: string) => void attempt(type(`kubectl ${words}`));
 
 export function nodeActions(name: string): Action[] {
   const node = store.table('node').get(`node/${name}`);

@@ -4,6 +4,7 @@ import { DESK } from '../backends/current';
 import { attempt } from './actions';
 import { presentation } from '../settings/presentation.svelte';
 import { api } from '../state/api';
+import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import type { LessonRequest, PlayingLesson } from '../wire';
 import type { Command } from '../player/ownPosition';
@@ -48,6 +49,11 @@ class Teaching {
 
   send(action: LessonRequest['action'], fields: Omit<LessonRequest, 'action'> = {}): Promise<unknown> {
     return attempt(this.request({ action, ...fields }));
+  }
+
+  record(): void {
+    this.recording = true;
+    route.go(route.cluster);
   }
 
   openDesk(): void {

@@ -37,7 +37,7 @@
   import { eachFrame } from '../state/frames';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
-  import { inClass, saved, site } from '../backends/current';
+  import { backend, inClass, site } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
@@ -77,10 +77,11 @@
     currentBranch.start();
     openLinked();
     addEventListener('hashchange', openLinked); // before the route's listener
-    if (!saved) addEventListener('vite:preloadError', tellMissingPart);
+    if (backend.isLive) addEventListener('vite:preloadError', tellMissingPart);
     const stopRoute = route.start();
     if (route.isExercises) access.following = false;
     void definitions.load();
+    player.loadView = loadView;
     const stopPresenting = playByAddress();
     store.connect();
     const stopProjecting = projector.listen(() => access.may('present'));

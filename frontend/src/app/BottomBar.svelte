@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { saved } from '../backends/current';
+  import { backend } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { clockText, rateText } from '../text/format';
@@ -47,13 +47,13 @@
 <footer class="grid gap-24 line-top on-bar" class:phone={settings.phone} class:brief>
   <div class="left grid gap-4">
     <Transport {brief} />
-    {#if !brief}<div data-need={saved === 'run' ? undefined : 'act'}><Speed /></div>{/if}
+    {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
   </div>
   <div class="clock grid min-w-0" class:idle={store.live}>
     <output class="mono time weight-500 tight text-24" class:past={!store.live} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
-        <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(saved === 'run' ? 'saved.end' : 'clock.live')}</button>
+        <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(backend.hasEnd ? 'saved.end' : 'clock.live')}</button>
         <button data-need="branch" class="here touch aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>

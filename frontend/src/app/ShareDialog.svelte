@@ -7,7 +7,7 @@
   import { saveLinked } from '../actions/serverFile';
   import { api } from '../state/api';
   import { currentBranch } from '../state/currentBranch.svelte';
-  import { saved } from '../backends/current';
+  import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { teaching } from '../actions/teaching.svelte';
   import { clockText } from '../text/format';
@@ -25,7 +25,7 @@
   let wrong = $state('');
 
   $effect(() => {
-    if (!open || saved) return;
+    if (!open || !backend.isLive) return;
     link = undefined;
     copied = false;
     wrong = '';
@@ -63,8 +63,8 @@
   }
 </script>
 
-<Dialog bind:open title={t(saved ? 'saved.about' : 'share.title')} width={54} testid="share-dialog">
-  {#if saved}{#await import('../teaching/saved/playing/About.svelte') then { default: About }}<About />{/await}
+<Dialog bind:open title={t(!backend.isLive ? 'saved.about' : 'share.title')} width={54} testid="share-dialog">
+  {#if !backend.isLive}{#await import('../teaching/saved/playing/About.svelte') then { default: About }}<About />{/await}
   {:else}<p class="muted leading-wide">{t('share.hint')}</p>{/if}
   {#if link}
     <Facts>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { saved } from '../backends/current';
+  import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -8,7 +8,7 @@
   import { type PaceChoice, paceChoice as mode, paceFactor as factor } from './clock.svelte';
 
   const FACTORS = [0.001, 0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1000];
-  const MODES: PaceChoice[] = saved ? ['cinematic', 'real-time', 'fastest'] : ['cinematic', 'messages', 'real-time', 'fastest'];
+  const MODES: PaceChoice[] = !backend.isLive ? ['cinematic', 'real-time', 'fastest'] : ['cinematic', 'messages', 'real-time', 'fastest'];
   const factors = $derived(FACTORS.includes(factor.value) ? FACTORS : [...FACTORS, factor.value].sort((a, b) => a - b));
   const broken = $derived(store.table('fault').size + store.table('chaos').size > 0);
 </script>
@@ -21,7 +21,7 @@
     value={mode.value}
     onchange={(event) => mode.choose(event.currentTarget.value as PaceChoice)}
   >
-    {#each MODES as mode (mode)}<option value={mode}>{t(saved && mode === 'cinematic' ? 'saved.pace' : `speed.${mode}`)}</option>{/each}
+    {#each MODES as mode (mode)}<option value={mode}>{t(!backend.isLive && mode === 'cinematic' ? 'saved.pace' : `speed.${mode}`)}</option>{/each}
   </select>
   {#if mode.value === 'real-time'}
     <select class="weight-600"

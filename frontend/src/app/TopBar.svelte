@@ -6,7 +6,7 @@
   import { saveLinked } from '../actions/serverFile';
   import { currentBranch } from '../state/currentBranch.svelte';
   import { route } from '../state/route.svelte';
-  import { backend, inClass, saved } from '../backends/current';
+  import { backend, inClass } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
@@ -37,7 +37,7 @@
     <Logo />
     <h1 class="weight-650 tight text-20" class:sr={phone}>{t('app.name')}</h1>
     {#if store.run && settings.width > 1100}<span class="muted clip" data-testid="cluster">/ {store.run.cluster}</span>{/if}
-    {#if saved}<button class="button small" title={t('saved.about')} data-testid="saved-badge" onclick={COMMANDS.share.run}><Icon name="file" size={1} />{t('saved.badge')}</button>
+    {#if !backend.isLive}<button class="button small" title={t('saved.about')} data-testid="saved-badge" onclick={COMMANDS.share.run}><Icon name="file" size={1} />{t('saved.badge')}</button>
     {:else}<Branches />{/if}
   </div>
   {#if !phone && !route.isExercises && access.may('why')}<Narration />{:else}<div>{#if phone && !settings.upright}<ViewSwitch />{/if}</div>{/if}

@@ -4,7 +4,7 @@
   import { glide, remember } from '../pictures/figure/moving';
   import { OF_A_SERVER } from './entries';
   import { route } from '../state/route.svelte';
-  import { saved } from '../backends/current';
+  import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { needOf } from '../state/exercise.svelte';
@@ -31,7 +31,7 @@
   const need = $derived([needOf(route.view)].find((each) => each && access.isOwnHere && !access.may(each)));
 </script>
 
-{#if saved && OF_A_SERVER.includes(route.view)}
+{#if !backend.isLive && OF_A_SERVER.includes(route.view)}
   {#await import('../teaching/saved/playing/SavedView.svelte') then { default: SavedView }}<SavedView />{/await}
 {:else if failed}
   <p class="empty muted" role="alert">{t('app.failed')}</p>

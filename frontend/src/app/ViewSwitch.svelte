@@ -1,10 +1,10 @@
 <!-- The switch between the views of one entry of the navigation. -->
 <script lang="ts" module>
   import { route } from '../state/route.svelte';
-  import { saved } from '../backends/current';
+  import { backend } from '../backends/current';
 
   const SCHEDULING = ['scheduling', 'explain'] as const;
-  export const hasSwitch = () => route.isCluster || (!saved && SCHEDULING.some((view) => view === route.view));
+  export const hasSwitch = () => route.isCluster || (backend.isLive && SCHEDULING.some((view) => view === route.view));
 </script>
 
 <script lang="ts">

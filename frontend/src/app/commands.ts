@@ -3,7 +3,7 @@ import type { Need } from '../state/access.svelte';
 import { faultPanel } from '../state/panel.svelte';
 import type { IconName } from '../parts/icons';
 import { route } from '../state/route.svelte';
-import { saved } from '../backends/current';
+import { backend } from '../backends/current';
 import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../actions/teaching.svelte';
@@ -41,8 +41,8 @@ const commands = {
   present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
   'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
   'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
-  record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => ((teaching.recording = true), route.go(route.cluster)) },
-  share: { word: saved ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
+  record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => teaching.record() },
+  share: { word: !backend.isLive ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
   'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },
   'panel-toggle': { word: 'top.panel', icon: 'panel', run: () => side.toggle(), isOn: () => side.panel },
   beside: { word: 'top.beside', icon: 'compare', run: toggleStage, isOn: () => side.two },

@@ -2,7 +2,7 @@
 import type { Need } from '../state/access.svelte';
 import type { IconName } from '../parts/icons';
 import { CLUSTER_PICTURES, route, type ViewName } from '../state/route.svelte';
-import { saved } from '../backends/current';
+import { backend } from '../backends/current';
 import type { TextKey } from '../text/index.svelte';
 
 export interface Entry {
@@ -15,7 +15,7 @@ export interface Entry {
 
 /** The views that a saved file cannot show. A lesson's file has its first page in the place of the scenes. */
 export const OF_A_SERVER: readonly ViewName[] = ['scenes', 'atlas', 'exercises', 'exercise', 'terminal', 'explain', 'compare', 'access'];
-const isHidden = (view: ViewName) => (saved === 'lesson' ? view === 'pictures' || (view !== 'scenes' && OF_A_SERVER.includes(view)) : OF_A_SERVER.includes(view));
+const isHidden = (view: ViewName) => (!backend.hasEnd ? view === 'pictures' || (view !== 'scenes' && OF_A_SERVER.includes(view)) : OF_A_SERVER.includes(view));
 
 const entry = (view: ViewName & IconName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others], need: isHidden(view) ? 'server' : undefined });
 

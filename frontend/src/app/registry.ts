@@ -1,6 +1,6 @@
 /**
- * The views. A new one is a folder here, a name in `VIEWS` of state/route.svelte.ts, a line below, an entry in
- * shell/entries.ts, and an icon and a text with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
+ * The views. A new one is a folder in views/, a name in `VIEWS` of state/route.svelte.ts, a line below, an entry in
+ * entries.ts, and an icon and a text with the same name. Each view is loaded when it is first opened, so that the first screen loads fast.
  */
 import type { Component } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';

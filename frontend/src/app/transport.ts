@@ -1,5 +1,5 @@
 /** The playback buttons: in the present they control the server's clock, in the past the recording. */
-import { saved } from '../backends/current';
+import { backend } from '../backends/current';
 import { store } from '../state/store.svelte';
 import { access } from '../state/access.svelte';
 import { teaching } from '../actions/teaching.svelte';
@@ -7,10 +7,10 @@ import { control } from '../actions/actions';
 import { type Step, stepForward } from './past';
 
 export function playOrPause(): void {
-  if (store.live && saved === 'run') {
+  if (store.live && backend.hasEnd) {
     store.scrubTo(0);
     store.playPast(1);
-  } else if (store.live && !access.actsHere && !saved && !(store.prepared && teaching.own)) store.scrubTo(store.ns); // pauses only this page
+  } else if (store.live && !access.actsHere && backend.isLive && !(store.prepared && teaching.own)) store.scrubTo(store.ns); // pauses only this page
   else if (store.live) control({ action: store.pace.paused ? 'play' : 'pause' });
   else if (store.direction === 1) store.stopPlayback();
   else store.playPast(1);
@@ -18,10 +18,10 @@ export function playOrPause(): void {
 
 export function goOn(step: Step): void {
   if (!store.live) void stepForward(step);
-  else if (!saved) control({ action: 'step', step });
+  else if (backend.isLive) control({ action: 'step', step });
 }
 
 export function skip(): void {
   if (!store.live) void stepForward('milestone');
-  else if (!saved) control({ action: 'skip' });
+  else if (backend.isLive) control({ action: 'skip' });
 }

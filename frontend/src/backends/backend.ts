@@ -19,6 +19,10 @@ export interface Backend {
   runsHere(branch: string): boolean;
   /** Whether it keeps a lesson's position for several pages. Otherwise each page plays its own. */
   readonly keepsLesson: boolean;
+  /** Whether it can run a cluster. Otherwise it has only recordings. */
+  readonly isLive: boolean;
+  /** Its run is over: all of it is the past. */
+  readonly hasEnd?: boolean;
   /** Begins what a live cluster needs, if that has waited for the first picture. */
   warmUp?(): void;
 }
@@ -51,4 +55,5 @@ export const server: Backend = {
   socket: (address) => new WebSocket(socketUrl(address)),
   runsHere: () => false,
   keepsLesson: true,
+  isLive: true,
 };

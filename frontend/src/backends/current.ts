@@ -3,6 +3,7 @@ import { ClassLink } from './site/class/classLink.svelte';
 import { SiteLink } from './site/link.svelte';
 import { SiteBackend } from './site/siteBackend';
 import { type Backend, server } from './backend';
+import { SavedFile } from './file';
 
 export const DESK = '#/presenter';
 
@@ -11,12 +12,7 @@ const { site: files, worker, saved: kind } = typeof document === 'undefined' ? (
 export const site = files ? new SiteLink(new URL(files, location.href).href, { isDesk: location.hash === DESK }) : null;
 /** Null unless the server has a class whose clusters run in their browsers. */
 export const inClass = worker ? new ClassLink(new URL(worker, location.href).href) : null;
-/** What the page's own file holds; undefined if it is no saved file. */
-export const saved = kind as 'run' | 'lesson' | undefined;
+/** Null unless the page is a saved run or lesson. */
+export const file = kind ? new SavedFile(kind === 'run') : null;
 
-export let backend: Backend = site ? new SiteBackend(site) : (inClass ?? server);
-
-/** For a saved file, before the page is shown. */
-export function answerFrom(file: Backend): void {
-  backend = file;
-}
+export const backend: Backend = site ? new SiteBackend(site) : (inClass ?? file ?? server);

@@ -2,7 +2,7 @@
  * The one player. Its position is a step of a source: a prepared lesson or scene, the captions in a run's own recording, or the
  * sixteen messages. Caption, picture and keys all come from that step, so they change together.
  */
-import { type Choice, route } from '../state/route.svelte';
+import { type Choice, route, type ViewName } from '../state/route.svelte';
 import type { Figure, SceneFocus, SceneRecord, Words } from '../wire';
 
 export interface Step {
@@ -43,6 +43,8 @@ class Player {
   chosen = $state.raw<Choice | null>(null);
   /** What Page Down does after a scene's end. */
   afterEnd: (() => unknown) | null = null;
+  /** A step is shown only once its view is there. The page's frame knows the views, and sets this. */
+  loadView: (view: ViewName) => Promise<unknown> = () => Promise.resolve();
   /** The one that was added last, of those that show something. */
   readonly source = $derived(this.sources.findLast(({ step }) => step));
   readonly step = $derived(this.source?.step ?? null);

@@ -1,5 +1,4 @@
 /** The source for a scene that plays, or has played, in the run on the screen: on one's own cluster, or in a saved run. */
-import { line } from '../pictures/figure/make';
 import { api } from '../state/api';
 import { store } from '../state/store.svelte';
 import type { Figure, SceneRecord } from '../wire';
@@ -10,7 +9,7 @@ const keyOf = (record: SceneRecord) => `${record.scene} ${record.state} ${store.
 
 /** Recordings from before figures have terminals instead. */
 function showOf({ show, terminals }: SceneRecord): SceneRecord['show'] {
-  const panels: Figure['panels'] = terminals.map(({ host, line: command, output }) => ({ title: host, body: { form: 'listing', command, marked: [], lines: output.trimEnd().split('\n').map((text) => line(text)) } }));
+  const panels: Figure['panels'] = terminals.map(({ host, line: command, output }) => ({ title: host, body: { form: 'listing', command, marked: [], lines: output.trimEnd().split('\n').map((text) => ({ text, tone: 'plain', mono: false, struck: false, address: '' })) } }));
   return show?.view === 'terminal' && panels.length > 0 ? { ...show, view: 'pictures', figure: { across: false, panels } } : show;
 }
 

@@ -1,7 +1,7 @@
 /** What this person may do. Without a class everybody may do everything. */
 import { api } from './api';
 import { currentBranch } from './currentBranch.svelte';
-import { saved } from '../backends/current';
+import { backend } from '../backends/current';
 import { store } from './store.svelte';
 import { exercise } from './exercise.svelte';
 import type { AccessView, BranchView } from '../wire';
@@ -41,7 +41,7 @@ class Access {
   }
 
   may(need: Need | undefined): boolean {
-    if (saved) return need === undefined || need === 'why' || need === 'pictures';
+    if (!backend.isLive) return need === undefined || need === 'why' || need === 'pictures';
     if (need === 'server') return true;
     if (need === 'act') return this.actsHere;
     if (need === 'branch') return this.view.role !== 'viewer';
@@ -61,7 +61,7 @@ class Access {
 
   /** Whether this person may act in the branch on the screen. */
   get actsHere(): boolean {
-    if (this.view.role === 'presenter') return !saved;
+    if (this.view.role === 'presenter') return backend.isLive;
     // While the page changes to another branch, actions still go to the old one.
     return [currentBranch.id, store.run?.branch].every((id) => store.branches.some((branch) => branch.id === id && this.owns(branch)));
   }

@@ -17,6 +17,8 @@ function kept(): number {
 
 class Drawer {
   open = $state(false);
+  /** Lines that the terminal runs as soon as it is there. */
+  waiting = $state.raw<readonly string[]>([]);
   height = $state(kept());
   readonly least = LEAST;
   readonly most = MOST;

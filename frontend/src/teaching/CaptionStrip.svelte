@@ -59,7 +59,7 @@
         {#if away && teaching.leads && (playing?.is_live || say !== localize(away))}<p class="text-brass weight-600" data-testid="lesson-away">{playing?.is_live ? t('teach.live') : t('teach.detour', { title: localize(away) })}</p>{/if}
         <div class="stack grid items-center">
           <p class="say weight-650" data-testid="scene-say" aria-live="polite">
-            {question && !isAnswered ? localize(question.ask) : say || t('teach.preparing')}{#if playing && playing.result !== null && step?.waits}{': '}<span class={playing.result ? 'text-ok' : 'text-red'}>{t(playing.result ? 'teach.yes' : 'teach.no')}</span>{/if}
+            {question && !isAnswered ? localize(question.ask) : say || t('teach.preparing')}{#if playing && playing.result !== null && step?.waits}: <span class={playing.result ? 'text-ok' : 'text-red'}>{t(playing.result ? 'teach.yes' : 'teach.no')}</span>{/if}
           </p>
           {#if question}<p class="say weight-650 unseen" aria-hidden="true">{isAnswered ? localize(question.ask) : say}</p>{/if}
         </div>

@@ -39,7 +39,7 @@
     untrack(() => presentation.set(on));
   });
   $effect(() => void (playback?.isAtEnd && teaching.own?.playing.waits === false && untrack(() => playback === lessonSource.playback && !lessonSource.isFetching && teaching.own?.send({ action: 'played' }))));
-  $effect(() => void (wantsTerminal && untrack(() => attempt(lessonSource.goLive()).then((branch) => (drawer.open &&= !!branch)))));
+  $effect(() => void (wantsTerminal && untrack(() => attempt(lessonSource.goLive()).then((branch) => branch || ([drawer.open, drawer.waiting] = [false, []])))));
   // The live copy follows in the background. For a class, the server does that.
   $effect(() => {
     if (!playback || !teaching.own || teaching.collecting) return;

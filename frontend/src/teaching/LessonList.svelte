@@ -4,7 +4,7 @@
   import Icon from '../parts/Icon.svelte';
   import { saveLinked } from '../actions/serverFile';
   import { attempt } from '../actions/actions';
-  import { COMMANDS } from '../app/commands';
+  import { teaching } from '../actions/teaching.svelte';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
   import { serverUrl } from '../backends/backend';
@@ -31,7 +31,7 @@
   <h3 class="aligned text-brass gap-8 grow"><Icon name="projector" size={1.25} />{t('teach.lessons')}</h3>
   {#if loader.value?.has_votes}<a class="button text-ink" href={serverUrl(`/api/lesson/votes.csv?lang=${settings.language}`)} download onclick={saveLinked} data-need="present" data-testid="votes-csv"><Icon name="save" size={1.1} />{t('teach.csv')}</a>{/if}
   <button class="button" data-need="present" data-testid="lesson-open" onclick={() => picker.click()}><Icon name="file" size={1.1} />{t('teach.openFile')}</button>
-  <button class="button" data-need="present" data-testid="lesson-record" onclick={COMMANDS.record.run}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
+  <button class="button" data-need="present" data-testid="lesson-record" onclick={() => teaching.record()}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
   <input type="file" accept=".yaml,.yml,.json" hidden bind:this={picker} onchange={picked} data-testid="lesson-file" />
 </div>
 {#if loader.failed}<p class="notice red" role="alert">{loader.failed}</p>{/if}

@@ -11,7 +11,6 @@ import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { parseAddress, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
-import { loadView } from '../app/registry';
 import { drawer } from '../state/drawer.svelte';
 import type { PlayingLesson, PreparedStep, Words } from '../wire';
 import { loadKeywords } from './keywords';
@@ -31,7 +30,7 @@ const stepOf = ({ lesson, step, shown, is_live }: PlayingLesson) => `${lesson.id
 const moveOf = (playing: PlayingLesson) => `${stepOf(playing)} ${playing.shown.move}`;
 
 async function loadPicture({ show }: PreparedStep): Promise<void> {
-  await Promise.all([loadView(parseAddress(`#/${show.view || 'stage'}`).view), show.view === 'pictures/keywords' && loadKeywords()]);
+  await Promise.all([player.loadView(parseAddress(`#/${show.view || 'stage'}`).view), show.view === 'pictures/keywords' && loadKeywords()]);
 }
 
 class LessonSource implements Source {
@@ -128,7 +127,7 @@ class LessonSource implements Source {
   /** Goes on live from the instant on the screen. Resolves to the branch when the page shows it. */
   async goLive(): Promise<string> {
     const { playback } = this;
-    if (!access.actsHere) throw new Error(t(backend.keepsLesson ? 'teach.ownBranch' : 'saved.needsServer'));
+    if (!access.actsHere) throw new Error(t(backend.isLive ? 'teach.ownBranch' : 'saved.needsServer'));
     if (playback && !teaching.playing?.is_preparing) {
       const t_ns = playback.isAtEnd && store.live ? null : Math.round(store.ns);
       playback.plays = false;

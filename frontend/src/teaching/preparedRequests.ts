@@ -36,5 +36,5 @@ async function answer(address: string, request: Sent): Promise<Response> {
   const found = answers?.answer(address.slice('/api'.length), Math.ceil(store.playback.displayNs));
   if (found) return reply(...found);
   const branch = await lessonSource.copy().catch(() => '');
-  return branch ? inBranch(branch) : refusal(new Error(t(backend.keepsLesson ? 'teach.notRecorded' : 'saved.missing')));
+  return branch ? inBranch(branch) : refusal(new Error(t(backend.isLive ? 'teach.notRecorded' : 'saved.missing')));
 }

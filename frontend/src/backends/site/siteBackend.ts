@@ -8,6 +8,7 @@ type Lessons = Record<string, string[] | undefined>;
 
 export class SiteBackend implements Backend {
   readonly keepsLesson = false;
+  readonly isLive = true;
   private lessons: Promise<Lessons> | undefined;
 
   constructor(private readonly worker: SiteLink) {}

@@ -21,17 +21,17 @@
   const shape = $derived(presentation.on ? undefined : (versions.at(-1) ?? figure).panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
   /** A panel is known by its form, and its place among those of that form. */
   const named = ({ panels }: Figure) => panels.map((panel, at) => ({ ...panel, id: `${panel.body.form} ${panels.slice(0, at).filter(({ body }) => body.form === panel.body.form).length}` }));
+  const like = <T extends Panel['body']>({ form }: T, all: (Panel['body'] | undefined)[]) => all.map((each) => (each?.form === form ? (each as T) : undefined));
   const places = $derived(placesOf(named(figure), fit.reserved(versions).map(named), ({ id }) => id, ({ id }) => id));
 </script>
 
 {#snippet content(body: Panel['body'], all: (Panel['body'] | undefined)[])}
-  {@const like = <T,>(_: T) => all as (T | undefined)[]}
-  {#if body.form === 'graph'}<GraphView graph={body} versions={like(body)} />
-  {:else if body.form === 'lanes'}<LanesView lanes={body} versions={like(body)} />
-  {:else if body.form === 'bars'}<BarsView bars={body} versions={like(body)} halved={across} />
-  {:else if body.form === 'grid'}<GridView grid={body} versions={like(body)} />
-  {:else if body.form === 'plot'}<PlotView plot={body} versions={like(body)} />
-  {:else}<ListingView listing={body} versions={like(body)} />{/if}
+  {#if body.form === 'graph'}<GraphView graph={body} versions={like(body, all)} />
+  {:else if body.form === 'lanes'}<LanesView lanes={body} versions={like(body, all)} />
+  {:else if body.form === 'bars'}<BarsView bars={body} versions={like(body, all)} halved={across} />
+  {:else if body.form === 'grid'}<GridView grid={body} versions={like(body, all)} />
+  {:else if body.form === 'plot'}<PlotView plot={body} versions={like(body, all)} />
+  {:else}<ListingView listing={body} versions={like(body, all)} />{/if}
 {/snippet}
 
 <Fitted content={figure} {label} {most} {shape} {fit}>

@@ -4,8 +4,9 @@ import { attempt } from '../../actions/actions';
 import { presentation } from '../../settings/presentation.svelte';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { KEPT_LESSON } from '../../actions/teaching.svelte';
+import type * as opening from '../opening';
 
-type Opening = typeof import('../opening');
+type Opening = typeof opening;
 
 /** `title`: stands on the screen until the first step does. Full screen is allowed only right after a click. */
 async function start(title: string, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {

@@ -9,7 +9,7 @@
   import MoveButton from './MoveButton.svelte';
   import { type Api, apiOf } from '../../state/api';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { backend, site } from '../../backends/current';
+  import { backend } from '../../backends/current';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -81,7 +81,7 @@
 </Dialog>
 <Dialog bind:open={dialogs.kubectl} title={t('exercise.kubectl')} width={38} testid="kubectl-dialog">
   <div class="grid gap-12 above-6 leading-wide one-column">
-    {#if backend.runsHere(currentBranch.id)}<p>{t(site ? 'site.kubectl' : 'class.kubectl')}</p>{:else}
+    {#if backend.runsHere(currentBranch.id)}<p>{t(backend.keepsLesson ? 'class.kubectl' : 'site.kubectl')}</p>{:else}
       <p>{t('exercise.kubectlHow')}</p>
       <p><Marked text={USE} copies /></p>
       <p class="muted">{t('exercise.kubectlNote')}</p>

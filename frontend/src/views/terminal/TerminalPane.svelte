@@ -1,10 +1,11 @@
 <script lang="ts">
   import IconButton from '../../parts/IconButton.svelte';
   import '@xterm/xterm/css/xterm.css';
-  import { onMount, type Snippet } from 'svelte';
+  import { onMount, type Snippet, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { control } from '../../actions/actions';
   import { currentBranch } from '../../state/currentBranch.svelte';
+  import { drawer } from '../../state/drawer.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -32,6 +33,11 @@
     const seen = new ResizeObserver(() => shells.current?.fit());
     seen.observe(place);
     return () => seen.disconnect();
+  });
+  $effect(() => {
+    const { waiting } = drawer;
+    if (waiting.length > 0) drawer.waiting = [];
+    untrack(() => waiting.forEach((line) => shells.free().run([line])));
   });
   $effect(() => {
     if (!shell) return;

@@ -12,6 +12,7 @@ const LIST_WAITS_MS = 1000;
 
 export class ClassLink implements Backend {
   readonly keepsLesson = true;
+  readonly isLive = true;
   /** Null until it is needed. */
   own = $state.raw<SiteLink | null>(null);
   /** Where the student's next exercise or branch will run. */

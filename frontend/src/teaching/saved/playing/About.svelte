@@ -1,7 +1,7 @@
 <!-- What this file is, what it lacks, and the way to a live cluster. -->
 <script lang="ts">
   import { download } from '../../../actions/download';
-  import { saved } from '../../../backends/current';
+  import { backend } from '../../../backends/current';
   import { t } from '../../../text/index.svelte';
   import type { Omissions } from '../contents';
   import LeftOut from '../LeftOut.svelte';
@@ -11,7 +11,7 @@
 </script>
 
 <div class="grid gap-12 pad-4-0 leading-wide" data-testid="saved-about">
-  <p>{t(saved === 'run' ? 'saved.about.run' : 'saved.about.lesson')}</p>
+  <p>{t(backend.hasEnd ? 'saved.about.run' : 'saved.about.lesson')}</p>
   <LeftOut omissions={contents.part<Omissions>('/contents/omissions')!} />
   <p class="flex wrapping gap-8">
     {#if run}<button class="button primary" data-testid="saved-document" onclick={() => download('orrery-run.json', 'application/json', run)}>{t('saved.document')}</button>{/if}

@@ -1,10 +1,13 @@
 /** Opens the data of the file that this page is. */
-import { answerFrom, DESK } from '../../../backends/current';
+import { DESK } from '../../../backends/current';
+import type { SavedFile } from '../../../backends/file';
 import { Answers, type Entry } from '../../../player/answers';
+import type { AccessView } from '../../../wire';
 import type { SavedRun } from '../contents';
-import { unpack } from '../packing';
-import { SavedFile } from './file';
+import { bytesOf, unpack } from '../packing';
 import { RunPlayer } from './run';
+
+const ACCESS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false };
 
 export let contents = new Answers([]);
 
@@ -14,11 +17,21 @@ function takeLines(id: string): string[] {
   return element.textContent.split('\n');
 }
 
-export async function openSaved(): Promise<void> {
-  if (location.hash === DESK) return answerFrom(new SavedFile(contents, new Map(), null));
-  contents = new Answers(((await unpack(takeLines('data'))) as Entry[][]).flat());
-  if (!contents.part('/contents/omissions')) throw new Error('the file is incomplete');
+export async function openSaved(file: SavedFile): Promise<void> {
+  if (location.hash !== DESK) {
+    contents = new Answers(((await unpack(takeLines('data'))) as Entry[][]).flat());
+    if (!contents.part('/contents/omissions')) throw new Error('the file is incomplete');
+    if (!file.hasEnd) location.hash = '#/scenes';
+  }
+  const prepared = new Map(takeLines('prepared').map((line) => `/prepared/${line}`.split(' ') as [string, string]));
   const run = contents.part<SavedRun>('/contents/run');
-  answerFrom(new SavedFile(contents, new Map(takeLines('prepared').map((line) => line.split(' ') as [string, string])), run ? new RunPlayer(run, contents) : null));
-  if (!run) location.hash = '#/scenes';
+  const player = run && new RunPlayer(run, contents);
+  file.contents = {
+    answer(address, body) {
+      const step = prepared.get(address);
+      const found = address === '/access' ? ([200, ACCESS] as const) : player ? player.answer(address, body) : contents.answer(address, 0);
+      return step ? new Response(bytesOf(step)) : found && new Response(JSON.stringify(found[1] ?? null), { status: found[0] });
+    },
+    begin: (send) => player?.begin(send),
+  };
 }
