@@ -17,7 +17,7 @@ from orrery.branches.run_manager import NotReady, RunManager
 from orrery.branches.run_process import ProcessLink
 from orrery.branches.run_store import RunStore
 from orrery.branches.time_left import TimeLeft
-from orrery.classroom.section_run import OF_A_LESSON
+from orrery.classroom.live_copy import OF_A_LESSON
 from orrery.cluster import parse
 from orrery.host.checkpoints import SIZE
 from orrery.run.documents import new_run
