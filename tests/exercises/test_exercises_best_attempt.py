@@ -3,7 +3,7 @@
 import asyncio
 
 import pytest
-from desk_lab import a_class, anywhere, played
+from class_lab import a_class, anywhere, played
 
 from orrery.classroom.students.kept import AttemptKey
 from orrery.exercises.hand_in import HandIn
@@ -25,12 +25,12 @@ def test_restart_keeps_a_solved_exercise_also_for_the_next_server(tmp_path):
         async with a_class(tmp_path) as today:
             await today.scale(KEY, 2)
             for _ in range(2):
-                await today.desk.restart(KEY, anywhere)
+                await today.exercises.restart(KEY, anywhere)
             await today.scale(KEY, 1)
             assert today.card() == ("passed", 3) and today.row().is_passed
         async with a_class(tmp_path) as later:
             assert later.card() == ("passed", 3) and later.row().met == ("one", "two")
-            handed = await later.desk.hand_in("ann", "ann", "")
+            handed = await later.exercises.hand_in("ann", "ann", "")
             assert [each.inputs[0].payload["replicas"] for each in handed.attempts] == [2, 1]
 
     asyncio.run(work())
@@ -44,9 +44,9 @@ def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(
             await room.scale(key, 1)
             await room.exams.close(room.exam, ["ann"])
             body = b'{"namespace": "default", "name": "web", "replicas": 2}'
-            refused = await room.desk.attempts.get(key).branch.connection.request("POST", "/scale", body=body)
+            refused = await room.exercises.attempts.get(key).branch.connection.request("POST", "/scale", body=body)
             assert refused.status == 403 and room.card(in_exam=True) == ("working", 1)
-            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1, 1], "as it is, and run on"
+            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1, 1], "as it is, and run on"
 
     asyncio.run(work())
 
@@ -57,13 +57,13 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
             key = KEY._replace(exam=room.exam)
             await room.exams.begin("ann", room.exam, has_list=False)
             await room.scale(key, 1)
-            await room.desk.undo(key, 0, anywhere)
-            assert room.desk.attempts.get(key).progress.points == 0
+            await room.exercises.undo(key, 0, anywhere)
+            assert room.exercises.attempts.get(key).progress.points == 0
             assert (room.card(in_exam=True), room.card(), room.row().met) == (("working", 1), ("new", 0), ("one",))
-            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1, 0]
+            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1, 0]
             await room.scale(key, 2)
             assert room.card(in_exam=True) == ("passed", 3)
-            assert actions(await room.desk.hand_in("ann", "ann", room.exam)) == [1]
+            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1]
 
     asyncio.run(work())
 
@@ -72,10 +72,10 @@ def test_a_hand_in_brings_its_best_attempt_and_leaves_the_roster_as_it_is(tmp_pa
     async def work():
         async with a_class(tmp_path) as room:
             await room.scale(KEY, 1)
-            await room.desk.resume("ann", hand_in_of(2, 0))
+            await room.exercises.resume("ann", hand_in_of(2, 0))
             assert room.card() == ("passed", 3) and room.row().met == ("one",)
-            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2, 0]
-            await room.desk.restart(KEY, anywhere)
+            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2, 0]
+            await room.exercises.restart(KEY, anywhere)
             assert room.card() == ("passed", 3) and room.row().met == ("one",)
 
     asyncio.run(work())
@@ -108,7 +108,7 @@ def test_an_attempt_that_a_browser_has_solved_is_checked_after_it_was_replaced(t
                     await today.report(handed, progress)
             await today.report(*begun, holder="tablet", takes=True)
         async with a_class(tmp_path) as later:
-            assert actions(await later.desk.hand_in("ann", "ann", "")) == [2, 0]
+            assert actions(await later.exercises.hand_in("ann", "ann", "")) == [2, 0]
             assert later.card() == ("passed", 3) and not later.row().is_passed
             assert (await later.checked()).is_passed
 
@@ -124,7 +124,7 @@ def test_false_claims_neither_replace_a_checked_result_nor_fill_the_disk(tmp_pat
             for seed in range(10, 20):
                 await room.report(begun[0].model_copy(update={"seed": seed}), solved[1])
             assert room.row().met == ("one",)
-            assert sorted(actions(await room.desk.hand_in("ann", "ann", ""))) == [0, 0, 0, 0, 1]
+            assert sorted(actions(await room.exercises.hand_in("ann", "ann", ""))) == [0, 0, 0, 0, 1]
             assert len(list(tmp_path.rglob("earlier-*.json"))) == 4
 
     asyncio.run(work())
@@ -137,9 +137,9 @@ def test_a_damaged_file_of_the_best_attempt_is_read_from_its_copy_or_named(tmp_p
             await room.report(*played()[0])
             path = next(tmp_path.rglob("earlier-*.json"))
             path.write_text("{")
-            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2, 0]
+            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2, 0]
             path.with_suffix(".json.copy").unlink()
-            assert actions(await room.desk.hand_in("ann", "ann", "")) == [0]
+            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [0]
             assert path.name in caplog.text and room.card() == ("working", 0)
 
     asyncio.run(work())
@@ -149,7 +149,7 @@ def test_reading_the_attempts_again_keeps_them_on_the_disk(tmp_path):
     async def work():
         async with a_class(tmp_path) as today:
             await today.report(*played()[2])
-            today.desk.attempts.load()
+            today.exercises.attempts.load()
         async with a_class(tmp_path) as later:
             assert later.card() == ("passed", 3)
 
@@ -160,9 +160,9 @@ def test_a_hand_in_that_takes_too_long_is_refused_with_a_remedy(tmp_path, monkey
     async def work():
         async with a_class(tmp_path) as room:
             with pytest.raises(ValueError, match=r"200 of this hand-in's attempts.*an Orrery of your own"):
-                await room.desk.resume("ann", hand_in_of(*[2] * 200))
+                await room.exercises.resume("ann", hand_in_of(*[2] * 200))
 
-    monkeypatch.setattr("orrery.classroom.students.desk.RESUME_S", -1.0)
+    monkeypatch.setattr("orrery.classroom.students.exercise_service.RESUME_S", -1.0)
     asyncio.run(work())
 
 
@@ -171,7 +171,7 @@ def test_a_hand_in_without_room_for_all_attempts_has_the_best(tmp_path, monkeypa
         async with a_class(tmp_path) as room:
             await room.report(*played()[2])
             await room.report(*played()[0])
-            assert actions(await room.desk.hand_in("ann", "ann", "")) == [2]
+            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2]
 
     monkeypatch.setattr("orrery.classroom.students.kept.MOST_OF_ONE", 1)
     asyncio.run(work())
@@ -183,10 +183,10 @@ def test_a_release_that_replays_an_attempt_differently_keeps_its_points(tmp_path
             await today.scale(KEY, 2)
         monkeypatch.setattr("orrery.classroom.students.kept.release", lambda: "9.0")
         async with a_class(tmp_path) as later:
-            branch = await later.desk.open(KEY, anywhere)
+            branch = await later.exercises.open(KEY, anywhere)
             branch.attempt = played()[0][1]
             branch.on_attempt()
             assert later.card() == ("passed", 3)
-            assert (await later.desk.hand_in("ann", "ann", "")).attempts[0].met == ("one", "two")
+            assert (await later.exercises.hand_in("ann", "ann", "")).attempts[0].met == ("one", "two")
 
     asyncio.run(work())

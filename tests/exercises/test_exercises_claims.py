@@ -5,7 +5,7 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from desk_lab import a_class, played, until
+from class_lab import a_class, played, until
 from other_release import without_references
 
 from orrery.exercises.hand_in import LONGEST_NS
@@ -19,7 +19,7 @@ def replay_with(room, found):
         seeds.append(seed)
         return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=await found(seed))
 
-    room.desk.prepared._prepare = prepare
+    room.exercises.prepared._prepare = prepare
     return seeds
 
 

@@ -7,7 +7,7 @@ from concurrent.futures.process import BrokenProcessPool
 from pathlib import Path
 
 import pytest
-from desk_lab import TEXT, played
+from class_lab import TEXT, played
 
 from orrery.cli.application import run as orrery
 from orrery.exercises.grading import Grade

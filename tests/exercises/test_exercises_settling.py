@@ -5,7 +5,7 @@ import json
 import time
 
 import pytest
-from desk_lab import a_class, anywhere, running, until
+from class_lab import a_class, anywhere, running, until
 
 from orrery.classroom.students.class_list import ListedStudent
 from orrery.classroom.students.kept import AttemptKey
@@ -38,7 +38,7 @@ async def answer(room, replicas=1, *, in_exam=True):
     key = AttemptKey("ann", "scale", room.exam * in_exam)
     if in_exam:
         await room.exams.begin("ann", room.exam, has_list=False)
-    branch = await room.desk.open(key, anywhere)
+    branch = await room.exercises.open(key, anywhere)
     body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
     assert (await branch.connection.request("POST", "/scale", body=body)).status == 200
     answered_ns = branch.now_ns
@@ -47,18 +47,18 @@ async def answer(room, replicas=1, *, in_exam=True):
 
 
 async def graded(room, exam):
-    (exercise,), file = SLOW.exercises.values(), await room.desk.hand_in("ann", "ann", exam)
+    (exercise,), file = SLOW.exercises.values(), await room.exercises.hand_in("ann", "ann", exam)
     return max(sum(grade(exercise, each, time.process_time, file.runs_on_s).goals) for each in file.attempts)
 
 
 def sitting(room):
-    (row,) = exam_rosters(room.desk, room.catalogue, {"ann": ListedStudent("", "ann")}, has_list=False)[0].rows
+    (row,) = exam_rosters(room.exercises, room.catalogue, {"ann": ListedStudent("", "ann")}, has_list=False)[0].rows
     return row.earned, row.check
 
 
 async def settle(room):
-    async with running(AttemptSettler(room.manager, room.desk).run()):
-        await until(lambda: not any(each.progress.settles_ns for each in room.desk.attempts))
+    async with running(AttemptSettler(room.manager, room.exercises).run()):
+        await until(lambda: not any(each.progress.settles_ns for each in room.exercises.attempts))
 
 
 @pytest.mark.parametrize("in_exam", [True, False])
@@ -66,9 +66,9 @@ def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monke
     async def work():
         async with a_class(tmp_path, SLOW) as room:
             await answer(room, in_exam=in_exam)
-            monkeypatch.setattr("orrery.classroom.students.seats.MOST_PLAYING", 0)
-            room.desk.seats.make_room("ann")
-            assert not room.desk.seats.playing("ann") and room.card(in_exam=in_exam) == ("working", 0)
+            monkeypatch.setattr("orrery.classroom.students.attempt_branches.MOST_PLAYING", 0)
+            room.exercises.branches.make_room("ann")
+            assert not room.exercises.branches.playing("ann") and room.card(in_exam=in_exam) == ("working", 0)
             assert await graded(room, room.exam * in_exam) == 3
             await settle(room)
             assert room.card(in_exam=in_exam) == ("passed", 3) and room.row().is_passed
@@ -122,8 +122,8 @@ def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):
         async with a_class(tmp_path, SLOW) as room:
             (await answer(room)).rest()
             await room.exams.close(room.exam, ["ann"])
-            monkeypatch.setattr(room.desk.prepared, "replayed", fail)
-            async with running(AttemptSettler(room.manager, room.desk).run()):
+            monkeypatch.setattr(room.exercises.prepared, "replayed", fail)
+            async with running(AttemptSettler(room.manager, room.exercises).run()):
                 await until(lambda: sitting(room) == (0, "unchecked"))
             assert caplog.text.count("its process has ended") == 1
         async with a_class(tmp_path, SLOW) as later:

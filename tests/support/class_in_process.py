@@ -10,7 +10,7 @@ from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.library import LessonLibrary
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.teaching import ClassroomFile, Teaching
 from orrery.cluster import default_config
@@ -71,12 +71,12 @@ class ClassInProcess:
         state = self.lessons.file.state
         state.teaching = state.teaching or Teaching(id="week", lesson=LESSON, alone=False, at=0)
         self.exam = next(iter(self.lessons.library.own()))
-        self.desk = ExerciseDesk(manager, self.lessons)
-        self.desk.prepared.expect = self.desk.prepared.expect_any = lambda *_: None  # they would boot clusters
-        self.desk.load()
+        self.exercises = ExerciseService(manager, self.lessons)
+        self.exercises.prepared.expect = self.exercises.prepared.expect_any = lambda *_: None  # they boot clusters
+        self.exercises.load()
         self._app = create_api(
             manager, hosts=HostNames("127.0.0.1"), people=self.people, kubeconfig=str.__add__,
-            lessons=self.lessons, desk=self.desk,
+            lessons=self.lessons, exercise_service=self.exercises,
         )
         add_page(self._app)
         manager.store.on_open = lambda folder: None  # it needs an event loop
@@ -94,7 +94,7 @@ class ClassInProcess:
         return device
 
     def save_again(self) -> None:
-        asyncio.run(UnsavedChanges(self.manager, self.people, self.lessons, self.desk).save())
+        asyncio.run(UnsavedChanges(self.manager, self.people, self.lessons, self.exercises).save())
 
     def load_list(self, data: bytes = CLASS_LIST) -> list[str]:
         """The codes."""
@@ -115,7 +115,7 @@ class ClassInProcess:
         folder.create(new_run(7, default_config(), 1))
         self.manager.store.release(folder)
         key = AttemptKey(device.ask("access")["person"], task, exam)
-        self.desk.attempts.add(key, task, folder, AttemptProgress(points=1), is_resumed=False)
+        self.exercises.attempts.add(key, task, folder, AttemptProgress(points=1), is_resumed=False)
 
     @property
     def roster(self) -> list[str]:

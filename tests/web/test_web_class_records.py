@@ -211,7 +211,7 @@ def test_what_was_accepted_on_a_full_disk_is_saved_when_there_is_room(room, tmp_
     student = room.device()
     room.begin_exam(student).raise_for_status()
     room.add_attempt(student, room.exam)
-    [attempt] = room.desk.attempts
+    [attempt] = room.exercises.attempts
     with full_disk():
         attempt.note(attempt.progress.model_copy(update={"points": 2}))
         codes = room.load_list()

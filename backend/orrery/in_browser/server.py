@@ -15,7 +15,7 @@ from orrery.branches.run_store import RunStore
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.library import LessonLibrary
 from orrery.classroom.section_cache import SectionCache
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.collector import collect_rarely, ignore_ended_clusters
 from orrery.host.refusals import Refusal
@@ -23,7 +23,7 @@ from orrery.in_browser.ahead import BootedAhead
 from orrery.in_browser.exchanges import HOST, PageSocket, answer
 from orrery.in_browser.keeping import KeptFiles
 from orrery.in_browser.settings import SiteSettings
-from orrery.in_browser.student import OneStudent, StudentDesk, StudentRuns
+from orrery.in_browser.student import OneStudent, StudentExercises, StudentRuns
 from orrery.in_browser.tasks import RunTasks
 from orrery.kernel import localized
 from orrery.web.access.hosts import HostNames
@@ -68,11 +68,11 @@ class BrowserServer:
         )
         classroom, cache = ClassroomFile(data / "lessons.json"), SectionCache(data.with_name("sections"), CACHE_BYTES)
         self._lessons = LessonService(manager, LessonLibrary(given.lessons), classroom, has_class=False, cache=cache)
-        own = StudentDesk(manager, self._lessons, student, data / "exercises") if student else None
-        self._desk = own or ExerciseDesk(manager, self._lessons)
+        own = StudentExercises(manager, self._lessons, student, data / "exercises") if student else None
+        self._exercises = own or ExerciseService(manager, self._lessons)
         self._app = create_api(
             manager, hosts=HostNames(HOST), people=OneStudent(student) if student else People(is_class=False),
-            kubeconfig=_no_kubeconfig, lessons=self._lessons, desk=self._desk,
+            kubeconfig=_no_kubeconfig, lessons=self._lessons, exercise_service=self._exercises,
             first=own.router() if own is not None else None,
         )
         self._kept = KeptFiles(data)
@@ -87,8 +87,8 @@ class BrowserServer:
             self._page.restoring(manager.branches[MAIN].progress)
             await asyncio.sleep(LOOK_S)
         self._lessons.resume(new=False)
-        self._desk.load()
-        self._begin(self._desk.run())
+        self._exercises.load()
+        self._begin(self._exercises.run())
 
     def request(self, number: str, method: str, address: str, body: str) -> None:
         async def reply() -> None:

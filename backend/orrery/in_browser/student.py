@@ -11,7 +11,7 @@ from orrery.branches.feed import Batches
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.catalogue import ExerciseCatalogue
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.results import best_confirmed
 from orrery.exercises.hand_in import HandedAttempt
@@ -58,7 +58,7 @@ class OneStudent(People):
         return self._student
 
 
-class StudentDesk(ExerciseDesk):
+class StudentExercises(ExerciseService):
     """It knows the exercises that it was given, which it keeps in `folder`."""
 
     def __init__(self, manager: RunManager, lessons: LessonService, student: str, folder: Path) -> None:
@@ -93,14 +93,14 @@ class StudentDesk(ExerciseDesk):
             """The attempt continues elsewhere."""
             async with self.turn(self._student):
                 if (attempt := self.attempts.get(AttemptKey(self._student, asked.exercise))) is not None:
-                    self.seats.drop(attempt)
+                    self.branches.drop(attempt)
 
         @api.get("/attempts")
         async def attempts() -> dict[str, str]:
             """For each exercise whose attempt has a branch: a text that changes with every action and goal."""
             return {
                 each.key.exercise: f"{each.folder.id} {(each.folder.path / 'inputs').stat().st_size} {each.progress!r}"
-                for each in self.seats.playing(self._student)
+                for each in self.branches.playing(self._student)
             }
 
         @api.get("/report")

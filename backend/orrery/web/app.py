@@ -14,10 +14,10 @@ from orrery.branches.branch import MAIN
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.library import LessonLibrary
+from orrery.classroom.students.attempt_branches import alias_of
 from orrery.classroom.students.browsers import BrowserAttempts
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import ExamDesk
-from orrery.classroom.students.seats import alias_of
+from orrery.classroom.students.exam_service import ExamService
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.teaching import ClassroomFile
 from orrery.host.refusals import Refusal
 from orrery.web import browsers, class_list, exercises, prepared
@@ -58,8 +58,8 @@ WORKER_POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'"
 
 def create_api(
     manager: RunManager, *, hosts: HostNames, people: People, kubeconfig: Callable[[str, str], str],
-    lessons: LessonService | None = None, desk: ExerciseDesk | None = None, in_browsers: BrowserAttempts | None = None,
-    first: APIRouter | None = None,
+    lessons: LessonService | None = None, exercise_service: ExerciseService | None = None,
+    in_browsers: BrowserAttempts | None = None, first: APIRouter | None = None,
 ) -> FastAPI:
     """`kubeconfig` gets the name by which the client has reached this server, and a branch. `first`: further routes."""
     app = FastAPI(title="Orrery", version=__version__, docs_url=None, redoc_url=None, openapi_url=None)
@@ -77,7 +77,7 @@ def create_api(
     guard = app.state.guard = Guard(hosts, people, owner_of)
     guard.waits_for_vote, guard.privacy = manager.waits_for_vote, privacy
     lessons = lessons or LessonService(manager, LessonLibrary(), ClassroomFile(None), has_class=people.is_class)
-    desk = desk or ExerciseDesk(manager, lessons)
+    exercise_service = exercise_service or ExerciseService(manager, lessons)
     voters = app.state.voters = Voters(lessons.file.state, people)
     terminals = Terminals(manager, guard.check_branch)
 
@@ -106,7 +106,7 @@ def create_api(
         """The kubeconfig for real clients of a branch; without one, of the branch that they use now. That of an
         attempt leads to the one that its student has opened last."""
         name = proxy.name if (proxy := proxy_of(request)) else host_in(request.headers["host"])
-        attempt = desk.seats.attempt_in(branch_of(manager, branch)) if branch else None
+        attempt = exercise_service.branches.attempt_in(branch_of(manager, branch)) if branch else None
         text = kubeconfig(name, branch if attempt is None else alias_of(attempt.key.student))
         if not text:
             raise HTTPException(404, "the Kubernetes port is off")

@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.class_list import read_class_list
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import ExamDesk
+from orrery.classroom.students.exam_service import ExamService
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.overview import exam_rosters
 from orrery.host.refusals import NO_CLASS, Refusal
 from orrery.kernel import localized
@@ -18,7 +18,7 @@ from orrery.records.texts import words
 from orrery.web.access.people import People
 
 
-def add(api: APIRouter, lessons: LessonService, desk: ExerciseDesk, exams: ExamDesk, people: People) -> None:
+def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exams: ExamService, people: People) -> None:
     async def check_class() -> None:
         if not people.is_class:
             raise Refusal(404, NO_CLASS)
@@ -27,14 +27,14 @@ def add(api: APIRouter, lessons: LessonService, desk: ExerciseDesk, exams: ExamD
 
     @api.get("/class", dependencies=in_a_class)
     async def view() -> ClassView:
-        catalogue, entered = await desk.catalogue(), people.with_device()
-        problem = people.problem or lessons.file.problem or desk.clocks.problem
+        catalogue, entered = await exercises.catalogue(), people.with_device()
+        problem = people.problem or lessons.file.problem or exercises.clocks.problem
         return ClassView(
             students=tuple(
                 ListedStudentView(student_id=one.student_id, name=one.name, code=one.code, has_entered=one in entered)
                 for one in people.listed.values()
             ),
-            exams=exam_rosters(desk, catalogue, people.students(), has_list=bool(people.listed)),
+            exams=exam_rosters(exercises, catalogue, people.students(), has_list=bool(people.listed)),
             problem=words(localized(
                 "The last changes are not saved: {problem}. They are saved as soon as the server's disk allows it.",
                 "마지막 변경 사항이 저장되지 않았습니다: {problem}. 서버의 디스크에 쓸 수 있게 되면 바로 저장합니다.",
@@ -68,7 +68,7 @@ def add(api: APIRouter, lessons: LessonService, desk: ExerciseDesk, exams: ExamD
 
     @api.post("/class/exam", dependencies=in_a_class)
     async def open_exam(asked: OpenExamRequest) -> ClassView:
-        catalogue = await desk.catalogue()
+        catalogue = await exercises.catalogue()
         catalogue.exam(asked.exam)
         if asked.is_open and asked.exam in catalogue.earlier_exams:
             raise ValueError(localized(

@@ -5,8 +5,8 @@ import asyncio
 from fastapi import APIRouter, Request
 
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import ExamDesk
+from orrery.classroom.students.exam_service import ExamService
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import list_for, roster_of
 from orrery.exercises.hand_in import read_hand_in
@@ -27,13 +27,13 @@ from orrery.web.api.forwarding import branch_of
 from orrery.web.reading import read_in_thread
 
 
-def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People) -> None:
-    exams = ExamDesk(manager, desk)
+def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: People) -> None:
+    exams = ExamService(manager, service)
 
     def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
         """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
-        shown = desk.seats.attempt_in(manager.branches.get(branch), or_copy=True)
-        for attempt in filter(None, (shown, *desk.attempts.of(student)[-1:])):
+        shown = service.branches.attempt_in(manager.branches.get(branch), or_copy=True)
+        for attempt in filter(None, (shown, *service.attempts.of(student)[-1:])):
             key = attempt.key
             if key.student == student and asked.exercise in ("", key.exercise) and asked.exam in ("", key.exam):
                 return key
@@ -41,10 +41,10 @@ def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People)
 
     @api.get("/exercises")
     async def exercises(request: Request) -> ExerciseList:
-        desk.prepared.expect_any()
+        service.prepared.expect_any()
         person = person_of(request)
         has_name, has_list = bool(person.name or person.student_id), bool(people.listed)
-        return list_for(desk, await desk.catalogue(), owner_for(person), has_name=has_name, has_list=has_list)
+        return list_for(service, await service.catalogue(), owner_for(person), has_name=has_name, has_list=has_list)
 
     @api.post("/exercise")
     async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
@@ -56,7 +56,7 @@ def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People)
             check_place(manager, person)
 
         if asked.action == "prepare":
-            await desk.expect(key)
+            await service.expect(key)
             return ExerciseReply(branch="")
         if asked.action == "begin-exam" or not asked.exam:  # an exam that was begun before the class list goes on
             people.check_code(person)
@@ -68,13 +68,13 @@ def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People)
             await exams.end(student, asked.exam)
             return ExerciseReply(branch="")
         if asked.action == "open":
-            made = await desk.open(key, check)
+            made = await service.open(key, check)
         elif asked.action == "restart":
-            made = await desk.restart(meant_by(asked, student, branch), check)
+            made = await service.restart(meant_by(asked, student, branch), check)
         elif asked.action == "undo":
-            made = await desk.undo(meant_by(asked, student, branch), asked.t_ns, check)
+            made = await service.undo(meant_by(asked, student, branch), asked.t_ns, check)
         else:
-            made = await desk.copy(meant_by(asked, student, branch), asked.goal, check)
+            made = await service.copy(meant_by(asked, student, branch), asked.goal, check)
         made.owner_address = person.address
         people.enrol(person)
         return ExerciseReply(branch=made.id)
@@ -82,13 +82,13 @@ def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People)
     @api.post("/exercise/help")
     async def help_(asked: HelpRequest, branch: str = "") -> ExerciseReply:
         here = branch_of(manager, branch)
-        await desk.help(here, asked.aid)
+        await service.help(here, asked.aid)
         return ExerciseReply(branch=here.id)
 
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
         person = person_of(request)
-        made = await desk.hand_in(owner_for(person), people.listed_name(person) or asked.name, asked.exam)
+        made = await service.hand_in(owner_for(person), people.listed_name(person) or asked.name, asked.exam)
         made = made.model_copy(update={"student_id": person.student_id})
         people.join(person, asked.name)
         text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
@@ -100,12 +100,12 @@ def add(api: APIRouter, manager: RunManager, desk: ExerciseDesk, people: People)
         people.check_code(person)
         read = await read_in_thread(read_hand_in, asked.text)
         try:
-            await desk.resume(owner_for(person), read)
+            await service.resume(owner_for(person), read)
         finally:
-            if desk.attempts.of(owner_for(person)):
+            if service.attempts.of(owner_for(person)):
                 people.enrol(person)
         return await exercises(request)
 
     @api.get("/roster")
     async def roster() -> Roster:
-        return roster_of(desk, await desk.catalogue(), people.students())
+        return roster_of(service, await service.catalogue(), people.students())

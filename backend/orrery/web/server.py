@@ -20,9 +20,9 @@ from orrery.branches.run_store import MAX_BYTES, RunStore
 from orrery.classroom.class_folder import ClassFolder
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.library import LessonLibrary
+from orrery.classroom.students.attempt_branches import student_in
 from orrery.classroom.students.browsers import BrowserAttempts
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.seats import student_in
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.settling import AttemptSettler
 from orrery.classroom.teaching import ClassroomFile
 from orrery.cluster import ClusterConfig
@@ -116,16 +116,16 @@ async def serve(
     people = People(is_class=options.is_class, on_secret=on_secret, file=folder.people)
     classroom = ClassroomFile(folder.lessons)
     lessons = LessonService(manager, LessonLibrary(options.lessons), classroom, has_class=options.is_class)
-    desk = ExerciseDesk(manager, lessons, in_browsers=options.worker is not None)
-    in_browsers = BrowserAttempts(manager, desk)
+    exercises = ExerciseService(manager, lessons, in_browsers=options.worker is not None)
+    in_browsers = BrowserAttempts(manager, exercises)
     app = create_api(
-        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, lessons=lessons, desk=desk,
+        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, lessons=lessons, exercise_service=exercises,
         in_browsers=in_browsers,
     )
     add_page(app, options.worker)
     page = _page_server(app, options)
     gateway = Gateway(
-        desk.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
+        exercises.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
         trusts_clusters=not options.is_class,
     )
     kube = _kubernetes_server(gateway, certificate, options)
@@ -150,11 +150,11 @@ async def serve(
     if manager.is_continued:
         say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
     lessons.resume(new=options.new)
-    desk.load()
-    people.forget_students(lambda student: bool(desk.attempts.of(student) or desk.clocks.sittings(student)))
-    unsaved = UnsavedChanges(manager, people, lessons, desk)
+    exercises.load()
+    people.forget_students(lambda student: bool(exercises.attempts.of(student) or exercises.clocks.sittings(student)))
+    unsaved = UnsavedChanges(manager, people, lessons, exercises)
     await etcd.update()
-    works = (etcd.run(), desk.run(), AttemptSettler(manager, desk).run(), in_browsers.run(), unsaved.run())
+    works = (etcd.run(), exercises.run(), AttemptSettler(manager, exercises).run(), in_browsers.run(), unsaved.run())
     beside = [asyncio.ensure_future(work) for work in works]
     serving = [asyncio.ensure_future(server.serve()) for server in servers]
     try:

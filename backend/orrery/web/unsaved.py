@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.lesson_service import LessonService
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.web.access.people import People
 
 AGAIN_S = 1.0
@@ -15,7 +15,7 @@ class UnsavedChanges(NamedTuple):
     manager: RunManager
     people: People
     lessons: LessonService
-    desk: ExerciseDesk
+    exercises: ExerciseService
 
     async def run(self) -> None:
         """Until it is cancelled."""
@@ -26,8 +26,8 @@ class UnsavedChanges(NamedTuple):
     async def save(self) -> None:
         self.people.save_again()
         self.manager.save_again()
-        for attempt in self.desk.attempts:
+        for attempt in self.exercises.attempts:
             attempt.save_again()
-        await self.desk.clocks.save_again()
+        await self.exercises.clocks.save_again()
         if self.lessons.file.problem:
             await self.lessons.save()

@@ -6,7 +6,7 @@ desk       what a student asks: open, undo, restart, help, hand in
 catalogue  the exercises and exams that can be opened
 kept       attempts on the disk, with their progress
 results    the best of the attempts that one has replaced
-seats      the branches in which attempts play, for as long as they are used
+branches      the branches in which attempts play, for as long as they are used
 settling   runs on the attempts that were stopped soon after a change
 prepared   processes with a prepared exercise, whose copies become attempts
 browsers   attempts that run in students' browsers

@@ -8,7 +8,7 @@ from pydantic import ValidationError
 from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.students.claims import ClaimChecker
-from orrery.classroom.students.desk import NOT_BEGUN, ExerciseDesk, name_of
+from orrery.classroom.students.exercise_service import NOT_BEGUN, ExerciseService, name_of
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.hand_in import HandedAttempt
@@ -27,20 +27,20 @@ ELSEWHERE = localized(
 
 
 class BrowserAttempts:
-    def __init__(self, manager: RunManager, desk: ExerciseDesk) -> None:
-        self._manager, self._desk, self.are_allowed = manager, desk, desk.in_browsers
-        self._checker = ClaimChecker(manager, desk)
+    def __init__(self, manager: RunManager, service: ExerciseService) -> None:
+        self._manager, self._service, self.are_allowed = manager, service, service.in_browsers
+        self._checker = ClaimChecker(manager, service)
         self._shown: Branch | None = None
 
     async def task(self, key: AttemptKey, holder: str) -> BrowserTask:
-        exercise = (await self._desk.catalogue()).exercise(key.exercise)
+        exercise = (await self._service.catalogue()).exercise(key.exercise)
         text = exercise.model_dump_json(by_alias=True, exclude_defaults=True, exclude={"solutions", "cheats"})
-        async with self._desk.turn(key.student):
-            self._desk.attempts.check_room(key)
-            attempt = self._desk.attempts.get(key)
+        async with self._service.turn(key.student):
+            self._service.attempts.check_room(key)
+            attempt = self._service.attempts.get(key)
             if attempt is None or not attempt.folder.path.exists():
                 return BrowserTask(exercise=text, attempt="", progress="", is_held=False)
-            self._desk.check_saved([attempt])
+            self._service.check_saved([attempt])
             return BrowserTask(
                 exercise=text, attempt=(await asyncio.to_thread(attempt.handed)).model_dump_json(),
                 progress=attempt.progress.model_dump_json(), is_held=attempt.label.holder == holder,
@@ -55,10 +55,10 @@ class BrowserAttempts:
             raise Refusal(422, localized(
                 "the attempts of a report must be at one exercise", "보고에는 같은 실습의 시도만 담을 수 있습니다."
             ), "report")
-        exercise = (await self._desk.catalogue()).exercise(handed.exercise)
+        exercise = (await self._service.catalogue()).exercise(handed.exercise)
         progress, key = _within(exercise, claimed), AttemptKey(student, exercise.id)
-        async with self._desk.turn(student):
-            attempt = self._desk.attempts.get(key)
+        async with self._service.turn(student):
+            attempt = self._service.attempts.get(key)
             if attempt is None or (asked.takes and attempt.label.holder != asked.holder):
                 attempt = await self._take_over(key, exercise, asked.holder, handed)
             if attempt.label.holder == asked.holder:
@@ -73,18 +73,18 @@ class BrowserAttempts:
 
     async def show(self, exercise: str, number: int) -> Branch:
         """A copy of a student's attempt as it was last reported. It replaces the one that was shown before."""
-        found = (each for each in self._desk.attempts if each.key[1:] == (exercise, "") and each.key.student)
+        found = (each for each in self._service.attempts if each.key[1:] == (exercise, "") and each.key.student)
         attempt = next((each for each in found if each.label.number == number), None)
         if attempt is None:
             raise ValueError(NOT_BEGUN)
-        run, seats = await self._desk.replayed(attempt), self._desk.seats
+        run, branches = await self._service.replayed(attempt), self._service.branches
         try:
             if self._shown is not None:
-                seats.delete(self._shown.folder)
+                branches.delete(self._shown.folder)
             owner, label = f"copy of {attempt.key.student}", attempt.label
-            shown = self._shown = seats.make(owner, label.name, label.seed, lambda new: new.create(run.document))
+            shown = self._shown = branches.make(owner, label.name, label.seed, lambda new: new.create(run.document))
             shown.prepared, shown.is_new = run.process, True
-            await seats.ready(shown)
+            await branches.ready(shown)
         finally:
             run.process.end()
         return shown
@@ -94,20 +94,20 @@ class BrowserAttempts:
         await self._checker.run()
 
     async def _take_over(self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt) -> KeptAttempt:
-        attempts, store = self._desk.attempts, self._manager.store
+        attempts, store = self._service.attempts, self._manager.store
         attempts.check_room(key)
         earlier, folder = attempts.get(key), store.new_folder()
         try:
             document = new_run(handed.seed, cluster_of(exercise.start.cluster), handed.epoch_s)
             await asyncio.to_thread(folder.create, document)
             await asyncio.to_thread(KeptAttempt.write_inputs, folder, handed)
-            await self._desk.keep_result(earlier)
+            await self._service.keep_result(earlier)
             is_resumed = earlier is not None and earlier.label.is_resumed
             made = attempts.add(key, name_of(exercise), folder, AttemptProgress(), is_resumed=is_resumed, holder=holder)
         finally:
             store.release(folder)
         if earlier is not None:
-            self._desk.seats.drop(earlier)
+            self._service.branches.drop(earlier)
         return made
 
 

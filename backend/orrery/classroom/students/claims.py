@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from weakref import WeakKeyDictionary
 
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import KeptAttempt
 from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.progress import AttemptProgress
@@ -36,8 +36,8 @@ class _Tries:
 
 
 class ClaimChecker:
-    def __init__(self, manager: RunManager, desk: ExerciseDesk) -> None:
-        self._manager, self._desk = manager, desk
+    def __init__(self, manager: RunManager, service: ExerciseService) -> None:
+        self._manager, self._service = manager, service
         self._tries = WeakKeyDictionary[AttemptResult, _Tries]()
         self._used_s, self._used_since_s = defaultdict[str, float](float), time.monotonic()
 
@@ -51,7 +51,7 @@ class ClaimChecker:
                 self._used_s.clear()
                 self._used_since_s = time.monotonic()
             due = [
-                (attempt, result) for attempt in self._desk.attempts for result in attempt.results
+                (attempt, result) for attempt in self._service.attempts for result in attempt.results
                 if result.is_open and self._is_due(attempt, result, is_long=is_long)
             ]
             if due and self._manager.processes.has_room(0):
@@ -75,7 +75,7 @@ class ClaimChecker:
             self._used_s[attempt.key.student] += time.monotonic() - begun_s
         else:
             result.check = "unchecked"
-        if (current := self._desk.attempts.get(attempt.key)) is not None:
+        if (current := self._service.attempts.get(attempt.key)) is not None:
             with suppress(OSError):  # the next server checks it again
                 current.save_check(result)
 
@@ -99,7 +99,7 @@ class ClaimChecker:
     async def _progress_of(self, attempt: KeptAttempt, result: AttemptResult) -> AttemptProgress | None:
         """None if it needs more time."""
         is_long = self._tries[result].is_long
-        exercise = (await self._desk.catalogue()).exercise(attempt.key.exercise)
+        exercise = (await self._service.catalogue()).exercise(attempt.key.exercise)
         handed = await asyncio.to_thread(attempt.inputs_of, result)
         if handed is None:
             raise ValueError("its inputs are lost")
@@ -107,7 +107,7 @@ class ClaimChecker:
             return None
         try:
             async with asyncio.timeout(LONG_S if is_long else SHORT_S):
-                run = await self._desk.prepared.replayed(exercise, handed, result.unconfirmed.help)
+                run = await self._service.prepared.replayed(exercise, handed, result.unconfirmed.help)
         except TimeoutError:
             return None
         run.process.end()

@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 
 from orrery.classroom.students.catalogue import ExerciseCatalogue, exercises_of
 from orrery.classroom.students.class_list import ListedStudent
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import exam_check, exam_points
+from orrery.classroom.students.exam_service import exam_check, exam_points
 from orrery.classroom.students.exams import ExamSitting
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.progress import AttemptProgress
@@ -31,14 +31,16 @@ STUCK_AFTER_S = 120.0  # since the student has begun the exercise
 
 
 def list_for(
-    desk: ExerciseDesk, catalogue: ExerciseCatalogue, student: str, *, has_name: bool, has_list: bool
+    service: ExerciseService, catalogue: ExerciseCatalogue, student: str, *, has_name: bool, has_list: bool
 ) -> ExerciseList:
+    attempts = service.attempts
+
     def cards(exercises: Mapping[str, Exercise], exam: str = "") -> tuple[ExerciseCard, ...]:
-        return tuple(_card(each, desk.attempts.get(AttemptKey(student, each.id, exam))) for each in exercises.values())
+        return tuple(_card(each, attempts.get(AttemptKey(student, each.id, exam))) for each in exercises.values())
 
     def view(name: str, exam: Lesson, sitting: ExamSitting | None) -> ExamView:
         left_s = sitting.left_s if sitting is not None else None
-        is_settling = left_s == 0 and desk.has_settler and exam_check(desk, student, name) == "waiting"
+        is_settling = left_s == 0 and service.has_settler and exam_check(service, student, name) == "waiting"
         return ExamView(
             id=name, title=_title(catalogue, name), minutes=round(sum(part.minutes for part in exam.parts)),
             exercises=cards(exercises_of(exam), name), left_s=left_s,
@@ -49,7 +51,7 @@ def list_for(
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
         )
 
-    sittings, own, playing = desk.clocks.sittings(student), desk.attempts.of(student), desk.seats.playing(student)
+    sittings, own, playing = service.clocks.sittings(student), attempts.of(student), service.branches.playing(student)
     return ExerciseList(
         exercises=cards(catalogue.exercises), student=own[0].label.number if own and not has_name else 0,
         exams=tuple(
@@ -59,16 +61,16 @@ def list_for(
     )
 
 
-def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent]) -> Roster:
+def roster_of(service: ExerciseService, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent]) -> Roster:
     known = {"": catalogue.exercises} | {name: exercises_of(exam) for name, exam in catalogue.exams.items()}
     begun: dict[tuple[str, str], list[KeptAttempt]] = {}
     for student in students:
-        for attempt in desk.attempts.of(student):
+        for attempt in service.attempts.of(student):
             if attempt.key.exercise in known.get(attempt.key.exam, ()) and _own(attempt):
                 begun.setdefault((attempt.key.exam, attempt.key.exercise), []).append(attempt)
     rosters = []
     for (exam, name), attempts in begun.items():
-        rows = sorted((_row(desk, each, students[each.key.student]) for each in attempts), key=lambda row: row.student)
+        rows = sorted((_row(service, one, students[one.key.student]) for one in attempts), key=lambda row: row.student)
         rosters.append(ExerciseRoster(
             id=f"{exam}/{name}" if exam else name, title=_for_all(known[exam][name].title),
             exam=_title(catalogue, exam) if exam else None,
@@ -78,16 +80,16 @@ def roster_of(desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mappin
 
 
 def exam_rosters(
-    desk: ExerciseDesk, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent], *, has_list: bool
+    service: ExerciseService, catalogue: ExerciseCatalogue, students: Mapping[str, ListedStudent], *, has_list: bool
 ) -> tuple[ExamRoster, ...]:
     rows: dict[str, list[SittingRow]] = {}
     for student, who in students.items():
-        number = next((each.label.number for each in desk.attempts.of(student)), 0)
-        for exam, sitting in desk.clocks.sittings(student).items():
+        number = next((each.label.number for each in service.attempts.of(student)), 0)
+        for exam, sitting in service.clocks.sittings(student).items():
             rows.setdefault(exam, []).append(SittingRow(
                 student=number, student_id=who.id, name=who.name, sitting=sitting.number, left_s=sitting.left_s,
-                earned=exam_points(desk, student, exam), earlier_best=sitting.earlier_best,
-                check="" if sitting.left_s else exam_check(desk, student, exam),
+                earned=exam_points(service, student, exam), earlier_best=sitting.earlier_best,
+                check="" if sitting.left_s else exam_check(service, student, exam),
             ))
     return tuple(
         ExamRoster(
@@ -123,8 +125,8 @@ def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
     )
 
 
-def _row(desk: ExerciseDesk, attempt: KeptAttempt, who: ListedStudent) -> RosterRow:
-    (progress, claim), branch = _standing(attempt), desk.seats.branch_of(attempt)
+def _row(service: ExerciseService, attempt: KeptAttempt, who: ListedStudent) -> RosterRow:
+    (progress, claim), branch = _standing(attempt), service.branches.branch_of(attempt)
     return RosterRow(
         student=attempt.label.number, name=who.name, student_id=who.id, branch=branch.id if branch is not None else "",
         met=progress.met, claimed=tuple(goal for goal in claim.expected.met if goal not in progress.met),

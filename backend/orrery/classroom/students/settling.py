@@ -8,7 +8,7 @@ import asyncio
 import logging
 
 from orrery.branches.run_manager import RunManager
-from orrery.classroom.students.desk import ExerciseDesk
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import KeptAttempt
 
 LOOK_S = 1.0
@@ -17,32 +17,32 @@ log = logging.getLogger("orrery.classroom")
 
 
 class AttemptSettler:
-    def __init__(self, manager: RunManager, desk: ExerciseDesk) -> None:
-        self._manager, self._desk = manager, desk
-        desk.has_settler = True
+    def __init__(self, manager: RunManager, service: ExerciseService) -> None:
+        self._manager, self._service = manager, service
+        service.has_settler = True
 
     async def run(self) -> None:
         """Until it is cancelled. Exams come first, and then the attempt that was opened first."""
-        desk = self._desk
+        service = self._service
         while True:
-            due = [each for each in desk.attempts if each.check == "waiting" and desk.seats.is_stopped(each)]
+            due = [each for each in service.attempts if each.check == "waiting" and service.branches.is_stopped(each)]
             if due and self._manager.processes.has_room(0):
                 await self._settle(min(due, key=lambda each: (not each.key.exam, each.opened_s)))
             else:
                 await asyncio.sleep(LOOK_S)
 
     async def _settle(self, attempt: KeptAttempt) -> None:
-        desk, key, before = self._desk, attempt.key, attempt.progress
+        service, key, before = self._service, attempt.key, attempt.progress
         try:
-            exercise = (await desk.catalogue()).exercise(key.exercise, key.exam)
+            exercise = (await service.catalogue()).exercise(key.exercise, key.exam)
             handed = await asyncio.to_thread(attempt.until_settled)
-            run = await desk.prepared.replayed(exercise, handed, before.help, tries_goals=True)
+            run = await service.prepared.replayed(exercise, handed, before.help, tries_goals=True)
             run.process.end()
-            if desk.attempts.get(key) is attempt:
+            if service.attempts.get(key) is attempt:
                 attempt.note_settled(before, handed, run.progress)
         except Exception as error:  # no student's inputs may end the server
             attempt.failed_to_settle = before
-            if desk.attempts.get(key) is attempt:
+            if service.attempts.get(key) is attempt:
                 log.warning(
                     "The last change of student %d in %s could not be checked: %s. The next server tries again.",
                     attempt.label.number, key.exercise, str(error) or repr(error),

@@ -20,7 +20,7 @@ LOOK_S = 0.01
 ALIAS = "exercise"  # in the place of a branch, for real clients: the attempt that a student has opened last
 
 
-class Seats:
+class AttemptBranches:
     def __init__(self, manager: RunManager, attempts: KeptAttempts) -> None:
         self._manager, self._attempts = manager, attempts
         self._used_s: dict[KeptAttempt, float] = {}  # those with a branch
@@ -65,11 +65,11 @@ class Seats:
             except ValueError:
                 manager.store.release(folder)
                 raise
-        self.seat(attempt, branch, ends_s)
+        self.assign(attempt, branch, ends_s)
         manager.wake(branch)
         return branch
 
-    def seat(self, attempt: KeptAttempt, branch: Branch, ends_s: float) -> None:
+    def assign(self, attempt: KeptAttempt, branch: Branch, ends_s: float) -> None:
         def note() -> None:
             if branch.attempt is not None and self._attempts.get(attempt.key) is attempt:
                 attempt.note(branch.attempt)

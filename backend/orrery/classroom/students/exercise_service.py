@@ -12,12 +12,12 @@ from orrery.branches.branch import Branch
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.classroom.lesson_service import LessonService
+from orrery.classroom.students.attempt_branches import AttemptBranches, student_in
 from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.classroom.students.exam_files import ExamFiles
 from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
 from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
-from orrery.classroom.students.seats import Seats, student_in
 from orrery.exercises.hand_in import HandedAttempt, HandIn
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
@@ -41,7 +41,7 @@ IN_A_BROWSER = localized(
 )
 
 
-class ExerciseDesk:
+class ExerciseService:
     """`check_place` raises an error if a student cannot have another branch now. `in_browsers`: most attempts run
     elsewhere. `has_settler`: stopped attempts are run on here; in a browser that would block the page."""
 
@@ -50,7 +50,7 @@ class ExerciseDesk:
         self._expected = VARIANTS if lessons.has_class and not in_browsers else 1
         self._manager, self._lessons = manager, lessons
         self.attempts = KeptAttempts(manager.store)
-        self.seats = Seats(manager, self.attempts)
+        self.branches = AttemptBranches(manager, self.attempts)
         self.prepared = PreparedClusters(manager)
         self._turns: dict[str, asyncio.Lock] = {}
         self._waiting = Counter[str]()
@@ -75,14 +75,14 @@ class ExerciseDesk:
         branches = {branch.folder.id: branch for branch in self._manager.branches.values()}
         for attempt in self.attempts:
             if attempt.folder.id in branches:
-                self.seats.seat(attempt, branches[attempt.folder.id], self.ends_s(attempt.key))
+                self.branches.assign(attempt, branches[attempt.folder.id], self.ends_s(attempt.key))
 
     async def run(self) -> None:
         """Lets attempts rest, and prepares the lesson's next exercise, until it is cancelled."""
         try:
             while True:
                 await asyncio.sleep(TIDY_EVERY_S)
-                self.seats.tidy()
+                self.branches.tidy()
                 if (exercise := self._next_of_lesson()) is not None:
                     self.prepared.expect(exercise, self._expected)
                 self.prepared.tidy()
@@ -114,13 +114,13 @@ class ExerciseDesk:
             if attempt.label.holder:
                 handed = await asyncio.to_thread(attempt.handed)
                 return await self.continue_from(key, handed, attempt.progress.help, check_place)
-            if (known := self.seats.branch_of(attempt)) is not None and known.state == "failed" and not known.pages:
+            if (known := self.branches.branch_of(attempt)) is not None and known.state == "failed" and not known.pages:
                 self._manager.remove(known.id)  # to try again
-            if self.seats.branch_of(attempt) is None:
+            if self.branches.branch_of(attempt) is None:
                 self._make_room(key.student, check_place)
             branch = self._wake(attempt)
             try:
-                await self.seats.ready(branch)
+                await self.branches.ready(branch)
             except ValueError:
                 if branch.state != "failed" or branch.feed is None:  # else its past is shown, for an undo
                     raise
@@ -132,7 +132,7 @@ class ExerciseDesk:
     ) -> Branch:
         """Moves an attempt here by its inputs. The caller has the student's turn."""
         exercise, earlier = (await self.catalogue()).exercise(key.exercise), self.attempts.get(key)
-        if self.seats.branch_of(earlier) is None:
+        if self.branches.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
         run = await self.prepared.resumed(exercise, handed, taken)
         try:
@@ -156,7 +156,7 @@ class ExerciseDesk:
         async with self.turn(key.student):
             earlier = self._begun(key)
             self._check_time(key)
-            source, folder = self.seats.branch_of(earlier), earlier.folder
+            source, folder = self.branches.branch_of(earlier), earlier.folder
             if source is None:
                 self._make_room(key.student, check_place)
             until_ns = max(t_ns - 1, earlier.progress.begun_ns)
@@ -180,7 +180,7 @@ class ExerciseDesk:
             attempt = self._begun(key)
             check_place()
             source = self._wake(attempt)
-            await self.seats.ready(source)
+            await self.branches.ready(source)
             found = await _ask(source, "failed-copy", goal=goal)
             if found is None:
                 raise ValueError(localized(
@@ -188,15 +188,15 @@ class ExerciseDesk:
                 ))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"
-            copy = self.seats.make(key.student, name, document.seed, lambda new: new.create(document))
+            copy = self.branches.make(key.student, name, document.seed, lambda new: new.create(document))
             copy.parent, copy.forked_ns, copy.is_new, copy.help = source.id, found[1] - 1, True, attempt.progress.help
-            self.seats.show_copy(attempt, copy)
-            await self.seats.ready(copy)
+            self.branches.show_copy(attempt, copy)
+            await self.branches.ready(copy)
             return copy
 
     async def help(self, branch: Branch, aid: Aid | None) -> None:
         """An aid in the copy of an attempt counts in the attempt."""
-        attempt = self.seats.attempt_in(branch, or_copy=aid is not None)
+        attempt = self.branches.attempt_in(branch, or_copy=aid is not None)
         if attempt is None:
             raise ValueError(localized(
                 "hints and aids are given only in the attempt itself: open it under Exercises",
@@ -207,14 +207,14 @@ class ExerciseDesk:
         async with self.turn(attempt.key.student):
             attempt = self._begun(attempt.key)
             own = self._wake(attempt)
-            await self.seats.ready(own)
+            await self.branches.ready(own)
             progress = await _ask(own, "help", aid=aid)
             if progress is None:
                 raise ValueError(localized(
                     "no further hint fits the cluster as it is now", "지금 클러스터 상태에 맞는 힌트가 더 없습니다."
                 ))
             attempt.note(AttemptProgress.model_validate_json(progress))
-            if branch is not own and self.seats.attempt_in(branch, or_copy=True) is attempt:
+            if branch is not own and self.branches.attempt_in(branch, or_copy=True) is attempt:
                 await _ask(branch, "help", aid=aid)
 
     def for_clients(self, branch_id: str) -> Branch:
@@ -241,7 +241,7 @@ class ExerciseDesk:
                     "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
                 ))
             self.check_saved(own)
-            ended = [each for each in own if exam or self.seats.is_stopped(each)]
+            ended = [each for each in own if exam or self.branches.is_stopped(each)]
             attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
@@ -252,7 +252,7 @@ class ExerciseDesk:
             )
 
     def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:
-        for branch in filter(None, map(self.seats.branch_of, attempts)):
+        for branch in filter(None, map(self.branches.branch_of, attempts)):
             if branch.problem:
                 raise ValueError(localized(
                     "your last actions are not saved yet: {problem}",
@@ -286,7 +286,7 @@ class ExerciseDesk:
                     finally:
                         self._manager.store.release(folder)
                     if earlier is not None:
-                        self.seats.drop(earlier)
+                        self.branches.drop(earlier)
             except ValueError as error:
                 problems.append(error_message(error))
         if problems:
@@ -324,7 +324,7 @@ class ExerciseDesk:
         self._check_time(key)
         self.attempts.check_room(key)
         prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
-        if self.seats.branch_of(earlier) is None:
+        if self.branches.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
         branch = self._make(key, name_of(exercise), run.document.seed, earlier, lambda new: new.create(run.document))
         branch.prepared = run.process
@@ -338,8 +338,8 @@ class ExerciseDesk:
             create(folder)
             _play_in_real_time(folder)
 
-        is_replacement = self.seats.branch_of(earlier) is not None
-        branch = self.seats.make(key.student, name, seed, write, is_replacement=is_replacement)
+        is_replacement = self.branches.branch_of(earlier) is not None
+        branch = self.branches.make(key.student, name, seed, write, is_replacement=is_replacement)
         branch.is_new, branch.help, branch.ends_s = True, _help_of(earlier), self.ends_s(key)
         return branch
 
@@ -348,27 +348,27 @@ class ExerciseDesk:
     ) -> KeptAttempt:
         """The earlier attempt stays if the new branch fails."""
         try:
-            await self.seats.ready(branch)
+            await self.branches.ready(branch)
             await self.keep_result(earlier)
             if earlier is not None:
                 self._check_time(key)
             progress = branch.attempt or AttemptProgress()
             attempt = self.attempts.add(key, branch.name, branch.folder, progress, is_resumed=is_resumed)
         except BaseException:
-            self.seats.delete(branch.folder)
+            self.branches.delete(branch.folder)
             raise
         branch.parent = branch.forked_ns = None
-        self.seats.seat(attempt, branch, self.ends_s(key))  # the exam may have been closed meanwhile
+        self.branches.assign(attempt, branch, self.ends_s(key))  # the exam may have been closed meanwhile
         self._follow(attempt, earlier)
         if earlier is not None:
-            self.seats.drop(earlier)
+            self.branches.drop(earlier)
         return attempt
 
     def _follow(self, attempt: KeptAttempt, earlier: KeptAttempt | None) -> None:
         """The student's kubeconfig leads to it from now on. Without a class, all real clients do."""
         attempt.opened_s = time.time()
         attempt.note(attempt.progress)
-        branch, before = self.seats.branch_of(attempt), self.seats.branch_of(earlier)
+        branch, before = self.branches.branch_of(attempt), self.branches.branch_of(earlier)
         had_clients = before is not None and self._manager.has_clients(before)
         if branch is not None and branch.state == "ready" and (had_clients or not self._lessons.has_class):
             self._manager.attach(branch.id)
@@ -378,15 +378,15 @@ class ExerciseDesk:
         if attempt.label.holder:
             raise ValueError(IN_A_BROWSER)
         try:
-            return self.seats.wake(attempt, self.ends_s(attempt.key))
+            return self.branches.wake(attempt, self.ends_s(attempt.key))
         except LookupError:
             raise ValueError(localized(
                 "the files of this attempt are gone: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
             )) from None
 
     def _make_room(self, student: str, check_place: Callable[[], object]) -> None:
-        self.seats.make_room(student)
-        if not self.seats.playing(student):
+        self.branches.make_room(student)
+        if not self.branches.playing(student):
             check_place()
 
     def _begun(self, key: AttemptKey) -> KeptAttempt:

@@ -15,8 +15,8 @@ from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.library import LessonLibrary
 from orrery.classroom.students.browsers import BrowserAttempts
 from orrery.classroom.students.class_list import ListedStudent
-from orrery.classroom.students.desk import ExerciseDesk
-from orrery.classroom.students.exam_desk import ExamDesk
+from orrery.classroom.students.exam_service import ExamService
+from orrery.classroom.students.exercise_service import ExerciseService
 from orrery.classroom.students.kept import AttemptKey
 from orrery.classroom.students.overview import list_for, roster_of
 from orrery.classroom.teaching import ClassroomFile
@@ -63,30 +63,30 @@ class Class:
         self.manager = RunManager(1, cluster_of("small"), store, checkpoint_memory=0)
         shelf = LessonLibrary((lesson, lesson.model_copy(update={"exam": True})))
         lessons = LessonService(self.manager, shelf, ClassroomFile(None), has_class=True)
-        self.desk = ExerciseDesk(self.manager, lessons, in_browsers=True)
-        self.browsers = BrowserAttempts(self.manager, self.desk)
-        self.exams = ExamDesk(self.manager, self.desk)
-        self.desk.load()
+        self.exercises = ExerciseService(self.manager, lessons, in_browsers=True)
+        self.browsers = BrowserAttempts(self.manager, self.exercises)
+        self.exams = ExamService(self.manager, self.exercises)
+        self.exercises.load()
 
     async def begin(self) -> None:
-        self.catalogue = await self.desk.catalogue()
+        self.catalogue = await self.exercises.catalogue()
         self.exam = next(iter(self.catalogue.own_exams))
 
     def card(self, student="ann", *, in_exam=False):
-        listed = list_for(self.desk, self.catalogue, student, has_name=True, has_list=False)
+        listed = list_for(self.exercises, self.catalogue, student, has_name=True, has_list=False)
         card = (listed.exams[0] if in_exam else listed).exercises[0]
         return card.state, card.earned
 
     def row(self, student="ann"):
-        roster = roster_of(self.desk, self.catalogue, {each: ListedStudent("", each) for each in STUDENTS})
+        roster = roster_of(self.exercises, self.catalogue, {each: ListedStudent("", each) for each in STUDENTS})
         return next((row for each in roster.exercises for row in each.rows if row.name == student), None)
 
     async def scale(self, key: AttemptKey, replicas: int) -> None:
-        branch = await self.desk.open(key, anywhere)
+        branch = await self.exercises.open(key, anywhere)
         body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
         reply = await branch.connection.request("POST", "/scale", body=body)
         assert reply.status < 300, reply
-        await until(lambda: len(self.desk.attempts.get(key).progress.met) == replicas)
+        await until(lambda: len(self.exercises.attempts.get(key).progress.met) == replicas)
 
     async def report(self, handed, progress, student="ann", holder="laptop", *, takes=False, **more) -> None:
         report = AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json(), **more)
@@ -119,7 +119,7 @@ async def a_class(folder: Path, lesson=LESSON) -> AsyncIterator[Class]:
         await made.begin()
         yield made
     finally:
-        made.desk.prepared.close()
+        made.exercises.prepared.close()
         made.manager.close()
 
 
