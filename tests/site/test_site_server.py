@@ -7,6 +7,8 @@ from pathlib import Path
 
 import site_locks
 
+from orrery.branches.run_store import RunStore
+from orrery.branches.server_state import BranchState, ServerState
 from orrery.host.live_run import boot
 from orrery.in_browser.server import BrowserServer, boot_ahead
 from orrery.in_browser.settings import SiteSettings, lesson_json
@@ -14,7 +16,7 @@ from orrery.lessons.clusters import cluster_of
 from orrery.lessons.format import Lesson
 from orrery.lessons.library import FILES
 from orrery.lessons.reading import load, read
-from orrery.run.documents import new_run
+from orrery.run.documents import new_run, to_text
 
 EXERCISE = """
 format: exercise/1
@@ -28,9 +30,9 @@ SETTINGS = SiteSettings(run=new_run(3, cluster_of("small"), 0), lessons=(read(EX
 
 
 class Page:
-    def __init__(self, folder):
+    def __init__(self, folder, student=""):
         self.replies, self.frames, self.ends = {}, {}, {}
-        self.server = BrowserServer(SETTINGS, str(folder), self)
+        self.server = BrowserServer(SETTINGS, str(folder), self, student)
 
     def restoring(self, share):
         pass
@@ -114,3 +116,31 @@ def test_built_in_lessons_are_the_same_as_json():
     for path in FILES.rglob("*.yaml"):
         lesson = load(path).lesson
         assert Lesson.model_validate_json(lesson_json(lesson)) == lesson, path.name
+
+
+def test_a_students_branches_with_the_long_ids_of_earlier_releases_open_as_own_ones(tmp_path):
+    store, document = RunStore(tmp_path / "data"), new_run(3, cluster_of("small"), 0)
+    parents = {"main": None, "b1000001": None, "b1000010": "b1000001"}
+    folders = {name: store.new_folder() for name in parents}
+    for folder in folders.values():
+        folder.create(document)
+    stored = tuple(BranchState(id=name, run=folders[name].id, name=name, parent=parents[name]) for name in parents)
+    store.keep_server(folders["main"], ServerState(seed=3, address="", clients="main", branches=stored))
+    store.close()
+
+    async def visit():
+        page = Page(tmp_path / "data", "ann")
+        await page.server.start()
+        _, listed = await page.ask("/api/branches")
+        await page.ask("/api/open", {"text": to_text(document)})
+        manager = page.server._manager
+        manager.wake(manager.branches["own-10"])
+        await until(lambda: manager.branches["own-10"].state == "ready")
+        manager.processes.close()  # as a closed tab does: server.json stays
+        manager._is_stopping = True
+        manager.store.close()
+        return [(each["id"], each["name"], each["parent"]) for each in listed]
+
+    earlier = [("own-1", "b1000001", None), ("own-10", "b1000010", "own-1")]
+    assert asyncio.run(visit()) == earlier
+    assert asyncio.run(visit()) == [*earlier, ("own-11", "seed 3", None)]

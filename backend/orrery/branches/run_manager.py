@@ -21,7 +21,7 @@ from orrery.branches.feed import Batches
 from orrery.branches.memory import checkpoint_bytes, checkpoint_shares, run_bytes
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import RunStore, cannot_store
-from orrery.branches.server_state import ServerState, restored, state_of
+from orrery.branches.server_state import BranchState, ServerState, restored, state_of
 from orrery.cluster import ClusterConfig
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
@@ -50,7 +50,7 @@ class RunManager:
     have to show another run, `on_silence` when the process of a branch stops answering, or answers again, and
     `on_change` when anything about a branch has changed."""
 
-    _count = 0  # the number in the last id
+    _id_prefix = "b"
 
     def __init__(
         self, seed: int, config: ClusterConfig, store: RunStore, pace: Mode = "cinematic", address: str = "",
@@ -60,6 +60,7 @@ class RunManager:
         self._seed = seed
         self.config = config
         self._address = address
+        self._count = 0  # the number in the last id
         self._is_unsaved = False
         self._written: ServerState | None = None
         self._is_stopping = False
@@ -169,10 +170,10 @@ class RunManager:
         if left is None:
             await self.begin(epoch_s=epoch_s)
             return
-        for known in left.branches:
+        for known in map(self._updated, left.branches):
             with contextlib.suppress(LookupError, OSError, ValueError):  # without those that were deleted meanwhile
                 self.branches[known.id] = restored(known, self.store.take(known.run))
-        self._count = max([self._count, *(int(branch_id[1:]) for branch_id in self.branches if branch_id != MAIN)])
+        self._count = max((int(key.removeprefix(self._id_prefix)) for key in self.branches if key != MAIN), default=0)
         self._clients = left.clients if left.clients in self.branches else MAIN
         main = self.branches.get(MAIN)
         if main is None:
@@ -180,6 +181,10 @@ class RunManager:
             return
         self.is_continued = True
         self.wake(main)
+
+    def _updated(self, known: BranchState) -> BranchState:
+        """Converts what an earlier release has stored about a branch."""
+        return known
 
     def wake(self, branch: Branch) -> None:
         """Starts the process of a branch that has none, if there is enough memory. Shows its recording meanwhile."""
@@ -316,7 +321,7 @@ class RunManager:
         if needs_room:
             self._find_place()
         self._count += 1
-        branch_id = f"b{self._count}"
+        branch_id = f"{self._id_prefix}{self._count}"
         branch = Branch(
             branch_id, name.strip() or f"branch {self._count}", folder or self.store.new_folder(), seed, parent=parent
         )

@@ -348,7 +348,7 @@ def _server_state(text: bytes) -> ServerState:
     """Raises ValueError; also for ids that no server makes, because an earlier release wrote no checksum."""
     state = ServerState.model_validate_json(text)
     ids = " ".join(f"{branch.id}:{branch.run}" for branch in state.branches)
-    if not re.fullmatch(rf"{MAIN}:{RUN_ID.pattern}( b\d+:{RUN_ID.pattern})*", ids):
+    if not re.fullmatch(rf"{MAIN}:{RUN_ID.pattern}( (b|own-)\d+:{RUN_ID.pattern})*", ids):
         raise ValueError(ids)
     return state
 

@@ -9,6 +9,7 @@ from fastapi import APIRouter
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.feed import Batches
 from orrery.branches.run_manager import RunManager
+from orrery.branches.server_state import BranchState
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.catalogue import ExerciseCatalogue
 from orrery.classroom.students.exercise_service import ExerciseService
@@ -28,7 +29,10 @@ from orrery.web.access.people import ClassRole, People, Person
 class StudentRuns(RunManager):
     """The main branch only has the list of the others: it never plays, and no page hears of it."""
 
-    _count = 1_000_000  # the page tells these branches from the server's by their long ids
+    _id_prefix = "own-"  # by which the page tells these branches from the server's
+
+    def _updated(self, known: BranchState) -> BranchState:
+        return known.model_copy(update={"id": _own_id(known.id), "parent": known.parent and _own_id(known.parent)})
 
     async def begin(self, seed: int | None = None, epoch_s: int | None = None) -> Branch:
         main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed)
@@ -45,6 +49,11 @@ class StudentRuns(RunManager):
 
     def feed(self, branch_id: str) -> Batches | None:
         return super().feed(branch_id) if branch_id in self.branches else None
+
+
+def _own_id(stored: str) -> str:
+    """Converts an id that an earlier release has stored: b1000001 is own-1."""
+    return f"own-{int(stored[1:]) % 1_000_000}" if stored.startswith("b") else stored
 
 
 class OneStudent(People):
