@@ -34,13 +34,10 @@ def in_copy(run: ExerciseRun, work: CopyWork) -> str:
 
 def replay_until(copy: ExerciseRun, run: ExerciseRun, time_ns: int, steps: int | None = None) -> None:
     """Continues a replay of the run."""
-    kernel = copy.kernel
-    inputs = run.kernel.inbox.inputs.forwards(len(kernel.inbox.inputs))
-    for item in takewhile(lambda item: item.time_ns <= time_ns, inputs):
-        kernel.run_until(item.time_ns, max_steps=item.steps)
-        kernel.inbox.retake(item)
-    kernel.run_until(time_ns, max_steps=steps)
-    kernel.now_ns = time_ns
+    inbox = copy.kernel.inbox
+    inputs = takewhile(lambda item: item.time_ns <= time_ns, run.kernel.inbox.inputs.forwards(len(inbox.inputs)))
+    inbox.replay(inputs, until_ns=time_ns, until_steps=steps)
+    copy.kernel.now_ns = time_ns
 
 
 def in_fork(work: Callable[[], str]) -> str:

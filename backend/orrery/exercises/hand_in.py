@@ -4,6 +4,7 @@ It has no start, no goals and no results that give points: `resume` takes those 
 """
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from itertools import dropwhile
 from typing import Literal
 
@@ -12,7 +13,7 @@ from pydantic import ConfigDict, Field, ValidationError
 from orrery.exercises.attempt import RunPlace
 from orrery.exercises.exercise_run import BEGIN, BLAMED, COPY, TRIED, TRY, ExerciseRun
 from orrery.exercises.trials import outcome_of
-from orrery.kernel import HOUR, SECOND, Input, localized
+from orrery.kernel import HOUR, SECOND, Input, Kernel, localized
 from orrery.lessons.format import Exercise
 from orrery.machinery.encoding.documents import DocumentError, read_json
 from orrery.records.base import Model
@@ -101,26 +102,30 @@ def read_hand_in(text: str) -> HandIn:
     ))
 
 
-def resume(run: ExerciseRun, exercise: Exercise, handed: HandedAttempt) -> Iterator[None]:
+def resume(run: ExerciseRun, exercise: Exercise, handed: HandedAttempt) -> Iterator[object]:
     """Prepares the exercise in a new run with the attempt's seed and epoch, and repeats the student's actions. Inputs
     that the exercise refuses are left out, and goals about the future are tried again. Yields whenever time has
     passed. Raises ActionFailed."""
     yield from run.prepare(exercise)
-    kernel, attempt = run.kernel, run.begun_attempt()
-    begin = kernel.inbox.inputs[len(kernel.inbox.inputs) - 1]
-    claimed, outcomes = _claimed_trials(handed), {}
+    inbox = run.kernel.inbox
+    begin = inbox.inputs[len(inbox.inputs) - 1]
+    inputs = _trusted_inputs(run, handed, begin)
+    yield from inbox.replay_with(partial(_run_until, run.kernel), inputs, begin.time_ns + handed.until_ns)
+
+
+def _trusted_inputs(run: ExerciseRun, handed: HandedAttempt, begin: Input) -> Iterator[Input]:
+    """Yields the student's inputs, each after the run has taken the one before, with the results of new trials."""
+    goals, claimed, outcomes = run.begun_attempt().goals, _claimed_trials(handed), {}
     for at, item in enumerate(handed.inputs):
-        time_ns, steps = begin.time_ns + min(item.time_ns, handed.until_ns), begin.steps + item.steps
-        yield from _run_until(run, time_ns, steps)
+        placed = partial(Input, 0, begin.steps + item.steps, begin.time_ns + min(item.time_ns, handed.until_ns))
         name = _goal_of(item)
-        if item.kind == TRY and at in claimed and name in attempt.goals and attempt.goals[name].goal.after:
-            kernel.inbox.retake(Input(0, steps, time_ns, TRY, {"goal": name}))
-            outcomes[name] = outcome_of(run, attempt.goals[name].goal).model_dump(mode="json")
+        if item.kind == TRY and at in claimed and name in goals and goals[name].goal.after:
+            yield placed(TRY, {"goal": name})
+            outcomes[name] = outcome_of(run, goals[name].goal).model_dump(mode="json")
         elif item.kind == TRIED and name in outcomes:
-            kernel.inbox.retake(Input(0, steps, time_ns, TRIED, outcomes.pop(name)))
+            yield placed(TRIED, outcomes.pop(name))
         elif item.kind not in (TRY, TRIED, COPY, BLAMED):
-            kernel.inbox.retake(Input(0, steps, time_ns, item.kind, item.payload))
-    yield from _run_until(run, begin.time_ns + handed.until_ns, None)
+            yield placed(item.kind, item.payload)
 
 
 def _goal_of(item: InputDocument) -> str:
@@ -139,9 +144,8 @@ def _claimed_trials(handed: HandedAttempt) -> set[int]:
     return set(claimed.values())
 
 
-def _run_until(run: ExerciseRun, time_ns: int, steps: int | None) -> Iterator[None]:
-    kernel = run.kernel
+def _run_until(kernel: Kernel, time_ns: int, steps: int | None) -> Iterator[int]:
     while kernel.now_ns + SLICE_NS < time_ns:
         kernel.run_for(SLICE_NS)
-        yield
+        yield kernel.now_ns
     kernel.run_until(time_ns, max_steps=steps)

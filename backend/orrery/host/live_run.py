@@ -228,11 +228,14 @@ class LiveRun(ExerciseRun):
         """Repeats an earlier run of the same seed and configuration up to an instant, and pauses there. Yields the
         virtual time reached, so that the caller can do other work in between. `sending`: with batches at the pace for
         viewers, which is slower; not needed if the earlier run's recording is known."""
+        def advance(time_ns: int, steps: int | None) -> Iterator[int]:
+            for segment in self.pace.replay(time_ns, steps, paced=sending):
+                if sending:
+                    self._send(segment, self.store.drain())
+                yield self.kernel.now_ns
+
         self.pace.play()
-        for item in inputs:
-            yield from self._replay_to(item.time_ns, item.steps, sending)
-            self.kernel.inbox.retake(item)
-        yield from self._replay_to(until_ns, until_steps, sending)
+        yield from self.kernel.inbox.replay_with(advance, inputs, until_ns, until_steps)
         self.pace.paused = True
         self.pace.focus = None
         self.store.drain()
@@ -272,12 +275,6 @@ class LiveRun(ExerciseRun):
             self._marker = StepMarker(self.kernel, recorder.folder.parent)
         self._recorder = recorder
         self._begin_chapter()
-
-    def _replay_to(self, until_ns: int, until_steps: int | None, sending: bool) -> Iterator[int]:
-        for segment in self.pace.replay(until_ns, until_steps, paced=sending):
-            if sending:
-                self._send(segment, self.store.drain())
-            yield self.kernel.now_ns
 
     def announce(self, branches: tuple[BranchView, ...]) -> None:
         """Sends the viewers the list of branches."""

@@ -8,7 +8,7 @@ and `exact` says that the result may differ. It may also generate other names, s
 names refer to, under the key `REFERS_TO`. Handlers and the trace never see that key.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -17,8 +17,6 @@ from orrery.kernel.packed_list import PackedList
 from orrery.kernel.trace import NO_CAUSE, Cause
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from orrery.kernel.kernel import Kernel
 
 REFERS_TO = "refers_to"
@@ -87,12 +85,24 @@ class Inbox:
         self.inputs.append(taken)
         return handler(payload)
 
-    def replay(self, inputs: "Iterable[Input]", *, until_ns: int) -> None:
+    def replay(self, inputs: Iterable[Input], *, until_ns: int, until_steps: int | None = None) -> None:
         """Run the kernel up to a time, with the inputs of an earlier run at their positions."""
+        def at_once(time_ns: int, steps: int | None) -> Iterator[int]:
+            self._kernel.run_until(time_ns, max_steps=steps)
+            yield time_ns
+
+        for _ in self.replay_with(at_once, inputs, until_ns, until_steps):
+            pass
+
+    def replay_with(
+        self, advance: Callable[[int, int | None], Iterator[int]], inputs: Iterable[Input], until_ns: int,
+        until_steps: int | None = None,
+    ) -> Generator[int, None, None]:
+        """Replay in slices: `advance(time_ns, steps)` runs the kernel to a position and yields the time reached."""
         for item in inputs:
-            self._kernel.run_until(item.time_ns, max_steps=item.steps)
+            yield from advance(item.time_ns, item.steps)
             self.retake(item)
-        self._kernel.run_until(until_ns)
+        yield from advance(until_ns, until_steps)
 
     def retake(self, item: Input) -> None:
         """Take an input of an earlier run, after the kernel was run to its position. If that position does not exist
