@@ -4,7 +4,7 @@ import pytest
 from exercise_lab import SOLUTION, exercise, states, types
 
 from orrery.exercises.checking import mistakes_in, prepared
-from orrery.exercises.copies import replay_until
+from orrery.exercises.copies import copy_at
 from orrery.exercises.exercise_run import BEGIN, ExerciseRun
 from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.exercises.side_work import due_work, take_result
@@ -74,8 +74,7 @@ def test_the_decisive_action_need_not_be_the_last_and_a_branch_before_it_is_clea
     assert (setback.kind, setback.action.text) == ("rule", "ssh worker-2 systemctl stop kubelet")
     assert due_work(run) is None
 
-    before = ExerciseRun(run.seed, run.config)
-    replay_until(before, run, setback.action.t_ns - 1)
+    before = copy_at(run, setback.action.t_ns - 1)
     before.kernel.run_for(70 * SECOND)
     assert before.attempt.record().setback is None
 
@@ -131,6 +130,5 @@ def test_a_trial_on_a_replay_lets_the_students_command_go_on():
     app = run.attempt.observer.saved["app"]
     type_line(run, "student", f"sleep 5; kubectl scale deployment {app} --replicas=1")
     run.kernel.run_for(SECOND)
-    replayed = ExerciseRun(run.seed, run.config, epoch_s=run.kernel.epoch_s)
-    replay_until(replayed, run, run.kernel.now_ns, run.kernel.steps)
+    replayed = copy_at(run, run.kernel.now_ns, run.kernel.steps)
     assert outcome_of(replayed, waits.goals[1]).state == "met"

@@ -12,7 +12,7 @@ from orrery.kernel import SECOND
 @pytest.fixture
 def kept(monkeypatch: pytest.MonkeyPatch) -> Checkpoints:
     """Checkpoints without processes."""
-    monkeypatch.setattr(checkpoints.os, "fork", lambda: 1)
+    monkeypatch.setattr(checkpoints, "fork", lambda work: 1)
     monkeypatch.setattr(checkpoints, "size_of", lambda process: ProcessSize(SIZE, SIZE))
     monkeypatch.setattr(checkpoints, "process_time", lambda: 0.0)
     return Checkpoints(lambda: None)

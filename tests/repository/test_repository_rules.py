@@ -30,6 +30,10 @@ def test_no_module_has_more_than_500_lines() -> None:
     assert {path: length for path, length in lengths.items() if length > 500} == {}
 
 
+def test_only_one_module_forks() -> None:
+    assert [path.name for path in PACKAGE.rglob("*.py") if "os.fork(" in path.read_text()] == ["forks.py"]
+
+
 def test_no_two_public_classes_have_the_same_name() -> None:
     places: dict[str, list[str]] = {}
     for path in sorted(PACKAGE.rglob("*.py")):

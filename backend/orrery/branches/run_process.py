@@ -111,24 +111,16 @@ class RunProcesses:
     async def start(self) -> ProcessLink:
         """A new process without a run. Raises RunLost."""
         first = await self.fork_server()
-        key = secrets.token_urlsafe(16)
-        connected = self._expect(key)
         with suppress(RunLost):
-            if await first.connection.ask("fork", {"key": key}):
-                return await self._connected(connected)
-        self._expected.pop(key, None)
+            if (process := await self._fork(first, 0)) is not None:
+                return process
         return await self._execute()
 
     async def resume(self, run: ProcessLink, t_ns: int) -> ProcessLink | None:
-        """A copy of a run at an earlier instant, the last before `t_ns` that its process has kept; None if there is
-        none. Raises RunLost."""
-        key = secrets.token_urlsafe(16)
-        connected = self._expect(key)
-        if not await run.connection.ask("resume", {"t_ns": t_ns, "key": key}):
-            self._expected.pop(key, None)
-            return None
-        resumed = await self._connected(connected)
-        resumed.came_from_checkpoint = True
+        """A copy of a run at the last instant up to `t_ns` that its process has kept; None if there is none. Raises
+        RunLost."""
+        if (resumed := await self._fork(run, t_ns)) is not None:
+            resumed.came_from_checkpoint = True
         return resumed
 
     def close(self) -> None:
@@ -138,6 +130,19 @@ class RunProcesses:
         if self._server is not None:
             self._server.close()
         shutil.rmtree(self._folder, ignore_errors=True)
+
+    async def _fork(self, process: ProcessLink, t_ns: int) -> ProcessLink | None:
+        key = secrets.token_urlsafe(16)
+        connected = self._expect(key)
+        try:
+            if not await process.connection.ask("resume", {"t_ns": t_ns, "key": key}):
+                return None
+            async with asyncio.timeout(START_S):
+                return await connected
+        except TimeoutError:
+            raise RunLost("the run's process did not start in time") from None
+        finally:
+            self._expected.pop(key, None)
 
     async def _execute(self) -> ProcessLink:
         if self._server is None:
@@ -159,14 +164,6 @@ class RunProcesses:
     @staticmethod
     def _has_ended(started: "asyncio.Future[ProcessLink]") -> bool:
         return started.cancelled() or started.exception() is not None or started.result().connection.is_lost
-
-    @staticmethod
-    async def _connected(connected: "asyncio.Future[ProcessLink]") -> ProcessLink:
-        try:
-            async with asyncio.timeout(START_S):
-                return await connected
-        except TimeoutError:
-            raise RunLost("the run's process did not start in time") from None
 
     def _watch(self, process: ProcessLink, key: str) -> None:
         """A process of this machine has connected."""

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from orrery.cli.grades import GradedFile
 from orrery.cli.players import start_worker
 from orrery.cli.progress import Progress
-from orrery.exercises.copies import CopyLost, in_fork
+from orrery.exercises.forks import CopyLost, in_fork
 from orrery.exercises.grading import Grade, grade
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.host.collector import collect_rarely

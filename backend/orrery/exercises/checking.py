@@ -7,8 +7,9 @@ from typing import NamedTuple
 import orjson
 
 from orrery.cluster import BootFailure
-from orrery.exercises.copies import CopyLost, in_copy
+from orrery.exercises.copies import in_copy
 from orrery.exercises.exercise_run import ExerciseRun
+from orrery.exercises.forks import CopyLost
 from orrery.exercises.performing import ActionFailed, Performer
 from orrery.exercises.shortcuts import ShortcutRefused
 from orrery.exercises.side_work import try_due_goals

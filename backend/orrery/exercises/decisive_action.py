@@ -3,7 +3,7 @@ the last one: the run is repeated up to each action, and then left alone."""
 
 from functools import partial
 
-from orrery.exercises.copies import in_copy, replay_until
+from orrery.exercises.copies import copy_at, in_copy
 from orrery.exercises.exercise_run import ExerciseRun
 from orrery.kernel import MINUTE, SECOND
 from orrery.records.exercises import Setback, StudentAction
@@ -21,9 +21,9 @@ def suspects(run: ExerciseRun, setback: Setback) -> list[StudentAction]:
 def decisive_action(run: ExerciseRun, setback: Setback) -> StudentAction | None:
     """The first one after which the setback comes by itself. Raises CopyLost."""
     actions = suspects(run, setback)
-    repeated = ExerciseRun(run.seed, run.config, epoch_s=run.kernel.epoch_s)
+    repeated = None
     for action, following in zip(actions, actions[1:], strict=False):
-        replay_until(repeated, run, following.t_ns - 1)
+        repeated = copy_at(run, following.t_ns - 1, earlier=repeated)
         if in_copy(repeated, partial(_comes_by_itself, setback)):
             return action
     return actions[-1] if actions else None

@@ -12,9 +12,10 @@ from typing import NamedTuple
 
 import orjson
 
-from orrery.exercises.copies import CopyLost, CopyWork
+from orrery.exercises.copies import CopyWork
 from orrery.exercises.decisive_action import decisive_action, suspects
 from orrery.exercises.exercise_run import BLAMED, TRIED, TRY, ExerciseRun
+from orrery.exercises.forks import CopyLost
 from orrery.exercises.goals import TrialOutcome
 from orrery.exercises.trials import outcome_of
 from orrery.kernel import localized

@@ -3,8 +3,9 @@
 from functools import partial
 from typing import Any
 
-from orrery.exercises.copies import CopyLost, in_copy
+from orrery.exercises.copies import in_copy
 from orrery.exercises.exercise_run import COPY, TRIED, ExerciseRun
+from orrery.exercises.forks import CopyLost
 from orrery.exercises.goals import NOTHING, FailedCopy, TrialOutcome, found_for, not_checked
 from orrery.exercises.performing import ActionFailed, Performer
 from orrery.lessons.client_requests import LOOKS_NS

@@ -20,6 +20,7 @@ from typing import NamedTuple
 
 import psutil
 
+from orrery.exercises.forks import fork, resume_in_fork
 from orrery.kernel.units import SECOND
 
 EVERY_S = 0.6  # computing time between two checkpoints, at least: they slow the run down by about a tenth
@@ -39,14 +40,6 @@ class ProcessSize(NamedTuple):
 
     proportional: int
     private: int
-
-
-class Resumed(BaseException):
-    """Raised in a copy of a checkpoint: it connects with this key and plays on as another branch."""
-
-    def __init__(self, key: str) -> None:
-        super().__init__(key)
-        self.key = key
 
 
 class Checkpoint:
@@ -108,15 +101,16 @@ class Checkpoints:
         if self._most_bytes < SIZE:
             self._computed_s = process_time()
             return
-        ours, theirs = socket.socketpair()
-        process = os.fork()
-        if process == 0:
+
+        def wait() -> None:
             ours.close()
             self.end()
             self._release()
-            key = _wait_for_order(theirs)
-            self._computed_s, self._every_s = process_time(), EVERY_S  # it begins anew in each process
-            raise Resumed(key)
+            self._computed_s, self._every_s = 0.0, EVERY_S  # computing time begins anew in each process
+            _serve_orders(theirs)
+
+        ours, theirs = socket.socketpair()
+        process = fork(wait)
         theirs.close()
         self._computed_s = process_time()
         self._kept.append(Checkpoint(now_ns, self._computed_s, process, ours))
@@ -175,17 +169,13 @@ class Checkpoints:
             yield (after.computed_s - times_s[index]) * weight, index
 
 
-def _wait_for_order(orders: socket.socket) -> str:
-    """Waits in a checkpoint; returns in a copy of it, with the key for its connection."""
-    while True:
-        key = orders.recv(PIECE, socket.MSG_WAITALL)
-        if len(key) < PIECE:
-            os._exit(0)
-        if os.fork() == 0:
-            orders.close()
-            return key.decode().strip()
-        with contextlib.suppress(OSError):
-            orders.sendall(b"+")
+def _serve_orders(orders: socket.socket) -> None:
+    """Forks a checkpoint for each key that arrives, until the socket is closed. Raises Resumed in those forks."""
+    with orders:
+        while len(key := orders.recv(PIECE, socket.MSG_WAITALL)) == PIECE:
+            resume_in_fork(key.decode().strip())
+            with contextlib.suppress(OSError):
+                orders.sendall(b"+")
 
 
 def size_of(process: int) -> ProcessSize:

@@ -24,12 +24,13 @@ from typing import Any
 
 from orrery.cluster import BootFailure
 from orrery.exercises.exercise_run import BEGIN, COPY
+from orrery.exercises.forks import CopyLost, Resumed, has_fork, in_fork, resume_in_fork
 from orrery.exercises.performing import ActionFailed
 from orrery.exercises.progress import AttemptProgress, progress_of
 from orrery.exercises.side_work import due_work, has_due_work, take_result
 from orrery.host.attempts import booted, carry_over, prepare
 from orrery.host.calls import CallServer, OpenCall
-from orrery.host.checkpoints import Checkpoints, Resumed
+from orrery.host.checkpoints import Checkpoints
 from orrery.host.collector import collect_rarely
 from orrery.host.live_run import LiveRun, SentBatch, boot
 from orrery.host.operations import answer_general, operations_of
@@ -56,14 +57,6 @@ BACKGROUND_NICENESS = 10
 REPLAY_S = 0.1  # computing time between two looks at the connection while an earlier run is replayed
 
 log = logging.getLogger("orrery.run")
-
-
-class Forked(BaseException):
-    """Raised in a new process: it begins with a connection of its own."""
-
-    def __init__(self, key: str) -> None:
-        super().__init__(key)
-        self.key = key
 
 
 class RunProcess:
@@ -119,7 +112,7 @@ class RunProcess:
         self._messages = Messages()
         self._state, self._problem, self._progress, self._waits_for_turn = None, "", None, False
         self._server = CallServer({
-            "open": self._open, "http": answer_general, "fork": _fork, "ping": OpenCall.end, "boot": self._boot,
+            "open": self._open, "http": answer_general, "resume": _fork, "ping": OpenCall.end, "boot": self._boot,
             "prepare": self._prepare, "record": lambda call: self._begin_job(_record(call)),
         }, pipe.send)
 
@@ -188,7 +181,6 @@ class RunProcess:
             call.end(prepare(self._prepared, call.arguments, self._begin_step))
         except ActionFailed as error:
             call.fail(f"{error.place}: {error}".removeprefix(": "))
-        self._server.operations["resume"] = _fork
         if self._forks:
             gc.freeze()  # a collection would copy all memory that its copies share
 
@@ -407,26 +399,22 @@ def _continue(run: LiveRun, call: OpenCall) -> Iterator[object]:
 
 
 def _fork(call: OpenCall) -> None:
-    """Starts another process, which connects with the given key; False if this system cannot do that."""
-    if not _can_fork():
-        call.end(False)
-    elif os.fork():
-        call.end(True)
-    else:
-        raise Forked(call.arguments["key"])
+    """Lets a copy of this process connect with a key; ends with False if this system cannot do that."""
+    if _can_fork():
+        resume_in_fork(call.arguments["key"])
+    call.end(_can_fork())
 
 
 @cache
 def _can_fork() -> bool:
     """Whether a forked process can compute: some systems have no forks, or end such a process."""
-    if not hasattr(os, "fork"):
+    if not has_fork():
         return False
-    child = os.fork()
-    if child == 0:
-        os._exit(0 if len(pack(Kind.NEWS, 0, "test")) > 1 else 1)
-    works = os.waitpid(child, 0)[1] == 0
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # processes that end later leave nothing behind
-    return works
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # processes that end leave nothing behind
+    try:
+        return bool(in_fork(lambda: pack(Kind.NEWS, 0, "test").hex()))
+    except CopyLost:
+        return False
 
 
 def _connected(address: str, parent: int) -> ProcessPipe:
@@ -474,12 +462,10 @@ def main(address: str, key: str, parent: int) -> None:
             process.serve(pipe)
             _remove_left(address)
             os._exit(0)  # at once, because freeing a whole cluster takes seconds
-        except Forked as forked:
-            pipe.close()
-            key, parent = forked.key, os.getppid()
         except Resumed as resumed:
-            gc.freeze()  # a collection would copy all memory that it shares with the checkpoint
-            key, parent = resumed.key, os.getppid()
+            pipe.close()
+            gc.freeze()  # a collection would copy all memory that it shares with the original
+            key, parent = resumed.args[0], os.getppid()
 
 
 if __name__ == "__main__":

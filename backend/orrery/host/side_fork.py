@@ -5,17 +5,16 @@ when the work is over or exceeds a limit. The work itself runs in a further fork
 """
 
 import contextlib
-import logging
 import os
 import select
 import signal
 import socket
 from collections.abc import Callable
 from time import monotonic
-from typing import NoReturn
 
 import psutil
 
+from orrery.exercises.forks import fork
 from orrery.exercises.side_work import DueWork, take_result
 from orrery.host.calls import OpenCall
 from orrery.host.live_run import LiveRun
@@ -26,8 +25,6 @@ LOOK_S = 0.5
 NICENESS = 5
 PIECE = 256 << 10
 
-log = logging.getLogger("orrery.run")
-
 
 class SideFork:
     """`call` ends when the run has taken the result. `release` closes the run's files and sockets."""
@@ -37,8 +34,7 @@ class SideFork:
         self._received = bytearray()
         self._socket, theirs = socket.socketpair()
         with theirs, contextlib.suppress(OSError):  # without a fork no result comes
-            if os.fork() == 0:
-                self._lead(theirs, release)
+            fork(lambda: self._lead(theirs, release))
         self._socket.setblocking(False)
 
     def is_over(self) -> bool:
@@ -60,15 +56,14 @@ class SideFork:
         """When no process has this socket any more, the fork ends."""
         self._socket.close()
 
-    def _lead(self, to_run: socket.socket, release: Callable[[], object]) -> NoReturn:
+    def _lead(self, to_run: socket.socket, release: Callable[[], object]) -> None:
         try:
             os.setpgid(0, 0)
             self.close()
             release()
             os.nice(NICENESS)
             worker_has_ended, held_by_worker = os.pipe()
-            if os.fork() == 0:
-                self._do_work(to_run)
+            fork(lambda: self._do_work(to_run))
             os.close(held_by_worker)
             end_s = monotonic() + LONGEST_S
             while not select.select([to_run.fileno(), worker_has_ended], [], [], LOOK_S)[0]:
@@ -77,19 +72,12 @@ class SideFork:
         finally:
             if os.getpgrp() == os.getpid():
                 os.killpg(os.getpid(), signal.SIGKILL)
-            os._exit(0)
 
-    def _do_work(self, to_run: socket.socket) -> NoReturn:
-        try:
-            self._run.leave_clients()
-            self._run.pace.mode = "fastest"
+    def _do_work(self, to_run: socket.socket) -> None:
+        self._run.leave_clients()
+        self._run.pace.mode = "fastest"
+        with contextlib.suppress(OSError):  # the run has ended
             to_run.sendall(f"{self._work(self._run)}\n".encode())
-        except OSError:
-            pass  # the run has ended
-        except Exception as error:
-            log.error("A copy of the run has failed.", exc_info=error)
-        finally:
-            os._exit(0)
 
 
 def _is_too_large() -> bool:
