@@ -8,6 +8,7 @@ import pytest
 from orrery.branches.announcer import Announcer
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.run_process import ProcessLink
+from orrery.host.protocol import RunSettings
 from orrery.host.run_folder import RunFolder
 
 
@@ -22,7 +23,8 @@ def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch
 
     async def run() -> None:
         announcer = Announcer(
-            lambda: branches, lambda: [each.view(clients=False) for each in branches.values()], lambda branch: {}
+            lambda: branches, lambda: [each.view(clients=False) for each in branches.values()],
+            lambda branch: RunSettings(),
         )
         announcer.announce()
         told.clear()

@@ -160,7 +160,7 @@ def test_all_branches_of_a_class_share_the_memory_for_checkpoints(tmp_path: Path
     branches = [stored(manager, name) for name in (MAIN, "b1", "b2", "b3", "b4")]
     for branch in branches:
         branch.state, branch.owner = "ready", "" if branch.id in (MAIN, "b1") else "student"
-    given = [manager._settings_of(branch)["checkpoint_bytes"] for branch in branches]
+    given = [manager.settings_of(branch).checkpoint_bytes for branch in branches]
     assert given == [125 * MIB, 2 * SIZE, 0, 0, 0]
     manager.close()
 

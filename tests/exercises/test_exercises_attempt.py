@@ -18,8 +18,8 @@ from orrery.scenes.terminal import type_line
 
 
 def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
-    run = ExerciseRun(3, cluster_of("small"))
-    assert run.history
+    run = ExerciseRun(Simulation(3, cluster_of("small")))
+    assert run.simulation.history
     list(run.prepare(exercise()))
     attempt = run.attempt
     assert states(run) == {"serves": "unmet", "survives": "waiting"}
@@ -28,10 +28,11 @@ def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
     run.help([attempt.next_hint()], ["why"])
     assert attempt.next_hint() is None
 
+    actions = run.simulation.actions
     for shortcut in (
-        lambda: run.actions.fault("heal-all"), lambda: run.actions.fault("crash-host", host="worker-1"),
-        lambda: run.actions.chaos(on=True, seed=1, wild=False),
-        lambda: run.actions.apply([{"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "a"}}]),
+        lambda: actions.fault("heal-all"), lambda: actions.fault("crash-host", host="worker-1"),
+        lambda: actions.chaos(on=True, seed=1, wild=False),
+        lambda: actions.apply([{"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "a"}}]),
     ):
         with pytest.raises(ShortcutRefused):
             shortcut()
@@ -41,7 +42,7 @@ def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
     assert attempt.next_hint() == 1
     assert run.kernel.hosts["worker-1"].up and run.kernel.hosts["worker-2"].up
     found, failed = attempt.record().goals[1].found.en, attempt.goals["survives"].outcome.failed_in
-    copy = ExerciseRun(run.seed, run.config)
+    copy = ExerciseRun(Simulation(run.simulation.seed, run.simulation.config))
     tail = [Input(0, each.steps, each.time_ns, each.kind, each.payload) for each in failed.inputs]
     copy.kernel.inbox.replay([*run.kernel.inbox.inputs[: failed.shared], *tail], until_ns=failed.until_ns)
     (down,) = (name for name, host in copy.kernel.hosts.items() if not host.up)
@@ -52,10 +53,10 @@ def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
     assert (record.state, record.hints_used, attempt.points) == ("passed", 2, 3)
     assert [step.action[-2:] for step in record.debrief.repair if step.action] == ["=1", "=2"]
     assert "scaled" in record.debrief.fault[0].text.en and record.debrief.fault[0].actor.en == "Somebody"
-    run.actions.fault("crash-host", host="worker-1")
+    run.simulation.actions.fault("crash-host", host="worker-1")
 
     # The same actions without an exercise give the same trace.
-    plain = Simulation(run.seed, run.config)
+    plain = Simulation(run.simulation.seed, run.simulation.config)
     inputs = list(run.kernel.inbox.inputs)
     for item in (each for each in inputs if not each.kind.startswith(BEGIN)):
         plain.kernel.run_until(item.time_ns)
@@ -128,7 +129,7 @@ def test_a_trial_on_a_replay_lets_the_students_command_go_on():
     waits = exercise('after: [{fault: crash-host, host: "${{ saved.each }}"}]', "after: [{run: sleep 20}]")
     run = prepared(waits, 5)
     app = run.attempt.observer.saved["app"]
-    type_line(run, "student", f"sleep 5; kubectl scale deployment {app} --replicas=1")
+    type_line(run.simulation, "student", f"sleep 5; kubectl scale deployment {app} --replicas=1")
     run.kernel.run_for(SECOND)
     replayed = copy_at(run, run.kernel.now_ns, run.kernel.steps)
     assert outcome_of(replayed, waits.goals[1]).state == "met"

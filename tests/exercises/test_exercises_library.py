@@ -60,7 +60,7 @@ def test_least_privilege_fails_when_anybody_else_gains_rights():
 
 def test_a_restore_that_leaves_caches_behind_starts_no_storm_of_requests():
     run = prepared(built_in_exercise("etcd-restore"), 2)
-    terminal, steps = TerminalClient(run), run.kernel.steps
+    terminal, steps = TerminalClient(run.simulation), run.kernel.steps
     terminal.run("etcdutl snapshot restore /opt/*.db --data-dir /var/lib/new")
     terminal.run("sed -i 's#path: /var/lib/etcd#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml")
     terminal.wait(20)

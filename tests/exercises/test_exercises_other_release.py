@@ -55,7 +55,7 @@ def exercise(text=TEXT):
 
 def attempt(node):
     run = prepared(exercise(), 3)
-    web = {each.document["spec"]["nodeName"]: each.name for each in run.projections.objects.all_of(PODS)
+    web = {each.document["spec"]["nodeName"]: each.name for each in run.simulation.projections.objects.all_of(PODS)
            if each.name.startswith("web-")}
     types(run, f"kubectl describe pod {web['worker-1']}", f"kubectl label pod {web[node]} mark=x", then_s=2)
     return handed_attempt(run), web[node]
@@ -92,7 +92,7 @@ def test_a_replay_that_leaves_what_the_student_saw_is_no_zero(right, form):
 
 def test_a_claim_earns_nothing():
     run = prepared(exercise(), 3)
-    terminal = TerminalClient(run)
+    terminal = TerminalClient(run.simulation)
     for line in ("kubectl label pod absent mark=x", "true"):
         terminal.run(line)
     honest = handed_attempt(run)
@@ -104,7 +104,7 @@ def test_a_claim_earns_nothing():
 def test_a_typed_address_is_followed_unless_it_may_have_been_wrong(monkeypatch):
     def noted(change):
         run = prepared(exercise(ADDRESSED), 3)
-        [db] = (each.document for each in run.projections.objects.all_of(SERVICES) if each.name == "db")
+        [db] = (each.document for each in run.simulation.projections.objects.all_of(SERVICES) if each.name == "db")
         types(run, f"kubectl create configmap notes --from-literal=db={change(db['spec']['clusterIP'])}", then_s=2)
         return without_references(handed_attempt(run))
 
@@ -136,11 +136,11 @@ def test_a_typed_uid_that_cannot_be_followed_is_no_zero(monkeypatch):
 ])
 def test_what_only_the_students_run_may_have_had_leaves_the_goals_open(line, is_doubted):
     run = prepared(exercise(), 3)
-    TerminalClient(run).run(line)
+    TerminalClient(run.simulation).run(line)
     assert graded(without_references(handed_attempt(run))).goals == ((None, None) if is_doubted else (0, 0))
 
 
 def test_an_input_is_taken_although_its_words_cannot_be_described(monkeypatch):
     run = prepared(exercise(), 3)
     monkeypatch.setattr("orrery.run.generated.references.generated_words", lambda payload: 1 / 0)
-    assert TerminalClient(run).run("echo hello") == "hello\n"
+    assert TerminalClient(run.simulation).run("echo hello") == "hello\n"

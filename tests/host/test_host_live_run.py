@@ -9,6 +9,7 @@ from run_viewer import POD, RunViewer
 from orrery.cluster import default_config
 from orrery.host.calls import OpenCall
 from orrery.host.kubernetes_requests import KubernetesRequests
+from orrery.host.protocol import RunSettings
 from orrery.kernel import SECOND, Kernel, MessageReceived, MessageSent, localized
 from orrery.records.frames import Batch
 from orrery.records.workloads import PodRecord
@@ -42,14 +43,14 @@ def test_a_client_that_gives_up_while_the_clock_is_paused_is_no_error() -> None:
     run.pace.pause()
     call = OpenCall(1, {}, "", lambda data: None)
     KubernetesRequests(run).serve(call)
-    assert run.waiting_requests == 1
+    assert run.audience.waiting_requests == 1
     call.on_cancel()
-    assert run.waiting_requests == 0
+    assert run.audience.waiting_requests == 0
 
 
 def test_a_client_that_has_waited_for_a_vote_is_told_so(monkeypatch: pytest.MonkeyPatch) -> None:
     run, sent = booted(RunViewer).live_run, []
-    run.is_frozen = True
+    run.configure(RunSettings(is_frozen=True))
     monkeypatch.setattr("orrery.host.kubernetes_requests.MAX_PAUSED_S", 0)
     asked = {"method": "GET", "path": "/api", "query": "", "headers": {}, "body": b""}
     KubernetesRequests(run).serve(OpenCall(1, asked, "", sent.append))
@@ -77,11 +78,11 @@ def test_the_clock_slows_down_only_for_visible_pages() -> None:
         return (live_run.kernel.now_ns - before_ns) / SECOND
 
     assert passed_s("seen") < 0.1
-    live_run.hidden_viewers = 1
+    live_run.audience.count_viewers(1, hidden=1)
     assert passed_s("in-the-background") == pytest.approx(1.0, abs=0.1)
-    live_run.hidden_viewers = 0
+    live_run.audience.count_viewers(1)
     assert passed_s("seen-again") < 0.1
-    live_run.viewers = 0
+    live_run.audience.count_viewers(0)
     assert passed_s("alone") == pytest.approx(1.0, abs=0.1)
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from orrery.cluster import parse
 from orrery.host.process import RunProcess
-from orrery.host.protocol import Kind, Messages, pack
+from orrery.host.protocol import Kind, Messages, RunSettings, pack
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import SECOND
 from orrery.run.documents import new_run
@@ -30,8 +30,8 @@ class SlowPipe:
         self.is_closed = False
         self.answered = 0
         self.call(1, "open", {
-            "folder": str(folder.path), "branch": "main", "name": "main", "pace": "real-time", "plugins": [],
-            "checkpoint_bytes": 0,
+            "folder": str(folder.path), "pace": "real-time", "plugins": [],
+            "settings": RunSettings(), "help": "",
         })
 
     def call(self, number: int, operation: str, arguments: dict[str, Any]) -> None:
@@ -60,15 +60,14 @@ class SlowPipe:
         self._waiting.clear()
 
 
-def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.host.process._can_fork", lambda: False)
+def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path) -> None:
     folder = RunFolder(tmp_path / "run")
     folder.create(new_run(7, parse(SMALL), 0))
     pipe: Any = SlowPipe(folder)
     for number in range(FAULTS):
         body = b'{"fault":"crash-process","component":"cp-1/kubelet"}'
         pipe.call(number + 2, "http", {"method": "POST", "path": "/fault", "query": "", "body": body})
-    process = RunProcess()
+    process = RunProcess(forks=False)
     process.connect(pipe)
     process.serve(pipe)
     assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
@@ -77,7 +76,6 @@ def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path, monkey
 def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr("orrery.host.process._can_fork", lambda: False)
     folder = RunFolder(tmp_path / "run")
     folder.create(new_run(7, parse(SMALL), 0).model_copy(update={"until_ns": 60 * SECOND}))
     inputs = RunFolder.inputs
@@ -88,7 +86,7 @@ def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
 
     monkeypatch.setattr(RunFolder, "inputs", after_deletion)
     pipe: Any = SlowPipe(folder)
-    process = RunProcess()
+    process = RunProcess(forks=False)
     process.connect(pipe)
     with pytest.raises(SystemExit):
         process.serve(pipe)

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
 
 def begin(work: Callable[[Any], str]) -> tuple[SideFork, Mock]:
     run = Mock()
-    return SideFork(run, DueWork(work, '["given up", 0]'), Mock(), lambda: None), run.kernel.inbox.take
+    return SideFork(run, DueWork(work, '["given up", 0]'), Mock(), lambda: None), run.exercise.kernel.inbox.take
 
 
 def forever(run: Any) -> str:

@@ -142,9 +142,9 @@ def test_a_live_run_continues_when_the_code_around_it_fails(monkeypatch: pytest.
     monkeypatch.setattr(PaceController, "_fitting_rate", broken)
     config = parse("apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n")
     live_run = LiveRun(1, config, epoch_s=DEFAULT_EPOCH_S)
-    live_run.viewers = 1
+    live_run.audience.count_viewers(1)
     sent: list[Batch] = []
-    live_run.listeners.append(lambda kept: sent.append(Batch.model_validate_json(kept.text)))
+    live_run.batches.listeners.append(lambda kept: sent.append(Batch.model_validate_json(kept.text)))
     begun_ns, play = live_run.kernel.now_ns, live_run.play
     frames = [0]
 

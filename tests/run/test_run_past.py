@@ -19,7 +19,8 @@ from orrery.scenes import manifests
 def played_run(folder: Path | None = None, wall_s: float = 8.0) -> LiveRun:
     """A live run in which a Deployment was created and an etcd member crashed."""
     recorder = Recorder(folder) if folder is not None else None
-    live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S, recorder=recorder)
+    live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S)
+    live_run.batches.record(recorder, marks_steps=False)
     live_run.play(0.1)
     live_run.actions.apply([manifests.deployment("web", replicas=2)])
     _play(live_run, wall_s / 2)
@@ -117,7 +118,7 @@ def test_a_fork_starts_in_the_exact_state_of_its_parent(tmp_path: Path) -> None:
     inputs = [item for item in live_run.kernel.inbox.inputs if item.time_ns <= forked_ns]
     reached = list(fork.replay(inputs, forked_ns, sending=False))
     copy_until(tmp_path / "parent", forked_ns, tmp_path / "fork")
-    fork.record(Recorder(tmp_path / "fork"))
+    fork.batches.record(Recorder(tmp_path / "fork"))
     assert fork.kernel.trace.digest() == digest
     assert reached == sorted(reached) and fork.kernel.now_ns == forked_ns and fork.pace.paused
     assert _comparable_records(fork) == records
@@ -134,7 +135,8 @@ def test_a_run_opened_from_its_document_has_the_same_digest_and_a_watchable_reco
     document = read_run(write(document_of(live_run.kernel, live_run.config)))
     assert document.digest == live_run.kernel.trace.digest() and document.cluster() == live_run.config
     recorder = Recorder(tmp_path)
-    again = LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s, recorder=recorder)
+    again = LiveRun(document.seed, document.cluster(), epoch_s=document.epoch_s)
+    again.batches.record(recorder, marks_steps=False)
     for _ in again.replay(document.taken(), document.until_ns, document.until_steps):
         pass
     assert again.kernel.trace.digest() == document.digest

@@ -21,9 +21,11 @@ from orrery.bench.ports import free_port
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.etcd_api.calls import EtcdCalls
+from orrery.host.audience import Audience
 from orrery.host.etcd_requests import etcd_call, etcd_http
 from orrery.host.live_run import LiveRun
 from orrery.host.promises import WallTimers
+from orrery.host.protocol import RunSettings
 from orrery.kernel import Kernel, Process
 from orrery.pace.patience import Patience
 from orrery.web.etcd.servers import EtcdServers
@@ -39,7 +41,7 @@ def found(name: str) -> str | None:
 
 
 class _EtcdRun(SimpleNamespace):
-    is_frozen, is_playing, is_running_within = False, LiveRun.is_playing, LiveRun.is_running_within
+    settings, is_playing, is_running_within = RunSettings(), LiveRun.is_playing, LiveRun.is_running_within
 
 
 class Side(Protocol):
@@ -75,8 +77,8 @@ class OurEtcd:
         self.calls = EtcdCalls(self.kernel, desk.add_process("kubectl", lambda process: process.event().wait()))
         self.live_run: Any = _EtcdRun(
             etcd_calls=self.calls, kernel=self.kernel, cluster=SimpleNamespace(parts=self.members),
-            pace=SimpleNamespace(running=True, patience=Patience(time.monotonic)), waiting_requests=0,
-            poke=lambda: None, note_client=lambda: None, timers=WallTimers(time.monotonic),
+            pace=SimpleNamespace(running=True, patience=Patience(time.monotonic)), audience=Audience(),
+            poke=lambda: None, timers=WallTimers(time.monotonic),
         )
         self.loop = asyncio.new_event_loop()
         self._branch = branch_of({

@@ -21,8 +21,8 @@ class RunViewer:
         self.snapshot: RecordSnapshot = self.live_run.snapshot()
         self.batches: list[Batch] = []
         self.events: list[TraceEvent] = []
-        self.live_run.viewers = 1
-        self.live_run.listeners.append(lambda kept: self.batches.append(Batch.model_validate_json(kept.text)))
+        self.live_run.audience.count_viewers(1)
+        self.live_run.batches.listeners.append(lambda kept: self.batches.append(Batch.model_validate_json(kept.text)))
         self.live_run.kernel.trace.subscribe(self.events.append)
 
     def play(self, wall_s: float, frame_s: float = 0.025) -> None:

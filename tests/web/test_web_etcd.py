@@ -73,10 +73,10 @@ def test_requests_wait_outside_the_run_while_the_clock_is_paused(etcd: OurEtcd) 
     assert Caller(etcd.ports[0]).put() == "OK"
     etcd.live_run.pace.running = False
     assert Caller(etcd.ports[0]).put(timeout_s=0.4) == "DEADLINE_EXCEEDED"
-    wait_until(lambda: etcd.live_run.waiting_requests == 0)
+    wait_until(lambda: etcd.live_run.audience.waiting_requests == 0)
     caller = Caller(etcd.ports[0])
     waiting = caller.kv.Put.future(rpc_pb2.PutRequest(key=b"/a", value=b"1"), timeout=20)
-    wait_until(lambda: etcd.live_run.waiting_requests == 1)
+    wait_until(lambda: etcd.live_run.audience.waiting_requests == 1)
     taken = len(etcd.kernel.inbox.inputs)
     etcd.live_run.pace.running = True
     assert waiting.result(10).header.revision
@@ -154,7 +154,8 @@ def test_calls_and_connections_are_limited(etcd: OurEtcd) -> None:
     caller = Caller(etcd.ports[0])
     request = rpc_pb2.PutRequest(key=b"/a", value=b"1")
     calls = [caller.kv.Put.future(request, timeout=30) for _ in range(MAX_CALLS + 20)]
-    wait_until(lambda: etcd.live_run.waiting_requests == MAX_CALLS and sum(call.done() for call in calls) == 20)
+    audience = etcd.live_run.audience
+    wait_until(lambda: audience.waiting_requests == MAX_CALLS and sum(call.done() for call in calls) == 20)
     etcd.live_run.pace.running = True
     codes = [call.code().name for call in calls]
     assert codes.count("OK") == MAX_CALLS and codes.count("RESOURCE_EXHAUSTED") == 20

@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from orrery.branches.branch import MAIN, Branch
 from orrery.branches.feed import RecordedFeed
+from orrery.host.protocol import RunSettings
 from orrery.records.time import BranchView
 
 FEW = 8  # branches: up to this number, all are told at once
@@ -20,7 +21,7 @@ class Announcer:
 
     def __init__(
         self, branches: Callable[[], Mapping[str, Branch]], views: Callable[[], Sequence[BranchView]],
-        settings: Callable[[Branch], Mapping[str, object]],
+        settings: Callable[[Branch], RunSettings],
     ) -> None:
         self._branches = branches
         self._views = views
@@ -53,4 +54,4 @@ class Announcer:
             if isinstance(branch.feed, RecordedFeed):
                 branch.feed.announce(views)
             if branch.state == "ready" and branch.process is not None and not branch.connection.is_lost:
-                branch.connection.call("branches", {"branches": texts, **self._settings(branch)})
+                branch.connection.call("branches", {"branches": texts, "settings": self._settings(branch)})

@@ -50,7 +50,6 @@ class Branch:
         self.message = self.problem = ""
         self.now_ns = self.begun_ns = 0
         self.digest = ""
-        self.is_running = True  # its clock is not paused
         self.etcd: list[tuple[str, bool]] = []  # the hosts of etcd's members, and whether each accepts clients
         self.making: asyncio.Task[None] | None = None
         self.writing: asyncio.Future[object] | None = None  # its folder
@@ -115,8 +114,8 @@ class Branch:
             if isinstance(self.feed, Feed):
                 self.feed.take(*data)
         elif name == "state":
-            self.now_ns, self.digest, self.is_running = data["now_ns"], data["digest"], data["running"]
-            self.etcd = [(host, listens) for host, listens in data["etcd"]]
+            self.now_ns, self.digest, members = data
+            self.etcd = [(host, listens) for host, listens in members]
         elif name == "attempt":
             self.attempt = AttemptProgress.model_validate_json(data)
             self.on_attempt()

@@ -13,6 +13,7 @@ from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_process import ProcessLink, RunProcesses
 from orrery.branches.side_turns import SideTurns
 from orrery.branches.time_left import TimeLeft
+from orrery.host.protocol import RunSettings
 from orrery.host.refusals import UNEXPECTED
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
@@ -35,8 +36,8 @@ class Owner(Protocol):
     def is_wanted(self, branch: Branch) -> bool:
         """Whether the branch is still shown."""
 
-    def checkpoint_bytes_of(self, branch: Branch) -> int:
-        """The memory for the branch's checkpoints."""
+    def settings_of(self, branch: Branch) -> RunSettings:
+        """What the branch's run must know about itself."""
 
     def progressed(self) -> None:
         """More of a run has been replayed."""
@@ -99,10 +100,8 @@ class BranchStarter:
             process.on_silence = lambda: self._owner.on_silence()
             try:
                 opened = await process.connection.ask("open", {
-                    "folder": await process.open_folder(branch.folder), "branch": branch.id, "name": branch.name,
-                    "pace": self._pace, "plugins": self._plugins,
-                    "checkpoint_bytes": self._owner.checkpoint_bytes_of(branch),
-                    "help": branch.help.model_dump_json(), "ends_s": branch.ends_s,
+                    "folder": await process.open_folder(branch.folder), "pace": self._pace, "plugins": self._plugins,
+                    "settings": self._owner.settings_of(branch), "help": branch.help.model_dump_json(),
                 })
                 branch.begin(opened)
                 process.on_end = lambda: self._lost(branch)

@@ -23,6 +23,7 @@ from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import RunStore, cannot_store
 from orrery.branches.server_state import BranchState, ServerState, restored, state_of
 from orrery.cluster import ClusterConfig
+from orrery.host.protocol import RunSettings
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.pace.controller import Mode
@@ -74,7 +75,7 @@ class RunManager:
         self.on_silence: Callable[[], object] = lambda: None
         self.on_change: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
-        self._announcer = Announcer(lambda: self.branches, self.views, self._settings_of)
+        self._announcer = Announcer(lambda: self.branches, self.views, self.settings_of)
         plugins = sources_of(config.scheduler_plugins)
         self.run_bytes = run_memory or run_bytes()
         self._starter = BranchStarter(self.processes, pace, plugins, self.run_bytes, self)
@@ -375,7 +376,7 @@ class RunManager:
         """Whether the branch is still shown."""
         return self.branches.get(branch.id) is branch and not self._is_stopping
 
-    def checkpoint_bytes_of(self, branch: Branch) -> int:
+    def _checkpoint_bytes_of(self, branch: Branch) -> int:
         """Most branches are made from main, then from the presenter's; of those, from the ones that people look at."""
         playing = [each for each in self.branches.values() if each.state in ("ready", "making") and each.id != MAIN]
         presented = [each.id for each in sorted(playing, key=lambda each: -each.pages) if not each.owner]
@@ -418,14 +419,13 @@ class RunManager:
         if self._is_unsaved:
             self._keep_state()
 
-    def _settings_of(self, branch: Branch) -> dict[str, object]:
+    def settings_of(self, branch: Branch) -> RunSettings:
         is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
-        return {
-            "plays_unwatched": is_for_clients and not branch.is_of_exercise,
-            "checkpoint_bytes": self.checkpoint_bytes_of(branch), "saves_cpu": bool(branch.owner),
-            "is_frozen": bool(branch.owner) and self.waits_for_vote(branch.id), "name": branch.name,
-            "ends_s": branch.ends_s,
-        }
+        return RunSettings(
+            branch.id, branch.name, plays_unwatched=is_for_clients and not branch.is_of_exercise,
+            is_frozen=bool(branch.owner) and self.waits_for_vote(branch.id), saves_cpu=bool(branch.owner),
+            checkpoint_bytes=self._checkpoint_bytes_of(branch), ends_s=branch.ends_s,
+        )
 
     def _keep_state(self) -> None:
         """Writes down the branches, so that they are there again after a crash."""

@@ -20,6 +20,7 @@ from orrery.lessons.expressions.mistakes import Mistake, mistakes_of_exercise
 from orrery.lessons.expressions.run_names import RunNames, merged, noting_names
 from orrery.lessons.format import Actions, Exercise
 from orrery.machinery.cel import CelError
+from orrery.run.simulation import Simulation
 
 WAITING_NS = 7 * MINUTE  # longer than a lost node keeps its Pods
 
@@ -34,7 +35,7 @@ class PlayedWays(NamedTuple):
 
 def prepared(exercise: Exercise, seed: int) -> ExerciseRun:
     """Raises BootFailure and ActionFailed."""
-    run = ExerciseRun(seed, cluster_of(exercise.start.cluster))
+    run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
     for _ in run.prepare(exercise):
         pass
     return run
@@ -64,8 +65,8 @@ def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[
 def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
     names = RunNames()
     try:
-        run = ExerciseRun(seed, cluster_of(exercise.start.cluster))
-        with noting_names(run, names):
+        run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
+        with noting_names(run.simulation, names):
             for _ in run.prepare(exercise):
                 pass
             if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
@@ -89,7 +90,7 @@ def _mistakes_in_copy(run: ExerciseRun, place: str, actions: Actions) -> list[Mi
 def play(run: ExerciseRun, actions: Actions, place: str, within_ns: int) -> None:
     """Carries out a student's actions, and waits until the attempt is decided. Raises ActionFailed."""
     attempt = run.begun_attempt()
-    performer = Performer(run, attempt.observer.saved)
+    performer = Performer(run.simulation, attempt.observer.saved)
     for _ in performer.perform(actions, place):
         try_due_goals(run)
     performer.close()

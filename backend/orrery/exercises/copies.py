@@ -5,6 +5,7 @@ from itertools import takewhile
 
 from orrery.exercises.exercise_run import ExerciseRun
 from orrery.exercises.forks import has_fork, in_fork
+from orrery.run.simulation import Simulation
 
 CopyWork = Callable[[ExerciseRun], str]
 
@@ -22,7 +23,7 @@ def copy_at(
     run: ExerciseRun, time_ns: int, steps: int | None = None, *, earlier: ExerciseRun | None = None
 ) -> ExerciseRun:
     """Replays the run up to a moment: from its beginning, or by continuing an `earlier` copy."""
-    copy = earlier or ExerciseRun(run.seed, run.config, epoch_s=run.kernel.epoch_s)
+    copy = earlier or ExerciseRun(Simulation(run.simulation.seed, run.simulation.config, epoch_s=run.kernel.epoch_s))
     inbox = copy.kernel.inbox
     inputs = takewhile(lambda item: item.time_ns <= time_ns, run.kernel.inbox.inputs.forwards(len(inbox.inputs)))
     inbox.replay(inputs, until_ns=time_ns, until_steps=steps)

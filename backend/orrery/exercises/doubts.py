@@ -3,13 +3,14 @@
 import re
 from typing import NamedTuple
 
-from orrery.exercises.exercise_run import BEGIN, TRIED, ExerciseRun
+from orrery.exercises.exercise_run import BEGIN, TRIED
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.exercises.student_actions import LONGEST
 from orrery.kernel import Input
 from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.format import Exercise
 from orrery.run.generated.words import in_text
+from orrery.run.simulation import Simulation
 
 _ONLY_LOOKS = re.compile(
     r"\s*(k|kubectl)( +-\S+( +[^-\s]\S*)?)* +(get|describe|logs|top|events)\b[^;&|>`]*"
@@ -44,7 +45,7 @@ def seen_as_met(exercise: Exercise, handed: HandedAttempt) -> set[str]:
 class ReplayDoubts:
     """Must be made before the attempt is repeated in `run`."""
 
-    def __init__(self, run: ExerciseRun) -> None:
+    def __init__(self, run: Simulation) -> None:
         self._run = run
         self._begun = 0  # places in the inbox, here and below
         self._failed: int | None = None

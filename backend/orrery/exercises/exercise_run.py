@@ -1,15 +1,14 @@
-"""A run in which an exercise can be prepared and attempted."""
+"""The part of a run that prepares an exercise and holds its attempt."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
-from orrery.cluster import ClusterConfig
 from orrery.exercises.attempt import ExerciseAttempt
 from orrery.exercises.fault_story import fault_story
 from orrery.exercises.goals import TrialOutcome
 from orrery.exercises.performing import Performer
 from orrery.exercises.shortcuts import refuse_shortcut
-from orrery.kernel import DEFAULT_EPOCH_S, MILLISECOND, localized
+from orrery.kernel import MILLISECOND, localized
 from orrery.kernel.randomness import RandomStream
 from orrery.lessons.format import Exercise
 from orrery.records.exercises import Aid, Setback
@@ -21,14 +20,12 @@ TRY, TRIED, COPY = "exercise-try", "exercise-tried", "exercise-copy"
 _NOT_FOR_STUDENTS = {"start", "problem", "solutions", "cheats", "vary"}
 
 
-class ExerciseRun(Simulation):
-    """`attempt`: None until an exercise has begun."""
+class ExerciseRun:
+    """Prepares an exercise in a simulation, and handles the inputs of its attempt. `attempt` is None until the exercise
+    has begun; then `on_begin` is called."""
 
-    def __init__(
-        self, seed: int, config: ClusterConfig, *, epoch_s: int = DEFAULT_EPOCH_S,
-        on_line: Callable[[bytes], object] | None = None,
-    ) -> None:
-        super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
+    def __init__(self, simulation: Simulation, on_begin: Callable[[], object] = lambda: None) -> None:
+        self.simulation, self.kernel, self._on_begin = simulation, simulation.kernel, on_begin
         self.attempt: ExerciseAttempt | None = None
         handlers: dict[str, Callable[[Any], object]] = {
             BEGIN: self._begin, COPY: self._become_copy,
@@ -39,13 +36,14 @@ class ExerciseRun(Simulation):
         }
         for kind, handler in handlers.items():
             self.kernel.inbox.handle(kind, handler, is_traced=False)
-        self.kernel.inbox.refuse = self._refuse
+        self.kernel.inbox.refuse = self.refuse
 
     def prepare(self, exercise: Exercise) -> Iterator[None]:
         """Makes the exercise's problem in this cluster, and begins the attempt. Yields whenever time has passed.
         Raises ActionFailed."""
-        saved = {name: RandomStream(self.seed, f"exercise/{name}").choice(of) for name, of in exercise.vary.items()}
-        performer = Performer(self, saved)
+        seed = self.simulation.seed
+        saved = {name: RandomStream(seed, f"exercise/{name}").choice(of) for name, of in exercise.vary.items()}
+        performer = Performer(self.simulation, saved)
         yield from performer.perform(exercise.start.do, "start.do")
         problem_ns = self.kernel.now_ns
         yield from performer.perform(exercise.problem, "problem")
@@ -55,7 +53,7 @@ class ExerciseRun(Simulation):
         self.kernel.run_for(MILLISECOND)  # so that there is an instant before the first action
 
     def begun_attempt(self) -> ExerciseAttempt:
-        """Raises ValueError."""
+        """Returns the attempt. Raises ValueError if there is none."""
         if self.attempt is None:
             raise ValueError(localized(
                 "this run has no exercise: start one under Exercises",
@@ -69,15 +67,18 @@ class ExerciseRun(Simulation):
 
     def _begin(self, payload: Mapping[str, Any]) -> None:
         untold: tuple[StoryLine, ...] = ()
-        story = self.store.guard.call_always("a debrief", fault_story, self, payload["problem_ns"], otherwise=untold)
-        self.attempt = ExerciseAttempt(self, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
+        run = self.simulation
+        story = run.store.guard.call_always("a debrief", fault_story, run, payload["problem_ns"], otherwise=untold)
+        self.attempt = ExerciseAttempt(run, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
+        self._on_begin()
 
     def _become_copy(self, payload: Mapping[str, Any]) -> None:
         attempt = self.begun_attempt()
         attempt.tried = payload["goal"]
         attempt.show()
 
-    def _refuse(self, kind: str, payload: Any) -> None:
+    def refuse(self, kind: str, payload: Any) -> None:
+        """Raises ValueError for an input that the exercise does not allow."""
         if self.attempt is None:
             return
         if kind == BEGIN:

@@ -19,6 +19,7 @@ from orrery.lessons.client_requests import LOOKS_NS
 from orrery.lessons.clusters import cluster_of
 from orrery.lessons.format import Exercise
 from orrery.records.base import Model
+from orrery.run.simulation import Simulation
 
 MOST_CHOICES = 12  # further replays, for names that may mean several objects
 GRACE_NS = 60 * SECOND  # if the run differs from the student's, a goal may be met a little later
@@ -66,8 +67,9 @@ def _replayed(
     is_late: Callable[[], bool],
 ) -> tuple[Grade, list[AmbiguousWord]]:
     try:
-        run = ExerciseRun(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
-        run.references.choices, run.references.has_other_names, doubts = choices, differs, ReplayDoubts(run)
+        simulation = Simulation(handed.seed, cluster_of(exercise.start.cluster), epoch_s=handed.epoch_s)
+        run, references = ExerciseRun(simulation), simulation.references
+        references.choices, references.has_other_names, doubts = choices, differs, ReplayDoubts(simulation)
         for _ in resume(run, exercise, handed):
             if is_late():
                 return Grade(problem="repeating it takes too long"), []
@@ -82,7 +84,7 @@ def _replayed(
         unchecked |= unearned & seen
         source = "the file says" if handed.met is not None else "the file's last check shows"
         doubt = f"{source} that it was met, but the replay does not meet it; {doubts.where_it_left()}"
-    if (handed.met is None or runs_on_s) and unearned and not run.references.has_same_names and doubts.lost_word():
+    if (handed.met is None or runs_on_s) and unearned and not references.has_same_names and doubts.lost_word():
         unchecked, doubt = unearned, doubt or doubts.lost_word()
     points = tuple(None if goal.id in unchecked else goal.points * (goal.id not in unearned) for goal in exercise.goals)
     found = Grade(goals=points, hints=attempt.hints_used, has_broken_rule=attempt.has_broken_rule, doubt=doubt)

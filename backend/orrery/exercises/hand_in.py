@@ -64,7 +64,7 @@ def handed_attempt(run: ExerciseRun) -> HandedAttempt:
     attempt, kernel = run.begun_attempt(), run.kernel
     until = attempt.passed_at or RunPlace(kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
     inputs = kernel.inbox.inputs[: until.inputs]
-    return handed_from(inputs, until, seed=run.seed, epoch_s=kernel.epoch_s, met=attempt.earned)
+    return handed_from(inputs, until, seed=run.simulation.seed, epoch_s=kernel.epoch_s, met=attempt.earned)
 
 
 def handed_from(

@@ -45,7 +45,7 @@ def _try(goal: Goal, each: Any, copy: ExerciseRun) -> str:
     kernel, attempt = copy.kernel, copy.begun_attempt()
     shared, named = len(kernel.inbox.inputs), {"goal": goal.id, "actions": attempt.actions.count}
     kernel.inbox.take(COPY, {"goal": goal.id})
-    performer = Performer(copy, {**attempt.observer.saved, "each": each})
+    performer = Performer(copy.simulation, {**attempt.observer.saved, "each": each})
     try:
         is_met = _holds_afterwards(goal, performer)
     except CelError as error:

@@ -30,16 +30,16 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
     exercise, end_s = Exercise.model_validate_json(asked["exercise"]), process_time() + LONGEST_PREPARATION_S
     handed = HandedAttempt.model_validate_json(asked["handed"]) if asked["handed"] else None
     doubts = ReplayDoubts(run) if handed is not None else None
-    for _ in run.prepare(exercise) if handed is None else resume(run, exercise, handed):
+    for _ in run.exercise.prepare(exercise) if handed is None else resume(run.exercise, exercise, handed):
         begin_step()
         if process_time() > end_s:
             raise ActionFailed("", f"simulating it takes more than {LONGEST_PREPARATION_S:g} seconds")
     if asked.get("tries_goals"):
-        try_open_goals(run)
+        try_open_goals(run.exercise)
     carry_over(run, asked["help"])
     run.pace.focus = None
     run.store.drain()
-    progress = progress_of(run.begun_attempt())
+    progress = progress_of(run.exercise.begun_attempt())
     if doubts is not None and not run.references.has_same_names and (doubts.lost_word() or doubts.ambiguous_words()):
         unmet = tuple(goal.id for goal in exercise.goals if goal.id not in progress.met)
         progress = progress.model_copy(update={"unchecked": unmet})
@@ -48,31 +48,31 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
 
 def carry_over(run: LiveRun, text: str) -> None:
     """Gives the attempt the `TakenHelp` of the one that it replaces."""
-    attempt = run.attempt
+    attempt = run.exercise.attempt
     if attempt is None or not text:
         return
     taken = TakenHelp.model_validate_json(text)
     hints = [at for at in taken.hints if at not in attempt.hints and at < len(attempt.exercise.hints)]
     aids = [aid for aid in taken.aids if aid not in attempt.allowed]
     if hints or aids:
-        run.help(hints, aids)
+        run.exercise.help(hints, aids)
 
 
 def give_help(run: LiveRun, call: OpenCall) -> None:
     """An `aid`, or else the next hint. Ends with the attempt's progress; with None if no hint fits."""
-    attempt, aid = run.begun_attempt(), call.arguments["aid"]
+    attempt, aid = run.exercise.begun_attempt(), call.arguments["aid"]
     hint = attempt.next_hint() if aid is None and attempt.is_open else None
     if hint is not None:
-        run.help([hint])
+        run.exercise.help([hint])
     elif aid is not None and aid not in attempt.allowed:
-        run.help(aids=[aid])
+        run.exercise.help(aids=[aid])
     run.poke()
     call.end(None if aid is None and hint is None else progress_of(attempt).model_dump_json())
 
 
 def tell_failed_copy(run: LiveRun, call: OpenCall) -> None:
     """Ends with the document of the copy in which a `goal` has failed, and when it was copied; or with None."""
-    progress = run.begun_attempt().goals.get(call.arguments["goal"])
+    progress = run.exercise.begun_attempt().goals.get(call.arguments["goal"])
     failed = progress.outcome.failed_in if progress is not None and progress.outcome is not None else None
     if failed is None:
         call.end()

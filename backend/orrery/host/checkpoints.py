@@ -72,7 +72,7 @@ class Checkpoint:
 
 class Checkpoints:
     """The checkpoints of one run, the earliest first. `release` closes the files and sockets of this process, which a
-    copy must not use."""
+    copy must not use, and calls `end`."""
 
     def __init__(self, release: Callable[[], object]) -> None:
         self._most_bytes = 0
@@ -104,7 +104,6 @@ class Checkpoints:
 
         def wait() -> None:
             ours.close()
-            self.end()
             self._release()
             self._computed_s, self._every_s = 0.0, EVERY_S  # computing time begins anew in each process
             _serve_orders(theirs)

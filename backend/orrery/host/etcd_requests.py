@@ -24,7 +24,7 @@ HEALTH_KEY = b"\n\x06health"  # a RangeRequest for the key "health"
 
 def etcd_call(run: LiveRun, call: OpenCall) -> None:
     """One gRPC call: `request` is None for a stream, whose messages arrive as items."""
-    run.note_client()
+    run.audience.note_client()
     _EtcdCall(run, call).begin()
 
 

@@ -44,9 +44,9 @@ class KubernetesRequests:
 
     async def _forward(self, call: OpenCall) -> None:
         run, asked = self._run, call.arguments
-        run.note_client()
-        is_running = run.is_time_up or await run.is_running_within(MAX_PAUSED_S)
-        if run.is_time_up:
+        run.audience.note_client()
+        is_running = run.settings.is_time_up() or await run.is_running_within(MAX_PAUSED_S)
+        if run.settings.is_time_up():
             _answer(call, failure(403, "Forbidden", str(TIME_IS_UP)))
             return
         if not is_running:
@@ -124,7 +124,7 @@ def failure(code: int, reason: str, message: str) -> ApiResponse:
 
 def paused_failure(run: LiveRun) -> ApiResponse:
     message = "the simulated cluster's clock is paused; press play and try again"
-    return failure(504, "Timeout", str(PAUSED_FOR_VOTE) if run.is_frozen else message)
+    return failure(504, "Timeout", str(PAUSED_FOR_VOTE) if run.settings.is_frozen else message)
 
 
 def encoded(response: ApiResponse, *, pretty: bool = False) -> tuple[int, list[list[str]], bytes]:

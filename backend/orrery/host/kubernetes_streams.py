@@ -27,7 +27,7 @@ Item = dict[str, Any]
 
 def kubernetes_stream(run: LiveRun, call: OpenCall) -> None:
     """Serves one stream."""
-    run.note_client()
+    run.audience.note_client()
     _StreamCall(run, call).begin()
 
 

@@ -9,6 +9,7 @@ from orrery.host.etcd_requests import etcd_call, etcd_http
 from orrery.host.kubernetes_requests import KubernetesRequests
 from orrery.host.kubernetes_streams import kubernetes_stream
 from orrery.host.live_run import TIME_IS_UP, LiveRun
+from orrery.host.protocol import RunSettings
 from orrery.host.refusals import HttpReply
 from orrery.host.routes import Routes
 from orrery.host.terminals import open_terminal
@@ -41,7 +42,7 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
 
 
 def _in_time(operation: Callable[[LiveRun, OpenCall], object], run: LiveRun, call: OpenCall) -> None:
-    if run.is_time_up:
+    if run.settings.is_time_up():
         call.fail(str(TIME_IS_UP))
     else:
         operation(run, call)
@@ -58,7 +59,7 @@ def _answer_http(routes: Routes, run: LiveRun | None, call: OpenCall) -> None:
 
     asked = call.arguments
     if run is not None and asked["method"] == "POST":
-        run.note_action()
+        run.audience.note_action()
     call.on_cancel = routes.answer(run, asked["method"], asked["path"], asked["query"], asked["body"], done)
 
 
@@ -69,20 +70,18 @@ def _send_snapshot(run: LiveRun, call: OpenCall) -> None:
 
 
 def _count_viewers(run: LiveRun, call: OpenCall) -> None:
-    """How many pages show this run, and how many of them are in the background."""
-    run.viewers, run.hidden_viewers = call.arguments["all"], call.arguments["hidden"]
+    run.audience.count_viewers(call.arguments["all"], call.arguments["hidden"])
     run.poke()
     call.end()
 
 
 def _announce(run: LiveRun, call: OpenCall) -> None:
-    """The branches of the server, for the pages, and this branch's own settings."""
-    run.name, run.plays_unwatched = call.arguments["name"], call.arguments["plays_unwatched"]
-    run.checkpoint_bytes, run.is_frozen = call.arguments["checkpoint_bytes"], call.arguments["is_frozen"]
-    run.saves_cpu, run.ends_s = call.arguments["saves_cpu"], call.arguments["ends_s"]
-    if run.saves_cpu:
+    """Takes the branches of the server, for the pages, and this branch's own settings."""
+    run.configure(RunSettings(*call.arguments["settings"]))
+    if run.settings.saves_cpu:
         run.history.save_memory()
-    run.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
+    run.batches.announce(tuple(BranchView.model_validate_json(view) for view in call.arguments["branches"]))
+    run.poke()
     call.end()
 
 
@@ -92,11 +91,11 @@ def _tell_whether_free(run: LiveRun, call: OpenCall) -> None:
     player = run.player
     if player is not None and call.arguments["stop"]:
         player.stop()
-    call.end(run.attempt is None and is_free(run, cleaning_up=player is not None and player.is_cleaning_up))
+    call.end(run.exercise.attempt is None and is_free(run, cleaning_up=player is not None and player.is_cleaning_up))
 
 
 def _play_scene(run: LiveRun, call: OpenCall) -> None:
-    run.note_action()
+    run.audience.note_action()
     _play(run, call, ScenePlayer(SCENES[call.arguments["id"]], run, presented=call.arguments["presented"]))
 
 
@@ -108,7 +107,7 @@ def _prepare_section(run: LiveRun, call: OpenCall) -> None:
 
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:
-    if run.attempt is not None:
+    if run.exercise.attempt is not None:
         call.fail("no scene can play in an exercise")
         return
     run.player = player

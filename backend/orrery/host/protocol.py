@@ -19,7 +19,8 @@ A message is a msgpack array: its kind, the number of its call, and values.
 
 from collections.abc import Iterator
 from enum import IntEnum
-from typing import Any
+from time import time
+from typing import Any, NamedTuple
 
 import msgpack
 
@@ -36,6 +37,21 @@ class Kind(IntEnum):
     CANCEL = 5
     END = 6
     NEWS = 7
+
+
+class RunSettings(NamedTuple):
+    """What the server has decided about a run. It comes with the calls "open" and "branches"."""
+
+    branch: str = "main"
+    name: str = "main"
+    plays_unwatched: bool = True  # False: it stops while nobody looks at it or works with it
+    is_frozen: bool = False  # students' branches are paused while the class votes
+    saves_cpu: bool = False  # it sends fewer batches while nothing happens: a class has a run for each student
+    checkpoint_bytes: int = 0  # the memory for copies of the run at earlier instants
+    ends_s: float = 0.0  # when the time of its exam is up, in Unix seconds; 0: never
+
+    def is_time_up(self, for_s: float = 0.0) -> bool:
+        return 0 < self.ends_s <= time() - for_s
 
 
 def pack(kind: Kind, number: int, *values: Any) -> bytes:

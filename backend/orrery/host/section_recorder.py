@@ -101,7 +101,7 @@ class _SectionRecorder:
         while player.state == "playing" and not player.progress().is_held:
             self._play_frame()
             yield None
-        run.listeners.append(lambda batch: self._keep(batch.text))
+        run.batches.listeners.append(lambda batch: self._keep(batch.text))
         for number in range(player.scene.captions - self._section.first):
             start = orjson.loads(to_json(run.snapshot(), run.store.guard))
             self._batches, self._figures = [], []

@@ -47,7 +47,8 @@ class SideFork:
         except OSError:
             pass
         self.close()
-        take_result(self._run, self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise)
+        result = self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise
+        take_result(self._run.exercise, result)
         self._run.poke()
         self._call.end()
         return True
@@ -77,7 +78,7 @@ class SideFork:
         self._run.leave_clients()
         self._run.pace.mode = "fastest"
         with contextlib.suppress(OSError):  # the run has ended
-            to_run.sendall(f"{self._work(self._run)}\n".encode())
+            to_run.sendall(f"{self._work(self._run.exercise)}\n".encode())
 
 
 def _is_too_large() -> bool:

@@ -162,7 +162,7 @@ class _Session:
 
     def _take(self, frame: dict[str, Any]) -> None:
         terminal, session, client = self._run.terminal, self._session, self._client
-        self._run.note_action()
+        self._run.audience.note_action()
         match frame.get("type"):
             case "line":
                 self._language = "ko" if frame.get("language") == "ko" else "en"
@@ -170,7 +170,7 @@ class _Session:
                 client.expect_output(self._run, str(frame["text"]))
                 outside_clock.note_content(self._run, str(frame["text"]))
                 terminal.type(session, str(frame["text"]), columns=columns, language=self._language)
-                if self._run.is_frozen:
+                if self._run.settings.is_frozen:
                     client.on_output(f"{getattr(words(PAUSED_FOR_VOTE), self._language)}\n")
             case "interrupt":
                 terminal.interrupt(session)

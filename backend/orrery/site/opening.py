@@ -15,10 +15,11 @@ def opening(document: RunDocument) -> bytes:
     """JSON: the frames of the page's websocket in steps of `frame_ms`. The first step has a snapshot, whose run has no
     id. Raises BootFailure."""
     run = LiveRun(document.seed, document.cluster(), epoch_s=DEFAULT_EPOCH_S)
-    run.id, run.viewers = "", 1
+    run.id = ""
+    run.audience.count_viewers(1)
     run.pace.play()
     steps = [[to_json(run.snapshot(), run.store.guard).decode()]]
-    run.listeners.append(lambda batch: steps[-1].append(batch.text.decode()))
+    run.batches.listeners.append(lambda batch: steps[-1].append(batch.text.decode()))
     for _ in range(round(SECONDS / FRAME_S)):
         run.play(FRAME_S)
         steps.append([])

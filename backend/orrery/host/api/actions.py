@@ -80,7 +80,7 @@ async def _results(live_run: LiveRun, flow: int) -> HttpReply:
     answered: Promise[list[ApplyResult]] = Promise()
     live_run.actions.on_results(flow, answered.resolve)
     live_run.poke()
-    if live_run.is_playing or live_run.viewers:
+    if live_run.is_playing or live_run.audience.viewers:
         await live_run.timers.within(ANSWER_S, answered, [])
     if answered.done:
         return HttpReply(ApplyReply(flow=flow, results=tuple(answered.result())).model_dump_json().encode())

@@ -23,13 +23,13 @@ _PREPARATION = localized(
 
 def need_aid(live_run: LiveRun, aid: Aid) -> None:
     """Raises Refusal."""
-    if live_run.attempt is not None and aid not in live_run.attempt.allowed:
-        raise Refusal(403, NO_HELP_IN_EXAM if live_run.ends_s else _NOT_TAKEN[aid], "aid")
+    if live_run.exercise.attempt is not None and aid not in live_run.exercise.attempt.allowed:
+        raise Refusal(403, NO_HELP_IN_EXAM if live_run.settings.ends_s else _NOT_TAKEN[aid], "aid")
 
 
 def shown_from_ns(live_run: LiveRun) -> int:
     """What has happened earlier would tell the cause, as Why? does."""
-    attempt = live_run.attempt
+    attempt = live_run.exercise.attempt
     return attempt.begun_ns + 1 if attempt is not None and "why" not in attempt.allowed else 0
 
 

@@ -66,7 +66,7 @@ def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
 
 
 def _collect(run: LiveRun, collector: DetailCollector, asked: DetailsRequest) -> Iterator[Detail | None]:
-    for chapter in chapters_in(run.recording_folder) if run.recording_folder is not None else ():
+    for chapter in chapters_in(run.batches.recorder.folder) if run.batches.recorder is not None else ():
         if asked.from_ns <= chapter.from_ns <= asked.to_ns:
             collector.add(**orjson.loads(chapter.text()))
             yield None
@@ -75,7 +75,7 @@ def _collect(run: LiveRun, collector: DetailCollector, asked: DetailsRequest) ->
 
 def _for_a_while(run: LiveRun, items: Iterable[Item]) -> Iterator[Item]:
     """As many of the first ones as the run has time for, perhaps none."""
-    began_s, is_watched = monotonic(), run.viewers > 1
+    began_s, is_watched = monotonic(), run.audience.viewers > 1
     if is_watched and began_s < _busy_until_s.get(run, 0.0):
         return
     for item in items:

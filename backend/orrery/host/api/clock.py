@@ -11,7 +11,7 @@ routes = Routes()
 def control(request: ControlRequest, live_run: LiveRun) -> Pace:
     """Plays, pauses, steps, skips, or changes the pace."""
     live_run.control(request)
-    return live_run.pace.view(live_run.waiting_requests)
+    return live_run.pace_view()
 
 
 @routes.get("/info")

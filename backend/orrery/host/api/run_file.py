@@ -31,5 +31,5 @@ def link(live_run: LiveRun) -> RunLink:
 def file(live_run: LiveRun) -> HttpReply:
     """The run so far, as a file."""
     name = f"orrery-seed-{live_run.seed}.json"
-    text = to_text(document_of(live_run.kernel, live_run.config, name=live_run.name))
+    text = to_text(document_of(live_run.kernel, live_run.config, name=live_run.settings.name))
     return HttpReply(text.encode(), headers={"content-disposition": f'attachment; filename="{name}"'})

@@ -66,4 +66,4 @@ def _tell(live_run: LiveRun, control: Callable[[ScenePlayer], object]) -> Pace:
     if live_run.player is not None:
         control(live_run.player)
         live_run.poke()
-    return live_run.pace.view(live_run.waiting_requests)
+    return live_run.pace_view()
