@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from orrery.branches.announcer import Announcer
-from orrery.branches.branch import MAIN, Branch
+from orrery.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.branches.run_process import ProcessLink
 from orrery.host.protocol import RunSettings
 from orrery.host.run_folder import RunFolder
@@ -15,11 +15,13 @@ from orrery.host.run_folder import RunFolder
 def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("orrery.branches.announcer.LATER_S", 0.0)
     told: list[str] = []
-    branches = {name: Branch(name, name, RunFolder(tmp_path), 1) for name in (MAIN, *(f"b{n}" for n in range(40)))}
+    names = (MAIN, *(f"b{n}" for n in range(40)))
+    branches = {name: Branch(name, name, RunFolder(tmp_path), 1, BranchOrigin()) for name in names}
     for name, branch in branches.items():
-        branch.state, branch.process = "ready", ProcessLink(lambda link, key: None)
+        branch.attach(ProcessLink(lambda link, key: None))
+        branch.status.change("ready")
         branch.connection.write = lambda data, name=name: told.append(name)  # type: ignore[misc]
-    branches["b9"].parent = "b2"
+    branches["b9"].change_origin(parent="b2")
 
     async def run() -> None:
         announcer = Announcer(
@@ -29,7 +31,7 @@ def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch
         announcer.announce()
         told.clear()
         for name in ("first", "second"):
-            branches["b9"].name = name
+            branches["b9"].rename(name)
             announcer.announce()
         assert told == [MAIN, "b2", "b9"] * 2
         await asyncio.sleep(0.01)

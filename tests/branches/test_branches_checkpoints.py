@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from orrery.branches.branch import Branch
+from orrery.branches.branch import Branch, BranchOrigin
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import RunStore
 from orrery.cluster import parse
@@ -39,7 +39,7 @@ def test_checkpoints_and_repeated_runs_have_the_same_digest(tmp_path: Path) -> N
             quick = manager.fork("main", t_ns, "quick")
             assert quick.making is not None
             await quick.making
-            assert quick.state == "ready", quick.message
+            assert quick.state == "ready", quick.status.message
             assert quick.process is not None and quick.process.came_from_checkpoint
             repeated = manager.open(quick.folder.document())
             assert repeated.making is not None
@@ -70,9 +70,9 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
             own = await made(manager.fork("main", t_ns, "own"))
             digest = (await made(manager.fork(own.id, t_ns - SECOND, "before"))).digest
             await manager.begin(6)
-            assert own.parent is None
+            assert own.origin.parent is None
             assert (await made(manager.fork(own.id, t_ns - SECOND, "after"))).digest == digest
-            own.owner = "p1"
+            own.usage.give_to("p1")
             manager.rename(own.id, "mine")
             assert own.folder.header().run.name == "mine" and not own.folder.header().named, "it can be deleted"
         finally:
@@ -92,11 +92,11 @@ def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.Monke
 def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 1)
     manager = RunManager(5, parse(CLUSTER), RunStore(tmp_path), "fastest")
-    manager._add("one", 5)
+    manager._add("one", 5, BranchOrigin())
     with pytest.raises(ValueError, match="there are 1 branches already"):
-        manager._add("two", 5)
+        manager._add("two", 5, BranchOrigin())
     monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 2)
     monkeypatch.setattr("orrery.branches.memory.BRANCH_BYTES", 1 << 60)
     with pytest.raises(ValueError, match="too little memory"):
-        manager._add("two", 5)
+        manager._add("two", 5, BranchOrigin())
     manager.close()

@@ -11,12 +11,11 @@ from types import SimpleNamespace
 import pytest
 
 from orrery.branches import memory
-from orrery.branches.branch import MAIN, Branch
+from orrery.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.branches.feed import Feed
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.branches.run_process import ProcessLink
 from orrery.branches.run_store import RunStore
-from orrery.branches.time_left import TimeLeft
 from orrery.classroom.live_copy import OF_A_LESSON
 from orrery.cluster import parse
 from orrery.host.checkpoints import SIZE
@@ -88,15 +87,15 @@ def test_a_lessons_branches_keep_checkpoints_in_a_large_class() -> None:
 def stored(manager: RunManager, name: str) -> Branch:
     folder = manager.store.new_folder()
     folder.create(new_run(7, SMALL, 0))
-    branch = manager.branches[name] = Branch(name, name, folder, 7)
-    branch.state = "stored"
+    branch = manager.branches[name] = Branch(name, name, folder, 7, BranchOrigin())
+    branch.status.change("stored")
     return branch
 
 
 def test_a_resting_branch_is_not_woken_without_memory(tmp_path: Path, machine: SimpleNamespace) -> None:
     async def run() -> None:
         manager = RunManager(7, SMALL, RunStore(tmp_path / "data"))
-        stored(manager, MAIN).state = "ready"
+        stored(manager, MAIN).status.change("ready")
         resting = stored(manager, "b1")
         machine.available = 100 * MIB
         manager.feed("b1")
@@ -107,7 +106,7 @@ def test_a_resting_branch_is_not_woken_without_memory(tmp_path: Path, machine: S
         machine.available = GIB
         with pytest.raises(NotReady, match="not ready yet"):
             manager.find("b1")
-        assert resting.making is not None and not resting.message
+        assert resting.making is not None and not resting.status.message
         manager.close()
 
     asyncio.run(run())
@@ -118,10 +117,11 @@ def test_a_branch_that_a_lesson_prepares_does_not_rest(tmp_path: Path, machine: 
         manager = RunManager(7, SMALL, RunStore(tmp_path / "data"))
         for name in ("lesson", "idle"):
             branch = stored(manager, name)
-            branch.state, branch.process = "ready", ProcessLink(lambda link, key: None)
+            branch.attach(ProcessLink(lambda link, key: None))
+            branch.status.change("ready")
             branch.process.end = lambda: None  # type: ignore[method-assign]
             branch.feed = Feed(branch.connection, name)
-        manager.branches["lesson"].scene_name = OF_A_LESSON
+        manager.branches["lesson"].change_origin(scene_name=OF_A_LESSON)
         machine.available = 100 * MIB
         assert manager._make_room() and not manager._make_room()
         assert [branch.state for branch in manager.branches.values()] == ["ready", "stored"]
@@ -132,9 +132,12 @@ def test_a_branch_that_a_lesson_prepares_does_not_rest(tmp_path: Path, machine: 
 
 def test_clients_and_pages_learn_how_long_a_replay_will_take(tmp_path: Path) -> None:
     manager = RunManager(7, SMALL, RunStore(tmp_path))
-    main, left = stored(manager, MAIN), TimeLeft()
-    assert left.seconds(0.0, 100.0) is None and left.seconds(0.01, 100.1) is None
-    main.state, main.progress, main.left_s = "making", 0.25, left.seconds(0.25, 110.0)
+    status = stored(manager, MAIN).status
+    status.change("making")
+    for progress, now_s in ((0.0, 100.0), (0.01, 100.1)):
+        status.note_progress(progress, now_s)
+        assert status.left_s is None
+    status.note_progress(0.25, 110.0)
     assert manager.views()[0].left_s == 30
     with pytest.raises(NotReady) as refused:
         manager.for_clients("")
@@ -145,12 +148,12 @@ def test_clients_and_pages_learn_how_long_a_replay_will_take(tmp_path: Path) -> 
 
 def test_the_progress_of_a_replay_gives_its_time_left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     manager = RunManager(7, SMALL, RunStore(tmp_path))
-    main, left = stored(manager, MAIN), TimeLeft()
-    main.state = "making"
-    clock = SimpleNamespace(monotonic=iter((100.0, 110.0)).__next__)
-    monkeypatch.setattr("orrery.branches.branch_starter.time", clock)
+    main = stored(manager, MAIN)
+    main.status.change("making")
+    clock = SimpleNamespace(monotonic=lambda: 100.0 + 40 * progress)
+    monkeypatch.setattr("orrery.branches.branch.time", clock)
     for progress in (0.0, 0.25):
-        manager._starter._take_news(main, left, "progress", progress)
+        manager._starter._take_news(main, "progress", progress)
     assert (manager.views()[0].progress, manager.views()[0].left_s) == (0.25, 30)
     manager.close()
 
@@ -159,7 +162,8 @@ def test_all_branches_of_a_class_share_the_memory_for_checkpoints(tmp_path: Path
     manager = RunManager(7, SMALL, RunStore(tmp_path), checkpoint_memory=500 * MIB)
     branches = [stored(manager, name) for name in (MAIN, "b1", "b2", "b3", "b4")]
     for branch in branches:
-        branch.state, branch.owner = "ready", "" if branch.id in (MAIN, "b1") else "student"
+        branch.status.change("ready")
+        branch.usage.give_to("" if branch.id in (MAIN, "b1") else "student")
     given = [manager.settings_of(branch).checkpoint_bytes for branch in branches]
     assert given == [125 * MIB, 2 * SIZE, 0, 0, 0]
     manager.close()
@@ -176,7 +180,7 @@ def test_a_run_is_stopped_at_its_memory_limit_and_continues_from_before(tmp_path
             before_ns, digest, process = greedy.now_ns, greedy.digest, main.process
             greedy.connection.write(b"\xc6\x1f\x00\x00\x00" + bytes(256 * MIB))  # the beginning of a huge message
             await until(lambda: greedy.state == "failed")
-            assert "needed more than 256Mi of memory" in greedy.message
+            assert "needed more than 256Mi of memory" in greedy.status.message
             assert main.process is process and (await main.connection.request("GET", "/info")).status == 200
             again = manager.fork(greedy.id, before_ns, "again")
             await until(lambda: again.state == "ready")

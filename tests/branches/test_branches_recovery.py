@@ -13,7 +13,7 @@ from types import SimpleNamespace
 import pytest
 
 from orrery.branches import watchdog
-from orrery.branches.branch import Branch
+from orrery.branches.branch import Branch, BranchOrigin
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.recovery import TRIES, Recovery
 from orrery.branches.run_manager import RunManager
@@ -60,7 +60,7 @@ def test_kills_from_outside_cost_no_action(tmp_path: Path) -> None:
             assert process is not None
             os.kill(process.number, signal.SIGKILL)
             await until(lambda ended=process: main.process is not ended and main.state != "making")  # type: ignore[misc]
-        assert main.state == "ready" and "was replayed and continues" in main.message
+        assert main.state == "ready" and "was replayed and continues" in main.status.message
         assert b'"inputs":2,' in (await main.connection.request("GET", "/run")).body
 
     play(tmp_path, act)
@@ -82,17 +82,17 @@ def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch:
             await asyncio.wait_for(main.connection.request("GET", "/run"), WAIT_S)
         assert told[-2:] == [True, False]
         await until(lambda: main.state == "ready")
-        assert "did not answer" in main.message
+        assert "did not answer" in main.status.message
         assert b'"inputs":1,' in (await main.connection.request("GET", "/run")).body
 
     play(tmp_path, act)
 
 
 def test_a_replay_is_not_reported_as_silent(tmp_path: Path) -> None:
-    branch = Branch("main", "main", RunFolder(tmp_path), 7)
+    branch = Branch("main", "main", RunFolder(tmp_path), 7, BranchOrigin())
     branch.process = SimpleNamespace(watchdog=SimpleNamespace(is_silent=True))  # type: ignore[assignment]
     assert branch.state == "making" and not branch.is_silent
-    branch.state = "ready"
+    branch.status.change("ready")
     assert branch.is_silent
 
 
@@ -136,13 +136,13 @@ def test_a_run_continues_while_the_disk_is_full_and_is_saved_afterwards(
         assert main.process is not None
         before = resource.prlimit(main.process.number, resource.RLIMIT_FSIZE, (0, resource.RLIM_INFINITY))
         await crash_host(main, "worker-1")
-        await until(lambda: main.problem)
+        await until(lambda: main.status.problem)
         (view,) = manager.views()
         assert view.state == "ready" and "cannot be saved: File too large" in str(view.message)
         reached_ns = main.now_ns
         await until(lambda: main.now_ns > reached_ns)
         resource.prlimit(main.process.number, resource.RLIMIT_FSIZE, before)
-        await until(lambda: not main.problem)
+        await until(lambda: not main.status.problem)
         assert [item.kind for item in main.folder.document().inputs] == ["fault"]
 
     play(tmp_path, act)

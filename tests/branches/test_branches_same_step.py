@@ -108,8 +108,8 @@ def test_an_action_that_ends_the_process_each_time_is_left_out(tmp_path: Path, m
             main = await manager.begin()
             await main.connection.request("POST", "/fault", "", b'{"fault":"crash-host","host":"worker-1"}')
             async with asyncio.timeout(180):
-                while not (main.state == "ready" and "left out" in main.message):
-                    assert main.state != "failed", main.message
+                while not (main.state == "ready" and "left out" in main.status.message):
+                    assert main.state != "failed", main.status.message
                     await asyncio.sleep(0.05)
             assert b'"inputs":0,' in (await main.connection.request("GET", "/run")).body
         finally:

@@ -184,8 +184,7 @@ def test_a_release_that_replays_an_attempt_differently_keeps_its_points(tmp_path
         monkeypatch.setattr("orrery.classroom.students.kept.release", lambda: "9.0")
         async with a_class(tmp_path) as later:
             branch = await later.exercises.open(KEY, anywhere)
-            branch.attempt = played()[0][1]
-            branch.on_attempt()
+            branch.exercise.note(played()[0][1])
             assert later.card() == ("passed", 3)
             assert (await later.exercises.hand_in("ann", "ann", "")).attempts[0].met == ("one", "two")
 

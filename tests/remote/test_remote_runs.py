@@ -56,22 +56,22 @@ def test_a_run_survives_the_loss_of_its_machine(
             branch = manager.fork("main", main.now_ns - 10 * SECOND, "quick")
             assert branch.making is not None
             await branch.making
-            assert branch.state == "ready", branch.message
+            assert branch.state == "ready", branch.status.message
             assert branch.process is not None and branch.process.came_from_checkpoint
             recorded = last_state(branch.folder.recording)
             assert recorded is not None and recorded["now_ns"] >= branch.begun_ns
 
             with monkeypatch.context() as full:
                 full.setattr(machines, "write", full_disk)
-                await until(lambda: main.problem == "No space left on device")
-            await until(lambda: not main.problem)
+                await until(lambda: main.status.problem == "No space left on device")
+            await until(lambda: not main.status.problem)
 
             assert isinstance(main.process, RemoteLink)
             lost, reached_ns = main.process, main.folder.outline().until_ns
             ray.kill(lost.machine._relay)
             await until(lambda: main.state == "making")
             await until(lambda: main.state != "making")
-            assert main.state == "ready", main.message
+            assert main.state == "ready", main.status.message
             assert main.process is not lost and main.now_ns >= reached_ns
             assert len(main.folder.document().inputs) == 1
         finally:

@@ -7,6 +7,7 @@ from typing import Any
 
 import httpx
 
+from orrery.branches.branch import BranchExercise, BranchUsage
 from orrery.host.refusals import HttpReply
 from orrery.web.access.hosts import HostNames
 from orrery.web.access.people import People
@@ -33,8 +34,8 @@ class FakeRuns:
             return HttpReply(b"{}")
 
         return SimpleNamespace(
-            id=name, name=name, owner="", state="ready", is_of_exercise=False, is_private=False,
-            connection=SimpleNamespace(request=request), use=lambda: None,
+            id=name, name=name, owner="", state="ready", usage=BranchUsage(), exercise=BranchExercise(),
+            connection=SimpleNamespace(request=request),
         )
 
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any
 
+from orrery.branches.branch import BranchUsage
 from orrery.branches.connection import RunConnection
 from orrery.host.calls import CallServer, Operation
 from orrery.host.protocol import Messages
@@ -27,4 +28,4 @@ def connect(operations: Mapping[str, Operation], loop: asyncio.AbstractEventLoop
 
 def branch_of(operations: Mapping[str, Operation], loop: asyncio.AbstractEventLoop, **state: Any) -> Any:
     """What gateways need of a branch."""
-    return SimpleNamespace(connection=connect(operations, loop), **state)
+    return SimpleNamespace(connection=connect(operations, loop), usage=BranchUsage(), **state)

@@ -13,6 +13,7 @@ from fake_runs import FakeRuns, application, browse
 from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket
 
+from orrery.branches.branch import BranchUsage
 from orrery.branches.connection import RunLost
 from orrery.host.api import GENERAL_ROUTES
 from orrery.host.api import ROUTES as RUN_ROUTES
@@ -282,7 +283,7 @@ def test_one_person_cannot_take_all_places_of_the_kubernetes_port(monkeypatch: p
         asked.append(person)
         raise RunLost("the run has ended")
 
-    branch: Any = SimpleNamespace(connection=SimpleNamespace(call=call))
+    branch: Any = SimpleNamespace(connection=SimpleNamespace(call=call), usage=BranchUsage())
     gateway = Gateway(lambda name: branch, "token")
 
     async def request(address: str) -> int:
@@ -297,7 +298,7 @@ def test_one_person_cannot_take_all_places_of_the_kubernetes_port(monkeypatch: p
         assert [await request("10.0.0.7"), await request("10.0.0.8")] == [429, 503]
 
     asyncio.run(visit())
-    assert asked == ["kubeconfig 10.0.0.7", "kubeconfig 10.0.0.7", "kubeconfig 10.0.0.8"] and branch.is_used
+    assert asked == ["kubeconfig 10.0.0.7", "kubeconfig 10.0.0.7", "kubeconfig 10.0.0.8"] and branch.usage.is_used
 
 
 def test_a_request_in_somebodys_branch_is_theirs() -> None:
@@ -339,7 +340,9 @@ def test_everybody_can_have_one_branch_before_others_have_several() -> None:
     eager, late = (Person(name, ClassRole.PARTICIPANT, "10.0.0.1", 0.0) for name in ("eager", "late"))
     presenter = Person("presenter", ClassRole.PRESENTER, "10.0.0.1", 0.0)
     runs: Any = FakeRuns("b1", "b2", "b3")
-    vars(runs.branches["b1"]).update(owner="eager", owner_address=eager.address, is_used=True, pages=1)
+    vars(runs.branches["b1"]).update(owner="eager", pages=1)
+    runs.branches["b1"].usage.give_to("eager", eager.address)
+    runs.branches["b1"].usage.note_use()
     runs.most = 8 + FOR_PRESENTER
     check_branch_limit(runs, eager)
     runs.most = 8

@@ -33,8 +33,8 @@ Visit = Callable[[RunManager, Browser], Awaitable[None]]
 @pytest.fixture
 def in_class(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[Visit], None]:
     """A server whose branches have folders, but no processes."""
-    async def open_(starter: BranchStarter, branch: Branch) -> None:
-        branch.state = "ready"
+    async def open_(starter: BranchStarter, branch: Branch, copy: object = None) -> None:
+        branch.status.change("ready")
 
     monkeypatch.setattr(BranchStarter, "open", open_)
     monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 1 + PLACES + FOR_PRESENTER)
@@ -77,7 +77,7 @@ def test_a_branch_that_was_given_away_on_a_full_disk_has_its_owner_when_there_is
     async def visit(manager: RunManager, browser: Browser) -> None:
         branch = await join(manager, await browser("10.0.0.1"))
         with full_disk():
-            branch.owner = "somebody"
+            branch.usage.give_to("somebody")
             manager.announce()
         manager.save_again()
         assert "somebody" in (manager.branches[MAIN].folder.path / "server.json").read_text()
@@ -103,10 +103,10 @@ def test_a_browser_that_forgets_its_cookie_cannot_take_all_places(
 ) -> None:
     async def visit(manager: RunManager, browser: Browser) -> None:
         first = await join(manager, await browser("10.0.0.1"))
-        first.is_used = True
+        first.usage.note_use()
         for _ in range(PLACES + 2):
-            if branch := await join(manager, await browser("10.0.0.2")):
-                branch.is_used = acts
+            if (branch := await join(manager, await browser("10.0.0.2"))) and acts:
+                branch.usage.note_use()
         assert await join(manager, await browser("10.0.0.3"))
         assert first.id in manager.branches and len(manager.branches) == 1 + PLACES
 
@@ -116,7 +116,7 @@ def test_a_browser_that_forgets_its_cookie_cannot_take_all_places(
 def test_students_behind_one_address_do_not_lose_their_work_to_each_other(in_class: Callable[[Visit], None]) -> None:
     async def visit(manager: RunManager, browser: Browser) -> None:
         for _ in range(PLACES):
-            (await join(manager, await browser("10.0.0.1"))).is_used = True
+            (await join(manager, await browser("10.0.0.1"))).usage.note_use()
         assert await join(manager, await browser("10.0.0.1")) is None
 
     in_class(visit)

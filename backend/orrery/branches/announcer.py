@@ -36,7 +36,7 @@ class Announcer:
         known = {view.id: (view.state, view.name, view.clients, view.progress) for view in views}
         changed = [branches[key] for key, now in known.items() if now != self._known.get(key)]
         self._known = known
-        urgent = {MAIN, *(branch.id for branch in changed), *(branch.parent for branch in changed)}
+        urgent = {MAIN, *(branch.id for branch in changed), *(branch.origin.parent for branch in changed)}
         told = [branch for branch in branches.values() if len(branches) <= FEW or branch.id in urgent]
         self._tell(told, views)
         if len(told) < len(branches) and self._later is None:

@@ -47,7 +47,7 @@ class Batches(ABC):
         self.listeners: dict[Callable[[PageBatch], object], bool] = {}  # with whether the page is in the background
         self._kept: deque[PageBatch] = deque()
         self._kept_size = 0
-        self.most_bytes = MAX_KEPT
+        self._most_bytes = MAX_KEPT
         self._seq = seq
 
     def take(self, seq: int, text: bytes) -> None:
@@ -56,7 +56,7 @@ class Batches(ABC):
         self._seq = seq
         self._kept.append(batch)
         self._kept_size += len(batch.data)
-        while self._kept_size > self.most_bytes:
+        while self._kept_size > self._most_bytes:
             self._kept_size -= len(self._kept.popleft().data)
         for listener in list(self.listeners):
             listener(batch)
@@ -91,8 +91,9 @@ class Batches(ABC):
 class Feed(Batches):
     """The batches of a run that plays. Pages that need a snapshot at the same time get the same one."""
 
-    def __init__(self, connection: RunConnection, run_id: str) -> None:
+    def __init__(self, connection: RunConnection, run_id: str, *, is_for_one: bool = False) -> None:
         super().__init__(run_id)
+        self._most_bytes = KEPT_FOR_ONE if is_for_one else MAX_KEPT
         self._connection = connection
         self._snapshot: asyncio.Future[PageBatch] | None = None
 

@@ -41,6 +41,9 @@ class Recovery:
         self.has_left_out = False  # an action: its past may differ from that of its branches
         self.is_near_end = True  # its process plays the last steps of what is on the disk, or newer ones
 
+    def note_near_end(self) -> None:
+        self.is_near_end = True
+
     def prepare(self, *, has_hung: bool = False) -> str:
         """Prepares the run's files for another start; returns what to tell people. Raises RunCallFailed if it should
         not be started again, and OSError or ValueError if its files cannot be read."""

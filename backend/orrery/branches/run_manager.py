@@ -14,8 +14,8 @@ import time
 from collections.abc import Callable
 
 from orrery.branches.announcer import Announcer
-from orrery.branches.branch import MAIN, Branch
-from orrery.branches.branch_starter import BranchStarter
+from orrery.branches.branch import MAIN, Branch, BranchOrigin
+from orrery.branches.branch_starter import BranchStarter, RunCopy
 from orrery.branches.connection import RunLost
 from orrery.branches.feed import Batches
 from orrery.branches.memory import checkpoint_bytes, checkpoint_shares, run_bytes
@@ -76,9 +76,8 @@ class RunManager:
         self.on_change: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
         self._announcer = Announcer(lambda: self.branches, self.views, self.settings_of)
-        plugins = sources_of(config.scheduler_plugins)
         self.run_bytes = run_memory or run_bytes()
-        self._starter = BranchStarter(self.processes, pace, plugins, self.run_bytes, self)
+        self._starter = BranchStarter(pace, sources_of(config.scheduler_plugins), self)
 
     @property
     def seed(self) -> int:
@@ -103,9 +102,9 @@ class RunManager:
         """A branch for a request of a real client; "" is the one that they use now. Raises LookupError."""
         branch = self.find(branch_id) if branch_id else self.clients_branch
         if branch.state != "ready":
-            waited_for = self.branches[MAIN] if branch.state == "stored" and not branch.message else branch
-            raise NotReady(waited_for.why_not_ready())
-        branch.client_seen_s = time.monotonic()
+            waited_for = self.branches[MAIN] if branch.state == "stored" and not branch.status.message else branch
+            raise NotReady(waited_for.status.why_not_ready(waited_for.name))
+        branch.usage.note_client()
         return branch
 
     def find(self, branch_id: str) -> Branch:
@@ -113,7 +112,7 @@ class RunManager:
         branch = self.known(branch_id or MAIN)
         self.wake(branch)
         if branch.state != "ready":
-            raise NotReady(branch.why_not_ready())
+            raise NotReady(branch.status.why_not_ready(branch.name))
         return branch
 
     def feed(self, branch_id: str) -> Batches | None:
@@ -147,16 +146,16 @@ class RunManager:
         """Starts a new run of the server's cluster, which becomes the main one when it has booted. The earlier one
         stays in the store; other branches go on. Raises RunLost, or StoreError if it cannot be written."""
         document = new_run(self._seed if seed is None else seed, self.config, epoch_s or int(time.time()))
-        main = Branch(MAIN, "main", self._new_folder(document), document.seed)
+        main = Branch(MAIN, "main", self._new_folder(document), document.seed, BranchOrigin())
         await self._starter.open(main)
         if main.state != "ready":
             self.store.release(main.folder)
-            raise RunLost(main.message)
+            raise RunLost(main.status.message)
         earlier = self.branches.get(MAIN)
         self.branches = {MAIN: main} | {key: branch for key, branch in self.branches.items() if key != MAIN}
         for branch in self.branches.values():
-            if branch.parent == MAIN:  # its past is not that of the new run
-                branch.parent = None
+            if branch.origin.parent == MAIN:  # its past is not that of the new run
+                branch.change_origin(parent=None)
         self.announce()
         if earlier is not None:
             self._end(earlier)
@@ -193,15 +192,15 @@ class RunManager:
             return
         if branch.id == MAIN or self._make_room():
             self._start(branch)
-        elif branch.message != NO_MEMORY:
+        elif branch.status.message != NO_MEMORY:
             branch.show_recording()
-            branch.message = NO_MEMORY
+            branch.status.tell(NO_MEMORY)
             self.announce()
 
     def _start(self, branch: Branch) -> None:
         branch.show_recording()
-        branch.state, branch.message = "making", ""
-        self._starter.make(branch, lambda: None)
+        branch.status.change("making", "")
+        self._starter.make(branch)
 
     def stop(self) -> None:
         """The server is asked to stop: its next start begins a new run."""
@@ -225,52 +224,47 @@ class RunManager:
         if parent.state != "failed":  # even then it has a past
             parent = self.find(parent.id)
         parent.check_reached(t_ns)
-        branch = self._add(name, parent.seed, parent=parent.id, forked_ns=t_ns)
-        folder = branch.folder
-        branch.has_own_cluster, branch.is_private, branch.is_new = parent.has_own_cluster, parent.is_private, True
-        self._starter.make(branch, lambda: folder.create_until(parent.folder, t_ns, branch.name))
+        origin = BranchOrigin(parent.id, t_ns, parent.origin.has_own_cluster)
+        branch = self._add(name, parent.seed, origin)
+        branch.exercise.inherit(parent.exercise)
+        self._starter.make(branch, RunCopy(parent.seed, lambda new: new.create_until(parent.folder, t_ns, branch.name)))
         return branch
 
-    def open(self, document: RunDocument) -> Branch:
+    def open(self, document: RunDocument, *, scene_name: str = "") -> Branch:
         """A new branch from a run's document; it is made in the background. Raises RunCallFailed."""
-        has_own_cluster = document.cluster() != self.config
-        branch = self._add(document.name or f"seed {document.seed}", document.seed)
-        branch.has_own_cluster = has_own_cluster
-        self._starter.make(branch, lambda: branch.folder.create(document))
-        return branch
+        origin = BranchOrigin(has_own_cluster=document.cluster() != self.config, scene_name=scene_name)
+        return self.make(_name_of(document), RunCopy(document.seed, lambda new: new.create(document), origin))
 
-    def make(
-        self, name: str, seed: int, write: Callable[[RunFolder], object], *, folder: RunFolder | None = None,
-        is_replacement: bool = False,
-    ) -> Branch:
-        """A new branch whose folder `write` fills in the background. One that will replace another needs no room."""
-        branch = self._add(name, seed, folder=folder, needs_room=not is_replacement)
-        self._starter.make(branch, lambda: write(branch.folder))
+    def make(self, name: str, copy: RunCopy, *, is_replacement: bool = False) -> Branch:
+        """A new branch with a copy of a run; it is made in the background. One that replaces another needs no room."""
+        branch = self._add(name, copy.seed, copy.origin, needs_room=not is_replacement)
+        self._starter.make(branch, copy)
         return branch
 
     def open_stored(self, run: str) -> Branch:
         """Shows an earlier run as a branch, where it continues. Raises LookupError and ValueError."""
         shown = next((branch for branch in self.branches.values() if branch.folder.id == run), None)
-        if shown is not None:
-            return shown
+        return shown or self.reopen(run)
+
+    def reopen(self, run: str, name: str = "", *, has_own_cluster: bool = False) -> Branch:
+        """Adds a branch for a stored run that has none. Raises LookupError, OSError and ValueError."""
         folder = self.store.take(run)
         try:
-            header = folder.header()
-            has_own_cluster = header.run.cluster() != self.config
-            branch = self._add(header.run.name or f"seed {header.run.seed}", header.run.seed, folder=folder)
+            document = folder.header().run
+            origin = BranchOrigin(has_own_cluster=has_own_cluster or document.cluster() != self.config)
+            branch = self._add(name or _name_of(document), document.seed, origin, folder)
         except ValueError:
             self.store.release(folder)
             raise
-        branch.has_own_cluster = has_own_cluster
         self._start(branch)
         return branch
 
     def rename(self, branch_id: str, name: str) -> None:
-        """That of a participant can still be deleted: otherwise a class could fill the disk."""
+        """Names a branch and its run. That of a participant can still be deleted, or a class could fill the disk."""
         branch = self.known(branch_id)
         if name.strip():
             branch.folder.rename(name.strip(), keep=not branch.owner)
-            branch.name = name.strip()
+            branch.rename(name.strip())
         self.announce()
 
     def rename_run(self, run: str, name: str) -> None:
@@ -278,7 +272,7 @@ class RunManager:
         self.store.rename(run, name)
         for branch in self.branches.values():
             if branch.folder.id == run and name.strip() and branch.id != MAIN:
-                branch.name = name.strip()
+                branch.rename(name.strip())
         self.announce()
 
     def attach(self, branch_id: str) -> None:
@@ -303,38 +297,34 @@ class RunManager:
     ) -> Branch:
         """A new branch with a run that begins; returns it when its cluster has booted. Raises ValueError."""
         document = new_run(seed, config, int(time.time()), name)
-        branch = self._add(name, seed, folder=self._new_folder(document))
-        branch.owner, branch.has_own_cluster, branch.scene_name = owner, config != self.config, scene_name
+        origin = BranchOrigin(has_own_cluster=config != self.config, scene_name=scene_name)
+        branch = self._add(name, seed, origin, self._new_folder(document))
+        branch.usage.give_to(owner)
         self._keep_state()
         await self._starter.open(branch)
         if branch.state == "failed":
             if self.is_wanted(branch):
                 self.remove(branch.id)
-            raise ValueError(branch.message)
+            raise ValueError(branch.status.message)
         return branch
 
     # -- making branches
 
     def _add(
-        self, name: str, seed: int, *, parent: str | None = None, forked_ns: int | None = None,
-        folder: RunFolder | None = None, needs_room: bool = True,
+        self, name: str, seed: int, origin: BranchOrigin, folder: RunFolder | None = None, *, needs_room: bool = True
     ) -> Branch:
         if needs_room:
             self._find_place()
         self._count += 1
-        branch_id = f"{self._id_prefix}{self._count}"
-        branch = Branch(
-            branch_id, name.strip() or f"branch {self._count}", folder or self.store.new_folder(), seed, parent=parent
-        )
-        branch.forked_ns = forked_ns
-        self.branches[branch_id] = branch
+        branch_id, name = f"{self._id_prefix}{self._count}", name.strip() or f"branch {self._count}"
+        branch = self.branches[branch_id] = Branch(branch_id, name, folder or self.store.new_folder(), seed, origin)
         self.announce()
         return branch
 
     def _find_place(self) -> None:
         """Raises ValueError if there are too many branches. One without a process makes room."""
         resting = [branch for branch in self.branches.values() if branch.state == "stored" and branch.id != MAIN]
-        unused = min(resting, key=lambda branch: branch.is_used, default=None)
+        unused = min(resting, key=lambda branch: branch.usage.is_used, default=None)
         most = self.most
         if len(self.branches) >= most and unused is not None:
             self.remove(unused.id)
@@ -369,7 +359,7 @@ class RunManager:
         """If the main run could not be opened, a new one begins."""
         self.on_branches_ended()
         if branch is self.branches.get(MAIN) and branch.state == "failed":
-            log.error("The run could not be continued, so a new one begins: %s", branch.message)
+            log.error("The run could not be continued, so a new one begins: %s", branch.status.message)
             await self.begin()
 
     def is_wanted(self, branch: Branch) -> bool:
@@ -397,15 +387,11 @@ class RunManager:
     def waits_for_vote(self, branch_id: str) -> bool:
         """Exercises go on: they are other clusters than the lesson's, and an exam's clock does not wait."""
         branch = self.branches.get(branch_id)
-        return self.is_voting and not (branch is not None and branch.is_of_exercise)
+        return self.is_voting and not (branch is not None and branch.exercise.is_attempt)
 
     def tell_all(self) -> None:
         """All runs get their settings at once."""
         self._announcer.tell_all()
-
-    def trim(self) -> None:
-        """Deletes the oldest runs if there are too many on the disk."""
-        self.store.trim()
 
     def announce(self) -> None:
         """Tells all runs about the branches, for their viewers."""
@@ -422,9 +408,9 @@ class RunManager:
     def settings_of(self, branch: Branch) -> RunSettings:
         is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
         return RunSettings(
-            branch.id, branch.name, plays_unwatched=is_for_clients and not branch.is_of_exercise,
+            branch.id, branch.name, plays_unwatched=is_for_clients and not branch.exercise.is_attempt,
             is_frozen=bool(branch.owner) and self.waits_for_vote(branch.id), saves_cpu=bool(branch.owner),
-            checkpoint_bytes=self._checkpoint_bytes_of(branch), ends_s=branch.ends_s,
+            checkpoint_bytes=self._checkpoint_bytes_of(branch), ends_s=branch.exercise.ends_s,
         )
 
     def _keep_state(self) -> None:
@@ -453,3 +439,7 @@ class RunManager:
             self.store.release(folder)
             raise cannot_store(error) from None
         return folder
+
+
+def _name_of(document: RunDocument) -> str:
+    return document.name or f"seed {document.seed}"

@@ -22,8 +22,9 @@ class SceneBranches:
         before a branch is opened. Raises ValueError if there are too many branches."""
         name = name or scene.id
         found = await self._find(scene, branch, owner) or await self._open(scene, branch, name, owner, check)
-        if found.scene and found.name == found.scene_name != name:  # nobody has renamed it
-            found.name = found.scene_name = name
+        if found.origin.scene and found.name == found.origin.scene_name != name:  # nobody has renamed it
+            found.rename(name)
+            found.change_origin(scene_name=name)
             self._manager.announce()
         await found.connection.ask("scene", {"id": scene.id, "presented": presented}, person)
         return found
@@ -35,11 +36,11 @@ class SceneBranches:
         if scene.config is not None:
             return None
         for branch in sorted(self._manager.branches.values(), key=lambda branch: branch is not here):
-            if branch.state != "ready" or branch.has_own_cluster or branch.owner != owner:
+            if branch.state != "ready" or branch.origin.has_own_cluster or branch.owner != owner:
                 continue
             if branch is here and free_here:
                 return branch
-            if branch is not here and (branch.scene or branch.id == MAIN) and await branch.connection.ask(
+            if branch is not here and (branch.origin.scene or branch.id == MAIN) and await branch.connection.ask(
                 "is-free", {"stop": False}
             ):
                 return branch
@@ -51,14 +52,14 @@ class SceneBranches:
         """A new branch. It replaces branches that were opened for scenes and that nobody else looks at or has used: for
         a participant of a class all of them, else those of the same scene, and the oldest one if there are too many."""
         manager = self._manager
-        opened = [branch for branch in manager.branches.values() if branch.scene and branch.owner == owner]
-        left = [branch for branch in opened if not branch.is_used and branch.pages <= int(branch is here)]
+        opened = [branch for branch in manager.branches.values() if branch.origin.scene and branch.owner == owner]
+        left = [branch for branch in opened if not branch.usage.is_used and branch.pages <= int(branch is here)]
         for old in left:
-            if owner or old.scene == scene.id or (old is left[0] and len(manager.branches) >= MAX_BRANCHES):
+            if owner or old.origin.scene == scene.id or (old is left[0] and len(manager.branches) >= MAX_BRANCHES):
                 manager.remove(old.id)
         check()
         config = scene.config() if scene.config is not None else manager.config
         branch = await manager.begin_branch(here.seed, config, name, owner)
-        branch.scene, branch.scene_name = scene.id, name
+        branch.change_origin(scene=scene.id, scene_name=name)
         manager.announce()
         return branch

@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from orrery.branches.branch import Branch
+from orrery.branches.branch import Branch, BranchOrigin
 from orrery.host.run_folder import RunFolder
 from orrery.records.base import Model
 
@@ -32,17 +32,16 @@ class ServerState(Model):
 
 
 def state_of(branch: Branch) -> BranchState:
-    return BranchState(
-        id=branch.id, run=branch.folder.id, name=branch.name, parent=branch.parent, forked_ns=branch.forked_ns,
-        has_own_cluster=branch.has_own_cluster, scene=branch.scene, scene_name=branch.scene_name, owner=branch.owner,
-    )
+    origin = branch.origin._asdict()
+    return BranchState(id=branch.id, run=branch.folder.id, name=branch.name, owner=branch.owner, **origin)
 
 
 def restored(known: BranchState, folder: RunFolder) -> Branch:
     """A branch from before a crash. Its process starts when somebody opens it."""
-    branch = Branch(known.id, known.name, folder, folder.header().run.seed, parent=known.parent)
-    branch.forked_ns, branch.has_own_cluster = known.forked_ns, known.has_own_cluster
-    branch.scene, branch.scene_name = known.scene, known.scene_name
-    branch.owner, branch.is_used = known.owner, bool(known.owner)  # its owner may have acted in it
-    branch.state = "stored"
+    origin = BranchOrigin(**known.model_dump(include=set(BranchOrigin._fields)))
+    branch = Branch(known.id, known.name, folder, folder.header().run.seed, origin)
+    branch.usage.give_to(known.owner)
+    if known.owner:  # who may have acted in it
+        branch.usage.note_use()
+    branch.rest()
     return branch

@@ -56,7 +56,7 @@ class LessonService:
     def resume(self, *, new: bool) -> None:
         """Continues the lesson of a server that has crashed, unless `new`."""
         for branch in self._manager.branches.values():
-            if branch.scene_name == OF_A_LESSON:
+            if branch.origin.scene_name == OF_A_LESSON:
                 close_soon(self._manager, branch, 0.0)
         if self.teaching is not None:
             self._apply(LessonRequest(action="end") if new else position.Resume())

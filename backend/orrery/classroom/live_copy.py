@@ -45,12 +45,12 @@ class LiveCopy:
 
     async def _continues(self, run: RunDocument) -> bool:
         branch, (reached_ns, inputs) = self._branch, self._reached
-        if branch is None or branch.is_used or not self._manager.is_wanted(branch) or run.until_ns < reached_ns:
+        if branch is None or branch.usage.is_used or not self._manager.is_wanted(branch) or run.until_ns < reached_ns:
             return False
         with suppress(RunLost, RunCallFailed):
             rest = run.model_copy(update={"inputs": run.inputs[inputs:]})
             if await branch.connection.ask("continue", {"from_ns": reached_ns, "run": rest.model_dump_json()}):
-                self._reached, branch.now_ns = (run.until_ns, len(run.inputs)), run.until_ns
+                self._reached = (run.until_ns, len(run.inputs))
                 return True
         return False
 
@@ -62,11 +62,11 @@ class LiveCopy:
         await asyncio.wait([branch.making])
         if branch.state != "ready" and branch is self._branch:
             self._drop()
-            raise ValueError(branch.message)
+            raise ValueError(branch.status.message)
 
     def _drop(self) -> None:
         if self._branch is not None:
-            self._branch.on_use = lambda: None
+            self._branch.usage.on_first_use(lambda: None)
             close_soon(self._manager, self._branch, LINGER_S if self._branch.pages else 0.0)
         self._branch = None
 
@@ -76,7 +76,7 @@ def close_soon(manager: RunManager, branch: Branch, delay_s: float) -> None:
     def close() -> None:
         if manager.is_wanted(branch):
             manager.remove(branch.id)
-            if not branch.is_used:
+            if not branch.usage.is_used:
                 with suppress(LookupError, OSError, StoreError):
                     manager.store.delete(branch.folder.id)
 

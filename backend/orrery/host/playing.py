@@ -65,6 +65,12 @@ class PlayingRun:
             take_result(self.run.exercise, work(self.run.exercise))
         call.end()
 
+    def tell_state(self) -> str:
+        """Tells the server the run's time, its digest and etcd's members. Returns the whole digest."""
+        digest = self.run.kernel.trace.digest()
+        self._tell_change("state", [self.run.kernel.now_ns, digest[:12], self.run.etcd_members()])
+        return digest
+
     def tell_attempt(self) -> None:
         """Tells the server the attempt's progress, and asks for a turn if side work is due."""
         exercise = self.run.exercise
@@ -92,8 +98,7 @@ class PlayingRun:
         if self._is_awake:
             passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.settings.saves_cpu)
             run.store.guard.call_always("a frame", run.play, passed_s, otherwise=None)
-        self._last_s, digest = now_s, kernel.trace.digest()
-        self._tell_change("state", [kernel.now_ns, digest[:12], run.etcd_members()])
+        self._last_s, digest = now_s, self.tell_state()
         self.tell_attempt()
         self._journal.reach(Position(kernel.now_ns, kernel.steps, pace.mode, pace.paused, pace.factor, digest))
 

@@ -159,7 +159,7 @@ class RunProcess:
         playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
         self._server.operations |= {
             **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, release),
-            "continue": lambda call: self._begin_job(_continue(run, call)),
+            "continue": lambda call: self._begin_job(_continue(playing, call)),
         }
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
         opening.take_help_and_deadline()
@@ -206,12 +206,13 @@ def _record(call: OpenCall) -> Iterator[None]:
     call.end()
 
 
-def _continue(run: LiveRun, call: OpenCall) -> Iterator[object]:
+def _continue(playing: PlayingRun, call: OpenCall) -> Iterator[object]:
     """Replays the rest of a run's document; ends with False if the run has gone on by itself."""
-    rest = RunDocument.model_validate_json(call.arguments["run"])
+    run, rest = playing.run, RunDocument.model_validate_json(call.arguments["run"])
     is_untouched = run.kernel.now_ns == call.arguments["from_ns"] and not run.pace.running
     if is_untouched and run.kernel.now_ns < rest.until_ns:
         yield from run.replay(rest.taken(), rest.until_ns, rest.until_steps or None)
+        playing.tell_state()
     call.end(is_untouched)
 
 

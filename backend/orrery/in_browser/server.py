@@ -84,7 +84,7 @@ class BrowserServer:
         manager = self._manager
         await manager.start(epoch_s=_ahead.epoch_s)
         while self._has_main and manager.branches[MAIN].state != "ready":
-            self._page.restoring(manager.branches[MAIN].progress)
+            self._page.restoring(manager.branches[MAIN].status.progress)
             await asyncio.sleep(LOOK_S)
         self._lessons.resume(new=False)
         self._exercises.load()

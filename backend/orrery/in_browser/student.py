@@ -6,7 +6,7 @@ from pathlib import Path
 
 from fastapi import APIRouter
 
-from orrery.branches.branch import MAIN, Branch
+from orrery.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.branches.feed import Batches
 from orrery.branches.run_manager import RunManager
 from orrery.branches.server_state import BranchState
@@ -35,8 +35,9 @@ class StudentRuns(RunManager):
         return known.model_copy(update={"id": _own_id(known.id), "parent": known.parent and _own_id(known.parent)})
 
     async def begin(self, seed: int | None = None, epoch_s: int | None = None) -> Branch:
-        main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed)
-        main.state, self.branches = "stored", {MAIN: main} | self.branches
+        main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed, BranchOrigin())
+        main.rest()
+        self.branches = {MAIN: main} | self.branches
         self.announce()
         return main
 

@@ -78,7 +78,7 @@ def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: 
 def _run_until(branch: Branch, t_ns: int, name: str) -> str:
     """ "" if the run is private, very long, or needs the server's scheduler plugins."""
     run = branch.folder.header().run
-    if branch.is_private or run.cluster().scheduler_plugins or branch.folder.journal().intact > MOST_INPUTS:
+    if branch.exercise.is_private or run.cluster().scheduler_plugins or branch.folder.journal().intact > MOST_INPUTS:
         return ""
     inputs = tuple(
         InputDocument(steps=each.steps, time_ns=each.time_ns, kind=each.kind, payload=each.payload)

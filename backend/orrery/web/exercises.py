@@ -75,7 +75,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
             made = await service.undo(meant_by(asked, student, branch), asked.t_ns, check)
         else:
             made = await service.copy(meant_by(asked, student, branch), asked.goal, check)
-        made.owner_address = person.address
+        made.usage.give_to(student, person.address)
         people.enrol(person)
         return ExerciseReply(branch=made.id)
 

@@ -141,7 +141,7 @@ class Gateway:
             if key.lower() != b"authorization" or not self._is_known(value, branch)
         ]
         used = self._branch(branch)
-        used.use()
+        used.usage.note_use()
         return used.connection.call(operation, {
             "method": scope.get("method", "GET"), "path": scope["path"],
             "query": scope["query_string"].decode("latin-1"),

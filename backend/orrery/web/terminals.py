@@ -43,7 +43,7 @@ class Terminals:
             self._check(person, name)
             line = _line_in(text)
             if line is not None:
-                self._manager.find(name).use()
+                self._manager.find(name).usage.note_use()
                 note(person, f"terminal {name or MAIN}", sent=outline_of_command(line))
 
         try:

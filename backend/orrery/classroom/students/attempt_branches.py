@@ -2,14 +2,15 @@
 
 import asyncio
 import time
-from collections.abc import Callable
 from contextlib import suppress
 
 from orrery.branches.branch import Branch
+from orrery.branches.branch_starter import RunCopy
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_store import StoreError
 from orrery.classroom.students.kept import KeptAttempt, KeptAttempts
 from orrery.exercises.hand_in import RUNS_ON_S
+from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 
@@ -42,45 +43,44 @@ class AttemptBranches:
     def is_stopped(self, attempt: KeptAttempt) -> bool:
         """Whether no time passes in it: it has no process, or its exam is over."""
         branch = self.branch_of(attempt)
-        return branch is None or branch.state in ("stored", "failed") or 0 < branch.ends_s <= time.time() - RUNS_ON_S
+        if branch is None or branch.state in ("stored", "failed"):
+            return True
+        return 0 < branch.exercise.ends_s <= time.time() - RUNS_ON_S
 
     def make(
-        self, student: str, name: str, seed: int, write: Callable[[RunFolder], object], *,
-        folder: RunFolder | None = None, is_replacement: bool = False,
+        self, student: str, name: str, copy: RunCopy, taken: TakenHelp, ends_s: float = 0.0, *,
+        is_replacement: bool = False,
     ) -> Branch:
-        """Raises ValueError."""
-        branch = self._manager.make(name, seed, write, folder=folder, is_replacement=is_replacement)
-        branch.owner = student
-        branch.has_own_cluster = branch.is_of_exercise = branch.is_private = True
+        """Adds a student's branch with a copy of a run that has an exercise. Raises ValueError."""
+        copy = copy._replace(origin=copy.origin._replace(has_own_cluster=True))
+        branch = self._manager.make(name, copy, is_replacement=is_replacement)
+        branch.usage.give_to(student)
+        branch.exercise.begin(taken, ends_s)
         return branch
 
     def wake(self, attempt: KeptAttempt, ends_s: float) -> Branch:
-        """Its branch, which may not be ready yet. Raises LookupError, OSError and ValueError."""
-        manager, branch = self._manager, self.branch_of(attempt)
+        """Returns the attempt's branch, which may not be ready yet. Raises LookupError, OSError and ValueError."""
+        branch = self.branch_of(attempt)
         if branch is None:
-            attempt.folder = folder = manager.store.take(attempt.folder.id)
-            try:
-                label = attempt.label
-                branch = self.make(label.key.student, label.name, label.seed, lambda _: None, folder=folder)
-            except ValueError:
-                manager.store.release(folder)
-                raise
+            branch = self._manager.reopen(attempt.folder.id, attempt.label.name, has_own_cluster=True)
+            branch.usage.give_to(attempt.key.student)
+            attempt.folder = branch.folder
         self.assign(attempt, branch, ends_s)
-        manager.wake(branch)
+        self._manager.wake(branch)
         return branch
 
     def assign(self, attempt: KeptAttempt, branch: Branch, ends_s: float) -> None:
-        def note() -> None:
-            if branch.attempt is not None and self._attempts.get(attempt.key) is attempt:
-                attempt.note(branch.attempt)
-                branch.help = branch.attempt.help
+        """Lets the attempt play in this branch, and take its progress from it."""
+        def note(progress: AttemptProgress) -> None:
+            if self._attempts.get(attempt.key) is attempt:
+                attempt.note(progress)
 
-        if branch.attempt is None:
+        if branch.exercise.progress is None:
             attempt.keep_result_of_other_release()
         attempt.branch, self._used_s[attempt] = branch, time.monotonic()
-        branch.is_of_exercise = branch.is_private = branch.is_used = True
-        branch.help, branch.ends_s, branch.on_attempt = attempt.progress.help, ends_s, note
-        note()
+        branch.usage.note_use()
+        branch.exercise.begin(attempt.progress.help, ends_s)
+        branch.exercise.follow(note)
 
     async def ready(self, branch: Branch) -> None:
         """Raises ValueError."""
@@ -88,7 +88,7 @@ class AttemptBranches:
         while branch.state == "making" and self._manager.is_wanted(branch):
             await asyncio.sleep(LOOK_S)
         if branch.state != "ready" or not self._manager.is_wanted(branch):
-            raise ValueError(branch.message or localized(
+            raise ValueError(branch.status.message or localized(
                 "the exercise's branch was closed: open it again", "실습의 브랜치가 닫혔습니다. 다시 여세요."
             ))
 
@@ -137,7 +137,7 @@ class AttemptBranches:
             branch = self.branch_of(attempt)
             if branch is None:
                 del self._used_s[attempt]
-            elif not branch.is_unused or branch.is_used_by_clients or manager.has_clients(branch):
+            elif not branch.is_unused or branch.usage.has_recent_client or manager.has_clients(branch):
                 self._used_s[attempt] = now_s
                 if attempt.prepared is not None and branch.state == "ready":
                     attempt.prepared.needed_s = now_s

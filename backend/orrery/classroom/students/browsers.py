@@ -2,6 +2,7 @@
 checks their `claims` by repeating them. Exams always run on the server. Requests raise ValueError."""
 
 import asyncio
+from contextlib import closing
 
 from pydantic import ValidationError
 
@@ -77,16 +78,14 @@ class BrowserAttempts:
         attempt = next((each for each in found if each.label.number == number), None)
         if attempt is None:
             raise ValueError(NOT_BEGUN)
-        run, branches = await self._service.replayed(attempt), self._service.branches
-        try:
+        service, label = self._service, attempt.label
+        known, handed = (await service.catalogue()).exercise(exercise), await asyncio.to_thread(attempt.handed)
+        with closing(await service.prepared.resumed(known, handed, attempt.progress.help)) as run:
             if self._shown is not None:
-                branches.delete(self._shown.folder)
-            owner, label = f"copy of {attempt.key.student}", attempt.label
-            shown = self._shown = branches.make(owner, label.name, label.seed, lambda new: new.create(run.document))
-            shown.prepared, shown.is_new = run.process, True
-            await branches.ready(shown)
-        finally:
-            run.process.end()
+                service.branches.delete(self._shown.folder)
+            owner = f"copy of {attempt.key.student}"
+            shown = self._shown = service.branches.make(owner, label.name, run.copy(), TakenHelp())
+            await service.branches.ready(shown)
         return shown
 
     async def run(self) -> None:

@@ -54,7 +54,7 @@ class ExamService:
         for student in students:
             for attempt in _tasks(self._service, student, exam):
                 if attempt.branch is not None:
-                    attempt.branch.ends_s = self._service.ends_s(attempt.key)
+                    attempt.branch.exercise.set_deadline(self._service.ends_s(attempt.key))
         self._manager.tell_all()
 
 

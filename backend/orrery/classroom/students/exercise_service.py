@@ -4,11 +4,12 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, closing
 from functools import cached_property
 from typing import Any
 
-from orrery.branches.branch import Branch
+from orrery.branches.branch import Branch, BranchOrigin
+from orrery.branches.branch_starter import RunCopy
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import NotReady, RunManager
 from orrery.classroom.lesson_service import LessonService
@@ -17,7 +18,7 @@ from orrery.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.classroom.students.exam_files import ExamFiles
 from orrery.classroom.students.exams import ExamClocks
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
-from orrery.classroom.students.prepared import VARIANTS, PreparedClusters, PreparedRun
+from orrery.classroom.students.prepared import VARIANTS, PreparedCluster, PreparedClusters
 from orrery.exercises.hand_in import HandedAttempt, HandIn
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.damage import joined
@@ -134,19 +135,9 @@ class ExerciseService:
         exercise, earlier = (await self.catalogue()).exercise(key.exercise), self.attempts.get(key)
         if self.branches.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
-        run = await self.prepared.resumed(exercise, handed, taken)
-        try:
-            branch = self._make(key, name_of(exercise), handed.seed, earlier, lambda new: new.create(run.document))
-            branch.prepared = run.process
-            await self._adopt(key, branch, earlier, is_resumed=earlier is not None and earlier.label.is_resumed)
-        finally:
-            run.process.end()
-        return branch
-
-    async def replayed(self, attempt: KeptAttempt) -> PreparedRun:
-        """From its inputs alone. The caller ends the process."""
-        exercise = (await self.catalogue()).exercise(attempt.key.exercise)
-        return await self.prepared.resumed(exercise, await asyncio.to_thread(attempt.handed), attempt.progress.help)
+        is_resumed = earlier is not None and earlier.label.is_resumed
+        with closing(await self.prepared.resumed(exercise, handed, taken)) as run:
+            return await self._replace(key, name_of(exercise), run.copy(), earlier, is_resumed=is_resumed)
 
     async def restart(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
         async with self.turn(key.student):
@@ -164,16 +155,13 @@ class ExerciseService:
                 raise ValueError(localized(
                     "this attempt has not reached that moment", "이 실습이 아직 지나지 않은 순간입니다."
                 ))
-            branch = self._make(key, earlier.label.name, earlier.label.seed, earlier, lambda new: new.create_until(
-                folder, until_ns, earlier.label.name
-            ))
-            branch.parent, branch.forked_ns = source.id if source is not None else None, until_ns
-            prepared = earlier.prepared.run if earlier.prepared is not None else None
-            if prepared is not None and prepared.document.until_ns <= until_ns:
-                branch.prepared = prepared.process
-            attempt = await self._adopt(key, branch, earlier, is_resumed=earlier.label.is_resumed)
-            attempt.prepared = earlier.prepared
-            return branch
+            name, prepared = earlier.label.name, earlier.prepared.run if earlier.prepared is not None else None
+            copy = RunCopy(
+                earlier.label.seed, lambda new: new.create_until(folder, until_ns, name),
+                BranchOrigin(source.id if source is not None else None, until_ns),
+                prepared.process if prepared is not None and prepared.document.until_ns <= until_ns else None,
+            )
+            return await self._replace(key, name, copy, earlier, earlier.prepared, is_resumed=earlier.label.is_resumed)
 
     async def copy(self, key: AttemptKey, goal: str, check_place: Callable[[], object]) -> Branch:
         async with self.turn(key.student):
@@ -188,8 +176,8 @@ class ExerciseService:
                 ))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"
-            copy = self.branches.make(key.student, name, document.seed, lambda new: new.create(document))
-            copy.parent, copy.forked_ns, copy.is_new, copy.help = source.id, found[1] - 1, True, attempt.progress.help
+            failed = RunCopy(document.seed, lambda new: new.create(document), BranchOrigin(source.id, found[1] - 1))
+            copy = self.branches.make(key.student, name, failed, attempt.progress.help)
             self.branches.show_copy(attempt, copy)
             await self.branches.ready(copy)
             return copy
@@ -253,10 +241,10 @@ class ExerciseService:
 
     def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:
         for branch in filter(None, map(self.branches.branch_of, attempts)):
-            if branch.problem:
+            if branch.status.problem:
                 raise ValueError(localized(
                     "your last actions are not saved yet: {problem}",
-                    "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.problem,
+                    "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.status.problem,
                 ))
 
     async def resume(self, student: str, hand_in: HandIn) -> None:
@@ -276,7 +264,7 @@ class ExerciseService:
                     exercise, earlier = catalogue.exercise(handed.exercise), self.attempts.get(key)
                     self.attempts.check_room(key)
                     run = await self.prepared.resumed(exercise, handed, _help_of(earlier))
-                    run.process.end()
+                    run.close()
                     folder = self._manager.store.new_folder()
                     try:
                         await asyncio.to_thread(folder.create, run.document)
@@ -326,43 +314,38 @@ class ExerciseService:
         prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
         if self.branches.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
-        branch = self._make(key, name_of(exercise), run.document.seed, earlier, lambda new: new.create(run.document))
-        branch.prepared = run.process
-        (await self._adopt(key, branch, earlier, is_resumed=False)).prepared = prepared
-        return branch
+        return await self._replace(key, name_of(exercise), run.copy(), earlier, prepared, is_resumed=False)
 
-    def _make(
-        self, key: AttemptKey, name: str, seed: int, earlier: KeptAttempt | None, create: Callable[[RunFolder], object]
+    async def _replace(
+        self, key: AttemptKey, name: str, copy: RunCopy, earlier: KeptAttempt | None,
+        prepared: PreparedCluster | None = None, *, is_resumed: bool,
     ) -> Branch:
+        """Makes a copy of a run the student's attempt. The earlier attempt stays if the new branch fails."""
         def write(folder: RunFolder) -> None:
-            create(folder)
+            copy.write(folder)
             _play_in_real_time(folder)
 
-        is_replacement = self.branches.branch_of(earlier) is not None
-        branch = self.branches.make(key.student, name, seed, write, is_replacement=is_replacement)
-        branch.is_new, branch.help, branch.ends_s = True, _help_of(earlier), self.ends_s(key)
-        return branch
-
-    async def _adopt(
-        self, key: AttemptKey, branch: Branch, earlier: KeptAttempt | None, *, is_resumed: bool
-    ) -> KeptAttempt:
-        """The earlier attempt stays if the new branch fails."""
+        branch = self.branches.make(
+            key.student, name, copy._replace(write=write), _help_of(earlier), self.ends_s(key),
+            is_replacement=self.branches.branch_of(earlier) is not None,
+        )
         try:
             await self.branches.ready(branch)
             await self.keep_result(earlier)
             if earlier is not None:
                 self._check_time(key)
-            progress = branch.attempt or AttemptProgress()
+            progress = branch.exercise.progress or AttemptProgress()
             attempt = self.attempts.add(key, branch.name, branch.folder, progress, is_resumed=is_resumed)
         except BaseException:
             self.branches.delete(branch.folder)
             raise
-        branch.parent = branch.forked_ns = None
+        attempt.prepared = prepared
+        branch.change_origin(parent=None, forked_ns=None)
         self.branches.assign(attempt, branch, self.ends_s(key))  # the exam may have been closed meanwhile
         self._follow(attempt, earlier)
         if earlier is not None:
             self.branches.drop(earlier)
-        return attempt
+        return branch
 
     def _follow(self, attempt: KeptAttempt, earlier: KeptAttempt | None) -> None:
         """The student's kubeconfig leads to it from now on. Without a class, all real clients do."""

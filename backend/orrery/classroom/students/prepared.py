@@ -10,6 +10,7 @@ import secrets
 import time
 from typing import NamedTuple
 
+from orrery.branches.branch_starter import RunCopy
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import ProcessLink
@@ -32,6 +33,12 @@ class PreparedRun(NamedTuple):
     document: RunDocument
     progress: AttemptProgress
 
+    def copy(self) -> RunCopy:
+        return RunCopy(self.document.seed, lambda new: new.create(self.document), prepared=self.process)
+
+    def close(self) -> None:
+        self.process.end()
+
 
 class PreparedCluster:
     """`seed`: None while it may be any. `uses`: by how many students."""
@@ -53,7 +60,7 @@ class PreparedCluster:
     def end(self) -> None:
         self.task.cancel()
         if self.run is not None:
-            self.run.process.end()
+            self.run.close()
 
 
 class PreparedClusters:

@@ -19,7 +19,7 @@ def owner_for(person: Person) -> str:
 
 async def hand_over(manager: RunManager, made: Branch, person: Person) -> BranchView:
     """Gives a new branch to the person who has asked for it; returns when both are on the disk."""
-    made.owner, made.owner_address = owner_for(person), person.address
+    made.usage.give_to(owner_for(person), person.address)
     manager.announce()
     await made.written()
     return made.view(clients=False)
@@ -36,7 +36,7 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
     and some places are left for the presenter."""
     if person.role is ClassRole.PRESENTER:
         return
-    own = [branch for branch in manager.branches.values() if branch.owner == person.id and not branch.is_of_exercise]
+    own = [each for each in manager.branches.values() if each.owner == person.id and not each.exercise.is_attempt]
     if len(own) >= MAX_BRANCHES:
         raise Refusal(
             422,
@@ -73,16 +73,16 @@ def _free_a_place(manager: RunManager, person: Person) -> bool:
     that has the most, and only if nobody works with it or that address has more than its share. False if there is
     none."""
     owned = [branch for branch in manager.branches.values() if branch.owner and branch.state != "stored"]
-    count = Counter(branch.owner_address for branch in owned)
+    count = Counter(branch.usage.address for branch in owned)
 
     def is_abandoned(branch: Branch) -> bool:
-        return not (branch.state == "making" or branch.is_used or branch.pages or branch.is_used_by_clients)
+        return not (branch.state == "making" or branch.usage.is_used or branch.pages or branch.usage.has_recent_client)
 
     def has_too_many(branch: Branch) -> bool:
-        is_watched = branch.pages or branch.is_used_by_clients
-        return not is_watched and count[branch.owner_address] > count[person.address] + MAX_BRANCHES
+        is_watched = branch.pages or branch.usage.has_recent_client
+        return not is_watched and count[branch.usage.address] > count[person.address] + MAX_BRANCHES
 
-    found = [branch for branch in owned if is_abandoned(branch) or (branch.owner_address and has_too_many(branch))]
+    found = [branch for branch in owned if is_abandoned(branch) or (branch.usage.address and has_too_many(branch))]
     if found:
-        manager.remove(max(found, key=lambda branch: (count[branch.owner_address], is_abandoned(branch))).id)
+        manager.remove(max(found, key=lambda branch: (count[branch.usage.address], is_abandoned(branch))).id)
     return bool(found)

@@ -38,4 +38,5 @@ class Privacy:
 
     def _private(self, person: Person, branch_id: str) -> Branch | None:
         branch = self._find(branch_id)
-        return branch if branch is not None and branch.is_private and person.role is not ClassRole.PRESENTER else None
+        is_private = branch is not None and branch.exercise.is_private
+        return branch if is_private and person.role is not ClassRole.PRESENTER else None

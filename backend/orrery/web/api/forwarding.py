@@ -24,7 +24,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
     async def forward(path: str, request: Request) -> Response:
         branch = branch_of(manager, request.query_params.get("branch", ""))
         if request.method == "POST" and route_of("POST", f"/api/{path}").scope is Scope.CHANGE:
-            branch.use()
+            branch.usage.note_use()
         body = await request.body()
         if path in WITH_OBJECTS:
             body = await as_json(body, WITH_OBJECTS[path])

@@ -52,8 +52,8 @@ def _watch(manager: RunManager, folder: RunFolder) -> None:
         for branch in manager.branches.values():
             if branch.folder is folder and branch.state in ("making", "ready"):
                 for damage in (folder.damage, recording_loss(folder.recording)):
-                    if damage not in branch.message:
-                        branch.message = joined(damage, branch.message)
+                    if damage not in branch.status.message:
+                        branch.status.tell(joined(damage, branch.status.message))
                         manager.announce()
 
     def look() -> None:
