@@ -17,7 +17,7 @@ def replay_with(room, found):
 
     async def prepare(exercise, seed, *_, **__):
         seeds.append(seed)
-        return SimpleNamespace(process=SimpleNamespace(end=lambda: None), progress=await found(seed))
+        return SimpleNamespace(close=lambda: None, progress=await found(seed))
 
     room.exercises.prepared._prepare = prepare
     return seeds

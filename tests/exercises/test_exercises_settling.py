@@ -122,7 +122,7 @@ def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):
         async with a_class(tmp_path, SLOW) as room:
             (await answer(room)).rest()
             await room.exams.close(room.exam, ["ann"])
-            monkeypatch.setattr(room.exercises.prepared, "replayed", fail)
+            monkeypatch.setattr(room.exercises.prepared, "replayed_progress", fail)
             async with running(AttemptSettler(room.manager, room.exercises).run()):
                 await until(lambda: sitting(room) == (0, "unchecked"))
             assert caplog.text.count("its process has ended") == 1

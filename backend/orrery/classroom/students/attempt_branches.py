@@ -140,7 +140,7 @@ class AttemptBranches:
             elif not branch.is_unused or branch.usage.has_recent_client or manager.has_clients(branch):
                 self._used_s[attempt] = now_s
                 if attempt.prepared is not None and branch.state == "ready":
-                    attempt.prepared.needed_s = now_s
+                    attempt.prepared.keep()
             elif now_s - used_s > UNUSED_S:
                 self._rest(attempt, branch)
 

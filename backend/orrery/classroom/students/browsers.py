@@ -9,12 +9,13 @@ from pydantic import ValidationError
 from orrery.branches.branch import Branch
 from orrery.branches.run_manager import RunManager
 from orrery.classroom.students.claims import ClaimChecker
-from orrery.classroom.students.exercise_service import NOT_BEGUN, ExerciseService, name_of
+from orrery.classroom.students.exercise_service import NOT_BEGUN, ExerciseService
 from orrery.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.classroom.students.results import AttemptResult
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.host.refusals import Refusal
+from orrery.host.run_folder import RunFolder
 from orrery.kernel import localized
 from orrery.lessons.clusters import cluster_of
 from orrery.lessons.format import Exercise
@@ -29,7 +30,7 @@ ELSEWHERE = localized(
 
 class BrowserAttempts:
     def __init__(self, manager: RunManager, service: ExerciseService) -> None:
-        self._manager, self._service, self.are_allowed = manager, service, service.in_browsers
+        self._service, self.are_allowed = service, service.in_browsers
         self._checker = ClaimChecker(manager, service)
         self._shown: Branch | None = None
 
@@ -93,21 +94,14 @@ class BrowserAttempts:
         await self._checker.run()
 
     async def _take_over(self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt) -> KeptAttempt:
-        attempts, store = self._service.attempts, self._manager.store
-        attempts.check_room(key)
-        earlier, folder = attempts.get(key), store.new_folder()
-        try:
-            document = new_run(handed.seed, cluster_of(exercise.start.cluster), handed.epoch_s)
-            await asyncio.to_thread(folder.create, document)
-            await asyncio.to_thread(KeptAttempt.write_inputs, folder, handed)
-            await self._service.keep_result(earlier)
-            is_resumed = earlier is not None and earlier.label.is_resumed
-            made = attempts.add(key, name_of(exercise), folder, AttemptProgress(), is_resumed=is_resumed, holder=holder)
-        finally:
-            store.release(folder)
-        if earlier is not None:
-            self._service.branches.drop(earlier)
-        return made
+        def write(folder: RunFolder) -> None:
+            folder.create(new_run(handed.seed, cluster_of(exercise.start.cluster), handed.epoch_s))
+            KeptAttempt.write_inputs(folder, handed)
+
+        self._service.attempts.check_room(key)
+        earlier = self._service.attempts.get(key)
+        is_resumed = earlier is not None and earlier.label.is_resumed
+        return await self._service.store(key, exercise, write, AttemptProgress(), is_resumed=is_resumed, holder=holder)
 
 
 def _parsed(attempt: str, progress: str) -> tuple[HandedAttempt, AttemptProgress]:

@@ -107,11 +107,9 @@ class ClaimChecker:
             return None
         try:
             async with asyncio.timeout(LONG_S if is_long else SHORT_S):
-                run = await self._service.prepared.replayed(exercise, handed, result.unconfirmed.help)
+                return await self._service.prepared.replayed_progress(exercise, handed, result.unconfirmed.help)
         except TimeoutError:
             return None
-        run.process.end()
-        return run.progress
 
     def _fail(self, attempt: KeptAttempt, result: AttemptResult, reason: str, *, repeats: bool) -> None:
         """`repeats`: at once, because a process may end without the fault of its inputs."""

@@ -137,7 +137,7 @@ class ExerciseService:
             self._make_room(key.student, check_place)
         is_resumed = earlier is not None and earlier.label.is_resumed
         with closing(await self.prepared.resumed(exercise, handed, taken)) as run:
-            return await self._replace(key, name_of(exercise), run.copy(), earlier, is_resumed=is_resumed)
+            return await self._replace(key, _name_of(exercise), run.copy(), earlier, is_resumed=is_resumed)
 
     async def restart(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
         async with self.turn(key.student):
@@ -261,20 +261,11 @@ class ExerciseService:
                         name=handed.exercise,
                     ))
                 async with self.turn(student):
-                    exercise, earlier = catalogue.exercise(handed.exercise), self.attempts.get(key)
+                    exercise = catalogue.exercise(handed.exercise)
                     self.attempts.check_room(key)
-                    run = await self.prepared.resumed(exercise, handed, _help_of(earlier))
+                    run = await self.prepared.resumed(exercise, handed, _help_of(self.attempts.get(key)))
                     run.close()
-                    folder = self._manager.store.new_folder()
-                    try:
-                        await asyncio.to_thread(folder.create, run.document)
-                        _play_in_real_time(folder)
-                        await self.keep_result(earlier)
-                        self.attempts.add(key, name_of(exercise), folder, run.progress, is_resumed=True)
-                    finally:
-                        self._manager.store.release(folder)
-                    if earlier is not None:
-                        self.branches.drop(earlier)
+                    await self.store(key, exercise, _in_real_time(run.copy()).write, run.progress, is_resumed=True)
             except ValueError as error:
                 problems.append(error_message(error))
         if problems:
@@ -285,7 +276,23 @@ class ExerciseService:
 
     # -- details
 
-    async def keep_result(self, replaced: KeptAttempt | None) -> None:
+    async def store(
+        self, key: AttemptKey, exercise: Exercise, write: Callable[[RunFolder], object], progress: AttemptProgress, *,
+        is_resumed: bool, holder: str = "",
+    ) -> KeptAttempt:
+        """Replaces the student's attempt by one without a branch, whose folder `write` fills."""
+        earlier, folder = self.attempts.get(key), self._manager.store.new_folder()
+        try:
+            await asyncio.to_thread(write, folder)
+            await self._keep_result(earlier)
+            made = self.attempts.add(key, _name_of(exercise), folder, progress, is_resumed=is_resumed, holder=holder)
+        finally:
+            self._manager.store.release(folder)
+        if earlier is not None:
+            self.branches.drop(earlier)
+        return made
+
+    async def _keep_result(self, replaced: KeptAttempt | None) -> None:
         """Points whose actions are not on the disk could not be handed in."""
         if replaced is not None:
             self.check_saved([replaced] if replaced.progress.points else [])
@@ -314,24 +321,20 @@ class ExerciseService:
         prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
         if self.branches.branch_of(earlier) is None:
             self._make_room(key.student, check_place)
-        return await self._replace(key, name_of(exercise), run.copy(), earlier, prepared, is_resumed=False)
+        return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, is_resumed=False)
 
     async def _replace(
         self, key: AttemptKey, name: str, copy: RunCopy, earlier: KeptAttempt | None,
         prepared: PreparedCluster | None = None, *, is_resumed: bool,
     ) -> Branch:
         """Makes a copy of a run the student's attempt. The earlier attempt stays if the new branch fails."""
-        def write(folder: RunFolder) -> None:
-            copy.write(folder)
-            _play_in_real_time(folder)
-
         branch = self.branches.make(
-            key.student, name, copy._replace(write=write), _help_of(earlier), self.ends_s(key),
+            key.student, name, _in_real_time(copy), _help_of(earlier), self.ends_s(key),
             is_replacement=self.branches.branch_of(earlier) is not None,
         )
         try:
             await self.branches.ready(branch)
-            await self.keep_result(earlier)
+            await self._keep_result(earlier)
             if earlier is not None:
                 self._check_time(key)
             progress = branch.exercise.progress or AttemptProgress()
@@ -397,7 +400,7 @@ class ExerciseService:
         return next(filter(None, (section.steps[0].step.exercise for section in ahead)), None)
 
 
-def name_of(exercise: Exercise) -> str:
+def _name_of(exercise: Exercise) -> str:
     title = in_both(exercise.title)
     return exercise.id if "${{" in title.en + title.ko else " / ".join(dict.fromkeys((title.ko, title.en)))[:80]
 
@@ -406,9 +409,13 @@ def _help_of(attempt: KeptAttempt | None) -> TakenHelp:
     return attempt.progress.help if attempt is not None else TakenHelp()
 
 
-def _play_in_real_time(folder: RunFolder) -> None:
-    if (position := folder.position()) is not None:
-        folder.write_position(position._replace(mode="real-time", paused=False))
+def _in_real_time(copy: RunCopy) -> RunCopy:
+    def write(folder: RunFolder) -> None:
+        copy.write(folder)
+        if (position := folder.position()) is not None:
+            folder.write_position(position._replace(mode="real-time", paused=False))
+
+    return copy._replace(write=write)
 
 
 async def _ask(branch: Branch, operation: str, **arguments: object) -> Any:

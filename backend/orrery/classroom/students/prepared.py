@@ -8,12 +8,15 @@ import asyncio
 import os
 import secrets
 import time
-from typing import NamedTuple
+from collections.abc import Awaitable
+from contextlib import closing, suppress
+from typing import Any, NamedTuple
 
 from orrery.branches.branch_starter import RunCopy
 from orrery.branches.connection import RunCallFailed, RunLost
 from orrery.branches.run_manager import RunManager
 from orrery.branches.run_process import ProcessLink
+from orrery.cluster import ClusterConfig
 from orrery.exercises.hand_in import HandedAttempt
 from orrery.exercises.progress import AttemptProgress, TakenHelp
 from orrery.kernel import localized
@@ -41,11 +44,16 @@ class PreparedRun(NamedTuple):
 
 
 class PreparedCluster:
-    """`seed`: None while it may be any. `uses`: by how many students."""
+    """A place in the pool. Without an `exercise`, it is the spare: a cluster that has only booted."""
 
-    def __init__(self, exercise: Exercise, seed: int | None, task: "asyncio.Task[PreparedRun]") -> None:
-        self.exercise, self.task, self._seed = exercise, task, seed
-        self.uses = 0
+    def __init__(self, exercise: Exercise | None, seed: int | None, preparing: Awaitable[PreparedRun]) -> None:
+        self.exercise, self.task, self._seed = exercise, asyncio.ensure_future(preparing), seed
+        self.uses = 0  # by how many students
+        self.keep()
+        self.task.add_done_callback(self.keep)
+        self.task.add_done_callback(lambda task: task.cancelled() or task.exception())  # nobody may wait for it
+
+    def keep(self, *_: object) -> None:
         self.needed_s = time.monotonic()
 
     @property
@@ -64,62 +72,64 @@ class PreparedCluster:
 
 
 class PreparedClusters:
+    """The server's pool of processes that are kept ready."""
+
     def __init__(self, manager: RunManager) -> None:
         self._manager = manager
         self._kept: list[PreparedCluster] = []
         self._turns = asyncio.Semaphore(AT_ONCE)
         self._resuming = asyncio.Semaphore(AT_ONCE)
         self._expected: tuple[Exercise, int] | None = None
-        self._spare: asyncio.Task[ProcessLink] | None = None
         self._spare_needed_s = -KEPT_S
 
     def expect_any(self) -> None:
-        """Somebody looks at the exercises."""
+        """Keeps a spare ready, because somebody looks at the exercises."""
         self._spare_needed_s = time.monotonic()
         self.tidy()
 
     def expect(self, exercise: Exercise, students: int = 1) -> None:
-        """It is prepared when nothing else is, unless another one is expected by then."""
+        """Prepares the exercise when nothing else is being prepared, unless another one is expected by then."""
         self._expected = (exercise, students)
         for each in self._of(exercise):
-            each.needed_s = time.monotonic()
+            each.keep()
         self.tidy()
 
     async def take(self, exercise: Exercise, seed: int | None = None) -> tuple[PreparedCluster, PreparedRun]:
-        """Raises ValueError."""
+        """Finds or prepares a run to copy. It stays in the pool. Raises ValueError."""
         own = [each for each in self._of(exercise) if seed in (None, each.seed)]
         found = min(own, key=lambda each: (each.uses, not each.task.done()), default=None)
         if found is None or (seed is None and found.uses and len(own) < VARIANTS):
             found = self._begin(exercise, seed)
-        found.uses, found.needed_s = found.uses + 1, time.monotonic()
-        self._spare_needed_s = found.needed_s
+        found.keep()
+        found.uses, self._spare_needed_s = found.uses + 1, found.needed_s
         return found, await asyncio.shield(found.task)
 
     async def resumed(self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp) -> PreparedRun:
-        """A few at a time. The caller ends its process. Raises ValueError."""
+        """Replays an attempt, a few at a time. The caller closes the run. Raises ValueError."""
         async with self._resuming:
-            return await self.replayed(exercise, handed, taken)
+            return await self._prepare(exercise, handed.seed, handed, taken)
 
-    async def replayed(
+    async def replayed_progress(
         self, exercise: Exercise, handed: HandedAttempt, taken: TakenHelp, *, tries_goals: bool = False
-    ) -> PreparedRun:
-        """Like `resumed`, but at once. `tries_goals`: it ends with the trials that are open, as grading does."""
-        return await self._prepare(exercise, handed.seed, handed, taken, tries_goals=tries_goals)
+    ) -> AttemptProgress:
+        """Replays an attempt at once. `tries_goals`: it ends with the trials that are open, as grading does."""
+        with closing(await self._prepare(exercise, handed.seed, handed, taken, tries_goals=tries_goals)) as run:
+            return run.progress
 
     def tidy(self) -> None:
         """Ends what is not needed or does not fit, and begins what is expected."""
         processes = self._manager.processes
         now_s, has_memory = time.monotonic(), processes.prepares_ahead and processes.has_room(MOST_KEPT // 2)
-        done = sorted((each for each in self._kept if each.task.done()), key=lambda each: -each.needed_s)
+        wants_spare = has_memory and now_s - self._spare_needed_s < KEPT_S
+        prepared = [each for each in self._kept if each.exercise is not None]
+        done = sorted((each for each in prepared if each.task.done()), key=lambda each: -each.needed_s)
         for at, each in enumerate(done):
             kept_s = KEPT_S if has_memory and at < MOST_KEPT else 1.0  # until its copy is made
             if each.run is None or each.run.process.connection.is_lost or now_s - each.needed_s > kept_s:
-                self._kept.remove(each)
-                each.end()
-        wants_spare = has_memory and now_s - self._spare_needed_s < KEPT_S
-        if not wants_spare:
-            self._end_spare()
-        if not has_memory or not all(each.task.done() for each in self._kept):
+                self._remove(each).end()
+        if self._spare is not None and not wants_spare:
+            self._remove(self._spare).end()
+        if not has_memory or len(done) < len(prepared):
             return
         if self._expected is not None:
             (exercise, students), self._expected = self._expected, None
@@ -128,13 +138,19 @@ class PreparedClusters:
                 self._begin(exercise, None)
                 return
         if wants_spare and self._spare is None:
-            self._spare = asyncio.ensure_future(self._boot(new_run(_new_seed(), cluster_of(SPARE_CLUSTER), _now_s())))
-            self._spare.add_done_callback(lambda task: task.cancelled() or task.exception())
+            self._kept.append(PreparedCluster(None, None, self._boot(cluster_of(SPARE_CLUSTER))))
 
     def close(self) -> None:
-        self._end_spare()
         while self._kept:
             self._kept.pop().end()
+
+    @property
+    def _spare(self) -> PreparedCluster | None:
+        return next((each for each in self._kept if each.exercise is None), None)
+
+    def _remove(self, cluster: PreparedCluster) -> PreparedCluster:
+        self._kept.remove(cluster)
+        return cluster
 
     def _of(self, exercise: Exercise) -> list[PreparedCluster]:
         usable = (each for each in self._kept if each.run is not None or not each.task.done())
@@ -143,72 +159,49 @@ class PreparedClusters:
     def _begin(self, exercise: Exercise, seed: int | None) -> PreparedCluster:
         async def prepare() -> PreparedRun:
             async with self._turns:
-                try:
-                    return await self._prepare(exercise, seed)
-                finally:
-                    made.needed_s = time.monotonic()
+                return await self._prepare(exercise, seed)
 
-        made = PreparedCluster(exercise, seed, asyncio.ensure_future(prepare()))
-        made.task.add_done_callback(lambda task: task.cancelled() or task.exception())  # nobody may wait for it
-        self._kept.append(made)
-        return made
+        self._kept.append(PreparedCluster(exercise, seed, prepare()))
+        return self._kept[-1]
 
     async def _prepare(
         self, exercise: Exercise, seed: int | None, handed: HandedAttempt | None = None, taken: TakenHelp | None = None,
         *, tries_goals: bool = False,
     ) -> PreparedRun:
-        process = None
         try:
-            if seed is None and exercise.start.cluster == SPARE_CLUSTER:
-                process = await self._take_spare()
-            if process is None:
-                epoch_s, config = _now_s() if handed is None else handed.epoch_s, cluster_of(exercise.start.cluster)
-                process = await self._boot(new_run(_new_seed() if seed is None else seed, config, epoch_s))
-            document, progress = await process.connection.ask("prepare", {
+            booted = None
+            if seed is None and exercise.start.cluster == SPARE_CLUSTER and self._spare is not None:
+                with suppress(RunLost, RunCallFailed):
+                    booted = await self._remove(self._spare).task
+            if booted is None or booted.process.connection.is_lost:
+                booted = await self._boot(cluster_of(exercise.start.cluster), seed, handed.epoch_s if handed else None)
+            document, progress = await _ask(booted.process, "prepare", {
                 "exercise": exercise.model_dump_json(by_alias=True, exclude_defaults=True), "tries_goals": tries_goals,
                 "handed": handed and handed.model_dump_json(), "help": taken and taken.model_dump_json(),
             })
-        except BaseException as error:
-            if process is not None:
-                process.watchdog.end_now()  # it reads its connection only when it has finished
-                process.end()
-            if not isinstance(error, RunLost | RunCallFailed):
-                raise
+        except (RunLost, RunCallFailed) as error:
             raise ValueError(localized(
                 "the exercise '{name}' could not be prepared: {reason}", "{name} 실습을 준비하지 못했습니다: {reason}",
                 name=exercise.id, reason=str(error),
             )) from None
         return PreparedRun(
-            process, RunDocument.model_validate_json(document), AttemptProgress.model_validate_json(progress)
+            booted.process, RunDocument.model_validate_json(document), AttemptProgress.model_validate_json(progress)
         )
 
-    async def _boot(self, document: RunDocument) -> ProcessLink:
+    async def _boot(self, config: ClusterConfig, seed: int | None = None, epoch_s: int | None = None) -> PreparedRun:
+        seed = secrets.randbelow(1 << 31) if seed is None else seed
+        document = new_run(seed, config, int(time.time()) if epoch_s is None else epoch_s)
         process = await self._manager.processes.start()
         process.watchdog.limit_memory(self._manager.run_bytes)
-        try:
-            await process.connection.ask("boot", {"document": document.model_dump_json()})
-        except BaseException:
-            process.end()
-            raise
-        return process
-
-    async def _take_spare(self) -> ProcessLink | None:
-        spare, self._spare = self._spare, None
-        try:
-            process = await spare if spare is not None else None
-        except (RunLost, RunCallFailed):
-            return None
-        return None if process is None or process.connection.is_lost else process
-
-    def _end_spare(self) -> None:
-        spare, self._spare = self._spare, None
-        if spare is not None and not spare.cancel() and not spare.cancelled() and spare.exception() is None:
-            spare.result().end()
+        await _ask(process, "boot", {"document": document.model_dump_json()})
+        return PreparedRun(process, document, AttemptProgress())
 
 
-def _new_seed() -> int:
-    return secrets.randbelow(1 << 31)
-
-
-def _now_s() -> int:
-    return int(time.time())
+async def _ask(process: ProcessLink, operation: str, arguments: dict[str, object]) -> Any:
+    """Calls an operation, and ends the process if that fails or is cancelled."""
+    try:
+        return await process.connection.ask(operation, arguments)
+    except BaseException:
+        process.watchdog.end_now()  # it reads its connection only when it has finished
+        process.end()
+        raise

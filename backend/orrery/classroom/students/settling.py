@@ -36,10 +36,9 @@ class AttemptSettler:
         try:
             exercise = (await service.catalogue()).exercise(key.exercise, key.exam)
             handed = await asyncio.to_thread(attempt.until_settled)
-            run = await service.prepared.replayed(exercise, handed, before.help, tries_goals=True)
-            run.process.end()
+            found = await service.prepared.replayed_progress(exercise, handed, before.help, tries_goals=True)
             if service.attempts.get(key) is attempt:
-                attempt.note_settled(before, handed, run.progress)
+                attempt.note_settled(before, handed, found)
         except Exception as error:  # no student's inputs may end the server
             attempt.failed_to_settle = before
             if service.attempts.get(key) is attempt:
