@@ -1,6 +1,6 @@
 """A small exercise with a goal of each kind, and a student who types."""
 
-from orrery.exercises.checking import play
+from orrery.exercises.checking import play, play_ways, wrong_expressions
 from orrery.kernel import SECOND
 from orrery.lessons.format import LessonAction
 from orrery.lessons.reading import read
@@ -56,6 +56,12 @@ def exercise(*replacements):
 
 def types(run, *lines, then_s=20):
     play(run, tuple(LessonAction(run=line) for line in lines), "typed", then_s * SECOND)
+
+
+def mistakes_in(exercise, seed, only=""):
+    """Names are checked only if all ways are tried."""
+    played = play_ways(exercise, seed, only)
+    return [*played.mistakes, *wrong_expressions(exercise, [] if only else [played])]
 
 
 def states(run):

@@ -1,9 +1,9 @@
 """Goals, rules, hints and shortcuts of an attempt."""
 
 import pytest
-from exercise_lab import SOLUTION, exercise, states, types
+from exercise_lab import SOLUTION, exercise, mistakes_in, states, types
 
-from orrery.exercises.checking import mistakes_in, prepared
+from orrery.exercises.checking import prepared
 from orrery.exercises.copies import copy_at
 from orrery.exercises.exercise_run import BEGIN, ExerciseRun
 from orrery.exercises.shortcuts import ShortcutRefused

@@ -5,11 +5,12 @@ from collections import Counter
 from itertools import product
 
 import pytest
+from exercise_lab import mistakes_in
 from pydantic import BaseModel
 from samples import one_in
 from terminal_client import TerminalClient
 
-from orrery.exercises.checking import mistakes_in, prepared
+from orrery.exercises.checking import prepared
 from orrery.exercises.library import built_in_exercise, built_in_exercises, exercise_names
 from orrery.lessons.format import Translations
 

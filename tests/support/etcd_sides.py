@@ -21,9 +21,8 @@ from orrery.bench.ports import free_port
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.etcd_api.calls import EtcdCalls
-from orrery.host.audience import Audience
 from orrery.host.etcd_requests import etcd_call, etcd_http
-from orrery.host.live_run import LiveRun
+from orrery.host.live_run import Audience, LiveRun
 from orrery.host.promises import WallTimers
 from orrery.host.protocol import RunSettings
 from orrery.kernel import Kernel, Process

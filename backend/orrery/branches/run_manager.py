@@ -10,6 +10,7 @@ a closed branch stays on the disk, and can be opened again.
 
 import contextlib
 import logging
+import re
 import time
 from collections.abc import Callable
 
@@ -21,7 +22,7 @@ from orrery.branches.feed import Batches
 from orrery.branches.memory import checkpoint_bytes, checkpoint_shares, run_bytes
 from orrery.branches.run_process import RunProcesses
 from orrery.branches.run_store import RunStore, cannot_store
-from orrery.branches.server_state import BranchState, ServerState, restored, state_of
+from orrery.branches.server_state import ServerState, restored, state_of
 from orrery.cluster import ClusterConfig
 from orrery.host.protocol import RunSettings
 from orrery.host.run_folder import RunFolder
@@ -170,10 +171,10 @@ class RunManager:
         if left is None:
             await self.begin(epoch_s=epoch_s)
             return
-        for known in map(self._updated, left.branches):
+        for known in left.branches:
             with contextlib.suppress(LookupError, OSError, ValueError):  # without those that were deleted meanwhile
                 self.branches[known.id] = restored(known, self.store.take(known.run))
-        self._count = max((int(key.removeprefix(self._id_prefix)) for key in self.branches if key != MAIN), default=0)
+        self._count = max((int(re.sub(r"\D", "", key)) for key in self.branches if key != MAIN), default=0)
         self._clients = left.clients if left.clients in self.branches else MAIN
         main = self.branches.get(MAIN)
         if main is None:
@@ -181,10 +182,6 @@ class RunManager:
             return
         self.is_continued = True
         self.wake(main)
-
-    def _updated(self, known: BranchState) -> BranchState:
-        """Converts what an earlier release has stored about a branch."""
-        return known
 
     def wake(self, branch: Branch) -> None:
         """Starts the process of a branch that has none, if there is enough memory. Shows its recording meanwhile."""
@@ -390,7 +387,7 @@ class RunManager:
         return self.is_voting and not (branch is not None and branch.exercise.is_attempt)
 
     def tell_all(self) -> None:
-        """All runs get their settings at once."""
+        """Gives all runs their settings at once."""
         self._announcer.tell_all()
 
     def announce(self) -> None:

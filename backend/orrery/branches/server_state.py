@@ -1,19 +1,25 @@
 """What a server writes down about its branches, so that they are there again after a crash."""
 
-from typing import Literal
+import re
+from typing import Annotated, Literal
+
+from pydantic import AfterValidator
 
 from orrery.branches.branch import Branch, BranchOrigin
 from orrery.host.run_folder import RunFolder
 from orrery.records.base import Model
 
+# Earlier releases have called the first branch in a student's browser b1000001 instead of own-1.
+BranchId = Annotated[str, AfterValidator(lambda stored: re.sub(r"^b(?=1\d{6}$)10*\B", "own-", stored))]
+
 
 class BranchState(Model):
     """A branch, apart from its run."""
 
-    id: str
+    id: BranchId
     run: str
     name: str
-    parent: str | None = None
+    parent: BranchId | None = None
     forked_ns: int | None = None
     has_own_cluster: bool = False
     scene: str = ""
@@ -27,7 +33,7 @@ class ServerState(Model):
     orrery: Literal["data/1"] = "data/1"
     seed: int
     address: str
-    clients: str
+    clients: BranchId
     branches: tuple[BranchState, ...]  # the first is the main one
 
 

@@ -49,12 +49,6 @@ def ways_of(exercise: Exercise) -> dict[str, Actions]:
     }
 
 
-def mistakes_in(exercise: Exercise, seed: int, only: str = "") -> list[Mistake]:
-    """`only`: the beginning of the places in `ways_of` to try. Names are checked only if all are tried."""
-    played = play_ways(exercise, seed, only)
-    return [*played.mistakes, *wrong_expressions(exercise, [] if only else [played])]
-
-
 def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[Mistake]:
     """`played`: one for each seed. A name needs to exist with only one of them."""
     names = [each.names for each in played if each.names is not None]
@@ -63,6 +57,7 @@ def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[
 
 
 def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
+    """Tries all in `ways_of` whose place begins with `only`."""
     names = RunNames()
     try:
         run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))

@@ -3,7 +3,7 @@
     process          its loop, and how it starts: begin here
     opening          replays a run from its folder; `playing` then advances it in real time
     protocol         the messages to the server; `operations`: what can be asked
-    live_run         a run with its pace, its `audience`, and its `batches` for pages
+    live_run         a run with its pace, its audience, and its `batches` for pages
     run_folder       the journal of actions, from which a run continues after a crash
     recording_files  everything that the page was sent
     checkpoints      copies of the run at earlier instants

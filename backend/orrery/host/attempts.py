@@ -10,23 +10,17 @@ from orrery.exercises.performing import ActionFailed
 from orrery.exercises.progress import TakenHelp, progress_of
 from orrery.exercises.trials import try_open_goals
 from orrery.host.calls import OpenCall
-from orrery.host.live_run import LiveRun, boot
+from orrery.host.live_run import LiveRun
 from orrery.lessons.format import Exercise
-from orrery.run.documents import RunDocument, document_of
+from orrery.run.documents import document_of
 
 LONGEST_PREPARATION_S = 120.0  # of computing time, with the actions of a hand-in
-
-
-def booted(text: str) -> LiveRun:
-    """The run of a document that has not begun. Raises BootFailure."""
-    run = boot(RunDocument.model_validate_json(text))
-    run.pace.mode = "real-time"  # the cinematic pace would stop the kernel, and so change the preparation's times
-    return run
 
 
 def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], object]) -> list[str]:
     """Prepares an `exercise`, and repeats what was `handed` in, if anything was. Returns the run's document and the
     attempt's progress. Raises ActionFailed."""
+    run.pace.mode = "real-time"  # the cinematic pace would stop the kernel, and so change the preparation's times
     exercise, end_s = Exercise.model_validate_json(asked["exercise"]), process_time() + LONGEST_PREPARATION_S
     handed = HandedAttempt.model_validate_json(asked["handed"]) if asked["handed"] else None
     doubts = ReplayDoubts(run) if handed is not None else None

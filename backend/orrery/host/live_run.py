@@ -6,7 +6,7 @@ Nothing here waits: the program around the run calls `play` and `timers.run_due`
 
 import secrets
 from collections.abc import Callable, Generator, Iterable, Iterator
-from contextlib import nullcontext
+from contextlib import contextmanager, nullcontext
 from math import inf
 from time import monotonic
 from typing import Any
@@ -17,11 +17,10 @@ from orrery.exercises.attempt import SETTLE_S
 from orrery.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
 from orrery.exercises.hand_in import RUNS_ON_S
 from orrery.exercises.shortcuts import ShortcutRefused
-from orrery.host.audience import Audience
 from orrery.host.batches import BatchSender
 from orrery.host.collector import RunMemory
 from orrery.host.promises import WallTimers
-from orrery.host.protocol import RunSettings
+from orrery.host.protocol import CLIENT_S, RunSettings
 from orrery.kernel import Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.pace.controller import PaceController
@@ -42,6 +41,47 @@ TIME_IS_UP = localized(
 _AFTER_THE_END = (
     HELP, TRY, TRIED, BLAMED, "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",
 )
+
+
+class Audience:
+    """Counts the pages that show a run and the requests that wait for its clock, and knows when it was last used."""
+
+    def __init__(self) -> None:
+        self.viewers = self._hidden_viewers = self.waiting_requests = 0
+        self._client_s = self._acted_s = -inf
+
+    @property
+    def is_watching(self) -> bool:
+        return self.viewers > self._hidden_viewers
+
+    def is_present(self, after_action_s: float) -> bool:
+        """Whether a page shows the run, a real client uses it, or somebody has acted within that time."""
+        now_s = monotonic()
+        return self.viewers > 0 or now_s - self._client_s < CLIENT_S or now_s - self._acted_s < after_action_s
+
+    def count_viewers(self, viewers: int, hidden: int = 0) -> None:
+        """Sets the number of pages, and of those among them that are in the background."""
+        self.viewers, self._hidden_viewers = viewers, hidden
+
+    def note_client(self) -> None:
+        self._client_s = monotonic()
+
+    def note_action(self) -> None:
+        """Notes that somebody acts or controls the clock. Without a page that is a script, and so a real client."""
+        self._acted_s = monotonic()
+        if not self.viewers:
+            self.note_client()
+
+    @contextmanager
+    def waiting_request(self) -> Iterator[None]:
+        self.waiting_requests += 1
+        try:
+            yield
+        finally:
+            self.waiting_requests -= 1
+
+    def leave(self) -> None:
+        self.viewers = self._hidden_viewers = self.waiting_requests = 0
 
 
 class LiveRun(Simulation):

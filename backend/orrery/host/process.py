@@ -22,7 +22,7 @@ from time import monotonic, sleep
 from orrery.cluster import BootFailure
 from orrery.exercises.forks import CopyLost, Resumed, has_fork, in_fork, resume_in_fork
 from orrery.exercises.performing import ActionFailed
-from orrery.host.attempts import booted, prepare
+from orrery.host.attempts import prepare
 from orrery.host.calls import CallServer, OpenCall
 from orrery.host.checkpoints import Checkpoints
 from orrery.host.collector import collect_rarely
@@ -53,7 +53,7 @@ class RunProcess:
         new_run: Callable[[RunDocument], LiveRun] = boot,
     ) -> None:
         self._begin_step, self._new_run = begin_step, new_run
-        self._checkpoints = Checkpoints(self._release) if forks and _can_fork() else None
+        self._forks, self._checkpoints = forks and _can_fork(), Checkpoints(self._release)
         self._pipe: RunPipe
         self._server: CallServer
         self._left: list[CallServer] = []
@@ -121,7 +121,7 @@ class RunProcess:
 
     def _boot(self, call: OpenCall) -> None:
         try:
-            self._run = booted(call.arguments["document"])
+            self._run = boot(RunDocument.model_validate_json(call.arguments["document"]))
         except BootFailure as error:
             call.fail(str(error))
         call.end()
@@ -132,7 +132,7 @@ class RunProcess:
             call.end(prepare(self._run, call.arguments, self._begin_step))
         except ActionFailed as error:
             call.fail(f"{error.place}: {error}".removeprefix(": "))
-        if self._checkpoints is not None:
+        if self._forks:
             gc.freeze()  # a collection would copy all memory that its copies share
 
     # -- opening
@@ -155,7 +155,7 @@ class RunProcess:
     def _play(self, opening: RunOpening) -> None:
         opening.continue_run()
         run, journal = opening.run, Journal(opening.folder)
-        release = self._release if self._checkpoints is not None else None
+        release = self._release if self._forks else None
         playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
         self._server.operations |= {
             **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, release),
@@ -171,7 +171,7 @@ class RunProcess:
 
     def _take_checkpoint(self, run: LiveRun, *, at_once: bool = False, present_ns: int = 0) -> None:
         """Takes one if it is due. `present_ns`: where a replay will end. Raises Resumed in a copy."""
-        if self._checkpoints is None:
+        if not self._forks:
             return
         now_ns = run.kernel.now_ns
         self._checkpoints.limit(run.settings.checkpoint_bytes, max(now_ns, present_ns))
@@ -181,14 +181,12 @@ class RunProcess:
 
     def _resume(self, call: OpenCall) -> None:
         """Lets a copy of an earlier instant connect with a key; ends with False if there is none."""
-        arguments = call.arguments
-        call.end(self._checkpoints is not None and self._checkpoints.resume(arguments["t_ns"], arguments["key"]))
+        call.end(self._checkpoints.resume(call.arguments["t_ns"], call.arguments["key"]))
 
     def _release(self) -> None:
         """Closes what belongs to the process that this one was copied from."""
         self._pipe.close()
-        if self._checkpoints is not None:
-            self._checkpoints.end()
+        self._checkpoints.end()
         if self._run is not None:
             self._run.batches.release()
         if self._playing is not None:

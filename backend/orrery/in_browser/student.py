@@ -9,7 +9,6 @@ from fastapi import APIRouter
 from orrery.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.branches.feed import Batches
 from orrery.branches.run_manager import RunManager
-from orrery.branches.server_state import BranchState
 from orrery.classroom.lesson_service import LessonService
 from orrery.classroom.students.catalogue import ExerciseCatalogue
 from orrery.classroom.students.exercise_service import ExerciseService
@@ -31,9 +30,6 @@ class StudentRuns(RunManager):
 
     _id_prefix = "own-"  # by which the page tells these branches from the server's
 
-    def _updated(self, known: BranchState) -> BranchState:
-        return known.model_copy(update={"id": _own_id(known.id), "parent": known.parent and _own_id(known.parent)})
-
     async def begin(self, seed: int | None = None, epoch_s: int | None = None) -> Branch:
         main = Branch(MAIN, MAIN, self._new_folder(new_run(self._seed, self.config, 0)), self._seed, BranchOrigin())
         main.rest()
@@ -50,11 +46,6 @@ class StudentRuns(RunManager):
 
     def feed(self, branch_id: str) -> Batches | None:
         return super().feed(branch_id) if branch_id in self.branches else None
-
-
-def _own_id(stored: str) -> str:
-    """Converts an id that an earlier release has stored: b1000001 is own-1."""
-    return f"own-{int(stored[1:]) % 1_000_000}" if stored.startswith("b") else stored
 
 
 class OneStudent(People):
