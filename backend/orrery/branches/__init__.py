@@ -4,11 +4,9 @@ connection      calls to one run, for programs that use asyncio
 run_process     starts a run's process and connects with it
 watchdog        notices a process that does not answer, or takes too much memory
 memory          how much memory branches and their checkpoints may use
-time_left       how long a replay will still take
 feed            the batches of a run, for any number of pages
-branch          one branch: its run, its origin and its state
+branch          one branch and its parts; `branch_starter` gives it a process, by a fork or a replay
 recovery        how a run goes on after its process has ended by itself
-side_turns      how many runs may try the goals of exercises at once
 announcer       tells the runs about all branches
 run_manager     all branches of the server
 scene_branches  a branch for each scene

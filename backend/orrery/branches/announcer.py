@@ -17,7 +17,7 @@ LATER_S = 2.0
 
 
 class Announcer:
-    """`branches` and `views` give the present ones; `settings` gives what a branch's run must know about itself."""
+    """Sends runs the present `views` of all `branches`, and each its own `settings`."""
 
     def __init__(
         self, branches: Callable[[], Mapping[str, Branch]], views: Callable[[], Sequence[BranchView]],
@@ -30,7 +30,6 @@ class Announcer:
         self._later: asyncio.TimerHandle | None = None
 
     def announce(self) -> None:
-        """Something about a branch has changed."""
         branches = self._branches()
         views = self._views()
         known = {view.id: (view.state, view.name, view.clients, view.progress) for view in views}

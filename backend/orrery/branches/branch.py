@@ -204,7 +204,6 @@ class Branch:
             await asyncio.wait((self._writing,))
 
     def check_reached(self, t_ns: int) -> None:
-        """Raises ValueError if no branch can start there."""
         if not self.begun_ns <= t_ns <= self.now_ns:
             raise ValueError(localized(
                 "a branch can only start at a moment that its parent has reached",
@@ -217,7 +216,6 @@ class Branch:
         self.status.change("making")
 
     def take_news(self, name: str, data: Any) -> None:
-        """Handles a notification from the run's process, such as a batch of records or a new state."""
         if name == "batch":
             if isinstance(self.feed, Feed):
                 self.feed.take(*data)
@@ -258,7 +256,6 @@ class Branch:
 
     @property
     def pages(self) -> int:
-        """How many pages show it."""
         return 0 if self.feed is None else len(self.feed.listeners)
 
     @property

@@ -35,7 +35,7 @@ class RunCall:
         self.connection.write(pack(Kind.ITEM, self._number, item))
 
     def finish(self) -> None:
-        """Nothing more will be sent."""
+        """Tells the run that nothing more will be sent."""
         self.connection.write(pack(Kind.FINISH, self._number))
 
     def give_up(self, result: Any) -> None:
@@ -115,11 +115,9 @@ class RunConnection:
 
     @property
     def is_idle(self) -> bool:
-        """Whether no call is waiting for its answer."""
         return not self._calls
 
     def receive(self, data: bytes) -> None:
-        """Takes bytes from the run."""
         for kind, number, *values in self._messages.feed(data):
             if kind == Kind.NEWS:
                 try:
@@ -141,7 +139,7 @@ class RunConnection:
         self._calls.pop(number, None)
 
     def lose(self) -> None:
-        """The connection is lost: all calls fail."""
+        """Fails all calls, because the connection is lost."""
         self.is_lost = True
         calls, self._calls = self._calls, {}
         for call in calls.values():

@@ -40,7 +40,7 @@ class PageBatch:
 
 
 class Batches(ABC):
-    """`run_id` changes when another run begins."""
+    """The latest batches of a run, and the pages that listen. `run_id` changes when another run begins."""
 
     def __init__(self, run_id: str, seq: int = 0) -> None:
         self.run_id = run_id
@@ -51,7 +51,6 @@ class Batches(ABC):
         self._seq = seq
 
     def take(self, seq: int, text: bytes) -> None:
-        """A new batch of the run."""
         batch = PageBatch(seq, text)
         self._seq = seq
         self._kept.append(batch)
@@ -74,7 +73,7 @@ class Batches(ABC):
         """The current state, with the number of the last batch that it contains. Raises RunLost."""
 
     def listen(self, listener: Callable[[PageBatch], object], *, hidden: bool) -> None:
-        """`hidden`: the page is in the background. Calling it again changes that."""
+        """Adds a page, or changes whether it is `hidden` in the background."""
         if self.listeners.get(listener) != hidden:
             self.listeners[listener] = hidden
             self._count()
@@ -85,7 +84,7 @@ class Batches(ABC):
 
     @abstractmethod
     def _count(self) -> None:
-        """The number of pages has changed."""
+        """Is called when the number of pages has changed."""
 
 
 class Feed(Batches):
@@ -131,7 +130,7 @@ class RecordedFeed(Batches):
         return PageBatch(self._seq, orjson.dumps(self._state | {"seq": self._seq}))
 
     def _count(self) -> None:
-        """No run has to know."""
+        """Does nothing: no run has to know."""
 
     def announce(self, branches: Sequence[BranchView]) -> None:
         """Tells the pages about the branches, and so how far this one is."""

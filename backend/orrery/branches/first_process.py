@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 
 class FirstProcess(NamedTuple):
-    """`folder` will have the socket "runs", to which the process connects with its key."""
+    """A process that was started. It connects with its key to the socket "runs" in `folder`."""
 
     folder: Path
     key: str
@@ -23,8 +23,7 @@ class FirstProcess(NamedTuple):
 
 
 def reap_orphans() -> None:
-    """As the first process of a container, this one inherits the checkpoints of runs that have ended. They would stay
-    as zombies."""
+    """Reaps the checkpoints of ended runs, which a container's first process inherits and would keep as zombies."""
     def reap(*_: object) -> None:
         with suppress(ChildProcessError):
             while os.waitpid(-1, os.WNOHANG)[0]:
@@ -35,7 +34,7 @@ def reap_orphans() -> None:
 
 
 def begin(folder: Path | None = None, key: str = "") -> FirstProcess:
-    """The process waits for the socket, and ends if this program does. Without a folder or a key it gets a new one."""
+    """Starts a process that waits for the socket, and ends with this program. It gets a new folder or key if needed."""
     folder, key = folder or Path(tempfile.mkdtemp(prefix="orrery-")), key or secrets.token_urlsafe(16)
     return FirstProcess(folder, key, subprocess.Popen(
         [sys.executable, "-m", "orrery.host.process", str(folder / "runs"), key, str(os.getpid())],

@@ -26,7 +26,6 @@ CONTAINERS = (
 
 
 def checkpoint_bytes() -> int:
-    """The memory for the checkpoints of all branches."""
     return min(CHECKPOINT_BYTES, _total_bytes() // 4)
 
 
@@ -60,7 +59,7 @@ def _total_bytes() -> int:
 
 
 def _of_containers() -> Iterator[tuple[int, int]]:
-    """Limit and use."""
+    """The limit and the use of each container."""
     for folder, limit, used, cache in CONTAINERS:
         try:
             limit_bytes, used_bytes = int((folder / limit).read_text()), int((folder / used).read_text())

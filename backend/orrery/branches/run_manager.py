@@ -82,7 +82,6 @@ class RunManager:
 
     @property
     def seed(self) -> int:
-        """That of the main run."""
         return self.branches[MAIN].seed if MAIN in self.branches else self._seed
 
     # -- finding a run
@@ -96,7 +95,6 @@ class RunManager:
         return branch
 
     def has_clients(self, branch: Branch) -> bool:
-        """Whether it is the one that real clients use."""
         return branch.id == self._clients
 
     def for_clients(self, branch_id: str) -> Branch:
@@ -127,7 +125,6 @@ class RunManager:
 
     @property
     def most(self) -> int:
-        """How many branches there may be."""
         return MAX_BRANCHES * self.processes.machines
 
     def known(self, branch_id: str) -> Branch:
@@ -200,7 +197,7 @@ class RunManager:
         self._starter.make(branch)
 
     def stop(self) -> None:
-        """The server is asked to stop: its next start begins a new run."""
+        """Notes that the server was asked to stop, so that its next start begins a new run."""
         self._is_stopping = True
         if MAIN in self.branches:
             self.store.forget_server(self.branches[MAIN].folder)
@@ -273,7 +270,7 @@ class RunManager:
         self.announce()
 
     def attach(self, branch_id: str) -> None:
-        """Real clients use this branch from now on."""
+        """Lets real clients use this branch from now on."""
         self._clients = self.find(branch_id).id
         self.announce()
 
@@ -319,7 +316,7 @@ class RunManager:
         return branch
 
     def _find_place(self) -> None:
-        """Raises ValueError if there are too many branches. One without a process makes room."""
+        """Removes a branch without a process if there are too many. Raises ValueError if no other one fits."""
         resting = [branch for branch in self.branches.values() if branch.state == "stored" and branch.id != MAIN]
         unused = min(resting, key=lambda branch: branch.usage.is_used, default=None)
         most = self.most
@@ -346,14 +343,13 @@ class RunManager:
         return False
 
     def _end(self, branch: Branch) -> None:
-        """Ends the process of a branch that is not shown any more."""
         branch.stop()
         self.store.release(branch.folder)
 
     # -- what the starter tells
 
     async def opened(self, branch: Branch) -> None:
-        """If the main run could not be opened, a new one begins."""
+        """Begins a new main run if the earlier one could not be opened."""
         self.on_branches_ended()
         if branch is self.branches.get(MAIN) and branch.state == "failed":
             log.error("The run could not be continued, so a new one begins: %s", branch.status.message)
@@ -364,7 +360,7 @@ class RunManager:
         return self.branches.get(branch.id) is branch and not self._is_stopping
 
     def _checkpoint_bytes_of(self, branch: Branch) -> int:
-        """Most branches are made from main, then from the presenter's; of those, from the ones that people look at."""
+        """A branch's share. Most new ones are made from main, then from the presenter's that people look at."""
         playing = [each for each in self.branches.values() if each.state in ("ready", "making") and each.id != MAIN]
         presented = [each.id for each in sorted(playing, key=lambda each: -each.pages) if not each.owner]
         students = [each.id for each in playing if each.owner]
@@ -372,7 +368,7 @@ class RunManager:
         return min(shares.get(branch.id, 0), self._checkpoint_bytes)
 
     def progressed(self) -> None:
-        """A run is being replayed: says so from time to time."""
+        """Announces the progress of a replay, from time to time."""
         if time.monotonic() - self._announced_s >= PROGRESS_EVERY_S:
             self.announce()
 
@@ -382,7 +378,7 @@ class RunManager:
             self.tell_all()
 
     def waits_for_vote(self, branch_id: str) -> bool:
-        """Exercises go on: they are other clusters than the lesson's, and an exam's clock does not wait."""
+        """Whether a vote pauses the branch. Exercises are other clusters than the lesson's, and exams cannot wait."""
         branch = self.branches.get(branch_id)
         return self.is_voting and not (branch is not None and branch.exercise.is_attempt)
 
@@ -398,7 +394,7 @@ class RunManager:
         self._keep_state()
 
     def save_again(self) -> None:
-        """The list of branches, if the disk was full."""
+        """Writes the list of branches again, if the disk was full."""
         if self._is_unsaved:
             self._keep_state()
 

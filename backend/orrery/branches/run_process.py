@@ -47,7 +47,6 @@ class ProcessLink(asyncio.Protocol):
         self._is_ended = False
 
     def end(self) -> None:
-        """Ends the process."""
         self._is_ended = True
         self.watchdog.end_if_silent()
         self._transport.close()
@@ -99,7 +98,7 @@ class RunProcesses:
         self._first: asyncio.Future[ProcessLink] | None = None
 
     def has_room(self, starting: int) -> bool:
-        """For another run. `starting`: how many are being made, and do not have their memory yet."""
+        """Whether another run fits. `starting`: how many are being made, and do not have their memory yet."""
         return is_enough_for_a_branch(starting)
 
     async def fork_server(self) -> ProcessLink:
@@ -124,7 +123,6 @@ class RunProcesses:
         return resumed
 
     def close(self) -> None:
-        """Ends all processes."""
         if self._first is not None and self._first.done() and not self._has_ended(self._first):
             self._first.result().end()
         if self._server is not None:
@@ -166,7 +164,6 @@ class RunProcesses:
         return started.cancelled() or started.exception() is not None or started.result().connection.is_lost
 
     def _watch(self, process: ProcessLink, key: str) -> None:
-        """A process of this machine has connected."""
         process.watchdog.begin(process.number)
         self._welcome(process, key)
 

@@ -118,11 +118,10 @@ class RunStore:
         return folder
 
     def is_open(self, folder: RunFolder) -> bool:
-        """Whether this server shows the run."""
         return folder.id in self._locks
 
     def release(self, folder: RunFolder) -> None:
-        """This server does not show the run any more."""
+        """Unlocks a run that this server does not show any more."""
         descriptor = self._locks.pop(folder.id, None)
         if descriptor is not None:
             os.close(descriptor)
@@ -139,7 +138,7 @@ class RunStore:
         write_twice(main.path / SERVER, state.model_dump_json().encode())
 
     def forget_server(self, main: RunFolder) -> None:
-        """The server has stopped, or has another main run."""
+        """Deletes server.json, because the server has stopped or has another main run."""
         with suppress(OSError):
             (main.path / SERVER).unlink(missing_ok=True)
             copy_of(main.path / SERVER).unlink(missing_ok=True)
@@ -173,7 +172,7 @@ class RunStore:
         return chosen
 
     def _read_server(self, main: RunFolder, address: str) -> ServerState:
-        """Without an intact file or copy, a server at this address with only its main run."""
+        """Reads server.json. Without an intact file or copy, the server at this address has only its main run."""
         path = main.path / SERVER
         state = read_intact(path, _server_state)
         if state is not None:
@@ -209,14 +208,14 @@ class RunStore:
         )
 
     def rename(self, run: str, name: str) -> None:
-        """Raises LookupError, ValueError if the run cannot be read, or StoreError."""
+        """Names a run. Raises LookupError, ValueError if it cannot be read, or StoreError."""
         try:
             self._find(run).rename(name.strip())
         except OSError as error:
             raise cannot_store(error) from None
 
     def delete(self, run: str) -> None:
-        """Raises LookupError, or StoreError if a server shows the run."""
+        """Deletes a run. Raises LookupError, or StoreError if a server shows it."""
         folder = self._find(run)
         if folder.id in self._locks:
             raise StoreError(localized(
@@ -297,7 +296,7 @@ class RunStore:
         self.release(folder)
 
     def _view(self, folder: RunFolder, branches: Mapping[str, str], size: int) -> StoredRun | None:
-        """None for a run that was deleted meanwhile."""
+        """The run's entry in the list; None if it was deleted meanwhile."""
         try:
             header = folder.header()
             position = folder.position()
@@ -345,7 +344,7 @@ def _has_header(path: Path) -> bool:
 
 
 def _server_state(text: bytes) -> ServerState:
-    """Raises ValueError; also for ids that no server makes, because an earlier release wrote no checksum."""
+    """Parses server.json. Raises ValueError, also for impossible ids: an earlier release wrote no checksum."""
     state = ServerState.model_validate_json(text)
     ids = " ".join(f"{branch.id}:{branch.run}" for branch in state.branches)
     if not re.fullmatch(rf"{MAIN}:{RUN_ID.pattern}( (b|own-)\d+:{RUN_ID.pattern})*", ids):

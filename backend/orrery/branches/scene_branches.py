@@ -8,8 +8,6 @@ from orrery.scenes import Scene
 
 
 class SceneBranches:
-    """Plays scenes on the branches of a server."""
-
     def __init__(self, manager: RunManager) -> None:
         self._manager = manager
 

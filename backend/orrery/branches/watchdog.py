@@ -46,7 +46,7 @@ class Watchdog:
             self._watching.append(asyncio.ensure_future(self._watch_memory(most_bytes)))
 
     def hear(self) -> None:
-        """The process has sent something."""
+        """Notes that the process has sent something."""
         self._looks = self._idle_looks = 0
         self._set_silent(False)
 
@@ -56,12 +56,12 @@ class Watchdog:
         self._set_silent(False)
 
     def end_if_silent(self) -> None:
-        """A silent process would not notice that its connection is closed."""
+        """Kills a silent process, which would not notice that its connection is closed."""
         if self.is_silent:
             self.end_now()
 
     def end_now(self) -> None:
-        """Has no effect on a process of another machine, or one that has ended."""
+        """Kills the process, unless it is on another machine or has ended."""
         if self._watching:
             self.has_ended_it = True
             with suppress(ProcessLookupError):
@@ -95,7 +95,7 @@ class Watchdog:
 
 
 def _is_busy(process: int) -> bool:
-    """True also if the system does not tell."""
+    """Whether the process computes; True also if the system does not tell."""
     try:
         return psutil.Process(process).status() in BUSY_STATES
     except psutil.Error:

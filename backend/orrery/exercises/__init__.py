@@ -3,14 +3,14 @@
 The beginning of an exercise, each hint and each result of a copy is an input of the run, but none is in its trace. So
 an attempt continues wherever its run is replayed, and checking never changes the digest.
 
-exercise_run     a run that can have an attempt: begin here
+exercise_run     the part of a run that has the attempt: begin here
 attempt          its goals, rules and hints, checked once a second
 goals            the state of one goal
 progress         how far it has come, for lists and the roster
 student_actions  what the student has changed
 shortcuts        the inputs that an exercise refuses
 performing       carries out the actions of a file
-trials           tries goals about the future, on `copies` of the run
+trials           tries goals about the future, on `copies` of the run, which are `forks` or replays
 decisive_action  finds the action behind a setback
 side_work        these two, for a run that must not wait
 fault_story      for the debrief

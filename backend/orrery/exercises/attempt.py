@@ -37,7 +37,7 @@ class RunPlace(NamedTuple):
 
 
 class ExerciseAttempt:
-    """`saved`: the values of the preparation. `tried`: in a copy, the goal that is tried there."""
+    """Checks an attempt. `saved`: the values of the preparation. `tried`: in a copy, the goal that is tried there."""
 
     def __init__(
         self, run: Simulation, exercise: Exercise, saved: Mapping[str, Any], fault: tuple[StoryLine, ...]
@@ -87,7 +87,7 @@ class ExerciseAttempt:
 
     @property
     def allowed(self) -> tuple[Any, ...]:
-        """A copy allows all shortcuts, but only the aids of its attempt."""
+        """The aids and shortcuts that are allowed. A copy allows all shortcuts, but only the aids of its attempt."""
         aids = (*self.exercise.allow, *self.aids) if self.passed_at is None else AIDS
         return aids if self.is_open else tuple(dict.fromkeys((*aids, "faults", "repair", "images")))
 
@@ -114,7 +114,7 @@ class ExerciseAttempt:
         return end_ns if self._run.kernel.now_ns < end_ns or is_untried else 0
 
     def _tick(self) -> None:
-        """It goes on after the end, so that the positions of later inputs do not depend on the goals."""
+        """Checks the goals. It goes on after the end, so that the positions of later inputs do not depend on them."""
         kernel = self._run.kernel
         kernel.call_at(kernel.now_ns + LOOKS_NS, self._tick)
         if self.is_open:
@@ -139,7 +139,7 @@ class ExerciseAttempt:
         self.show()
 
     def _is_true(self, condition: str) -> bool:
-        """`orrery lesson check` finds the mistakes of rules and hints."""
+        """Evaluates a condition. An error counts as false: `orrery lesson check` finds it."""
         try:
             return self.observer.holds_yet(condition)
         except CelError:
@@ -167,7 +167,7 @@ class ExerciseAttempt:
             self._pods_changed_ns = event.time_ns
 
     def due_goal(self) -> Goal | None:
-        """One that should be tried now: after each action, and after a failure when the Pods have changed."""
+        """A goal that should be tried now: after each action, and after a failure when the Pods have changed."""
         now_ns, last = self._run.kernel.now_ns, self.actions.last
         acted_ns = last.t_ns if last is not None else self.begun_ns
         is_quiet = now_ns - max(acted_ns, self._pods_changed_ns) >= QUIET_NS or now_ns - acted_ns >= LONGEST_WAIT_NS

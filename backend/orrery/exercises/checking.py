@@ -26,7 +26,7 @@ WAITING_NS = 7 * MINUTE  # longer than a lost node keeps its Pods
 
 
 class PlayedWays(NamedTuple):
-    """With one seed. `names`: None if the exercise has not begun. `is_solved`: a solution has passed."""
+    """The result with one seed. `names`: None if the exercise has not begun. `is_solved`: a solution has passed."""
 
     mistakes: list[Mistake]
     names: RunNames | None = None
@@ -34,7 +34,7 @@ class PlayedWays(NamedTuple):
 
 
 def prepared(exercise: Exercise, seed: int) -> ExerciseRun:
-    """Raises BootFailure and ActionFailed."""
+    """A new run in which the attempt has begun. Raises BootFailure and ActionFailed."""
     run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
     for _ in run.prepare(exercise):
         pass
@@ -50,7 +50,7 @@ def ways_of(exercise: Exercise) -> dict[str, Actions]:
 
 
 def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[Mistake]:
-    """`played`: one for each seed. A name needs to exist with only one of them."""
+    """Finds wrong expressions. `played` has one item for each seed; a name needs to exist with only one of them."""
     names = [each.names for each in played if each.names is not None]
     is_solved = any(each.is_solved for each in played)
     return mistakes_of_exercise(exercise, merged(names) if names else None, is_solved=is_solved)

@@ -19,7 +19,7 @@ def suspects(run: ExerciseRun, setback: Setback) -> list[StudentAction]:
 
 
 def decisive_action(run: ExerciseRun, setback: Setback) -> StudentAction | None:
-    """The first one after which the setback comes by itself. Raises CopyLost."""
+    """The first action after which the setback comes by itself. Raises CopyLost."""
     actions = suspects(run, setback)
     repeated = None
     for action, following in zip(actions, actions[1:], strict=False):

@@ -20,7 +20,7 @@ _ACTIONS = ("terminal-line", "terminal-save", "apply", "scale", "delete", "reque
 
 
 class AmbiguousWord(NamedTuple):
-    """`line`: the first that may have changed something with it."""
+    """A word that may mean several objects. `line`: the first that may have changed something with it."""
 
     word: str
     choices: int
@@ -43,7 +43,7 @@ def seen_as_met(exercise: Exercise, handed: HandedAttempt) -> set[str]:
 
 
 class ReplayDoubts:
-    """Must be made before the attempt is repeated in `run`."""
+    """Watches the replay of an attempt. It must be made before the replay begins."""
 
     def __init__(self, run: Simulation) -> None:
         self._run = run
@@ -53,7 +53,7 @@ class ReplayDoubts:
         run.kernel.inbox.on_input = self._on_input
 
     def lost_word(self) -> str:
-        """The first one in a line that may have changed something, as a clause; "" if there is none."""
+        """The first unmatched word in a line that may have changed something, as a clause; "" if there is none."""
         lost = (each for each in self._run.references.lost if self._may_change(each.place))
         return next((f"nothing in the replay matches {each.word} in {self._line(each.place)}" for each in lost), "")
 
@@ -65,7 +65,7 @@ class ReplayDoubts:
         ]
 
     def where_it_left(self) -> str:
-        """The most likely place, as a clause."""
+        """The most likely place at which the replay differs, as a clause."""
         for session in [*self._running]:
             self._note_status(session)
         places = reversed(range(self._begun, len(self._run.kernel.inbox.inputs)))
@@ -100,7 +100,7 @@ class ReplayDoubts:
         return item.kind != "request" or item.payload.get("method") != "GET"
 
     def _line(self, place: int) -> str:
-        """Such as "line 2, 'kubectl delete pod web'"."""
+        """Describes an input, such as "line 2, 'kubectl delete pod web'"."""
         *before, item = self._run.kernel.inbox.inputs[self._begun : place + 1]
         lines = sum(each.kind == "terminal-line" for each in before)
         if item.kind == "terminal-line":

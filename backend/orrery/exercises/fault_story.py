@@ -17,8 +17,8 @@ LONGEST_COMMAND = 160
 
 
 def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
-    """From an instant until now. Typed lines are told in full. Of what they are not known to have caused, such as
-    the end of the boot, only troubles are told."""
+    """The story from an instant until now. Typed lines are told in full. Of what they are not known to have caused,
+    such as the end of the boot, only troubles are told."""
     inputs = run.kernel.inbox.inputs
     typed = [
         StoryStep(

@@ -12,7 +12,7 @@ log = logging.getLogger("orrery.run")
 
 
 class CopyLost(RuntimeError):
-    """The copy has ended without a result."""
+    """A fork has ended without a result."""
 
 
 class Resumed(BaseException):

@@ -27,7 +27,7 @@ class FailedCopy(Model):
 
 
 class TrialOutcome(Model):
-    """Of a goal about the future. `actions`: how many the student had made when the cluster was copied."""
+    """The result for a goal about the future. `actions`: how many the student had made when the run was copied."""
 
     goal: str
     actions: int
@@ -37,7 +37,7 @@ class TrialOutcome(Model):
 
 
 def filled(observer: Observer, text: Text | None) -> Words:
-    """A value that does not exist now is shown as a dash."""
+    """Inserts the values into a text. One that does not exist now is shown as a dash."""
     def value(found: re.Match[str]) -> str:
         try:
             return _shown(observer.value(found[1]))
@@ -49,7 +49,7 @@ def filled(observer: Observer, text: Text | None) -> Words:
 
 
 def found_for(observer: Observer, goal: Goal) -> Words:
-    """Without a text of its own: the values that the condition reads."""
+    """What the goal's check has found: its own text, or else the values that the condition reads."""
     if (name := _missing_object(observer, goal)) is not None:
         return words(localized("{object} does not exist", "{object} 오브젝트가 없음", object=name))
     if goal.found is not None:
@@ -82,7 +82,7 @@ def _shown(value: Any) -> str:
 
 
 class GoalProgress:
-    """`met_ns`: since when it is met; None if it is not."""
+    """The state of one goal. `met_ns`: since when it is met; None if it is not."""
 
     def __init__(self, goal: Goal) -> None:
         self.goal = goal
@@ -95,7 +95,7 @@ class GoalProgress:
         self._held_s = 0
 
     def update(self, observer: Observer, now_ns: int, *, has_needs: bool, actions: int) -> None:
-        """`has_needs`: the goals that it needs are met. `actions`: how many the student has made."""
+        """Checks the goal. `has_needs`: the goals that it needs are met. `actions`: how many the student has made."""
         state = self._tried(actions) if self.goal.after else self._observed(observer, now_ns)
         self.state = state if has_needs else "waiting"
         self.met_ns = (self.met_ns or now_ns) if self.state == "met" else None

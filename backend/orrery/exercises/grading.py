@@ -26,8 +26,8 @@ GRACE_NS = 60 * SECOND  # if the run differs from the student's, a goal may be m
 
 
 class Grade(Model):
-    """`goals`: the points of each one; None if it could not be checked, and `doubt` may say why. `problem`: why there
-    is no grade."""
+    """The grade of an attempt. `goals`: the points of each one; None if it could not be checked, and `doubt` may say
+    why. `problem`: why there is no grade."""
 
     goals: tuple[int | None, ...] = ()
     hints: int = 0
@@ -39,7 +39,7 @@ class Grade(Model):
 def grade(
     exercise: Exercise, handed: HandedAttempt, cpu_s: Callable[[], float], runs_on_s: int = 0, longest_s: float = inf
 ) -> Grade:
-    """`cpu_s` tells the real CPU time used so far; `longest_s` of it may be used. `runs_on_s`: see `HandIn`."""
+    """Grades an attempt within `longest_s` of the CPU time that `cpu_s` tells. `runs_on_s`: see `HandIn`."""
     end_s, differs = cpu_s() + longest_s, False
 
     def replay(choices: dict[str, int]) -> tuple[Grade, list[AmbiguousWord]]:

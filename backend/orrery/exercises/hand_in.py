@@ -26,8 +26,8 @@ RUNS_ON_S = 60  # after an exam's end, so that a right answer in its last second
 
 
 class HandedAttempt(Model):
-    """Times and steps count from the beginning of the attempt. `met`: the goals that gave points on the student's page;
-    None in the files of earlier releases."""
+    """The inputs of an attempt, with times and steps from its beginning. `met`: the goals that gave points on the
+    student's page; None in the files of earlier releases."""
 
     model_config = ConfigDict(extra="ignore")
 
@@ -41,7 +41,7 @@ class HandedAttempt(Model):
 
 
 class HandIn(Model):
-    """Keys that a later release has added are left out.
+    """The file of a hand-in. Keys that a later release has added are left out.
 
     `exam`: its title; "" for practice. `sitting`: 1 for the student's first. `runs_on_s`: what was left of the time
     that clusters run on after the exam's end. `student_id`: as the class list has it; "" without one.
@@ -60,7 +60,7 @@ class HandIn(Model):
 
 
 def handed_attempt(run: ExerciseRun) -> HandedAttempt:
-    """Up to now, or until the exercise was solved."""
+    """The attempt up to now, or until the exercise was solved."""
     attempt, kernel = run.begun_attempt(), run.kernel
     until = attempt.passed_at or RunPlace(kernel.now_ns, kernel.steps, len(kernel.inbox.inputs))
     inputs = kernel.inbox.inputs[: until.inputs]
@@ -70,7 +70,7 @@ def handed_attempt(run: ExerciseRun) -> HandedAttempt:
 def handed_from(
     inputs: Sequence[Input], until: RunPlace, *, seed: int, epoch_s: int, met: tuple[str, ...] | None = None
 ) -> HandedAttempt:
-    """From all inputs of a run. Raises ValueError if it has no exercise."""
+    """Takes the attempt from all inputs of a run. Raises ValueError if it has no exercise."""
     begin, *own = dropwhile(lambda item: item.kind != BEGIN, inputs[: until.inputs])
     documents = tuple(
         InputDocument(
@@ -86,7 +86,7 @@ def handed_from(
 
 
 def read_hand_in(text: str) -> HandIn:
-    """From the text of a file, a link, or its code. Raises RunError."""
+    """Reads the text of a file, a link, or its code. Raises RunError."""
     try:
         data = text if "{" in text else inflated("".join(text.rpartition("/")[2].split()))
         return HandIn.model_validate(read_json(data, max_depth=MAX_DEPTH))

@@ -16,5 +16,5 @@ def built_in_exercise(name: str) -> Exercise:
 
 
 def built_in_exercises() -> list[Exercise]:
-    """The easiest first."""
+    """The exercises, the easiest first."""
     return sorted(map(built_in_exercise, exercise_names()), key=lambda each: (each.level, each.minutes, each.id))

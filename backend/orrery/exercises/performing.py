@@ -15,7 +15,7 @@ from orrery.scenes.scene import Do, Step, StepFailed, Wait
 
 
 class ActionFailed(ValueError):
-    """`place`: the action's path in the exercise."""
+    """An action has failed. `place` is its path in the exercise."""
 
     def __init__(self, place: str, reason: str) -> None:
         super().__init__(reason)
@@ -40,7 +40,7 @@ class Performer:
         return self._run.history
 
     def perform(self, actions: Sequence[LessonAction], place: str) -> Iterator[None]:
-        """Yields whenever time has passed. Raises ActionFailed."""
+        """Carries out the actions, and yields whenever time has passed. Raises ActionFailed."""
         for at, action in enumerate(actions):
             for step in steps_of(action, f"{place}[{at}]"):
                 try:

@@ -1,4 +1,4 @@
-"""How far an attempt has come, for those who have no run of it."""
+"""How far an attempt has come, for the server, which has no run of it."""
 
 from orrery.exercises.attempt import ExerciseAttempt, RunPlace
 from orrery.records.base import Model
@@ -6,7 +6,7 @@ from orrery.records.exercises import Aid
 
 
 class TakenHelp(Model):
-    """`hints`: their numbers in the file."""
+    """The help that a student has taken. `hints`: their numbers in the file."""
 
     hints: tuple[int, ...] = ()
     aids: tuple[Aid, ...] = ()
@@ -17,7 +17,7 @@ class TakenHelp(Model):
 
 
 class AttemptProgress(Model):
-    """`unchecked`: the goals that could not be checked. `settles_ns`: see `ExerciseAttempt`."""
+    """How far an attempt is. `unchecked`: the goals that could not be checked. `settles_ns`: see `ExerciseAttempt`."""
 
     begun_ns: int = 0
     met: tuple[str, ...] = ()
@@ -30,7 +30,6 @@ class AttemptProgress(Model):
 
     @property
     def rank(self) -> tuple[int, bool]:
-        """Higher for the better of two attempts."""
         return self.points, self.passed_at is not None
 
     def includes(self, other: "AttemptProgress") -> bool:

@@ -29,7 +29,6 @@ class ShortcutRefused(ValueError):
 
 
 def refuse_shortcut(kind: str, payload: Any, allowed: Collection[str]) -> None:
-    """Raises ShortcutRefused."""
     shortcut = _shortcut_of(kind, payload)
     if shortcut is not None and shortcut not in allowed:
         raise ShortcutRefused(_WHY_NOT[shortcut])

@@ -32,7 +32,7 @@ GIVEN_UP = localized(
 
 
 class DueWork(NamedTuple):
-    """`otherwise`: the result to take if the work is given up."""
+    """Work for a copy of the run. `otherwise`: the result to take if it is given up."""
 
     work: CopyWork
     otherwise: str
@@ -47,7 +47,7 @@ def has_due_work(run: ExerciseRun) -> bool:
 
 
 def due_work(run: ExerciseRun) -> DueWork | None:
-    """Ask only while no other work of this run is under way."""
+    """Begins the work that is due, if any. Call it only while no other work of this run is under way."""
     attempt = run.attempt
     if attempt is None or not attempt.is_open:
         return None
@@ -65,7 +65,7 @@ def take_result(run: ExerciseRun, result: str) -> None:
 
 
 def try_due_goals(run: ExerciseRun) -> None:
-    """Without a page nobody needs the decisive action."""
+    """Tries the goals at once. It skips the decisive action, which only a page shows."""
     while (goal := run.begun_attempt().due_goal()) is not None:
         run.kernel.inbox.take(TRY, {"goal": goal.id})
         take_result(run, _try(goal, run))

@@ -32,7 +32,7 @@ _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 
 
 class StudentActions:
-    """`count` changes with each action, also when older ones are no longer kept."""
+    """The student's latest actions. `count` also includes older ones."""
 
     def __init__(self, run: Simulation) -> None:
         self._run = run
@@ -72,7 +72,7 @@ class StudentActions:
             self._add(StudentAction(t_ns=t_ns, text=" ".join(map(str, words))[:LONGEST]))
 
     def _on_saved(self, command: str, is_temporary: bool) -> None:
-        """The file of `kubectl edit` changes nothing until it is sent."""
+        """Notes a saved file. That of `kubectl edit` changes nothing until it is sent."""
         self._latest = StudentAction(t_ns=self._save_ns, text=command[:LONGEST])
         if not is_temporary:
             self._add(self._latest)

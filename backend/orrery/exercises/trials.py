@@ -17,7 +17,7 @@ MOST_VARIANTS = 10
 
 
 def outcome_of(run: ExerciseRun, goal: Goal) -> TrialOutcome:
-    """That of the first variant that fails, or else of the last one."""
+    """Tries a goal. The outcome is that of the first variant that fails, or else of the last one."""
     attempt = run.begun_attempt()
     outcome = TrialOutcome(goal=goal.id, actions=attempt.actions.count, state="unmet", found=NOTHING)
     try:
@@ -34,7 +34,7 @@ def outcome_of(run: ExerciseRun, goal: Goal) -> TrialOutcome:
 
 
 def try_open_goals(run: ExerciseRun) -> None:
-    """Those that wait for a trial, without waiting for a quiet cluster."""
+    """Tries the goals that wait for a trial, without waiting for a quiet cluster."""
     attempt = run.begun_attempt()
     for each in attempt.goals.values():
         if each.state == "trying" and attempt.is_open and not attempt.has_broken_rule:
@@ -62,7 +62,7 @@ def _try(goal: Goal, each: Any, copy: ExerciseRun) -> str:
 
 
 def _holds_afterwards(goal: Goal, performer: Performer) -> bool:
-    """An action that fails, such as a wait that does not end, fails the goal. Raises CelError."""
+    """Whether the goal holds after its actions. One that fails, such as an endless wait, fails it. Raises CelError."""
     try:
         for _ in performer.perform(goal.after, "after"):
             pass

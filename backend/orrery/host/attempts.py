@@ -53,7 +53,7 @@ def carry_over(run: LiveRun, text: str) -> None:
 
 
 def give_help(run: LiveRun, call: OpenCall) -> None:
-    """An `aid`, or else the next hint. Ends with the attempt's progress; with None if no hint fits."""
+    """Gives an `aid`, or else the next hint. Ends with the attempt's progress; with None if no hint fits."""
     attempt, aid = run.exercise.begun_attempt(), call.arguments["aid"]
     hint = attempt.next_hint() if aid is None and attempt.is_open else None
     if hint is not None:

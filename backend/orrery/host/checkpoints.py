@@ -36,7 +36,7 @@ ANSWER_S = 3.0  # for a checkpoint to fork; the run waits meanwhile
 
 
 class ProcessSize(NamedTuple):
-    """Bytes. `proportional`: shared memory is divided among those that share it; `private`: without shared memory."""
+    """A process's bytes. `proportional`: with its part of the shared memory; `private`: without shared memory."""
 
     proportional: int
     private: int
@@ -66,7 +66,7 @@ class Checkpoint:
             return False
 
     def end(self) -> None:
-        """Without an open connection its process ends."""
+        """Closes its socket, which ends its process."""
         self._orders.close()
 
 
@@ -120,7 +120,6 @@ class Checkpoints:
         return any(checkpoint.resume(key) for checkpoint in reversed(self._kept) if checkpoint.time_ns <= t_ns)
 
     def end(self) -> None:
-        """Ends all checkpoints."""
         for checkpoint in self._kept:
             checkpoint.end()
         self._kept = []
@@ -149,7 +148,7 @@ class Checkpoints:
         self._every_s = min(2 * FAR_S, max(EVERY_S, near_s / max(1, fitting - 2)))
 
     def _end_one(self, index: int) -> int:
-        """Returns the bytes that this frees."""
+        """Ends a checkpoint, and returns the bytes that this frees."""
         checkpoint = self._kept.pop(index)
         checkpoint.end()
         return checkpoint.size.private

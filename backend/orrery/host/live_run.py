@@ -242,7 +242,6 @@ class LiveRun(Simulation):
         self.kernel.inbox.on_input = lambda item: None
 
     def snapshot(self) -> RecordSnapshot:
-        """The current state of everything."""
         return self.batches.snapshot()
 
     def pace_view(self) -> Pace:

@@ -21,7 +21,6 @@ from orrery.scenes import SCENES, ScenePlayer, is_free
 
 
 def operations_of(run: LiveRun) -> Mapping[str, Operation]:
-    """The operations of one run, by name."""
     kubernetes = KubernetesRequests(run)
     return {
         "http": lambda call: _answer_http(ROUTES, run, call),
@@ -64,7 +63,7 @@ def _answer_http(routes: Routes, run: LiveRun | None, call: OpenCall) -> None:
 
 
 def _send_snapshot(run: LiveRun, call: OpenCall) -> None:
-    """The current state for a page, and the number of the last batch that it contains."""
+    """Ends with the number of the last batch, and the current state for a page."""
     snapshot = run.snapshot()
     call.end([snapshot.seq, to_json(snapshot, run.store.guard)])
 

@@ -260,7 +260,7 @@ def _remove_left(address: str) -> None:
 
 
 def main(address: str, key: str, parent: int) -> None:
-    """`parent`: the process that has started this one."""
+    """Serves runs until the connection closes. `parent`: the process that has started this one."""
     # The program at the other end gets the same signal and decides what happens.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     logging.basicConfig(format="%(levelname)s: %(message)s")

@@ -27,7 +27,7 @@ PIECE = 256 << 10
 
 
 class SideFork:
-    """`call` ends when the run has taken the result. `release` closes the run's files and sockets."""
+    """A fork that does side work. `call` ends when the run has the result. `release` closes the run's files."""
 
     def __init__(self, run: LiveRun, work: DueWork, call: OpenCall, release: Callable[[], object]) -> None:
         self._run, self._work, self._call = run, work, call
@@ -54,7 +54,7 @@ class SideFork:
         return True
 
     def close(self) -> None:
-        """When no process has this socket any more, the fork ends."""
+        """Closes the socket. When no process has it any more, the fork ends."""
         self._socket.close()
 
     def _lead(self, to_run: socket.socket, release: Callable[[], object]) -> None:

@@ -13,7 +13,7 @@ from orrery.run.documents import RunDocument
 
 
 class BootedAhead:
-    """At most one run, which has not begun."""
+    """Keeps at most one booted run, which has not begun."""
 
     def __init__(self) -> None:
         self._run: LiveRun | None = None
@@ -23,7 +23,7 @@ class BootedAhead:
         return None if self._run is None else self._run.kernel.epoch_s
 
     def prepare(self, new: RunDocument, data: Path) -> bool:
-        """For the main run in the data folder, or else for a `new` one that begins now. False if it was there."""
+        """Boots the main run in the data folder, or else a `new` one that begins now. False if that was done before."""
         wanted = _kept_main(data) or new.model_copy(update={"epoch_s": int(time.time())})
         if self._has(wanted):
             return False

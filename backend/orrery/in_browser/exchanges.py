@@ -29,7 +29,7 @@ def _scope(kind: str, address: str, headers: dict[str, str]) -> dict[str, Any]:
 
 
 async def answer(app: ASGIApp, method: str, address: str, body: bytes) -> PageReply:
-    """`address`: a path with its query."""
+    """Gives the application one request. `address` is a path with its query."""
     asked: asyncio.Queue[Message] = asyncio.Queue()
     asked.put_nowait({"type": "http.request", "body": body})
     sent: list[Message] = []
@@ -48,7 +48,7 @@ async def answer(app: ASGIApp, method: str, address: str, body: bytes) -> PageRe
 
 
 class PageSocket:
-    """`on_end` gets the code and the reason, once."""
+    """A websocket of the page. `on_end` gets the code and the reason, once."""
 
     def __init__(self, on_text: Callable[[str], object], on_end: Callable[[int, str], object]) -> None:
         self._on_text, self._on_end = on_text, on_end

@@ -8,14 +8,14 @@ NOT_KEPT = ("recording", "lock")  # a replay makes the recording again
 
 
 class KeptFiles:
-    """The files that are in the folder now are taken to be kept already."""
+    """Remembers the versions of a folder's files. Those that are there now count as kept."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self._kept = dict(self._versions(str(folder)))
 
     def changes(self) -> dict[str, bytes | None]:
-        """Since the last call: the contents of files by their paths, and None for those that were deleted."""
+        """The changes since the last call: the contents of files by their paths, and None for deleted ones."""
         earlier, self._kept = self._kept, dict(self._versions(str(self._folder)))
         changed = {path: Path(path).read_bytes() for path, now in self._kept.items() if earlier.get(path) != now}
         return {path: None for path in earlier if path not in self._kept} | changed

@@ -43,8 +43,8 @@ class SourceLoader(SourceFileLoader):
 
 
 class Packs:
-    """`contents`: the paths of each pack's modules. `fetch` gives a pack by its name, decompressed. It must not
-    fail: the error would reach the simulation, and change the run."""
+    """The packs of modules. `contents`: the paths of each one's modules. `fetch` gives a pack by its name,
+    decompressed. It must not fail: the error would reach the simulation, and change the run."""
 
     def __init__(self, contents: Mapping[str, list[str]], fetch: Callable[[str], bytes]) -> None:
         self.pack_of = {path: pack for pack, paths in contents.items() for path in paths}
@@ -62,7 +62,7 @@ class Packs:
         return spec_from_file_location(name, whole, loader=loader(name, whole))
 
     def connect(self, fetch: Callable[[str], Any] | None) -> None:
-        """`fetch` gives a Uint8Array. None: before a snapshot, which can have no JavaScript objects."""
+        """Sets `fetch`, which gives a Uint8Array. None: before a snapshot, which can have no JavaScript objects."""
         decompress = import_module("compression.zstd").decompress  # since Python 3.14
         self.fetch = _no_pack if fetch is None else lambda name: decompress(fetch(name).to_bytes())
 
@@ -85,7 +85,7 @@ class Packs:
 
 
 class FolderFinder:
-    """`prefix`: the folder's path in the packs, with a slash."""
+    """Finds the modules of one folder. `prefix`: its path in the packs, with a slash."""
 
     def __init__(self, packs: Packs, prefix: str) -> None:
         self._packs, self._prefix = packs, prefix
@@ -103,7 +103,7 @@ class FolderFinder:
         return namespace
 
     def iter_modules(self, prefix: str = "") -> Iterator[tuple[str, bool]]:
-        """For `pkgutil`."""
+        """Lists the modules, for `pkgutil`."""
         inside = (path.removeprefix(self._prefix) for path in self._packs.pack_of if path.startswith(self._prefix))
         for name in sorted({path.partition("/")[0].partition(".")[0] for path in inside} - {"__init__"}):
             yield prefix + name, self._prefix + name in self._packs.folders
@@ -130,7 +130,7 @@ def install(contents: Mapping[str, list[str]], fetch: Callable[[str], bytes]) ->
 
 
 def install_from_javascript(contents: str, fetch: Callable[[str], Any]) -> Packs:
-    """`contents`: as JSON."""
+    """Installs the packs, whose `contents` are given as JSON."""
     import_module("compression.zstd")  # from Pyodide's own files
     packs = install(json.loads(contents), _no_pack)
     packs.connect(fetch)

@@ -1,4 +1,4 @@
-"""The server behind a page that has none. The worker calls `BrowserServer`, and passes on what that tells `page`."""
+"""Runs the web application inside the browser's worker, which calls `BrowserServer` and passes on its answers."""
 
 import asyncio
 import gc
@@ -39,7 +39,7 @@ _ahead = BootedAhead()
 
 
 class PageEnd(Protocol):
-    """`number` is that of the page's request or websocket."""
+    """What the worker passes on to the page. `number` is that of the page's request or websocket."""
 
     def restoring(self, share: float) -> None: ...
     def reply(self, number: str, status: int, headers: str, body: bytes) -> None: ...
@@ -48,14 +48,14 @@ class PageEnd(Protocol):
 
 
 def boot_ahead(settings: str, folder: str) -> bool:
-    """With the arguments of `BrowserServer`. False if the cluster of the last call will do."""
+    """Boots the cluster for a `BrowserServer` with these arguments. False if that of the last call will do."""
     _begin_collecting()
     return _ahead.prepare(SiteSettings.model_validate_json(settings).run, Path(folder))
 
 
 class BrowserServer:
-    """`settings`: `SiteSettings` as JSON. `folder` has the files that were kept from the last visit. `student`:
-    the person's id, if the page belongs to a class's server."""
+    """The web application in the worker. `settings`: `SiteSettings` as JSON. `folder` has the files that were kept from
+    the last visit. `student`: the person's id, if the page belongs to a class's server."""
 
     def __init__(self, settings: str, folder: str, page: PageEnd, student: str = "") -> None:
         _begin_collecting()
@@ -124,7 +124,7 @@ class BrowserServer:
 
 @cache
 def _begin_collecting() -> None:
-    """Once, before the first cluster: one that is frozen would never be freed."""
+    """Starts the garbage collector, before the first cluster: one that is frozen would never be freed."""
     gc.freeze()
     gc.enable()
     collect_rarely()

@@ -6,7 +6,7 @@ from orrery.run.documents import RunDocument
 
 
 class SiteSettings(Model):
-    """`run`: the seed and the cluster with which a visitor begins. `lessons`: besides the built-in ones."""
+    """A site's settings. `run`: the seed and cluster with which a visitor begins. `lessons`: besides built-in ones."""
 
     run: RunDocument
     lessons: tuple[Lesson, ...] = ()

@@ -26,7 +26,7 @@ from orrery.web.access.people import ClassRole, People, Person
 
 
 class StudentRuns(RunManager):
-    """The main branch only has the list of the others: it never plays, and no page hears of it."""
+    """A student's branches. The main one only has the list of the others: it never plays, and no page hears of it."""
 
     _id_prefix = "own-"  # by which the page tells these branches from the server's
 
@@ -49,7 +49,7 @@ class StudentRuns(RunManager):
 
 
 class OneStudent(People):
-    """`student`: their id on the class's server."""
+    """Takes every request for that of one `student`, given by their id on the class's server."""
 
     def __init__(self, student: str) -> None:
         super().__init__(is_class=True)
@@ -60,7 +60,7 @@ class OneStudent(People):
 
 
 class StudentExercises(ExerciseService):
-    """It knows the exercises that it was given, which it keeps in `folder`."""
+    """The attempts at the exercises that the class's server has given, which are kept in `folder`."""
 
     def __init__(self, manager: RunManager, lessons: LessonService, student: str, folder: Path) -> None:
         super().__init__(manager, lessons)
@@ -91,7 +91,7 @@ class StudentExercises(ExerciseService):
 
         @api.post("/drop")
         async def drop(asked: ExerciseRequest) -> None:
-            """The attempt continues elsewhere."""
+            """Deletes an attempt that continues elsewhere."""
             async with self.turn(self._student):
                 if (attempt := self.attempts.get(AttemptKey(self._student, asked.exercise))) is not None:
                     self.branches.drop(attempt)

@@ -70,7 +70,7 @@ class RunTask:
         self._task.add_done_callback(lambda task: on_end(self))
 
     def hand_over(self) -> ProcessLink:
-        """The run continues at a new link; for the old one it has ended."""
+        """Continues the run at a new link; for the old one it has ended."""
         earlier, self.pipe = self.pipe, MemoryPipe()
         self.process.connect(self.pipe)
         earlier.close()
@@ -107,7 +107,7 @@ class RunTasks(RunProcesses):
         return self._tasks[-1].pipe.link
 
     async def resume(self, run: ProcessLink, t_ns: int) -> ProcessLink | None:
-        """A run with a prepared exercise becomes the attempt itself."""
+        """Hands over a run with a prepared exercise, which becomes the attempt itself."""
         task = next((task for task in self._tasks if task.pipe.link is run and not task.pipe.is_closed), None)
         return task.hand_over() if task is not None and task.process.is_prepared else None
 

@@ -20,7 +20,7 @@ SHOWN_OF_ERROR = 200
 
 
 def steps_of(action: LessonAction, place: str, *, may_fail: bool = False) -> tuple[Step, ...]:
-    """`place`: its path in the file, which is the name of each step. `may_fail`: a failure is an outcome."""
+    """An action's steps, each named by its `place` in the file. `may_fail`: a failure is an outcome."""
     limit_ns = duration_setting(action.within) or 0
     if action.wait is not None:
         return _waiting(action.wait, place, action.within)
@@ -41,7 +41,7 @@ def steps_of(action: LessonAction, place: str, *, may_fail: bool = False) -> tup
 
 
 def explained(work: Callable[[SceneRun], Any]) -> Callable[[SceneRun], Any]:
-    """Errors here are mistakes in the file, so their sentences are shown."""
+    """Shows the sentences of errors, because here they are mistakes in the file."""
     def guarded(run: SceneRun) -> Any:
         try:
             return work(run)
@@ -84,7 +84,7 @@ def _save(run: SceneRun, saved: dict[str, str]) -> None:
 
 
 def _fault(run: SceneRun, action: LessonAction) -> None:
-    """A host or component with * stands for all that match."""
+    """Applies a fault. A host or component with * stands for all that match."""
     arguments, hosts = observer_of(run).filled(action.fault_arguments), run.kernel.hosts
     key = "component" if "component" in arguments else "host"
     pattern = str(arguments.get(key, ""))
@@ -100,7 +100,7 @@ def _fault(run: SceneRun, action: LessonAction) -> None:
 
 
 def _type(run: SceneRun, action: LessonAction) -> None:
-    """A command ends the previous one."""
+    """Types a command, which ends the previous one."""
     observer = observer_of(run)
     line, host = (str(observer.filled(text or "")) for text in (action.run, action.host))
     if TERMINAL in run.notes:

@@ -32,7 +32,7 @@ def _entries(objects: Objects, direction: Direction, pods: Sequence[dict[str, An
 
 
 def _peers(objects: Objects, peer: PeerRule, home: str) -> list[tuple[str, dict[str, str]]]:
-    """Addresses, and namespaces that do not exist yet, count as any namespace."""
+    """The peers of a rule. Addresses, and namespaces that do not exist yet, count as any namespace."""
     required = peer.pods.requirements if peer.pods is not None else ()
     labels = {each.key: each.values[0] for each in required if each.operator == "in" and len(each.values) == 1}
     if peer.namespaces is None:

@@ -40,7 +40,7 @@ class TrialResult(NamedTuple):
 
 @dataclass(slots=True)
 class LessonReport:
-    """`mistakes`: places in the file, and sentences."""
+    """The result of a check. `mistakes`: places in the file, and sentences."""
 
     seconds: list[float]
     mistakes: list[tuple[str, str]] = field(default_factory=list)
@@ -64,7 +64,7 @@ def trials(lesson: Lesson) -> list[LessonTrial]:
 def play(
     trial: LessonTrial, seed: int, run: Simulation | None = None, *, cpu_s: Callable[[], float] = lambda: 0.0
 ) -> TrialResult:
-    """`run`: its cluster, if one has been booted. `cpu_s` tells the real CPU time used so far."""
+    """Plays one trial. `run`: its cluster, if one has been booted. `cpu_s` tells the real CPU time used so far."""
     try:
         run = run or Simulation(seed, trial.section.config())
     except BootFailure as error:
@@ -98,7 +98,7 @@ def _limited(wait: Wait, cpu_s: Callable[[], float]) -> Wait:
 
 
 def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[TrialResult]]) -> LessonReport:
-    """`results`: for each of `trials`, one for each seed."""
+    """Sums up the `results`: for each of `trials`, one for each seed."""
     captions = Outline(lesson).captions
     found = LessonReport([0.0] * len(lesson.parts))
     for trial, own in zip(trials(lesson), results, strict=True):

@@ -13,7 +13,7 @@ TEXT_KEYS = ("title", "text", "say", "notes", "ask", "why")
 
 
 def failures(lesson: Lesson, mistakes: list[str]) -> dict[str, str]:
-    """For each id, what is missing; "" if nothing is. `mistakes`: those found by playing the lesson."""
+    """What is missing for each id; "" if nothing is. `mistakes`: those found by playing the lesson."""
     last = lesson.parts[-1].steps
     unindexed = ATLAS.keys() - {concept for keyword in KEYWORDS for concept in keyword.concepts}
     single = next(untranslated(lesson), "")

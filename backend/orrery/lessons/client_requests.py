@@ -68,7 +68,7 @@ def _keep(kept: dict[Any, Any], key: object, value: object) -> None:
 
 @dataclass(slots=True)
 class ClientRequests:
-    """Those of one app. `ok` and `failed` count from the beginning of the step."""
+    """The requests of one app. `ok` and `failed` count from the beginning of the step."""
 
     ok: int = 0
     failed: int = 0

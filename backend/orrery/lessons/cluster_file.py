@@ -30,7 +30,7 @@ _THINGS = (
 
 
 def focus_of(run: SceneRun, text: str, chosen: Sequence[str]) -> SceneFocus:
-    """`chosen`: paths of keys, such as "etcd.external"; their lines are selected."""
+    """Shows a cluster's file, with the lines of the `chosen` keys selected, such as "etcd.external"."""
     lines = text.splitlines()
     paths = {path: line for each in locate_documents(text, every_line=True) for path, line in each.lines.items()}
     for path in chosen:
@@ -56,7 +56,7 @@ def _is_within(path: str, above: str) -> bool:
 
 
 def _things(path: str, written: str) -> list[str]:
-    """`written`: the text around the key, because newer files have the names of flags as values."""
+    """What a key has created. `written`: the text around it, because newer files have flags' names as values."""
     path = path.removeprefix("kubeadm.") + (".audit" if path.startswith("apiServer") and "audit" in written else "")
     found = (match.expand(things) for pattern, things in _THINGS if (match := re.fullmatch(pattern, path)))
     return next(found, "").split()

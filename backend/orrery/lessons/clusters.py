@@ -24,12 +24,11 @@ def cluster_text(source: str | dict[str, Any]) -> str:
 
 
 def cluster_of(source: str | dict[str, Any]) -> ClusterConfig:
-    """Raises ConfigError. The cluster can name no further files, and so no plugins."""
+    """Parses a cluster, which can name no further files, and so no plugins. Raises ConfigError."""
     return parse(cluster_text(source))
 
 
 def check_cluster(source: str | dict[str, Any]) -> None:
-    """Raises ValueError."""
     if len(cluster_of(source).workers) > MAX_WORKERS:
         raise ValueError(localized(
             "a lesson's cluster has at most {most} workers", "수업의 클러스터는 워커가 {most}개까지입니다",

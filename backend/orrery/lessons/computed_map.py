@@ -5,7 +5,7 @@ from typing import Any
 
 
 class ComputedMap(Mapping[str, Any]):
-    """It computes only the values that a condition asks for, and lists no keys."""
+    """A map that computes only the values that a condition asks for, and lists no keys."""
 
     def __init__(self, value_of: Callable[[str], Any]) -> None:
         self._value_of = value_of

@@ -56,14 +56,14 @@ ClusterSource = Annotated[str | dict[str, Any], Field(
 
 
 def in_both(text: Text | None) -> Words:
-    """A text with one language is shown in both."""
+    """A text in both languages. One that has only one language is shown in both."""
     if isinstance(text, Translations):
         return Words(en=text.en or text.ko or "", ko=text.ko or text.en or "")
     return Words(en=text or "", ko=text or "")
 
 
 def as_localized(text: Text) -> LocalizedText:
-    """Without parts, so that braces stay as they are."""
+    """A localized text without parts, so that braces stay as they are."""
     words = in_both(text)
     found = LocalizedText(words.en)
     found.form, found.korean, found.parts = words.en, words.ko, {}
@@ -301,7 +301,7 @@ class Lesson(_Keys):
 
     @property
     def exercises(self) -> dict[str, Exercise]:
-        """By their places."""
+        """Its exercises, by their places."""
         return {
             f"parts[{at}].steps[{index}].exercise": step.exercise
             for at, part in enumerate(self.parts) for index, step in enumerate(part.steps) if step.exercise is not None

@@ -38,7 +38,7 @@ _WORK: dict[type[TraceEvent], str] = {
 
 
 class Observer:
-    """For one scene. Requests, work and seconds count from the beginning of the current step."""
+    """Evaluates one scene's expressions, or raises CelError. Requests, work and seconds count from the step's start."""
 
     def __init__(self, run: SceneRun) -> None:
         self._run = run
@@ -57,12 +57,10 @@ class Observer:
         self._work: dict[str, Counter[str]] = {role: Counter() for role in _WORK.values()}
 
     def value(self, expression: str) -> Any:
-        """Raises CelError."""
         names = {name: find(self, expression) for name, find in _VARIABLES.items() if name in expression}
         return program(expression).evaluate(names)
 
     def holds(self, condition: str) -> bool:
-        """Raises CelError."""
         found = self.value(condition)
         if not isinstance(found, bool):
             raise CelError(f"the result is {found!r}, not true or false")
@@ -79,7 +77,7 @@ class Observer:
             raise
 
     def filled(self, value: Any) -> Any:
-        """With the values of its ${{ … }}. One that is the whole text keeps its type."""
+        """Inserts the values of a text's ${{ … }}. One that is the whole text keeps its type."""
         if isinstance(value, dict):
             return {key: self.filled(each) for key, each in value.items()}
         if isinstance(value, list | tuple):
@@ -112,7 +110,7 @@ class Observer:
             self._clients.setdefault(app, ClientRequests()).add(EndedRequest(event, answer, queries))
 
     def _pod_of_process(self, process: str) -> dict[str, Any]:
-        """Commands in a container run as HOST/POD:NAME. Empty if there is no such Pod."""
+        """The Pod of a command in a container, which runs as HOST/POD:NAME; empty if there is none."""
         host, _, name = process.partition("/")
         pods = (each for each in self._run.projections.objects.all_of(PODS) if each.name == name.partition(":")[0])
         return next((each.document for each in pods if state.node_of(each.document) == host), {})
@@ -122,7 +120,7 @@ class Observer:
         return [pod for pod in pods if app_of(pod) == app and not is_deleting(pod)]
 
     def _named_apps(self, expression: str) -> list[str]:
-        """An app that the expression or a saved value names exists, also without Pods."""
+        """The apps that the expression or a saved value names. They exist also without Pods."""
         saved = [each for each in self.saved.values() if isinstance(each, str) and "[saved" in expression]
         return [*(plain or quoted for plain, quoted in _APPS.findall(expression)), *saved]
 
@@ -148,7 +146,7 @@ class Observer:
         }
 
     def _runs(self, pod: dict[str, Any]) -> bool:
-        """On its machine, whatever the API says."""
+        """Whether it runs on its machine, whatever the API says."""
         node = self._run.cluster.pods.nodes.get(state.node_of(pod))
         is_up = node is not None and node.machine.host.up and not pod_is_terminal(pod)
         return node is not None and is_up and bool(node.machine.observed_in(uid_of(pod)))
@@ -203,7 +201,7 @@ class Observer:
         return node.machine.parts[KubeletSetup].upgraded_at
 
     def _components(self, _: str) -> dict[str, Any]:
-        """On their machines, whatever the API says."""
+        """The components as they are on their machines, whatever the API says."""
         return {
             each.process.id: {"running": each.process.alive, "ready": each.is_ready}
             for node in self._run.cluster.pods.nodes.values() for each in node.machine.components.values()
@@ -227,7 +225,7 @@ class Observer:
         }
 
     def _shares(self, _: str) -> dict[str, Any]:
-        """All members of etcd apply the same entries; the work of other components adds up."""
+        """The shares of work. All members of etcd apply the same entries; the work of other components adds up."""
         def of(role: str, counts: Counter[str]) -> dict[str, Any]:
             most = max(counts.values(), default=0)
             return {"busy": len(counts), "share": most / max(1, most if role == "etcd" else counts.total())}

@@ -32,7 +32,7 @@ BOOTED = localized("This cluster was booted from the edited file.", "수정한 �
 
 
 class PlacedStep(BaseModel):
-    """`place`: its path in the file. `check`: a condition whose value after the actions is the step's result.
+    """A step with its `place` in the file. `check`: a condition whose value after the actions is the step's result.
     `counts_from`: the action from which seconds and requests are counted."""
 
     place: str
@@ -51,7 +51,7 @@ class Section(BaseModel):
 
     @property
     def start(self) -> Start:
-        """Students solve an exercise on clusters of their own; its section only shows the title."""
+        """Its start. Students solve an exercise on clusters of their own; its section only shows the title."""
         step = self.steps[0].step
         return step.start or Start(cluster="default" if step.exercise is None else "small")
 
@@ -79,7 +79,7 @@ class Caption:
 
     @property
     def exercise(self) -> str:
-        """Its id; "" if the step has none."""
+        """The id of its exercise; "" if the step has none."""
         return self.placed.step.exercise.id if self.placed.step.exercise is not None else ""
 
 
@@ -109,7 +109,6 @@ def scene_lesson(scene_id: str) -> Lesson:
 
 
 def scene_section(scene_id: str) -> Section:
-    """Raises ValueError."""
     return Outline(scene_lesson(scene_id)).sections[0]
 
 
@@ -121,7 +120,7 @@ def file_section(text: str) -> Section:
 
 
 class Outline:
-    """A part, a scene and a step with `start` each begin a section; so does the step after a scene."""
+    """A lesson's sections. A part, a scene and a step with `start` each begin one; so does the step after a scene."""
 
     def __init__(self, lesson: Lesson) -> None:
         self.lesson = lesson
@@ -146,7 +145,7 @@ class Outline:
 
     @cached_property
     def all_sections(self) -> list[Section]:
-        """The lesson's own, then those of its options and rows."""
+        """The lesson's own sections, then those of its options and rows."""
         return [*self.sections, *(each for found in self._branches for each in found if each is not None)]
 
     @cached_property

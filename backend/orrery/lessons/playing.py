@@ -34,7 +34,7 @@ def scene_of(section: Section) -> Scene:
 
 
 def _with_captions(scene: Scene, kept: Sequence[int]) -> Scene:
-    """What leads to the captions before the first kept one becomes preparation."""
+    """Keeps only these captions. What leads to those before the first one becomes preparation."""
     places = [at for at, step in enumerate(scene.steps) if isinstance(step, Say)]
     chosen = [at for number, at in enumerate(places, 1) if not kept or number in kept]
     begin = max((at for at in places if at < chosen[0]), default=-1)
@@ -72,7 +72,7 @@ def _steps(placed: PlacedStep, cluster: str) -> Iterator[Step]:
 
 
 def _settling(actions: Sequence[LessonAction], place: str) -> tuple[Step, ...]:
-    """A condition becomes true before controllers have reported it, and a picture should show their reports too."""
+    """Waits after a condition, because a picture should also show the controllers' reports, which come later."""
     awaited = actions[-1].wait if actions else None
     is_condition = awaited is not None and duration_setting(awaited) is None
     return steps_of(SETTLE, place) if is_condition else ()

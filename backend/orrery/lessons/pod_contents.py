@@ -13,7 +13,7 @@ LAST_LINES, LONGEST_LINE = 20, 500
 
 
 def last_lines(run: SceneRun, pods: list[Document]) -> list[str]:
-    """Of each container that a Pod's status names, also if it has ended."""
+    """The last lines of each container that a Pod's status names, also if it has ended."""
     found: list[str] = []
     for pod, machine in _on_machines(run, pods):
         for status in dig(pod, "status", "containerStatuses", default=()):
@@ -23,7 +23,7 @@ def last_lines(run: SceneRun, pods: list[Document]) -> list[str]:
 
 
 def file_text(run: SceneRun, pods: list[Document], path: str) -> str:
-    """From the first running container that can read the file; empty if none can."""
+    """Reads a file in the first running container that can; empty if none can."""
     containers = (each for pod, machine in _on_machines(run, pods) for each in machine.observed_in(uid_of(pod)))
     return next(filter(None, (each.files.read(path) for each in containers)), "")
 
@@ -36,6 +36,6 @@ def _on_machines(run: SceneRun, pods: list[Document]) -> Iterator[tuple[Document
 
 
 def _end_of(log: Log) -> list[str]:
-    """`Log.lines` would change the log of a container that has ended."""
+    """The end of a log. `Log.lines` would change that of a container that has ended."""
     written = log.written if log.process is None else log.process.output
     return [line[:LONGEST_LINE] for _, line in islice(reversed(written), LAST_LINES)][::-1]

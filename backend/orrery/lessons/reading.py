@@ -63,7 +63,7 @@ class Mistake(NamedTuple):
 
 
 class LessonError(ValueError):
-    """Its message is the first of the mistakes."""
+    """The mistakes of a lesson. Its message is the first of them."""
 
     def __init__(self, *mistakes: Mistake) -> None:
         super().__init__(mistakes[0].sentence)
@@ -79,7 +79,7 @@ class LessonFile(NamedTuple):
 
 
 def load(path: Path) -> LessonFile:
-    """Raises OSError and LessonError."""
+    """Reads a lesson's file. Raises OSError and LessonError."""
     try:
         return read(read_text(path, MAX_BYTES), path.parent)
     except NotText as error:
@@ -87,13 +87,13 @@ def load(path: Path) -> LessonFile:
 
 
 def load_built_in(path: Path) -> LessonFile:
-    """A static site has these as JSON too: in a browser, reading their YAML takes many seconds."""
+    """Reads a built-in lesson. A static site has these as JSON too: in a browser, YAML takes many seconds."""
     known = path.with_suffix(READ_SUFFIX)
     return LessonFile(Lesson.model_validate_json(known.read_bytes()), {}) if known.exists() else load(path)
 
 
 def read(text: str, folder: Path | None = None) -> LessonFile:
-    """`folder`: where the files that it names are; None: it may name none. Raises LessonError."""
+    """Parses a lesson. `folder`: where the files that it names are; None: it may name none. Raises LessonError."""
     try:
         found = locate_documents(text, max_values=MAX_VALUES, every_line=True)
     except DocumentError as error:
@@ -215,7 +215,7 @@ class _Files:
 
 
 def _invalid(errors: list[ErrorDetails], document: Any, lines: Mapping[str, int]) -> list[Mistake]:
-    """Of the errors for each alternative of a value, such as a text or its translations, the deepest one."""
+    """The schema's errors. Of those for a value's alternatives, such as a text or its translations, the deepest."""
     found: dict[str, str] = {}
     for error in sorted(errors, key=lambda error: (error["type"].endswith(VAGUE), -len(error["loc"]))):
         place, value = "", document

@@ -30,7 +30,7 @@ class _Recorder:
         self.left_out: dict[str, None] = {}
 
     def actions(self, inputs: Sequence[Input], end_ns: int, longest_s: float) -> list[dict[str, Any]]:
-        """Each action is followed by a wait as long as the person's pause."""
+        """The actions, each followed by a wait as long as the person's pause."""
         done = [(item.time_ns, action) for item in inputs for action in self._action(item)]
         found = []
         for (time_ns, action), next_ns in zip(done, [*(at_ns for at_ns, _ in done[1:]), end_ns], strict=False):
@@ -65,13 +65,13 @@ class _Recorder:
 
     @staticmethod
     def _arguments(payload: Any) -> dict[str, Any]:
-        """With the names that people write, where only the name differs."""
+        """The arguments, with the names that people write where only the name differs."""
         names = {each.name: each.request_name for each in find_fault(payload["name"]).parameters}
         is_plain = not any(name.endswith("_ns") for name in payload["arguments"])
         return {names[name] if is_plain else name: value for name, value in payload["arguments"].items()}
 
     def _general(self, text: str, time_ns: int) -> str:
-        """A Pod that a controller has named has another name in the next run."""
+        """Generalizes the name of a Pod that a controller has named, because it differs in the next run."""
         for pod in self._pods(time_ns):
             app = labels_of(pod).get("app")
             if app and controller_of(pod) and re.search(r"-[a-z0-9]{5}$", name_of(pod)):
@@ -99,7 +99,7 @@ def wait(span_ns: int, longest_s: float) -> list[dict[str, Any]]:
 
 
 def lesson_text(run: PictureRun, asked: RecordRequest) -> str:
-    """What was done before the recording began prepares the cluster."""
+    """The lesson's file. What was done before the recording began prepares the cluster."""
     recorder, inputs = _Recorder(run), list(run.kernel.inbox.inputs)
     longest_s = LONGEST_WAIT_NS / SECOND
     before = recorder.actions([item for item in inputs if item.time_ns < asked.from_ns], asked.from_ns, SETTLE_S)

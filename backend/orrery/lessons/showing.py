@@ -27,7 +27,7 @@ PARTS = ("votes", "entries")
 
 
 def show_of(shown: Shown, cluster: str, *, has_command: bool = False) -> Show:
-    """`cluster`: the text of its file. `has_command`: the step's command can be its picture."""
+    """A step's picture. `cluster`: the text of its file. `has_command`: the step's command can be its picture."""
     output = shown.output or (ShownOutput() if has_command and not (shown.show or shown.subjects) else None)
     shows = [_output(output)] if output is not None else []
     if shown.show or shown.subjects or output is None:
@@ -75,7 +75,7 @@ def _picture(shown: Shown, name: str, cluster: str) -> Show:
 
 
 def _marks(run: SceneRun, subject: str) -> list[str]:
-    """Pods and objects may be absent: a step may be about their deletion."""
+    """The marks of a picture. Pods and objects may be absent: a step may be about their deletion."""
     if ":" in subject:
         return [subject]
     if subject in PARTS:

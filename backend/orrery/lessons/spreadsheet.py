@@ -24,14 +24,14 @@ class Verbatim(str):
 
 
 def spreadsheet(rows: Iterable[Iterable[str | int]]) -> bytes:
-    """With a byte order mark, without which Excel does not read Korean. Text stays text."""
+    """CSV with a byte order mark, without which Excel does not read Korean. Text stays text."""
     file = io.StringIO()
     csv.writer(file).writerows(map(_cell, row) for row in rows)
     return file.getvalue().encode("utf-8-sig", "replace")
 
 
 def printable(text: str) -> str:
-    """macOS splits the syllables of a Korean file name into letters, which Windows shows one by one."""
+    """Joins the syllables of a Korean file name. macOS splits them into letters, which Windows shows one by one."""
     return "".join(each if each.isprintable() else " " for each in unicodedata.normalize("NFC", text))
 
 

@@ -16,7 +16,7 @@ MOST_RIGHTS = 2000
 
 
 def is_allowed(objects: Objects, user: str, request: str) -> bool:
-    """`request`: VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE [NAME]]. Raises CelError."""
+    """Whether RBAC allows a `request`: VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE [NAME]]. Raises CelError."""
     words = request.split()
     if not 2 <= len(words) <= 4:
         raise CelError(f"'{request}' is no request: write one such as 'list deployments.apps default'")
@@ -87,7 +87,7 @@ def _written(part: PolicyRule, namespace: str) -> str:
 
 
 def _rules(objects: Objects, name: str, namespace: str) -> list[PolicyRule]:
-    """Those for the whole cluster come first."""
+    """A user's rules; those for the whole cluster come first."""
     home = name.removeprefix(ACCOUNT_PREFIX).partition(":")[0]
     user = User(name, account_groups(home) if name.startswith(ACCOUNT_PREFIX) else (AUTHENTICATED,))
     return [grant.rule for grant in RbacAuthorizer(StoredPolicy(objects)).grants(user, namespace).rules]

@@ -83,7 +83,7 @@ class AttemptBranches:
         branch.exercise.follow(note)
 
     async def ready(self, branch: Branch) -> None:
-        """Raises ValueError."""
+        """Waits until the branch is ready. Raises ValueError if it fails or is closed."""
         self._manager.announce()
         while branch.state == "making" and self._manager.is_wanted(branch):
             await asyncio.sleep(LOOK_S)
@@ -93,7 +93,7 @@ class AttemptBranches:
             ))
 
     def show_copy(self, attempt: KeptAttempt, copy: Branch) -> None:
-        """A student has one copy."""
+        """Makes a branch the student's one copy, and deletes the earlier one."""
         earlier = self._copies.get(attempt.key.student)
         self._copies[attempt.key.student] = (copy, attempt)
         if earlier is not None:
@@ -112,7 +112,7 @@ class AttemptBranches:
             self._delete_soon(student, branch)
 
     def delete(self, folder: RunFolder) -> None:
-        """A run with its branch. If that fails, it is deleted with old runs."""
+        """Deletes a run with its branch. If that fails, the run is deleted with old runs."""
         for branch in list(self._manager.branches.values()):
             if branch.folder.id == folder.id and self._manager.is_wanted(branch):
                 self._manager.remove(branch.id)
@@ -120,7 +120,7 @@ class AttemptBranches:
             self._manager.store.delete(folder.id)
 
     def make_room(self, student: str) -> None:
-        """For another attempt of a student. On a busy server, everybody keeps only what a page shows, or the last."""
+        """Closes branches before a student opens another attempt. A busy server keeps only shown and last ones."""
         manager = self._manager
         leaving = self.playing(student)[: 1 - MOST_PLAYING]
         if len(manager.branches) >= manager.most // 2:
@@ -131,7 +131,7 @@ class AttemptBranches:
                 manager.remove(branch.id)
 
     def tidy(self) -> None:
-        """The attempt that a student has opened last keeps its branch, so that a page which returns finds it."""
+        """Ends unused processes. A student's last attempt keeps its branch, so that a page which returns finds it."""
         manager, now_s = self._manager, time.monotonic()
         for attempt, used_s in list(self._used_s.items()):
             branch = self.branch_of(attempt)
@@ -155,7 +155,7 @@ class AttemptBranches:
             self._manager.remove(branch.id)
 
     def _delete_soon(self, place: str, branch: Branch) -> None:
-        """Only one branch waits in each place."""
+        """Deletes a branch when pages have left it. Only one branch waits in each place."""
         if (earlier := self._replaced.pop(place, None)) is not None:
             self.delete(earlier.folder)
         if branch.pages:
@@ -170,6 +170,6 @@ def alias_of(student: str) -> str:
 
 
 def student_in(alias: str) -> str | None:
-    """None for the id of a branch."""
+    """Returns the student of an alias; None for the id of a branch."""
     first, _, student = alias.partition("-")
     return student if first == ALIAS else None

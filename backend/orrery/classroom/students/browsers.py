@@ -49,7 +49,7 @@ class BrowserAttempts:
             )
 
     async def keep(self, student: str, asked: AttemptReportRequest) -> None:
-        """Raises Refusal too. The points of an attempt that continues elsewhere still count."""
+        """Stores a browser's report. Raises Refusal if the attempt continues elsewhere; its points still count."""
         report = asked.report
         handed, claimed = _parsed(report.attempt, report.progress)
         replaced = [_parsed(report.best_attempt, report.best_progress)] if report.best_attempt else []
@@ -74,7 +74,7 @@ class BrowserAttempts:
                 raise Refusal(409, ELSEWHERE, "holder")
 
     async def show(self, exercise: str, number: int) -> Branch:
-        """A copy of a student's attempt as it was last reported. It replaces the one that was shown before."""
+        """Opens a copy of a student's attempt as it was last reported, instead of the one that was shown before."""
         found = (each for each in self._service.attempts if each.key[1:] == (exercise, "") and each.key.student)
         attempt = next((each for each in found if each.label.number == number), None)
         if attempt is None:
@@ -90,7 +90,6 @@ class BrowserAttempts:
         return shown
 
     async def run(self) -> None:
-        """Checks the claims, until it is cancelled."""
         await self._checker.run()
 
     async def _take_over(self, key: AttemptKey, exercise: Exercise, holder: str, handed: HandedAttempt) -> KeptAttempt:
@@ -112,7 +111,7 @@ def _parsed(attempt: str, progress: str) -> tuple[HandedAttempt, AttemptProgress
 
 
 def _within(exercise: Exercise, claimed: AttemptProgress) -> AttemptProgress:
-    """Without goals, points and hints that the exercise does not have."""
+    """Removes the goals, points and hints that the exercise does not have."""
     met = [goal for goal in exercise.goals if goal.id in claimed.met]
     hints = tuple(at for at in dict.fromkeys(claimed.help.hints) if 0 <= at < len(exercise.hints))
     return claimed.model_copy(update={

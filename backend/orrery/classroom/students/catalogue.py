@@ -1,4 +1,4 @@
-"""The exercises and exams that can be opened: the built-in ones, and those in the shelf's lessons."""
+"""The exercises and exams that can be opened: the built-in ones, and those in the library's lessons."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -13,8 +13,8 @@ from orrery.lessons.library import built_in_exams
 
 
 class ExerciseCatalogue(NamedTuple):
-    """By their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has decided.
-    `earlier_exams`: those that were begun from a file which the server no longer has."""
+    """Exercises and exams by their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has
+    decided. `earlier_exams`: those that were begun from a file which the server no longer has."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
@@ -23,22 +23,20 @@ class ExerciseCatalogue(NamedTuple):
     earlier_exams: frozenset[str] = frozenset()
 
     def is_open(self, exam: str, *, has_list: bool) -> bool:
-        """For students. With a class list, the lecturer's own exams wait until they are opened."""
+        """Whether students may begin an exam. With a class list, the lecturer's own ones must be opened first."""
         waits = has_list and exam in self.own_exams
         return exam not in self.earlier_exams and self.open_exams.get(exam, not waits)
 
     def has_one_sitting(self, student: str, exam: str) -> bool:
-        """The presenter, and somebody without a class, can repeat every exam."""
+        """Whether an exam cannot be repeated. The presenter, and somebody without a class, can repeat all."""
         return bool(student) and exam in self.own_exams
 
     def exam(self, exam: str) -> Lesson:
-        """Raises ValueError."""
         if exam not in self.exams:
             raise ValueError(localized("there is no exam '{name}'", "{name} 시험이 없습니다.", name=exam))
         return self.exams[exam]
 
     def exercise(self, name: str, exam: str = "") -> Exercise:
-        """Raises ValueError."""
         found = (exercises_of(self.exam(exam)) if exam else self.exercises).get(name)
         if found is None:
             raise ValueError(localized(
@@ -49,7 +47,7 @@ class ExerciseCatalogue(NamedTuple):
 
 
 def exercises_of(exam: Lesson) -> dict[str, Exercise]:
-    """Without hints and aids."""
+    """An exam's exercises, without hints and aids."""
     return {
         each.id: each.model_copy(update={"hints": (), "allow": tuple(one for one in each.allow if one not in AIDS)})
         for each in exam.exercises.values()
@@ -57,8 +55,8 @@ def exercises_of(exam: Lesson) -> dict[str, Exercise]:
 
 
 def catalogue_of(lessons: LessonService, begun: ExamFiles) -> ExerciseCatalogue:
-    """Of several with one id, that of the lesson being taught counts, then that of the lesson opened last. The first
-    call reads files."""
+    """Collects the exercises and exams. Of several with one id, that of the lesson being taught counts, then that of
+    the lesson opened last. The first call reads files."""
     teaching, found = lessons.teaching, dict[str, Exercise]()
     with_exercises = [*([teaching.lesson] if teaching is not None else ()), *lessons.library.own().values()]
     own = (each for lesson in with_exercises if not lesson.exam for each in lesson.exercises.values())

@@ -42,7 +42,6 @@ class ClaimChecker:
         self._used_s, self._used_since_s = defaultdict[str, float](float), time.monotonic()
 
     async def run(self) -> None:
-        """Until it is cancelled."""
         await asyncio.gather(self._check_all(is_long=False), self._check_all(is_long=True))
 
     async def _check_all(self, *, is_long: bool) -> None:
@@ -97,7 +96,7 @@ class ClaimChecker:
             result.confirmed, result.check = found, "" if found.includes(claim) else "differs"
 
     async def _progress_of(self, attempt: KeptAttempt, result: AttemptResult) -> AttemptProgress | None:
-        """None if it needs more time."""
+        """Replays an attempt for its progress; None if that needs more time."""
         is_long = self._tries[result].is_long
         exercise = (await self._service.catalogue()).exercise(attempt.key.exercise)
         handed = await asyncio.to_thread(attempt.inputs_of, result)
@@ -112,7 +111,7 @@ class ClaimChecker:
             return None
 
     def _fail(self, attempt: KeptAttempt, result: AttemptResult, reason: str, *, repeats: bool) -> None:
-        """`repeats`: at once, because a process may end without the fault of its inputs."""
+        """Counts a failed replay. `repeats`: try again at once, because the inputs may not be the cause."""
         tries = self._tries[result]
         tries.failures += 1
         if not repeats:

@@ -30,7 +30,7 @@ _PROTECTED = re.compile(r"'(.+)|=\"(.*)\"")  # from being converted by a spreads
 
 
 class ListedStudent(NamedTuple):
-    """`name`: "" if the list has only ids."""
+    """A row of the class list. `name` is "" if the list has only ids."""
 
     id: str
     name: str
@@ -73,7 +73,7 @@ def _text(data: bytes) -> str:
 
 
 def _rows(text: str) -> list[_Row]:
-    """Without empty ones. The separator is the one that splits most rows alike."""
+    """The rows that are not empty. The separator is the one that splits most rows alike."""
     def evenness(separator: str) -> tuple[int, int]:
         try:
             widths = Counter(len(row.cells) for row in _split(text, separator) if len(row.cells) > 1)
@@ -112,7 +112,6 @@ def _cleaned(cell: str) -> str:
 
 
 def _named_columns(header: _Row, rows: Sequence[_Row]) -> _Columns | None:
-    """None if the row is no header."""
     heads = [re.sub(r"\(.*\)|[\W_]", "", unicodedata.normalize("NFKC", cell).lower()) for cell in header.cells]
 
     def find(words: Sequence[str]) -> tuple[int, ...]:
@@ -140,7 +139,7 @@ def _found_columns(rows: Sequence[_Row]) -> _Columns:
 
 
 def _id_columns(rows: Sequence[_Row], besides: Sequence[int] = ()) -> tuple[int, ...]:
-    """Those with digits. Row numbers, years of study and addresses count only if there is nothing else."""
+    """The columns with digits. Row numbers, years of study and addresses count only if there is nothing else."""
     found = []
     for at in range(max((len(row.cells) for row in rows), default=0)):
         cells = [cell for row in rows if (cell := row.at(at))]

@@ -17,8 +17,6 @@ log = logging.getLogger("orrery.classroom")
 
 
 class ExamFiles:
-    """`kept`: by the exams' ids."""
-
     def __init__(self, folder: Path) -> None:
         self._folder = folder
         self.kept: dict[str, Lesson] = {}
@@ -26,7 +24,7 @@ class ExamFiles:
         self._ids: dict[str, str] = {}
 
     def load(self, begun: Mapping[str, Collection[str]], given: Mapping[str, Lesson]) -> None:
-        """`begun`: the exams that have sittings, each with the tasks that were opened; other copies are deleted.
+        """Reads the copies of the `begun` exams, each given with the tasks that were opened, and deletes the others.
         Earlier releases kept no copies, so these are made of the `given` exams."""
         self._begun = begun
         for path in sorted(self._folder.glob("*.json")):
@@ -43,7 +41,6 @@ class ExamFiles:
                     self.keep(name, exam)
 
     def keep(self, name: str, exam: Lesson) -> None:
-        """Raises OSError."""
         if name not in self.kept:
             make_folder(self._folder)
             replace_file(self._folder / f"{name}.json", exam.model_dump_json().encode())
@@ -59,7 +56,7 @@ class ExamFiles:
         return {self._ids[name]: exam for name, exam in exams.items()}
 
     def _is_same(self, begun: str, exam: Lesson) -> bool:
-        """Without a copy, only its tasks are known, and only built-in ones can have changed the id."""
+        """Compares exams. Without a copy only the tasks are known, and only built-in ones can have changed the id."""
         if begun in self.kept:
             return _own_text(self.kept[begun]) == _own_text(exam)
         tasks, opened = {each.id for each in exam.exercises.values()}, set(self._begun[begun])
@@ -67,7 +64,7 @@ class ExamFiles:
 
 
 def _own_text(exam: Lesson) -> object:
-    """With only the id of each built-in exercise."""
+    """An exam's text, with only the id of each built-in exercise."""
     text, built_in = exam.model_dump(), exercise_names()
     for step in (step for part in text["parts"] for step in part["steps"]):
         if step["exercise"] is not None and step["exercise"]["id"] in built_in:

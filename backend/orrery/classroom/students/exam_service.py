@@ -15,7 +15,7 @@ class ExamService:
         self._manager, self._service = manager, service
 
     async def begin(self, student: str, exam: str, *, has_list: bool) -> None:
-        """One that is running goes on."""
+        """Begins a sitting, unless one is running."""
         service = self._service
         async with service.turn(student):
             catalogue = await service.catalogue()
@@ -59,7 +59,7 @@ class ExamService:
 
 
 def exam_points(service: ExerciseService, student: str, exam: str) -> int:
-    """In the last sitting. The best attempt at each task counts."""
+    """The points of the last sitting. The best attempt at each task counts."""
     return sum(max(each.confirmed.points for each in task.results) for task in _tasks(service, student, exam))
 
 

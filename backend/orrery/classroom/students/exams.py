@@ -22,8 +22,8 @@ log = logging.getLogger("orrery.classroom")
 
 
 class ExamSitting(Model):
-    """`end_s`: in Unix seconds. `number`: 1 for the student's first. `earlier_best`: the points of the sittings
-    before, whose attempts it has replaced."""
+    """One time that a student takes an exam. `end_s`: in Unix seconds. `number`: 1 for the student's first.
+    `earlier_best`: the points of the sittings before, whose attempts it has replaced."""
 
     end_s: float
     number: int = 1
@@ -44,7 +44,7 @@ _SITTINGS = TypeAdapter(dict[str, ExamSitting | float])  # a number is the end o
 
 
 class ExamClocks:
-    """`folder` has a file for each student. `problem`: why the end of a closed exam is not on the disk."""
+    """The sittings, in a file for each student. `problem`: why the end of a closed exam is not on the disk."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -52,7 +52,7 @@ class ExamClocks:
         self.problem = ""
 
     def sittings(self, student: str) -> dict[str, ExamSitting]:
-        """The last one of each exam."""
+        """A student's last sitting of each exam."""
         if student in self._unsaved:
             return self._unsaved[student]
         try:
@@ -72,21 +72,19 @@ class ExamClocks:
         return any(each.left_s for each in self.sittings(student).values())
 
     def sitting(self, student: str, exam: str) -> ExamSitting:
-        """Raises ValueError."""
         found = self.sittings(student).get(exam)
         if found is None:
             raise ValueError(localized("begin this exam first", "먼저 시험을 시작하세요."))
         return found
 
     def check_running(self, student: str, exam: str) -> None:
-        """Raises ValueError."""
         if not self.sitting(student, exam).left_s:
             raise ValueError(localized(
                 "this exam is over: its result is under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
             ))
 
     def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool, points: int) -> None:
-        """`points`: of the last sitting, which is over. Raises OSError and ValueError."""
+        """Begins a sitting. `points`: those of the last one, which is over. Raises OSError and ValueError."""
         last = self.sittings(student).get(exam)
         if last is not None and has_one_sitting:
             raise ValueError(localized(
@@ -97,14 +95,13 @@ class ExamClocks:
         self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=number, earlier_best=best))
 
     def end(self, student: str, exam: str) -> None:
-        """Raises OSError and ValueError."""
         sitting = self.sitting(student, exam)
         if sitting.left_s:
             sitting = sitting.model_copy(update={"end_s": time.time(), "is_ended_early": True})
             self._keep(student, exam, sitting)
 
     def close(self, student: str, exam: str) -> None:
-        """The student's time is up, also if the disk is full. `save_again` writes that."""
+        """Ends a student's time, also if the disk is full: then `save_again` writes that."""
         sittings = self.sittings(student)
         if exam in sittings and sittings[exam].left_s:
             self._unsaved[student] = sittings | {exam: sittings[exam].model_copy(update={"end_s": time.time()})}
@@ -119,7 +116,6 @@ class ExamClocks:
             self.problem = error.strerror or str(error)
 
     def forget_old(self) -> None:
-        """They are kept as long as attempts."""
         for path in self._of_class():
             with suppress(OSError):
                 if time.time() - path.stat().st_mtime > KEPT_S:

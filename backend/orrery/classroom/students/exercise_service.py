@@ -43,8 +43,8 @@ IN_A_BROWSER = localized(
 
 
 class ExerciseService:
-    """`check_place` raises an error if a student cannot have another branch now. `in_browsers`: most attempts run
-    elsewhere. `has_settler`: stopped attempts are run on here; in a browser that would block the page."""
+    """Starts, resumes and ends the students' attempts at exercises. `in_browsers`: most attempts run elsewhere.
+    `has_settler`: stopped attempts are run on here. A `check_place` raises an error if no branch may be added."""
 
     def __init__(self, manager: RunManager, lessons: LessonService, *, in_browsers: bool = False) -> None:
         self.in_browsers, self.has_settler = in_browsers, False
@@ -183,7 +183,7 @@ class ExerciseService:
             return copy
 
     async def help(self, branch: Branch, aid: Aid | None) -> None:
-        """An aid in the copy of an attempt counts in the attempt."""
+        """Gives an aid, or else the next hint. An aid in the copy of an attempt counts in the attempt."""
         attempt = self.branches.attempt_in(branch, or_copy=aid is not None)
         if attempt is None:
             raise ValueError(localized(
@@ -206,7 +206,7 @@ class ExerciseService:
                 await _ask(branch, "help", aid=aid)
 
     def for_clients(self, branch_id: str) -> Branch:
-        """Like that of the manager, but it knows the alias for a student's last attempt. Raises LookupError."""
+        """Finds a branch for a real client, also by the alias for a student's last attempt. Raises LookupError."""
         student = student_in(branch_id)
         if student is None:
             return self._manager.for_clients(branch_id)
@@ -248,8 +248,7 @@ class ExerciseService:
                 ))
 
     async def resume(self, student: str, hand_in: HandIn) -> None:
-        """Its attempts replace the student's, one after the other. One that cannot be continued does not stop the
-        others."""
+        """Replaces the student's attempts by those of a hand-in. One that fails does not stop the others."""
         catalogue, problems, end_s = await self.catalogue(), [], time.monotonic() + RESUME_S
         for handed in hand_in.attempts:
             key = AttemptKey(student, handed.exercise)
@@ -293,7 +292,7 @@ class ExerciseService:
         return made
 
     async def _keep_result(self, replaced: KeptAttempt | None) -> None:
-        """Points whose actions are not on the disk could not be handed in."""
+        """Keeps a replaced attempt's points. If its actions are not on the disk, they could not be handed in."""
         if replaced is not None:
             self.check_saved([replaced] if replaced.progress.points else [])
             await replaced.keep_result()
@@ -351,7 +350,7 @@ class ExerciseService:
         return branch
 
     def _follow(self, attempt: KeptAttempt, earlier: KeptAttempt | None) -> None:
-        """The student's kubeconfig leads to it from now on. Without a class, all real clients do."""
+        """Points the student's kubeconfig at the attempt. Without a class, all real clients follow."""
         attempt.opened_s = time.time()
         attempt.note(attempt.progress)
         branch, before = self.branches.branch_of(attempt), self.branches.branch_of(earlier)

@@ -46,8 +46,8 @@ class AttemptKey(NamedTuple):
 
 
 class AttemptLabel(Model):
-    """`number`: the student's, for the roster. `name`: of its branch. `is_resumed`: it comes from a hand-in.
-    `begun_s`: unlike `created_s`, it stays through undo and restart. `holder`: the browser in which it runs, if any."""
+    """The file attempt.json. `number`: the student's, for the roster. `is_resumed`: it comes from a hand-in. `begun_s`:
+    unlike `created_s`, it stays through undo and restart. `holder`: the browser in which it runs, if any."""
 
     key: AttemptKey
     number: int
@@ -60,7 +60,7 @@ class AttemptLabel(Model):
 
 
 class _Progress(Model):
-    """`confirmed`: of an attempt in a browser; files of earlier releases do not have it."""
+    """The file progress.json. `confirmed`: of an attempt in a browser; earlier releases did not write it."""
 
     progress: AttemptProgress
     opened_s: float
@@ -69,7 +69,7 @@ class _Progress(Model):
 
 
 class KeptAttempt:
-    """`progress`: as its run has told it, here or in a browser. `branch`: in which it plays, or played last.
+    """An attempt on the disk, with the `progress` that its run has told. `branch`: in which it plays, or played last.
     `prepared`: the process that it was copied from. `failed_to_settle`: the progress whose replay has failed."""
 
     def __init__(self, label: AttemptLabel, folder: RunFolder, progress: AttemptProgress) -> None:
@@ -102,12 +102,12 @@ class KeptAttempt:
         return any(each.confirmed.passed_at is not None and not each.is_resumed for each in self.results)
 
     def until_settled(self) -> HandedAttempt:
-        """With all the time that its last change has. Raises OSError and ValueError."""
+        """The attempt, extended by all the time that its last change has. Raises OSError and ValueError."""
         handed, end_ns = self.handed(), min(self.progress.settles_ns - self.progress.begun_ns, LONGEST_NS)
         return handed.model_copy(update={"until_ns": max(handed.until_ns, end_ns), "met": ()})
 
     def note_settled(self, before: AttemptProgress, handed: HandedAttempt, found: AttemptProgress) -> None:
-        """What the replay of `until_settled` has found. The student may have gone on since `before`. Raises OSError."""
+        """Keeps the result of `until_settled`. The student may have gone on since `before`. Raises OSError."""
         if found.rank > before.rank:
             result = AttemptResult(found, is_resumed=self.label.is_resumed)
             self.earlier.keep(result, handed.model_copy(update={"met": found.met}))
@@ -115,7 +115,7 @@ class KeptAttempt:
             self.note(before.model_copy(update={"settles_ns": 0, "unchecked": found.unchecked}))
 
     def note(self, progress: AttemptProgress) -> None:
-        """If it cannot be written, `save_again` does that later."""
+        """Saves the progress. If that fails, `save_again` does it later."""
         self.progress, result, self._is_unsaved = progress, self.result, True
         if not self.label.holder:
             result.confirmed = progress
@@ -130,14 +130,13 @@ class KeptAttempt:
             self.note(self.progress)
 
     def save_check(self, result: AttemptResult) -> None:
-        """Raises OSError."""
         if result is self.result:
             self.note(self.progress)
         elif result in self.earlier:
             self.earlier.save()
 
     async def keep_result(self) -> None:
-        """Before the attempt is replaced. Raises OSError."""
+        """Keeps its result before the attempt is replaced. Raises OSError."""
         if not self.earlier.wants(result := replace(self.result)):
             return
         try:
@@ -148,7 +147,7 @@ class KeptAttempt:
             self.earlier.keep(result, handed)
 
     def keep_result_of_other_release(self) -> None:
-        """Before it is replayed: this release may simulate it differently."""
+        """Keeps its result before it is replayed, because this release may simulate it differently."""
         try:
             has_points = self.progress.points and self.earlier.wants(self.result)
             if has_points and self.folder.header().run.version != release():
@@ -158,11 +157,10 @@ class KeptAttempt:
 
     @staticmethod
     def write_inputs(folder: RunFolder, handed: HandedAttempt) -> None:
-        """Of an attempt in a browser. Raises OSError."""
         replace_file(folder.path / HANDED, handed.model_dump_json().encode())
 
     async def note_report(self, handed: HandedAttempt, claim: AttemptProgress) -> None:
-        """What its browser has told, also after an undo or a restart there. Raises OSError."""
+        """Saves what its browser has told, also after an undo or a restart there. Raises OSError."""
         known, last = None, self.progress
         with suppress(FileNotFoundError, ValueError):
             known = await asyncio.to_thread(self.handed)
@@ -180,7 +178,7 @@ class KeptAttempt:
         self.note(claim)
 
     def inputs_of(self, result: AttemptResult) -> HandedAttempt | None:
-        """None if those of an earlier attempt are lost. Raises OSError and ValueError."""
+        """Reads the inputs of a result; None if those of an earlier attempt are lost. Raises OSError and ValueError."""
         return self.earlier.handed(result) if result.file else self.handed()
 
     def to_hand_in(self, *, runs_on: bool) -> list[HandedAttempt]:
@@ -196,7 +194,7 @@ class KeptAttempt:
         return [*filter(None, map(self.earlier.handed, better)), *longer, self.handed()]
 
     def handed(self) -> HandedAttempt:
-        """From its files. Raises OSError and ValueError."""
+        """Reads the attempt from its files. Raises OSError and ValueError."""
         if self.label.holder:
             return HandedAttempt.model_validate_json((self.folder.path / HANDED).read_bytes())
         run = self.folder.outline()
@@ -207,7 +205,7 @@ class KeptAttempt:
 
 
 class KeptAttempts:
-    """A student has one for each exercise, and one more in each exam."""
+    """All attempts. A student has one for each exercise, and one more in each exam."""
 
     def __init__(self, store: RunStore) -> None:
         self._store = store
@@ -217,14 +215,14 @@ class KeptAttempts:
         return iter([each for own in self._by_student.values() for each in own.values()])
 
     def of(self, student: str) -> list[KeptAttempt]:
-        """The one that was opened last comes last."""
+        """A student's attempts, in the order in which they were last opened."""
         return sorted(self._by_student.get(student, {}).values(), key=lambda each: each.opened_s)
 
     def get(self, key: AttemptKey) -> KeptAttempt | None:
         return self._by_student.get(key.student, {}).get(key)
 
     def load(self) -> None:
-        """Of two for one key, which a crash may leave, the later one counts."""
+        """Reads the attempts. Of two for one key, which a crash may leave, the later one counts."""
         for each in sorted(filter(None, map(_read, self._store.attempts())), key=lambda each: each.label.created_s):
             if each.key.student and time.time() - each.opened_s > KEPT_S:
                 self.forget(each)
@@ -232,7 +230,6 @@ class KeptAttempts:
                 self._put(each)
 
     def check_room(self, key: AttemptKey) -> None:
-        """Raises ValueError."""
         is_full = sum(map(len, self._by_student.values())) >= MOST_ATTEMPTS or len(self.of(key.student)) >= MOST_OF_ONE
         if is_full and self.get(key) is None:
             raise ValueError(localized(
@@ -262,7 +259,7 @@ class KeptAttempts:
         return attempt
 
     def forget(self, attempt: KeptAttempt) -> None:
-        """It becomes an ordinary run."""
+        """Makes the attempt an ordinary run."""
         if self.get(attempt.key) is attempt:
             del self._by_student[attempt.key.student][attempt.key]
         with suppress(OSError):
@@ -313,8 +310,8 @@ def _continues(later: HandedAttempt, earlier: HandedAttempt) -> bool:
 
 
 def attempts_to_hand_in(attempts: Iterable[KeptAttempt], ended: Container[KeptAttempt]) -> tuple[HandedAttempt, ...]:
-    """If they are too many for a file, only the best at each exercise. `ended`: those whose goals the student cannot
-    wait for. Raises OSError and ValueError."""
+    """The attempts for a hand-in; if they are too many, only the best at each exercise. `ended`: those whose goals the
+    student cannot wait for. Raises OSError and ValueError."""
     found = [each.to_hand_in(runs_on=each in ended) for each in attempts]
     fits = sum(map(len, found)) <= MOST_OF_ONE
     return tuple(handed for each in found for handed in (each if fits else each[:1]))

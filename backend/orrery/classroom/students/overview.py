@@ -136,7 +136,7 @@ def _row(service: ExerciseService, attempt: KeptAttempt, who: ListedStudent) -> 
 
 
 def _own(attempt: KeptAttempt) -> list[AttemptResult]:
-    """Anybody can continue from somebody else's hand-in."""
+    """Leaves out the results from hand-ins, because anybody can continue from somebody else's."""
     return [each for each in attempt.results if not each.is_resumed]
 
 
@@ -160,7 +160,7 @@ def _goals(exercise: Exercise, attempts: Sequence[KeptAttempt]) -> tuple[RosterG
 
 
 def _for_all(text: Text) -> Words:
-    """With <app> for ${{ saved.app }}, which varies by student."""
+    """A text with <app> for ${{ saved.app }}, which varies by student."""
     both = in_both(text)
     return Words(en=INSERTED.sub(_placeholder, both.en), ko=INSERTED.sub(_placeholder, both.ko))
 

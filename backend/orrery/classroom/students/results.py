@@ -28,8 +28,8 @@ log = logging.getLogger("orrery.classroom")
 
 @dataclass(eq=False)
 class AttemptResult:
-    """`confirmed`: what this server has seen itself. `claimed`: what a browser has reported. `file`: has the inputs,
-    once the attempt is replaced."""
+    """What an attempt has achieved. `confirmed`: what this server has seen itself. `claimed`: what a browser has
+    reported. `file`: has the inputs, once the attempt is replaced."""
 
     confirmed: AttemptProgress = field(default_factory=AttemptProgress)
     claimed: AttemptProgress | None = None
@@ -53,7 +53,7 @@ class AttemptResult:
         return self.unconfirmed if self.is_open else self.confirmed
 
     def with_claim(self, claim: AttemptProgress) -> "AttemptResult":
-        """When the same attempt has gone on. What is confirmed is not checked again."""
+        """The result after the same attempt has gone on. What is confirmed is not checked again."""
         if self.confirmed.includes(claim):
             return AttemptResult(claim, claim, "", self.is_resumed)
         confirmed = self.confirmed if claim.includes(self.confirmed) else AttemptProgress()
@@ -65,7 +65,7 @@ class _Earlier(Model):
 
 
 class EarlierResults:
-    """In the folder of the attempt that has replaced them."""
+    """The results of replaced attempts, in the folder of the current one. Changes raise OSError."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -81,14 +81,13 @@ class EarlierResults:
             self._results = found.results if found is not None else []
 
     def save(self) -> None:
-        """Raises OSError."""
         self._write(self._results)
 
     def wants(self, result: AttemptResult) -> bool:
         return result in _worth_keeping([*self._results, result])
 
     def keep(self, result: AttemptResult, handed: HandedAttempt) -> None:
-        """Keeps it if it may count, and deletes those that no longer can. Raises OSError."""
+        """Keeps a result if it may count, and deletes those that no longer can."""
         text = handed.model_dump_json().encode()
         result = replace(result, file=f"earlier-{hashlib.sha256(text).hexdigest()[:16]}.json")
         is_known = bool(result.check) and any(each.file == result.file for each in self._results)
@@ -102,7 +101,6 @@ class EarlierResults:
             copy_of(self._folder / name).unlink(missing_ok=True)
 
     def take_from(self, other: "EarlierResults") -> None:
-        """Raises OSError."""
         for result in list(other):
             if (handed := other.handed(result)) is not None:
                 write_twice(self._folder / result.file, handed.model_dump_json().encode())
@@ -110,7 +108,7 @@ class EarlierResults:
             self._write(list(other))
 
     def handed(self, result: AttemptResult) -> HandedAttempt | None:
-        """A result whose inputs are lost no longer counts."""
+        """Reads the inputs of a result. One whose inputs are lost no longer counts."""
         found = _read(self._folder / result.file, HandedAttempt.model_validate_json)
         if found is None:
             self._results = [each for each in self._results if each is not result]
@@ -122,12 +120,11 @@ class EarlierResults:
 
 
 def best_confirmed(results: Iterable[AttemptResult]) -> AttemptResult | None:
-    """Of equal ones, the first."""
     return max(results, key=lambda each: each.confirmed.rank, default=None)
 
 
 def _worth_keeping(results: list[AttemptResult]) -> list[AttemptResult]:
-    """The best one, the best one for the roster, and claims that would be better."""
+    """The best result, the best one for the roster, and claims that would be better."""
     best, own = best_confirmed(results), best_confirmed(each for each in results if not each.is_resumed)
 
     def may_be_better(result: AttemptResult) -> bool:
@@ -139,7 +136,7 @@ def _worth_keeping(results: list[AttemptResult]) -> list[AttemptResult]:
 
 
 def _read(path: Path, parse: Callable[[bytes], T]) -> T | None:
-    """None if it is missing or damaged, and its copy too. Raises OSError."""
+    """Reads a file, or its copy; None if both are missing or damaged. Raises OSError."""
     found = None
     with suppress(FileNotFoundError):
         found = read_intact(path, parse)

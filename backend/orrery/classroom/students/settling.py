@@ -22,7 +22,7 @@ class AttemptSettler:
         service.has_settler = True
 
     async def run(self) -> None:
-        """Until it is cancelled. Exams come first, and then the attempt that was opened first."""
+        """Settles attempts until it is cancelled: those of exams first, then in the order in which they were opened."""
         service = self._service
         while True:
             due = [each for each in service.attempts if each.check == "waiting" and service.branches.is_stopped(each)]

@@ -27,7 +27,6 @@ class Fragment(NamedTuple):
 
 
 def dumps(value: object, default: Default = None, option: int | None = 0) -> bytes:
-    """Raises TypeError for what JSON cannot express."""
     option = option or 0
     if option & _UNUSUAL:
         text = _written(value, default, option, "\n" if option & OPT_INDENT_2 else "")
@@ -45,7 +44,7 @@ def _in_one_line(value: Any, default: Default, option: int) -> str:
 
 
 def _other(value: Any, default: Default, option: int) -> str:
-    """A dataclass gets a writer of its own, for the next time."""
+    """Writes any other value. A dataclass gets a writer of its own, for the next time."""
     kind = type(value)
     if is_dataclass(kind) and not issubclass(kind, (Enum, *_BASES)):
         _WRITERS[kind] = _dataclass_writer(_fields_of(kind))
@@ -53,7 +52,7 @@ def _other(value: Any, default: Default, option: int) -> str:
 
 
 def _dataclass_writer(names: tuple[str, ...]) -> Writer:
-    """One formatted string, which is three times as fast as a loop over the fields."""
+    """Makes a writer with one formatted string, which is three times as fast as a loop over the fields."""
     member = (
         '"NAME":{one if (kind := type(one := value.NAME)) is int and 0 <= one < _LARGE else encode_basestring(one) '
         "if kind is str else _WRITERS.get(kind, _other)(one, default, option)}"
@@ -95,12 +94,11 @@ def _whole_number(value: int, default: Default, option: int) -> str:
 
 @cache
 def _fields_of(kind: Any) -> tuple[str, ...]:
-    """Those that are written."""
     return tuple(field.name for field in fields(kind) if not field.name.startswith("_"))
 
 
 def _written(value: Any, default: Default, option: int, margin: str) -> str:
-    """`margin`: the line feed and the spaces before the closing bracket; "" for everything in one line."""
+    """Writes a value. `margin`: the line feed and the spaces before the closing bracket; "" for one line."""
     kind = type(value)
     if kind is str:
         return encode_basestring(value)
@@ -166,7 +164,7 @@ _WRITERS: dict[type, Writer] = {
 
 
 def _name(name: object) -> str:
-    """A key that is not a string."""
+    """Writes a key that is not a string."""
     if isinstance(name, Enum):
         return _name(name.value)
     if isinstance(name, str):
@@ -177,7 +175,7 @@ def _name(name: object) -> str:
 
 
 def _number(value: float) -> str:
-    """Python writes 1e-05 and 1e-07, and orjson 0.00001 and 1e-7."""
+    """Writes a float as orjson does: 0.00001 and 1e-7, where Python has 1e-05 and 1e-07."""
     if not isfinite(value):
         return "null"
     digits, small, exponent = repr(value).partition("e-")
@@ -190,7 +188,6 @@ def _number(value: float) -> str:
 
 
 def loads(data: bytes | bytearray | memoryview | str) -> Any:
-    """Raises JSONDecodeError."""
     try:
         text = data if isinstance(data, str) else str(data, "utf-8")
         digits = (data.encode(errors="replace") if isinstance(data, str) else bytes(data)).translate(_AS_ZEROS)

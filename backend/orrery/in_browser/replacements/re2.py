@@ -84,7 +84,7 @@ def _within(ends: str) -> _Test:
 
 
 def _category(char: str) -> str:
-    """Python and RE2 have different versions of Unicode. They agree on what has not changed since version 3.2."""
+    """A character's category. Python and RE2 agree only on what has not changed since Unicode 3.2."""
     category = unicodedata.category(char)
     if category == "Cn" or category != unicodedata.ucd_3_2_0.category(char):
         raise _Unsupported(f"the class or case of U+{ord(char):04X}")
@@ -302,7 +302,7 @@ class _Parser:
 
 
 class _Match(NamedTuple):
-    """`found` is None if it is only certain that there is a match."""
+    """A match. `found` is None if it is only certain that there is one."""
 
     text: str
     found: Span | None
@@ -322,8 +322,8 @@ class _Match(NamedTuple):
 
 
 class _Regexp:
-    """Python's engine sees no Unicode classes: each character of a text outside ASCII is replaced by one that stands
-    for all characters that are in the same classes of this pattern."""
+    """A compiled pattern. Python's engine sees no Unicode classes: each character of a text outside ASCII is replaced
+    by one that stands for all characters that are in the same classes of this pattern."""
 
     def __init__(self, pattern: str) -> None:
         if len(pattern) > MAX_LENGTH or re.search("[\ud800-\udfff]", pattern):
@@ -337,7 +337,7 @@ class _Regexp:
         self._automaton(())
 
     def _build(self, kinds: tuple[tuple[bool, ...], ...]) -> Automaton:
-        """`kinds`: for each character from U+0080 on, whether it is in each class."""
+        """Compiles the pattern. `kinds`: for each character from U+0080 on, whether it is in each class."""
         classes = []
         for field, chars in enumerate(self._ascii):
             chars += "".join(chr(128 + number) for number, kind in enumerate(kinds) if kind[field])
@@ -348,7 +348,7 @@ class _Regexp:
             raise _Unsupported("so large a pattern") from None
 
     def _kind(self, char: str) -> tuple[bool, ...]:
-        """RE2 also finds \\B between the bytes of a character, and at times takes the Kelvin sign for [Kk]."""
+        """A character's classes. RE2 also finds \\B between its bytes, and may take the Kelvin sign for [Kk]."""
         if self._parser.has_non_boundary or char in _FOLDED_TO_ASCII.values() or "\ud800" <= char <= "\udfff":
             raise _Unsupported(f"matching it with U+{ord(char):04X}")
         return tuple(test(char) for test in self._parser.tests)

@@ -29,7 +29,7 @@ class _PlacedWalk(NamedTuple):
 
 
 def mistakes_of_lesson(lesson: Lesson, names: RunNames | None) -> list[Mistake]:
-    """Without those of its exercises. What a step of a question tries to create counts, because it may be refused."""
+    """The mistakes outside its exercises. What a question's step tries to create counts: it may be refused."""
     steps = [
         (f"parts[{at}].steps[{index}]", step)
         for at, part in enumerate(lesson.parts) for index, step in enumerate(part.steps) if step.exercise is None
@@ -43,7 +43,7 @@ def mistakes_of_lesson(lesson: Lesson, names: RunNames | None) -> list[Mistake]:
 
 
 def mistakes_of_exercise(exercise: Exercise, names: RunNames | None, *, is_solved: bool = True) -> list[Mistake]:
-    """The places are those within it. `is_solved`: a solution has passed, so all goals were tried."""
+    """The mistakes, with places within the exercise. `is_solved`: a solution has passed, so all goals were tried."""
     kinds, models = ObjectKinds(names), list(models_in(exercise, ""))
     scopes: dict[str, list[tuple[str, BaseModel]]] = {"": []}  # what a goal or a student saves stays there
     for place, model in models:
@@ -89,13 +89,13 @@ def _words(actions: list[LessonAction]) -> set[str]:
 
 
 def _mistyped(problem: str, name: str, known: Sequence[str]) -> Iterator[str]:
-    """For names of which any is possible."""
+    """Finds typing errors in names of which any is possible."""
     if name not in known and (meant := [each for each in known if is_mistyped(name, each)]):
         yield with_suggestion(f"{problem} '{name}'", name, meant)
 
 
 class _NameJudge:
-    """`possible`: names that another seed, or an action that was refused, would have created."""
+    """Checks names. `possible`: those that another seed, or an action that was refused, would have created."""
 
     def __init__(self, names: RunNames | None, kinds: ObjectKinds, possible: set[str], remedy: str = "") -> None:
         self._names, self._kinds, self._possible, self._remedy = names, kinds, possible, remedy

@@ -30,7 +30,7 @@ def within(place: str, key: str) -> str:
 
 
 def expressions_of(model: BaseModel) -> Iterator[tuple[str, str]]:
-    """With their keys, but without those of its parts."""
+    """A model's expressions with their keys, but without those of its parts."""
     if isinstance(model, Option | TableColumn | Goal | ExerciseRule | ExerciseHint | LessonAction):
         yield from ((key, found) for key in _CONDITIONS if key in type(model).model_fields
                     and (found := getattr(model, key)))

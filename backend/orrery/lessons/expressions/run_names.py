@@ -19,7 +19,7 @@ DEFINITION = "definition"  # in the place of a name it has the spec of a CustomR
 
 @dataclass(slots=True)
 class RunNames:
-    """`found`: what each is the name of, and the name."""
+    """The names in a run. `found`: what each is the name of, and the name."""
 
     found: set[tuple[str, str]] = field(default_factory=set)
 
@@ -33,7 +33,7 @@ def merged(all_names: Iterable[RunNames]) -> RunNames:
 
 @contextmanager
 def noting_names(run: Simulation, names: RunNames) -> Iterator[None]:
-    """Adds them to `names` at the end. They pass through a file, which the forks of this process share."""
+    """Adds a run's names to `names` at the end. They pass through a file, which the forks of this process share."""
     seen: set[tuple[str, str]] = set()
     with tempfile.TemporaryFile("a+b", buffering=0) as file:
         def note(_: EtcdApplied | None, before: Stored | None, after: Stored | None) -> None:
@@ -56,7 +56,7 @@ def noting_names(run: Simulation, names: RunNames) -> Iterator[None]:
 
 
 def _names_of(stored: Stored) -> Iterator[tuple[str, str]]:
-    """The app of a workload counts, also if it never gets a Pod."""
+    """The names of an object. The app of a workload counts, also if it never gets a Pod."""
     yield "object", key_of(stored)
     if stored.resource is PODS or stored.resource is NODES:
         yield "Pod" if stored.resource is PODS else "host", stored.name

@@ -25,7 +25,7 @@ Choices = tuple[str, ...]  # a text is one of these, depending on the seed
 
 @dataclass(eq=False, slots=True)
 class NameUse:
-    """`is_presence`: the expression only asks whether there is such a thing."""
+    """A name in an expression. `is_presence`: it only asks whether there is such a thing."""
 
     of: str
     choices: Choices
@@ -34,8 +34,8 @@ class NameUse:
 
 @dataclass(frozen=True, slots=True)
 class KnownValue:
-    """`schemas`: it fits one of them; without any it may be anything. `texts`: each of these occurs, as in a loop over
-    a list. `item`: of a list that the expression makes. `uses`: the names by which it was looked up."""
+    """What is known about a value. `schemas`: it fits one of them, if there are any. `texts`: each of these occurs, as
+    in a loop over a list. `item`: of a list that the expression makes. `uses`: the names by which it was looked up."""
 
     schemas: tuple[Schema, ...] = ()
     texts: tuple[Choices, ...] = ()
@@ -43,12 +43,12 @@ class KnownValue:
     uses: tuple[NameUse, ...] = ()
 
     def keyword(self, name: str) -> object:
-        """Of its only schema."""
+        """A keyword of its only schema."""
         return self.schemas[0].get(name) if len(self.schemas) == 1 else None
 
     @property
     def type(self) -> str:
-        """As in JSON, but all numbers are alike; "" if it is not known."""
+        """Its type as in JSON, but all numbers are alike; "" if it is not known."""
         types = {str(each.get("type", "")).replace("integer", "number") for each in self.schemas}
         return types.pop() if len(types) == 1 else ""
 

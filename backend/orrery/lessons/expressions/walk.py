@@ -90,7 +90,7 @@ class ExpressionWalk:
         return scope.get(name, ANYTHING)
 
     def _use(self, schema: Any, name: KnownValue) -> tuple[NameUse, ...]:
-        """`schema`: that of the text which must be `name`."""
+        """Notes the use of a name. `schema`: that of the text which must be `name`."""
         of = (schema or {}).get(NAME_OF)
         uses = tuple(NameUse(of, choices) for choices in name.texts if of and not {"", REST} & {*choices})
         self.uses += uses
@@ -222,7 +222,7 @@ def _item(value: KnownValue) -> KnownValue:
 
 
 def _field_of(schema: Schema, name: str) -> Schema | None:
-    """Empty if the field may be anything, and None if there is no such field."""
+    """A field's schema: empty if it may be anything, and None if there is no such field."""
     if schema.get("type", "object") != "object":
         return None
     properties, values = schema.get("properties"), schema.get("additionalProperties")
