@@ -79,7 +79,7 @@ def test_a_branch_that_was_given_away_on_a_full_disk_has_its_owner_when_there_is
         with full_disk():
             branch.usage.give_to("somebody")
             manager.announce()
-        manager.save_again()
+        manager.save_state()
         assert "somebody" in (manager.branches[MAIN].folder.path / "server.json").read_text()
 
     in_class(visit)

@@ -76,7 +76,7 @@ class RunManager:
         self.on_silence: Callable[[], object] = lambda: None
         self.on_change: Callable[[], object] = lambda: None
         self.branches: dict[str, Branch] = {}
-        self._announcer = Announcer(lambda: self.branches, self.views, self.settings_of)
+        self.announcer = Announcer(lambda: self.branches, self.views, self.settings_of)
         self.run_bytes = run_memory or run_bytes()
         self._starter = BranchStarter(pace, sources_of(config.scheduler_plugins), self)
 
@@ -294,7 +294,7 @@ class RunManager:
         origin = BranchOrigin(has_own_cluster=config != self.config, scene_name=scene_name)
         branch = self._add(name, seed, origin, self._new_folder(document))
         branch.usage.give_to(owner)
-        self._keep_state()
+        self.save_state()
         await self._starter.open(branch)
         if branch.state == "failed":
             if self.is_wanted(branch):
@@ -319,14 +319,12 @@ class RunManager:
         """Removes a branch without a process if there are too many. Raises ValueError if no other one fits."""
         resting = [branch for branch in self.branches.values() if branch.state == "stored" and branch.id != MAIN]
         unused = min(resting, key=lambda branch: branch.usage.is_used, default=None)
-        most = self.most
-        if len(self.branches) >= most and unused is not None:
+        if len(self.branches) >= self.most and unused is not None:
             self.remove(unused.id)
-        if len(self.branches) >= most:
+        if len(self.branches) >= self.most:
             raise ValueError(localized(
                 "there are {count} branches already: close one first",
-                "브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.",
-                count=most,
+                "브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.", count=self.most,
             ))
         if not self._make_room():
             raise ValueError(NO_MEMORY)
@@ -375,28 +373,19 @@ class RunManager:
     def set_voting(self, is_voting: bool) -> None:
         if is_voting != self.is_voting:
             self.is_voting = is_voting
-            self.tell_all()
+            self.announcer.tell_all()
 
     def waits_for_vote(self, branch_id: str) -> bool:
         """Whether a vote pauses the branch. Exercises are other clusters than the lesson's, and exams cannot wait."""
         branch = self.branches.get(branch_id)
         return self.is_voting and not (branch is not None and branch.exercise.is_attempt)
 
-    def tell_all(self) -> None:
-        """Gives all runs their settings at once."""
-        self._announcer.tell_all()
-
     def announce(self) -> None:
         """Tells all runs about the branches, for their viewers."""
         self._announced_s = time.monotonic()
-        self._announcer.announce()
+        self.announcer.announce()
         self.on_change()
-        self._keep_state()
-
-    def save_again(self) -> None:
-        """Writes the list of branches again, if the disk was full."""
-        if self._is_unsaved:
-            self._keep_state()
+        self.save_state()
 
     def settings_of(self, branch: Branch) -> RunSettings:
         is_for_clients = branch.id in (MAIN, self._clients) and self.processes.has_real_clients
@@ -406,8 +395,8 @@ class RunManager:
             checkpoint_bytes=self._checkpoint_bytes_of(branch), ends_s=branch.exercise.ends_s,
         )
 
-    def _keep_state(self) -> None:
-        """Writes down the branches, so that they are there again after a crash."""
+    def save_state(self) -> None:
+        """Writes down the branches if they have changed, so that they are there again after a crash."""
         main = self.branches.get(MAIN)
         if main is None or self._is_stopping:
             return

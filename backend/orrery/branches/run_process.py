@@ -5,7 +5,6 @@ within milliseconds. Where that does not work, each run gets an interpreter of i
 """
 
 import asyncio
-import logging
 import secrets
 import shutil
 import tempfile
@@ -24,8 +23,6 @@ from orrery.host.run_folder import RunFolder
 CHECK_S = 0.2
 START_S = 60.0  # for a process to connect; a busy machine needs a while
 PING = pack(Kind.CALL, 0, "ping", {}, "")  # no call has this number: nobody waits for the answer
-
-log = logging.getLogger("orrery.branches")
 
 News = Callable[[str, Any], object]
 

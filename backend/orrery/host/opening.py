@@ -31,7 +31,7 @@ class RunOpening:
     def __init__(self, call: OpenCall, run: LiveRun | None, boot: Callable[[RunDocument], LiveRun]) -> None:
         for name, source in call.arguments["plugins"]:
             keep(name, source)
-        self._call, self._settings = call, RunSettings(*call.arguments["settings"])
+        self.call, self._settings = call, RunSettings(*call.arguments["settings"])
         self.folder = folder = RunFolder(Path(call.arguments["folder"]))
         self.document = folder.outline()
         self._is_recorded = folder.has_recording()
@@ -63,7 +63,7 @@ class RunOpening:
         except Exception as error:
             if (self.folder.path / "run.json").exists():  # otherwise it was closed and deleted meanwhile
                 log.error("The run could not be replayed.", exc_info=error)
-            self._call.fail(str(error_message(error)))
+            self.call.fail(str(error_message(error)))
             flush()
             sys.exit(1)
 
@@ -74,16 +74,15 @@ class RunOpening:
         self.folder.end_first_recording()
         self.run.pace.paused = self._position.paused
 
-    def take_help_and_deadline(self) -> None:
-        carry_over(self.run, self._call.arguments["help"])
-        self.run.configure(self._settings)
-
-    def answer(self) -> None:
+    def finish(self) -> dict[str, object]:
+        """Gives an attempt its earlier help and its deadline. Returns the call's result."""
         run = self.run
-        self._call.end({
+        carry_over(run, self.call.arguments["help"])
+        run.configure(self._settings)
+        return {
             "id": run.id, "now_ns": run.kernel.now_ns, "begun_ns": run.begun_ns,
             "digest": run.kernel.trace.digest(), "saved_digest": self.document.digest,
-        })
+        }
 
     def _repeat(self) -> Generator[int, None, None]:
         run, document, taken = self.run, self.document, len(self.run.kernel.inbox.inputs)

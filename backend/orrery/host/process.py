@@ -154,18 +154,17 @@ class RunProcess:
 
     def _play(self, opening: RunOpening) -> None:
         opening.continue_run()
-        run, journal = opening.run, Journal(opening.folder)
-        release = self._release if self._forks else None
+        run, journal, release = opening.run, Journal(opening.folder), self._release if self._forks else None
         playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
         self._server.operations |= {
             **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, release),
             "continue": lambda call: self._begin_job(_continue(playing, call)),
         }
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
-        opening.take_help_and_deadline()
+        result = opening.finish()
         journal.flush()
         playing.tell_attempt()
-        opening.answer()
+        opening.call.end(result)
 
     # -- copies
 

@@ -25,7 +25,7 @@ class UnsavedChanges(NamedTuple):
 
     async def save(self) -> None:
         self.people.save_again()
-        self.manager.save_again()
+        self.manager.save_state()
         for attempt in self.exercises.attempts:
             attempt.save_again()
         await self.exercises.clocks.save_again()

@@ -55,7 +55,7 @@ class ExamService:
             for attempt in _tasks(self._service, student, exam):
                 if attempt.branch is not None:
                     attempt.branch.exercise.set_deadline(self._service.ends_s(attempt.key))
-        self._manager.tell_all()
+        self._manager.announcer.tell_all()
 
 
 def exam_points(service: ExerciseService, student: str, exam: str) -> int:

@@ -117,8 +117,7 @@ class ExerciseService:
                 return await self.continue_from(key, handed, attempt.progress.help, check_place)
             if (known := self.branches.branch_of(attempt)) is not None and known.state == "failed" and not known.pages:
                 self._manager.remove(known.id)  # to try again
-            if self.branches.branch_of(attempt) is None:
-                self._make_room(key.student, check_place)
+            self._make_room(key.student, attempt, check_place)
             branch = self._wake(attempt)
             try:
                 await self.branches.ready(branch)
@@ -133,8 +132,7 @@ class ExerciseService:
     ) -> Branch:
         """Moves an attempt here by its inputs. The caller has the student's turn."""
         exercise, earlier = (await self.catalogue()).exercise(key.exercise), self.attempts.get(key)
-        if self.branches.branch_of(earlier) is None:
-            self._make_room(key.student, check_place)
+        self._make_room(key.student, earlier, check_place)
         is_resumed = earlier is not None and earlier.label.is_resumed
         with closing(await self.prepared.resumed(exercise, handed, taken)) as run:
             return await self._replace(key, _name_of(exercise), run.copy(), earlier, is_resumed=is_resumed)
@@ -148,8 +146,7 @@ class ExerciseService:
             earlier = self._begun(key)
             self._check_time(key)
             source, folder = self.branches.branch_of(earlier), earlier.folder
-            if source is None:
-                self._make_room(key.student, check_place)
+            self._make_room(key.student, earlier, check_place)
             until_ns = max(t_ns - 1, earlier.progress.begun_ns)
             if until_ns > (await asyncio.to_thread(folder.outline)).until_ns:
                 raise ValueError(localized(
@@ -318,8 +315,7 @@ class ExerciseService:
         self._check_time(key)
         self.attempts.check_room(key)
         prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
-        if self.branches.branch_of(earlier) is None:
-            self._make_room(key.student, check_place)
+        self._make_room(key.student, earlier, check_place)
         return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, is_resumed=False)
 
     async def _replace(
@@ -369,10 +365,11 @@ class ExerciseService:
                 "the files of this attempt are gone: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
             )) from None
 
-    def _make_room(self, student: str, check_place: Callable[[], object]) -> None:
-        self.branches.make_room(student)
-        if not self.branches.playing(student):
-            check_place()
+    def _make_room(self, student: str, attempt: KeptAttempt | None, check_place: Callable[[], object]) -> None:
+        if self.branches.branch_of(attempt) is None:
+            self.branches.make_room(student)
+            if not self.branches.playing(student):
+                check_place()
 
     def _begun(self, key: AttemptKey) -> KeptAttempt:
         attempt = self.attempts.get(key)

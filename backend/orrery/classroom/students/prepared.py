@@ -50,10 +50,9 @@ class PreparedCluster:
         self.exercise, self.task, self._seed = exercise, asyncio.ensure_future(preparing), seed
         self.uses = 0  # by how many students
         self.keep()
-        self.task.add_done_callback(self.keep)
         self.task.add_done_callback(lambda task: task.cancelled() or task.exception())  # nobody may wait for it
 
-    def keep(self, *_: object) -> None:
+    def keep(self) -> None:
         self.needed_s = time.monotonic()
 
     @property
@@ -159,10 +158,12 @@ class PreparedClusters:
     def _begin(self, exercise: Exercise, seed: int | None) -> PreparedCluster:
         async def prepare() -> PreparedRun:
             async with self._turns:
-                return await self._prepare(exercise, seed)
+                run = await self._prepare(exercise, seed)
+            made.keep()
+            return run
 
-        self._kept.append(PreparedCluster(exercise, seed, prepare()))
-        return self._kept[-1]
+        self._kept.append(made := PreparedCluster(exercise, seed, prepare()))
+        return made
 
     async def _prepare(
         self, exercise: Exercise, seed: int | None, handed: HandedAttempt | None = None, taken: TakenHelp | None = None,
