@@ -211,7 +211,6 @@ class Branch:
             ))
 
     def attach(self, process: ProcessLink) -> None:
-        """Takes a process that is about to replay its run."""
         self.process = process
         self.status.change("making")
 
@@ -232,7 +231,6 @@ class Branch:
             self.recovery.note_near_end()
 
     def show_recording(self) -> None:
-        """Shows its last recorded instant until it is ready."""
         state = last_state(self.folder.recording) if self.feed is None else None
         if state is not None:
             self.feed = RecordedFeed(state, self.id)

@@ -134,7 +134,6 @@ class BranchStarter:
         return branch is not None and branch.recovery.has_left_out
 
     async def _recover(self, branch: Branch) -> None:
-        """Prepares another start of a run whose process has ended by itself."""
         if branch.process is not None and (most_bytes := branch.process.watchdog.exceeded_bytes):
             log.error("The run of branch '%s' has reached its memory limit and was stopped.", branch.name)
             branch.status.change("failed", localized(

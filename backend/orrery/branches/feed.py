@@ -105,7 +105,6 @@ class Feed(Batches):
         return await asyncio.shield(self._snapshot)
 
     def _count(self) -> None:
-        """Tells the run how many pages show it."""
         if not self._connection.is_lost:
             self._connection.call("viewers", {"all": len(self.listeners), "hidden": sum(self.listeners.values())})
 
@@ -133,7 +132,6 @@ class RecordedFeed(Batches):
         """Does nothing: no run has to know."""
 
     def announce(self, branches: Sequence[BranchView]) -> None:
-        """Tells the pages about the branches, and so how far this one is."""
         now_ns = self._state["now_ns"]
         self._state["branches"] = [branch.model_dump(mode="json") for branch in branches]
         still = PlaybackSegment(from_ns=now_ns, to_ns=now_ns, wall_ms=0.0)

@@ -59,7 +59,6 @@ def _total_bytes() -> int:
 
 
 def _of_containers() -> Iterator[tuple[int, int]]:
-    """The limit and the use of each container."""
     for folder, limit, used, cache in CONTAINERS:
         try:
             limit_bytes, used_bytes = int((folder / limit).read_text()), int((folder / used).read_text())

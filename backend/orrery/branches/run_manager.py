@@ -354,7 +354,6 @@ class RunManager:
             await self.begin()
 
     def is_wanted(self, branch: Branch) -> bool:
-        """Whether the branch is still shown."""
         return self.branches.get(branch.id) is branch and not self._is_stopping
 
     def _checkpoint_bytes_of(self, branch: Branch) -> int:
@@ -366,7 +365,6 @@ class RunManager:
         return min(shares.get(branch.id, 0), self._checkpoint_bytes)
 
     def progressed(self) -> None:
-        """Announces the progress of a replay, from time to time."""
         if time.monotonic() - self._announced_s >= PROGRESS_EVERY_S:
             self.announce()
 

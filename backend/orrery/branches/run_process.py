@@ -99,7 +99,6 @@ class RunProcesses:
         return is_enough_for_a_branch(starting)
 
     async def fork_server(self) -> ProcessLink:
-        """The process that runs are forked from."""
         if self._first is None or (self._first.done() and self._has_ended(self._first)):
             self._first = asyncio.ensure_future(self._execute())
         return await asyncio.shield(self._first)
@@ -152,7 +151,6 @@ class RunProcesses:
         return await connected
 
     def _expect(self, key: str) -> "asyncio.Future[ProcessLink]":
-        """The process that will connect with a key."""
         connected = self._expected[key] = asyncio.get_running_loop().create_future()
         return connected
 

@@ -92,7 +92,6 @@ class RunStore:
     # -- opening runs
 
     def new_folder(self) -> RunFolder:
-        """The folder of a new run, which this server shows."""
         folder = RunFolder(self._runs / secrets.token_hex(8))
         try:
             make_folder(folder.path)
@@ -121,7 +120,6 @@ class RunStore:
         return folder.id in self._locks
 
     def release(self, folder: RunFolder) -> None:
-        """Unlocks a run that this server does not show any more."""
         descriptor = self._locks.pop(folder.id, None)
         if descriptor is not None:
             os.close(descriptor)
@@ -322,7 +320,6 @@ class RunStore:
         )
 
     def _is_busy(self, folder: RunFolder) -> bool:
-        """Whether another server shows the run."""
         if folder.id in self._locks:
             return False
         with suppress(OSError):

@@ -14,8 +14,6 @@ BranchId = Annotated[str, AfterValidator(lambda stored: re.sub(r"^b(?=1\d{6}$)10
 
 
 class BranchState(Model):
-    """A branch, apart from its run."""
-
     id: BranchId
     run: str
     name: str

@@ -46,7 +46,6 @@ class Watchdog:
             self._watching.append(asyncio.ensure_future(self._watch_memory(most_bytes)))
 
     def hear(self) -> None:
-        """Notes that the process has sent something."""
         self._looks = self._idle_looks = 0
         self._set_silent(False)
 

@@ -42,7 +42,6 @@ def prepared(exercise: Exercise, seed: int) -> ExerciseRun:
 
 
 def ways_of(exercise: Exercise) -> dict[str, Actions]:
-    """All that is tried, by its place."""
     return {
         "goals": (), **{f"solutions[{at}]": each for at, each in enumerate(exercise.solutions)},
         **{f"cheats[{at}]": each for at, each in enumerate(exercise.cheats)},

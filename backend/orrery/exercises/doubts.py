@@ -100,7 +100,6 @@ class ReplayDoubts:
         return item.kind != "request" or item.payload.get("method") != "GET"
 
     def _line(self, place: int) -> str:
-        """Describes an input, such as "line 2, 'kubectl delete pod web'"."""
         *before, item = self._run.kernel.inbox.inputs[self._begun : place + 1]
         lines = sum(each.kind == "terminal-line" for each in before)
         if item.kind == "terminal-line":

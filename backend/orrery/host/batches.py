@@ -42,7 +42,6 @@ class BatchSender:
         self._branches, self._branches_changed = branches, True
 
     def send(self, segment: PlaybackSegment) -> None:
-        """Sends what has happened in a segment of time."""
         self._send(self._store.drain(), segment)
 
     def send_rest(self) -> None:
@@ -62,7 +61,6 @@ class BatchSender:
     # -- the recording
 
     def record(self, recorder: Recorder, *, marks_steps: bool = True) -> None:
-        """Records from now on."""
         if marks_steps:
             self._marker = StepMarker(self._kernel, recorder.folder.parent)
         self.recorder = recorder

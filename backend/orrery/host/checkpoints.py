@@ -43,8 +43,6 @@ class ProcessSize(NamedTuple):
 
 
 class Checkpoint:
-    """A process that waits, and the socket for orders to it."""
-
     def __init__(self, time_ns: int, computed_s: float, process: int, orders: socket.socket) -> None:
         self.time_ns = time_ns
         self.computed_s = computed_s  # the computing time of the run's process until then
@@ -91,7 +89,6 @@ class Checkpoints:
             self._keep_within_limit()
 
     def is_due(self, now_ns: int) -> bool:
-        """Whether the run has computed for long enough since the last checkpoint."""
         is_near = now_ns >= self._present_ns - NEAR_NS
         factor = REPLAY_FACTOR if now_ns < self._present_ns else 1
         return process_time() - self._computed_s >= factor * (self._every_s if is_near else FAR_S)

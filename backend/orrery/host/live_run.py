@@ -150,7 +150,6 @@ class LiveRun(Simulation):
         self.settings = settings
 
     def poke(self) -> None:
-        """Asks for the next frame at once, because something was done."""
         self.is_poked = True
 
     def take_poke(self) -> bool:

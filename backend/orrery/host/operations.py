@@ -48,7 +48,6 @@ def _in_time(operation: Callable[[LiveRun, OpenCall], object], run: LiveRun, cal
 
 
 def answer_general(call: OpenCall) -> None:
-    """Answers an HTTP request that needs no run."""
     _answer_http(GENERAL_ROUTES, None, call)
 
 

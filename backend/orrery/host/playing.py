@@ -35,7 +35,6 @@ class PlayingRun:
         self._asked_s = monotonic()
 
     def wait_s(self) -> float:
-        """How long it is until the next step."""
         run = self.run
         if run.is_poked or run.runs_ahead:
             return 0.0

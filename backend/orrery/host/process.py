@@ -79,13 +79,11 @@ class RunProcess:
         }, pipe.send)
 
     def serve(self, pipe: ProcessPipe) -> None:
-        """Runs the simulation and answers the server until the connection closes."""
         while not pipe.is_closed:
             self.take_turn(pipe.receive(self.wait_s()))
         self.end()
 
     def wait_s(self) -> float:
-        """How long to wait for messages."""
         if self._job is not None:
             return 0.0
         return IDLE_S if self._playing is None else self._playing.wait_s()

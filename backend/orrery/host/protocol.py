@@ -55,7 +55,6 @@ class RunSettings(NamedTuple):
 
 
 def pack(kind: Kind, number: int, *values: Any) -> bytes:
-    """The bytes of a message. `values` are plain data."""
     packed: bytes = msgpack.packb((int(kind), number, *values))
     return packed
 

@@ -13,8 +13,6 @@ from orrery.run.documents import RunDocument
 
 
 class BootedAhead:
-    """Keeps at most one booted run, which has not begun."""
-
     def __init__(self) -> None:
         self._run: LiveRun | None = None
 
@@ -33,7 +31,6 @@ class BootedAhead:
         return True
 
     def take(self, document: RunDocument) -> LiveRun:
-        """Boots the document's cluster, unless that was done."""
         run, self._run = self._run if self._has(document) else None, None
         return run or boot(document)
 

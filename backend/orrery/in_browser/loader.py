@@ -130,7 +130,6 @@ def install(contents: Mapping[str, list[str]], fetch: Callable[[str], bytes]) ->
 
 
 def install_from_javascript(contents: str, fetch: Callable[[str], Any]) -> Packs:
-    """Installs the packs, whose `contents` are given as JSON."""
     import_module("compression.zstd")  # from Pyodide's own files
     packs = install(json.loads(contents), _no_pack)
     packs.connect(fetch)

@@ -91,7 +91,6 @@ class StudentExercises(ExerciseService):
 
         @api.post("/drop")
         async def drop(asked: ExerciseRequest) -> None:
-            """Deletes an attempt that continues elsewhere."""
             async with self.turn(self._student):
                 if (attempt := self.attempts.get(AttemptKey(self._student, asked.exercise))) is not None:
                     self.branches.drop(attempt)

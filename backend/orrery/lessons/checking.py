@@ -40,8 +40,6 @@ class TrialResult(NamedTuple):
 
 @dataclass(slots=True)
 class LessonReport:
-    """The result of a check. `mistakes`: places in the file, and sentences."""
-
     seconds: list[float]
     mistakes: list[tuple[str, str]] = field(default_factory=list)
 

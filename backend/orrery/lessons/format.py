@@ -301,7 +301,6 @@ class Lesson(_Keys):
 
     @property
     def exercises(self) -> dict[str, Exercise]:
-        """Its exercises, by their places."""
         return {
             f"parts[{at}].steps[{index}].exercise": step.exercise
             for at, part in enumerate(self.parts) for index, step in enumerate(part.steps) if step.exercise is not None

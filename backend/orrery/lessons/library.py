@@ -17,7 +17,6 @@ def built_in(name: str) -> LessonFile:
 
 
 def exam_names() -> list[str]:
-    """The names of the files exam.yaml and exam-NAME.yaml."""
     return [path.stem for path in (*FILES.glob("exam.yaml"), *sorted(FILES.glob("exam-*.yaml")))]
 
 

@@ -79,7 +79,6 @@ class Caption:
 
     @property
     def exercise(self) -> str:
-        """The id of its exercise; "" if the step has none."""
         return self.placed.step.exercise.id if self.placed.step.exercise is not None else ""
 
 

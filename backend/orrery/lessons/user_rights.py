@@ -55,7 +55,6 @@ def _subjects(binding: Document) -> list[str]:
 
 
 def _bound(objects: Mapping[str, Document], key: str) -> tuple[list[str], list[PolicyRule]]:
-    """The subjects of a binding, and the rules of its role."""
     if "roleRef" not in (binding := objects.get(key, {})):
         return [], []
     reference, beside = binding["roleRef"], key.rpartition("/")[0].replace("rolebindings", "roles", 1)

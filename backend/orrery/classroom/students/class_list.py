@@ -30,8 +30,6 @@ _PROTECTED = re.compile(r"'(.+)|=\"(.*)\"")  # from being converted by a spreads
 
 
 class ListedStudent(NamedTuple):
-    """A row of the class list. `name` is "" if the list has only ids."""
-
     id: str
     name: str
 

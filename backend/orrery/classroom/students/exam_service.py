@@ -15,7 +15,6 @@ class ExamService:
         self._manager, self._service = manager, service
 
     async def begin(self, student: str, exam: str, *, has_list: bool) -> None:
-        """Begins a sitting, unless one is running."""
         service = self._service
         async with service.turn(student):
             catalogue = await service.catalogue()
@@ -44,7 +43,6 @@ class ExamService:
             self._tell_branches(exam, [student])
 
     async def close(self, exam: str, students: Collection[str]) -> None:
-        """Ends the time of all who are taking it."""
         for student in students:
             self._service.clocks.close(student, exam)
         self._tell_branches(exam, students)

@@ -52,7 +52,6 @@ class ExamClocks:
         self.problem = ""
 
     def sittings(self, student: str) -> dict[str, ExamSitting]:
-        """A student's last sitting of each exam."""
         if student in self._unsaved:
             return self._unsaved[student]
         try:
@@ -65,7 +64,6 @@ class ExamClocks:
         return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
     def begun(self) -> set[str]:
-        """The exams that anybody has a sitting of."""
         return {exam for student in ("", *(path.stem for path in self._of_class())) for exam in self.sittings(student)}
 
     def is_sitting(self, student: str) -> bool:

@@ -164,7 +164,6 @@ _WRITERS: dict[type, Writer] = {
 
 
 def _name(name: object) -> str:
-    """Writes a key that is not a string."""
     if isinstance(name, Enum):
         return _name(name.value)
     if isinstance(name, str):

@@ -280,7 +280,6 @@ class _Parser:
         _fail("invalid character class range", found[0])
 
     def _char(self) -> str:
-        """One character, which may be escaped."""
         start = self._at
         if plain := self._take(r"([^\\])|\\([\0-/:-@\[-`{-\x7f])"):
             return plain[1] or plain[2]

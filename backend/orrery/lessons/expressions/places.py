@@ -15,7 +15,6 @@ _EXERCISE_TEXTS = {"title", "task", "text", "expected", "found", "debrief"}
 
 
 def models_in(value: Any, place: str) -> Iterator[tuple[str, BaseModel]]:
-    """The value and all its parts, with their places."""
     if isinstance(value, tuple):
         for at, each in enumerate(value):
             yield from models_in(each, f"{place}[{at}]")

@@ -71,7 +71,6 @@ def either(values: list[KnownValue]) -> KnownValue:
 
 
 def joined(left: KnownValue, right: KnownValue) -> KnownValue:
-    """Two texts, one after the other."""
     firsts, seconds = left.texts or ((REST,),), right.texts or ((REST,),)
     if _count(firsts) * _count(seconds) > MOST_TEXTS:
         seconds = ((REST,),)
