@@ -18,6 +18,7 @@ from certificate_requests import KEY, certificate_request
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from live_server import LiveServer
 
+from orrery.branches.branch import BranchUsage
 from orrery.web.client_certificates import CERTIFICATE
 from orrery.web.gateway import Gateway
 from orrery.web.kubeconfig import person_name, token_for
@@ -111,7 +112,7 @@ def test_a_foreign_certificate_is_answered_as_by_a_real_api_server(server: LiveS
 def test_in_a_class_credentials_of_a_cluster_count_only_beside_those_of_a_branch(tmp_path: Path) -> None:
     asked: list[dict[str, Any]] = []
     connection = SimpleNamespace(call=lambda operation, arguments, person: asked.append(arguments))
-    branch: Any = SimpleNamespace(connection=connection)
+    branch: Any = SimpleNamespace(connection=connection, usage=BranchUsage())
     ours = credentials(tmp_path / "ours", ["localhost"])
     gateway = Gateway(lambda name: branch, ours.token, lambda name: f"owner-of-{name}", ca_pem=ours.ca_pem)
 
