@@ -55,8 +55,8 @@ class LiveCopy:
         return False
 
     async def _open(self, key: str, run: RunDocument) -> None:
-        branch = self._branch = self._manager.open(run)
-        branch.on_use, branch.scene_name = self._on_use, OF_A_LESSON  # a crashed server does not continue it
+        branch = self._branch = self._manager.open(run, scene_name=OF_A_LESSON)
+        branch.usage.on_first_use(self._on_use)
         self._key, self._reached = key, (run.until_ns, len(run.inputs))
         assert branch.making is not None
         await asyncio.wait([branch.making])
