@@ -74,7 +74,7 @@ types: setup ## TypeScript types of the records, and the table of routes
 	mkdir -p build
 	$(PY) -m orrery.records.schema > build/records.schema.json
 	$(NPM) run types
-	$(PY) -m orrery.web.routes > frontend/src/generated/routes.ts
+	$(PY) -m orrery.server.web.routes > frontend/src/generated/routes.ts
 
 bench: $(VENV)/dev.stamp ## measure, as ratios side by side
 	$(BIN)/orrery bench

@@ -15,8 +15,8 @@ import programs
 import selection
 from live_server import LiveServer
 
-from orrery.host.collector import collect_rarely
 from orrery.machinery.workloads import pod_specs
+from orrery.runner.collector import collect_rarely
 
 pytest_plugins = ["pytester"]
 

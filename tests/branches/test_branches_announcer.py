@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from orrery.branches.announcer import Announcer
-from orrery.branches.branch import MAIN, Branch, BranchOrigin
-from orrery.branches.run_process import ProcessLink
-from orrery.host.protocol import RunSettings
-from orrery.host.run_folder import RunFolder
+from orrery.runner.protocol import RunSettings
+from orrery.runner.run_folder import RunFolder
+from orrery.server.branches.announcer import Announcer
+from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
+from orrery.server.branches.run_process import ProcessLink
 
 
 def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.branches.announcer.LATER_S", 0.0)
+    monkeypatch.setattr("orrery.server.branches.announcer.LATER_S", 0.0)
     told: list[str] = []
     names = (MAIN, *(f"b{n}" for n in range(40)))
     branches = {name: Branch(name, name, RunFolder(tmp_path), 1, BranchOrigin()) for name in names}

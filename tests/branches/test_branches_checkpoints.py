@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from orrery.branches.branch import Branch, BranchOrigin
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
 from orrery.cluster import parse
-from orrery.host.checkpoints import Checkpoint
 from orrery.kernel import SECOND
+from orrery.runner.checkpoints import Checkpoint
+from orrery.server.branches.branch import Branch, BranchOrigin
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 POD = (
@@ -82,7 +82,7 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
 
 
 def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.host.checkpoints.ANSWER_S", 0.01)
+    monkeypatch.setattr("orrery.runner.checkpoints.ANSWER_S", 0.01)
     ours, theirs = socket.socketpair()
     with ours, theirs, subprocess.Popen(["sleep", "60"]) as process:
         assert not Checkpoint(0, 0.0, process.pid, ours).resume("key")
@@ -90,13 +90,13 @@ def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.Monke
 
 
 def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 1)
+    monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 1)
     manager = RunManager(5, parse(CLUSTER), RunStore(tmp_path), "fastest")
     manager._add("one", 5, BranchOrigin())
     with pytest.raises(ValueError, match="there are 1 branches already"):
         manager._add("two", 5, BranchOrigin())
-    monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 2)
-    monkeypatch.setattr("orrery.branches.memory.BRANCH_BYTES", 1 << 60)
+    monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 2)
+    monkeypatch.setattr("orrery.server.branches.memory.BRANCH_BYTES", 1 << 60)
     with pytest.raises(ValueError, match="too little memory"):
         manager._add("two", 5, BranchOrigin())
     manager.close()

@@ -10,17 +10,17 @@ from types import SimpleNamespace
 
 import pytest
 
-from orrery.branches import memory
-from orrery.branches.branch import MAIN, Branch, BranchOrigin
-from orrery.branches.feed import Feed
-from orrery.branches.run_manager import NotReady, RunManager
-from orrery.branches.run_process import ProcessLink
-from orrery.branches.run_store import RunStore
-from orrery.classroom.live_copy import OF_A_LESSON
 from orrery.cluster import parse
-from orrery.host.checkpoints import SIZE
 from orrery.run.documents import new_run
-from orrery.web.gateway import _unavailable
+from orrery.runner.checkpoints import SIZE
+from orrery.server.branches import memory
+from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
+from orrery.server.branches.feed import Feed
+from orrery.server.branches.run_manager import NotReady, RunManager
+from orrery.server.branches.run_process import ProcessLink
+from orrery.server.branches.run_store import RunStore
+from orrery.server.classroom.live_copy import OF_A_LESSON
+from orrery.server.web.gateway import _unavailable
 
 MIB, GIB = 1 << 20, 1 << 30
 SMALL = parse("apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n")
@@ -151,7 +151,7 @@ def test_the_progress_of_a_replay_gives_its_time_left(tmp_path: Path, monkeypatc
     main = stored(manager, MAIN)
     main.status.change("making")
     clock = SimpleNamespace(monotonic=lambda: 100.0 + 40 * progress)
-    monkeypatch.setattr("orrery.branches.branch.time", clock)
+    monkeypatch.setattr("orrery.server.branches.branch.time", clock)
     for progress in (0.0, 0.25):
         manager._starter._take_news(main, "progress", progress)
     assert (manager.views()[0].progress, manager.views()[0].left_s) == (0.25, 30)
@@ -194,7 +194,7 @@ def test_a_run_is_stopped_at_its_memory_limit_and_continues_from_before(tmp_path
 
 ORPHANS = """
 import ctypes, os, time, psutil
-from orrery.branches.run_process import RunProcesses
+from orrery.server.branches.run_process import RunProcesses
 ctypes.CDLL(None).prctl(36, 1)  # PR_SET_CHILD_SUBREAPER: it inherits orphans, as process 1 does
 me = psutil.Process()
 os.getpid, getpid = lambda: 1, os.getpid

@@ -12,15 +12,15 @@ from types import SimpleNamespace
 
 import pytest
 
-from orrery.branches import watchdog
-from orrery.branches.branch import Branch, BranchOrigin
-from orrery.branches.connection import RunCallFailed, RunLost
-from orrery.branches.recovery import TRIES, Recovery
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
 from orrery.cluster import load, parse
-from orrery.host.run_folder import RunFolder
 from orrery.run.documents import new_run
+from orrery.runner.run_folder import RunFolder
+from orrery.server.branches import watchdog
+from orrery.server.branches.branch import Branch, BranchOrigin
+from orrery.server.branches.connection import RunCallFailed, RunLost
+from orrery.server.branches.recovery import TRIES, Recovery
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
 
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 WAIT_S = 60.0
@@ -155,7 +155,7 @@ def test_a_branch_that_nobody_uses_makes_room_for_another_one(tmp_path: Path, mo
         await until(lambda: first.state == "ready")
         await until(lambda: first.is_unused)
         digest = first.digest
-        monkeypatch.setattr("orrery.branches.memory.BRANCH_BYTES", 1 << 60)
+        monkeypatch.setattr("orrery.server.branches.memory.BRANCH_BYTES", 1 << 60)
         second = manager.fork("main", main.now_ns, "second")
         assert first.state == "stored" and first.process is None
         await until(lambda: second.is_unused)

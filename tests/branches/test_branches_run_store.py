@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pytest
 
-from orrery.branches.run_store import RunStore, StoreError
-from orrery.branches.server_state import BranchState, ServerState
 from orrery.cluster import default_config
-from orrery.host.run_folder import RunFolder
 from orrery.run.documents import new_run
+from orrery.runner.run_folder import RunFolder
+from orrery.server.branches.run_store import RunStore, StoreError
+from orrery.server.branches.server_state import BranchState, ServerState
 
 CONFIG = default_config()
 

@@ -6,20 +6,20 @@ from pathlib import Path
 
 import pytest
 
-from orrery.branches.connection import RunCallFailed
-from orrery.branches.recovery import GIVE_UP_AT, PAUSE_AT, Recovery
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
 from orrery.cluster import default_config, parse
-from orrery.host.run_folder import Journal, Position, RunFolder
-from orrery.host.step_marker import StepMarker
 from orrery.kernel import SECOND, Input, Kernel
 from orrery.run.documents import new_run
+from orrery.runner.run_folder import Journal, Position, RunFolder
+from orrery.runner.step_marker import StepMarker
+from orrery.server.branches.connection import RunCallFailed
+from orrery.server.branches.recovery import GIVE_UP_AT, PAUSE_AT, Recovery
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
 
 # For the processes of runs: each ends at the first event that is two virtual seconds later than the first action.
 SITECUSTOMIZE = """
 import os
-from orrery.host.live_run import LiveRun
+from orrery.runner.live_run import LiveRun
 
 def fatal_init(run, *arguments, init=LiveRun.__init__, **named):
     init(run, *arguments, **named)

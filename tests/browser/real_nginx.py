@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-import classroom
 from programs import program
 
+import classroom
 from orrery.bench.ports import free_port
 
 

@@ -1,7 +1,7 @@
 """A static site in the place of the server that tests share.
 
 Starting Python takes many seconds, so only one page does it, as a visitor's would, and then lends its worker. The
-pages of tests get a relay in place of their own worker; the messages (`frontend/src/backends/site/messages.ts`) pass through
+pages of tests get a relay in place of their own worker; the messages (`backends/site/messages.ts`) pass through
 this process. So a reload does not restart Python here: test_browser_site.py tests that.
 """
 

@@ -11,7 +11,7 @@ from live_server import LiveServer
 from playwright.sync_api import Browser
 from real_tools import tools
 
-from orrery.web.routes import ROUTES, Need
+from orrery.server.web.routes import ROUTES, Need
 
 Enter = Callable[..., Stage]
 

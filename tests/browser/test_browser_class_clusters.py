@@ -2,15 +2,15 @@
 
 import json
 
-import classroom
 import pytest
 from browser_stage import Stage
-from classroom import Member
 
+import classroom
+from classroom import Member
 from orrery.bench.large_class import CHOOSE_BROWSER
 from orrery.cli.commands.serve import _worker_files
-from orrery.exercises.hand_in import LONGEST_NS
-from orrery.exercises.library import built_in_exercise
+from orrery.teaching.exercises.hand_in import LONGEST_NS
+from orrery.teaching.exercises.library import built_in_exercise
 
 pytestmark = pytest.mark.long
 START_S = 180

@@ -3,10 +3,11 @@
 import re
 from pathlib import Path
 
-import classroom
 from browser_stage import Stage
 from live_server import ROOT
 from playwright.sync_api import Browser, expect
+
+import classroom
 
 EXAM = """\
 format: lesson/1

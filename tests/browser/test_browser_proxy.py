@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 
-import classroom
 import pytest
 from browser_stage import ARTIFACTS, Stage
 from live_server import ROOT, LiveServer
@@ -13,8 +12,9 @@ from manual import BLOCK
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, expect
 from real_nginx import running_nginx
 
+import classroom
 from orrery.bench.ports import free_port
-from orrery.web.pki import credentials
+from orrery.server.web.pki import credentials
 
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
 RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))

@@ -12,7 +12,7 @@ from real_nginx import hosted_by_nginx
 from shared_site import START_S
 from site_visits import until_live, visitor
 
-from orrery.web.page import bundle, static_folder
+from orrery.server.web.page import bundle, static_folder
 
 WASM = "pyodide.asm.wasm"
 

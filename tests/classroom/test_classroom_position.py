@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from orrery.classroom import position
-from orrery.classroom.script import script_of
-from orrery.classroom.teaching import ClassroomState, Teaching
-from orrery.classroom.views import class_view, presenter_view
-from orrery.lessons.outline import Outline
-from orrery.lessons.reading import load
 from orrery.records.base import Words
 from orrery.records.lessons import BallotRequest, LessonRequest
+from orrery.server.classroom import position
+from orrery.server.classroom.script import script_of
+from orrery.server.classroom.teaching import ClassroomState, Teaching
+from orrery.server.classroom.views import class_view, presenter_view
+from orrery.teaching.lessons.outline import Outline
+from orrery.teaching.lessons.reading import load
 
 FOLDER = Path(__file__).with_name("transcripts")
 LESSON = load(FOLDER / "lesson.yaml").lesson

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from orrery.cli.application import run
-from orrery.host.live_run import LiveRun
 from orrery.run.documents import read_run
+from orrery.runner.live_run import LiveRun
 from orrery.simtest.mutants import MUTANTS
 from orrery.simtest.raft.invariants import GroupInvariants
 

@@ -13,9 +13,6 @@ import pytest
 
 from orrery.cli.application import run
 from orrery.cli.options import read_config
-from orrery.host.api import GENERAL_ROUTES
-from orrery.host.pasted_documents import read_objects
-from orrery.host.refusals import HttpReply
 from orrery.kernel import Kernel, Process
 from orrery.machinery.encoding.bodies import decode_body
 from orrery.machinery.encoding.text import read_text
@@ -23,6 +20,9 @@ from orrery.machinery.serving.served import BUILT_IN
 from orrery.machinery.wire import StatusError
 from orrery.run.documents import read_run
 from orrery.run.script import read_script
+from orrery.runner.api import GENERAL_ROUTES
+from orrery.runner.pasted_documents import read_objects
+from orrery.runner.refusals import HttpReply
 from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl.config import load as read_kubeconfig
 from orrery.terminal.kubectl.flags import Flag, Flags

@@ -8,11 +8,11 @@ import pytest
 from click.testing import CliRunner, Result
 from full_disk import full_disk
 
-from orrery.branches.run_store import RunStore
 from orrery.cli.commands import runs
 from orrery.cli.data_folder import usable_data_folder
 from orrery.cluster import default_config
 from orrery.run.documents import new_run
+from orrery.server.branches.run_store import RunStore
 
 
 @pytest.fixture

@@ -9,9 +9,9 @@ from contextlib import contextmanager
 import httpx
 import psutil
 import pytest
-from classroom import until
 from live_server import ROOT
 
+from classroom import until
 from orrery.bench.ports import free_port
 from orrery.cli.application import run as orrery
 

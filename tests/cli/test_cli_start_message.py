@@ -3,7 +3,7 @@
 import pytest
 
 from orrery.cli.start_message import tell_addresses, tell_presenter
-from orrery.web.server import ServerOptions
+from orrery.server.web.server import ServerOptions
 
 
 @pytest.mark.parametrize(("options", "said", "unsaid"), [
@@ -16,7 +16,7 @@ from orrery.web.server import ServerOptions
 def test_it_says_who_can_connect_and_what_they_may_do(
     options: ServerOptions, said: str, unsaid: str, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("orrery.web.access.hosts.network_addresses", lambda: ["10.0.0.5"])
+    monkeypatch.setattr("orrery.server.web.access.hosts.network_addresses", lambda: ["10.0.0.5"])
     tell_addresses(options, 3)
     out, err = capsys.readouterr()
     assert out.startswith("Orrery is at http://"), "scripts read the first line"
@@ -26,7 +26,7 @@ def test_it_says_who_can_connect_and_what_they_may_do(
 def test_the_private_address_has_the_secret_after_the_hash(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("orrery.web.access.hosts.network_addresses", lambda: ["10.0.0.5"])
+    monkeypatch.setattr("orrery.server.web.access.hosts.network_addresses", lambda: ["10.0.0.5"])
     private = tell_presenter(ServerOptions(host="0.0.0.0", is_class=True), "s3cret")
     assert private == "http://127.0.0.1:8000/#present=s3cret"
     err = capsys.readouterr().err

@@ -5,7 +5,7 @@ import pytest
 from orrery.cluster import parse
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests, state
+from orrery.teaching.scenes import manifests, state
 
 CLUSTER = """
 apiVersion: orrery.dev/v1

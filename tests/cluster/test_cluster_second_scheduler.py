@@ -13,8 +13,8 @@ from orrery.cluster import default_config
 from orrery.kernel import SECOND, Process
 from orrery.machinery.resources import EVENTS, PODS
 from orrery.run.simulation import Simulation
-from orrery.scenes import api, manifests, state
 from orrery.scheduler.events import SchedulingDecision
+from orrery.teaching.scenes import api, manifests, state
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "second-scheduler.yaml"
 Objects = list[dict[str, Any]]

@@ -9,11 +9,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import SimpleNamespace
 
-import classroom
-from classroom import Member, until
 from live_server import LiveServer
 from websockets.sync.client import ClientConnection, connect
 
+import classroom
+from classroom import Member, until
 from orrery.bench.ports import free_port
 
 SAMPLES = Path(__file__).with_name("94ab0748")

@@ -8,9 +8,9 @@ import json
 import shutil
 from pathlib import Path
 
-from orrery.branches.feed import RecordedFeed
-from orrery.branches.run_store import RunStore
-from orrery.host.recording_files import last_state
+from orrery.runner.recording_files import last_state
+from orrery.server.branches.feed import RecordedFeed
+from orrery.server.branches.run_store import RunStore
 
 
 def test_a_killed_server_of_an_earlier_release_is_continued(tmp_path: Path) -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from orrery.cli.application import application
 from orrery.kernel import TraceEvent, event
-from orrery.web.routes import ROUTES
+from orrery.server.web.routes import ROUTES
 
 DOCS = (Path(__file__).parents[2] / "docs" / "compatibility.md").read_text()
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from orrery.host.api.actions import fault_arguments
 from orrery.records.actions import FaultRequest
+from orrery.runner.api.actions import fault_arguments
 
 
 @pytest.mark.parametrize(("sent", "value"), [

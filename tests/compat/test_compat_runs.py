@@ -14,10 +14,10 @@ from samples import one_in
 
 from orrery.cli.commands import replay
 from orrery.cluster import default_config
-from orrery.host.live_run import LiveRun
-from orrery.host.run_folder import RunFolder
 from orrery.kernel import DEFAULT_EPOCH_S, Input, Kernel, Network
 from orrery.run.documents import RunDocument, difference, document_of, read_run, to_text
+from orrery.runner.live_run import LiveRun
+from orrery.runner.run_folder import RunFolder
 
 HERE = Path(__file__).parent
 SAMPLES = ("default.json", "default.link", "class.json", "real-clients.json", "every_input.json")

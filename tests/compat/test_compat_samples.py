@@ -13,13 +13,13 @@ from typing import Any
 import pytest
 from live_server import LiveServer
 
-from orrery.branches.run_store import RunStore
 from orrery.cluster import default_config
-from orrery.host.api import ROUTES
-from orrery.host.live_run import LiveRun
-from orrery.host.recording_files import chapters_in, last_state
-from orrery.host.refusals import HttpReply
 from orrery.run.documents import RunDocument, read_run
+from orrery.runner.api import ROUTES
+from orrery.runner.live_run import LiveRun
+from orrery.runner.recording_files import chapters_in, last_state
+from orrery.runner.refusals import HttpReply
+from orrery.server.branches.run_store import RunStore
 
 SAMPLES = Path(__file__).with_name("68e007bd")
 THIRD = "Monday's lecture 월요일"

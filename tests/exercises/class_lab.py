@@ -9,23 +9,23 @@ from pathlib import Path
 
 from exercise_lab import types
 
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
-from orrery.classroom.lesson_service import LessonService
-from orrery.classroom.library import LessonLibrary
-from orrery.classroom.students.browsers import BrowserAttempts
-from orrery.classroom.students.class_list import ListedStudent
-from orrery.classroom.students.exam_service import ExamService
-from orrery.classroom.students.exercise_service import ExerciseService
-from orrery.classroom.students.kept import AttemptKey
-from orrery.classroom.students.overview import list_for, roster_of
-from orrery.classroom.teaching import ClassroomFile
-from orrery.exercises.checking import prepared
-from orrery.exercises.hand_in import handed_attempt
-from orrery.exercises.progress import progress_of
-from orrery.lessons.clusters import cluster_of
-from orrery.lessons.reading import read
 from orrery.records.browser_work import AttemptReport, AttemptReportRequest
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
+from orrery.server.classroom.lesson_service import LessonService
+from orrery.server.classroom.library import LessonLibrary
+from orrery.server.classroom.students.browsers import BrowserAttempts
+from orrery.server.classroom.students.class_list import ListedStudent
+from orrery.server.classroom.students.exam_service import ExamService
+from orrery.server.classroom.students.exercise_service import ExerciseService
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.server.classroom.students.overview import list_for, roster_of
+from orrery.server.classroom.teaching import ClassroomFile
+from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.hand_in import handed_attempt
+from orrery.teaching.exercises.progress import progress_of
+from orrery.teaching.lessons.clusters import cluster_of
+from orrery.teaching.lessons.reading import read
 
 TEXT = """
 format: exercise/1

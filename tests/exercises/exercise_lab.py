@@ -1,9 +1,9 @@
 """A small exercise with a goal of each kind, and a student who types."""
 
-from orrery.exercises.checking import play, play_ways, wrong_expressions
 from orrery.kernel import SECOND
-from orrery.lessons.format import LessonAction
-from orrery.lessons.reading import read
+from orrery.teaching.exercises.checking import play, play_ways, wrong_expressions
+from orrery.teaching.lessons.format import LessonAction
+from orrery.teaching.lessons.reading import read
 
 TEXT = """
 format: exercise/1

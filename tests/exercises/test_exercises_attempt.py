@@ -3,18 +3,18 @@
 import pytest
 from exercise_lab import SOLUTION, exercise, mistakes_in, states, types
 
-from orrery.exercises.checking import prepared
-from orrery.exercises.copies import copy_at
-from orrery.exercises.exercise_run import BEGIN, ExerciseRun
-from orrery.exercises.shortcuts import ShortcutRefused
-from orrery.exercises.side_work import due_work, take_result
-from orrery.exercises.student_actions import only_reads
-from orrery.exercises.trials import outcome_of
 from orrery.kernel import SECOND, Input
-from orrery.lessons.clusters import cluster_of
-from orrery.lessons.reading import LessonError
 from orrery.run.simulation import Simulation
-from orrery.scenes.terminal import type_line
+from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.copies import copy_at
+from orrery.teaching.exercises.exercise_run import BEGIN, ExerciseRun
+from orrery.teaching.exercises.shortcuts import ShortcutRefused
+from orrery.teaching.exercises.side_work import due_work, take_result
+from orrery.teaching.exercises.student_actions import only_reads
+from orrery.teaching.exercises.trials import outcome_of
+from orrery.teaching.lessons.clusters import cluster_of
+from orrery.teaching.lessons.reading import LessonError
+from orrery.teaching.scenes.terminal import type_line
 
 
 def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():

@@ -5,9 +5,9 @@ import asyncio
 import pytest
 from class_lab import a_class, anywhere, played
 
-from orrery.classroom.students.kept import AttemptKey
-from orrery.exercises.hand_in import HandIn
-from orrery.host.refusals import Refusal
+from orrery.runner.refusals import Refusal
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.teaching.exercises.hand_in import HandIn
 
 KEY = AttemptKey("ann", "scale")
 
@@ -162,7 +162,7 @@ def test_a_hand_in_that_takes_too_long_is_refused_with_a_remedy(tmp_path, monkey
             with pytest.raises(ValueError, match=r"200 of this hand-in's attempts.*an Orrery of your own"):
                 await room.exercises.resume("ann", hand_in_of(*[2] * 200))
 
-    monkeypatch.setattr("orrery.classroom.students.exercise_service.RESUME_S", -1.0)
+    monkeypatch.setattr("orrery.server.classroom.students.exercise_service.RESUME_S", -1.0)
     asyncio.run(work())
 
 
@@ -173,7 +173,7 @@ def test_a_hand_in_without_room_for_all_attempts_has_the_best(tmp_path, monkeypa
             await room.report(*played()[0])
             assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2]
 
-    monkeypatch.setattr("orrery.classroom.students.kept.MOST_OF_ONE", 1)
+    monkeypatch.setattr("orrery.server.classroom.students.kept.MOST_OF_ONE", 1)
     asyncio.run(work())
 
 
@@ -181,7 +181,7 @@ def test_a_release_that_replays_an_attempt_differently_keeps_its_points(tmp_path
     async def work():
         async with a_class(tmp_path) as today:
             await today.scale(KEY, 2)
-        monkeypatch.setattr("orrery.classroom.students.kept.release", lambda: "9.0")
+        monkeypatch.setattr("orrery.server.classroom.students.kept.release", lambda: "9.0")
         async with a_class(tmp_path) as later:
             branch = await later.exercises.open(KEY, anywhere)
             branch.exercise.note(played()[0][1])

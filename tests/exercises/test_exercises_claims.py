@@ -8,7 +8,7 @@ import pytest
 from class_lab import a_class, played, until
 from other_release import without_references
 
-from orrery.exercises.hand_in import LONGEST_NS
+from orrery.teaching.exercises.hand_in import LONGEST_NS
 
 
 def replay_with(room, found):
@@ -94,12 +94,12 @@ def test_a_slow_replay_gives_way_and_ends_as_not_checked_at_the_budget(tmp_path,
             assert (await room.checked("bob")).check == "unchecked" and sorted(seeds) == [1, 1, 10]
 
             replay_with(room, solved)
-            monkeypatch.setattr("orrery.classroom.students.claims.BUDGET_EVERY_S", 0.0)
+            monkeypatch.setattr("orrery.server.classroom.students.claims.BUDGET_EVERY_S", 0.0)
             async with room.checking():
                 await until(lambda: room.row("bob").is_passed)
 
     for name, seconds in {"SHORT_S": 0.05, "LONG_S": 2.0, "BUDGET_S": 2.0, "LOOK_S": 0.01, "RETRY_S": 0.0}.items():
-        monkeypatch.setattr(f"orrery.classroom.students.claims.{name}", seconds)
+        monkeypatch.setattr(f"orrery.server.classroom.students.claims.{name}", seconds)
     asyncio.run(work())
 
 

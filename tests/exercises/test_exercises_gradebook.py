@@ -10,10 +10,10 @@ import pytest
 from class_lab import TEXT, played
 
 from orrery.cli.application import run as orrery
-from orrery.exercises.grading import Grade
-from orrery.exercises.hand_in import LONGEST_NS, HandedAttempt, HandIn
-from orrery.lessons.library import built_in_exams
 from orrery.run.documents import InputDocument, to_text
+from orrery.teaching.exercises.grading import Grade
+from orrery.teaching.exercises.hand_in import LONGEST_NS, HandedAttempt, HandIn
+from orrery.teaching.lessons.library import built_in_exams
 
 NOTHING, HALF, WHOLE, DOUBTFUL, SLOW = range(5)
 GRADES = {
@@ -49,7 +49,7 @@ def replays(monkeypatch):
         def shutdown(self, cancel_futures):
             pass
 
-    monkeypatch.setattr("orrery.remote.seeds.ClusterExecutor", Cluster)
+    monkeypatch.setattr("orrery.server.remote.seeds.ClusterExecutor", Cluster)
     return seeds
 
 

@@ -9,9 +9,9 @@ from exercise_lab import SOLUTION, TEXT, exercise, types
 
 from orrery.cli import grades
 from orrery.cli.application import run as orrery
-from orrery.exercises.checking import prepared
-from orrery.exercises.hand_in import HandIn, handed_attempt
 from orrery.run.documents import to_code, to_text
+from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.hand_in import HandIn, handed_attempt
 
 
 def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):

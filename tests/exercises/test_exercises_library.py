@@ -10,9 +10,9 @@ from pydantic import BaseModel
 from samples import one_in
 from terminal_client import TerminalClient
 
-from orrery.exercises.checking import prepared
-from orrery.exercises.library import built_in_exercise, built_in_exercises, exercise_names
-from orrery.lessons.format import Translations
+from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.library import built_in_exercise, built_in_exercises, exercise_names
+from orrery.teaching.lessons.format import Translations
 
 CKA = {"troubleshooting": 30, "architecture": 25, "networking": 20, "workloads": 15, "storage": 10}  # per cent
 TEXTS = ("title", "task", "text", "expected", "found", "debrief")

@@ -7,11 +7,11 @@ from exercise_lab import types
 from other_release import add_a_random_draw, without_references
 from terminal_client import TerminalClient
 
-from orrery.exercises.checking import prepared
-from orrery.exercises.grading import grade
-from orrery.exercises.hand_in import handed_attempt
-from orrery.lessons.reading import read
 from orrery.machinery.resources import PODS, SERVICES
+from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.grading import grade
+from orrery.teaching.exercises.hand_in import handed_attempt
+from orrery.teaching.lessons.reading import read
 
 TEXT = """
 format: exercise/1

@@ -7,14 +7,14 @@ import time
 import pytest
 from class_lab import a_class, anywhere, running, until
 
-from orrery.classroom.students.class_list import ListedStudent
-from orrery.classroom.students.kept import AttemptKey
-from orrery.classroom.students.overview import exam_rosters
-from orrery.classroom.students.settling import AttemptSettler
-from orrery.exercises.attempt import settling_ns
-from orrery.exercises.grading import grade
 from orrery.kernel import SECOND
-from orrery.lessons.reading import read
+from orrery.server.classroom.students.class_list import ListedStudent
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.server.classroom.students.overview import exam_rosters
+from orrery.server.classroom.students.settling import AttemptSettler
+from orrery.teaching.exercises.attempt import settling_ns
+from orrery.teaching.exercises.grading import grade
+from orrery.teaching.lessons.reading import read
 
 TEXT = """
 format: exercise/1
@@ -66,7 +66,7 @@ def test_a_task_that_makes_room_for_the_next_one_gets_its_points(tmp_path, monke
     async def work():
         async with a_class(tmp_path, SLOW) as room:
             await answer(room, in_exam=in_exam)
-            monkeypatch.setattr("orrery.classroom.students.attempt_branches.MOST_PLAYING", 0)
+            monkeypatch.setattr("orrery.server.classroom.students.attempt_branches.MOST_PLAYING", 0)
             room.exercises.branches.make_room("ann")
             assert not room.exercises.branches.playing("ann") and room.card(in_exam=in_exam) == ("working", 0)
             assert await graded(room, room.exam * in_exam) == 3

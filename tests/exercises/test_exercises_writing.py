@@ -2,8 +2,8 @@
 
 from exercise_lab import exercise
 
-from orrery.lessons.expressions.mistakes import mistakes_of_exercise
 from orrery.machinery.cel import program
+from orrery.teaching.lessons.expressions.mistakes import mistakes_of_exercise
 
 
 def test_each_may_be_a_plain_list():

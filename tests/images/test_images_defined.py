@@ -5,11 +5,11 @@ import yaml
 from terminal_client import TerminalClient
 
 from orrery.cluster import parse
-from orrery.host.pasted_documents import PasteError, read_objects
 from orrery.images.apps.defined import MAX_DEFINITIONS, DefinedImages
 from orrery.images.catalogue import Catalogue
 from orrery.run.documents import document_of, read_run, to_text
 from orrery.run.simulation import Simulation
+from orrery.runner.pasted_documents import PasteError, read_objects
 from orrery.userland.image import parse_reference
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\nimages:\n  catalogue:\n"

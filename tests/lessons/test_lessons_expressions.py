@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from orrery.exercises.library import built_in_exercises
-from orrery.lessons.expressions.mistakes import mistakes_of_exercise, mistakes_of_lesson
-from orrery.lessons.expressions.run_names import DEFINITION, RunNames
-from orrery.lessons.format import Exercise, Lesson
-from orrery.lessons.library import BUILT_IN, built_in
+from orrery.teaching.exercises.library import built_in_exercises
+from orrery.teaching.lessons.expressions.mistakes import mistakes_of_exercise, mistakes_of_lesson
+from orrery.teaching.lessons.expressions.run_names import DEFINITION, RunNames
+from orrery.teaching.lessons.format import Exercise, Lesson
+from orrery.teaching.lessons.library import BUILT_IN, built_in
 
 SPEC = {"type": "object", "properties": {"size": {"type": "integer"}, "more": {"type": "object"}}}
 WIDGETS = {

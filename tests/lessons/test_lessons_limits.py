@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 
 from orrery.cli import lesson_check
-from orrery.lessons import checking
-from orrery.lessons.reading import read
+from orrery.teaching.lessons import checking
+from orrery.teaching.lessons.reading import read
 
 LESSON = """\
 format: lesson/1

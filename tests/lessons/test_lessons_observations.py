@@ -2,13 +2,13 @@
 
 import pytest
 
-from orrery.exercises.performing import Performer
-from orrery.lessons.clusters import cluster_of
-from orrery.lessons.expressions.variables import SCHEMAS
-from orrery.lessons.format import LessonAction
-from orrery.lessons.observations import _VARIABLES
 from orrery.machinery.cel import CelError
 from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.performing import Performer
+from orrery.teaching.lessons.clusters import cluster_of
+from orrery.teaching.lessons.expressions.variables import SCHEMAS
+from orrery.teaching.lessons.format import LessonAction
+from orrery.teaching.lessons.observations import _VARIABLES
 
 ROBOT = "system:serviceaccount:default:robot"
 INGRESS = "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy.yaml"

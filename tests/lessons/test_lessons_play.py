@@ -10,11 +10,11 @@ from korean_terms import OTHER_WORDS
 from samples import one_in
 
 from orrery.cluster import default_config
-from orrery.lessons import checking, class_concepts
-from orrery.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
-from orrery.lessons.outline import Outline
-from orrery.lessons.reading import load, read
 from orrery.run.simulation import Simulation
+from orrery.teaching.lessons import checking, class_concepts
+from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
+from orrery.teaching.lessons.outline import Outline
+from orrery.teaching.lessons.reading import load, read
 
 LESSONS = {name: built_in(name) for name in BUILT_IN} | {"example": load(EXAMPLE)}
 TRIALS = {f"{name}-{at}": (name, trial) for name, file in LESSONS.items()

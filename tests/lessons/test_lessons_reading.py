@@ -9,10 +9,10 @@ import yaml
 from click.testing import CliRunner
 
 from orrery.cli.commands.lesson import command
-from orrery.lessons.format import in_both
-from orrery.lessons.library import BUILT_IN, EXAMPLE, FILES
-from orrery.lessons.outline import Outline
-from orrery.lessons.reading import LessonError, load, read
+from orrery.teaching.lessons.format import in_both
+from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES
+from orrery.teaching.lessons.outline import Outline
+from orrery.teaching.lessons.reading import LessonError, load, read
 
 HEAD = "format: lesson/1\ntitle: t\nparts:\n- title: p\n  minutes: 1\n  steps:\n"
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"

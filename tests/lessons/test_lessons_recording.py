@@ -4,14 +4,14 @@ import pytest
 from terminal_client import default_run
 
 from orrery.kernel import SECOND
-from orrery.lessons import checking, cluster_file
-from orrery.lessons.clusters import cluster_of, cluster_text
-from orrery.lessons.reading import read
-from orrery.lessons.recording import lesson_text
 from orrery.records.lessons import RecordedStep, RecordRequest
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests, state, terminal
-from orrery.scenes.scene_run import SceneContext
+from orrery.teaching.lessons import checking, cluster_file
+from orrery.teaching.lessons.clusters import cluster_of, cluster_text
+from orrery.teaching.lessons.reading import read
+from orrery.teaching.lessons.recording import lesson_text
+from orrery.teaching.scenes import manifests, state, terminal
+from orrery.teaching.scenes.scene_run import SceneContext
 
 
 @pytest.mark.long

@@ -1,7 +1,7 @@
 """CSV as Excel reads and saves it."""
 
-from orrery.classroom.ballots import as_csv
-from orrery.lessons.spreadsheet import spreadsheet
+from orrery.server.classroom.ballots import as_csv
+from orrery.teaching.lessons.spreadsheet import spreadsheet
 
 
 def cells(*row):

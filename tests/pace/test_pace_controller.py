@@ -9,9 +9,9 @@ from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
 from orrery.kernel import SECOND
 from orrery.machinery.resources import CONFIGMAPS
-from orrery.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
+from orrery.run.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
 from orrery.run.simulation import Simulation
-from orrery.scenes import api, manifests, state
+from orrery.teaching.scenes import api, manifests, state
 
 FRAME_S = 0.025
 ALL = CONFIGMAPS.path("default")

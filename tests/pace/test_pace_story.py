@@ -6,7 +6,7 @@ import pytest
 from run_viewer import POD, RunViewer
 
 from orrery.kernel import MessageSent
-from orrery.pace.story_pace import LINGER_S
+from orrery.run.pace.story_pace import LINGER_S
 
 FRAME_S = 0.025
 

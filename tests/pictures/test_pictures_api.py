@@ -6,7 +6,7 @@ from terminal_client import default_run
 
 from orrery.kernel import SECOND
 from orrery.records.figures import Arrow, Box, Lanes, Line
-from orrery.scenes import manifests
+from orrery.teaching.scenes import manifests
 
 
 def arrows(focus):

@@ -8,10 +8,10 @@ from terminal_client import default_run
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
-from orrery.pictures.etcd.etcd_values import value_lines
 from orrery.records.figures import Arrow, Bar, Box, Pin
 from orrery.run.simulation import Simulation
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.pictures.etcd.etcd_values import value_lines
 
 NAMES = ("keys", "revisions", "copies", "etcd-calls", "etcd-leases", "key-path", "snapshots", "transactions")
 

@@ -7,10 +7,10 @@ from scene_figures import parts_of
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.figures import Border, Box, Graph
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.scenes import manifests
 
 KINDS = ("pod", "host", "component", "object", "user", "request", "step", "path", "key", "role", "flow", "setting")
 

@@ -4,9 +4,9 @@ from scene_figures import parts_of, text_of
 from terminal_client import default_run
 
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked
 from orrery.records.figures import Arrow, Border, Box
-from orrery.scenes import manifests
+from orrery.teaching.pictures import PICTURES, Asked
+from orrery.teaching.scenes import manifests
 
 
 def test_they_show_who_wrote_where_it_runs_and_how_it_is_connected():

@@ -7,10 +7,10 @@ from scene_figures import parts_of, shown_by, text_of
 from terminal_client import default_run
 
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
-from orrery.pictures.nodes.metrics import metric_of
 from orrery.records.figures import Arrow, Bar, Box, Plot
-from orrery.scenes import SCENES, manifests, run_headless
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.pictures.nodes.metrics import metric_of
+from orrery.teaching.scenes import SCENES, manifests, run_headless
 
 OF_PODS = ("resources", "metrics", "pod-timeline", "pod-inside", "runtime-calls", "runtimes", "images")
 MIB = 1 << 20

@@ -9,10 +9,10 @@ from scene_figures import parts_of, shown_by, text_of
 from orrery.cluster import default_config
 from orrery.cluster.config import worker_hosts
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.figures import Arrow, Bar, Border, Box, GridRow
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.scenes import manifests
 
 
 def frames(scene: str) -> list:

@@ -6,10 +6,10 @@ from terminal_client import default_run
 
 from orrery.apiserver.events import RequestAuthorized
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.figures import Arrow, Bar, Border, Box, Stretch
 from orrery.run.actions.user_actions import ResponseHandler
-from orrery.scenes.scripts.security.identity_providers import TOKEN_SECRET
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.scenes.scripts.security.identity_providers import TOKEN_SECRET
 
 
 def boxes(figure: object, **fields: object) -> list[Box]:

@@ -7,12 +7,12 @@ from scene_figures import parts_of, shown_by, text_of
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
-from orrery.pictures import PICTURES, Asked, NothingToDraw
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.figures import Arrow, Box
 from orrery.run.projections.applications import GONE_KEPT
 from orrery.run.simulation import Simulation
-from orrery.scenes import SCENES, manifests, run_headless
+from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
+from orrery.teaching.scenes import SCENES, manifests, run_headless
 
 
 def labels(focus: object, **fields: object) -> list[str]:

@@ -39,7 +39,7 @@ def test_a_wrong_address_is_named(capsys: pytest.CaptureFixture[str], monkeypatc
         assert run(["chaos", "--ray", f"127.0.0.1:{silent.getsockname()[1]}"]) == 2
     assert "no Ray cluster can be reached at 127.0.0.1:" in capsys.readouterr().err
     with socket.create_server(("127.0.0.1", 0)) as other:  # it never answers
-        monkeypatch.setattr("orrery.remote.cluster.REACHED_WITHIN_S", 0.2)
+        monkeypatch.setattr("orrery.server.remote.cluster.REACHED_WITHIN_S", 0.2)
         assert run(["chaos", "--ray", f"127.0.0.1:{other.getsockname()[1]}"]) == 2
     assert "is not a Ray cluster" in capsys.readouterr().err
     monkeypatch.setattr("ray.__version__", "2.60.1")

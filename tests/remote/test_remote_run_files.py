@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 from orrery.cluster import default_config
-from orrery.host import recording_files
-from orrery.host.recording_files import Recorder, chapters_in
-from orrery.host.run_folder import Journal, Position, RunFolder
 from orrery.kernel import Input
-from orrery.remote.run_files import Written, pack, unpack, write
 from orrery.run.documents import new_run
+from orrery.runner import recording_files
+from orrery.runner.recording_files import Recorder, chapters_in
+from orrery.runner.run_folder import Journal, Position, RunFolder
+from orrery.server.remote.run_files import Written, pack, unpack, write
 
 
 def contents(folder: RunFolder) -> dict[str, bytes]:

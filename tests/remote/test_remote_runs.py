@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 import ray
 
-from orrery.branches.connection import RunLost
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
 from orrery.cluster import parse
-from orrery.host.recording_files import last_state
 from orrery.kernel import SECOND
-from orrery.remote import machines
-from orrery.remote.machines import ClusterProcesses, RemoteLink
+from orrery.runner.recording_files import last_state
+from orrery.server.branches.connection import RunLost
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
+from orrery.server.remote import machines
+from orrery.server.remote.machines import ClusterProcesses, RemoteLink
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 POD = (

@@ -8,7 +8,7 @@ from orrery.cluster.keys import CLUSTER_KEYS
 from orrery.images.apps.defined import IMAGE_KEYS, ImageDefinition
 from orrery.machinery.quantity import format_bytes
 from orrery.machinery.time import go_duration
-from orrery.scenes import CHAPTERS, SCENES
+from orrery.teaching.scenes import CHAPTERS, SCENES
 
 REFERENCE = Path(__file__).resolve().parents[2] / "docs" / "reference"
 SECTIONS = {
@@ -31,7 +31,7 @@ def scenes() -> str:
         f"The page's *Scenes* has these {len(SCENES)} demonstrations. The address `#/present/ID` "
         "[presents](../tour.md#scenes-and-presenting) one,\nand `scene: ID` makes it a step of a [lesson](lessons.md)."
     )
-    return _page("Scenes", "scenes/", introduction, sections, "id", "title", "shows")
+    return _page("Scenes", "teaching/scenes/", introduction, sections, "id", "title", "shows")
 
 
 def _default(value: object) -> str:

@@ -16,7 +16,7 @@ from orrery.raft.checkers import SENTENCES
 from orrery.records.texts import all_text, localize
 
 PACKAGE = Path(__file__).resolve().parents[2] / "backend" / "orrery"
-SAY = PACKAGE / "scenes" / "scene.py"  # defines `say`, which calls `localized`
+SAY = PACKAGE / "teaching" / "scenes" / "scene.py"  # defines `say`, which calls `localized`
 HANGUL = re.compile("[가-힣]")
 
 
@@ -45,7 +45,8 @@ def imported(tree: ast.Module) -> set[str]:
     """Which of the two functions this module imports."""
     names = {
         alias.name for node in tree.body
-        if isinstance(node, ast.ImportFrom) and (node.module or "").startswith(("orrery.kernel", "orrery.scenes.scene"))
+        if isinstance(node, ast.ImportFrom)
+        and (node.module or "").startswith(("orrery.kernel", "orrery.teaching.scenes.scene"))
         for alias in node.names
     }
     return names & {"localized", "say"}
@@ -68,7 +69,7 @@ def test_every_sentence_has_korean() -> None:
 def test_korean_is_korean_and_english_is_not() -> None:
     """Titles of scenes and of the atlas may be names, such as "kubelet"."""
     worded = [each for each in sentences() if has_words(each.english)]
-    titles = [each for each in worded if each.place.startswith("scenes/") and not each.english.endswith(".")]
+    titles = [each for each in worded if each.place.startswith("teaching/scenes/") and not each.english.endswith(".")]
     assert [each for each in worded if not HANGUL.search(each.korean) and each not in titles] == []
     assert [each for each in sentences() if HANGUL.search(each.english)] == []
 
@@ -88,9 +89,9 @@ def test_both_languages_have_the_same_placeholders() -> None:
 
 def test_no_sentence_is_written_twice() -> None:
     """An entry of the atlas may have the title of a scene, and a picture's label the words of an event."""
-    found = [each for each in sentences() if not each.place.startswith("scenes/")]
+    found = [each for each in sentences() if not each.place.startswith("teaching/scenes/")]
     for in_pictures in (True, False):
-        texts = [each for each in found if each.place.startswith("pictures/") is in_pictures]
+        texts = [each for each in found if each.place.startswith("teaching/pictures/") is in_pictures]
         counted = Counter(each.english for each in texts)
         assert [each for each in texts if counted[each.english] > 1] == []
 

@@ -9,9 +9,9 @@ import samples
 from manual import ROOT, prose
 from selection import PROMISED, PROMISES
 
-from orrery.exercises.library import exercise_names
-from orrery.lessons.library import BUILT_IN
-from orrery.scenes import SCENES
+from orrery.teaching.exercises.library import exercise_names
+from orrery.teaching.lessons.library import BUILT_IN
+from orrery.teaching.scenes import SCENES
 
 LINK = re.compile(r"!?\[([^]]*)\]\([^)]+\)")
 NO_PROMISES = ("Click these first:", "Often needed:", "Apache License 2.0.")

@@ -76,7 +76,7 @@ def test_nothing_advises_to_install_the_projects_name() -> None:
 
 
 def test_the_minimum_versions_have_what_the_server_needs() -> None:
-    from orrery.remote.cluster import OLDEST_RAY
+    from orrery.server.remote.cluster import OLDEST_RAY
 
     assert PROJECT["project"]["optional-dependencies"]["ray"] == ["ray>={}.{}".format(*OLDEST_RAY)]
     (uvicorn,) = (line for line in PROJECT["project"]["dependencies"] if line.startswith("uvicorn>="))

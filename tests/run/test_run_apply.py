@@ -12,9 +12,9 @@ from orrery.records.actions import ApplyResult
 from orrery.run.actions.user_actions import ResponseHandler
 from orrery.run.inventory import Inventory
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
-from orrery.scenes.state import stored
 from orrery.scheduler.events import SchedulingDecision
+from orrery.teaching.scenes import manifests
+from orrery.teaching.scenes.state import stored
 
 MERGE, LABEL = {"content-type": "application/merge-patch+json"}, b'{"metadata": {"labels": {"extra": "1"}}}'
 IGNORED = ResponseHandler(lambda response: None, lambda item: None, lambda: None)

@@ -12,14 +12,13 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config, parse
-from orrery.host.live_run import LiveRun
 from orrery.kernel import DEFAULT_EPOCH_S, MILLISECOND
-from orrery.pace.controller import PaceController
 from orrery.records.consensus import QuorumRecord
 from orrery.records.flows import Mark
 from orrery.records.frames import Batch
 from orrery.run.events.history import EventHistory
 from orrery.run.guard import LONGEST_PAUSE, MAX_ERRORS, MAX_TRACEBACKS, ErrorGuard
+from orrery.run.pace.controller import PaceController
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.election_timers import ElectionTimers
 from orrery.run.projections.etcd_cluster import EtcdClusterView
@@ -31,6 +30,7 @@ from orrery.run.projections.quorum import Quorum
 from orrery.run.projections.timing import TimingAdvice
 from orrery.run.projections.workloads import Workloads
 from orrery.run.simulation import Simulation
+from orrery.runner.live_run import LiveRun
 
 WEB = kube.workload("Deployment", namespace="", replicas=3)
 

@@ -36,7 +36,7 @@ from orrery.records.interiors import (
 from orrery.records.texts import all_text
 from orrery.run.projections.interiors.pods import detail
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
+from orrery.teaching.scenes import manifests
 
 P = TypeVar("P")
 

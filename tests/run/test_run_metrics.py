@@ -13,7 +13,7 @@ from orrery.kernel import SECOND, MessageSent, TraceEvent
 from orrery.records.metrics import MetricsReply
 from orrery.run.simulation import Simulation
 from orrery.run.time_series import LEVELS, TimeSeries, TimeSeriesSample, percentile_ms
-from orrery.scenes import manifests
+from orrery.teaching.scenes import manifests
 
 
 class RecordedRun:

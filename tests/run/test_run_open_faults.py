@@ -3,9 +3,9 @@
 import pytest
 
 from orrery.cluster import default_config
-from orrery.host.live_run import LiveRun
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.run.projections.open_faults import OpenFaults
+from orrery.runner.live_run import LiveRun
 
 
 def ended_by(*steps: tuple[str, str]) -> list[tuple[int, ...]]:

@@ -8,12 +8,12 @@ import orjson
 import pytest
 
 from orrery.cluster import default_config
-from orrery.host.live_run import LiveRun
-from orrery.host.recording_files import CHAPTER_BYTES, Recorder, chapters_in, copy_until
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.run.documents import RunDocument, RunError, document_of, read_run, to_code, to_text
-from orrery.scenes import manifests
+from orrery.runner.live_run import LiveRun
+from orrery.runner.recording_files import CHAPTER_BYTES, Recorder, chapters_in, copy_until
+from orrery.teaching.scenes import manifests
 
 
 def played_run(folder: Path | None = None, wall_s: float = 8.0) -> LiveRun:

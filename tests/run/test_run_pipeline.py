@@ -12,7 +12,7 @@ from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, INGRESSES, POD
 from orrery.records.interiors import InteriorRecord, RequestPart
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
-from orrery.scenes import api, manifests, state, terminal
+from orrery.teaching.scenes import api, manifests, state, terminal
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ from orrery.records.interiors import DevicesPart, InteriorRecord, PodDetailPart,
 from orrery.records.texts import all_text
 from orrery.records.workloads import PodRecord
 from orrery.run.simulation import Simulation
-from orrery.scenes import SCENES, manifests, run_headless
+from orrery.teaching.scenes import SCENES, manifests, run_headless
 
 P = TypeVar("P")
 

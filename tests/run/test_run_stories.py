@@ -14,7 +14,7 @@ from orrery.run.simulation import Simulation
 from orrery.run.stories import steps
 from orrery.run.stories.flow_story import flow_story, messages_of
 from orrery.run.stories.why import WhyStories
-from orrery.scenes import manifests, state, terminal
+from orrery.teaching.scenes import manifests, state, terminal
 
 
 class Lab:

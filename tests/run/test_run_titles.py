@@ -10,7 +10,7 @@ from orrery.kernel import MessageReceived, MessageSent, TraceEvent
 from orrery.records.base import DisplayText, Words
 from orrery.run.events.history import EventHistory
 from orrery.run.events.titles import TITLES, title
-from orrery.scenes import SCENES, run_headless
+from orrery.teaching.scenes import SCENES, run_headless
 
 
 def event_types(of: type[TraceEvent] = TraceEvent) -> list[type[TraceEvent]]:

@@ -15,7 +15,7 @@ from orrery.records.machines import OutageRecord, SettingsRecord
 from orrery.records.workloads import NodeRecord, PodRecord
 from orrery.run.projections import settings
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
+from orrery.teaching.scenes import manifests
 
 R = TypeVar("R")
 

@@ -25,7 +25,7 @@ from orrery.kernel import (
 from orrery.node.events import ProbeResult
 from orrery.run.events.history import EventHistory
 from orrery.run.simulation import Simulation
-from orrery.scenes import manifests
+from orrery.teaching.scenes import manifests
 
 Arguments = Mapping[str, Any]
 MEMBERS = ("cp-1", "cp-2", "cp-3")

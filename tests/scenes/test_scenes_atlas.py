@@ -6,8 +6,8 @@ import pytest
 from click.testing import CliRunner
 
 from orrery.cli.application import application
-from orrery.scenes import SCENES
-from orrery.scenes.atlas import ATLAS, GROUPS, TOTAL, by_scene
+from orrery.teaching.scenes import SCENES
+from orrery.teaching.scenes.atlas import ATLAS, GROUPS, TOTAL, by_scene
 
 # How many concepts the lecture names in each group.
 NUMBERED = {

@@ -1,6 +1,6 @@
 """Scenes that depend on the network's settings do not play on the cluster that the server was started with."""
 
-from orrery.scenes import SCENES
+from orrery.teaching.scenes import SCENES
 
 
 def test_scenes_bring_the_network_that_they_need() -> None:

@@ -20,7 +20,7 @@ from orrery.records.interiors import HandshakePart, InteriorRecord, RequestPart
 from orrery.records.scenes import SceneFocus, SceneRecord
 from orrery.records.texts import all_text
 from orrery.run.simulation import Simulation
-from orrery.scenes import (
+from orrery.teaching.scenes import (
     MERGED,
     SCENES,
     Scene,
@@ -33,10 +33,10 @@ from orrery.scenes import (
     run_headless,
     state,
 )
-from orrery.scenes.atlas import ATLAS, LONGEST_S, SEED, SHORTEST_S
-from orrery.scenes.player import reading_s
-from orrery.scenes.scene import Do, Expect, Say, Step, Wait
-from orrery.scenes.scene_actions import left_by_scenes
+from orrery.teaching.scenes.atlas import ATLAS, LONGEST_S, SEED, SHORTEST_S
+from orrery.teaching.scenes.player import reading_s
+from orrery.teaching.scenes.scene import Do, Expect, Say, Step, Wait
+from orrery.teaching.scenes.scene_actions import left_by_scenes
 
 MORE_SEEDS = (1, 2, 3, 4, 5, 6, 8, 9, 10)
 HANGUL = re.compile("[가-힣]")

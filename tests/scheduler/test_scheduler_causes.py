@@ -10,8 +10,8 @@ from scheduler_objects import Object, a_container, a_pod, node, taint
 from storage_objects import using
 
 from orrery.cli.explain_table import paragraphs
-from orrery.host.api.explain import ExplainRequest
-from orrery.host.api.explain import explain as explain_route
+from orrery.runner.api.explain import ExplainRequest
+from orrery.runner.api.explain import explain as explain_route
 from orrery.scheduler import Decision, explain, explain_all
 from orrery.scheduler.causes.similar import meant, meant_key
 from orrery.scheduler.explainer.cluster import read_cluster

@@ -3,12 +3,12 @@
 import json
 
 from orrery.cluster import default_config
-from orrery.exercises.checking import play, prepared
-from orrery.exercises.library import built_in_exercise
-from orrery.host.collector import ignore_ended_clusters
 from orrery.run.simulation import Simulation
-from orrery.scenes import SCENES
-from orrery.scenes.headless import run_headless
+from orrery.runner.collector import ignore_ended_clusters
+from orrery.teaching.exercises.checking import play, prepared
+from orrery.teaching.exercises.library import built_in_exercise
+from orrery.teaching.scenes import SCENES
+from orrery.teaching.scenes.headless import run_headless
 
 
 def digest_of(name: str) -> str:

@@ -5,7 +5,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-FOLDER = ROOT / "backend" / "orrery" / "site" / "locks"
+FOLDER = ROOT / "backend" / "orrery" / "site" / "build" / "locks"
 NODE_LOCK = ROOT / "requirements" / "site.txt"
 WHEELS = (
     "aetcd", "annotated-doc", "annotated-types", "anyio", "cel-python", "fastapi", "idna", "lark", "msgpack",

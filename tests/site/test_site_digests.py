@@ -7,9 +7,9 @@ import pytest
 from site_digests import digests
 
 from orrery.cli.application import run as orrery
-from orrery.exercises.library import exercise_names
-from orrery.scenes import SCENES
-from orrery.site.parts import node
+from orrery.site.build.parts import node
+from orrery.teaching.exercises.library import exercise_names
+from orrery.teaching.scenes import SCENES
 
 NAMES = [*(f"scene/{name}" for name in SCENES), *(f"exercise/{name}" for name in exercise_names())]
 AT_ONCE = 5  # starting Pyodide takes as long as a scene

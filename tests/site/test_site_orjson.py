@@ -10,8 +10,8 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from orrery.in_browser.replacements import orjson as ours
 from orrery.kernel.trace import TraceEvent, event
+from orrery.site.browser.replacements import orjson as ours
 
 OPTIONS = ("OPT_APPEND_NEWLINE", "OPT_INDENT_2", "OPT_NON_STR_KEYS", "OPT_PASSTHROUGH_SUBCLASS", "OPT_SORT_KEYS")
 

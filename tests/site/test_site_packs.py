@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from orrery.in_browser import loader
-from orrery.site.bytecode import HEADER, bytecode
+from orrery.site.browser import loader
+from orrery.site.build.bytecode import HEADER, bytecode
 
 SOURCE = '''
 """A module."""
@@ -52,7 +52,7 @@ def compiled(source: str, path: str) -> dict[str, Any]:
 
 
 def test_bytecode_keeps_fields_assertions_lines_and_the_annotations_of_routes():
-    module = compiled(SOURCE, "orrery/host/sample.py")
+    module = compiled(SOURCE, "orrery/runner/sample.py")
     assert module["Point"](3).x == 3
     assert module["answer"].__annotations__ == {"count": int, "return": str}
     assert (module["check"].__annotations__, module["route"].__doc__, module["answer"].__doc__) == ({}, None, None)
@@ -61,7 +61,7 @@ def test_bytecode_keeps_fields_assertions_lines_and_the_annotations_of_routes():
     assert traceback.extract_tb(raised.tb)[-1].lineno == len(SOURCE.splitlines())
 
 
-@pytest.mark.parametrize("path", ["orrery/web/sample.py", "fastapi/sample.py"])
+@pytest.mark.parametrize("path", ["orrery/server/web/sample.py", "fastapi/sample.py"])
 def test_all_annotations_stay_where_fastapi_may_read_them(path):
     assert compiled(SOURCE, path)["check"].__annotations__["count"] is int
 

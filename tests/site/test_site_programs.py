@@ -8,7 +8,7 @@ import pytest
 import site_locks
 
 from orrery.cli.application import run as orrery
-from orrery.site import building, parts
+from orrery.site.build import building, parts
 
 OLD_NODE = "#!/bin/sh\necho 'v20.1.0 undefined'\n"
 

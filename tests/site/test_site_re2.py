@@ -8,10 +8,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orrery.images.addons.ingress.routing import build_routes
-from orrery.in_browser.replacements import re2 as ours
 from orrery.machinery.cel.functions import constant_problem
 from orrery.machinery.custom import checks
 from orrery.machinery.expressions import regex
+from orrery.site.browser.replacements import re2 as ours
 
 NEEDS_SERVE = "this pattern needs `orrery serve`"
 ATOMS = r"""a a a b b A k é É 한 - . ^ $ \A \z \b \B \d \D \s \S \w \W \n \. \x41 \x{e9} \141 \Qa.\E [ab] [^a] [Aa] []a]

@@ -7,16 +7,16 @@ from pathlib import Path
 
 import site_locks
 
-from orrery.branches.run_store import RunStore
-from orrery.branches.server_state import BranchState, ServerState
-from orrery.host.live_run import boot
-from orrery.in_browser.server import BrowserServer, boot_ahead
-from orrery.in_browser.settings import SiteSettings, lesson_json
-from orrery.lessons.clusters import cluster_of
-from orrery.lessons.format import Lesson
-from orrery.lessons.library import FILES
-from orrery.lessons.reading import load, read
 from orrery.run.documents import new_run, to_text
+from orrery.runner.live_run import boot
+from orrery.server.branches.run_store import RunStore
+from orrery.server.branches.server_state import BranchState, ServerState
+from orrery.site.browser.server import BrowserServer, boot_ahead
+from orrery.site.browser.settings import SiteSettings, lesson_json
+from orrery.teaching.lessons.clusters import cluster_of
+from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.library import FILES
+from orrery.teaching.lessons.reading import load, read
 
 EXERCISE = """
 format: exercise/1
@@ -68,7 +68,7 @@ async def until(found):
 
 def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path, monkeypatch):
     folder, boots = tmp_path / "data", []
-    monkeypatch.setattr("orrery.in_browser.ahead.boot", lambda document: boots.append(document) or boot(document))
+    monkeypatch.setattr("orrery.site.browser.ahead.boot", lambda document: boots.append(document) or boot(document))
 
     async def first_visit():
         assert boot_ahead(SETTINGS, str(folder))

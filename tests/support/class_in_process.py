@@ -6,23 +6,23 @@ from typing import Any
 
 from starlette.testclient import TestClient
 
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
-from orrery.classroom.lesson_service import LessonService
-from orrery.classroom.library import LessonLibrary
-from orrery.classroom.students.exercise_service import ExerciseService
-from orrery.classroom.students.kept import AttemptKey
-from orrery.classroom.teaching import ClassroomFile, Teaching
 from orrery.cluster import default_config
-from orrery.exercises.progress import AttemptProgress
-from orrery.lessons.format import Lesson
-from orrery.lessons.reading import read
 from orrery.run.documents import new_run
-from orrery.web.access.hosts import HostNames
-from orrery.web.access.people import People
-from orrery.web.app import create_api
-from orrery.web.page import add_page
-from orrery.web.unsaved import UnsavedChanges
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
+from orrery.server.classroom.lesson_service import LessonService
+from orrery.server.classroom.library import LessonLibrary
+from orrery.server.classroom.students.exercise_service import ExerciseService
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.server.classroom.teaching import ClassroomFile, Teaching
+from orrery.server.web.access.hosts import HostNames
+from orrery.server.web.access.people import People
+from orrery.server.web.app import create_api
+from orrery.server.web.page import add_page
+from orrery.server.web.unsaved import UnsavedChanges
+from orrery.teaching.exercises.progress import AttemptProgress
+from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.reading import read
 
 LESSON = read("""\
 format: lesson/1

@@ -21,13 +21,13 @@ from orrery.bench.ports import free_port
 from orrery.etcd.member import EtcdMember
 from orrery.etcd.options import MemberOptions
 from orrery.etcd_api.calls import EtcdCalls
-from orrery.host.etcd_requests import etcd_call, etcd_http
-from orrery.host.live_run import Audience, LiveRun
-from orrery.host.promises import WallTimers
-from orrery.host.protocol import RunSettings
 from orrery.kernel import Kernel, Process
-from orrery.pace.patience import Patience
-from orrery.web.etcd.servers import EtcdServers
+from orrery.run.pace.patience import Patience
+from orrery.runner.etcd_requests import etcd_call, etcd_http
+from orrery.runner.live_run import Audience, LiveRun
+from orrery.runner.promises import WallTimers
+from orrery.runner.protocol import RunSettings
+from orrery.server.web.etcd.servers import EtcdServers
 
 HOSTS = ("etcd-1", "etcd-2", "etcd-3")
 LATER = "etcd-4"  # joins only when `join` is called

@@ -7,13 +7,13 @@ from typing import Any
 
 import httpx
 
-from orrery.branches.branch import BranchExercise, BranchUsage
-from orrery.host.refusals import HttpReply
-from orrery.web.access.hosts import HostNames
-from orrery.web.access.people import People
-from orrery.web.access.public_url import PublicUrl
-from orrery.web.app import create_api
-from orrery.web.page import add_page
+from orrery.runner.refusals import HttpReply
+from orrery.server.branches.branch import BranchExercise, BranchUsage
+from orrery.server.web.access.hosts import HostNames
+from orrery.server.web.access.people import People
+from orrery.server.web.access.public_url import PublicUrl
+from orrery.server.web.app import create_api
+from orrery.server.web.page import add_page
 
 
 class FakeRuns:

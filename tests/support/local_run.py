@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from types import SimpleNamespace
 from typing import Any
 
-from orrery.branches.branch import BranchUsage
-from orrery.branches.connection import RunConnection
-from orrery.host.calls import CallServer, Operation
-from orrery.host.protocol import Messages
+from orrery.runner.calls import CallServer, Operation
+from orrery.runner.protocol import Messages
+from orrery.server.branches.branch import BranchUsage
+from orrery.server.branches.connection import RunConnection
 
 
 def connect(operations: Mapping[str, Operation], loop: asyncio.AbstractEventLoop) -> RunConnection:

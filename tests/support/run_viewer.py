@@ -5,10 +5,10 @@ from collections.abc import Callable
 import kube
 
 from orrery.cluster import ClusterConfig, default_config
-from orrery.host.live_run import LiveRun
 from orrery.kernel import DEFAULT_EPOCH_S, TraceEvent
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import ControlRequest
+from orrery.runner.live_run import LiveRun
 
 POD = kube.pod("solo")
 

@@ -9,7 +9,7 @@ from orrery.cluster import default_config
 from orrery.records.base import Words
 from orrery.records.scenes import SceneFocus
 from orrery.run.simulation import Simulation
-from orrery.scenes import SCENES, run_headless
+from orrery.teaching.scenes import SCENES, run_headless
 
 
 @cache

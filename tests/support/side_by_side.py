@@ -22,14 +22,14 @@ from local_run import branch_of
 
 from orrery.bench.ports import free_port
 from orrery.cluster import ClusterConfig
-from orrery.host.kubernetes_requests import KubernetesRequests
-from orrery.host.live_run import LiveRun
 from orrery.kernel import SECOND, Task
+from orrery.runner.kubernetes_requests import KubernetesRequests
+from orrery.runner.live_run import LiveRun
+from orrery.server.web.gateway import Gateway
+from orrery.server.web.kubeconfig import kubeconfig
+from orrery.server.web.pki import credentials
 from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl import kubectl
-from orrery.web.gateway import Gateway
-from orrery.web.kubeconfig import kubeconfig
-from orrery.web.pki import credentials
 
 SLICE_NS = 2_000_000
 KUBECTL = KUBECTLS[0] if KUBECTLS else None

@@ -9,8 +9,8 @@ import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
-from orrery.exercises.student_actions import StudentActions
 from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.student_actions import StudentActions
 from orrery.userland.shell.editing import MAX_EDITED, EditorMessage
 
 NO_PAGE = "the editor opens only when you type its command"

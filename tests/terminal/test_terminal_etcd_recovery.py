@@ -4,9 +4,9 @@ import pytest
 from apart import booted
 from terminal_client import TerminalClient, fresh
 
-from orrery.lessons.clusters import cluster_of
 from orrery.machinery.resources import CONFIGMAPS
 from orrery.run.simulation import Simulation
+from orrery.teaching.lessons.clusters import cluster_of
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 

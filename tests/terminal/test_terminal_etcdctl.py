@@ -14,7 +14,7 @@ from terminal_client import TerminalClient, fresh, shared
 from orrery.cluster import default_config
 from orrery.cluster.config import etcd_hosts
 from orrery.run.simulation import Simulation
-from orrery.scenes.manifests import deployment
+from orrery.teaching.scenes.manifests import deployment
 from orrery.terminal.etcdctl.printing import duration, size, table
 
 

@@ -14,8 +14,8 @@ from orrery.cluster.config import standby_hosts
 from orrery.etcd.backup import snapshot_file
 from orrery.etcd.invariants import RaftInvariants
 from orrery.run.simulation import Simulation
-from orrery.scenes import SCENES, run_headless
-from orrery.scenes.atlas import SEED
+from orrery.teaching.scenes import SCENES, run_headless
+from orrery.teaching.scenes.atlas import SEED
 
 
 @pytest.mark.long

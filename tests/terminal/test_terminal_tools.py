@@ -10,7 +10,7 @@ import pytest
 from terminal_client import TerminalClient, fresh, shared
 
 from orrery.kernel import SECOND
-from orrery.scenes.manifests import deployment
+from orrery.teaching.scenes.manifests import deployment
 
 JOURNAL = re.compile(r"^[A-Z][a-z]{2} \d\d \d\d:\d\d:\d\d (\S+) ([\w-]+)\[\d+\]: (.*)$")
 PACKET = re.compile(

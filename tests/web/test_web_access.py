@@ -13,19 +13,19 @@ from fake_runs import FakeRuns, application, browse
 from starlette.routing import WebSocketRoute
 from starlette.websockets import WebSocket
 
-from orrery.branches.branch import BranchUsage
-from orrery.branches.connection import RunLost
-from orrery.host.api import GENERAL_ROUTES
-from orrery.host.api import ROUTES as RUN_ROUTES
-from orrery.host.refusals import Refusal
-from orrery.web.access.branch_limits import FOR_PRESENTER, check_branch_limit
-from orrery.web.access.guard import Guard
-from orrery.web.access.hosts import HostNames
-from orrery.web.access.log import outline_of_body, outline_of_command
-from orrery.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole, People, Person
-from orrery.web.gateway import Gateway
-from orrery.web.kubeconfig import token_for
-from orrery.web.routes import ROUTES, Need, page_table, route_of
+from orrery.runner.api import GENERAL_ROUTES
+from orrery.runner.api import ROUTES as RUN_ROUTES
+from orrery.runner.refusals import Refusal
+from orrery.server.branches.branch import BranchUsage
+from orrery.server.branches.connection import RunLost
+from orrery.server.web.access.branch_limits import FOR_PRESENTER, check_branch_limit
+from orrery.server.web.access.guard import Guard
+from orrery.server.web.access.hosts import HostNames
+from orrery.server.web.access.log import outline_of_body, outline_of_command
+from orrery.server.web.access.people import MAX_REQUESTS, MAX_SOCKETS, ClassRole, People, Person
+from orrery.server.web.gateway import Gateway
+from orrery.server.web.kubeconfig import token_for
+from orrery.server.web.routes import ROUTES, Need, page_table, route_of
 
 PUBLIC = "0.0.0.0"
 URL = "http://10.0.0.5:8000"
@@ -245,7 +245,7 @@ def test_the_qr_code_leads_to_the_address_that_others_use() -> None:
 
 
 def test_viewers_are_forgotten_before_presenters(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.web.access.people.MAX_PEOPLE", 3)
+    monkeypatch.setattr("orrery.server.web.access.people.MAX_PEOPLE", 3)
     secrets: list[str] = []
     people = People(is_class=True, on_secret=secrets.append)
     people.begin()
@@ -276,7 +276,7 @@ def test_people_keep_their_roles_when_the_server_continues_after_a_crash(tmp_pat
 
 
 def test_one_person_cannot_take_all_places_of_the_kubernetes_port(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.web.gateway.CLIENTS_OF_ONE", 1)
+    monkeypatch.setattr("orrery.server.web.gateway.CLIENTS_OF_ONE", 1)
     asked: list[str] = []
 
     def call(operation: str, arguments: Any, person: str) -> Any:

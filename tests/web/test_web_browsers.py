@@ -4,16 +4,16 @@ import asyncio
 import json
 from typing import Any
 
-import classroom
 import pytest
-from classroom import Member, until
 from websockets.sync.client import connect
 
+import classroom
+from classroom import Member, until
 from orrery.cli.commands.serve import _worker_files
-from orrery.in_browser.server import BrowserServer
-from orrery.in_browser.settings import SiteSettings
-from orrery.lessons.clusters import cluster_of
 from orrery.run.documents import new_run
+from orrery.site.browser.server import BrowserServer
+from orrery.site.browser.settings import SiteSettings
+from orrery.teaching.lessons.clusters import cluster_of
 
 EXERCISE = """
 format: exercise/1

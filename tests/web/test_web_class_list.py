@@ -4,8 +4,8 @@ import os
 
 import pytest
 
-from orrery.classroom.class_folder import ClassFolder
-from orrery.classroom.students.class_list import MOST_LISTED, read_class_list
+from orrery.server.classroom.class_folder import ClassFolder
+from orrery.server.classroom.students.class_list import MOST_LISTED, read_class_list
 
 STUDENTS = [("0071", "김하나"), ("0072", "Bo O'Neil")]
 TABLES = {

@@ -10,8 +10,8 @@ import pytest
 from class_in_process import CLASS_LIST, EXAM, TASK, ClassInProcess
 from full_disk import full_disk
 
-from orrery.classroom.students.kept import KeptAttempt
-from orrery.exercises.hand_in import HandedAttempt
+from orrery.server.classroom.students.kept import KeptAttempt
+from orrery.teaching.exercises.hand_in import HandedAttempt
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ def test_a_student_who_becomes_the_presenter_stays_in_the_roster(room, tmp_path)
 
 
 def test_new_cookies_push_out_neither_students_nor_the_presenter(room, monkeypatch):
-    monkeypatch.setattr("orrery.web.access.people.MAX_PEOPLE", 3)
+    monkeypatch.setattr("orrery.server.web.access.people.MAX_PEOPLE", 3)
     student = room.device()
     room.take_exam(student)
     tokens = []

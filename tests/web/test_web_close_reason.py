@@ -1,7 +1,7 @@
 """The reason in a websocket's close frame, which the page's terminal prints."""
 
 from orrery.kernel import localized
-from orrery.web.terminals import close_reason
+from orrery.server.web.terminals import close_reason
 
 
 def test_a_long_reason_ends_after_a_word_and_shows_that_it_is_cut() -> None:

@@ -18,11 +18,11 @@ from certificate_requests import KEY, certificate_request
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from live_server import LiveServer
 
-from orrery.branches.branch import BranchUsage
-from orrery.web.client_certificates import CERTIFICATE
-from orrery.web.gateway import Gateway
-from orrery.web.kubeconfig import person_name, token_for
-from orrery.web.pki import credentials, person_certificate
+from orrery.server.branches.branch import BranchUsage
+from orrery.server.web.client_certificates import CERTIFICATE
+from orrery.server.web.gateway import Gateway
+from orrery.server.web.kubeconfig import person_name, token_for
+from orrery.server.web.pki import credentials, person_certificate
 
 ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/default"
 REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests"

@@ -15,7 +15,7 @@ from etcd_sides import HOSTS, OurEtcd, wait_until
 from live_server import LiveServer
 
 from orrery.bench.ports import free_port
-from orrery.web.etcd.servers import CHECK_S, MAX_CALLS, MAX_CONNECTIONS
+from orrery.server.web.etcd.servers import CHECK_S, MAX_CALLS, MAX_CONNECTIONS
 
 
 @pytest.fixture

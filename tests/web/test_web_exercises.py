@@ -8,15 +8,15 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import classroom
 import httpx
 import pytest
 import yaml
-from classroom import Member, until
 from live_server import LiveServer
 from websockets.sync.client import connect
 
-from orrery.host.recording_files import last_state
+import classroom
+from classroom import Member, until
+from orrery.runner.recording_files import last_state
 
 EXERCISE = """\
 format: exercise/1

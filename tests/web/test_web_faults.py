@@ -2,9 +2,9 @@
 
 import pytest
 
-from orrery.host.api.actions import fault_arguments
 from orrery.kernel.faults import FAULTS, BadArgument, find_fault
 from orrery.records.actions import FaultRequest
+from orrery.runner.api.actions import fault_arguments
 
 
 def test_arguments_of_other_faults_are_ignored() -> None:

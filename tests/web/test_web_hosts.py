@@ -9,8 +9,8 @@ import pytest
 from cryptography import x509
 from fake_runs import FakeRuns, application, browse
 
-from orrery.web.access.hosts import HostNames, canonical, host_in, loopback_for
-from orrery.web.pki import credentials
+from orrery.server.web.access.hosts import HostNames, canonical, host_in, loopback_for
+from orrery.server.web.pki import credentials
 
 PUBLIC = "0.0.0.0"
 
@@ -74,7 +74,7 @@ def test_a_new_certificate_keeps_the_names_that_kubeconfigs_already_contain(tmp_
 def test_the_running_server_uses_a_certificate_with_the_clients_address(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from orrery.web.server import ServerCertificate
+    from orrery.server.web.server import ServerCertificate
 
     monkeypatch.setenv("ORRERY_STATE", str(tmp_path))
     loaded: list[tuple[Path, Path]] = []

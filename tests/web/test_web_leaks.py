@@ -21,14 +21,15 @@ from samples import one_in
 
 from orrery.bench.ports import free_port
 from orrery.cluster import parse
-from orrery.web import idle_connections
-from orrery.web.pki import credentials
-from orrery.web.server import ServerOptions, serve
+from orrery.server.web import idle_connections
+from orrery.server.web.pki import credentials
+from orrery.server.web.server import ServerOptions, serve
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 AT_ONCE = 20
 CONNECTIONS = 1_000
-OURS = ("orrery.web", "orrery.run.actions.user_actions", "orrery.etcd_api", "asyncio", "uvicorn", "websockets", "grpc")
+OURS = ("orrery.server.web", "orrery.run.actions.user_actions",
+        "orrery.etcd_api", "asyncio", "uvicorn", "websockets", "grpc")
 
 RESET = struct.pack("ii", 1, 0)
 SETTINGS = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0])

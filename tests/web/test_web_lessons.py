@@ -8,11 +8,12 @@ import json
 from collections.abc import Iterator
 from pathlib import Path
 
-import classroom
 import httpx
-from classroom import Member, until
 from live_server import LiveServer
 from websockets.sync.client import connect
+
+import classroom
+from classroom import Member, until
 
 LESSON = """\
 format: lesson/1

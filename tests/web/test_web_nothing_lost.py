@@ -11,10 +11,10 @@ import pytest
 from fake_runs import application
 from full_disk import full_disk
 
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import RunStore
 from orrery.cluster import parse
-from orrery.host.recording_files import chapters_in
+from orrery.runner.recording_files import chapters_in
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import RunStore
 
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 

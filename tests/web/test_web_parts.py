@@ -9,10 +9,10 @@ import pytest
 import yaml
 from cryptography import x509
 
-from orrery.host.pasted_documents import PasteError, read_objects
-from orrery.web.kubeconfig import kubeconfig
-from orrery.web.pki import credentials
-from orrery.web.reading import read_in_thread
+from orrery.runner.pasted_documents import PasteError, read_objects
+from orrery.server.web.kubeconfig import kubeconfig
+from orrery.server.web.pki import credentials
+from orrery.server.web.reading import read_in_thread
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n"
 

@@ -11,18 +11,18 @@ import httpx
 import pytest
 from full_disk import full_disk
 
-from orrery.branches.branch import MAIN, Branch
-from orrery.branches.branch_starter import BranchStarter
-from orrery.branches.run_manager import RunManager
-from orrery.branches.run_store import SERVER, RunStore
-from orrery.branches.server_state import ServerState
 from orrery.cluster import default_config
-from orrery.host.run_folder import RunFolder
 from orrery.run.documents import new_run
-from orrery.web.access.branch_limits import FOR_PRESENTER
-from orrery.web.access.hosts import HostNames
-from orrery.web.access.people import People
-from orrery.web.app import create_api
+from orrery.runner.run_folder import RunFolder
+from orrery.server.branches.branch import MAIN, Branch
+from orrery.server.branches.branch_starter import BranchStarter
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_store import SERVER, RunStore
+from orrery.server.branches.server_state import ServerState
+from orrery.server.web.access.branch_limits import FOR_PRESENTER
+from orrery.server.web.access.hosts import HostNames
+from orrery.server.web.access.people import People
+from orrery.server.web.app import create_api
 
 PLACES = 7
 
@@ -37,8 +37,8 @@ def in_class(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[Visit
         branch.status.change("ready")
 
     monkeypatch.setattr(BranchStarter, "open", open_)
-    monkeypatch.setattr("orrery.branches.run_manager.MAX_BRANCHES", 1 + PLACES + FOR_PRESENTER)
-    monkeypatch.setattr("orrery.branches.run_process.is_enough_for_a_branch", lambda starting: True)
+    monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 1 + PLACES + FOR_PRESENTER)
+    monkeypatch.setattr("orrery.server.branches.run_process.is_enough_for_a_branch", lambda starting: True)
 
     async def run(visit: Visit) -> None:
         manager = RunManager(7, default_config(), RunStore(tmp_path))

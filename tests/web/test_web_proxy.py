@@ -11,11 +11,11 @@ from starlette.testclient import TestClient
 from starlette.websockets import WebSocketDisconnect
 
 from orrery.cli.start_message import tell_addresses, tell_presenter
-from orrery.host.refusals import HttpReply
-from orrery.web.access.people import People
-from orrery.web.access.public_url import PublicUrl
-from orrery.web.access.routes import qr_code
-from orrery.web.server import ServerOptions
+from orrery.runner.refusals import HttpReply
+from orrery.server.web.access.people import People
+from orrery.server.web.access.public_url import PublicUrl
+from orrery.server.web.access.routes import qr_code
+from orrery.server.web.server import ServerOptions
 
 ORIGIN, PREFIX = "https://hub.example", "/user/kim%20a/proxy/8000"
 URL, OWN = f"{ORIGIN}{PREFIX}/", "http://127.0.0.1:8000"

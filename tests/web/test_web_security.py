@@ -9,10 +9,10 @@ from apart import booted
 from fake_runs import FakeRuns, application, browse
 from run_viewer import RunViewer
 
-from orrery.host.api import ROUTES as RUN_ROUTES
-from orrery.host.refusals import HttpReply
-from orrery.web.access.people import People
-from orrery.web.routes import ROUTES, Need
+from orrery.runner.api import ROUTES as RUN_ROUTES
+from orrery.runner.refusals import HttpReply
+from orrery.server.web.access.people import People
+from orrery.server.web.routes import ROUTES, Need
 
 ROOT = Path(__file__).parents[2]
 PUBLIC = "0.0.0.0"
@@ -108,8 +108,8 @@ def test_no_text_reaches_a_shell_of_this_machine() -> None:
     shells = {str(path) for path, text in texts.items() if re.search(r"os\.(system|popen)|\(.*shell=True", text)}
     images = {"images/apps/stand_in.py", "images/building.py", "userland/tools/system/host_tools.py"}
     assert shells == images, "a simulated image may have a shell; nothing here starts a real one"
-    starts = {path.parts[0] for path, text in texts.items() if re.search("import subprocess|create_subprocess", text)}
-    assert starts <= {"bench", "branches", "cli", "site"}, "only processes for runs, and for the command line"
+    starts = {str(path.parent) for path, text in texts.items() if re.search("import subprocess|create_subproc", text)}
+    assert starts <= {"bench", "server/branches", "cli", "site/build"}, "only for runs, and for the command line"
 
 
 def _tests() -> set[str]:

@@ -2,9 +2,9 @@
 
 import pytest
 
-from orrery.web.streams.channels import CommandChannels
-from orrery.web.streams.forwards import MAX_CONNECTIONS, ChannelForwards, SpdyForwards
-from orrery.web.streams.spdy import MAX_FRAME, SYN_REPLY, SpdyConnection, SpdyError
+from orrery.server.web.streams.channels import CommandChannels
+from orrery.server.web.streams.forwards import MAX_CONNECTIONS, ChannelForwards, SpdyForwards
+from orrery.server.web.streams.spdy import MAX_FRAME, SYN_REPLY, SpdyConnection, SpdyError
 
 
 def test_the_first_byte_of_a_message_is_its_channel() -> None:

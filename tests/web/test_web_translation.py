@@ -11,15 +11,15 @@ from chart_certificates import certificate
 from local_run import branch_of
 
 from orrery.cluster import default_config
-from orrery.host import wall_time
-from orrery.host.client_times import Translator
-from orrery.host.kubernetes_requests import KubernetesRequests
-from orrery.host.live_run import LiveRun
 from orrery.kernel import SECOND
 from orrery.machinery.resources import PODCERTIFICATEREQUESTS
 from orrery.machinery.time import format_micro_time, format_time, parse_time
 from orrery.run.simulation import Simulation
-from orrery.web.gateway import Gateway
+from orrery.runner import wall_time
+from orrery.runner.client_times import Translator
+from orrery.runner.kubernetes_requests import KubernetesRequests
+from orrery.runner.live_run import LiveRun
+from orrery.server.web.gateway import Gateway
 
 HOUR_S = 3600
 JSON = "application/json"

@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from orrery.branches.connection import RunConnection
-from orrery.branches.feed import Feed
-from orrery.host.promises import WallTimers
-from orrery.host.protocol import Kind, pack
-from orrery.host.terminals import READS_S, TerminalClient
-from orrery.pace.patience import Patience
-from orrery.web.viewers import Viewer
+from orrery.run.pace.patience import Patience
+from orrery.runner.promises import WallTimers
+from orrery.runner.protocol import Kind, pack
+from orrery.runner.terminals import READS_S, TerminalClient
+from orrery.server.branches.connection import RunConnection
+from orrery.server.branches.feed import Feed
+from orrery.server.web.viewers import Viewer
 
 
 def _feed(counts: list[tuple[int, int]]) -> Feed:
@@ -26,7 +26,7 @@ def _feed(counts: list[tuple[int, int]]) -> Feed:
 def test_a_page_in_the_background_stops_counting_after_a_while_until_it_is_visible_again(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("orrery.web.viewers.HIDDEN_S", 0.0)
+    monkeypatch.setattr("orrery.server.web.viewers.HIDDEN_S", 0.0)
 
     async def look() -> None:
         first: list[tuple[int, int]] = []
@@ -61,7 +61,7 @@ def test_a_reconnecting_viewer_gets_the_missed_batches_or_a_snapshot() -> None:
 
 
 def test_old_batches_are_dropped_also_if_they_are_in_korean(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.branches.feed.MAX_KEPT", 100)
+    monkeypatch.setattr("orrery.server.branches.feed.MAX_KEPT", 100)
     feed = _feed([])
     for seq in range(1, 200):
         feed.take(seq, ("가" * 10).encode())

@@ -4,12 +4,13 @@ import hashlib
 import json
 from pathlib import Path
 
-import classroom
 import pytest
 from class_in_process import ClassInProcess
-from classroom import Member, until
 from full_disk import full_disk
 from websockets.sync.client import connect
+
+import classroom
+from classroom import Member, until
 
 LESSON = """\
 format: lesson/1

@@ -20,7 +20,7 @@ from orrery.bench.browser_speed import PAINT, PAINT_MS, deployment
 from orrery.bench.chromium import new_page
 from orrery.bench.measure import BenchRow
 from orrery.bench.server import Server, command_s
-from orrery.site.building import INDEX, SERVICE_WORKER
+from orrery.site.build.building import INDEX, SERVICE_WORKER
 
 Say = Callable[[str], object]
 

@@ -65,7 +65,7 @@ LOOK = """
 
 def first_screen(browser: Any, server: Server, repetitions: int, say: Say) -> list[BenchRow]:
     """A page that is opened with nothing in its cache: when something is on it, and how much code that took."""
-    from orrery.web.page import static_folder
+    from orrery.server.web.page import static_folder
 
     say("opening the page ...")
     painted = []

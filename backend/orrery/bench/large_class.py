@@ -19,11 +19,11 @@ from orrery.bench.lesson_votes import Device
 from orrery.bench.measure import BenchRow
 from orrery.bench.server import PATIENCE_S, Server, server
 from orrery.bench.server_processes import ServerProcesses
-from orrery.exercises.checking import play, prepared
-from orrery.exercises.hand_in import handed_attempt
-from orrery.exercises.library import built_in_exercise
-from orrery.exercises.progress import progress_of
-from orrery.lessons.format import LessonAction
+from orrery.teaching.exercises.checking import play, prepared
+from orrery.teaching.exercises.hand_in import handed_attempt
+from orrery.teaching.exercises.library import built_in_exercise
+from orrery.teaching.exercises.progress import progress_of
+from orrery.teaching.lessons.format import LessonAction
 
 STUDENTS, BROWSERS = 300, 3
 EXERCISE = "run-this-pod"

@@ -12,10 +12,10 @@ from collections.abc import Callable, Iterator
 from orrery.bench.measure import BenchRow, resident_bytes
 from orrery.cluster import default_config
 from orrery.etcd_api.calls import CallListener, CallMetadata
-from orrery.host.collector import collect_rarely
-from orrery.host.live_run import LiveRun
 from orrery.kernel.units import SECOND
 from orrery.records.time import ControlRequest
+from orrery.runner.collector import collect_rarely
+from orrery.runner.live_run import LiveRun
 
 READS = 10_000
 READS_BEFORE = 30_000  # until the limits of the trace history are reached

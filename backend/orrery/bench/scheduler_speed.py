@@ -17,7 +17,7 @@ from orrery.bench import scheduler_decisions, scheduler_path
 from orrery.bench import scheduler_templates as templates
 from orrery.bench.measure import resident_bytes
 from orrery.bench.scheduler_workloads import WORKLOADS, CreateNodes, CreatePods, Workload
-from orrery.host.collector import collect_rarely
+from orrery.runner.collector import collect_rarely
 
 LIMIT_S = 60.0  # CPU seconds for each measurement; then the Pods scheduled so far count
 ALL_NODES = 100  # percentageOfNodesToScore: no sampling

@@ -16,7 +16,7 @@ import warnings
 def main() -> None:
     """The `orrery` script: runs the command in `sys.argv` and exits with its code."""
     from orrery.cli.application import run
-    from orrery.host.collector import collect_rarely
+    from orrery.runner.collector import collect_rarely
 
     # A run may end between an action and its first step.
     warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)

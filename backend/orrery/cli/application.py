@@ -9,7 +9,7 @@ from collections.abc import Sequence
 import click
 
 from orrery import __version__
-from orrery.remote.cluster import RemoteError
+from orrery.server.remote.cluster import RemoteError
 
 # Name and summary in `orrery --help`. The command itself is `command` in orrery/cli/commands/<name>.py.
 COMMANDS = {

@@ -13,11 +13,11 @@ from typing import NamedTuple
 from orrery.cli.grades import GradedFile
 from orrery.cli.players import start_worker
 from orrery.cli.progress import Progress
-from orrery.exercises.forks import CopyLost, in_fork
-from orrery.exercises.grading import Grade, grade
-from orrery.exercises.hand_in import HandedAttempt
-from orrery.host.collector import collect_rarely
-from orrery.lessons.format import Exercise
+from orrery.runner.collector import collect_rarely
+from orrery.teaching.exercises.forks import CopyLost, in_fork
+from orrery.teaching.exercises.grading import Grade, grade
+from orrery.teaching.exercises.hand_in import HandedAttempt
+from orrery.teaching.lessons.format import Exercise
 
 SHARES = 3  # of a file's budget; an attempt gets at most one
 REPLAYS = 2  # of one attempt: a process may end without the fault of its inputs

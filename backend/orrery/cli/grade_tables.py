@@ -4,8 +4,8 @@ import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 
 from orrery.cli.grades import GradedFile, by_student, most_points
-from orrery.lessons.format import Exercise
-from orrery.lessons.spreadsheet import Verbatim, printable
+from orrery.teaching.lessons.format import Exercise
+from orrery.teaching.lessons.spreadsheet import Verbatim, printable
 
 UNCHECKED = "?"
 

@@ -4,14 +4,14 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from orrery.exercises.grading import Grade
-from orrery.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
 from orrery.kernel import MILLISECOND
-from orrery.lessons.format import Exercise, Lesson, in_both
-from orrery.lessons.spreadsheet import printable
 from orrery.machinery.encoding.text import read_text
 from orrery.run.documents import MAX_TEXT
 from orrery.run.release import release
+from orrery.teaching.exercises.grading import Grade
+from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn, read_hand_in
+from orrery.teaching.lessons.format import Exercise, Lesson, in_both
+from orrery.teaching.lessons.spreadsheet import printable
 
 MOST_NAMED = 3  # files or reasons in one note
 

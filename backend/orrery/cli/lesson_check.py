@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 
 from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
-from orrery.exercises.checking import PlayedWays, play_ways, wrong_expressions
-from orrery.lessons import checking
-from orrery.lessons.expressions.mistakes import mistakes_of_lesson
-from orrery.lessons.format import Exercise, Lesson
+from orrery.teaching.exercises.checking import PlayedWays, play_ways, wrong_expressions
+from orrery.teaching.lessons import checking
+from orrery.teaching.lessons.expressions.mistakes import mistakes_of_lesson
+from orrery.teaching.lessons.format import Exercise, Lesson
 
 _UNPROVEN = "it has no 'solutions', so nothing proves that it can be solved"
 

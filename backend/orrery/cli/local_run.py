@@ -1,11 +1,11 @@
-"""A run in the process of a command, which asks it with the messages of `orrery.host.protocol`."""
+"""A run in the process of a command, which asks it with the messages of `orrery.runner.protocol`."""
 
 from collections.abc import Callable
 from typing import Any
 
-from orrery.host.calls import CallServer, OpenCall, Operation
-from orrery.host.command_run import CommandRun
-from orrery.host.protocol import Kind, Messages, pack
+from orrery.runner.calls import CallServer, OpenCall, Operation
+from orrery.runner.command_run import CommandRun
+from orrery.runner.protocol import Kind, Messages, pack
 
 
 class LocalRun:

@@ -10,9 +10,9 @@ from orrery.cli.values import Port, Seed
 
 if TYPE_CHECKING:
     from orrery.cluster import ClusterConfig
-    from orrery.lessons.format import Lesson
-    from orrery.lessons.reading import LessonFile
     from orrery.scheduler.custom.loading import PluginFile
+    from orrery.teaching.lessons.format import Lesson
+    from orrery.teaching.lessons.reading import LessonFile
 
 F = TypeVar("F")
 
@@ -96,9 +96,9 @@ def read_plugins(paths: tuple[Path, ...]) -> "tuple[PluginFile, ...]":
 
 def read_lesson(path: Path) -> "LessonFile":
     """A lesson's file, or the name of a built-in one. Raises ClickException, and LessonError for its mistakes."""
-    from orrery.exercises.library import exercise_names
-    from orrery.lessons.library import BUILT_IN, built_in
-    from orrery.lessons.reading import EXERCISES, load
+    from orrery.teaching.exercises.library import exercise_names
+    from orrery.teaching.lessons.library import BUILT_IN, built_in
+    from orrery.teaching.lessons.reading import EXERCISES, load
 
     if str(path) in exercise_names() and not path.is_file():
         path = EXERCISES / f"{path}.yaml"
@@ -110,7 +110,7 @@ def read_lesson(path: Path) -> "LessonFile":
 
 def checked_lesson(path: Path, option: str = "--lesson ") -> "Lesson":
     """Raises ClickException."""
-    from orrery.lessons.reading import LessonError
+    from orrery.teaching.lessons.reading import LessonError
 
     try:
         return read_lesson(path).lesson

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from typing import TypeVar
 
-from orrery.host.collector import ignore_ended_clusters
+from orrery.runner.collector import ignore_ended_clusters
 
 AT_ONCE = 2
 

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 
 import click
 
-from orrery.classroom.section_cache import SectionCache, key_of
 from orrery.cli.players import play_all
 from orrery.cli.progress import Progress
-from orrery.host.section_recorder import SUMMARY, SectionSummary, record_section
-from orrery.lessons.format import Lesson
-from orrery.lessons.outline import Outline, Section
+from orrery.runner.section_recorder import SUMMARY, SectionSummary, record_section
+from orrery.server.classroom.section_cache import SectionCache, key_of
+from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.outline import Outline, Section
 
 
 def prepare(lessons: Iterable[Lesson], seed: int) -> Iterator[tuple[str, dict[str, bytes]]]:

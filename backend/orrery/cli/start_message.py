@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 import click
 
 if TYPE_CHECKING:
-    from orrery.web.server import ServerOptions
+    from orrery.server.web.server import ServerOptions
 
 
 def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
     """Prints where the server can be reached, and by whom. Returns the address for this machine's browser."""
-    from orrery.web.access.hosts import HostNames, network_addresses
+    from orrery.server.web.access.hosts import HostNames, network_addresses
 
     hosts = HostNames(options.host, options.allowed_hosts)
     here = hosts.for_clients("localhost")
@@ -43,7 +43,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
 
 def tell_presenter(options: "ServerOptions", secret: str) -> str:
     """Prints the private address that makes a presenter. Returns it."""
-    from orrery.web.access.hosts import HostNames, network_addresses
+    from orrery.server.web.access.hosts import HostNames, network_addresses
 
     hosts = HostNames(options.host, options.allowed_hosts)
     page = options.public_url or f"http://{hosts.for_clients('localhost')}:{options.port}/"

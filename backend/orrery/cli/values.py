@@ -13,7 +13,7 @@ MAX_SPAN_NS = 2**53 - 1
 HOUR = 3600 * SECOND
 
 if TYPE_CHECKING:
-    from orrery.web.access.public_url import PublicUrl
+    from orrery.server.web.access.public_url import PublicUrl
 
     ParamType = click.ParamType[Any]  # it is generic for type checkers before it is at run time
 else:
@@ -96,7 +96,7 @@ class PageUrl(ParamType):
     name = "URL"
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> "PublicUrl":
-        from orrery.web.access.public_url import PublicUrl
+        from orrery.server.web.access.public_url import PublicUrl
 
         try:
             return PublicUrl.parse(str(value))

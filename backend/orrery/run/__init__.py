@@ -11,6 +11,6 @@
     events/       the history of the trace: why something happened, and what it caused
     stories/      what happened and why, in a few plain lines
 
-Rules: nothing here reads the wall clock, opens a socket or starts a thread; `orrery.host` drives a run in wall time.
+Rules: nothing here reads the wall clock, opens a socket or starts a thread; `orrery.runner` drives a run in wall time.
 Only actions change what is simulated, and only through the inbox.
 """

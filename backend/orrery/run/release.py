@@ -16,7 +16,7 @@ PACKAGES = (
     "raft", "run", "scheduler", "terminal", "userland",
 )
 # Those that cannot change the recording of a lesson's section; all others can.
-ABOVE_RECORDINGS = ("bench", "branches", "classroom", "cli", "in_browser", "remote", "site", "web")
+ABOVE_RECORDINGS = ("bench", "cli", "server", "site")
 STAMP = "release.txt"  # has both answers in a static site, which has no source
 HOME = Path(orrery.__file__).parent
 

@@ -1,4 +1,4 @@
-// Made by `make types` from the table in backend/orrery/web/routes.py: not to be edited.
+// Made by `make types` from the table in backend/orrery/server/web/routes.py: not to be edited.
 export const SCOPES = {
   'GET /api/access': 'class',
   'GET /api/access/code.svg': 'class',

@@ -1,4 +1,4 @@
-/** Answers the page's questions from what was collected with a recording (`orrery.host.api.details`). */
+/** Answers the page's questions from what was collected with a recording (`orrery.runner.api.details`). */
 import { searchable } from '../text/search';
 import type { DisplayText, EventPage, EventRow, LogPage, LogRow, ObjectList, ObjectReply, SequenceReply, Story } from '../wire';
 

@@ -1,5 +1,5 @@
 /**
- * The position in a lesson that this page plays by itself, as a pure state machine. It decides as `orrery.classroom.position`
+ * The position in a lesson that this page plays by itself, as a pure state machine. It decides as `orrery.server.classroom.position`
  * does for a class; the same transcripts test both.
  */
 import type { LessonRequest, LessonScript, PreparedStep, ScriptSection, ScriptStep, StepAddress, Words } from '../wire';

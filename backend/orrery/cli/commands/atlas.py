@@ -25,8 +25,8 @@ def command(only: tuple[str, ...], paced: bool) -> int:
     all concepts of the lecture. Four of them are about the class itself: for those the lecture's lesson is
     played. The exit code is 1 if something failed.
     """
-    from orrery.lessons.class_concepts import IDS
-    from orrery.scenes.atlas import ATLAS, TOTAL, by_scene, play, play_at_pace
+    from orrery.teaching.lessons.class_concepts import IDS
+    from orrery.teaching.scenes.atlas import ATLAS, TOTAL, by_scene, play, play_at_pace
 
     for entry_id in only:
         if entry_id not in (*ATLAS, *IDS):
@@ -60,9 +60,9 @@ def command(only: tuple[str, ...], paced: bool) -> int:
 
 def _class_failures(progress: Progress) -> dict[str, str]:
     from orrery.cli.lesson_check import check_lesson
-    from orrery.lessons.class_concepts import failures
-    from orrery.lessons.library import built_in
-    from orrery.scenes.atlas import SEED
+    from orrery.teaching.lessons.class_concepts import failures
+    from orrery.teaching.lessons.library import built_in
+    from orrery.teaching.scenes.atlas import SEED
 
     read = built_in("lecture")
     report = check_lesson(read.lesson, [SEED], progress)

@@ -235,7 +235,7 @@ def _laptop(scale: float, progress: Progress) -> Iterator[str]:
 
 def _in_chromium(title: str, tables: Callable[[Any], Iterator[str]]) -> Iterator[str]:
     from orrery.bench.chromium import chromium
-    from orrery.site.parts import SiteError
+    from orrery.site.build.parts import SiteError
 
     try:
         with chromium() as browser:

@@ -11,7 +11,7 @@ from orrery.cli.values import Seed
 from orrery.simtest.outcome import MinimalFailure
 
 if TYPE_CHECKING:
-    from orrery.remote.seeds import ClusterExecutor
+    from orrery.server.remote.seeds import ClusterExecutor
 
 MAX_SHOWN = 5  # failures that are reduced and shown
 REPLAYABLE = ("raft", "etcd")  # profiles whose failures the page can play
@@ -84,7 +84,7 @@ def command(
 
 
 def _cluster(address: str) -> "ClusterExecutor":
-    from orrery.remote.seeds import ClusterExecutor
+    from orrery.server.remote.seeds import ClusterExecutor
 
     return ClusterExecutor(address)
 
@@ -141,8 +141,8 @@ def shown(profile: str, members: int, seed: int) -> list[str]:
 
 def _replay_lines(failure: MinimalFailure, members: int, profile: str) -> list[str]:
     """A link that plays the faults on a whole cluster in the page, with the differences from the test."""
-    from orrery.host.failure_replay import replay_failure
     from orrery.run.documents import MAX_LINK, to_code
+    from orrery.runner.failure_replay import replay_failure
 
     run = replay_failure(failure, members, profile)
     code = to_code(run.document)

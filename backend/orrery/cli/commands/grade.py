@@ -12,7 +12,7 @@ from orrery.cli.progress import Progress
 
 if TYPE_CHECKING:
     from orrery.cli.grades import GradedFile
-    from orrery.lessons.format import Exercise, Lesson
+    from orrery.teaching.lessons.format import Exercise, Lesson
 
 
 @click.command()
@@ -43,8 +43,8 @@ def command(
     """
     from orrery.cli import campaign, grade_tables, grades
     from orrery.cli.grade_replays import grade_all
-    from orrery.lessons.spreadsheet import spreadsheet
-    from orrery.remote.seeds import ClusterExecutor
+    from orrery.server.remote.seeds import ClusterExecutor
+    from orrery.teaching.lessons.spreadsheet import spreadsheet
 
     if not cpu_minutes > 0:
         raise click.ClickException(f"--cpu-minutes {cpu_minutes}: give a number, such as 30.")
@@ -74,8 +74,8 @@ def command(
 
 
 def _lesson_at(path: Path) -> "Lesson":
-    from orrery.lessons.library import built_in_exams
-    from orrery.lessons.reading import LessonError
+    from orrery.teaching.lessons.library import built_in_exams
+    from orrery.teaching.lessons.reading import LessonError
 
     try:
         found = (None if path.is_file() else built_in_exams().get(str(path))) or read_lesson(path).lesson
@@ -89,8 +89,8 @@ def _lesson_at(path: Path) -> "Lesson":
 def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequence[str]) -> dict[str, "Exercise"]:
     """Tells each file what was set, and returns all those exercises."""
     from orrery.cli import grades
-    from orrery.exercises.library import built_in_exercises
-    from orrery.lessons.library import built_in_exams
+    from orrery.teaching.exercises.library import built_in_exercises
+    from orrery.teaching.lessons.library import built_in_exams
 
     known = {each.id: each for each in (given.exercises.values() if given is not None else built_in_exercises())}
     for name in names:

@@ -25,7 +25,7 @@ def command() -> None:
 @click.argument("file", type=click.Path(path_type=Path), default="lesson.yaml")
 def new(file: Path) -> None:
     """Write a small commented lesson to FILE (lesson.yaml), and its JSON Schema beside it, for editors."""
-    from orrery.lessons.library import EXAMPLE
+    from orrery.teaching.lessons.library import EXAMPLE
 
     try:
         with file.open("x", encoding="utf-8") as written:
@@ -44,9 +44,9 @@ def new(file: Path) -> None:
 @click.argument("name", required=False)
 def names(name: str | None) -> None:
     """List the scenes and pictures. With a NAME: that scene's captions, or that picture's special subjects."""
-    from orrery.pictures import PICTURES
-    from orrery.scenes import SCENES
-    from orrery.scenes.scene import Say
+    from orrery.teaching.pictures import PICTURES
+    from orrery.teaching.scenes import SCENES
+    from orrery.teaching.scenes.scene import Say
 
     if name is None:
         click.echo("\n".join(f"scene: {scene.id:<24}{scene.title}" for scene in SCENES.values()))
@@ -87,8 +87,8 @@ def check(file: Path, seeds: int) -> int:
     votes and tables. The exit code is 1 if there is a mistake.
     """
     from orrery.cli.lesson_check import check_lesson, mistakes_without_playing
-    from orrery.lessons.format import in_both
-    from orrery.lessons.reading import LessonError
+    from orrery.teaching.lessons.format import in_both
+    from orrery.teaching.lessons.reading import LessonError
 
     try:
         read = read_lesson(file)
@@ -126,9 +126,9 @@ def prepare(files: tuple[Path, ...], with_scenes: bool, seed: int) -> None:
     and after an update of Orrery.
     """
     from orrery.cli import preparation
-    from orrery.lessons.library import BUILT_IN
-    from orrery.lessons.outline import scene_lesson
-    from orrery.scenes import SCENES
+    from orrery.teaching.lessons.library import BUILT_IN
+    from orrery.teaching.lessons.outline import scene_lesson
+    from orrery.teaching.scenes import SCENES
 
     lessons = [checked_lesson(file, option="") for file in files or map(Path, BUILT_IN)]
     lessons += [scene_lesson(name) for name in SCENES if with_scenes]
@@ -150,9 +150,9 @@ def export(file: Path, output: Path, handout: bool, lang: str, browser: str | No
     FILE may also be a built-in lesson: lecture, raft or scheduling. It is prepared first, if it is not yet. The
     pictures are drawn by a browser without a window.
     """
-    from orrery.classroom.library import id_of
     from orrery.cli import headless, preparation
-    from orrery.lessons.library import BUILT_IN
+    from orrery.server.classroom.library import id_of
+    from orrery.teaching.lessons.library import BUILT_IN
 
     lesson, program = checked_lesson(file, option=""), headless.find_browser(browser)
     if lesson.exam:
@@ -170,7 +170,7 @@ def export(file: Path, output: Path, handout: bool, lang: str, browser: str | No
 
 
 def _schema() -> str:
-    from orrery.lessons.format import Lesson
+    from orrery.teaching.lessons.format import Lesson
 
     schema = {"$schema": "https://json-schema.org/draft/2020-12/schema", **Lesson.model_json_schema()}
     return json.dumps(schema, indent=1, ensure_ascii=False) + "\n"

@@ -16,8 +16,8 @@ from orrery.cli.options import data_option, server_option
 from orrery.kernel.units import SECOND
 
 if TYPE_CHECKING:
-    from orrery.branches.run_store import RunStore
     from orrery.records.runs import StoredRun
+    from orrery.server.branches.run_store import RunStore
 
 TIMEOUT_S = 30
 
@@ -102,7 +102,7 @@ def _warn_of_damage(run: "StoredRun") -> None:
 
 
 def _store(data: Path | None) -> "RunStore":
-    from orrery.branches.run_store import RunStore
+    from orrery.server.branches.run_store import RunStore
 
     folder = data_folder(data)
     if not (folder / "data.json").exists():

@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Literal
 
 import click
 
-from orrery.branches.first_process import begin as first_process_of_runs
 from orrery.cli.options import (
     PAGE_PORT,
     checked_lesson,
@@ -28,11 +27,12 @@ from orrery.cli.options import (
 )
 from orrery.cli.start_message import log_actions, tell_addresses, tell_presenter
 from orrery.cli.values import ByteSize, EtcdPorts, HostName, PageUrl, Port
+from orrery.server.branches.first_process import begin as first_process_of_runs
 
 if TYPE_CHECKING:
-    from orrery.remote.machines import ClusterProcesses
-    from orrery.web.access.public_url import PublicUrl
-    from orrery.web.worker_files import WorkerFiles
+    from orrery.server.remote.machines import ClusterProcesses
+    from orrery.server.web.access.public_url import PublicUrl
+    from orrery.server.web.worker_files import WorkerFiles
 
 FILE_DESCRIPTORS = 16_384
 MAX_EXIT_S = 1.5  # from the signal to the end
@@ -119,8 +119,8 @@ def command(
     members = etcd_ports[: len(cluster_config.etcd_hosts)]
     _check_ports(host, port, kube_port, members)
     from orrery.cli.data_folder import usable_data_folder
-    from orrery.web.access.hosts import is_loopback, loopback_for
-    from orrery.web.server import ServerOptions, serve
+    from orrery.server.web.access.hosts import is_loopback, loopback_for
+    from orrery.server.web.server import ServerOptions, serve
 
     options = ServerOptions(
         host, port, kube_port, etcd_ports, pace, etcd_host or loopback_for(host), allowed_hosts, is_class,
@@ -163,11 +163,11 @@ def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ..
 
 def _worker_files() -> "WorkerFiles":
     from orrery.cluster import default_config
-    from orrery.in_browser.settings import SiteSettings
     from orrery.run.documents import new_run
-    from orrery.site.parts import SiteError
-    from orrery.site.worker_files import worker_files
-    from orrery.web.worker_files import WorkerFiles
+    from orrery.server.web.worker_files import WorkerFiles
+    from orrery.site.browser.settings import SiteSettings
+    from orrery.site.build.parts import SiteError
+    from orrery.site.build.worker_files import worker_files
 
     settings = SiteSettings(run=new_run(1, default_config(), 0))
     try:
@@ -178,7 +178,7 @@ def _worker_files() -> "WorkerFiles":
 
 def _run(serving: Coroutine[object, object, None]) -> None:
     """Serves until a signal ends it. Raises ClickException if the server has to stop."""
-    from orrery.branches.run_store import StoreError
+    from orrery.server.branches.run_store import StoreError
 
     try:
         asyncio.run(_until_ended(serving))
@@ -190,7 +190,7 @@ def _run(serving: Coroutine[object, object, None]) -> None:
 
 
 def _machines(address: str) -> "ClusterProcesses":
-    from orrery.remote.machines import ClusterProcesses
+    from orrery.server.remote.machines import ClusterProcesses
 
     return ClusterProcesses(address)
 

@@ -25,14 +25,14 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, config: Path |
 
     To update a site, run the same command again. To try it: python -m http.server --directory DIR
     """
-    from orrery.classroom.library import LessonLibrary
     from orrery.cli.preparation import prepare
     from orrery.cluster import BootFailure
-    from orrery.in_browser.settings import SiteSettings
     from orrery.run.documents import new_run
-    from orrery.site.building import build_site
-    from orrery.site.parts import SiteError
-    from orrery.site.prepared import lesson_files
+    from orrery.server.classroom.library import LessonLibrary
+    from orrery.site.browser.settings import SiteSettings
+    from orrery.site.build.building import build_site
+    from orrery.site.build.parts import SiteError
+    from orrery.site.build.prepared import lesson_files
 
     settings = SiteSettings(run=new_run(seed, read_config(config), 0), lessons=tuple(map(checked_lesson, lessons)))
     library = LessonLibrary(settings.lessons)
@@ -48,9 +48,9 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, config: Path |
 
 def _built_in(wanted: str) -> list[str]:
     """The ids for --prepare. Raises UsageError."""
-    from orrery.lessons.library import BUILT_IN
-    from orrery.lessons.outline import SCENE_PREFIX
-    from orrery.scenes import SCENES
+    from orrery.teaching.lessons.library import BUILT_IN
+    from orrery.teaching.lessons.outline import SCENE_PREFIX
+    from orrery.teaching.scenes import SCENES
 
     ids = {name: SCENE_PREFIX + name for name in SCENES} | {name: name for name in BUILT_IN}
     names = {"all": list(ids), "none": []}.get(wanted, [name.strip() for name in wanted.split(",")])

@@ -3,7 +3,7 @@ import type { loadPyodide, PyodideAPI, PyodideConfig } from 'pyodide';
 import type { Reader } from './downloads';
 import type { Snapshot } from './snapshot';
 
-const PACKAGES = '/packages'; // `FOLDER` of `orrery.in_browser.loader`
+const PACKAGES = '/packages'; // `FOLDER` of `orrery.site.browser.loader`
 const STANDARD_STREAMS = 3;
 const WASM_TYPE = 'application/wasm';
 /** What Pyodide would fetch by itself. */

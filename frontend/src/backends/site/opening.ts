@@ -1,4 +1,4 @@
-/** Plays the recording that a static site shows until its cluster is live (`orrery.site.opening`). */
+/** Plays the recording that a static site shows until its cluster is live (`orrery.site.build.opening`). */
 import { Downloads } from './downloads';
 
 interface Opening {

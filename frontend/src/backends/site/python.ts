@@ -6,7 +6,7 @@ import { Interpreter } from './interpreter';
 import { knownFile, type ListedFile } from './knownFile';
 import type { Snapshot } from './snapshot';
 
-/** start.json (`orrery.site.worker_files`). `first`: the packs that the start needs; `later`: the others. `native`: the
+/** start.json (`orrery.site.build.worker_files`). `first`: the packs that the start needs; `later`: the others. `native`: the
  * files of modules in WebAssembly, by their paths in Python. `files`: all of them, by their paths. */
 interface Start {
   loader: string;
@@ -27,7 +27,7 @@ export interface DownloadNews {
   blocked(isBlocked: boolean): void;
 }
 
-/** `Packs` of `orrery.in_browser.loader`. */
+/** `Packs` of `orrery.site.browser.loader`. */
 interface Packs {
   connect(fetch: ((name: string) => Uint8Array) | undefined): void;
   forget_imported(): void;
@@ -42,7 +42,7 @@ export interface Python {
   fetchRest(): void;
 }
 
-export const SERVER = 'orrery.in_browser.server';
+export const SERVER = 'orrery.site.browser.server';
 const LATER_MS = 2000; // the page first gets its own files
 
 /** `files`: the address of the site's files. */

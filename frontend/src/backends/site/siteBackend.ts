@@ -1,4 +1,4 @@
-/** A static site. Its files have the lessons and scenes (`orrery.site.prepared`); the server in the worker answers all else. */
+/** A static site. Its files have the lessons and scenes (`orrery.site.build.prepared`); the server in the worker answers all else. */
 import { type Backend, PREPARED, scopeOf, type Sent } from '../backend';
 import type { PageSocket } from '../../model/socket';
 import type { SiteLink } from './link.svelte';

@@ -1,4 +1,4 @@
-/** The Web Worker of a static site: it runs Orrery's server (`orrery.in_browser`), and keeps its files. */
+/** The Web Worker of a static site: it runs Orrery's server (`orrery.site.browser`), and keeps its files. */
 import type { PyProxy } from 'pyodide/ffi';
 import { DownloadError } from './downloads';
 import { writeFiles } from './interpreter';

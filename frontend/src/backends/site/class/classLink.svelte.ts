@@ -70,7 +70,7 @@ export class ClassLink implements Backend {
     return this.runsHere(branch) ? this.current().socket(address, false) : server.socket(address, branch);
   }
 
-  /** By its id (`orrery.in_browser.student`). */
+  /** By its id (`orrery.site.browser.student`). */
   runsHere(branch: string): boolean {
     return branch.startsWith('own-');
   }

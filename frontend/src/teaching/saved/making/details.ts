@@ -1,4 +1,4 @@
-/** Saves what the page may ask about a run's recording (`orrery.host.api.details`), until the room is used up. */
+/** Saves what the page may ask about a run's recording (`orrery.runner.api.details`), until the room is used up. */
 import { posting } from '../../../backends/backend';
 import type { Entry } from '../../../player/answers';
 import { serverFile } from '../../../state/api';

@@ -1,0 +1,113 @@
+"""Actions of people: faults, chaos, apply, scale, delete."""
+
+from typing import Any
+
+from pydantic import TypeAdapter, ValidationError
+
+from orrery.kernel import localized
+from orrery.kernel.faults import FAULTS, BadArgument, find_fault
+from orrery.records.actions import (
+    Accepted,
+    ApplyReply,
+    ApplyRequest,
+    ApplyResult,
+    ChaosRequest,
+    DeleteRequest,
+    FaultRequest,
+    ScaleRequest,
+)
+from orrery.records.texts import localize
+from orrery.runner import outside_clock
+from orrery.runner.live_run import ANSWER_S, LiveRun
+from orrery.runner.pasted_documents import read_before, read_objects
+from orrery.runner.promises import Promise
+from orrery.runner.refusals import HttpReply, Refusal
+from orrery.runner.routes import Routes
+
+OK, ACCEPTED = 200, 202
+LENIENT: dict[str | None, TypeAdapter[Any]] = {
+    "time": TypeAdapter(float), "share": TypeAdapter(float), "flag": TypeAdapter(bool),
+}
+
+
+routes = Routes()
+
+
+@routes.post("/fault")
+def fault(request: FaultRequest, live_run: LiveRun) -> Accepted:
+    """Breaks or repairs something."""
+    if live_run.player is not None:
+        live_run.player.interrupt()
+    try:
+        flow = live_run.actions.fault(request.fault, **fault_arguments(request))
+    except BadArgument as error:
+        raise Refusal(422, error.args[0], error.argument) from None
+    live_run.poke()
+    return Accepted(flow=flow)
+
+
+@routes.post("/chaos")
+def chaos(request: ChaosRequest, live_run: LiveRun) -> Accepted:
+    """Starts or stops random faults."""
+    flow = live_run.actions.chaos(on=request.on, seed=request.seed, wild=request.wild)
+    live_run.poke()
+    return Accepted(flow=flow)
+
+
+@routes.post("/apply")
+async def apply(request: ApplyRequest, live_run: LiveRun) -> HttpReply:
+    """Applies objects. Without results if the cluster does not answer in time."""
+    documents = read_objects(request.text)
+    outside_clock.note_content(live_run, request.text)
+    return await _results(live_run, live_run.actions.apply(documents, read_before(request.before, documents)))
+
+
+@routes.post("/scale")
+async def scale(request: ScaleRequest, live_run: LiveRun) -> HttpReply:
+    flow = live_run.actions.scale(request.namespace, request.name, request.replicas)
+    return await _results(live_run, flow)
+
+
+@routes.post("/delete")
+async def delete(request: DeleteRequest, live_run: LiveRun) -> HttpReply:
+    flow = live_run.actions.delete(request.resource, request.namespace, request.name)
+    return await _results(live_run, flow)
+
+
+async def _results(live_run: LiveRun, flow: int) -> HttpReply:
+    """Waits for the results of an action. If there are none yet, the message says why. With a paused clock the status
+    is 202, and it waits only if a page shows the run, because somebody may step on."""
+    answered: Promise[list[ApplyResult]] = Promise()
+    live_run.actions.on_results(flow, answered.resolve)
+    live_run.poke()
+    if live_run.is_playing or live_run.audience.viewers:
+        await live_run.timers.within(ANSWER_S, answered, [])
+    if answered.done:
+        return HttpReply(ApplyReply(flow=flow, results=tuple(answered.result())).model_dump_json().encode())
+    message = localized(
+        "the cluster has not answered yet: the action is recorded, and may still take effect",
+        "클러스터가 아직 응답하지 않았습니다. 작업은 기록되었으며 나중에 반영될 수 있습니다.",
+    ) if live_run.is_playing else localized(
+        "the clock is paused: the action is recorded, and takes effect when the run plays again",
+        "시계가 멈춰 있습니다. 작업은 기록되었으며 다시 재생하면 반영됩니다.",
+    )
+    reply = ApplyReply(flow=flow, results=(), message=localize(message))
+    return HttpReply(reply.model_dump_json().encode(), status=OK if live_run.is_playing else ACCEPTED)
+
+
+def fault_arguments(request: FaultRequest) -> dict[str, Any]:
+    """The arguments that the fault takes; what only other faults take is left out."""
+    takes = {argument.request_name: argument.kind for argument in find_fault(request.fault).parameters}
+    known = {argument.request_name for fault in FAULTS.values() for argument in fault.parameters}
+    given = {name: value for name, value in (request.model_extra or {}).items() if value is not None}
+    return {name: _typed(takes.get(name), value) for name, value in given.items() if name in takes or name not in known}
+
+
+def _typed(kind: str | None, value: Any) -> Any:
+    """Shell scripts send numbers and flags as text, such as "5" or "true"."""
+    if not isinstance(value, str) or kind not in LENIENT:
+        return value
+    try:
+        return LENIENT[kind].validate_python(value)
+    except ValidationError:
+        return value

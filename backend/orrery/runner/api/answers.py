@@ -1,0 +1,85 @@
+"""Many answers at once, for a page that saves the run as one file."""
+
+from collections.abc import Iterable, Iterator
+from time import monotonic
+from typing import TypeVar
+from weakref import WeakKeyDictionary
+
+import orjson
+
+from orrery.kernel import localized
+from orrery.records.saved import AnswersRequest, DetailsRequest
+from orrery.runner.api.details import Detail, DetailCollector, answer_at
+from orrery.runner.live_run import LiveRun
+from orrery.runner.recording_files import chapters_in
+from orrery.runner.refusals import HttpReply
+from orrery.runner.routes import Routes
+
+ALONE_S = 0.25  # computing time for one request
+WATCHED_S = 0.03  # and while others watch the run; the same time then passes before the next one gets any
+MOST_COLLECTING = 8  # pages that save the same run; the oldest one makes room
+MOST_BYTES = 400_000  # of one reply, so that the page can stop close to its limit
+
+Item = TypeVar("Item")
+
+routes = Routes()
+
+_busy_until_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
+_collecting: WeakKeyDictionary[LiveRun, dict[str, tuple[DetailCollector, Iterator[Detail | None]]]]
+_collecting = WeakKeyDictionary()
+
+
+@routes.post("/answers")
+def answers(live_run: LiveRun, asked: AnswersRequest) -> HttpReply:
+    replies = _for_a_while(live_run, (answer_at(live_run, address) for address in asked.paths))
+    return HttpReply(b"[%b]" % b",".join(b"[%d,%b]" % (reply.status, reply.body) for reply in replies))
+
+
+@routes.post("/details")
+def details(live_run: LiveRun, asked: DetailsRequest) -> HttpReply:
+    """A `DetailsReply`."""
+    known = _collecting.setdefault(live_run, {})
+    if asked.action == "begin":
+        collector = DetailCollector(live_run, asked.from_ns, asked.to_ns, is_thorough=True)
+        known[asked.holder] = collector, _collect(live_run, collector, asked)
+        if len(known) > MOST_COLLECTING:
+            del known[next(iter(known))]
+    if asked.action == "cancel":
+        known.pop(asked.holder, None)
+        return HttpReply(b"null")
+    if asked.holder not in known:
+        raise ValueError(localized("the run was interrupted: try again", "실행이 중단되었습니다. 다시 시도하세요."))
+    collector, work = known[asked.holder]
+    collector.full.update(asked.full)
+    found, size, last, missing = [], 0, None, 0
+    for last in filter(None, _for_a_while(live_run, work)):
+        if last.body is not None:
+            found.append(last.entry)
+            size += len(last.body)
+        missing += last.body is None and last.path != ""
+        if size >= MOST_BYTES or last.path == "":
+            break
+    if is_over := last is not None and last.share == 1.0:
+        del known[asked.holder]
+    head = {"kind": collector.kind, "share": last.share if last else 0.0, "missing": missing, "is_over": is_over}
+    return HttpReply(b'%b,"answers":[%b]}' % (orjson.dumps(head)[:-1], b",".join(found)))
+
+
+def _collect(run: LiveRun, collector: DetailCollector, asked: DetailsRequest) -> Iterator[Detail | None]:
+    for chapter in chapters_in(run.batches.recorder.folder) if run.batches.recorder is not None else ():
+        if asked.from_ns <= chapter.from_ns <= asked.to_ns:
+            collector.add(**orjson.loads(chapter.text()))
+            yield None
+    yield from collector.collect()
+
+
+def _for_a_while(run: LiveRun, items: Iterable[Item]) -> Iterator[Item]:
+    """As many of the first ones as the run has time for, perhaps none."""
+    began_s, is_watched = monotonic(), run.audience.viewers > 1
+    if is_watched and began_s < _busy_until_s.get(run, 0.0):
+        return
+    for item in items:
+        _busy_until_s[run] = 2 * monotonic() - began_s
+        yield item
+        if monotonic() - began_s >= (WATCHED_S if is_watched else ALONE_S):
+            return

@@ -1,0 +1,32 @@
+"""etcd's members: adding a machine, and the metrics of each member."""
+
+from orrery.etcd.member import EtcdMember
+from orrery.kernel import localized
+from orrery.records.actions import Joined
+from orrery.runner.live_run import LiveRun
+from orrery.runner.refusals import TEXT, HttpReply, Refusal
+from orrery.runner.routes import Routes
+
+routes = Routes()
+
+
+@routes.post("/etcd/join")
+def join(live_run: LiveRun) -> Joined:
+    """Starts a machine with an etcd that can join the cluster."""
+    flow, host = live_run.etcd_hosts.add()
+    live_run.poke()
+    return Joined(flow=flow, host=host)
+
+
+@routes.get("/etcd/{host}/metrics")
+def metrics(host: str, live_run: LiveRun) -> HttpReply:
+    """The metrics of the member on a host, in Prometheus' format."""
+    process = live_run.kernel.hosts[host].processes.get("etcd") if host in live_run.kernel.hosts else None
+    part = live_run.cluster.parts.get(f"{host}/etcd")
+    if process is None or process.state != "running" or not isinstance(part, EtcdMember) or not part.is_up:
+        raise Refusal(
+            404,
+            localized("no etcd member runs on '{host}'", "{host}에는 실행 중인 etcd 멤버가 없습니다.", host=host),
+            "host",
+        )
+    return HttpReply(part.metrics.text().encode(), TEXT)

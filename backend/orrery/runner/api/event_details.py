@@ -1,0 +1,42 @@
+"""One event, or one flow, in detail."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from orrery.kernel import localized
+from orrery.records.event_details import EventView, FlowReply
+from orrery.run.projections.flows import flow_from_events
+from orrery.runner.api.aids import need_shown, need_shown_flow, shown_from_ns
+from orrery.runner.live_run import LiveRun
+from orrery.runner.refusals import Refusal, unknown_flow
+from orrery.runner.routes import Routes
+
+routes = Routes()
+
+
+@routes.get("/event/{number}")
+def event(number: int, live_run: LiveRun, near: Annotated[int | None, Field(ge=0)] = None) -> EventView:
+    """One trace event: why it happened and what it caused. `near`: only so many causes, and their origin."""
+    found = live_run.history.explain(number, near)
+    if found is None:
+        missing = localized(
+            "event {number} is not recorded any more, or has not happened",
+            "{number}번 이벤트는 기록에서 지워졌거나 아직 일어나지 않았습니다.",
+            number=number,
+        )
+        raise Refusal(404, missing, "event")
+    need_shown(live_run, found.t_ns)
+    causes = tuple(each for each in found.causes if each.t_ns >= shown_from_ns(live_run))
+    return found.model_copy(update={"causes": causes})
+
+
+@routes.get("/flow/{number}")
+def flow(number: int, live_run: LiveRun) -> FlowReply:
+    """A flow and its steps in order."""
+    need_shown_flow(live_run, number)
+    events = live_run.history.flow_events(number)
+    record = live_run.projections.flows.record(number) or flow_from_events(events)
+    if record is None:
+        raise unknown_flow(number)
+    return FlowReply(flow=record, steps=tuple(map(live_run.history.brief, events)))

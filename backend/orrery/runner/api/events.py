@@ -1,0 +1,42 @@
+"""All events, in pages."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from orrery.machinery.resources import RESOURCES
+from orrery.records.events import EventPage
+from orrery.run.events.pages import MAX_ROWS, EventFilter, page
+from orrery.runner.api.aids import shown_from_ns
+from orrery.runner.live_run import LiveRun
+from orrery.runner.routes import Routes
+
+Words = Annotated[list[str], Field(max_length=40)]
+Word = Annotated[str, Field(max_length=200)]
+Number = Annotated[int | None, Field(ge=0)]
+
+
+routes = Routes()
+
+
+@routes.get("/events")
+def events(
+    live_run: LiveRun, protocol: Words = [], type: Words = [], component: Word = "", object: Word = "",  # noqa: B006
+    flow: Annotated[int, Field(ge=0)] = 0, text: Word = "", from_ns: Annotated[int, Field(ge=0)] = 0,
+    to_ns: Number = None, quiet: bool = False, before: Number = None, after: Number = None, at_ns: Number = None,
+    limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = 200,
+) -> EventPage:
+    """The matching events before or after an event's number, at an instant, or the newest. `object` is a name or an
+    object's id."""
+    wanted = EventFilter(
+        protocols=tuple(protocol), types=tuple(type), component=component, name=_name(object), flow=flow,
+        text=text.strip(), from_ns=max(from_ns, shown_from_ns(live_run)), to_ns=to_ns, quiet=quiet,
+    )
+    return page(live_run.history, wanted, before=before, after=after, at_ns=at_ns, limit=limit)
+
+
+def _name(given: str) -> str:
+    """The name in `object/pods/default/web-1`, `pods/web-1` or `web-1`."""
+    kind, _, name = given.strip().rpartition("/")
+    known = not kind or kind.startswith("object/") or any(kind in (r.plural, r.singular) for r in RESOURCES)
+    return name if known else given.strip()

@@ -1,0 +1,48 @@
+"""Pictures of the live cluster."""
+
+from itertools import islice
+from typing import Annotated
+
+from pydantic import Field
+
+from orrery.kernel import localized
+from orrery.records.figures import Figure, PictureSubject, PictureView
+from orrery.runner.api.aids import need_aid
+from orrery.runner.live_run import LiveRun
+from orrery.runner.refusals import Refusal
+from orrery.runner.routes import Routes
+from orrery.teaching.pictures import PICTURES, TOPICS, Asked, NothingToDraw
+
+MOST_SUBJECTS = 60
+
+routes = Routes()
+
+
+@routes.get("/pictures")
+def pictures(live_run: LiveRun, name: str = "") -> list[PictureView]:
+    """All pictures; the one called `name` with its subjects."""
+    return [_view(live_run, found, topic.title, found == name) for topic in TOPICS for found in topic.pictures]
+
+
+def _view(live_run: LiveRun, name: str, topic: str, with_subjects: bool) -> PictureView:
+    picture = PICTURES[name]
+    subjects = islice(picture.subjects(live_run) if with_subjects else (), MOST_SUBJECTS)
+    return PictureView(
+        name=name, topic=topic, title=picture.title, text=picture.text,
+        subjects=tuple(PictureSubject(id=subject, title=title) for subject, title in subjects),
+    )
+
+
+@routes.get("/picture")
+def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_length=2_000)] = "") -> Figure:
+    """A picture of the cluster as it is now. `subjects` are separated by spaces."""
+    need_aid(live_run, "pictures")
+    if name not in PICTURES:
+        raise Refusal(404, localized(
+            "There is no picture '{name}'. There are: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",
+            name=name, names=list(PICTURES),
+        ))
+    try:
+        return PICTURES[name].draw(live_run, Asked(tuple(subjects.split())))
+    except NothingToDraw as nothing:
+        raise Refusal(404, nothing.args[0]) from None

@@ -1,0 +1,58 @@
+"""Stories: of a flow, and of why a thing is as it is."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from orrery.kernel import localized
+from orrery.records.event_details import EventBrief
+from orrery.records.stories import Story
+from orrery.run.stories.flow_story import flow_story, messages_of
+from orrery.run.stories.why import WhyStories
+from orrery.runner.api.aids import need_aid
+from orrery.runner.live_run import LiveRun
+from orrery.runner.refusals import Refusal, unknown_flow
+from orrery.runner.routes import Routes
+
+Instant = Annotated[int | None, Field(ge=0)]
+
+routes = Routes()
+
+
+@routes.get("/story/flow/{number}")
+def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Story:
+    """The story of a flow, up to an instant or up to now."""
+    need_aid(live_run, "why")
+    story = flow_story(live_run.projections.stories.log, live_run.history, number, _instant(live_run, at_ns))
+    if story is None:
+        raise unknown_flow(number)
+    return story
+
+
+@routes.get("/story/why")
+def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns: Instant = None) -> Story:
+    """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME" or "object:ID"."""
+    need_aid(live_run, "why")
+    story = WhyStories(live_run.cluster, live_run.projections, _instant(live_run, at_ns)).about(subject)
+    if story is None:
+        raise Refusal(404, localized(
+            "Nothing is known about {subject} at this instant.", "이 시점의 {subject}에 대한 기록이 없습니다.",
+            subject=subject,
+        ), "subject")
+    return story
+
+
+@routes.get("/story/messages")
+def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
+    """The messages of a line of a story, oldest first."""
+    need_aid(live_run, "why")
+    found = messages_of(live_run.history, event, after)
+    if found is None:
+        raise Refusal(404, localized(
+            "The messages of this step are no longer kept.", "이 단계의 메시지는 기록에서 지워졌습니다.",
+        ), "event")
+    return found
+
+
+def _instant(live_run: LiveRun, at_ns: int | None) -> int:
+    return live_run.kernel.now_ns if at_ns is None else min(at_ns, live_run.kernel.now_ns)

@@ -1,0 +1,15 @@
+"""The etcd members' heartbeat and election timeout, set while they run."""
+
+from orrery.records.actions import Accepted, TimingRequest
+from orrery.runner.live_run import LiveRun
+from orrery.runner.routes import Routes
+
+routes = Routes()
+
+
+@routes.post("/raft/timing")
+def timing(request: TimingRequest, live_run: LiveRun) -> Accepted:
+    """Sets them for one member, or for all members."""
+    flow = live_run.raft_timing.change(request.heartbeat_ms, request.election_ms, request.component)
+    live_run.poke()
+    return Accepted(flow=flow)

@@ -1,0 +1,106 @@
+"""The run of a command: `orrery run` and `orrery replay` play it in their own process, without a page.
+
+The command asks with the messages of `protocol`, as the server asks the processes of its branches. Virtual time passes
+only during a call, as fast as it can.
+
+| operation | arguments | result |
+| --- | --- | --- |
+| trace | | never ends; its items are lines of the trace. It must be called first |
+| begin | `document`: the seed and the cluster of a new run | |
+| repeat | `document`: an earlier run, as its file or the code of its link | how far it reaches |
+| act | `verb`: a method of `UserActions`, and its `arguments` | |
+| play | `until_ns`, except for an earlier run | whether more is left, the time, the number of events |
+| digest | | that of the run, of all lines of its trace, and how it compares with the saved one |
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Generator
+
+from orrery.cluster import build
+from orrery.kernel import Kernel
+from orrery.run.actions.chaos import Chaos
+from orrery.run.actions.user_actions import UserActions
+from orrery.run.documents import RunDocument, difference, read_run
+from orrery.run.release import release
+from orrery.runner.calls import OpenCall, Operation
+
+CLIENT = "client/kubectl"
+VERBS = ("apply", "delete", "fault", "scale")
+
+
+class CommandRun:
+    """A new run has no records, because no page shows it. An earlier one needs everything that people could use."""
+
+    def __init__(self) -> None:
+        self._tracing: OpenCall | None = None
+        self._lines: list[bytes] = []  # for it
+        self._digest_of_lines = hashlib.sha256()
+        self._document: RunDocument
+        self._kernel: Kernel
+        self._actions: UserActions
+        self._repeating: Generator[int, None, None] | None = None
+
+    def operations(self) -> dict[str, Operation]:
+        return {
+            "trace": self._trace, "begin": self._begin, "repeat": self._repeat, "act": self._act, "play": self._play,
+            "digest": self._digest,
+        }
+
+    def _trace(self, call: OpenCall) -> None:
+        self._tracing = call
+
+    def _begin(self, call: OpenCall) -> None:
+        self._document = document = read_run(call.arguments["document"])
+        config = document.cluster()
+        self._kernel = kernel = Kernel(document.seed, epoch_s=document.epoch_s)
+        kernel.trace.subscribe_lines(self._digest_of_lines.update)
+        if self._tracing is not None:
+            kernel.trace.subscribe_lines(self._lines.append)
+        cluster = build(kernel, config)
+        self._actions = UserActions(
+            kernel, kernel.process(CLIENT), cluster.api_address, Chaos(kernel), cluster.images.defined
+        )
+        call.end()
+
+    def _repeat(self, call: OpenCall) -> None:
+        from orrery.runner.live_run import LiveRun
+
+        self._document = document = read_run(call.arguments["document"])
+        config = document.cluster()
+        on_line = self._lines.append if self._tracing is not None else None
+        run = LiveRun(document.seed, config, epoch_s=document.epoch_s, on_line=on_line)
+        self._kernel, self._actions = run.kernel, run.actions
+        self._repeating = run.replay(document.taken(), document.until_ns, document.until_steps, sending=False)
+        call.end({"until_ns": document.until_ns})
+
+    def _act(self, call: OpenCall) -> None:
+        """Raises ValueError with a sentence for people."""
+        verb = call.arguments["verb"]
+        if verb not in VERBS:
+            raise ValueError(f"there is no action {verb!r}")
+        getattr(self._actions, verb)(**call.arguments["arguments"])
+        call.end()
+
+    def _play(self, call: OpenCall) -> None:
+        if self._repeating is not None:
+            left = next(self._repeating, None) is not None
+        else:
+            self._kernel.run_until(call.arguments["until_ns"])
+            left = True
+        self._send_lines()
+        call.end({"left": left, "now_ns": self._kernel.now_ns, "events": self._kernel.trace.count})
+
+    def _digest(self, call: OpenCall) -> None:
+        digest, saved = self._kernel.trace.digest(), self._document.digest
+        self._send_lines()
+        call.end({
+            "digest": digest, "lines": self._digest_of_lines.hexdigest(), "same": digest == saved if saved else None,
+            "difference": str(difference(self._document, digest)), "same_release": self._document.version == release(),
+        })
+
+    def _send_lines(self) -> None:
+        if self._tracing is not None and self._lines:
+            self._tracing.put(b"".join(self._lines))
+            self._lines.clear()

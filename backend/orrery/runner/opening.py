@@ -1,0 +1,101 @@
+"""Answers the call "open": brings a run to the last instant in its folder (`run_folder`)."""
+
+import logging
+import sys
+from collections.abc import Callable, Generator
+from contextlib import closing
+from itertools import islice
+from pathlib import Path
+from time import monotonic
+from typing import Any
+
+from orrery.kernel.localized import error_message
+from orrery.run.documents import RunDocument
+from orrery.runner.attempts import carry_over
+from orrery.runner.calls import OpenCall
+from orrery.runner.live_run import LiveRun
+from orrery.runner.protocol import RunSettings
+from orrery.runner.recording_files import Recorder
+from orrery.runner.run_folder import SAME_STEP_NS, Position, RunFolder
+from orrery.scheduler.custom.loading import keep
+from orrery.teaching.exercises.exercise_run import BEGIN, COPY
+
+REPLAY_S = 0.1  # computing time between two reports of progress
+
+log = logging.getLogger("orrery.run")
+
+
+class RunOpening:
+    """Opens a folder with a run that has reached some of its instants already, or else with one from `boot`."""
+
+    def __init__(self, call: OpenCall, run: LiveRun | None, boot: Callable[[RunDocument], LiveRun]) -> None:
+        for name, source in call.arguments["plugins"]:
+            keep(name, source)
+        self.call, self._settings = call, RunSettings(*call.arguments["settings"])
+        self.folder = folder = RunFolder(Path(call.arguments["folder"]))
+        self.document = folder.outline()
+        self._is_recorded = folder.has_recording()
+        # The number of inputs before the recording, which begins with an attempt, or with its copy.
+        self._unshown = 0 if self._is_recorded else folder.place_of_last(BEGIN, COPY)
+        self.run = run or boot(self.document)
+        if run is None and not self._is_recorded and not self._unshown:
+            self.run.batches.record(Recorder(folder.recording), marks_steps=False)
+        self._position = folder.position() or Position(0, 0, paused=False)
+        mode: Any = self._position.mode or call.arguments["pace"]
+        self.run.id, self.run.pace.mode, self.run.pace.factor = folder.id, mode, self._position.factor
+        self.run.configure(self._settings._replace(ends_s=0.0))  # an exam that is over would refuse its own inputs
+
+    def replay(self, tell: Callable[[str, Any], object], flush: Callable[[], object]) -> Generator[None, None, None]:
+        """Replays the folder's inputs, and yields after each report of progress. An error ends this process."""
+        begun_ns, from_steps = self.run.begun_ns, self.run.kernel.steps
+        is_near_end, report_s = False, monotonic() + REPLAY_S
+        try:
+            with closing(self._repeat()) as instants:
+                for reached_ns in instants:
+                    if not is_near_end and reached_ns >= self.document.until_ns - SAME_STEP_NS:
+                        is_near_end = True
+                        tell("near-end", None)  # the next step may end this process
+                        flush()
+                    if monotonic() >= report_s:
+                        tell("progress", self._progress(begun_ns, from_steps))
+                        yield
+                        report_s = monotonic() + REPLAY_S
+        except Exception as error:
+            if (self.folder.path / "run.json").exists():  # otherwise it was closed and deleted meanwhile
+                log.error("The run could not be replayed.", exc_info=error)
+            self.call.fail(str(error_message(error)))
+            flush()
+            sys.exit(1)
+
+    def continue_run(self) -> None:
+        """Lets the run record and play as it did before, now that it has reached its last instant."""
+        if self._is_recorded:
+            self.run.batches.continue_recording(Recorder(self.folder.recording, until_ns=self.run.kernel.now_ns))
+        self.folder.end_first_recording()
+        self.run.pace.paused = self._position.paused
+
+    def finish(self) -> dict[str, object]:
+        """Gives an attempt its earlier help and its deadline. Returns the call's result."""
+        run = self.run
+        carry_over(run, self.call.arguments["help"])
+        run.configure(self._settings)
+        return {
+            "id": run.id, "now_ns": run.kernel.now_ns, "begun_ns": run.begun_ns,
+            "digest": run.kernel.trace.digest(), "saved_digest": self.document.digest,
+        }
+
+    def _repeat(self) -> Generator[int, None, None]:
+        run, document, taken = self.run, self.document, len(self.run.kernel.inbox.inputs)
+        left = self.folder.inputs(taken)
+        if before := list(islice(left, max(0, self._unshown - taken))):
+            yield from run.replay(before, before[-1].time_ns, before[-1].steps, sending=False)
+        if self._unshown:
+            run.batches.record(Recorder(self.folder.recording))
+        yield from run.replay(left, document.until_ns, document.until_steps or None, sending=not self._is_recorded)
+
+    def _progress(self, begun_ns: int, from_steps: int) -> float:
+        """The share of the replay that is done. Steps say more about the work than time does, if they are known."""
+        kernel, document = self.run.kernel, self.document
+        if document.until_steps <= kernel.steps:
+            return (kernel.now_ns - begun_ns) / max(1, document.until_ns - begun_ns)
+        return (kernel.steps - from_steps) / (document.until_steps - from_steps)

@@ -1,0 +1,114 @@
+"""Plays an open run in real time: makes its frames, writes its journal, and tells the server what has changed."""
+
+from collections.abc import Callable
+from time import monotonic
+from typing import Any
+
+from orrery.runner.calls import OpenCall
+from orrery.runner.live_run import LiveRun
+from orrery.runner.pipe import RunPipe
+from orrery.runner.run_folder import Journal, Position
+from orrery.runner.side_fork import SideFork
+from orrery.teaching.exercises.progress import progress_of
+from orrery.teaching.exercises.side_work import due_work, has_due_work, take_result
+
+FRAME_S = 1 / 40  # between two frames while the clock runs
+IDLE_S = 0.25  # and while it is paused
+CALM_S = 1 / 6  # and in a student's branch while time passes in real time and nobody asks for anything
+CALM_AFTER_S = 1.0  # since the last request
+LONGEST_S = 0.1  # real time that a frame covers at most, so that a laptop that slept does not jump ahead
+
+
+class PlayingRun:
+    """A run that has reached its last instant, so that people can act in it. `tell` sends news through the pipe."""
+
+    def __init__(self, run: LiveRun, journal: Journal, pipe: RunPipe, tell: Callable[[str, Any], object]) -> None:
+        self.run, self._journal, self._pipe, self._tell = run, journal, pipe, tell
+        self._last_s = self._asked_s = monotonic()
+        self._told: dict[str, object] = {"problem": ""}
+        self._side_fork: SideFork | None = None
+        self._has_asked_for_side_work = False
+        run.kernel.inbox.on_input = journal.add
+        run.batches.listeners.append(lambda batch: tell("batch", batch))
+
+    def note_request(self) -> None:
+        self._asked_s = monotonic()
+
+    def wait_s(self) -> float:
+        run = self.run
+        if run.is_poked or run.runs_ahead:
+            return 0.0
+        between_s = frame_s(run, monotonic() - self._asked_s) if run.pace.running and self._is_awake else IDLE_S
+        left_s, next_s = between_s - (monotonic() - self._last_s), run.timers.next_s()
+        return max(0.0, left_s if next_s is None else min(left_s, next_s))
+
+    def step(self) -> None:
+        run = self.run
+        run.timers.run_due()
+        if self._side_fork is not None and self._side_fork.is_over():
+            self._side_fork = None
+        if run.take_poke() or monotonic() - self._last_s >= FRAME_S or run.runs_ahead:
+            self._make_frame()
+        self._journal.flush()
+        recorder = run.batches.recorder
+        self._tell_change("problem", self._journal.problem or (recorder.problem if recorder is not None else ""))
+
+    def do_side_work(self, call: OpenCall, release: Callable[[], object] | None) -> None:
+        """Does the work that is due: in a fork, which calls `release` first, or without that here."""
+        self._has_asked_for_side_work = False
+        work = due_work(self.run.exercise)
+        if work is not None and release is not None:
+            self._side_fork = SideFork(self.run, work, call, release)
+            return
+        if work is not None:
+            take_result(self.run.exercise, work(self.run.exercise))
+        call.end()
+
+    def tell_state(self) -> str:
+        """Tells the server the run's time, its digest and etcd's members. Returns the whole digest."""
+        digest = self.run.kernel.trace.digest()
+        self._tell_change("state", [self.run.kernel.now_ns, digest[:12], self.run.etcd_members()])
+        return digest
+
+    def tell_attempt(self) -> None:
+        """Tells the server the attempt's progress, and asks for a turn if side work is due."""
+        exercise = self.run.exercise
+        if exercise.attempt is not None:
+            self._tell_change("attempt", progress_of(exercise.attempt).model_dump_json())
+        if self._side_fork is None and not self._has_asked_for_side_work and has_due_work(exercise):
+            self._has_asked_for_side_work = True
+            self._tell("side-work", None)
+
+    def release(self) -> None:
+        """Leaves the journal and the side work to the process that this one was copied from."""
+        self._journal.release()
+        if self._side_fork is not None:
+            self._side_fork.close()
+
+    def close(self) -> None:
+        self._journal.close()
+
+    @property
+    def _is_awake(self) -> bool:
+        return self.run.is_needed and not self._pipe.is_busy
+
+    def _make_frame(self) -> None:
+        run, kernel, pace, now_s = self.run, self.run.kernel, self.run.pace, monotonic()
+        if self._is_awake:
+            passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.settings.saves_cpu)
+            run.store.guard.call_always("a frame", run.play, passed_s, otherwise=None)
+        self._last_s, digest = now_s, self.tell_state()
+        self.tell_attempt()
+        self._journal.reach(Position(kernel.now_ns, kernel.steps, pace.mode, pace.paused, pace.factor, digest))
+
+    def _tell_change(self, name: str, data: object) -> None:
+        if data != self._told.get(name):
+            self._told[name] = data
+            self._tell(name, data)
+
+
+def frame_s(run: LiveRun, asked_ago_s: float) -> float:
+    """The time between two frames while the clock runs."""
+    pace = run.pace
+    is_calm = not pace.paused and pace.mode != "fastest" and pace.rate == pace.factor <= 1 and run.player is None
+    return CALM_S if run.settings.saves_cpu and is_calm and asked_ago_s > CALM_AFTER_S else FRAME_S

@@ -1,0 +1,285 @@
+"""A run's process: ``python -m orrery.runner.process ADDRESS KEY PARENT``.
+
+It connects to the Unix socket ADDRESS, says KEY, and gets a call "open" with the folder of a run (`run_folder`). It
+replays the run up to the instant that it had reached, and then plays it. It ends when the connection does.
+After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened.
+
+It has one thread. In each round of its loop it takes messages, advances the run, writes the journal, and only then
+sends what it has to say: so nothing that anybody has seen can be lost.
+"""
+
+import gc
+import logging
+import os
+import signal
+import sys
+import warnings
+from collections.abc import Callable, Iterator
+from contextlib import closing, suppress
+from functools import cache
+from time import monotonic, sleep
+
+from orrery.cluster import BootFailure
+from orrery.run.documents import RunDocument
+from orrery.runner.attempts import prepare
+from orrery.runner.calls import CallServer, OpenCall
+from orrery.runner.checkpoints import Checkpoints
+from orrery.runner.collector import collect_rarely
+from orrery.runner.live_run import LiveRun, boot
+from orrery.runner.opening import RunOpening
+from orrery.runner.operations import answer_general, operations_of
+from orrery.runner.pipe import ProcessPipe, RunPipe
+from orrery.runner.playing import PlayingRun
+from orrery.runner.protocol import Kind, Messages, pack
+from orrery.runner.run_folder import Journal
+from orrery.runner.section_recorder import record_section
+from orrery.runner.step_limit import begin_step, end_on_limit
+from orrery.teaching.exercises.forks import CopyLost, Resumed, has_fork, in_fork, resume_in_fork
+from orrery.teaching.exercises.performing import ActionFailed
+from orrery.teaching.lessons.outline import Section
+
+IDLE_S = 3600.0  # how long a process without an open run waits for messages
+WAIT_S = 0.05  # between two attempts to connect
+JOB_S = 0.02  # computing time between two looks at the connection during a job
+BACKGROUND_NICENESS = 10
+
+
+class RunProcess:
+    """Has one run, and answers the program at the other end of the pipe. `begin_step` is called before each step.
+    `forks`: it has an operating system's process to itself. `new_run` boots the cluster of a run that is opened."""
+
+    def __init__(
+        self, begin_step: Callable[[], object] = lambda: None, *, forks: bool = True,
+        new_run: Callable[[RunDocument], LiveRun] = boot,
+    ) -> None:
+        self._begin_step, self._new_run = begin_step, new_run
+        self._forks, self._checkpoints = forks and _can_fork(), Checkpoints(self._release)
+        self._pipe: RunPipe
+        self._server: CallServer
+        self._left: list[CallServer] = []
+        self._run: LiveRun | None = None
+        self._is_opened = False
+        self._job: Iterator[object] | None = None  # long work for a call; the run does not play meanwhile
+        self._playing: PlayingRun | None = None
+
+    @property
+    def is_prepared(self) -> bool:
+        """Whether it waits with an exercise."""
+        return self._run is not None and not self._is_opened
+
+    def connect(self, pipe: RunPipe) -> None:
+        """Answers at this connection. A copy of a checkpoint leaves the clients of the earlier run."""
+        if self._run is not None and self._is_opened:
+            self._run.leave_clients()
+            self._left.append(self._server)
+        self._pipe, self._messages, self._job, self._playing = pipe, Messages(), None, None
+        self._server = CallServer({
+            "open": self._open, "http": answer_general, "resume": _fork, "ping": OpenCall.end, "boot": self._boot,
+            "prepare": self._prepare, "record": lambda call: self._begin_job(_record(call)),
+        }, pipe.send)
+
+    def serve(self, pipe: ProcessPipe) -> None:
+        while not pipe.is_closed:
+            self.take_turn(pipe.receive(self.wait_s()))
+        self.end()
+
+    def wait_s(self) -> float:
+        if self._job is not None:
+            return 0.0
+        return IDLE_S if self._playing is None else self._playing.wait_s()
+
+    def take_turn(self, received: bytes) -> None:
+        """Answers what has arrived, and advances the job or the run. The next turn is due in `wait_s`."""
+        self._begin_step()
+        for message in self._messages.feed(received):
+            self._server.take(message)
+            if self._playing is not None:
+                self._playing.note_request()
+        if self._pipe.is_closed:  # another process may open the run now
+            return
+        if self._job is not None:
+            deadline_s = monotonic() + JOB_S
+            if not any(monotonic() >= deadline_s for _ in self._job):
+                self._job = None
+        elif self._playing is not None:
+            self._playing.step()
+            self._take_checkpoint(self._playing.run)
+        self._pipe.flush()
+
+    def end(self) -> None:
+        if self._playing is not None:
+            self._playing.close()
+        if self._run is not None:
+            self._run.batches.release()
+
+    def _begin_job(self, job: Iterator[object]) -> None:
+        self._job = job
+
+    # -- preparing an exercise
+
+    def _boot(self, call: OpenCall) -> None:
+        try:
+            self._run = boot(RunDocument.model_validate_json(call.arguments["document"]))
+        except BootFailure as error:
+            call.fail(str(error))
+        call.end()
+
+    def _prepare(self, call: OpenCall) -> None:
+        assert self._run is not None
+        try:
+            call.end(prepare(self._run, call.arguments, self._begin_step))
+        except ActionFailed as error:
+            call.fail(f"{error.place}: {error}".removeprefix(": "))
+        if self._forks:
+            gc.freeze()  # a collection would copy all memory that its copies share
+
+    # -- opening
+
+    def _open(self, call: OpenCall) -> None:
+        opening = RunOpening(call, self._run, self._new_run)
+        self._run, self._is_opened = opening.run, True
+        if opening.document.until_ns:
+            self._begin_job(self._replay(opening))
+        else:
+            self._play(opening)
+
+    def _replay(self, opening: RunOpening) -> Iterator[None]:
+        with closing(opening.replay(self._server.tell, self._pipe.flush)) as slices:  # also in a copy of a checkpoint
+            for _ in slices:
+                self._take_checkpoint(opening.run, present_ns=opening.document.until_ns)
+                yield
+        self._play(opening)
+
+    def _play(self, opening: RunOpening) -> None:
+        opening.continue_run()
+        run, journal, release = opening.run, Journal(opening.folder), self._release if self._forks else None
+        playing = self._playing = PlayingRun(run, journal, self._pipe, self._server.tell)
+        self._server.operations |= {
+            **operations_of(run), "resume": self._resume, "side-work": lambda call: playing.do_side_work(call, release),
+            "continue": lambda call: self._begin_job(_continue(playing, call)),
+        }
+        self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
+        result = opening.finish()
+        journal.flush()
+        playing.tell_attempt()
+        opening.call.end(result)
+
+    # -- copies
+
+    def _take_checkpoint(self, run: LiveRun, *, at_once: bool = False, present_ns: int = 0) -> None:
+        """Takes one if it is due. `present_ns`: where a replay will end. Raises Resumed in a copy."""
+        if not self._forks:
+            return
+        now_ns = run.kernel.now_ns
+        self._checkpoints.limit(run.settings.checkpoint_bytes, max(now_ns, present_ns))
+        if at_once or self._checkpoints.is_due(now_ns):
+            run.memory.free()  # before it is copied
+            self._checkpoints.take(now_ns)
+
+    def _resume(self, call: OpenCall) -> None:
+        """Lets a copy of an earlier instant connect with a key; ends with False if there is none."""
+        call.end(self._checkpoints.resume(call.arguments["t_ns"], call.arguments["key"]))
+
+    def _release(self) -> None:
+        """Closes what belongs to the process that this one was copied from."""
+        self._pipe.close()
+        self._checkpoints.end()
+        if self._run is not None:
+            self._run.batches.release()
+        if self._playing is not None:
+            self._playing.release()
+
+
+def _record(call: OpenCall) -> Iterator[None]:
+    """Records a section; the call's items are its files."""
+    if call.arguments["in_background"] and hasattr(os, "nice"):
+        os.nice(BACKGROUND_NICENESS)
+    for file in record_section(Section.model_validate_json(call.arguments["section"]), call.arguments["seed"]):
+        if file is not None:
+            call.put(list(file))
+        yield
+    call.end()
+
+
+def _continue(playing: PlayingRun, call: OpenCall) -> Iterator[object]:
+    """Replays the rest of a run's document; ends with False if the run has gone on by itself."""
+    run, rest = playing.run, RunDocument.model_validate_json(call.arguments["run"])
+    is_untouched = run.kernel.now_ns == call.arguments["from_ns"] and not run.pace.running
+    if is_untouched and run.kernel.now_ns < rest.until_ns:
+        yield from run.replay(rest.taken(), rest.until_ns, rest.until_steps or None)
+        playing.tell_state()
+    call.end(is_untouched)
+
+
+def _fork(call: OpenCall) -> None:
+    """Lets a copy of this process connect with a key; ends with False if this system cannot do that."""
+    if _can_fork():
+        resume_in_fork(call.arguments["key"])
+    call.end(_can_fork())
+
+
+@cache
+def _can_fork() -> bool:
+    """Whether a forked process can compute: some systems have no forks, or end such a process."""
+    if not has_fork():
+        return False
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # processes that end leave nothing behind
+    try:
+        return bool(in_fork(lambda: pack(Kind.NEWS, 0, "test").hex()))
+    except CopyLost:
+        return False
+
+
+def _connected(address: str, parent: int) -> ProcessPipe:
+    """Waits until the server accepts connections. Ends this process if its parent has ended."""
+    while True:
+        try:
+            return ProcessPipe(address)
+        except OSError:
+            folder = os.path.dirname(address)
+            if os.getppid() != parent or not os.path.isdir(folder):
+                with suppress(OSError):
+                    os.rmdir(folder)
+                os._exit(0)
+            sleep(WAIT_S)
+
+
+def _remove_left(address: str) -> None:
+    """Removes the socket of a server that was killed, with its folder."""
+    try:
+        ProcessPipe(address).close()
+    except ConnectionRefusedError:
+        with suppress(OSError):  # another process does the same
+            os.unlink(address)
+            os.rmdir(os.path.dirname(address))
+    except OSError:
+        pass  # the server has removed it
+
+
+def main(address: str, key: str, parent: int) -> None:
+    """Serves runs until the connection closes. `parent`: the process that has started this one."""
+    # The program at the other end gets the same signal and decides what happens.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    logging.basicConfig(format="%(levelname)s: %(message)s")
+    warnings.filterwarnings("ignore", "coroutine .* was never awaited", RuntimeWarning)
+    end_on_limit()
+    collect_rarely()
+    gc.freeze()
+    process = RunProcess(begin_step)
+    while True:
+        pipe = _connected(address, parent)
+        pipe.send(pack(Kind.NEWS, 0, "hello", {"key": key, "process": os.getpid()}))
+        pipe.flush()
+        process.connect(pipe)
+        try:
+            process.serve(pipe)
+            _remove_left(address)
+            os._exit(0)  # at once, because freeing a whole cluster takes seconds
+        except Resumed as resumed:
+            pipe.close()
+            gc.freeze()  # a collection would copy all memory that it shares with the original
+            key, parent = resumed.args[0], os.getppid()
+
+
+if __name__ == "__main__":
+    main(sys.argv[1], sys.argv[2], int(sys.argv[3]))

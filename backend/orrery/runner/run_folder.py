@@ -1,0 +1,354 @@
+"""The files of a run, from which it can be continued after a crash, also by another process.
+
+    run.json     its seed, cluster and name, as in a saved run, without actions (see `run_header`)
+    inputs       the journal: one action a line, written before anybody sees its effect (see `journal_lines`)
+    position     the instant that the run has reached, and its pace
+    recording/   what the page was sent (see `recording_files`)
+    left-out     actions that were removed because the run's process ended at them
+    step         where its process has ended (see `step_marker`)
+    damaged/     the originals of files that were repaired
+
+Only their owner may read them: requests of real clients contain Secrets.
+"""
+
+import logging
+import os
+import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from itertools import islice
+from pathlib import Path
+from time import monotonic
+from typing import NamedTuple, get_args
+
+import orjson
+from pydantic import TypeAdapter
+
+from orrery.kernel import SECOND, Input, localized
+from orrery.run.documents import InputDocument, RunDocument
+from orrery.run.pace.controller import Mode
+from orrery.runner.checksums import with_checksum
+from orrery.runner.damage import joined, keep_original, read_intact, write_twice
+from orrery.runner.journal_lines import JournalSummary, incomplete_end, line_of, lines_in, summary_of
+from orrery.runner.private_files import NotSaved, append_to, create_file, make_folder, replace_file, sync, write_all
+from orrery.runner.recording_files import chapters_in, check_last_chapter, copy_until, last_state, recording_loss
+from orrery.runner.run_header import RunHeader, read_header
+
+POSITION_BYTES = 256
+PIECE = 1 << 20
+RETRY_S = 10.0
+SYNC_EVERY_S = 5.0
+SAME_STEP_NS = 60 * SECOND  # what is on the disk may be older than the step at which a process has ended
+
+log = logging.getLogger("orrery.run")
+
+
+class Position(NamedTuple):
+    """Where a run is: its virtual time and step, and the state of its clock. `mode`: "" for that of the server.
+    `inputs`: how many actions were written to the journal, also those that are lost."""
+
+    now_ns: int
+    steps: int
+    mode: str = ""
+    paused: bool = True
+    factor: float = 1.0
+    digest: str = ""
+    inputs: int = 0
+
+
+_POSITION = TypeAdapter(Position)
+
+
+class RunFolder:
+    """The folder of one run. `damage`: a message about what was damaged or missing when it was opened."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.damage = ""
+
+    @property
+    def id(self) -> str:
+        return self.path.name
+
+    @property
+    def recording(self) -> Path:
+        return self.path / "recording"
+
+    def create(self, document: RunDocument) -> None:
+        """Writes a new run, or one that was saved. Raises NotSaved."""
+        with self._creating():
+            with create_file(self.path / "inputs") as file:
+                write_all(file.fileno(), b"".join(map(line_of, document.inputs)))
+                sync(file.fileno())
+            if document.until_ns or document.until_steps:
+                self.write_position(Position(
+                    document.until_ns, document.until_steps, digest=document.digest, inputs=len(document.inputs)
+                ))
+            # This comes last, so that a folder with it is complete.
+            bare = {"inputs": (), "until_ns": 0, "until_steps": 0, "digest": ""}
+            self.write_header(RunHeader(run=document.model_copy(update=bare)))
+
+    def create_until(self, earlier: "RunFolder", t_ns: int, name: str) -> None:
+        """Writes a new run that is the same as an earlier one up to an instant. It lacks the same actions, which
+        is not reported again. Raises NotSaved or ValueError."""
+        with self._creating():
+            copy_until(earlier.recording, t_ns, self.recording)
+            waiting = bytearray()
+            with create_file(self.path / "inputs") as file:
+                for line in lines_in(earlier.path / "inputs"):
+                    if line.time_ns > t_ns:
+                        break
+                    waiting += line.text
+                    if len(waiting) >= PIECE:
+                        write_all(file.fileno(), bytes(waiting))
+                        waiting.clear()
+                write_all(file.fileno(), bytes(waiting))
+                sync(file.fileno())
+            copied = self.journal()
+            self.write_position(Position(t_ns, 0, inputs=copied.intact + copied.lost + earlier.journal().unplaced))
+            run = earlier.header().run
+            self.write_header(RunHeader(run=run.model_copy(update={"name": name})))
+
+    @contextmanager
+    def _creating(self) -> Iterator[None]:
+        """Leaves nothing of a run that could not be written whole."""
+        try:
+            make_folder(self.path)
+            yield
+        except OSError as error:
+            shutil.rmtree(self.path, ignore_errors=True)
+            raise NotSaved(error) from None
+
+    def document(self) -> RunDocument:
+        """The whole run, up to the instant that it has reached. Raises OSError, or ValueError if a file is damaged."""
+        return self.outline().model_copy(
+            update={"inputs": tuple(map(InputDocument.model_validate_json, self.lines()))}
+        )
+
+    def outline(self) -> RunDocument:
+        """The run's document without its inputs, because there may be very many."""
+        position, journal = self.position() or Position(0, 0), self.journal()
+        last = journal.last
+        if last is not None and (last.time_ns > position.now_ns or 0 < position.steps < last.steps):
+            position = Position(last.time_ns, last.steps)
+        return self.header().run.model_copy(update={
+            "until_ns": position.now_ns, "until_steps": position.steps,
+            "digest": position.digest if position.inputs == journal.intact + journal.lost else "",
+        })
+
+    def inputs(self, first: int = 0) -> Iterator[Input]:
+        """The actions from this one on, counted from 0."""
+        for number, line in enumerate(islice(self.lines(), first, None), first + 1):
+            value = orjson.loads(line)
+            yield Input(number, value["steps"], value["time_ns"], value["kind"], value["payload"])
+
+    def place_of_last(self, *kinds: str) -> int:
+        """How many actions there are up to the last one of these kinds; 0 if there is none."""
+        intact = (line for line in lines_in(self.path / "inputs") if line.is_intact)
+        return max((number for number, line in enumerate(intact, 1) if line.kind in kinds), default=0)
+
+    def lines(self) -> Iterator[bytes]:
+        """The intact lines of the journal."""
+        return (line.text for line in lines_in(self.path / "inputs") if line.is_intact)
+
+    def journal(self) -> JournalSummary:
+        position = self.position()  # first: a process that plays the run writes it after the journal
+        return summary_of(self.path / "inputs", position.inputs if position is not None else 0)
+
+    def position(self) -> Position | None:
+        """None for a run that has not begun."""
+        return self._read_position()[0]
+
+    def write_position(self, position: Position) -> None:
+        replace_file(self.path / "position", _position(position))
+
+    def header(self) -> RunHeader:
+        """Raises OSError, or ValueError if it cannot be restored or is from a later release."""
+        return read_header(self.path / "run.json", self.recording)[0]
+
+    def write_header(self, header: RunHeader) -> None:
+        path = self.path / "run.json"
+        if path.exists() and read_intact(path, RunHeader.model_validate_json) is None:
+            keep_original(path)
+        write_twice(path, header.model_dump_json().encode())
+
+    def find_damage(self, *, reads_journal: bool = True) -> str:
+        """A message that says what is damaged or missing; "" if nothing is. Raises like `header`."""
+        return joined(
+            self.journal().loss() if reads_journal else "", read_header(self.path / "run.json", self.recording)[1],
+            self._read_position()[1], recording_loss(self.recording),
+        )
+
+    def repair(self) -> None:
+        """Checks the files while no process plays the run, and restores what can be restored. Sets `damage`, and
+        logs it. Raises like `header`."""
+        check_last_chapter(self.recording)
+        damage = self.find_damage()
+        if not damage:
+            return
+        self.report(damage)
+        header, header_damage = read_header(self.path / "run.json", self.recording)
+        position, position_damage = self._read_position()
+        journal = self.journal()
+        with suppress(OSError):  # on a full disk the files stay as they are, and are read in the same way
+            if header_damage:
+                self.write_header(header)
+            if position_damage:
+                keep_original(self.path / "position")
+            if position is not None and (position_damage or journal.lost):  # its step and digest will not come again
+                self.write_position(position._replace(steps=0, digest="", inputs=journal.intact + journal.lost))
+
+    def report(self, damage: str) -> None:
+        log.warning("%s: %s. The damaged files are kept there.", self.path, damage)
+        self.damage = joined(self.damage, damage)
+
+    def _read_position(self) -> tuple[Position | None, str]:
+        """The position, and a sentence if its file is damaged or lost."""
+        path = self.path / "position"
+        is_written = path.exists() and path.stat().st_size > 0
+        position = read_intact(path, _POSITION.validate_json) if is_written else None
+        if position is not None and position.mode in ("", *get_args(Mode)):
+            return position, ""
+        state = last_state(self.recording)
+        now_ns = state["now_ns"] if state is not None else 0
+        if not is_written and all(chapter.from_ns >= now_ns for chapter in chapters_in(self.recording)[:1]):
+            return None, ""
+        return Position(now_ns, 0), localized(
+            "the run's file 'position' was damaged: the run is paused at its last recorded instant or action",
+            "실행의 position 파일이 손상되어 마지막으로 기록된 순간이나 작업에서 일시 정지했습니다.",
+        )
+
+    def rename(self, name: str, *, keep: bool = True) -> None:
+        """A person gives the run a name; "" takes it away. `keep`: the name protects it from being deleted."""
+        header = self.header()
+        named = bool(name) and (keep or header.named)
+        self.write_header(
+            header.model_copy(update={"named": named, "run": header.run.model_copy(update={"name": name})})
+        )
+
+    def leave_out_last(self) -> InputDocument | None:
+        """Removes the last action, so that the run ends before it; returns it."""
+        journal = self.journal()
+        line = journal.last
+        if line is None:
+            return None
+        with append_to(self.path / "left-out") as file:
+            write_all(file.fileno(), line.text)
+            sync(file.fileno())
+        self.write_position(Position(line.time_ns, line.steps, inputs=journal.intact + journal.lost - 1))
+        before, _, after = (self.path / "inputs").read_bytes().rpartition(line.text[:-1])
+        replace_file(self.path / "inputs", before + after[1:])
+        return InputDocument.model_validate_json(line.text)
+
+    def has_recording(self) -> bool:
+        """Whether the whole run is recorded. If not, the recording begins from the start, and `end_first_recording`
+        says that it has reached the run's last instant."""
+        mark = self.path / "unfinished-recording"
+        with suppress(OSError):
+            if mark.exists():
+                shutil.rmtree(self.recording, ignore_errors=True)
+            elif chapters_in(self.recording):
+                return True
+            mark.touch(mode=0o600)
+        return False
+
+    def end_first_recording(self) -> None:
+        with suppress(OSError):
+            (self.path / "unfinished-recording").unlink(missing_ok=True)
+
+
+class Journal:
+    """Writes a run's actions and position to its folder, beginning after those that are there.
+
+    If that fails, for example because the disk is full, `problem` says why. The actions wait, and it tries again after
+    RETRY_S.
+    """
+
+    def __init__(self, folder: RunFolder) -> None:
+        self.problem = ""
+        self._folder = folder
+        self._waiting: list[bytes] = []
+        self._count = 0
+        self._size = 0
+        self._files: tuple[int, int] | None = None  # of the actions and of the position
+        self._written: Position | None = None
+        self._retry_s = self._synced_s = 0.0
+        self.flush()
+
+    def add(self, item: Input) -> None:
+        self._waiting.append(line_of(item))
+
+    def flush(self) -> None:
+        """Writes all actions to the disk. Replies are sent only after this."""
+        if (self._waiting or self.problem or self._files is None) and monotonic() >= self._retry_s:
+            try:
+                self._write()
+            except (OSError, ValueError) as error:
+                self._fail(error)
+            else:
+                self.problem, self._retry_s = "", 0.0
+
+    def reach(self, position: Position) -> None:
+        """The run has reached another instant."""
+        self.flush()  # a position that counts an action which is not written would mean that it is lost
+        position = position._replace(inputs=self._count)
+        if position == self._written or self._files is None or self.problem:
+            return
+        self._written = position
+        try:
+            os.pwrite(self._files[1], _position(position), 0)
+            if monotonic() - self._synced_s >= SYNC_EVERY_S:
+                self._synced_s = monotonic()
+                sync(self._files[1])
+        except OSError as error:
+            self._fail(error)
+
+    def release(self) -> None:
+        """Leaves the files to another process."""
+        for descriptor in self._files or ():
+            os.close(descriptor)
+        self._files = None
+
+    def close(self) -> None:
+        self.flush()
+        self.release()
+
+    def _fail(self, error: Exception) -> None:
+        self.problem = getattr(error, "strerror", None) or str(error)
+        self._retry_s = monotonic() + RETRY_S
+
+    def _open(self) -> tuple[int, int]:
+        """Removes only an incomplete last line whose action was never acknowledged."""
+        folder, path = self._folder, self._folder.path / "inputs"
+        journal, position = folder.journal(), folder.position()
+        if journal.lost and position is not None and position.digest:  # `repair` has not seen it
+            folder.report(journal.loss())
+        with append_to(path) as file:
+            size, has_action = incomplete_end(path)
+            if size and (has_action or journal.lost):
+                write_all(file.fileno(), b"\n")
+            elif size:
+                file.truncate(path.stat().st_size - size)
+        self._count, self._size = journal.intact + journal.lost, path.stat().st_size
+        position_file = os.open(folder.path / "position", os.O_WRONLY | os.O_CREAT, 0o600)
+        return os.open(path, os.O_WRONLY | os.O_APPEND), position_file
+
+    def _write(self) -> None:
+        if self._files is None:
+            self._files = self._open()
+        if self.problem:  # only a part may have been written
+            os.ftruncate(self._files[0], self._size)
+            if self._written is not None:
+                os.pwrite(self._files[1], _position(self._written), 0)
+                sync(self._files[1])
+        if self._waiting:
+            data = b"".join(self._waiting)
+            write_all(self._files[0], data)
+            sync(self._files[0])
+            self._size += len(data)
+            self._count += len(self._waiting)
+            self._waiting.clear()
+
+
+def _position(position: Position) -> bytes:
+    return with_checksum(orjson.dumps(list(position))).ljust(POSITION_BYTES)

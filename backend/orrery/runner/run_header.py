@@ -1,0 +1,74 @@
+"""run.json: what a run needs besides its actions. If it is damaged, its copy or the recording take its place."""
+
+import re
+from pathlib import Path
+from time import time
+from typing import Literal
+
+import orjson
+from pydantic import Field
+
+from orrery.kernel import localized
+from orrery.records.base import Model
+from orrery.run.documents import RunDocument
+from orrery.runner.checksums import has_checksum
+from orrery.runner.damage import read_copy, read_intact, restored_from_copy
+from orrery.runner.recording_files import last_state
+
+LATER_FORMAT = re.compile(rb'"(data|recording|run)/([2-9]|[1-9]\d+)"')
+
+
+class RunHeader(Model):
+    """`run` has neither actions nor a position. `named`: by a person, so that it is never deleted by itself."""
+
+    orrery: Literal["data/1"] = "data/1"
+    recording: Literal["recording/1"] = "recording/1"
+    created_s: int = Field(default_factory=lambda: int(time()))
+    named: bool = False
+    run: RunDocument
+
+
+def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
+    """The header, and a sentence if its file is damaged. Raises OSError, or ValueError with a sentence."""
+    if not path.exists() and (header := read_copy(path, RunHeader.model_validate_json)) is not None:
+        return header, restored_from_copy(path.name)
+    header = read_intact(path, RunHeader.model_validate_json)
+    if header is not None:
+        return header, ""
+    header = read_copy(path, RunHeader.model_validate_json)
+    text = path.read_bytes()
+    if read_intact(path, orjson.loads) is not None and (has_checksum(text) or LATER_FORMAT.search(text)):
+        raise ValueError(localized(
+            "a later release of Orrery has stored this run: open it with that release",
+            "더 새로운 Orrery 버전이 저장한 실행입니다. 그 버전으로 여세요.",
+        ))
+    if header is not None:
+        return header, restored_from_copy(path.name)
+    header = _from_recording(text, recording)
+    if header is None:
+        raise ValueError(localized(
+            "the run's file run.json is damaged, so its cluster is not known: restore the file from a backup, or "
+            "delete the run",
+            "실행의 run.json 파일이 손상되어 클러스터 설정을 알 수 없습니다. 백업에서 복원하거나 실행을 삭제하세요.",
+        ))
+    return header, localized(
+        "the run's file run.json was damaged and is restored from the recording: only its name may be missing",
+        "실행의 run.json 파일이 손상되어 기록에서 복구했습니다. 실행의 이름만 없어졌을 수 있습니다.",
+    )
+
+
+def _from_recording(text: bytes, recording: Path) -> RunHeader | None:
+    """The recording has the seed and the epoch; the configuration must be readable in the damaged text."""
+    config = re.search(rb'"config":(null|\{.*\}(?=,"inputs"))', text)
+    name = re.search(rb'"name":("(?:[^"\\]|\\.)*"),"seed"', text)
+    known = (last_state(recording) or {}).get("run")
+    if config is None or known is None:
+        return None
+    try:
+        run = RunDocument(
+            version=known["version"], name=orjson.loads(name[1].decode(errors="replace")) if name else "",
+            seed=known["seed"], epoch_s=known["epoch_s"], config=orjson.loads(config[1]), until_ns=0, until_steps=0,
+        )
+    except (KeyError, ValueError):
+        return None
+    return RunHeader(created_s=run.epoch_s, named=b'"named":false' not in text, run=run)

@@ -1,0 +1,88 @@
+"""Does an attempt's side work (`orrery.teaching.exercises.side_work`) in a fork, while the run plays on.
+
+The fork leads a process group and only watches: it ends the whole group when the run closes its socket or dies, and
+when the work is over or exceeds a limit. The work itself runs in a further fork, which makes copies of its own.
+"""
+
+import contextlib
+import os
+import select
+import signal
+import socket
+from collections.abc import Callable
+from time import monotonic
+
+import psutil
+
+from orrery.runner.calls import OpenCall
+from orrery.runner.live_run import LiveRun
+from orrery.teaching.exercises.forks import fork
+from orrery.teaching.exercises.side_work import DueWork, take_result
+
+LONGEST_S = 180.0  # of wall time
+MOST_BYTES = 1 << 30  # of each of its processes
+LOOK_S = 0.5
+NICENESS = 5
+PIECE = 256 << 10
+
+
+class SideFork:
+    """A fork that does side work. `call` ends when the run has the result. `release` closes the run's files."""
+
+    def __init__(self, run: LiveRun, work: DueWork, call: OpenCall, release: Callable[[], object]) -> None:
+        self._run, self._work, self._call = run, work, call
+        self._received = bytearray()
+        self._socket, theirs = socket.socketpair()
+        with theirs, contextlib.suppress(OSError):  # without a fork no result comes
+            fork(lambda: self._lead(theirs, release))
+        self._socket.setblocking(False)
+
+    def is_over(self) -> bool:
+        """Gives the run the result, if it has come."""
+        try:
+            while piece := self._socket.recv(PIECE):
+                self._received += piece
+        except BlockingIOError:
+            return False
+        except OSError:
+            pass
+        self.close()
+        result = self._received.decode() if self._received.endswith(b"\n") else self._work.otherwise
+        take_result(self._run.exercise, result)
+        self._run.poke()
+        self._call.end()
+        return True
+
+    def close(self) -> None:
+        """Closes the socket. When no process has it any more, the fork ends."""
+        self._socket.close()
+
+    def _lead(self, to_run: socket.socket, release: Callable[[], object]) -> None:
+        try:
+            os.setpgid(0, 0)
+            self.close()
+            release()
+            os.nice(NICENESS)
+            worker_has_ended, held_by_worker = os.pipe()
+            fork(lambda: self._do_work(to_run))
+            os.close(held_by_worker)
+            end_s = monotonic() + LONGEST_S
+            while not select.select([to_run.fileno(), worker_has_ended], [], [], LOOK_S)[0]:
+                if monotonic() > end_s or _is_too_large():
+                    break
+        finally:
+            if os.getpgrp() == os.getpid():
+                os.killpg(os.getpid(), signal.SIGKILL)
+
+    def _do_work(self, to_run: socket.socket) -> None:
+        self._run.leave_clients()
+        self._run.pace.mode = "fastest"
+        with contextlib.suppress(OSError):  # the run has ended
+            to_run.sendall(f"{self._work(self._run.exercise)}\n".encode())
+
+
+def _is_too_large() -> bool:
+    try:
+        return any(each.memory_info().rss > MOST_BYTES for each in psutil.Process().children(recursive=True))
+    except psutil.Error:  # one has just ended
+        return False

@@ -1,0 +1,80 @@
+"""The votes on a question, and all votes as CSV."""
+
+from collections.abc import Iterable, Iterator
+
+from pydantic import BaseModel
+
+from orrery.kernel import localized
+from orrery.records.base import Words
+from orrery.teaching.lessons.format import Prediction, in_both
+from orrery.teaching.lessons.spreadsheet import Verbatim, spreadsheet
+
+MAX_VOTERS = 2_000
+MAX_ROUNDS = 2
+HEADS = ("began", "lesson", "number", "question", "letter", "option", "right", "round_1", "round_2")
+
+ResultRow = tuple[Words | str | int, ...]
+
+
+class VotingRound(BaseModel):
+    """`votes`: options by a hash of the voter, which no other file has. `hands`: counted by the presenter."""
+
+    votes: dict[str, int] = {}
+    hands: tuple[int, ...] = ()
+
+
+class Ballot(BaseModel):
+    """`right`: for each option, once the run has answered."""
+
+    rounds: list[VotingRound] = [VotingRound()]
+    is_closed: bool = False
+    right: tuple[bool, ...] = ()
+
+    def cast(self, voter: str, round_number: int, option: int, device: str = "") -> None:
+        """It replaces the vote that the `device` has cast before its student entered a code. Raises ValueError."""
+        votes = self.rounds[-1].votes
+        if self.is_closed or round_number != len(self.rounds):
+            raise ValueError(localized("this vote is closed", "투표가 마감되었습니다."))
+        votes.pop(device, None)
+        if voter not in votes and len(votes) >= MAX_VOTERS:
+            raise ValueError(localized(
+                "at most {most} devices can vote", "기기는 {most}대까지 투표할 수 있습니다.", most=MAX_VOTERS
+            ))
+        votes[voter] = option
+
+    def again(self) -> None:
+        """Raises ValueError."""
+        if len(self.rounds) >= MAX_ROUNDS:
+            raise ValueError(localized(
+                "the class has voted twice already: reset the votes to start over",
+                "이미 두 번 투표했습니다. 처음부터 하려면 투표를 초기화하세요.",
+            ))
+        self.rounds.append(VotingRound())
+        self.is_closed = False
+
+    def split(self, options: int) -> tuple[tuple[int, ...], ...]:
+        """The votes of each round, by option."""
+        return tuple(
+            tuple([*each.votes.values()].count(at) + sum(each.hands[at : at + 1]) for at in range(options))
+            for each in self.rounds
+        )
+
+    @property
+    def has_votes(self) -> bool:
+        return any(each.votes or any(each.hands) for each in self.rounds)
+
+
+def rows_of(head: ResultRow, question: Prediction, ballot: Ballot) -> Iterator[ResultRow]:
+    """`head`: the first three cells."""
+    split = ballot.split(len(question.options))
+    for at, option in enumerate(question.options):
+        right = ("yes" if ballot.right[at] else "no") if ballot.right else ""
+        counts: list[int | str] = [split[number][at] if number < len(split) else "" for number in range(MAX_ROUNDS)]
+        yield (*head, in_both(question.ask), "ABCD"[at], in_both(option.text), right, *counts)
+
+
+def as_csv(rows: Iterable[ResultRow], language: str) -> bytes:
+    def cell(value: Words | str | int) -> str | int:
+        return (value.ko if language == "ko" else value.en) if isinstance(value, Words) else value
+
+    return spreadsheet([HEADS, *((Verbatim(began), *map(cell, others)) for began, *others in rows)])

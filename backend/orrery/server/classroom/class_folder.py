@@ -1,0 +1,87 @@
+"""Where a server keeps its class in the data folder:
+
+    classes/PORT/people.json   the students, the class list with its codes, and the roles
+    classes/PORT/lessons.json  the lesson, the votes, and which exams are open
+    classes/PORT/lock          locked by the server that uses the folder
+
+Servers that run together have a folder each. A server whose port has none continues the class that was taught last, so
+a data folder can be opened on any port.
+"""
+
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from itertools import count
+from pathlib import Path
+
+from orrery.runner.private_files import make_folder, replace_file
+from orrery.server.branches.run_store import lock_folder
+
+PEOPLE, LESSONS = "people.json", "lessons.json"
+
+
+class ClassFolder:
+    """`state`: the state folder, whose files for this port are moved here; None: they stay. `say` gets notes for the
+    lecturer. Raises OSError."""
+
+    def __init__(
+        self, data: Path, port: int, *, is_class: bool, state: Path | None, say: Callable[[str], object]
+    ) -> None:
+        self._path, self._lock = _own_folder(data / "classes", port)
+        self.people, self.lessons = self._path / PEOPLE, self._path / LESSONS
+        if state is not None:
+            for name, target in (("class", self.people), ("lessons", self.lessons)):
+                _move(state / f"{name}-{port}.json", target, say)
+        if [each.name for each in self._path.iterdir()] == ["lock"]:
+            self._continue_last(is_class, say)
+
+    def close(self) -> None:
+        os.close(self._lock)
+
+    def _continue_last(self, is_class: bool, say: Callable[[str], object]) -> None:
+        """A server without a class leaves the students of a class where they are."""
+        others = [
+            path for path in self._path.parent.iterdir()
+            if _written_s(path) and (is_class or not (path / PEOPLE).exists())
+        ]
+        for path in sorted(others, key=lambda each: ((each / PEOPLE).exists(), _written_s(each)), reverse=True):
+            with suppress(FileNotFoundError):  # another server has taken it meanwhile
+                if (lock := lock_folder(path)) is None:
+                    continue
+                (self._path / "lock").unlink()
+                path.replace(self._path)
+                os.close(self._lock)
+                self._lock = lock
+                say(f"This server continues with the votes and students of port {path.name}. Another --data has none.")
+                return
+
+
+def _own_folder(classes: Path, port: int) -> tuple[Path, int]:
+    """Servers at different addresses can have the same port."""
+    numbers = count(2)
+    path = classes / str(port)
+    while True:
+        make_folder(path)
+        if (lock := lock_folder(path)) is not None:
+            return path, lock
+        path = classes / f"{port}-{next(numbers)}"
+
+
+def _written_s(folder: Path) -> float:
+    """0 if it has neither file."""
+    times = [0.0]
+    for name in (PEOPLE, LESSONS):
+        with suppress(OSError):
+            times.append((folder / name).stat().st_mtime)
+    return max(times)
+
+
+def _move(source: Path, target: Path, say: Callable[[str], object]) -> None:
+    """The original stays under another name, because it may belong to another data folder."""
+    if not source.is_file() or target.exists():
+        return
+    written_s, kept = source.stat().st_mtime, source.with_suffix(".moved")
+    replace_file(target, source.read_bytes())
+    os.utime(target, (written_s, written_s))  # roles expire by it
+    source.replace(kept)
+    say(f"{source} is now {target}. A copy stays in {kept}.")

@@ -1,0 +1,197 @@
+"""Teaches a lesson on a server: gives commands to the state machine (`position`), and carries out its effects."""
+
+import asyncio
+import logging
+import time
+from collections.abc import Callable, Coroutine
+from contextlib import suppress
+from typing import Any
+
+from orrery.kernel import localized
+from orrery.kernel.localized import error_message
+from orrery.records.base import Words
+from orrery.records.lessons import LessonRequest
+from orrery.records.texts import words
+from orrery.runner.refusals import UNEXPECTED, Refusal
+from orrery.server.branches.connection import RunCallFailed, RunLost
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom import position
+from orrery.server.classroom.library import LessonLibrary
+from orrery.server.classroom.live_copy import OF_A_LESSON, LiveCopy, close_soon
+from orrery.server.classroom.preparing import Preparer
+from orrery.server.classroom.section_cache import SectionCache
+from orrery.server.classroom.teaching import ClassroomFile, Teaching
+from orrery.teaching.lessons.outline import Section, file_section, scene_section
+
+log = logging.getLogger("orrery.server.classroom")
+
+FOLLOW_AFTER_S = 1.0  # a presenter who pages through the steps needs no live copy of each
+WITHHELD = localized(
+    "the class has not reached this part of the lesson: follow the presenter, or study it after the lesson",
+    "수업에서 아직 다루지 않은 부분입니다. 발표자를 따라가거나 수업이 끝난 뒤에 혼자 공부하세요.",
+)
+
+
+class LessonService:
+    """`has_class`: people vote on their own devices. `on_change` is called with False if only the votes have changed.
+    `copy_id`: the branch with the live copy of the step; "" until it is there."""
+
+    def __init__(
+        self, manager: RunManager, library: LessonLibrary, file: ClassroomFile, *, has_class: bool,
+        cache: SectionCache | None = None,
+    ) -> None:
+        self.library, self.file, self.has_class = library, file, has_class
+        self.preparer = Preparer(manager, cache or SectionCache())
+        self.on_change: Callable[[bool], object] = lambda is_for_all: None
+        self.copy_id = ""
+        self._manager = manager
+        self._copy = LiveCopy(manager, self._used)
+        self._tasks: dict[object, asyncio.Task[None]] = {}  # by what they are for
+        self._keys: list[str] = []
+
+    @property
+    def teaching(self) -> Teaching | None:
+        return self.file.state.teaching
+
+    def resume(self, *, new: bool) -> None:
+        """Continues the lesson of a server that has crashed, unless `new`."""
+        for branch in self._manager.branches.values():
+            if branch.origin.scene_name == OF_A_LESSON:
+                close_soon(self._manager, branch, 0.0)
+        if self.teaching is not None:
+            self._apply(LessonRequest(action="end") if new else position.Resume())
+
+    def stop(self) -> None:
+        """The server stops. Only the votes are kept."""
+        self.preparer.close()
+        if self.teaching is not None or self.file.problem:
+            self.file.state.end_lesson()
+            self._stop()
+            self.file.save_now()
+
+    async def save(self) -> None:
+        """The presenter is told when the disk stops or starts working."""
+        problem = self.file.problem
+        await self.file.save()
+        if self.file.problem != problem:
+            self.on_change(False)
+
+    async def command(self, asked: LessonRequest | position.Vote) -> None:
+        """Returns when it is saved. Raises ValueError."""
+        command: position.Command = asked
+        if isinstance(asked, LessonRequest) and asked.action == "start":
+            teaching = Teaching(id=asked.id, lesson=self.library.find(asked.id), alone=asked.alone, at=0)
+            command = position.Start(teaching, asked.number, asked.step)
+        elif isinstance(asked, LessonRequest) and asked.action in ("detour", "boot"):
+            command = position.Visit(scene_section(asked.id) if asked.action == "detour" else file_section(asked.text))
+        self._apply(command)
+        await self.save()
+
+    def check_shown(self, key: str, step: int) -> None:
+        """Raises Refusal if the class must not see this step yet."""
+        teaching = self.teaching
+        if teaching is None or key == self.preparer.key_of(teaching.shown[0]) and step <= teaching.shown[1]:
+            return
+        places = [at for at, own in enumerate(self._keys_of(teaching)) if own == key]
+        if places and all(teaching.withholds(at, step) for at in places):
+            raise Refusal(403, WITHHELD, "role")
+
+    def _keys_of(self, teaching: Teaching) -> list[str]:
+        """Of all its sections. They change with the seed."""
+        sections = teaching.outline.all_sections
+        if self._keys[:1] != [self.preparer.key_of(sections[0])]:
+            self._keys = [self.preparer.key_of(each) for each in sections]
+        return self._keys
+
+    def _apply(self, command: position.Command) -> None:
+        for effect in position.apply(self.file.state, command, time.time()):
+            if isinstance(effect, position.Stop):
+                self._stop()
+            elif isinstance(effect, position.Show):
+                self._begin("step", self._show(*effect))
+            elif isinstance(effect, position.Wait):
+                self._begin("wait", self._wait(effect.ms))
+            elif isinstance(effect, position.GoLive):
+                self._begin("live", self._go_live(effect.t_ns))
+            else:
+                self._begin((effect.place, effect.row), self._try(*effect))
+            if isinstance(effect, position.Show):
+                self._cancel("wait", "live")
+                self.copy_id = ""
+        is_asked = self.teaching is not None and self.teaching.caption.kind == "question"  # also between two rounds
+        self._manager.set_voting(self.has_class and is_asked)
+        self.on_change(not isinstance(command, position.Vote))
+
+    async def _show(self, section: Section, step: int) -> None:
+        teaching, key = self.teaching, self.preparer.key_of(section)
+        assert teaching is not None
+        summary = (await self.preparer.summary(key, step)).steps[step]
+        self._apply(position.Ready(summary.duration_ms, summary.results))
+        keys = self._keys_of(teaching)
+        self.preparer.prepare([keys[at] for at in teaching.outline.order_from(teaching.at)])
+        await self.save()
+        await asyncio.sleep(FOLLOW_AFTER_S)
+        if not teaching.showing.is_going_live and not teaching.showing.live:
+            with suppress(ValueError):  # the presenter is told when the copy is needed
+                if (branch := await self._copy.move_to(key, summary.run)) is not None:
+                    self.copy_id = branch.id
+                    self.on_change(True)
+
+    async def _wait(self, ms: int | None) -> None:
+        if ms is not None:
+            await asyncio.sleep(ms / 1000)
+            self._apply(position.Played())
+
+    async def _go_live(self, t_ns: int | None, branch_id: str = "") -> None:
+        assert self.teaching is not None
+        section, step = self.teaching.shown
+        key = self.preparer.key_of(section)
+        run = (await self.preparer.summary(key, step)).steps[step].run.until(t_ns)
+        if branch := self._manager.branches.get(branch_id) or await self._copy.move_to(key, run):
+            await branch.connection.request("POST", "/control", "", b'{"action": "play"}')
+            self._apply(position.WentLive(branch.id))
+
+    def _used(self) -> None:
+        """A program has acted in the copy."""
+        if self.teaching is not None and self.copy_id and not self.teaching.showing.live:
+            self._begin("live", self._go_live(None, self.copy_id))
+
+    async def _try(self, place: str, row: int, section: Section) -> None:
+        try:
+            summary = await self.preparer.summary(self.preparer.key_of(section), section.shown_steps - 1)
+            found = summary.steps[-1].results
+            tried = position.RowTried(place, row, tuple(found[each.place][0] for each in section.steps if each.check))
+        except Refusal as refusal:
+            tried = position.RowTried(place, row, problem=words(localized(
+                "this row could not be tried: {reason}", "이 행을 시험하지 못했습니다: {reason}", reason=refusal.message
+            )))
+        self._apply(tried)
+        await self.save()
+
+    def _begin(self, purpose: object, work: Coroutine[Any, Any, None]) -> None:
+        def ended(task: "asyncio.Task[None]") -> None:
+            if not task.cancelled() and (error := task.exception()) and self._tasks.get(purpose) is task:
+                self._apply(position.Failed(_problem_of(error)))
+
+        self._cancel(purpose)
+        self._tasks[purpose] = asyncio.ensure_future(work)
+        self._tasks[purpose].add_done_callback(ended)
+
+    def _cancel(self, *purposes: object) -> None:
+        for purpose in purposes:
+            if (task := self._tasks.pop(purpose, None)) is not None:
+                task.cancel()
+
+    def _stop(self) -> None:
+        self._cancel(*self._tasks)
+        self._copy.close()
+        self.copy_id, self._keys = "", []
+
+
+def _problem_of(error: BaseException) -> Words:
+    if isinstance(error, Refusal):
+        return words(error.message)
+    if isinstance(error, ValueError | RunLost | RunCallFailed):
+        return words(error_message(error))
+    log.error("A step of the lesson could not be shown.", exc_info=error)
+    return words(UNEXPECTED)

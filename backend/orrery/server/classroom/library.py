@@ -1,0 +1,54 @@
+"""The lessons that can be started: those of the command line, those that were opened on the page, and the built-in."""
+
+import hashlib
+from collections.abc import Sequence
+
+from orrery.kernel import localized
+from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.library import BUILT_IN, built_in, exam_names
+from orrery.teaching.lessons.outline import SCENE_PREFIX, scene_lesson
+
+MOST_OPENED = 20  # the oldest one makes room
+
+
+class LessonLibrary:
+    """The lessons of a server, by their ids."""
+
+    def __init__(self, given: Sequence[Lesson] = ()) -> None:
+        self._given = {id_of(lesson): lesson for lesson in given}
+        self._opened: dict[str, Lesson] = {}
+
+    def all(self) -> dict[str, Lesson]:
+        """Without the exams."""
+        own = {name: lesson for name, lesson in self.own().items() if not lesson.exam}
+        return own | {name: built_in(name).lesson for name in BUILT_IN}
+
+    def own(self) -> dict[str, Lesson]:
+        """Those that are not built in, the latest first."""
+        return dict(reversed(self._opened.items())) | self._given
+
+    def own_exams(self) -> dict[str, Lesson]:
+        return {name: lesson for name, lesson in self.own().items() if lesson.exam}
+
+    def find(self, lesson_id: str) -> Lesson:
+        """Also a scene as a lesson, by its id after SCENE_PREFIX. Raises ValueError."""
+        if lesson_id.startswith(SCENE_PREFIX):
+            return scene_lesson(lesson_id.removeprefix(SCENE_PREFIX))
+        found = built_in(lesson_id).lesson if lesson_id in BUILT_IN else self.all().get(lesson_id)
+        if found is None and lesson_id in (*self.own_exams(), *exam_names()):
+            raise ValueError(localized(
+                "this is a practice exam: begin it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."
+            ))
+        if found is None:
+            raise ValueError(localized("there is no lesson '{name}'", "{name} 수업이 없습니다.", name=lesson_id))
+        return found
+
+    def add(self, lesson: Lesson) -> str:
+        """It replaces an earlier version with the same title. Returns its id."""
+        others = [(key, each) for key, each in self._opened.items() if each.title != lesson.title]
+        self._opened = dict([*others, (id_of(lesson), lesson)][-MOST_OPENED:])
+        return id_of(lesson)
+
+
+def id_of(lesson: Lesson) -> str:
+    return hashlib.sha256(lesson.model_dump_json().encode()).hexdigest()[:12]

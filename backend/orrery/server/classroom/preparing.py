@@ -1,0 +1,187 @@
+"""Gives the files of prepared sections, and records the missing ones in the background.
+
+A section that somebody waits for begins at once. The others follow in the order of their lesson, and leave one core
+free. A step can be played as soon as it is recorded.
+"""
+
+import asyncio
+import logging
+import os
+from collections.abc import Callable, Sequence
+
+from orrery.kernel import localized
+from orrery.records.prepared import Preparation
+from orrery.records.texts import words
+from orrery.runner.refusals import Refusal
+from orrery.runner.section_recorder import SUMMARY, SectionSummary
+from orrery.server.branches.connection import RunCallFailed, RunLost
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.section_cache import SectionCache, key_of
+from orrery.teaching.lessons.format import Translations, as_localized
+from orrery.teaching.lessons.outline import Section
+
+log = logging.getLogger("orrery.server.classroom")
+
+IN_BACKGROUND = max(1, min(4, (os.cpu_count() or 1) - 1))  # sections at once
+WAITED_FOR = 2  # further ones
+MOST_KNOWN = 5_000  # sections that pages can ask for
+MOST_IN_MEMORY = 24
+LONGEST_STEP_S = 180.0
+UNKNOWN = localized(
+    "this server does not have this part of the lesson any more: open the lesson again",
+    "서버에 수업의 이 부분이 더 이상 없습니다. 수업을 다시 여세요.",
+)
+NO_STEP = localized("the section has no such step", "구간에 그런 단계가 없습니다.")
+TOO_SLOW = localized(
+    "its cluster was not prepared within {limit} seconds", "클러스터가 {limit}초 안에 준비되지 않았습니다",
+    limit=round(LONGEST_STEP_S),
+)
+INTERRUPTED = localized(
+    "the process that prepared it has ended, perhaps for lack of memory; go to this step again to try once more",
+    "준비하던 프로세스가 종료되었습니다. 메모리가 부족했을 수 있습니다. 이 단계로 다시 이동하면 한 번 더 시도합니다",
+)
+
+
+class PreparedSection:
+    """The files of one section so far. `has_failed`: it may work the next time."""
+
+    def __init__(self) -> None:
+        self.files: dict[str, bytes] = {}
+        self.summary = SectionSummary()
+        self.is_complete = self.has_failed = self.is_waited_for = False
+        self.changed = asyncio.Event()
+
+    def add(self, name: str, data: bytes) -> None:
+        self.files[name] = data
+        if name == SUMMARY:
+            self.summary = SectionSummary.model_validate_json(data)
+        self._notify()
+
+    def end(self, failure: str = "") -> None:
+        self.is_complete, self.has_failed = True, bool(failure)
+        if failure:
+            self.summary = self.summary.model_copy(update={"problem": words(failure)})
+        self._notify()
+
+    def _notify(self) -> None:
+        self.changed.set()
+        self.changed = asyncio.Event()
+
+
+class Preparer:
+    """The prepared sections of a server, by their keys."""
+
+    def __init__(self, manager: RunManager, cache: SectionCache) -> None:
+        self._manager, self._cache = manager, cache
+        self._known: dict[str, tuple[Section, int]] = {}  # with the seed
+        self._sections: dict[str, PreparedSection] = {}  # the one that was used last comes last
+        self._queue: list[str] = []
+        self._working: dict[str, asyncio.Task[None]] = {}
+        self._done: set[str] = set()  # also those that are not in the cache, because they could not be written
+        self._has_warned = False
+
+    def key_of(self, section: Section) -> str:
+        """Pages can ask for the section from now on."""
+        seed = self._manager.seed
+        key = key_of(section, seed)
+        self._known.pop(key, None)
+        self._known[key] = (section, seed)
+        if len(self._known) > MOST_KNOWN:
+            del self._known[next(iter(self._known))]
+        return key
+
+    def prepare(self, keys: Sequence[str]) -> Preparation:
+        """These come next, in this order. Where all runs share one thread, nothing is prepared unasked."""
+        missing = [key for key in keys if key not in self._done and not self._cache.has(key)]
+        if not self._manager.processes.prepares_ahead:
+            return Preparation(done=len(keys), all=len(keys))
+        self._queue = list(dict.fromkeys((*missing, *self._queue)))[:MOST_KNOWN]
+        self._start_next()
+        return Preparation(done=len(keys) - len(missing), all=len(keys))
+
+    async def file(self, key: str, name: str) -> bytes:
+        """Waits until it is recorded. Raises Refusal."""
+        return (await self._until(key, lambda section: name in section.files)).files[name]
+
+    async def summary(self, key: str, step: int) -> SectionSummary:
+        """Waits until it has this step. Raises Refusal."""
+        return (await self._until(key, lambda section: step < len(section.summary.steps))).summary
+
+    def close(self) -> None:
+        self._queue.clear()
+        for task in self._working.values():
+            task.cancel()
+
+    async def _until(self, key: str, is_there: Callable[[PreparedSection], bool]) -> PreparedSection:
+        if key not in self._known:
+            raise Refusal(404, UNKNOWN, "key")
+        section = self._sections.pop(key, None)
+        if section is None or (section.has_failed and not is_there(section)):
+            section = PreparedSection()
+        self._sections[key] = section
+        if not section.is_complete and not section.is_waited_for:
+            section.is_waited_for = True
+            self._queue.insert(0, key)
+            self._start_next()
+        while not is_there(section):
+            if section.is_complete:
+                problem = section.summary.problem
+                raise Refusal(422, as_localized(Translations(en=problem.en, ko=problem.ko)) if problem else NO_STEP)
+            await section.changed.wait()
+        return section
+
+    def _start_next(self) -> None:
+        for key in list(self._queue):
+            section = self._sections.get(key)
+            is_waited_for = section is not None and section.is_waited_for
+            if key in self._working or (key in self._done if section is None else section.is_complete):
+                self._queue.remove(key)
+            elif (is_waited_for and self._cache.has(key)) or (
+                len(self._working) < IN_BACKGROUND + WAITED_FOR * is_waited_for
+            ):
+                self._queue.remove(key)
+                self._working[key] = asyncio.ensure_future(self._fill(key))
+
+    async def _fill(self, key: str) -> None:
+        section = self._sections.setdefault(key, PreparedSection())
+        try:
+            if (files := await asyncio.to_thread(self._cache.read, key)) is None:
+                await self._record(key, section)
+                await asyncio.to_thread(self._save, key, section.files)
+            for name, data in (files or {}).items():
+                section.add(name, data)
+            section.end()
+        except (TimeoutError, RunLost, RunCallFailed, KeyError) as error:
+            section.end(TOO_SLOW if isinstance(error, TimeoutError) else INTERRUPTED)
+        finally:
+            self._done.add(key)
+            del self._working[key]
+            for old in [each for each, found in self._sections.items() if found.is_complete][:-MOST_IN_MEMORY]:
+                del self._sections[old]
+            self._start_next()
+
+    async def _record(self, key: str, section: PreparedSection) -> None:
+        wanted, seed = self._known[key]
+        process = await self._manager.processes.start()
+        try:
+            process.watchdog.limit_memory(self._manager.run_bytes)
+            call = process.connection.call("record", {
+                "section": wanted.model_dump_json(), "seed": seed, "in_background": not section.is_waited_for,
+            })
+            async with asyncio.timeout(LONGEST_STEP_S) as limit:
+                async for name, data in call.items():
+                    section.add(name, data)
+                    limit.reschedule(asyncio.get_running_loop().time() + LONGEST_STEP_S)
+        finally:
+            process.end()
+
+    def _save(self, key: str, files: dict[str, bytes]) -> None:
+        try:
+            self._cache.write(key, files)
+        except OSError as error:
+            if not self._has_warned:
+                log.warning(
+                    "Prepared lessons cannot be kept in %s (%s), so they are prepared again each time. XDG_CACHE_HOME "
+                    "names another folder.", self._cache.folder, error.strerror,
+                )
+            self._has_warned = True

@@ -1,0 +1,70 @@
+"""The script of a lesson: all that a page needs to play it by itself, besides the prepared sections."""
+
+from collections.abc import Callable
+
+from orrery.records.lessons import DetourView, LessonView, OptionView, PartView, QuestionView, TableRowView, TableView
+from orrery.records.saved import LessonScript, ScriptSection, ScriptStep
+from orrery.records.texts import words
+from orrery.teaching.lessons.format import Lesson, in_both
+from orrery.teaching.lessons.outline import SCENE_PREFIX, Caption, Outline, Section, scene_named
+
+
+def lesson_view(lesson_id: str, outline: Outline) -> LessonView:
+    lesson = outline.lesson
+    return LessonView(
+        id=lesson_id, title=in_both(lesson.title), text=in_both(lesson.text), steps=len(outline.captions),
+        questions=sum(caption.kind == "question" for caption in outline.captions), parts=tuple(
+            PartView(title=in_both(part.title), minutes=part.minutes, first=outline.start_of_part(at))
+            for at, part in enumerate(lesson.parts)
+        ),
+        scene=lesson_id.removeprefix(SCENE_PREFIX) if lesson_id.startswith(SCENE_PREFIX) else "",
+    )
+
+
+def script_of(lesson_id: str, lesson: Lesson, key_of: Callable[[Section], str]) -> LessonScript:
+    outline = Outline(lesson)
+    return LessonScript(
+        lesson=lesson_view(lesson_id, outline),
+        steps=tuple(
+            ScriptStep(
+                part=caption.part, section=caption.section, number=caption.number, caption=caption.text,
+                notes=caption.notes, exercise=caption.exercise, question=question_of(caption), table=table_of(caption),
+                branches=branches,
+            )
+            for caption, branches in zip(outline.captions, outline.branches, strict=True)
+        ),
+        sections=tuple(section_view(section, key_of(section)) for section in outline.all_sections),
+        detours=tuple(detours_of(lesson, part) for part in range(len(lesson.parts))),
+    )
+
+
+def section_view(section: Section, key: str) -> ScriptSection:
+    return ScriptSection(
+        title=section.title, first=section.first, captions=section.first + section.shown_steps,
+        places=tuple(each.place for each in section.steps), key=key,
+    )
+
+
+def detours_of(lesson: Lesson, part: int) -> tuple[DetourView, ...]:
+    return tuple(DetourView(scene=name, title=words(scene_named(name).title)) for name in lesson.parts[part].detours)
+
+
+def question_of(caption: Caption) -> QuestionView | None:
+    """Without votes, and with every option's reason."""
+    question = caption.placed.step.question
+    return None if question is None else QuestionView(
+        id=caption.placed.place, ask=in_both(question.ask), phase="answered" if caption.kind == "answer" else "voting",
+        round=1, options=tuple(
+            OptionView(text=in_both(each.text), why=in_both(each.why) if each.why else None)
+            for each in question.options
+        ),
+    )
+
+
+def table_of(caption: Caption) -> TableView | None:
+    """Without guesses and results."""
+    table = caption.placed.step.table
+    return None if table is None else TableView(
+        title=in_both(table.title), columns=tuple(in_both(each.title) for each in table.columns),
+        rows=tuple(TableRowView(title=in_both(row.title), guesses=(None,) * len(table.columns)) for row in table.rows),
+    )

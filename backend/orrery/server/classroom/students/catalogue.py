@@ -1,0 +1,70 @@
+"""The exercises and exams that can be opened: the built-in ones, and those in the library's lessons."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from orrery.kernel import localized
+from orrery.server.classroom.lesson_service import LessonService
+from orrery.server.classroom.students.exam_files import ExamFiles
+from orrery.teaching.exercises.attempt import AIDS
+from orrery.teaching.exercises.library import built_in_exercises
+from orrery.teaching.lessons.format import Exercise, Lesson
+from orrery.teaching.lessons.library import built_in_exams
+
+
+class ExerciseCatalogue(NamedTuple):
+    """Exercises and exams by their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has
+    decided. `earlier_exams`: those that were begun from a file which the server no longer has."""
+
+    exercises: dict[str, Exercise]
+    exams: dict[str, Lesson]
+    own_exams: frozenset[str]
+    open_exams: Mapping[str, bool] = {}
+    earlier_exams: frozenset[str] = frozenset()
+
+    def is_open(self, exam: str, *, has_list: bool) -> bool:
+        """Whether students may begin an exam. With a class list, the lecturer's own ones must be opened first."""
+        waits = has_list and exam in self.own_exams
+        return exam not in self.earlier_exams and self.open_exams.get(exam, not waits)
+
+    def has_one_sitting(self, student: str, exam: str) -> bool:
+        """Whether an exam cannot be repeated. The presenter, and somebody without a class, can repeat all."""
+        return bool(student) and exam in self.own_exams
+
+    def exam(self, exam: str) -> Lesson:
+        if exam not in self.exams:
+            raise ValueError(localized("there is no exam '{name}'", "{name} 시험이 없습니다.", name=exam))
+        return self.exams[exam]
+
+    def exercise(self, name: str, exam: str = "") -> Exercise:
+        found = (exercises_of(self.exam(exam)) if exam else self.exercises).get(name)
+        if found is None:
+            raise ValueError(localized(
+                "there is no exercise '{name}' here: if it is from a lesson's file, open that file first",
+                "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요.", name=name,
+            ))
+        return found
+
+
+def exercises_of(exam: Lesson) -> dict[str, Exercise]:
+    """An exam's exercises, without hints and aids."""
+    return {
+        each.id: each.model_copy(update={"hints": (), "allow": tuple(one for one in each.allow if one not in AIDS)})
+        for each in exam.exercises.values()
+    }
+
+
+def catalogue_of(lessons: LessonService, begun: ExamFiles) -> ExerciseCatalogue:
+    """Collects the exercises and exams. Of several with one id, that of the lesson being taught counts, then that of
+    the lesson opened last. The first call reads files."""
+    teaching, found = lessons.teaching, dict[str, Exercise]()
+    with_exercises = [*([teaching.lesson] if teaching is not None else ()), *lessons.library.own().values()]
+    own = (each for lesson in with_exercises if not lesson.exam for each in lesson.exercises.values())
+    for exercise in (*own, *built_in_exercises()):
+        found.setdefault(exercise.id, exercise)
+    given = begun.as_begun(lessons.library.own_exams())
+    earlier = {name: exam for name, exam in begun.kept.items() if name not in given}
+    return ExerciseCatalogue(
+        found, given | built_in_exams() | earlier, frozenset(given | earlier), lessons.file.state.open_exams,
+        frozenset(earlier),
+    )

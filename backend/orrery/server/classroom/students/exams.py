@@ -1,0 +1,140 @@
+"""When each student's time in an exam ends. It is wall time, so it also passes while the server is down."""
+
+import asyncio
+import logging
+import math
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from pydantic import TypeAdapter
+
+from orrery.kernel import localized
+from orrery.records.base import Model
+from orrery.runner.private_files import make_folder, replace_file
+from orrery.server.classroom.students.kept import KEPT_S
+from orrery.teaching.exercises.hand_in import RUNS_ON_S
+
+MOST_STUDENTS = 2_000
+MOST_EXAMS = 50  # of one student; the oldest is forgotten
+
+log = logging.getLogger("orrery.server.classroom")
+
+
+class ExamSitting(Model):
+    """One time that a student takes an exam. `end_s`: in Unix seconds. `number`: 1 for the student's first.
+    `earlier_best`: the points of the sittings before, whose attempts it has replaced."""
+
+    end_s: float
+    number: int = 1
+    is_ended_early: bool = False
+    earlier_best: int = 0
+
+    @property
+    def left_s(self) -> float:
+        return max(0.0, self.end_s - time.time())
+
+    @property
+    def runs_on_s(self) -> int:
+        """What is left of the time after its end in which goals are waited for."""
+        return 0 if self.left_s else max(0, math.ceil(self.end_s + RUNS_ON_S - time.time()))
+
+
+_SITTINGS = TypeAdapter(dict[str, ExamSitting | float])  # a number is the end of a first sitting
+
+
+class ExamClocks:
+    """The sittings, in a file for each student. `problem`: why the end of a closed exam is not on the disk."""
+
+    def __init__(self, folder: Path) -> None:
+        self._folder = folder
+        self._unsaved: dict[str, dict[str, ExamSitting]] = {}  # by student
+        self.problem = ""
+
+    def sittings(self, student: str) -> dict[str, ExamSitting]:
+        if student in self._unsaved:
+            return self._unsaved[student]
+        try:
+            found = _SITTINGS.validate_json(self._path(student).read_bytes())
+        except FileNotFoundError:
+            return {}
+        except (OSError, ValueError):
+            log.warning("%s cannot be read: the exams in it must be begun again.", self._path(student))
+            return {}
+        return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
+
+    def begun(self) -> set[str]:
+        return {exam for student in ("", *(path.stem for path in self._of_class())) for exam in self.sittings(student)}
+
+    def is_sitting(self, student: str) -> bool:
+        return any(each.left_s for each in self.sittings(student).values())
+
+    def sitting(self, student: str, exam: str) -> ExamSitting:
+        found = self.sittings(student).get(exam)
+        if found is None:
+            raise ValueError(localized("begin this exam first", "먼저 시험을 시작하세요."))
+        return found
+
+    def check_running(self, student: str, exam: str) -> None:
+        if not self.sitting(student, exam).left_s:
+            raise ValueError(localized(
+                "this exam is over: its result is under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
+            ))
+
+    def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool, points: int) -> None:
+        """Begins a sitting. `points`: those of the last one, which is over. Raises OSError and ValueError."""
+        last = self.sittings(student).get(exam)
+        if last is not None and has_one_sitting:
+            raise ValueError(localized(
+                "you have taken this exam, and it can be taken only once",
+                "이미 응시한 시험입니다. 이 시험은 한 번만 응시할 수 있습니다.",
+            ))
+        number, best = (last.number + 1, max(last.earlier_best, points)) if last else (1, 0)
+        self._keep(student, exam, ExamSitting(end_s=time.time() + 60 * minutes, number=number, earlier_best=best))
+
+    def end(self, student: str, exam: str) -> None:
+        sitting = self.sitting(student, exam)
+        if sitting.left_s:
+            sitting = sitting.model_copy(update={"end_s": time.time(), "is_ended_early": True})
+            self._keep(student, exam, sitting)
+
+    def close(self, student: str, exam: str) -> None:
+        """Ends a student's time, also if the disk is full: then `save_again` writes that."""
+        sittings = self.sittings(student)
+        if exam in sittings and sittings[exam].left_s:
+            self._unsaved[student] = sittings | {exam: sittings[exam].model_copy(update={"end_s": time.time()})}
+
+    async def save_again(self) -> None:
+        try:
+            while self._unsaved:
+                self._write(*next(iter(self._unsaved.items())))
+                await asyncio.sleep(0)  # a class has many files
+            self.problem = ""
+        except OSError as error:
+            self.problem = error.strerror or str(error)
+
+    def forget_old(self) -> None:
+        for path in self._of_class():
+            with suppress(OSError):
+                if time.time() - path.stat().st_mtime > KEPT_S:
+                    path.unlink()
+
+    def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
+        if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
+            raise ValueError(localized(
+                "a server keeps the exams of at most {most} students: start it with another --data",
+                "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
+            ))
+        others = [each for each in self.sittings(student).items() if each[0] != exam]
+        self._write(student, dict([*others, (exam, sitting)][-MOST_EXAMS:]))
+
+    def _write(self, student: str, sittings: dict[str, ExamSitting]) -> None:
+        make_folder(self._folder)
+        replace_file(self._path(student), _SITTINGS.dump_json(dict(sittings)))
+        self._unsaved.pop(student, None)
+
+    def _of_class(self) -> list[Path]:
+        return [path for path in self._folder.glob("*.json") if path != self._path("")]
+
+    def _path(self, student: str) -> Path:
+        return self._folder / f"{student or 'own'}.json"

@@ -1,0 +1,15 @@
+"""Who may reach this server, and what they may do.
+
+hosts         the names and addresses of this server, and the check of Host headers
+public_url    its address behind a proxy, and the path below which the page is there
+people        the people who use the server, their roles and limits; the class list and its codes
+people_file   keeps them on the disk
+voters        whose vote a request is
+branch_limits how many branches a person may have
+guard         checks each request with hosts, people and the table in `orrery.server.web.routes`
+log           who did what
+routes        what the page asks about people: roles, a branch of one's own, the presenter's view, the QR code
+
+With `orrery serve --class` there are three roles. The *presenter* may do everything. A *participant* acts only in
+branches of their own. A *viewer* looks at everything, and becomes a participant by making a branch.
+"""

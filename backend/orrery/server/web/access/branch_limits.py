@@ -1,0 +1,88 @@
+"""How many branches a person may have, and to whom a new branch belongs."""
+
+from collections import Counter
+
+from orrery.kernel import localized
+from orrery.records.time import BranchView
+from orrery.runner.refusals import Refusal
+from orrery.server.branches.branch import Branch
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.web.access.people import MAX_BRANCHES, ClassRole, Person
+
+FOR_PRESENTER = 8  # branches
+
+
+def owner_for(person: Person) -> str:
+    """The owner of a branch that this person makes: what the presenter makes is everybody's."""
+    return "" if person.role is ClassRole.PRESENTER else person.id
+
+
+async def hand_over(manager: RunManager, made: Branch, person: Person) -> BranchView:
+    """Gives a new branch to the person who has asked for it; returns when both are on the disk."""
+    made.usage.give_to(owner_for(person), person.address)
+    manager.announce()
+    await made.written()
+    return made.view(clients=False)
+
+
+def close_branches_of(manager: RunManager, person: Person) -> None:
+    """Nobody could act in the branches of somebody who has left."""
+    for branch in [branch for branch in manager.branches.values() if branch.owner == person.id]:
+        manager.remove(branch.id)
+
+
+def check_branch_limit(manager: RunManager, person: Person) -> None:
+    """Raises Refusal if somebody may not have another branch now: everybody can have one before others have several,
+    and some places are left for the presenter."""
+    if person.role is ClassRole.PRESENTER:
+        return
+    own = [each for each in manager.branches.values() if each.owner == person.id and not each.exercise.is_attempt]
+    if len(own) >= MAX_BRANCHES:
+        raise Refusal(
+            422,
+            localized(
+                "you have {count} branches already: close one first",
+                "내 브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.",
+                count=len(own),
+            ),
+        )
+    if any(branch.state != "failed" for branch in own) and _open_now(manager) >= manager.most // 2:
+        raise Refusal(422, localized(
+            "many people have branches now: close yours before you make another one",
+            "지금 브랜치가 많습니다. 내 브랜치를 닫은 뒤 새로 만드세요.",
+        ))
+    check_place(manager, person)
+
+
+def check_place(manager: RunManager, person: Person) -> None:
+    """Raises Refusal if only the places for the presenter are left."""
+    is_full = _open_now(manager) >= manager.most - FOR_PRESENTER
+    if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person):
+        raise Refusal(422, localized(
+            "there is no place for another branch: ask the presenter to close some",
+            "브랜치를 더 만들 수 없습니다. 발표자에게 브랜치를 닫아 달라고 요청하세요.",
+        ))
+
+
+def _open_now(manager: RunManager) -> int:
+    return sum(branch.state != "stored" for branch in manager.branches.values())
+
+
+def _free_a_place(manager: RunManager, person: Person) -> bool:
+    """Closes a participant's branch, because one browser can join again and again as a new person: one of the address
+    that has the most, and only if nobody works with it or that address has more than its share. False if there is
+    none."""
+    owned = [branch for branch in manager.branches.values() if branch.owner and branch.state != "stored"]
+    count = Counter(branch.usage.address for branch in owned)
+
+    def is_abandoned(branch: Branch) -> bool:
+        return not (branch.state == "making" or branch.usage.is_used or branch.pages or branch.usage.has_recent_client)
+
+    def has_too_many(branch: Branch) -> bool:
+        is_watched = branch.pages or branch.usage.has_recent_client
+        return not is_watched and count[branch.usage.address] > count[person.address] + MAX_BRANCHES
+
+    found = [branch for branch in owned if is_abandoned(branch) or (branch.usage.address and has_too_many(branch))]
+    if found:
+        manager.remove(max(found, key=lambda branch: (count[branch.usage.address], is_abandoned(branch))).id)
+    return bool(found)

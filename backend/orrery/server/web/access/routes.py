@@ -1,0 +1,130 @@
+"""What the page asks about people: their roles, a branch of one's own, the presenter's view, and the QR code."""
+
+import io
+
+from fastapi import APIRouter, Request, Response
+
+from orrery.kernel import localized
+from orrery.records.access import AccessView, CodeRequest, JoinRequest, PresenterView, SecretRequest
+from orrery.records.texts import localize
+from orrery.records.time import BranchView
+from orrery.runner.refusals import NO_CLASS, Refusal
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.web.access.branch_limits import check_branch_limit, close_branches_of, hand_over
+from orrery.server.web.access.guard import REFUSALS, Guard, address_of, give_token, token_of
+from orrery.server.web.access.hosts import LOOPBACK_NAMES, host_in, network_addresses
+from orrery.server.web.access.log import note
+from orrery.server.web.access.people import Person, person_of
+from orrery.server.web.api.forwarding import branch_of
+from orrery.server.web.reading import read_step_run
+from orrery.server.web.viewers import Viewers
+
+
+def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> None:
+    people = guard.people
+
+    @api.get("/access")
+    async def access(request: Request) -> AccessView:
+        return view(request, person_of(request))
+
+    @api.get("/access/code.svg")
+    async def code(request: Request) -> Response:
+        """The address for viewers as a QR code."""
+        address = address_for_others(request)
+        if not address:
+            raise Refusal(404, localized("other machines cannot connect", "다른 기기에서 접속할 수 없습니다."))
+        return Response(qr_code(address), media_type="image/svg+xml; charset=utf-8")
+
+    @api.post("/access/presenter")
+    async def present(asked: SecretRequest, request: Request, response: Response) -> AccessView:
+        """Makes the person who knows the secret the presenter."""
+        person = person_of(request)
+        token = people.present(person, asked.secret)
+        if token is None:
+            note(person, "the secret was wrong")
+            raise Refusal(
+                403,
+                localized(
+                    "this private address is not valid any more; the server's terminal shows the latest one",
+                    "더 이상 쓸 수 없는 발표자 주소입니다. 최신 주소는 서버 터미널에 있습니다.",
+                ),
+                "secret",
+            )
+        people.leave(token_of(request))
+        give_token(request, response, token)
+        return view(request, people.find(token, person.address))
+
+    @api.post("/access/code")
+    async def sign_in(asked: CodeRequest, request: Request, response: Response) -> AccessView:
+        """Makes this device that of a student of the class list."""
+        token = people.sign_in(token_of(request), asked.code, address_of(request))
+        if token is None:
+            raise Refusal(403, localized(
+                "this is no code of this class: check its 12 letters, or ask your lecturer",
+                "이 수업의 코드가 아닙니다. 영문 12자를 확인하거나 강사에게 문의하세요.",
+            ), "code")
+        give_token(request, response, token)
+        return view(request, people.find(token, ""))
+
+    @api.post("/access/leave")
+    async def leave(request: Request, response: Response) -> AccessView:
+        """Gives up the role: the cookie is not valid any more, and the person's branches are closed, unless
+        they have another device. A student's attempts and exams stay."""
+        person = person_of(request)
+        if people.leave(token_of(request)) or not person.code:
+            close_branches_of(manager, person)
+        token = people.admit_again(person)
+        give_token(request, response, token)
+        response.headers["clear-site-data"] = '"cache"'  # what only the role could see
+        return view(request, people.find(token, ""))
+
+    @api.post("/access/branch")
+    async def join(asked: JoinRequest, request: Request, branch: str = "") -> BranchView:
+        """Makes a branch of one's own. A viewer becomes a participant."""
+        person = person_of(request)
+        run = await read_step_run(asked.run, asked.t_ns, asked.name)
+        check_branch_limit(manager, person)
+        if run:
+            made = manager.open(run)
+        else:
+            here = branch_of(manager, branch)
+            made = manager.fork(here.id, here.now_ns if asked.t_ns is None else asked.t_ns, asked.name)
+        people.join(person, asked.name)
+        return await hand_over(manager, made, person)
+
+    @api.post("/access/view")
+    async def show(asked: PresenterView) -> None:
+        """The presenter looks at something else."""
+        if not people.is_class:
+            raise Refusal(404, NO_CLASS)
+        viewers.present(asked)
+
+    def view(request: Request, person: Person) -> AccessView:
+        return AccessView(
+            is_class=people.is_class, role=person.role.value, person=person.id, name=person.name,
+            refusal=localize(REFUSALS[person.role]), address=address_for_others(request),
+            student_id=person.student_id, needs_code=people.needs_code(person),
+            has_listed_name=bool(people.listed_name(person)),
+        )
+
+    def address_for_others(request: Request) -> str:
+        """Where other machines open the page; "" if they cannot."""
+        if guard.hosts.public_url is not None:
+            return str(guard.hosts.public_url)
+        name = host_in(request.headers.get("host", ""))
+        if name in LOOPBACK_NAMES:
+            names = guard.hosts.allowed or (network_addresses() if guard.hosts.is_public else ())
+            name = next(iter(names), "")
+        port = request.url.port
+        return f"{request.url.scheme}://{guard.hosts.for_clients(name)}{f':{port}' if port else ''}" if name else ""
+
+
+def qr_code(text: str) -> bytes:
+    """A QR code as SVG."""
+    import segno
+
+    picture = io.BytesIO()
+    segno.make(text, error="m", micro=False).save(
+        picture, kind="svg", border=2, light="white", omitsize=True, xmldecl=False
+    )
+    return picture.getvalue()

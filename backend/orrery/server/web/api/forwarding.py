@@ -1,0 +1,61 @@
+"""Passes requests on to the run of their branch."""
+
+from fastapi import APIRouter, Request, Response
+
+from orrery.kernel import localized
+from orrery.records.actions import ApplyRequest
+from orrery.records.objects import TryRequest
+from orrery.runner.refusals import HttpReply, Refusal, cannot_answer
+from orrery.server.branches.branch import Branch
+from orrery.server.branches.connection import RunCallFailed, RunLost
+from orrery.server.branches.run_manager import NotReady, RunManager
+from orrery.server.web.access.people import person_of
+from orrery.server.web.reading import as_json
+from orrery.server.web.routes import Scope, route_of
+
+WITH_OBJECTS: dict[str, type[ApplyRequest] | type[TryRequest]] = {
+    "apply": ApplyRequest,
+    "try": TryRequest,
+}  # their texts are read here, so that a long one does not delay the run
+
+
+def add(api: APIRouter, manager: RunManager) -> None:
+    @api.api_route("/{path:path}", methods=["GET", "POST"], include_in_schema=False)
+    async def forward(path: str, request: Request) -> Response:
+        branch = branch_of(manager, request.query_params.get("branch", ""))
+        if request.method == "POST" and route_of("POST", f"/api/{path}").scope is Scope.CHANGE:
+            branch.usage.note_use()
+        body = await request.body()
+        if path in WITH_OBJECTS:
+            body = await as_json(body, WITH_OBJECTS[path])
+        return await ask_run(branch, request, path, body)
+
+
+async def ask_run(branch: Branch, request: Request, path: str, body: bytes) -> Response:
+    """The answer of a branch's run to a request, which it gets with this path and body."""
+    try:
+        reply = await branch.connection.request(
+            request.method, f"/{path}", request.url.query, body, person=str(person_of(request))
+        )
+    except RunLost:
+        raise Refusal(503, localized(
+            "the run was interrupted before it answered; when it continues, check whether this has had an effect",
+            "응답하기 전에 실행이 중단되었습니다. 실행이 이어지면 작업이 반영되었는지 확인하세요.",
+        )) from None
+    except RunCallFailed as error:
+        raise Refusal(503, cannot_answer(error)) from None
+    return response_of(reply)
+
+
+def branch_of(manager: RunManager, branch: str) -> Branch:
+    """The branch of a request: `?branch=ID`, or the main one."""
+    try:
+        return manager.find(branch)
+    except NotReady as error:
+        raise Refusal(503, error.args[0], "branch") from None
+    except LookupError as error:
+        raise Refusal(404, error.args[0], "branch") from None
+
+
+def response_of(reply: HttpReply) -> Response:
+    return Response(reply.body, reply.status, dict(reply.headers), reply.kind)

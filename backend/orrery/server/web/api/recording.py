@@ -1,0 +1,64 @@
+"""The recording of a branch's past, from its files."""
+
+import asyncio
+from pathlib import Path
+
+from fastapi import APIRouter, Request, Response
+
+from orrery.kernel import localized
+from orrery.records.time import ChapterView, RecordingIndex
+from orrery.runner.recording_files import chapters_in
+from orrery.runner.refusals import JSON, Refusal
+from orrery.server.branches.branch import MAIN, Branch
+from orrery.server.branches.run_manager import RunManager
+
+
+def add(api: APIRouter, manager: RunManager) -> None:
+    @api.get("/recording")
+    async def recording(branch: str = "") -> RecordingIndex:
+        here = _known(manager, branch)
+        return RecordingIndex(
+            chapters=tuple(
+                ChapterView(number=c.number, from_ns=c.from_ns, to_ns=here.now_ns if c.to_ns is None else c.to_ns)
+                for c in chapters_in(here.folder.recording)
+            ),
+            now_ns=here.now_ns,
+        )
+
+    @api.get("/recording/{number}")
+    async def chapter(number: int, request: Request, branch: str = "") -> Response:
+        """A chapter of the recording: {"snapshot": ..., "batches": [...]}."""
+        packs = "gzip" in request.headers.get("accept-encoding", "")
+        data, encoding = await asyncio.to_thread(_read, _known(manager, branch).folder.recording, number, packs)
+        return Response(data, media_type=JSON, headers=encoding)
+
+
+def _known(manager: RunManager, branch: str) -> Branch:
+    """The branch of a request, also while its run is being repeated."""
+    try:
+        return manager.known(branch or MAIN)
+    except LookupError as error:
+        raise Refusal(404, error.args[0], "branch") from None
+
+
+def _read(folder: Path, number: int, packs: bool) -> tuple[bytes, dict[str, str]]:
+    """`packs`: the client accepts compressed data."""
+    for _ in range(2):  # a chapter may be compressed, and so renamed, while it is being read
+        found = next((chapter for chapter in chapters_in(folder) if chapter.number == number), None)
+        try:
+            packed = found.packed() if found is not None and packs else None
+            if packed is not None:
+                return packed, {"content-encoding": "gzip"}
+            if found is not None:
+                return found.text(), {}
+        except FileNotFoundError:
+            pass
+    raise Refusal(
+        404,
+        localized(
+            "chapter {number} is not kept any more, or has not begun",
+            "기록의 {number}번째 장은 지워졌거나 아직 시작되지 않았습니다.",
+            number=number,
+        ),
+        "number",
+    )

@@ -1,0 +1,87 @@
+"""The routes for students' clusters that run in their browsers (see `orrery.records.browser_work`)."""
+
+import asyncio
+from itertools import takewhile
+
+from fastapi import APIRouter, Request
+
+from orrery.kernel import localized
+from orrery.records.access import JoinRequest
+from orrery.records.browser_work import (
+    AttemptReportRequest,
+    BrowserBranch,
+    BrowserTask,
+    BrowserTaskRequest,
+    ShowStudentRequest,
+)
+from orrery.records.student_work import ExerciseReply
+from orrery.run.documents import InputDocument, to_text
+from orrery.runner.refusals import Refusal
+from orrery.server.branches.branch import Branch
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.students.browsers import BrowserAttempts
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.server.web.access.branch_limits import owner_for
+from orrery.server.web.access.people import People, person_of
+from orrery.server.web.api.forwarding import branch_of
+from orrery.server.web.reading import read_step_run
+
+MOST_INPUTS = 20_000  # of a run that a browser repeats
+
+
+def add(api: APIRouter, manager: RunManager, attempts: BrowserAttempts, people: People) -> None:
+    def student_of(request: Request) -> str:
+        if not attempts.are_allowed:  # a task has the hints, and a report changes the roster
+            raise Refusal(422, localized(
+                "this server runs all clusters itself: reload the page, or start the server with --in-browser",
+                "이 서버는 모든 클러스터를 직접 실행합니다. 새로 고치거나 서버를 --in-browser 옵션으로 시작하세요.",
+            ))
+        if not (student := owner_for(person_of(request))):
+            raise Refusal(403, localized(
+                "the presenter's clusters run on the server", "발표자의 클러스터는 서버에서 실행됩니다."
+            ), "role")
+        return student
+
+    @api.post("/browser/task")
+    async def task(asked: BrowserTaskRequest, request: Request) -> BrowserTask:
+        people.check_code(person_of(request))
+        found = await attempts.task(AttemptKey(student_of(request), asked.exercise), asked.holder)
+        people.enrol(person_of(request))
+        return found
+
+    @api.post("/browser/report")
+    async def report(asked: AttemptReportRequest, request: Request) -> None:
+        if not person_of(request).is_student:  # work that was begun before the class list is not lost
+            people.check_code(person_of(request))
+        await attempts.keep(student_of(request), asked)
+        people.enrol(person_of(request))
+
+    @api.post("/browser/branch")
+    async def own_branch(asked: JoinRequest, request: Request, branch: str = "", fork: bool = False) -> BrowserBranch:
+        """`fork`: the name is only that of the branch."""
+        student_of(request)
+        if run := await read_step_run(asked.run, asked.t_ns, asked.name):
+            text = to_text(run)
+        else:
+            here = branch_of(manager, branch)
+            t_ns = here.now_ns if asked.t_ns is None else asked.t_ns
+            here.check_reached(t_ns)
+            text = await asyncio.to_thread(_run_until, here, t_ns, asked.name)
+        people.join(person_of(request), "" if fork else asked.name)
+        return BrowserBranch(text=text)
+
+    @api.post("/roster/show")
+    async def show(asked: ShowStudentRequest) -> ExerciseReply:
+        return ExerciseReply(branch=(await attempts.show(asked.exercise, asked.student)).id)
+
+
+def _run_until(branch: Branch, t_ns: int, name: str) -> str:
+    """ "" if the run is private, very long, or needs the server's scheduler plugins."""
+    run = branch.folder.header().run
+    if branch.exercise.is_private or run.cluster().scheduler_plugins or branch.folder.journal().intact > MOST_INPUTS:
+        return ""
+    inputs = tuple(
+        InputDocument(steps=each.steps, time_ns=each.time_ns, kind=each.kind, payload=each.payload)
+        for each in takewhile(lambda each: each.time_ns <= t_ns, branch.folder.inputs())
+    )
+    return to_text(run.model_copy(update={"name": name, "inputs": inputs, "until_ns": t_ns}))

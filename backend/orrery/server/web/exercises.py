@@ -1,0 +1,111 @@
+"""The routes for exercises, exams, hand-ins and the roster (see `orrery.records.student_work`)."""
+
+import asyncio
+
+from fastapi import APIRouter, Request
+
+from orrery.records.student_work import (
+    ExerciseList,
+    ExerciseReply,
+    ExerciseRequest,
+    HandInReply,
+    HandInRequest,
+    HelpRequest,
+    ResumeRequest,
+    Roster,
+)
+from orrery.run.documents import MAX_LINK, to_code, to_text
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.students.exam_service import ExamService
+from orrery.server.classroom.students.exercise_service import ExerciseService
+from orrery.server.classroom.students.kept import AttemptKey
+from orrery.server.classroom.students.overview import list_for, roster_of
+from orrery.server.web.access.branch_limits import check_place, owner_for
+from orrery.server.web.access.people import People, person_of
+from orrery.server.web.api.forwarding import branch_of
+from orrery.server.web.reading import read_in_thread
+from orrery.teaching.exercises.hand_in import read_hand_in
+
+
+def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: People) -> None:
+    exams = ExamService(manager, service)
+
+    def meant_by(asked: ExerciseRequest, student: str, branch: str) -> AttemptKey:
+        """Without an exam's id, a request may still be about the exam's attempt that the student works on."""
+        shown = service.branches.attempt_in(manager.branches.get(branch), or_copy=True)
+        for attempt in filter(None, (shown, *service.attempts.of(student)[-1:])):
+            key = attempt.key
+            if key.student == student and asked.exercise in ("", key.exercise) and asked.exam in ("", key.exam):
+                return key
+        return AttemptKey(student, asked.exercise, asked.exam)
+
+    @api.get("/exercises")
+    async def exercises(request: Request) -> ExerciseList:
+        service.prepared.expect_any()
+        person = person_of(request)
+        has_name, has_list = bool(person.name or person.student_id), bool(people.listed)
+        return list_for(service, await service.catalogue(), owner_for(person), has_name=has_name, has_list=has_list)
+
+    @api.post("/exercise")
+    async def exercise(asked: ExerciseRequest, request: Request, branch: str = "") -> ExerciseReply:
+        person = person_of(request)
+        student = owner_for(person)
+        key = AttemptKey(student, asked.exercise, asked.exam)
+
+        def check() -> None:
+            check_place(manager, person)
+
+        if asked.action == "prepare":
+            await service.expect(key)
+            return ExerciseReply(branch="")
+        if asked.action == "begin-exam" or not asked.exam:  # an exam that was begun before the class list goes on
+            people.check_code(person)
+        if asked.action == "begin-exam":
+            await exams.begin(student, asked.exam, has_list=bool(people.listed))
+            people.enrol(person)
+            return ExerciseReply(branch="")
+        if asked.action == "end-exam":
+            await exams.end(student, asked.exam)
+            return ExerciseReply(branch="")
+        if asked.action == "open":
+            made = await service.open(key, check)
+        elif asked.action == "restart":
+            made = await service.restart(meant_by(asked, student, branch), check)
+        elif asked.action == "undo":
+            made = await service.undo(meant_by(asked, student, branch), asked.t_ns, check)
+        else:
+            made = await service.copy(meant_by(asked, student, branch), asked.goal, check)
+        made.usage.give_to(student, person.address)
+        people.enrol(person)
+        return ExerciseReply(branch=made.id)
+
+    @api.post("/exercise/help")
+    async def help_(asked: HelpRequest, branch: str = "") -> ExerciseReply:
+        here = branch_of(manager, branch)
+        await service.help(here, asked.aid)
+        return ExerciseReply(branch=here.id)
+
+    @api.post("/exercises/hand-in")
+    async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
+        person = person_of(request)
+        made = await service.hand_in(owner_for(person), people.listed_name(person) or asked.name, asked.exam)
+        made = made.model_copy(update={"student_id": person.student_id})
+        people.join(person, asked.name)
+        text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
+        return HandInReply(text=text, code=code if len(code) <= MAX_LINK else "")
+
+    @api.post("/exercises/resume")
+    async def resume(asked: ResumeRequest, request: Request) -> ExerciseList:
+        person = person_of(request)
+        people.check_code(person)
+        read = await read_in_thread(read_hand_in, asked.text)
+        try:
+            await service.resume(owner_for(person), read)
+        finally:
+            if service.attempts.of(owner_for(person)):
+                people.enrol(person)
+        return await exercises(request)
+
+    @api.get("/roster")
+    async def roster() -> Roster:
+        return roster_of(service, await service.catalogue(), people.students())

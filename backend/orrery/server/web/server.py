@@ -1,0 +1,235 @@
+"""Serves the page and the gateways for Kubernetes and etcd clients; runs are processes of their own."""
+
+import asyncio
+import contextlib
+import shutil
+import signal
+import socket
+import tempfile
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+import uvicorn
+from fastapi import FastAPI
+
+from orrery.cluster import ClusterConfig
+from orrery.run.pace.controller import Mode
+from orrery.server.branches.first_process import FirstProcess
+from orrery.server.branches.run_manager import RunManager
+from orrery.server.branches.run_process import RunProcesses
+from orrery.server.branches.run_store import MAX_BYTES, RunStore
+from orrery.server.classroom.class_folder import ClassFolder
+from orrery.server.classroom.lesson_service import LessonService
+from orrery.server.classroom.library import LessonLibrary
+from orrery.server.classroom.students.attempt_branches import student_in
+from orrery.server.classroom.students.browsers import BrowserAttempts
+from orrery.server.classroom.students.exercise_service import ExerciseService
+from orrery.server.classroom.students.settling import AttemptSettler
+from orrery.server.classroom.teaching import ClassroomFile
+from orrery.server.web.access.hosts import EVERY_ADDRESS, LOOPBACK_NAMES, HostNames, listening_address
+from orrery.server.web.access.people import People
+from orrery.server.web.access.public_url import PublicUrl
+from orrery.server.web.app import create_api
+from orrery.server.web.client_certificates import CertificateProtocol, accept_certificates
+from orrery.server.web.etcd.servers import EtcdServers
+from orrery.server.web.gateway import Gateway
+from orrery.server.web.idle_connections import IdleTimeoutProtocol
+from orrery.server.web.kubeconfig import kubeconfig, person_name
+from orrery.server.web.page import add_page
+from orrery.server.web.pki import Credentials, credentials, person_certificate, state_folder
+from orrery.server.web.streams.protocol import StreamProtocol
+from orrery.server.web.unsaved import UnsavedChanges
+from orrery.server.web.worker_files import WorkerFiles
+from orrery.teaching.lessons.format import Lesson
+
+CLUSTER_NAMES = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
+MAX_WEBSOCKET = 64 << 10  # bytes of one frame from a browser
+MAX_STREAM = 1 << 20  # bytes of one frame of `kubectl exec` and `port-forward`
+STREAM_PONG_S = 60.0  # kubectl does not answer while its output waits, for example for `less`
+PING_EVERY_S, PONG_WITHIN_S = 5.0, 10.0  # to notice pages that are gone
+
+
+@dataclass(frozen=True, slots=True)
+class ServerOptions:
+    """Where to listen, at which names to answer, and the pace at which runs begin. `data`: the folder for runs; None:
+    they are deleted when the server stops."""
+
+    host: str = "127.0.0.1"
+    port: int = 8000
+    kube_port: int = 6443
+    etcd_ports: tuple[int, ...] = ()  # of etcd's members, in their order
+    pace: Mode = "cinematic"
+    etcd_host: str = "127.0.0.1"  # etcd's ports ask for no token
+    allowed_hosts: tuple[str, ...] = ()  # names of this server, besides those that it knows
+    is_class: bool = False  # people have roles
+    data: Path | None = None
+    data_most_bytes: int = MAX_BYTES
+    checkpoint_memory: int | None = None  # bytes; None: a share of the machine's
+    run_memory: int | None = None  # bytes for one run; None: a share of the machine's
+    first_process: FirstProcess | None = None  # if one was started before
+    new: bool = False  # do not continue a run after a crash
+    lessons: tuple[Lesson, ...] = ()  # besides the built-in ones
+    public_url: PublicUrl | None = None  # where people open the page, behind a proxy
+    worker: WorkerFiles | None = None  # for students' clusters that run in their browsers
+
+
+class _Server(uvicorn.Server):
+    """A uvicorn server that leaves signals to `serve`, which runs two of them."""
+
+    @contextlib.contextmanager
+    def capture_signals(self) -> Iterator[None]:
+        yield
+
+
+async def serve(
+    seed: int, config: ClusterConfig, options: ServerOptions, *, on_ready: Callable[[], object] = lambda: None,
+    say: Callable[[str], object] = lambda text: None, on_signal: Callable[[], object] = lambda: None,
+    on_secret: Callable[[str], object] = lambda secret: None, processes: RunProcesses | None = None,
+) -> None:
+    """Boots the cluster and serves until SIGINT or SIGTERM. `say` gets notes for people; `on_signal` is called at once,
+    even if the event loop is busy; `on_secret` gets the secret that makes a presenter, and each later one. Raises
+    OSError if it cannot listen or write its state, and StoreError if it cannot use the data folder."""
+    temporary = Path(tempfile.mkdtemp(prefix="orrery-runs-")) if options.data is None else None
+    store = RunStore(temporary or options.data or Path(), options.data_most_bytes)
+    manager = RunManager(seed, config, store, options.pace, f"{options.host}:{options.port}",
+                         options.checkpoint_memory, processes or RunProcesses(options.first_process),
+                         options.run_memory)
+    hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
+    certificate = ServerCertificate(_certificate_names(options))
+    secrets = certificate.credentials
+
+    def owner_of(branch: str) -> str:
+        return manager.branches[branch].owner if branch in manager.branches else student_in(branch) or ""
+
+    def kubeconfig_at(name: str, branch: str) -> str:
+        """The kubeconfig of a branch for a client that has reached this server by this name."""
+        address = hosts.for_clients(name)
+        certificate.cover(address.strip("[]"))
+        owner = owner_of(branch)
+        shown = person_certificate(state_folder(), person_name(branch, owner)) if options.is_class else None
+        return kubeconfig(f"https://{address}:{options.kube_port}", secrets, branch, owner, shown)
+
+    folder = ClassFolder(
+        store.root, options.port, is_class=options.is_class, state=None if temporary else state_folder(), say=say
+    )
+    people = People(is_class=options.is_class, on_secret=on_secret, file=folder.people)
+    classroom = ClassroomFile(folder.lessons)
+    lessons = LessonService(manager, LessonLibrary(options.lessons), classroom, has_class=options.is_class)
+    exercises = ExerciseService(manager, lessons, in_browsers=options.worker is not None)
+    in_browsers = BrowserAttempts(manager, exercises)
+    app = create_api(
+        manager, hosts=hosts, people=people, kubeconfig=kubeconfig_at, lessons=lessons, exercise_service=exercises,
+        in_browsers=in_browsers,
+    )
+    add_page(app, options.worker)
+    page = _page_server(app, options)
+    gateway = Gateway(
+        exercises.for_clients, secrets.token, owner_of, people.shown, ca_pem=secrets.ca_pem,
+        trusts_clusters=not options.is_class,
+    )
+    kube = _kubernetes_server(gateway, certificate, options)
+    servers = (page, kube)
+    etcd = EtcdServers(lambda: manager.clients_branch, options.etcd_host, options.etcd_ports, say)
+
+    def end() -> None:
+        lessons.stop()
+        gateway.close()
+        for server in servers:
+            server.should_exit = True
+
+    loop = asyncio.get_running_loop()
+
+    def interrupt(*_: object) -> None:
+        on_signal()
+        manager.stop()
+        loop.call_soon_threadsafe(end)
+
+    handlers = {name: signal.signal(name, interrupt) for name in (signal.SIGINT, signal.SIGTERM)}
+    await manager.start(new=options.new)
+    if manager.is_continued:
+        say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
+    lessons.resume(new=options.new)
+    exercises.load()
+    people.forget_students(lambda student: bool(exercises.attempts.of(student) or exercises.clocks.sittings(student)))
+    unsaved = UnsavedChanges(manager, people, lessons, exercises)
+    await etcd.update()
+    works = (etcd.run(), exercises.run(), AttemptSettler(manager, exercises).run(), in_browsers.run(), unsaved.run())
+    beside = [asyncio.ensure_future(work) for work in works]
+    serving = [asyncio.ensure_future(server.serve()) for server in servers]
+    try:
+        await _started(servers, serving)
+        on_ready()
+        people.begin()
+        done, _ = await asyncio.wait((*beside, *serving), return_when=asyncio.FIRST_COMPLETED)
+        for task in done:
+            task.result()
+    finally:
+        end()
+        for task in beside:
+            task.cancel()
+        await asyncio.gather(*beside, *serving, return_exceptions=True)
+        await unsaved.save()
+        people.close()
+        folder.close()
+        manager.close()
+        if temporary is not None:
+            shutil.rmtree(temporary, ignore_errors=True)
+        for name, handler in handlers.items():
+            signal.signal(name, handler)
+
+
+def _page_server(app: FastAPI, options: ServerOptions) -> _Server:
+    return _Server(uvicorn.Config(
+        app, host=listening_address(options.host), port=options.port, http=IdleTimeoutProtocol,
+        log_level="warning", access_log=False, lifespan="off",
+        ws="websockets-sansio", ws_max_size=MAX_WEBSOCKET, ws_per_message_deflate=False,
+        ws_ping_interval=PING_EVERY_S, ws_ping_timeout=PONG_WITHIN_S, timeout_graceful_shutdown=1,
+    ))
+
+
+def _kubernetes_server(
+    gateway: Gateway, certificate: "ServerCertificate", options: ServerOptions
+) -> _Server:
+    return _Server(certificate.used_by(uvicorn.Config(
+        gateway, host=listening_address(options.host), port=options.kube_port, http=CertificateProtocol,
+        log_level="warning", access_log=False, lifespan="off", ws=StreamProtocol, ws_max_size=MAX_STREAM,
+        ws_per_message_deflate=False, ws_ping_timeout=STREAM_PONG_S,
+        ssl_certfile=certificate.credentials.certificate_file, ssl_keyfile=certificate.credentials.key_file,
+        timeout_graceful_shutdown=1, ssl_context_factory=accept_certificates,
+    )))
+
+
+async def _started(servers: tuple[uvicorn.Server, ...], serving: list["asyncio.Task[None]"]) -> None:
+    while not all(server.started for server in servers):
+        for task in serving:
+            if task.done():
+                task.result()
+                raise OSError("cannot listen on a port")
+        await asyncio.sleep(0.02)
+
+
+class ServerCertificate:
+    """The certificate of the Kubernetes port. It is renewed when a client needs another name in it."""
+
+    def __init__(self, names: list[str]) -> None:
+        self._names = names
+        self._config: uvicorn.Config | None = None
+        self.credentials: Credentials = credentials(state_folder(), names)
+
+    def used_by(self, config: uvicorn.Config) -> uvicorn.Config:
+        self._config = config
+        return config
+
+    def cover(self, name: str) -> None:
+        if name in self._names:
+            return
+        self._names = [*self._names, name]
+        made = credentials(state_folder(), self._names)
+        if self._config is not None and self._config.ssl is not None:
+            self._config.ssl.load_cert_chain(made.certificate_file, made.key_file)  # for connections from now on
+
+
+def _certificate_names(options: ServerOptions) -> list[str]:
+    named = (*LOOPBACK_NAMES, *CLUSTER_NAMES, options.host, socket.gethostname(), *options.allowed_hosts)
+    return [name for name in dict.fromkeys(named) if name not in ("", *EVERY_ADDRESS)]

@@ -1,0 +1,87 @@
+"""The folder of a site.
+
+    index.html         the only file whose name stays when its contents change, besides:
+    service-worker.js  keeps the site for use without a network
+    licences.txt       of all its parts
+    files-HASH/        everything else, so that a page never mixes files of two versions
+
+An update keeps the folder of the version before it, for pages that are still open.
+"""
+
+import hashlib
+import os
+import re
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+from jinja2 import Environment, FileSystemLoader, select_autoescape
+
+from orrery import __version__
+from orrery.server.web.page import TEMPLATES, bundle, static_folder
+from orrery.site.browser.settings import SiteSettings
+from orrery.site.build.licences import OF_THE_PAGE, licences
+from orrery.site.build.opening import opening
+from orrery.site.build.packs import Files
+from orrery.site.build.parts import Say, SiteError, check_programs, site_parts
+from orrery.site.build.prepared import STEPS
+from orrery.site.build.worker_files import worker_files
+
+INDEX, SERVICE_WORKER, LICENCES = "index.html", "service-worker.js", "licences.txt"
+VERSION = re.compile(r"files-[0-9a-f]{12}")
+OWN_TEMPLATES = Path(__file__).parent / "templates"
+
+
+def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable[[], Files]) -> int:
+    """`lessons`: makes the files of `orrery.site.build.prepared`. Returns the site's size in bytes. Raises
+    SiteError, BootFailure and OSError."""
+    earlier = _earlier_version(folder)
+    check_programs()
+    static = static_folder()
+    page = bundle(static)
+    if page is None or not (static / OF_THE_PAGE).exists():
+        raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
+    files = {"opening.json": opening(settings.run)} | worker_files(settings, say) | _page_files(static, say)
+    files |= lessons()
+    templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
+    sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]
+    version = f"files-{hashlib.sha256(b''.join((*sources, *files.values()))).hexdigest()[:12]}"
+    index = templates.get_template("site.html").render(bundle=page, version=__version__, files=f"./{version}")
+    files[INDEX] = index.encode()
+    for name, data in files.items():
+        (folder / version / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / version / name).write_bytes(data)
+    (folder / LICENCES).write_bytes(files[LICENCES])
+    (folder / ".nojekyll").touch()  # GitHub Pages would leave out names that begin with "_"
+    worker = templates.get_template(SERVICE_WORKER).render(
+        version=version, names=sorted(name for name in files if not name.startswith(STEPS)), steps=STEPS
+    )
+    (folder / SERVICE_WORKER).write_text(worker, encoding="utf-8")
+    (folder / INDEX).write_text(index, encoding="utf-8")
+    for path in folder.iterdir():
+        if VERSION.fullmatch(path.name) and earlier != version and path.name not in (version, earlier):
+            shutil.rmtree(path)
+    return sum(map(len, files.values()))
+
+
+def _earlier_version(folder: Path) -> str:
+    """ "" if there is none. Raises SiteError if the folder has another site, or cannot be written."""
+    if not (above := next(path for path in (folder, *folder.absolute().parents) if path.exists())).is_dir():
+        raise SiteError(f"{above} is a file: choose another folder")
+    if not os.access(above, os.W_OK):
+        raise SiteError(f"{above} cannot be written: choose another folder")
+    if not (folder / INDEX).exists():
+        return ""
+    found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))
+    if found is None:
+        raise SiteError(f"{folder} has an {INDEX} that Orrery has not written: choose another folder")
+    return found[1]
+
+
+def _page_files(static: Path, say: Say) -> Files:
+    return {
+        **{f"static/{path.relative_to(static).as_posix()}": path.read_bytes()
+           for path in sorted(static.rglob("*")) if path.is_file() and not path.name.startswith(".")},
+        LICENCES: licences(site_parts(say), static).encode(),
+        "still.js": (OWN_TEMPLATES / "still.js").read_bytes(),
+    }

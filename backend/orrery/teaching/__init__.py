@@ -1,0 +1,1 @@
+"""What is taught on a run: pictures, scenes, lessons and exercises."""

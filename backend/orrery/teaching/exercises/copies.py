@@ -1,0 +1,31 @@
+"""Copies a run with its attempt, and leaves the original as it is."""
+
+from collections.abc import Callable
+from itertools import takewhile
+
+from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.exercise_run import ExerciseRun
+from orrery.teaching.exercises.forks import has_fork, in_fork
+
+CopyWork = Callable[[ExerciseRun], str]
+
+
+def in_copy(run: ExerciseRun, work: CopyWork) -> str:
+    """Does `work` in a copy of the run as it is now: a fork of this process, or else a replay. Raises CopyLost."""
+    def forked() -> str:
+        run.kernel.inbox.on_input = lambda item: None
+        return work(run)
+
+    return in_fork(forked) if has_fork() else work(copy_at(run, run.kernel.now_ns, run.kernel.steps))
+
+
+def copy_at(
+    run: ExerciseRun, time_ns: int, steps: int | None = None, *, earlier: ExerciseRun | None = None
+) -> ExerciseRun:
+    """Replays the run up to a moment: from its beginning, or by continuing an `earlier` copy."""
+    copy = earlier or ExerciseRun(Simulation(run.simulation.seed, run.simulation.config, epoch_s=run.kernel.epoch_s))
+    inbox = copy.kernel.inbox
+    inputs = takewhile(lambda item: item.time_ns <= time_ns, run.kernel.inbox.inputs.forwards(len(inbox.inputs)))
+    inbox.replay(inputs, until_ns=time_ns, until_steps=steps)
+    copy.kernel.now_ns = time_ns
+    return copy

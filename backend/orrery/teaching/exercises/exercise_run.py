@@ -1,0 +1,86 @@
+"""The part of a run that prepares an exercise and holds its attempt."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any
+
+from orrery.kernel import MILLISECOND, localized
+from orrery.kernel.randomness import RandomStream
+from orrery.records.exercises import Aid, Setback
+from orrery.records.stories import StoryLine
+from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.attempt import ExerciseAttempt
+from orrery.teaching.exercises.fault_story import fault_story
+from orrery.teaching.exercises.goals import TrialOutcome
+from orrery.teaching.exercises.performing import Performer
+from orrery.teaching.exercises.shortcuts import refuse_shortcut
+from orrery.teaching.lessons.format import Exercise
+
+BEGIN, HELP, BLAMED = "exercise", "exercise-help", "exercise-blamed"
+TRY, TRIED, COPY = "exercise-try", "exercise-tried", "exercise-copy"
+_NOT_FOR_STUDENTS = {"start", "problem", "solutions", "cheats", "vary"}
+
+
+class ExerciseRun:
+    """Prepares an exercise in a simulation, and handles the inputs of its attempt. `attempt` is None until the exercise
+    has begun; then `on_begin` is called."""
+
+    def __init__(self, simulation: Simulation, on_begin: Callable[[], object] = lambda: None) -> None:
+        self.simulation, self.kernel, self._on_begin = simulation, simulation.kernel, on_begin
+        self.attempt: ExerciseAttempt | None = None
+        handlers: dict[str, Callable[[Any], object]] = {
+            BEGIN: self._begin, COPY: self._become_copy,
+            HELP: lambda payload: self.begun_attempt().take_help(payload),
+            BLAMED: lambda payload: self.begun_attempt().blame(Setback.model_validate(payload)),
+            TRY: lambda payload: self.begun_attempt().begin_trial(payload["goal"]),
+            TRIED: lambda payload: self.begun_attempt().end_trial(TrialOutcome.model_validate(payload)),
+        }
+        for kind, handler in handlers.items():
+            self.kernel.inbox.handle(kind, handler, is_traced=False)
+        self.kernel.inbox.refuse = self.refuse
+
+    def prepare(self, exercise: Exercise) -> Iterator[None]:
+        """Makes the exercise's problem in this cluster, and begins the attempt. Yields whenever time has passed.
+        Raises ActionFailed."""
+        seed = self.simulation.seed
+        saved = {name: RandomStream(seed, f"exercise/{name}").choice(of) for name, of in exercise.vary.items()}
+        performer = Performer(self.simulation, saved)
+        yield from performer.perform(exercise.start.do, "start.do")
+        problem_ns = self.kernel.now_ns
+        yield from performer.perform(exercise.problem, "problem")
+        performer.close()
+        told = exercise.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude=_NOT_FOR_STUDENTS)
+        self.kernel.inbox.take(BEGIN, {"exercise": told, "saved": performer.observer.saved, "problem_ns": problem_ns})
+        self.kernel.run_for(MILLISECOND)  # so that there is an instant before the first action
+
+    def begun_attempt(self) -> ExerciseAttempt:
+        """Returns the attempt. Raises ValueError if there is none."""
+        if self.attempt is None:
+            raise ValueError(localized(
+                "this run has no exercise: start one under Exercises",
+                "이 실행에는 실습이 없습니다. 실습 목록에서 하나를 시작하세요.",
+            ))
+        return self.attempt
+
+    def help(self, hints: Iterable[int] = (), aids: Iterable[Aid] = ()) -> None:
+        """Gives hints by their numbers, and aids. What was given before does not count again."""
+        self.kernel.inbox.take(HELP, {"hints": list(hints), "aids": list(aids)})
+
+    def _begin(self, payload: Mapping[str, Any]) -> None:
+        untold: tuple[StoryLine, ...] = ()
+        run = self.simulation
+        story = run.store.guard.call_always("a debrief", fault_story, run, payload["problem_ns"], otherwise=untold)
+        self.attempt = ExerciseAttempt(run, Exercise.model_validate(payload["exercise"]), payload["saved"], story)
+        self._on_begin()
+
+    def _become_copy(self, payload: Mapping[str, Any]) -> None:
+        attempt = self.begun_attempt()
+        attempt.tried = payload["goal"]
+        attempt.show()
+
+    def refuse(self, kind: str, payload: Any) -> None:
+        """Raises ValueError for an input that the exercise does not allow."""
+        if self.attempt is None:
+            return
+        if kind == BEGIN:
+            raise ValueError(localized("this run has an exercise already", "이 실행에는 이미 실습이 있습니다."))
+        refuse_shortcut(kind, payload, self.attempt.allowed)

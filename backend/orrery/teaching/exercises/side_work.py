@@ -1,0 +1,94 @@
+"""What an attempt needs from copies of its run. It takes seconds, so a live run leaves it to a fork and plays on:
+
+    work = due_work(run)        # in the run
+    result = work(run)          # in the run or in a fork; it changes nothing
+    take_result(run, result)    # in the run
+
+Work whose result never comes is due again.
+"""
+
+from functools import partial
+from typing import NamedTuple
+
+import orjson
+
+from orrery.kernel import localized
+from orrery.records.base import Model
+from orrery.records.exercises import Setback
+from orrery.records.texts import words
+from orrery.teaching.exercises.copies import CopyWork
+from orrery.teaching.exercises.decisive_action import decisive_action, suspects
+from orrery.teaching.exercises.exercise_run import BLAMED, TRIED, TRY, ExerciseRun
+from orrery.teaching.exercises.forks import CopyLost
+from orrery.teaching.exercises.goals import TrialOutcome
+from orrery.teaching.exercises.trials import outcome_of
+from orrery.teaching.lessons.format import Goal
+
+GIVEN_UP = localized(
+    "This could not be checked: the copy of the cluster needed too much time or memory. It is tried again after your "
+    "next change.",
+    "클러스터 복사본에 시간이나 메모리가 너무 많이 들어 확인하지 못했습니다. 다음에 무언가를 바꾸면 다시 확인합니다.",
+)
+
+
+class DueWork(NamedTuple):
+    """Work for a copy of the run. `otherwise`: the result to take if it is given up."""
+
+    work: CopyWork
+    otherwise: str
+
+    def __call__(self, run: ExerciseRun) -> str:
+        return self.work(run)
+
+
+def has_due_work(run: ExerciseRun) -> bool:
+    attempt = run.attempt
+    return attempt is not None and attempt.is_open and (_unexplained(run) or attempt.due_goal()) is not None
+
+
+def due_work(run: ExerciseRun) -> DueWork | None:
+    """Begins the work that is due, if any. Call it only while no other work of this run is under way."""
+    attempt = run.attempt
+    if attempt is None or not attempt.is_open:
+        return None
+    if (setback := _unexplained(run)) is not None:
+        return DueWork(partial(_blame, setback), _result(BLAMED, setback))
+    if (goal := attempt.due_goal()) is None:
+        return None
+    run.kernel.inbox.take(TRY, {"goal": goal.id})
+    unknown = TrialOutcome(goal=goal.id, actions=attempt.actions.count, state="unknown", found=words(GIVEN_UP))
+    return DueWork(partial(_try, goal), _result(TRIED, unknown))
+
+
+def take_result(run: ExerciseRun, result: str) -> None:
+    run.kernel.inbox.take(*orjson.loads(result))
+
+
+def try_due_goals(run: ExerciseRun) -> None:
+    """Tries the goals at once. It skips the decisive action, which only a page shows."""
+    while (goal := run.begun_attempt().due_goal()) is not None:
+        run.kernel.inbox.take(TRY, {"goal": goal.id})
+        take_result(run, _try(goal, run))
+
+
+def _try(goal: Goal, run: ExerciseRun) -> str:
+    return _result(TRIED, outcome_of(run, goal))
+
+
+def _blame(setback: Setback, run: ExerciseRun) -> str:
+    try:
+        action = decisive_action(run, setback)
+    except CopyLost:
+        action = setback.action
+    return _result(BLAMED, setback.model_copy(update={"action": action}))
+
+
+def _unexplained(run: ExerciseRun) -> Setback | None:
+    attempt = run.begun_attempt()
+    setback = next(iter(attempt.setbacks), None)
+    is_open = setback is not None and setback.t_ns > attempt.blamed_ns and len(suspects(run, setback)) > 1
+    return setback if is_open else None
+
+
+def _result(kind: str, payload: Model) -> str:
+    return orjson.dumps([kind, payload.model_dump(mode="json")]).decode()

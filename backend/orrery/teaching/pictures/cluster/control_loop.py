@@ -1,0 +1,56 @@
+"""One turn of a controller's loop: what it saw, what differed, and what it did."""
+
+from collections.abc import Iterator
+
+from orrery.controllers.events import Reconciled
+from orrery.kernel import localized
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.records.texts import localize
+from orrery.teaching.pictures import shared_words
+from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import role_name, shortened
+
+MOST_ACTIONS = 2
+MOST_LETTERS = 70
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "controller:NAME". Without one, the controller that has acted last."""
+    wanted = asked.one("controller")
+    turns = [each for each in run.projections.recent.of(Reconciled, asked.since_ns) if wanted in ("", each.controller)]
+    if not turns:
+        raise NothingToDraw(localized(
+            "No controller has had to act lately. Run a Deployment, or delete one of its Pods.",
+            "최근에 동작한 컨트롤러가 없습니다. Deployment를 실행하거나 그 Pod를 하나 지우세요.",
+        ))
+    turn = turns[-1]
+    said = [tuple(Line(text=localize(text, MOST_LETTERS)) for text in texts)
+            for texts in ([turn.observed], [turn.difference], turn.actions[:MOST_ACTIONS])]
+    steps = (
+        Box(id="observe", title=localized("Observe", "관찰"), tone="teal", lines=said[0]),
+        Box(id="compare", title=localized("Compare", "비교"), tone="orange", lines=said[1]),
+        Box(id="act", title=localized("Act", "실행"), tone="blue", lines=said[2]),
+    )
+    loop = Border(
+        id="loop", title=localized("{name} controller", "{name} 컨트롤러", name=turn.controller), items=steps,
+        note=shortened(turn.key, 40), address=f"component:{turn.source}",
+    )
+    api = Box(id="api", title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue")
+    return figure(Graph(columns=((api,), (loop,)), arrows=(
+        Arrow(source="api", target="observe", label="watch", number=1, tone="teal"),
+        Arrow(source="observe", target="compare"), Arrow(source="compare", target="act"),
+        Arrow(source="act", target="api", label=shared_words.WRITE, number=2, tone="blue"),
+    )))
+
+
+def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
+    for name in sorted({each.controller for each in run.projections.recent.of(Reconciled)}):
+        yield f"controller:{name}", name
+
+
+PICTURE = Picture(
+    localized("Control loop", "제어 루프"),
+    localized("What a controller last saw, what differed from the desired state, and what it did.",
+              "컨트롤러가 마지막으로 본 것, 원하는 상태와의 차이, 그리고 한 일을 보여 줍니다."),
+    _draw, _subjects,
+)

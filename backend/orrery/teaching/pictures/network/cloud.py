@@ -1,0 +1,88 @@
+"""What the cloud has, beside the objects that cloud-controller-manager keeps in step with it."""
+
+from orrery.cluster.cloud.balancing import CloudLoadBalancer
+from orrery.kernel import localized
+from orrery.machinery.objects import dig, labels_of
+from orrery.machinery.resources import NODES, SERVICES
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.run.projections.workloads import readiness
+from orrery.teaching.pictures import shared_words
+from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import role_name, shortened
+
+MOST_ROWS = 4
+DELETED = shared_words.DELETED
+
+Row = tuple[Box, Box, Arrow]  # in the cloud, in the cluster, and what passes between them
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "host:NAME" and "service:NAMESPACE/NAME"."""
+    network = run.cluster.pods
+    machines = {host.name for host in run.kernel.hosts.values() if host.ip in network.public.values()}
+    balancers = {each.service: each for each in network.balancers.values() if isinstance(each, CloudLoadBalancer)}
+    if run.cluster.config.cloud is None:
+        raise NothingToDraw(localized(
+            "This cluster does not run in a cloud. The scene about load balancers has one.",
+            "이 클러스터는 클라우드에 있지 않습니다. 로드 밸런서 장면에서 볼 수 있습니다.",
+        ))
+    workers = [host.name for host in run.kernel.hosts.values() if host.role == "worker"]
+    hosts = asked.all("host") if asked.subjects else workers
+    services = asked.all("service") if asked.subjects else [*balancers]
+    rows = [_balancer(run, name, balancers.get(name)) for name in services]
+    rows = [*rows, *(_machine(run, name, exists=name in machines) for name in hosts)][:MOST_ROWS]
+    cloud = Border(id="cloud", title=shared_words.CLOUD, tone="blue", items=tuple(row[0] for row in rows))
+    cluster = Border(id="cluster", title="Kubernetes", items=tuple(row[1] for row in rows))
+    manager = Box(id="manager", title=role_name("cloud-controller-manager"), symbol="cloud-controller-manager")
+    arrows = [
+        each for _, _, arrow in rows for each in (
+            arrow.model_copy(update={"target": manager.id, "label": ""}),
+            arrow.model_copy(update={"source": manager.id}),
+        )
+    ]
+    return figure(Graph(columns=((cloud,), (manager,), (cluster,)), arrows=tuple(arrows)))
+
+
+def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
+    stored, title = run.projections.objects.get(NODES, "", name), shortened(name, 20)
+    there = Box(id=f"machine:{name}", kind=localized("Machine", "머신"), title=title, address=f"host:{name}")
+    here = Box(id=f"node:{name}", kind="Node", title=title)
+    gone = {"state": Line(text=DELETED).text, "tone": "bad", "missing": True, "address": ""}
+    if not exists:
+        there = there.model_copy(update=gone)
+    if stored is None:
+        here = here.model_copy(update=gone)
+    elif readiness(stored.document) != "True":
+        here = here.model_copy(update={"state": "NotReady", "tone": "bad"})
+    elif exists:
+        zone = labels_of(stored.document).get("topology.kubernetes.io/zone", "")
+        addresses = dig(stored.document, "status", "addresses") or ()
+        known = [zone, *(each["address"] for each in addresses if each.get("type") == "ExternalIP")]
+        here = here.model_copy(update={"lines": tuple(Line(text=text, tone="blue") for text in known[:2] if text)})
+    if not exists:
+        label = localized("delete", "삭제") if stored is None else ""
+        return there, here, Arrow(source=there.id, target=here.id, label=label, tone="bad", faint=stored is not None)
+    return there, here, Arrow(source=there.id, target=here.id, tone="blue")
+
+
+def _balancer(run: PictureRun, service: str, balancer: CloudLoadBalancer | None) -> Row:
+    namespace, _, name = service.partition("/")
+    stored = run.projections.objects.get(SERVICES, namespace, name)
+    written = dig(stored.document, "status", "loadBalancer", "ingress", 0, "ip", default="") if stored else ""
+    there = Box(
+        id=f"balancer:{service}", kind=role_name("load-balancer"), symbol="load-balancer",
+        title=balancer.ips[0] if balancer else "…", tone="ok" if balancer else "wait", missing=balancer is None,
+    )
+    here = Box(
+        id=f"service:{service}", kind="Service", title=shortened(name, 20), round=True, state=written or "<pending>",
+        tone="pink" if written else "wait", address=f"object:{stored.id}" if stored else "",
+    )
+    return there, here, Arrow(source=there.id, target=here.id, tone="ok", faint=not written)
+
+
+PICTURE = Picture(
+    shared_words.CLOUD,
+    localized("The cloud's machines and load balancers, and the Nodes and Services that stand for them.",
+              "클라우드의 머신과 로드 밸런서, 그리고 그에 대응하는 노드와 서비스를 보여 줍니다."),
+    _draw,
+)

@@ -1,0 +1,86 @@
+"""From the ready Pods of a Service, through its EndpointSlices, to the rules on every node."""
+
+from orrery.kernel import localized
+from orrery.machinery.objects import dig, labels_of
+from orrery.machinery.resources import ENDPOINTSLICES
+from orrery.node.proxy.config import KERNELSPACE
+from orrery.node.proxy.rules import EXTERNAL_IP, SERVICE_LABEL
+from orrery.records.figures import Arrow, Box, Figure, Graph, Line
+from orrery.teaching.pictures import shared_words
+from orrery.teaching.pictures.network.proxied import box_at, chosen_service, rules_on, services
+from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import component_box, shortened
+
+MOST_PODS = 5
+MOST_NODES = 4
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "service:NAMESPACE/NAME"; "host:NODE" for the nodes; "show:modes" for how each keeps its rules."""
+    service = chosen_service(run, asked)
+    namespace, _, name = service.partition("/")
+    slices = [
+        stored for stored in run.projections.objects.all_of(ENDPOINTSLICES)
+        if stored.namespace == namespace and labels_of(stored.document).get(SERVICE_LABEL) == name
+        and stored.document.get("addressType") == "IPv4"
+    ]
+    ready = sorted({
+        endpoint["addresses"][0] for stored in slices for endpoint in stored.document.get("endpoints") or ()
+        if dig(endpoint, "conditions", "ready") is not False
+    })
+    shown = ready[:MOST_PODS]
+    more = (Line(text=f"+{len(ready) - len(shown)}"),) if ready != shown else ()
+    listing = Box(
+        id="slice", kind="EndpointSlice", title=shortened(name, 24), tone="blue" if ready else "bad",
+        state="" if ready else shared_words.NO_READY_POD,
+        lines=(*(Line(text=ip, mono=True) for ip in shown), *more),
+        address=f"object:{slices[0].id}" if slices else "",
+    )
+    with_modes = "modes" in asked.all("show")
+    pods = [] if with_modes else [box_at(run, ip, state="") for ip in shown]
+    names = [each for each in asked.all("host") if each in run.cluster.pods.nodes] or [*run.cluster.pods.nodes]
+    nodes = [
+        _node(run, each, service, ready, with_modes=with_modes, with_kind=len(names) < MOST_NODES) for each in names
+    ]
+    kept = [each.id for each in sorted(nodes, key=lambda box: box.tone == "pink")[:MOST_NODES]]
+    nodes = [each for each in nodes if each.id in kept]
+    arrows = [Arrow(source=pod.id, target=listing.id, tone="blue") for pod in pods]
+    arrows += [
+        Arrow(source=listing.id, target=node.id, label="watch" if node is nodes[0] else "",
+              tone="bad" if node.tone == "bad" else "teal", refused=node.tone == "bad")
+        for node in nodes
+    ]
+    if asked.one("host") == "" and len(names) > len(nodes):
+        nodes.append(Box(id="more", title=f"+{len(names) - len(nodes)}", faint=True))
+    return figure(Graph(columns=(tuple(pods), (listing,), tuple(nodes)), arrows=tuple(arrows)))
+
+
+def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_modes: bool, with_kind: bool) -> Box:
+    """A node's kube-proxy, with a chip for each endpoint in its rules: red if the EndpointSlices no longer have it."""
+    rules, mode = rules_on(run, name, service), run.cluster.pods.nodes[name].netfilter.config.mode
+    fields: dict[str, object] = {"title": shortened(name, 24), "tone": "pink"}
+    if with_kind:
+        fields["kind"] = "kube-proxy"
+    if rules is None:
+        fields |= {"tone": "wait", "state": localized("no rules", "규칙 없음")}
+    elif with_modes:
+        fields |= {"kind": "Windows", "tone": "blue"} if mode == KERNELSPACE else {"kind": "Linux"}
+        fields["state"] = mode
+    else:
+        outside = [to.ip for to, kind in rules.destinations if kind == EXTERNAL_IP][:1]
+        ports = [f"NodePort {rules.node_port}"] if rules.node_port else []
+        entries = [Line(text=text, tone="orange") for text in (*ports, *outside)]
+        known = [Line(text="", tone="ok" if jump.endpoint.ip in ready else "bad") for jump in rules.jumps[:MOST_PODS]]
+        if entries:  # there is room only for the outdated endpoints
+            fields["chips"] = (*entries, *(chip for chip in known if chip.tone == "bad"))
+        else:
+            fields["chips"] = (Line(text=rules.destinations[0][0].ip, mono=True, tone="pink"), *known)
+    return component_box(run, f"{name}/kube-proxy", **fields)
+
+
+PICTURE = Picture(
+    localized("Endpoints", "엔드포인트"),
+    localized("The ready Pods of a Service, their addresses in its EndpointSlices, and the rules on the nodes.",
+              "서비스의 준비된 Pod, EndpointSlice에 적힌 주소, 노드마다 있는 규칙을 보여 줍니다."),
+    _draw, services,
+)

@@ -1,0 +1,41 @@
+"""The links between machines that are cut, slow or lossy."""
+
+from collections import Counter
+
+from orrery.kernel import localized
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph
+from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import component_box, node_border, shortened
+
+MOST_PEERS = 5
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "component:HOST/NAME" to draw on their machines. The machine with most such links is on the left."""
+    links = [each for each in run.kernel.network.links() if not each.healthy]
+    if not links:
+        raise NothingToDraw(localized(
+            "All links work. Cut one, or make it slow.", "모든 링크가 정상입니다. 링크를 끊거나 느리게 만드세요."
+        ))
+    centre = Counter(name for each in links for name in (each.a, each.b)).most_common(1)[0][0]
+    own = {each.b if each.a == centre else each.a: each for each in links if centre in (each.a, each.b)}
+    peers = sorted(own)[:MOST_PEERS]
+
+    def machine(name: str) -> Box | Border:
+        inside = [component_box(run, each) for each in asked.all("component") if each.startswith(f"{name}/")]
+        plain = Box(id=f"host:{name}", address=f"host:{name}", title=shortened(name, 24), symbol="node")
+        return node_border(run, name, *inside) if inside else plain
+
+    return figure(Graph(columns=((machine(centre),), tuple(map(machine, peers))), arrows=tuple(
+        Arrow(source=f"host:{centre}", target=f"host:{name}", tone="bad" if own[name].cut else "wait", dashed=True,
+              refused=bool(own[name].cut))
+        for name in peers
+    )))
+
+
+PICTURE = Picture(
+    localized("Broken links", "고장 난 링크"),
+    localized("Which links of a machine are cut, slow or lossy.",
+              "머신의 어느 링크가 끊겼거나 느리거나 패킷을 잃는지 보여 줍니다."),
+    _draw,
+)

@@ -1,0 +1,149 @@
+"""A node's rules for a Service, in each mode of kube-proxy, with the connections that they have sent to each Pod."""
+
+from collections import Counter
+from dataclasses import dataclass
+
+from orrery.kernel import localized
+from orrery.machinery.ip_families import with_port
+from orrery.node.events import ServiceRouted
+from orrery.node.proxy.config import IPTABLES, IPVS, KERNELSPACE, USERSPACE
+from orrery.node.proxy.iptables import proxy_port
+from orrery.node.proxy.rules import Jump, ServiceRules
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.teaching.pictures import shared_words
+from orrery.teaching.pictures.network.proxied import box_at, chosen_service, connections, rules_on, services
+from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import component_box, node_border
+
+MOST_ENDPOINTS = 4
+MOST_CLIENTS = 3
+MOST_NUMBERED = 12
+SCHEDULERS = {"rr": localized("round robin", "라운드 로빈"), "lc": localized("least connections", "최소 연결")}
+KERNEL = shared_words.KERNEL
+
+
+@dataclass(frozen=True, slots=True)
+class _Node:
+    """`routed`: the new connections to the Service on this node."""
+
+    name: str
+    mode: str
+    scheduler: str
+    rules: ServiceRules
+    routed: list[ServiceRouted]
+    proxy: Box
+
+    @property
+    def jumps(self) -> tuple[Jump, ...]:
+        return self.rules.jumps[:MOST_ENDPOINTS]
+
+    @property
+    def address(self) -> str:
+        to = self.rules.destinations[0][0]
+        return with_port(to.ip, to.port)
+
+    def numbers(self, jump: Jump) -> list[int]:
+        """Which of the connections went to an endpoint, from 1."""
+        return [number for number, event in enumerate(self.routed, start=1) if event.endpoint == str(jump.endpoint)]
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "service:NAMESPACE/NAME" and "host:NODE". Without a node, that of the last connection.
+    "component:NODE/kube-proxy" adds that it writes the rules."""
+    service = chosen_service(run, asked)
+    routed = connections(run, service, asked.since_ns)
+    names = [*asked.all("host"), *(event.source for event in routed[-1:]), *run.cluster.pods.nodes]
+    found = ((name, rules_on(run, name, service)) for name in names if name in run.cluster.pods.nodes)
+    name, rules = next((each for each in found if each[1] is not None), ("", None))
+    if rules is None:
+        raise NothingToDraw(localized(
+            "No node has rules for this Service yet. Check that kube-proxy runs.",
+            "아직 이 서비스의 규칙이 있는 노드가 없습니다. kube-proxy가 실행 중인지 확인하세요.",
+        ))
+    config = run.cluster.pods.nodes[name].netfilter.config
+    proxy = component_box(run, f"{name}/kube-proxy", tone="pink")
+    own = [event for event in routed if event.source == name and event.service == rules.name]
+    node = _Node(name, config.mode, config.scheduler, rules, own, proxy)
+    return figure(_graph(run, node, bool(asked.one("component"))))
+
+
+def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
+    pods = [box_at(run, jump.endpoint.ip, id=f"to {jump.endpoint}") for jump in node.jumps]
+    inside, arrows = (_chain if node.mode == IPTABLES else _one_step)(node, pods)
+    if not node.jumps:
+        inside = [Box(id="entry", title=node.address, tone="bad", state=shared_words.NO_READY_POD)]
+    counts = Counter(event.client for event in node.routed).most_common(MOST_CLIENTS)
+    clients = [box_at(run, ip, id=f"from {ip}", state="", tone="plain") for ip, _ in counts]
+    first = inside[0].items[0] if isinstance(inside[0], Border) else inside[0]
+    arrows += [
+        Arrow(source=box.id, target=first.id, label=f"×{count}", tone="pink", refused=not node.jumps)
+        for box, (_, count) in zip(clients, counts, strict=True)
+    ]
+    if node.mode != USERSPACE:
+        writes = shows_writer and node.proxy.tone != "bad"
+        inside.append(node.proxy.model_copy(update={"faint": node.proxy.tone != "bad" and not writes}))
+        arrows += [Arrow(source=node.proxy.id, target=inside[-2].id, tone="pink")] * writes
+    if more := len(node.rules.jumps) - len(node.jumps):
+        pods.append(Box(id="more", title=f"+{more}", stack=more, faint=True))
+    frame = node_border(run, node.name, *inside)
+    return Graph(columns=(tuple(clients), (frame,), tuple(pods)), arrows=tuple(arrows))
+
+
+def _to_pod(source: str, pod: Box, label: str, count: int) -> Arrow:
+    if not count:
+        return Arrow(source=source, target=pod.id, label=label)
+    return Arrow(source=source, target=pod.id, label=label, tone="bad" if pod.missing else "ok", refused=pod.missing)
+
+
+def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow]]:
+    """iptables tries its rules one after the other. With affinity, those that know the client come first."""
+    rules, arrows = [], []
+    if node.rules.affinity_s:
+        hours = f"{node.rules.affinity_s / 3600:.3g}"
+        title = localized("client seen within {hours} h", "{hours}시간 안에 온 클라이언트", hours=hours)
+        rules.append(Box(id="recent", title=title, symbol="clock", tone="violet"))
+    for jump, pod in zip(node.jumps, pods, strict=True):
+        went = [event for event in node.routed if event.endpoint == str(jump.endpoint)]
+        kept, left = sum(event.kept for event in went), round(1 / jump.probability)
+        chance = localized("with chance 1/{left}", "확률 1/{left}", left=left)
+        title = chance if left > 1 else localized("all the rest", "나머지 전부")
+        rules.append(Box(id=jump.chain, title=title, tone="pink", share=jump.probability))
+        drawn = len(went) - kept
+        share = "" if node.routed else f"{100 / len(node.rules.jumps):.0f} %"
+        arrows.append(_to_pod(jump.chain, pod, f"×{drawn}" if drawn else share, drawn))
+        if kept:
+            arrows.append(Arrow(source="recent", target=pod.id, label=f"×{kept}", tone="violet"))
+    return [Border(id="chain", title=f"iptables {node.address}", tone="pink", items=tuple(rules))], arrows
+
+
+def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow]]:
+    """The other modes find the Service at once, and then choose."""
+    kinds = {IPVS: localized("IPVS virtual server", "IPVS 가상 서버"), USERSPACE: KERNEL,
+             KERNELSPACE: localized("Windows HNS load balancer", "윈도우 HNS 로드 밸런서")}
+    how = SCHEDULERS.get(node.scheduler, node.scheduler) if node.mode == IPVS else ""
+    entry = Box(id="entry", kind=kinds.get(node.mode, node.mode), title=node.address, state=how, tone="pink")
+    inside: list[Box | Border] = [entry]
+    source, arrows, is_down = entry.id, [], node.mode == USERSPACE and node.proxy.tone == "bad"
+    if node.mode == USERSPACE:
+        port = Line(text=f":{proxy_port(node.rules.name)}", mono=True)
+        inside.append(node.proxy.model_copy(update={"kind": localized("process", "프로세스"), "lines": (port,)}))
+        source = node.proxy.id
+        label = shared_words.REFUSED if is_down else "REDIRECT"
+        arrows.append(Arrow(source=entry.id, target=source, label=label, tone="bad" if is_down else "pink",
+                            refused=is_down))
+    in_turn = node.mode == IPVS and len(node.routed) <= MOST_NUMBERED
+    for jump, pod in zip(node.jumps, pods, strict=True) if not is_down else ():
+        numbers = node.numbers(jump)
+        label = ", ".join(map(str, numbers)) if in_turn else f"×{len(numbers)}" if numbers else ""
+        if node.mode == USERSPACE and numbers:
+            label = localized("new connection {count}", "새 연결 {count}", count=label)
+        arrows.append(_to_pod(source, pod, label, len(numbers)))
+    return inside, arrows
+
+
+PICTURE = Picture(
+    localized("Rules of a Service", "서비스의 규칙"),
+    localized("How the rules that kube-proxy has written on a node choose a Pod for each connection.",
+              "kube-proxy가 노드에 쓴 규칙이 연결마다 Pod를 어떻게 고르는지 보여 줍니다."),
+    _draw, services,
+)

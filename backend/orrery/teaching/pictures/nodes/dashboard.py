@@ -1,0 +1,58 @@
+"""A page of the dashboard: who asked for it, and what the API server answered."""
+
+from collections.abc import Iterator
+
+from orrery.images.addons.events import DashboardPageServed
+from orrery.kernel import localized
+from orrery.machinery.portable import http_phrase
+from orrery.records.figures import Arrow, Box, Figure, Graph, Line
+from orrery.teaching.pictures import shared_words
+from orrery.teaching.pictures.nodes.pods_on_nodes import pod_of_process
+from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import pod_box, role_name, shortened
+
+MOST_NAMES = 3
+
+
+def _draw(run: PictureRun, asked: Asked) -> Figure:
+    """Subjects: "page:EVENT"."""
+    pages = [each for each in run.projections.recent.of(DashboardPageServed, asked.since_ns)
+             if asked.one("page") in ("", str(each.id))]
+    if not pages:
+        raise NothingToDraw(localized(
+            "Nobody has opened a page of the dashboard. Play the scene on the dashboard, which installs it.",
+            "대시보드 페이지를 연 적이 없습니다. 대시보드 장면을 재생하면 설치됩니다.",
+        ))
+    page, title = pages[-1], shared_words.DASHBOARD
+    pod, is_ok = pod_of_process(run, page.source), 0 < page.code < 400
+    dashboard = pod_box(pod, kind="Pod", title=title) if pod else Box(id="dashboard", title=title, missing=True)
+    answer = f"{page.code} {http_phrase(page.code)}" if page.code else shared_words.NO_ANSWER
+    at = page.columns.index("Name") if "Name" in page.columns else 0
+    user = Box(
+        id="user", kind=localized("Page", "페이지"), title=shortened(page.path, 24), symbol="person",
+        tone="ok" if is_ok else "bad", state="" if is_ok else shared_words.ERROR,
+        lines=tuple(Line(text=shortened(row[at], 24), mono=True) for row in page.rows[:MOST_NAMES]),
+    )
+    server = Box(id="server", title=role_name("kube-apiserver"), symbol="kube-apiserver")
+    rights = localized("as ServiceAccount", "ServiceAccount로")
+    if page.user == "token":
+        rights = localized("with a token", "토큰으로")
+    return figure(Graph(columns=((user,), (dashboard,), (server,)), arrows=(
+        Arrow(source=user.id, target=dashboard.id, number=1, tone="pink"),
+        Arrow(source=dashboard.id, target=server.id, number=2, tone="blue", label=rights),
+        Arrow(source=server.id, target=dashboard.id, number=3, tone="ok" if is_ok else "bad", label=answer),
+        Arrow(source=dashboard.id, target=user.id, number=4, tone="pink"),
+    )))
+
+
+def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
+    for page in reversed(run.projections.recent.of(DashboardPageServed)):
+        yield f"page:{page.id}", f"{shortened(page.path, 32)} ({page.code})"
+
+
+PICTURE = Picture(
+    shared_words.DASHBOARD,
+    localized("How the dashboard made a page from an answer of the API server.",
+              "대시보드가 API 서버의 응답으로 페이지를 만든 과정을 보여 줍니다."),
+    _draw, _subjects,
+)

@@ -1,0 +1,71 @@
+"""API aggregation: an API server of your own answers for a group of kinds, behind the cluster's API servers."""
+
+from typing import Any
+
+from orrery.apiserver import RequestAuthorized
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import find_condition
+from orrery.machinery.resources import APISERVICES, PODS
+from orrery.teaching.scenes import focus, manifests, state, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+
+GROUP, NAME = "weather.example.com", "weather"
+SERVICE = f"v1.{GROUP}"
+LINES = {"forecasts": f"kubectl get --raw /apis/{GROUP}/v1/forecasts", "pods": "kubectl get pods"}
+GROUPS = focus.picture("api-groups")
+_type = terminal.typed(LINES)
+
+
+def _documents() -> list[dict[str, Any]]:
+    arguments = [f"--group={GROUP}", "--kind=Forecast", "--object=seoul", "--object=busan"]
+    container = {"args": arguments, "readinessProbe": {"tcpSocket": {"port": 8443}, "periodSeconds": 1}}
+    service = manifests.service(NAME, port=443)
+    service["spec"]["ports"][0]["targetPort"] = 8443
+    spec = {
+        "group": GROUP, "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 1,
+        "insecureSkipTLSVerify": True, "service": {"name": NAME, "namespace": "default"},
+    }
+    return [
+        manifests.pod(NAME, image="orrery/extension-apiserver:v1.0.0", container=container), service,
+        {"apiVersion": APISERVICES.api_version, "kind": "APIService", "metadata": {"name": SERVICE}, "spec": spec},
+    ]
+
+
+def _is_available(run: SceneRun) -> bool:
+    stored = state.stored(run, APISERVICES, SERVICE) or {}
+    return (find_condition(stored, "Available") or {}).get("status") == "True"
+
+
+SCENE = Scene(
+    id="aggregated-api",
+    title=localized("An API server of your own", "직접 만든 API 서버"),
+    text=localized(
+        "The API server passes requests for some groups on to other servers. The metrics server works like this.",
+        "API 서버는 일부 그룹의 요청을 다른 서버로 넘깁니다. 메트릭 서버가 이렇게 동작합니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        Do("run and register it", lambda run: run.actions.apply(_documents())),
+        Wait("it is available", _is_available, 2 * MINUTE),
+        START,
+        say("An APIService hands one group of kinds to a server that runs in a Pod.",
+            "APIService가 API 그룹 하나를 Pod에서 실행되는 서버에 맡깁니다.",
+            GROUPS),
+        *_type("forecasts"),
+        Expect("it answers", lambda run: "seoul" in output(run, "forecasts") and "busan" in output(run, "forecasts")),
+        say("kubectl asks the API server as always, which passes the request on to the Pod.",
+            "kubectl은 평소처럼 API 서버에 요청하고, API 서버가 그 요청을 Pod로 넘깁니다.",
+            focus.picture("api-groups", focus.last_request(resource="forecasts"), focus.step("handler"))),
+        Do("delete the Pod", lambda run: run.actions.delete("pods", "default", NAME)),
+        Wait("it is gone", lambda run: state.stored(run, PODS, NAME) is None),
+        *_type("forecasts"),
+        *_type("pods"),
+        Expect("its group fails", lambda run: "ServiceUnavailable" in output(run, "forecasts")),
+        Expect("others work", lambda run: "No resources found" in output(run, "pods")),
+        say("Without the Pod only its group fails. All other kinds still work.",
+            "그 Pod가 없어지면 그 그룹만 실패합니다. 다른 종류는 그대로 동작합니다.",
+            GROUPS),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

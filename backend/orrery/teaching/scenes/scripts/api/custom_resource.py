@@ -1,0 +1,109 @@
+"""A CustomResourceDefinition gives the API server a new kind, with its own path, checks and defaults."""
+
+import re
+from typing import Any
+
+from orrery.apiserver import RequestAuthorized
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import condition_is_true, dig
+from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS
+from orrery.teaching.scenes import api, focus, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+
+GROUP = "shop.example.com"
+DEFINITION = f"backups.{GROUP}"
+PATH = f"/apis/{GROUP}/v1/namespaces/default/backups"
+LINES = {
+    "before": "kubectl get backups",
+    "fields": "kubectl explain backups.spec",
+    "wrong": """kubectl patch backup nightly --type=merge -p '{"spec": {"keep": 0}}'""",
+    "after": "kubectl get backups",
+    "etcd": f"etcdctl get --prefix /registry/{GROUP} --keys-only",
+}
+GROUPS = focus.picture("api-groups")
+_type = terminal.typed(LINES)
+
+
+def _definition() -> dict[str, Any]:
+    spec = {
+        "type": "object", "required": ["volume"],
+        "description": "What to back up, and how often.",
+        "properties": {
+            "volume": {"type": "string", "description": "The volume to back up."},
+            "keep": {"type": "integer", "minimum": 1, "default": 7, "description": "How many backups to keep."},
+        },
+    }
+    columns = [
+        {"name": "Volume", "type": "string", "jsonPath": ".spec.volume"},
+        {"name": "Keep", "type": "integer", "jsonPath": ".spec.keep"},
+    ]
+    schema = {"openAPIV3Schema": {"type": "object", "properties": {"spec": spec}}}
+    return {
+        "apiVersion": CUSTOMRESOURCEDEFINITIONS.api_version, "kind": CUSTOMRESOURCEDEFINITIONS.kind,
+        "metadata": {"name": DEFINITION},
+        "spec": {
+            "group": GROUP, "scope": "Namespaced",
+            "names": {"plural": "backups", "singular": "backup", "kind": "Backup"},
+            "versions": [{
+                "name": "v1", "served": True, "storage": True, "schema": schema, "additionalPrinterColumns": columns,
+            }],
+        },
+    }
+
+
+def _is_established(run: SceneRun) -> bool:
+    """Whether it has been so for a second, so that all API servers know it."""
+    stored = run.projections.objects.get(CUSTOMRESOURCEDEFINITIONS, "", DEFINITION)
+    return stored is not None and condition_is_true(stored.document, "Established") and (
+        run.kernel.now_ns > stored.changed_ns + SECOND
+    )
+
+
+def _send(run: SceneRun, note: str, **spec: Any) -> None:
+    backup = {"apiVersion": f"{GROUP}/v1", "kind": "Backup", "metadata": {"name": note}, "spec": spec}
+    api.send(run, note, "POST", PATH, backup)
+
+
+SCENE = Scene(
+    id="custom-resource",
+    title=localized("A kind of your own", "새로운 종류 만들기"),
+    text=localized(
+        "A CustomResourceDefinition teaches the API server a new kind. Operators store their settings this way.",
+        "CustomResourceDefinition으로 API 서버에 새 종류를 추가합니다. 오퍼레이터가 설정을 저장하는 방법입니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        START,
+        *_type("before"),
+        Do("list Backups", lambda run: api.send(run, "unknown", "GET", PATH)),
+        Wait("404 Not Found", lambda run: api.code(run, "unknown") == 404),
+        Expect("the kind is unknown", lambda run: 'have a resource type "backups"' in output(run, "before")),
+        say("The API server does not know the kind Backup, and answers 404.",
+            "API 서버는 Backup이라는 종류를 몰라서 404로 응답합니다.",
+            GROUPS),
+        Do("create the definition", lambda run: run.actions.apply([_definition()])),
+        Wait("the kind is served", _is_established),
+        *_type("fields"),
+        Expect("its fields are described", lambda run: "keep" in output(run, "fields")),
+        say("A CustomResourceDefinition adds the kind: its name, its fields and their rules.",
+            "CustomResourceDefinition이 이름, 필드, 규칙과 함께 새 종류를 추가합니다.",
+            GROUPS),
+        Do("create a Backup", lambda run: _send(run, "nightly", volume="orders")),
+        Wait("201 Created", lambda run: api.code(run, "nightly") == 201),
+        Expect("the default was filled in", lambda run: dig(api.answer(run, "nightly").body, "spec", "keep") == 7),
+        say("A Backup is stored in etcd like any object. The default keep: 7 is filled in.",
+            "Backup도 다른 오브젝트처럼 etcd에 저장됩니다. 기본값 keep: 7이 채워집니다.",
+            focus.picture("api-groups", focus.last_request(resource="backups", verb="create"), focus.step("handler"))),
+        *_type("after"),
+        *_type("etcd"),
+        Expect("it can be read", lambda run: re.search(r"nightly +orders +7", output(run, "after"))),
+        Expect("it is in etcd", lambda run: f"/registry/{GROUP}/backups/default/nightly" in output(run, "etcd")),
+        *_type("wrong"),
+        Expect("it names the field", lambda run: "spec.keep" in output(run, "wrong")),
+        say("A Backup with keep: 0 breaks a rule of the definition, and is refused.",
+            "keep: 0은 정의의 규칙에 어긋나므로 거부됩니다.",
+            GROUPS),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

@@ -1,0 +1,92 @@
+"""Ingress and NetworkPolicy: objects that describe traffic, for controllers and network plugins that carry it out."""
+
+from typing import Any
+
+from orrery.apiserver import RequestAuthorized
+from orrery.kernel import localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import INGRESSES, NETWORKPOLICIES
+from orrery.teaching.scenes import api, focus, manifests, state, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+
+VERSION = "networking.k8s.io/v1"
+LINES = {"ingress": "kubectl describe ingress shop", "policy": "kubectl describe networkpolicy database"}
+_type = terminal.typed(LINES)
+
+
+def _ingress(path_type: str = "Prefix") -> dict[str, Any]:
+    backend = {"service": {"name": "cart", "port": {"number": 80}}}
+    path = {"path": "/cart", "pathType": path_type, "backend": backend}
+    return {
+        "apiVersion": VERSION, "kind": "Ingress", "metadata": {"name": "shop", "namespace": "default"},
+        "spec": {"ingressClassName": "public", "rules": [{"host": "shop.example.com", "http": {"paths": [path]}}]},
+    }
+
+
+def _ingress_class() -> dict[str, Any]:
+    spec = {"controller": "example.com/ingress-controller"}
+    return {"apiVersion": VERSION, "kind": "IngressClass", "metadata": {"name": "public"}, "spec": spec}
+
+
+def _policy() -> dict[str, Any]:
+    source = {"podSelector": {"matchLabels": {"app": "cart"}}}
+    return {
+        "apiVersion": VERSION, "kind": "NetworkPolicy", "metadata": {"name": "database", "namespace": "default"},
+        "spec": {
+            "podSelector": {"matchLabels": {"app": "database"}},
+            "ingress": [{"from": [source], "ports": [{"port": 5432}]}],
+        },
+    }
+
+
+def _cart_is_ready(run: SceneRun) -> bool:
+    return len(state.ready_pods(run, "cart")) == 2 and state.is_reachable(run, "cart")
+
+
+def _send_wrong(run: SceneRun) -> None:
+    wrong = _ingress("Suffix")
+    wrong["metadata"]["name"] = "wrong"
+    api.send(run, "wrong", "POST", INGRESSES.path("default"), wrong)
+
+
+SCENE = Scene(
+    id="networking-api",
+    title=localized("Ingress and NetworkPolicy", "인그레스와 네트워크 정책"),
+    text=localized(
+        "Both describe traffic. Programs that are not part of Kubernetes read them and do the work.",
+        "둘 다 트래픽을 기술하는 오브젝트입니다. 실제 일은 쿠버네티스에 들어 있지 않은 프로그램이 합니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        Do("run the shop", lambda run: run.actions.apply([
+            manifests.deployment("cart", replicas=2), manifests.service("cart"), manifests.pod("database")])),
+        Wait("the Service has its Pods", lambda run: _cart_is_ready(run) and state.ready_pods(run, "database")),
+        START,
+        Do("create the Ingress", lambda run: run.actions.apply([_ingress_class(), _ingress()])),
+        Wait("it is stored", lambda run: state.stored(run, INGRESSES, "shop")),
+        *_type("ingress"),
+        Expect("it leads to both Pods", lambda run: all(
+            f"{dig(pod, 'status', 'podIP')}:80" in output(run, "ingress") for pod in state.pods(run, "cart"))),
+        Expect("no controller gave it an address", lambda run: not dig(
+            state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress")),
+        say("An Ingress leads /cart to a Service. It has no address until an ingress controller is installed.",
+            "인그레스는 /cart를 서비스로 연결합니다. 인그레스 컨트롤러를 설치하기 전에는 주소가 없습니다.",
+            focus.applications(focus.object_(INGRESSES, "shop"))),
+        Do("create a wrong Ingress", _send_wrong),
+        Wait("422 Invalid", lambda run: api.code(run, "wrong") == 422),
+        Expect("it names the field", lambda run: "pathType" in api.answer(run, "wrong").body["message"]),
+        Do("create the policy", lambda run: run.actions.apply([_policy()])),
+        Wait("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "database")),
+        *_type("policy"),
+        Expect("it allows one source", lambda run: "PodSelector: app=cart" in output(run, "policy")),
+        say("A NetworkPolicy draws a border around the database, and admits only Pods labelled cart.",
+            "네트워크 정책은 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
+            focus.applications(focus.object_(NETWORKPOLICIES, "database"))),
+        say("The API server only stores the policy. A watch sends it to the network plugin on every node.",
+            "API 서버는 정책을 저장만 합니다. watch가 이를 모든 노드의 네트워크 플러그인에 전달합니다.",
+            focus.picture("watchers", focus.last_request(resource="networkpolicies", verb="create"),
+                          focus.step("watch"))),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

@@ -1,0 +1,85 @@
+"""A watch from an old version fails with 410 Gone, and the client lists again."""
+
+from typing import Any
+
+from orrery.client.events import CacheSynced
+from orrery.kernel import MINUTE, SECOND, localized
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.scenes import api, focus, manifests, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+ALL = CONFIGMAPS.path("default")
+CLIENT = focus.picture("watch", f"path:{ALL}")
+
+
+def _leave(run: SceneRun) -> None:
+    run.notes["version"] = api.version_of(run, "list")
+    run.actions.apply([manifests.config_map("while-away", seen="no")])
+
+
+def _crash_all(run: SceneRun) -> None:
+    """Crashes all API servers, which lose their watch caches."""
+    trace.listen(run, CacheSynced)
+    for host in run.kernel.hosts.values():
+        if "kube-apiserver" in host.processes:
+            run.actions.fault("restart-process", component=f"{host.name}/kube-apiserver")
+
+
+def _gone(run: SceneRun) -> dict[str, Any] | None:
+    """The watch's 410, as an event or as the response."""
+    answer = api.answer(run, "late")
+    for item in answer.items:
+        if item["type"] == "ERROR" and item["object"]["code"] == 410:
+            found: dict[str, Any] = item["object"]
+            return found
+    return answer.body if answer.code == 410 else None
+
+
+def _watch_again(run: SceneRun) -> bool:
+    """Opens the old watch as soon as a server answers again."""
+    answer = run.notes.get("late")
+    if answer is None or (answer.closed and _gone(run) is None):
+        api.watch(run, "late", ALL, version=run.notes["version"])
+    return _gone(run) is not None
+
+
+def _names(run: SceneRun) -> list[str]:
+    return [item["metadata"]["name"] for item in api.answer(run, "fresh").body["items"]]
+
+
+SCENE = Scene(
+    id="relist",
+    title=localized("410 Gone: list again", "410 Gone: 다시 목록부터"),
+    text=localized(
+        "If a watch would resume too far in the past, the API server answers 410. The client lists again.",
+        "watch를 이어 갈 지점이 너무 오래되면 API 서버는 410으로 답합니다. 클라이언트는 목록을 다시 읽습니다.",
+    ),
+    steps=(
+        START,
+        Do("list", lambda run: api.send(run, "list", "GET", ALL)),
+        Wait("the list", lambda run: api.code(run, "list") == 200),
+        Do("leave", _leave),
+        Wait("it is stored", lambda run: CONFIGMAPS.key("default", "while-away") in run.projections.objects.by_key),
+        say("A client reads the list and goes away. Meanwhile an object is created, which its cache lacks.",
+            "클라이언트가 목록을 읽고 연결을 끊습니다. 그사이 생긴 오브젝트는 캐시에 없습니다.",
+            CLIENT),
+        Do("restart all API servers", _crash_all),
+        Wait("the old watch is answered 410", _watch_again, MINUTE),
+        Expect("its reason is Expired", lambda run: (_gone(run) or {})["reason"] == "Expired"),
+        say("The API servers restart and lose past events. A watch from the old version gets 410 Gone.",
+            "API 서버가 재시작해 지난 이벤트를 잃습니다. 이전 버전부터의 watch는 410 Gone입니다.",
+            CLIENT),
+        Do("list again", lambda run: api.send(run, "fresh", "GET", ALL)),
+        Wait("the new list", lambda run: api.code(run, "fresh") == 200),
+        Expect("nothing is missing", lambda run: "while-away" in _names(run)),
+        Do("watch from there", lambda run: api.watch(run, "watch", ALL, version=api.version_of(run, "fresh"))),
+        Wait("the watch is open", lambda run: api.code(run, "watch") == 200),
+        Wait("an informer lists again", lambda run: [
+            event for event in trace.events(run, CacheSynced) if "too old resource version" in event.relisted
+        ], 60 * SECOND),
+        Do("close the watch", lambda run: api.close_watch(run, "watch")),
+        say("So the client lists again, finds the missed object, and watches from the new version.",
+            "그래서 목록을 다시 읽어 놓친 오브젝트를 받고, 새 버전부터 watch합니다.",
+            CLIENT),
+    ),
+)

@@ -1,0 +1,121 @@
+"""A watch instead of polling: one request stays open, and every change arrives as an event."""
+
+import orjson
+
+from orrery.etcd.requests.watch import WatchResponse
+from orrery.kernel import SECOND, MessageSent, localized
+from orrery.machinery.resources import CONFIGMAPS, PODS
+from orrery.run.actions.user_actions import ADMIN_GROUPS
+from orrery.teaching.scenes import api, focus, manifests, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+ALL = CONFIGMAPS.path("default")
+ONE = CONFIGMAPS.path("default", "news")
+WATCHER: api.Identity = ("watcher", ADMIN_GROUPS)
+POLLER: api.Identity = ("poller", ADMIN_GROUPS)
+CLIENTS = focus.picture("watch", f"path:{ALL}", f"user:{POLLER[0]}", f"user:{WATCHER[0]}")
+MANY = tuple(f"page-{number}" for number in range(8))
+
+
+def _fill(run: SceneRun) -> None:
+    run.actions.apply([manifests.config_map(name, text="x" * 400) for name in MANY])
+
+
+def _open(run: SceneRun) -> None:
+    run.notes["version"] = api.version_of(run, "list")
+    api.watch(run, "watch", ALL, version=run.notes["version"], identity=WATCHER)
+
+
+def _poll(run: SceneRun) -> None:
+    run.notes["polled_ns"] = run.kernel.now_ns
+    api.send(run, "poll", "GET", ALL, identity=POLLER)
+
+
+def _change(run: SceneRun) -> None:
+    api.send(run, "changed", "PATCH", ONE, {"data": {"headline": "second"}}, content_type=api.MERGE_PATCH)
+
+
+def _in_order(run: SceneRun) -> bool:
+    items = api.answer(run, "watch").items
+    versions = [int(item["object"]["metadata"]["resourceVersion"]) for item in items]
+    return versions == sorted(versions) and versions[0] > int(run.notes["version"])
+
+
+def _polls(run: SceneRun) -> list[str]:
+    """The components that listed Pods repeatedly while nothing changed. One list before a watch is normal, and a load
+    balancer only forwards the requests of others."""
+    requests = [
+        event for event in trace.events(run, MessageSent, protocol="api", part="request")
+        if event.kind.startswith(f"GET {PODS.path()}")
+    ]
+    asked = [event.target for event in requests]
+    asking = [event.source for event in requests if event.source not in asked]
+    return [source for source in asking if asking.count(source) > 1]
+
+
+def _saved(run: SceneRun) -> bool:
+    """Whether an event is smaller than a list."""
+    item = len(orjson.dumps(api.answer(run, "watch").items[0]))
+    return 5 * item < len(orjson.dumps(api.answer(run, "list").body))
+
+
+def _came_through_etcd(run: SceneRun) -> bool:
+    """Whether each event came from a watch of etcd."""
+    key = CONFIGMAPS.key("default", "news").encode()
+    return any(
+        isinstance(event.body, WatchResponse) and any(change.kv.key == key for change in event.body.events)
+        for event in trace.events(run, MessageSent, protocol="etcd", part="item")
+    )
+
+
+POLL = (
+    Do("poll", _poll),
+    Wait("two seconds", lambda run: api.code(run, "poll") and run.kernel.now_ns > run.notes["polled_ns"] + 2 * SECOND),
+)
+
+SCENE = Scene(
+    id="watch",
+    title=localized("A watch instead of polling", "폴링 대신 watch"),
+    text=localized(
+        "One request stays open, and changes arrive in order. Clients need not poll.",
+        "요청 하나를 열어 두면 변경이 일어난 순서대로 옵니다. 폴링할 필요가 없습니다.",
+    ),
+    steps=(
+        Do("fill the collection", _fill),
+        Wait("it is full", lambda run: all(
+            CONFIGMAPS.key("default", name) in run.projections.objects.by_key for name in MANY)),
+        START,
+        Do("listen", lambda run: trace.listen(run, MessageSent)),
+        Do("list once", lambda run: api.send(run, "list", "GET", ALL, identity=WATCHER)),
+        *POLL,
+        Wait("the list", lambda run: api.code(run, "list") == 200),
+        Do("open a watch", _open),
+        Wait("it is open", lambda run: api.code(run, "watch") == 200),
+        say("Two clients read the list into their caches. One of them then opens a watch.",
+            "두 클라이언트가 목록을 읽어 캐시에 둡니다. 그중 하나는 이어서 watch를 엽니다.",
+            CLIENTS),
+        Do("create", lambda run: api.send(
+            run, "made", "POST", ALL, manifests.config_map("news", headline="first"))),
+        Wait("ADDED", lambda run: api.event_types(run, "watch") == ["ADDED"]),
+        say("A new object reaches the watcher at once, as one small event. The poller does not have it.",
+            "새 오브젝트는 작은 이벤트로 watch하는 쪽에 바로 도착합니다. 폴링하는 쪽은 아직 모릅니다.",
+            CLIENTS),
+        Do("forget what was heard", trace.clear),
+        *POLL * 5,
+        Expect("no component polled", lambda run: not _polls(run)),
+        say("The poller fetches the whole list again and again, even if nothing changes. The watch is silent.",
+            "폴링은 변경이 없어도 전체 목록을 계속 받아 옵니다. watch는 아무것도 보내지 않습니다.",
+            CLIENTS),
+        Do("change", _change),
+        Wait("MODIFIED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED"]),
+        Do("delete", lambda run: api.send(run, "gone", "DELETE", ONE)),
+        Wait("DELETED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED", "DELETED"]),
+        say("A change and a deletion arrive in order. The poller still has the deleted object.",
+            "수정과 삭제가 순서대로 도착합니다. 폴링하는 쪽에는 삭제된 오브젝트가 남아 있습니다.",
+            CLIENTS),
+        Expect("in the order of their revisions", _in_order),
+        Expect("the API server had it from a watch of etcd", _came_through_etcd),
+        Expect("an event is a fraction of the list", _saved),
+        Do("close the watch", lambda run: api.close_watch(run, "watch")),
+    ),
+)

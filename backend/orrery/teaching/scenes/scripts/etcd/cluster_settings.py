@@ -1,0 +1,82 @@
+"""kubeadm's configuration and NetworkPolicies are objects in etcd, too."""
+
+from typing import Any
+
+import yaml
+
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import MessageSent, localized
+from orrery.machinery.resources import CONFIGMAPS, NETWORKPOLICIES
+from orrery.teaching.scenes import api, focus, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+KUBEADM = CONFIGMAPS.path("kube-system", "kubeadm-config")
+POLICIES = NETWORKPOLICIES.path("default")
+POLICY_KEY = NETWORKPOLICIES.key("default", "only-web")
+
+
+def _policy() -> dict[str, Any]:
+    """Only Pods labelled app=web may reach those labelled app=api."""
+    return {
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "NetworkPolicy",
+        "metadata": {"name": "only-web", "namespace": "default"},
+        "spec": {
+            "podSelector": {"matchLabels": {"app": "api"}},
+            "policyTypes": ["Ingress"],
+            "ingress": [{"from": [{"podSelector": {"matchLabels": {"app": "web"}}}]}],
+        },
+    }
+
+
+def _tells_the_subnet(run: SceneRun) -> bool:
+    text = api.answer(run, "kubeadm").body["data"]["ClusterConfiguration"]
+    subnet: str = yaml.safe_load(text)["networking"]["podSubnet"]
+    return subnet == run.cluster.config.pod_subnet
+
+
+def _write(run: SceneRun) -> None:
+    trace.listen(run, EtcdApplied, MessageSent)
+    api.send(run, "policy", "POST", POLICIES, _policy())
+
+
+def _everywhere(run: SceneRun) -> bool:
+    members = {event.member for event in trace.events(run, EtcdApplied)
+               for key, *_ in event.puts if key == POLICY_KEY}
+    return members == {*state.components(run, "etcd")}
+
+
+def _told(run: SceneRun) -> bool:
+    sent = trace.events(run, MessageSent, protocol="watch")
+    hosts = {event.target.partition("/")[0] for event in sent if "only-web" in str(event.body)}
+    return hosts >= {*state.workers(run)}
+
+
+SCENE = Scene(
+    id="cluster-settings",
+    title=localized("The cluster's own settings", "클러스터의 설정도 etcd에"),
+    text=localized(
+        "kubeadm's configuration and network policies are stored in etcd too. Storing is not enforcing.",
+        "kubeadm의 설정과 네트워크 정책도 etcd에 저장됩니다. 저장과 적용은 다른 일입니다.",
+    ),
+    steps=(
+        START,
+        Do("read it", lambda run: api.send(run, "kubeadm", "GET", KUBEADM)),
+        Wait("it is read", lambda run: api.code(run, "kubeadm") == 200),
+        Expect("it tells the Pod subnet", _tells_the_subnet),
+        say("The cluster's own settings are in etcd: kubeadm keeps its configuration in a ConfigMap.",
+            "클러스터 자체의 설정도 etcd에 있습니다. kubeadm이 설정을 ConfigMap으로 남깁니다.",
+            focus.picture("keys", focus.object_(CONFIGMAPS, "kubeadm-config", "kube-system"),
+                          "field:podSubnet", "field:dnsDomain")),
+        Do("write a policy", _write),
+        Wait("all members have applied it", _everywhere),
+        say("A NetworkPolicy is a key like any other. To etcd, its rules are only a value.",
+            "NetworkPolicy도 키 하나입니다. etcd에게 그 규칙은 값일 뿐입니다.",
+            focus.picture("keys", f"key:{POLICY_KEY}", "field:from", "field:policyTypes")),
+        Expect("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "only-web") is not None),
+        Wait("the network plugin of every worker is told", _told),
+        say("etcd enforces nothing. The network plugin kindnetd watches the policy on each node, and enforces it.",
+            "etcd는 정책을 적용하지 않습니다. 각 노드의 네트워크 플러그인 kindnetd가 watch로 받아 적용합니다.",
+            focus.picture("key-path", f"key:{POLICY_KEY}", "watcher:kindnetd")),
+    ),
+)

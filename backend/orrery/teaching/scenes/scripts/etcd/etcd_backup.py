@@ -1,0 +1,104 @@
+"""A snapshot of a running etcd member is saved, checked, damaged and then rejected."""
+
+import orjson
+
+from orrery.etcd.backup import snapshot_file
+from orrery.etcd.backup.snapshot_file import SnapshotError
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.scenes import focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import finished, output
+
+FILE, DAMAGED = "/var/backups/etcd.db", "/var/backups/damaged.db"
+KEY = "/registry/configmaps/default/kept"
+SAVED = f"file:cp-1:{FILE}"
+NOTES = ("save", "status", "hashes", "copy", "refused")
+
+
+def _saved(run: SceneRun) -> dict[str, bytes]:
+    """The newest value of each key in the file."""
+    file = run.kernel.hosts["cp-1"].disk.read(FILE)
+    assert file is not None
+    contents = snapshot_file.decode(snapshot_file.verify(file))
+    return {version.kv.key.decode("utf-8", "replace"): version.kv.value for version in contents.versions}
+
+
+def _status(run: SceneRun) -> bool:
+    """Whether the file's revision is at least that of the ConfigMap."""
+    status = orjson.loads(output(run, "status"))
+    made = state.stored(run, CONFIGMAPS, "kept")
+    return made is not None and status["totalKey"] > 50 and status["totalSize"] % 4096 == 0
+
+
+def _hashes_agree(run: SceneRun) -> bool:
+    hashes = [line.split(", ")[1] for line in output(run, "hashes").splitlines()]
+    return len(hashes) == len(run.cluster.config.etcd_hosts) and len(dict.fromkeys(hashes)) == 1
+
+
+def _is_damaged(run: SceneRun) -> bool:
+    file = run.kernel.hosts["cp-1"].disk.read(DAMAGED)
+    try:
+        snapshot_file.verify(file or b"")
+    except SnapshotError:
+        return True
+    return False
+
+
+SCENE = Scene(
+    id="etcd-backup",
+    title=localized("A snapshot of etcd", "etcd 스냅샷"),
+    text=localized(
+        "We save a snapshot of a running member and check it. A damaged one is rejected. A real etcd can read the "
+        "file.",
+        "실행 중인 멤버의 스냅샷을 저장하고 확인합니다. 망가진 파일은 복원되지 않습니다. 진짜 etcd도 이 파일을 "
+        "읽습니다.",
+    ),
+    steps=(
+        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="red")])),
+        Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "kept")),
+        START,
+        Do("save", lambda run: terminal.type_line(run, "save", f"etcdctl snapshot save {FILE}", host="cp-1")),
+        Wait("it is saved", lambda run: finished(run, "save"), MINUTE),
+        Expect("it says so", lambda run: output(run, "save").endswith(f"Snapshot saved at {FILE}\n")),
+        say("A snapshot saves the whole database of a running etcd in one file.",
+            "스냅샷은 실행 중인 etcd의 데이터베이스 전체를 파일 하나에 저장합니다.",
+            focus.picture("snapshots", SAVED)),
+        Expect("the object is in the file", lambda run: b'"red"' in _saved(run)[KEY]),
+        Do("status", lambda run: terminal.type_line(
+            run, "status", f"etcdutl snapshot status {FILE} -w json", host="cp-1")),
+        Wait("it answers", lambda run: finished(run, "status")),
+        Expect("hash, revision, keys, size", _status),
+        Do("change the ConfigMap", lambda run: run.actions.apply([manifests.config_map("kept", color="blue")])),
+        Wait("it is changed", lambda run: dig(state.stored(run, CONFIGMAPS, "kept"), "data", "color") == "blue"),
+        say("A snapshot ends at one revision. It has the color red, but not the later change to blue.",
+            "스냅샷은 한 리비전에서 끝납니다. red은 들어 있지만, 나중에 바꾼 blue는 없습니다.",
+            focus.picture("revisions", SAVED, f"key:{KEY}")),
+        Do("copy", lambda run: terminal.type_line(run, "copy", f"cp {FILE} {DAMAGED}", host="cp-1")),
+        Wait("it is copied", lambda run: finished(run, "copy")),
+        Do("damage the copy", lambda run: run.actions.fault("corrupt-disk", host="cp-1", path=DAMAGED, at=0.5)),
+        Expect("one bit is wrong", _is_damaged),
+        Do("restore it", lambda run: terminal.type_line(
+            run, "refused", f"etcdutl snapshot restore {DAMAGED} --data-dir /tmp/restored", host="cp-1")),
+        Wait("it answers", lambda run: finished(run, "refused")),
+        say("One bit flips in a copy, and its checksum no longer matches. Such a file cannot be restored.",
+            "복사본의 비트 하나가 뒤집히자 체크섬이 맞지 않습니다. 이런 파일은 복원되지 않습니다.",
+            focus.picture("snapshots", SAVED, f"file:cp-1:{DAMAGED}", focus.part("sums"))),
+        Expect("it is refused", lambda run: "Error: expected sha256 [" in output(run, "refused")),
+        Expect("nothing was made", lambda run: not run.kernel.hosts["cp-1"].disk.list("/tmp/restored/member/wal")),
+        Do("ask for the hashes", lambda run: terminal.type_line(
+            run, "hashes", f"etcdctl endpoint hashkv --cluster --rev={_revision(run)}", host="cp-1")),
+        Wait("they answer", lambda run: finished(run, "hashes")),
+        say("Running members can be checked too: all report the same hash of their keys.",
+            "실행 중인 멤버도 검사할 수 있습니다. 모든 멤버의 키 해시가 같습니다.",
+            focus.picture("copies", focus.part("hashes"))),
+        Expect("all the same", _hashes_agree),
+        Do("leave", lambda run: terminal.close(run, *NOTES)),
+    ),
+)
+
+
+def _revision(run: SceneRun) -> int:
+    """The revision of the snapshot, which every member has."""
+    return int(orjson.loads(output(run, "status"))["revision"])

@@ -1,0 +1,99 @@
+"""`etcdctl make-mirror` copies all keys to a second etcd, which is always a little behind."""
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.cluster.config import standby_hosts
+from orrery.etcd.member import EtcdMember
+from orrery.etcd.requests.kv import KeyValue
+from orrery.kernel import MILLISECOND, MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.pictures.etcd.etcd_state import key_count
+from orrery.teaching.scenes import focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import finished, output
+
+KEY = b"/registry/configmaps/default/settings"
+STANDBY = "standby-1/etcd"
+COPIED = f"key:{KEY.decode()}"
+BOTH = focus.picture("copies", COPIED, focus.part("standby"))
+
+
+def _there(run: SceneRun, member: str = STANDBY) -> KeyValue | None:
+    """The key on that member."""
+    part = run.cluster.parts[member]
+    assert isinstance(part, EtcdMember)
+    return part.machine.store.get(KEY)
+
+
+def _count(run: SceneRun, member: str) -> int:
+    part = run.cluster.parts[member]
+    assert isinstance(part, EtcdMember)
+    return key_count(part.machine.store)
+
+
+def _color_there(run: SceneRun, color: bytes) -> bool:
+    found = _there(run)
+    return found is not None and b'"%b"' % color in found.value
+
+
+def _behind(run: SceneRun) -> bool:
+    """Whether the last write is stored here, but not in the mirror yet."""
+    return dig(state.stored(run, CONFIGMAPS, "settings") or {}, "data", "color") == "blue" and not (
+        _color_there(run, b"blue")
+    )
+
+
+def _config() -> ClusterConfig:
+    """The default cluster and a second etcd."""
+    return default_config().replace(standby=standby_hosts(1))
+
+
+SCENE = Scene(
+    id="etcd-mirror",
+    title=localized("A mirror in another cluster", "다른 클러스터로 복제"),
+    text=localized(
+        "All keys are copied to another etcd, and every change follows. The copy is always a little behind.",
+        "모든 키를 다른 etcd에 복사하고 변경을 따라 씁니다. 복제본은 늘 조금 늦습니다.",
+    ),
+    steps=(
+        Do("create a ConfigMap", lambda run: run.actions.apply([manifests.config_map("settings", color="red")])),
+        Wait("it is stored", lambda run: state.stored(run, CONFIGMAPS, "settings")),
+        Expect("the other etcd does not have it", lambda run: _there(run) is None),
+        START,
+        Do("mirror", lambda run: terminal.type_line(
+            run, "mirror", "etcdctl make-mirror https://standby-1:2379", host="cp-1")),
+        Wait("it is there", lambda run: _color_there(run, b"red"), MINUTE),
+        Wait("and everything else", lambda run: _count(run, STANDBY) == _count(run, "cp-1/etcd"), MINUTE),
+        say("etcdctl make-mirror copies all keys to a second etcd. Both have the color red.",
+            "etcdctl make-mirror가 모든 키를 다른 etcd에 복사합니다. 양쪽 모두 red입니다.",
+            BOTH),
+        Do("make it far", lambda run: run.actions.fault(
+            "slow-link", a="cp-1", b="standby-1", extra_ns=100 * MILLISECOND)),
+        Do("change it", lambda run: run.actions.apply([manifests.config_map("settings", color="blue")])),
+        Wait("the copy lags behind", _behind),
+        say("The mirror is always a little behind. If the original failed now, the change to blue would be lost.",
+            "복제본은 늘 조금 늦습니다. 지금 원본을 잃으면 blue로 바꾼 것도 잃습니다.",
+            BOTH),
+        Wait("the copy has it", lambda run: _color_there(run, b"blue")),
+        Expect("the copy has its own revisions", lambda run: (
+            _there(run).mod_revision != _there(run, "cp-1/etcd").mod_revision)),  # type: ignore[union-attr]
+        say("The mirror catches up. It has the same versions, but counts its own revisions.",
+            "복제본이 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
+            focus.picture("revisions", COPIED, focus.part("standby"))),
+        Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "settings")),
+        Wait("it is gone there as well", lambda run: _there(run) is None),
+        say("A deletion is copied too, so a mirror does not replace a backup.",
+            "삭제도 그대로 복사됩니다. 그래서 복제본은 백업을 대신하지 못합니다.",
+            BOTH),
+        Do("ask the copy", lambda run: terminal.type_line(
+            run, "asked", "etcdctl --endpoints https://standby-1:2379 get /registry/minions/ --prefix --keys-only",
+            host="cp-1")),
+        Wait("it answers", lambda run: finished(run, "asked")),
+        Expect("the nodes are there", lambda run: all(
+            f"/registry/minions/{name}" in output(run, "asked") for name in state.workers(run))),
+        Do("Ctrl-C", lambda run: terminal.interrupt(run, "mirror")),
+        Wait("it has ended", lambda run: finished(run, "mirror")),
+        Do("leave", lambda run: terminal.close(run, "mirror", "asked")),
+    ),
+    config=_config,
+)

@@ -1,0 +1,110 @@
+"""A Deployment is deleted by mistake, and the cluster is restored to the revision before."""
+
+import re
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
+from orrery.teaching.pictures import Asked
+from orrery.teaching.pictures.etcd.etcd_files import backup_files
+from orrery.teaching.pictures.etcd.etcd_state import newest_member
+from orrery.teaching.scenes import etcd_shell, focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import finished, output
+
+WHERE, FILE = "/var/backups/etcd", "/var/backups/before.db"
+BACKUP, BUILT = f"file:cp-1:{WHERE}/", f"file:cp-1:{FILE}"
+SHOP = f"key:{DEPLOYMENTS.key('default', 'shop')}"
+
+
+def _note_revision(run: SceneRun) -> None:
+    """Notes the last revision before the mistake."""
+    stored = run.projections.objects.get(CONFIGMAPS, "default", "good")
+    assert stored is not None
+    run.notes["revision"] = stored.revision
+
+
+def _archived(run: SceneRun) -> bool:
+    """Whether the mistake is in the archive."""
+    return state.deployment(run, "shop") is None and state.stored(run, CONFIGMAPS, "bad") is not None
+
+
+def _up_to_date(run: SceneRun) -> bool:
+    archived = max(file.contents.last for file in backup_files(run, Asked((BACKUP,))))
+    return archived == newest_member(run).machine.store.revision
+
+
+def _build(run: SceneRun) -> None:
+    etcd_shell.type_line(
+        run, "build", f"etcd-backup build --dir {WHERE} --revision {run.notes['revision']} {FILE}; "
+        f"scp {FILE} cp-2:/var/backups/; scp {FILE} cp-3:/var/backups/", "cp-1",
+    )
+
+
+def _built(run: SceneRun) -> bool:
+    """Whether the snapshot was built from the saved one and the archive."""
+    found = re.search(r": revision (\d+), from \S+ and (\d+) revisions after it", output(run, "build on cp-1"))
+    return found is not None and int(found[1]) == run.notes["revision"] and int(found[2]) > 0
+
+
+def _config() -> ClusterConfig:
+    """A cluster of its own: it is not the same afterwards."""
+    return default_config()
+
+
+SCENE = Scene(
+    id="etcd-point-in-time",
+    title=localized("Back to just before the mistake", "실수하기 직전으로 돌아가기"),
+    text=localized(
+        "Something made after the snapshot is deleted by mistake. With the archived changes we go back to the moment "
+        "before.",
+        "스냅샷을 저장한 뒤에 만든 것을 실수로 지웁니다. 기록한 변경으로 지우기 직전을 되살립니다.",
+    ),
+    steps=(
+        Do("begin to archive", lambda run: terminal.type_line(
+            run, "backup", f"etcd-backup run --dir {WHERE} --every 600s", host="cp-1")),
+        Wait("the snapshot is there", lambda run: "saved " in output(run, "backup"), MINUTE),
+        START,
+        Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("shop", replicas=2)])),
+        Wait("both are Ready", lambda run: len(state.ready_pods(run, "shop")) == 2, 2 * MINUTE, aside=True),
+        Do("make a change", lambda run: run.actions.apply([manifests.config_map("good", word="yes")])),
+        Wait("the revision to restore is known", lambda run: state.stored(run, CONFIGMAPS, "good")),
+        Do("note it", _note_revision),
+        Wait("the archive is up to date", _up_to_date),
+        say("The Deployment shop is created after the snapshot. Only the archive of changes has it.",
+            "Deployment shop은 스냅샷 뒤에 만들어져 변경 기록에만 있습니다.",
+            focus.picture("revisions", BACKUP, SHOP)),
+        Do("delete it", lambda run: run.actions.delete(DEPLOYMENTS.plural, "default", "shop")),
+        Wait("its Pods are gone", lambda run: not state.pods(run, "shop"), 2 * MINUTE),
+        Do("make more changes", lambda run: run.actions.apply([manifests.config_map("bad", word="no")])),
+        Wait("the deletion is archived", _archived),
+        Wait("the archive is up to date", _up_to_date),
+        Do("stop archiving", lambda run: terminal.interrupt(run, "backup")),
+        Wait("it has stopped", lambda run: finished(run, "backup")),
+        say("Somebody deletes the Deployment by mistake. The archive records that too.",
+            "누군가 Deployment를 실수로 삭제합니다. 이것도 변경 기록에 남습니다.",
+            focus.picture("revisions", BACKUP, SHOP)),
+        Do("build it", _build),
+        Wait("it is built, and on all disks", lambda run: _built(run) and etcd_shell.finished(run), MINUTE),
+        say("Snapshot and archive give a new snapshot that ends just before the mistake.",
+            "스냅샷과 변경 기록으로, 실수 직전에서 끝나는 새 스냅샷을 만듭니다.",
+            focus.picture("revisions", BACKUP, BUILT, SHOP)),
+        *etcd_shell.restore_cluster(FILE, "before-the-mistake"),
+        Wait("all members run, and one leads", etcd_shell.has_formed, MINUTE),
+        say("etcd is restored from it. All later revisions are dropped, and with them the deletion.",
+            "그 스냅샷으로 etcd를 복원합니다. 이후의 리비전이 사라지면서 삭제도 취소됩니다.",
+            focus.picture("revisions", BUILT, SHOP)),
+        Wait("the Deployment is back, and its Pods", lambda run: len(state.ready_pods(run, "shop")) == 2,
+             5 * MINUTE),
+        Wait("the Deployment has counted them",
+             lambda run: dig(state.deployment(run, "shop"), "status", "readyReplicas") == 2),
+        Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),
+        Expect("the later changes are gone", lambda run: state.stored(run, CONFIGMAPS, "bad") is None),
+        Do("leave", lambda run: terminal.close(run, "backup")),
+        say("The Deployment is back. It replaces its two stopped Pods with new ones.",
+            "Deployment가 돌아와, 종료된 Pod 두 개를 새 Pod로 교체합니다.",
+            focus.applications(focus.object_(DEPLOYMENTS, "shop"), focus.pods("shop"))),
+    ),
+    config=_config,
+)

@@ -1,0 +1,76 @@
+"""The address of an API server is in etcd under a lease, and disappears when the server crashes."""
+
+from orrery.etcd.events import EtcdApplied, LeaseChanged
+from orrery.kernel import MINUTE, SECOND, MessageSent, localized
+from orrery.machinery.resources import ENDPOINTSLICES
+from orrery.teaching.scenes import focus, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+KEYS = "/registry/masterleases/"
+
+
+def _addresses(run: SceneRun) -> list[str]:
+    """The endpoints of the Service "kubernetes"."""
+    found = state.stored(run, ENDPOINTSLICES, "kubernetes") or {}
+    return [address for endpoint in found.get("endpoints") or () for address in endpoint["addresses"]]
+
+
+def _crash(run: SceneRun) -> None:
+    trace.listen(run, EtcdApplied, LeaseChanged, MessageSent)
+    server = state.components(run, "kube-apiserver")[-1]
+    ip = run.kernel.hosts[server.partition("/")[0]].ip
+    run.notes.update(server=server, ip=ip, at_ns=run.kernel.now_ns)
+    run.actions.fault("crash-process", component=server)
+
+
+def _key_gone(run: SceneRun) -> bool:
+    return any(f"{KEYS}{run.notes['ip']}" in event.deletes for event in trace.events(run, EtcdApplied))
+
+
+def _keys(run: SceneRun) -> list[str]:
+    hosts = (server.partition("/")[0] for server in state.components(run, "kube-apiserver"))
+    return [f"key:{KEYS}{run.kernel.hosts[host].ip}" for host in hosts]
+
+
+def _renewed(run: SceneRun) -> bool:
+    leases = run.projections.etcd_activity.leases.values()
+    holders = {life.holder for life in leases if sum(at_ns > run.started_ns for at_ns in life.renewals_ns) >= 3}
+    return holders >= {*state.components(run, "kube-apiserver")}
+
+
+LEASES = focus.picture("etcd-leases", _keys, whole=True)
+
+SCENE = Scene(
+    id="lease-expiry",
+    title=localized("When a lease expires, so does its key", "리스가 끝나면 키도 사라진다"),
+    text=localized(
+        "An API server keeps its address in etcd under a 15 s lease. When it crashes, etcd deletes the key.",
+        "API 서버는 자기 주소를 15초짜리 리스에 걸어 둡니다. 죽으면 etcd가 키를 지우고, 엔드포인트에서 빠집니다.",
+    ),
+    steps=(
+        Wait("all API servers serve the Service kubernetes",
+             lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")), MINUTE),
+        START,
+        Wait("all have renewed their leases three times", _renewed, MINUTE),
+        say("Each API server keeps its address in etcd under a lease of 15 seconds, and renews it in time.",
+            "각 API 서버는 자기 주소를 15초 리스로 etcd에 저장하고, 만료되기 전에 갱신합니다.",
+            LEASES),
+        Do("crash an API server", _crash),
+        Wait("etcd deletes its key", _key_gone, MINUTE),
+        Expect("not at once", lambda run: run.kernel.now_ns - run.notes["at_ns"] >= 5 * SECOND),
+        Expect("with the lease", lambda run: trace.events(run, LeaseChanged, change="revoked")),
+        Expect("though no client asked for it", lambda run: not trace.events(
+            run, MessageSent, protocol="etcd", kind="LeaseRevoke", part="request")),
+        say("A crashed server renews nothing. Its lease expires, and etcd deletes its key.",
+            "중단된 서버는 리스를 갱신하지 못합니다. 리스가 만료되면 etcd가 키를 삭제합니다.",
+            LEASES),
+        Wait("the others have taken it out", lambda run: run.notes["ip"] not in _addresses(run), MINUTE),
+        Expect("the others are still there",
+               lambda run: len(_addresses(run)) == len(state.components(run, "kube-apiserver")) - 1),
+        say("The Service kubernetes follows these keys: only the two live servers remain as its endpoints.",
+            "kubernetes 서비스는 이 키들을 따릅니다. 엔드포인트에는 살아 있는 두 서버만 남습니다.",
+            focus.picture("keys", _keys, focus.object_(ENDPOINTSLICES, "kubernetes"), "field:addresses")),
+        Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),
+        Wait("it is back", lambda run: run.notes["ip"] in _addresses(run), MINUTE, aside=True),
+    ),
+)

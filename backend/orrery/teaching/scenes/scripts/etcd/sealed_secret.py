@@ -1,0 +1,74 @@
+"""Encryption at rest: a Secret cannot be read in etcd, a ConfigMap can."""
+
+import base64
+
+from orrery.apiserver import EncryptionKey, EncryptionRule, Provider
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import localized
+from orrery.machinery.resources import CONFIGMAPS, SECRETS
+from orrery.teaching.scenes import focus, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import finished, output
+
+PASSWORD = "correct-horse"
+CODED = base64.b64encode(PASSWORD.encode()).decode()
+HEAD = "k8s:enc:aescbc:v1:key1:"
+SETTINGS, DB = focus.object_(CONFIGMAPS, "settings"), focus.object_(SECRETS, "db")
+
+
+def _config() -> ClusterConfig:
+    """The API servers encrypt Secrets with aescbc; earlier plain values stay readable."""
+    key = EncryptionKey("key1", base64.b64encode(b"thirty-two bytes for a classroom").decode())
+    rule = EncryptionRule(("secrets",), (Provider("aescbc", (key,)), Provider("identity")))
+    return default_config().replace(encryption=(rule,))
+
+
+def _type(note: str, line: str) -> Do:
+    return Do(line, lambda run: terminal.type_line(run, note, line))
+
+
+def _done(*notes: str) -> Wait:
+    return Wait(f"{' and '.join(notes)} answered", lambda run: all(finished(run, note) for note in notes))
+
+
+def _is_sealed(run: SceneRun) -> bool:
+    text = output(run, "sealed")
+    return HEAD in text and PASSWORD not in text and CODED not in text
+
+
+SCENE = Scene(
+    id="sealed-secret",
+    title=localized("A Secret that cannot be read in etcd", "etcd에서 읽을 수 없는 Secret"),
+    text=localized(
+        "Base64 is not encryption. If the API servers encrypt Secrets, nobody can read them in etcd or its backups.",
+        "base64는 암호화가 아닙니다. API 서버가 암호화해 저장하면 etcd나 백업에서 Secret을 읽을 수 없습니다.",
+    ),
+    config=_config,
+    steps=(
+        START,
+        _type("secret", f"kubectl create secret generic db --from-literal=password={PASSWORD}"),
+        _type("settings", f"kubectl create configmap settings --from-literal=password={PASSWORD}"),
+        _done("secret", "settings"),
+        Wait("both are stored", lambda run: all(
+            state.stored(run, resource, name) for resource, name in ((SECRETS, "db"), (CONFIGMAPS, "settings")))),
+        say("The API server encrypts a Secret before it stores it. A ConfigMap is stored as it is.",
+            "API 서버는 Secret을 암호화해서 저장합니다. ConfigMap은 그대로 저장합니다.",
+            focus.picture("key-path", SETTINGS, DB)),
+        _type("clear", f"etcdctl get {CONFIGMAPS.key('default', 'settings')}"),
+        _type("sealed", f"etcdctl get {SECRETS.key('default', 'db')}"),
+        _done("clear", "sealed"),
+        say("Somebody who reads etcd directly finds the password in the ConfigMap, but not in the Secret.",
+            "etcd를 직접 읽으면 ConfigMap의 비밀번호는 보이지만 Secret은 암호문만 보입니다.",
+            focus.picture("keys", SETTINGS, DB)),
+        Expect("the ConfigMap is not encrypted", lambda run: PASSWORD in output(run, "clear")),
+        Expect("the Secret is encrypted", _is_sealed),
+        _type("opened", "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d"),
+        _done("opened"),
+        say("For a user with permission, the API server decrypts the Secret again.",
+            "권한이 있는 사용자가 요청하면 API 서버가 Secret을 복호화해서 줍니다.",
+            focus.together(focus.picture("key-path", DB), focus.output("opened", PASSWORD))),
+        Expect("the API server returns the original value", lambda run: PASSWORD in output(run, "opened")),
+        Do("close the terminals", lambda run: terminal.close(
+            run, "secret", "settings", "clear", "sealed", "opened")),
+    ),
+)

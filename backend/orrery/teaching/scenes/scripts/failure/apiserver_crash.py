@@ -1,0 +1,95 @@
+"""An API server crashes behind the load balancer, and the others continue, because they keep no state."""
+
+from orrery.apiserver import RequestAudited
+from orrery.cluster.events import BackendChanged
+from orrery.kernel import SECOND, localized
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.scenes import api, focus, manifests, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+ALL = CONFIGMAPS.path("default")
+ONE = CONFIGMAPS.path("default", "ledger")
+VISITS = ("visit-1", "visit-2", "visit-3")
+SERVERS = focus.picture("replicas", "role:kube-apiserver")
+
+
+def _servers(run: SceneRun) -> list[str]:
+    """The API servers that answered requests about ConfigMaps, in order of first appearance."""
+    return [*dict.fromkeys(event.source for event in trace.events(run, RequestAudited, resource="configmaps"))]
+
+
+def _visit(run: SceneRun) -> None:
+    """Sends three requests, each over its own connection."""
+    for name in VISITS:
+        run.actions.apply([manifests.config_map(name, hello="world")])
+
+
+def _crash(run: SceneRun) -> None:
+    trace.listen(run, BackendChanged)
+    created = trace.events(run, RequestAudited, resource="configmaps", verb="create", code=201)
+    run.notes["server"] = created[-1].source
+    run.actions.fault("crash-process", component=run.notes["server"])
+
+
+def _ask_again(run: SceneRun) -> bool:
+    """Repeats the request until it is answered, as a client does after a lost connection."""
+    if api.code(run, "again") in (0, 200):
+        return api.code(run, "again") == 200
+    api.send(run, "again", "GET", ONE)
+    return False
+
+
+def _is_out(run: SceneRun) -> bool:
+    return bool(trace.events(run, BackendChanged, backend=run.notes["server"], up=False))
+
+
+def _by_another(run: SceneRun) -> bool:
+    last = trace.events(run, RequestAudited, resource="configmaps", verb="get", name="ledger", code=200)[-1]
+    return last.source != str(run.notes["server"])
+
+
+SCENE = Scene(
+    id="apiserver-crash",
+    title=localized("When an API server crashes", "API 서버가 죽으면"),
+    text=localized(
+        "API servers keep no state. When one crashes, the load balancer sends requests to the others.",
+        "API 서버는 상태를 갖지 않습니다. 하나가 죽으면 로드 밸런서가 요청을 다른 서버로 보냅니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAudited)),
+        START,
+        Do("three visits", _visit),
+        Wait("all are answered", lambda run: len(
+            trace.events(run, RequestAudited, resource="configmaps", verb="create", code=201)) == len(VISITS)),
+        Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
+        Wait("the answers have arrived", lambda run: run.kernel.now_ns > run.notes["at_ns"] + SECOND // 10),
+        Expect("more than one server answered", lambda run: len(_servers(run)) >= 2),
+        say("The load balancer spreads the connections over the API servers.",
+            "로드 밸런서가 연결을 여러 API 서버에 나눕니다.",
+            SERVERS),
+        Do("write through one of them", lambda run: api.send(
+            run, "made", "POST", ALL, manifests.config_map("ledger", balance="100"))),
+        Wait("201 Created", lambda run: api.code(run, "made") == 201),
+        say("One of them stores the ConfigMap ledger in etcd.",
+            "그중 한 서버가 ConfigMap ledger를 etcd에 저장합니다.",
+            SERVERS),
+        Do("crash it", _crash),
+        Do("ask for what it stored", lambda run: api.send(run, "again", "GET", ONE)),
+        Wait("another server answers", _ask_again, 30 * SECOND),
+        say("That server crashes. Another one returns the same data, because the data is in etcd.",
+            "그 서버가 중단됩니다. 데이터는 etcd에 있으므로 다른 서버가 같은 데이터로 응답합니다.",
+            SERVERS),
+        Expect("it was another", _by_another),
+        Expect("the data is the same", lambda run: api.answer(run, "again").body["data"] == {"balance": "100"}),
+        Wait("the load balancer has taken it out", _is_out, 20 * SECOND),
+        Do("write", lambda run: api.send(
+            run, "spent", "PATCH", ONE, {"data": {"balance": "90"}}, content_type=api.MERGE_PATCH)),
+        Wait("writes go on", lambda run: api.code(run, "spent") == 200),
+        say("After three failed health checks the load balancer takes it out, and writes go on.",
+            "헬스 체크가 세 번 실패하면 로드 밸런서가 그 서버를 제외합니다. 쓰기는 계속됩니다.",
+            SERVERS),
+        Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),
+        Wait("it is back", lambda run: trace.events(
+            run, BackendChanged, backend=run.notes["server"], up=True), 30 * SECOND),
+    ),
+)

@@ -1,0 +1,55 @@
+"""etcd's leader crashes, a new one is elected, and the writes that waited succeed."""
+
+from orrery.kernel import MILLISECOND, SECOND, localized
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.scenes import api, focus, leader_losses, state
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+WAITED_NS = 500 * MILLISECOND  # less than an election timeout
+
+
+def _waits(run: SceneRun) -> bool:
+    api.create_config_map(run, "patient")
+    return run.kernel.now_ns - run.step_ns >= WAITED_NS
+
+
+def _new_leader(run: SceneRun) -> bool:
+    leader = state.etcd_leader(run)
+    return leader is not None and leader != run.notes["leader"] and state.etcd_term(run) > run.notes["term"]
+
+
+SCENE = Scene(
+    id="leader-crash",
+    title=localized("When etcd's leader crashes", "etcd 리더가 죽으면"),
+    text=localized(
+        "The leader crashes. A follower's election timer runs out, and a new leader is elected. Writes wait meanwhile.",
+        "리더가 죽으면 팔로워의 선거 타이머가 다하고, 더 높은 임기의 새 리더가 뽑힙니다. 그동안 쓰기는 기다립니다.",
+    ),
+    steps=(
+        Wait("etcd has a leader", state.etcd_leader),
+        START,
+        Wait("a write succeeds", lambda run: api.create_config_map(run, "before-the-crash")),
+        say("The leader copies every write to its two followers.",
+            "리더는 모든 쓰기를 두 팔로워에 복제합니다.",
+            leader_losses.ENTRIES),
+        Do("crash the leader", leader_losses.crash_leader),
+        Wait("a write has waited for a while", _waits, 10 * SECOND),
+        Expect("it is not stored yet", lambda run: state.stored(run, CONFIGMAPS, "patient") is None),
+        say("The leader crashes. A write has to wait, while the followers' election timers run down.",
+            "리더가 죽습니다. 팔로워의 선거 타이머가 줄어드는 동안 쓰기는 기다립니다.",
+            leader_losses.VOTES),
+        Wait("another member leads in a higher term", _new_leader, 10 * SECOND),
+        say("A follower asks for votes. With two of three it becomes the leader of a new term.",
+            "팔로워 하나가 투표를 요청하고, 셋 중 두 표를 얻어 새 임기의 리더가 됩니다.",
+            leader_losses.VOTES),
+        Wait("the write has succeeded", lambda run: api.create_config_map(run, "patient"), 30 * SECOND),
+        say("The write succeeds: the new leader and one follower are a majority.",
+            "쓰기가 성공합니다. 새 리더와 팔로워 하나면 과반입니다.",
+            leader_losses.ENTRIES),
+        Do("restart the old leader", leader_losses.restart_members),
+        Wait("it has caught up", leader_losses.have_caught_up),
+        say("The old leader comes back as a follower, and gets the entries that it missed.",
+            "이전 리더는 팔로워로 돌아와, 놓친 로그를 받습니다.",
+            focus.raft(focus.part("entries"), focus.noted_component("leader"))),
+    ),
+)

@@ -1,0 +1,79 @@
+"""Two of three etcd members crash: without a majority there are no writes, but running Pods keep running."""
+
+from orrery.kernel import MINUTE, SECOND, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import CONFIGMAPS
+from orrery.teaching.scenes import api, focus, leader_losses, manifests, state
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+ALL = CONFIGMAPS.path("default")
+ONE = CONFIGMAPS.path("default", "vote")
+
+
+def _crash_one(run: SceneRun) -> None:
+    """Crashes the first follower."""
+    members = state.components(run, "etcd")
+    run.notes["dead"] = [member for member in members if member != state.etcd_leader(run)][:1]
+    run.actions.fault("crash-process", component=run.notes["dead"][0])
+
+
+def _make(run: SceneRun) -> bool:
+    """Creates an object. Retries if the answer comes from the API server next to the crashed member."""
+    if run.notes.get("made") is None or api.code(run, "made") >= 500:
+        api.send(run, "made", "POST", ALL, manifests.config_map("vote", votes="2"))
+    return api.code(run, "made") == 201
+
+
+def _crash_leader(run: SceneRun) -> None:
+    leader = state.etcd_leader(run)
+    assert leader is not None
+    run.notes["dead"].append(leader)
+    run.actions.fault("crash-process", component=leader)
+
+
+SCENE = Scene(
+    id="quorum-loss",
+    title=localized("When the quorum is lost", "쿼럼을 잃으면"),
+    text=localized(
+        "With one of three members lost, writes succeed. With two lost there is no majority. Running Pods keep "
+        "running.",
+        "세 멤버 중 하나를 잃으면 쓰기가 되지만, 둘을 잃으면 과반이 없어 멈춥니다. 돌던 Pod는 계속 돕니다.",
+    ),
+    steps=(
+        Do("run two Pods", lambda run: run.actions.apply([manifests.deployment("steady", replicas=2)])),
+        Wait("both are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE),
+        START,
+        Do("crash a follower", _crash_one),
+        Wait("a write succeeds", _make, 30 * SECOND),
+        say("A follower crashes. Two of three are still a majority, so writes succeed.",
+            "팔로워 하나가 죽습니다. 셋 중 둘은 아직 과반이므로 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
+        Do("crash the leader", _crash_leader),
+        Do("write", lambda run: api.send(
+            run, "lost", "PATCH", ONE, {"data": {"votes": "1"}}, content_type=api.MERGE_PATCH)),
+        Wait("the write fails", lambda run: api.code(run, "lost") >= 500, 2 * MINUTE),
+        Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
+        say("The leader crashes too. One of three cannot win an election, so writes fail.",
+            "리더도 죽습니다. 셋 중 하나로는 리더를 뽑지 못해 쓰기가 실패합니다.",
+            leader_losses.VOTES),
+        Expect("the Pods keep running", lambda run: all(
+            container["state"].get("running") for pod in state.pods(run, "steady")
+            for container in pod["status"]["containerStatuses"])),
+        Expect("nothing was written",
+               lambda run: dig(state.stored(run, CONFIGMAPS, "vote"), "data", "votes") == "2"),
+        say("etcd has no quorum, but the Pods on the workers keep running.",
+            "etcd는 쿼럼을 잃었지만, 워커의 Pod는 계속 실행됩니다.",
+            focus.overview(focus.all_of("etcd"), focus.pods("steady"))),
+        Do("restart both", leader_losses.restart_members),
+        Wait("there is a leader", state.etcd_leader, MINUTE),
+        Wait("the write succeeds now", lambda run: _try(run), 2 * MINUTE),
+        Wait("the Pods are Ready", lambda run: len(state.ready_pods(run, "steady")) == 2, 2 * MINUTE),
+        say("Both members come back with their logs. There is a leader again, and writes succeed.",
+            "두 멤버가 로그를 가지고 돌아옵니다. 다시 리더가 뽑히고 쓰기가 됩니다.",
+            leader_losses.ENTRIES),
+    ),
+)
+
+
+def _try(run: SceneRun) -> bool:
+    return api.retry(run, "try", "PATCH", ONE, {"data": {"votes": "3"}}, content_type=api.MERGE_PATCH)

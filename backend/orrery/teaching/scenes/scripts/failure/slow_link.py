@@ -1,0 +1,63 @@
+"""On a slow link, the desired, the real and the reported state differ for a while."""
+
+from orrery.kernel import MINUTE, SECOND, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import PODS
+from orrery.node.events import ContainerChanged
+from orrery.teaching.scenes import focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+EXTRA_NS = 3 * SECOND
+STATES = focus.picture("reported", focus.pod("distant"))
+
+
+def _slow(run: SceneRun) -> None:
+    node = state.workers(run)[0]
+    run.notes["node"] = node
+    trace.listen(run, ContainerChanged)
+    run.actions.fault("slow-link", a="lb", b=node, extra_ns=EXTRA_NS)
+
+
+def _apply(run: SceneRun) -> None:
+    run.actions.apply([manifests.pod("distant", nodeName=run.notes["node"])])
+
+
+def _runs(run: SceneRun) -> bool:
+    """Whether the container is running on the node."""
+    return bool(trace.events(run, ContainerChanged, pod="default/distant", container="distant", state="running"))
+
+
+def _phase(run: SceneRun) -> str:
+    return str(dig(state.stored(run, PODS, "distant"), "status", "phase", default=""))
+
+
+SCENE = Scene(
+    id="slow-link",
+    title=localized("A slow link, and eventual consistency", "느린 링크와 최종 일관성"),
+    text=localized(
+        "On a slow link the desired, the actual and the reported state differ for a while. In the end they agree.",
+        "링크가 느리면 원하는 상태, 실제 상태, 알려진 상태가 잠시 어긋납니다. 결국에는 같아집니다.",
+    ),
+    steps=(
+        START,
+        Do("slow the link", _slow),
+        Do("apply a Pod for that worker", _apply),
+        Wait("it is stored", lambda run: state.stored(run, PODS, "distant")),
+        Expect("nothing runs yet", lambda run: not _runs(run) and _phase(run) == "Pending"),
+        say("A Pod is stored for a node behind a slow link. The node does not know about it yet.",
+            "링크가 느린 노드에 배정된 Pod가 저장됩니다. 노드는 아직 이를 모릅니다.",
+            STATES),
+        Wait("its container runs", _runs, MINUTE),
+        Expect("the reported state lags behind the real one", lambda run: _phase(run) == "Pending"),
+        say("The container already runs, but its status is late: the API server does not know yet.",
+            "컨테이너는 이미 실행 중이지만 상태 보고가 늦어, API 서버는 아직 모릅니다.",
+            STATES),
+        Wait("the API server has the current state", lambda run: state.ready_pods(run, "distant"), MINUTE),
+        Do("heal the link", lambda run: run.actions.fault("heal-link", a="lb", b=run.notes["node"])),
+        Expect("the node never became NotReady",
+               lambda run: state.node_readiness(run, run.notes["node"]) == "True"),
+        say("The status arrives. Desired, actual and reported state agree in the end.",
+            "상태 보고가 도착합니다. 원하는 상태, 실제 상태, 보고된 상태가 결국 같아집니다.",
+            STATES),
+    ),
+)

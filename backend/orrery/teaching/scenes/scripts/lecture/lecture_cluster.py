@@ -1,0 +1,94 @@
+"""A cluster from the lecture's own configuration file."""
+
+from ipaddress import ip_address, ip_network
+
+import orjson
+
+from orrery.cluster import EXAMPLES, ClusterConfig, load
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import NODES, SERVICES
+from orrery.teaching.scenes import api, focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
+
+MEMBERS = ["etcd1/etcd", "etcd2/etcd", "etcd3/etcd"]
+AUDIT_LOG = "/var/log/audit.log"
+ADDRESSES = "kubectl get pod/student service/student -o wide"
+POD_SUBNET, SERVICE_SUBNET = ip_network("10.244.0.0/16"), ip_network("10.96.0.0/12")
+
+
+def lecture() -> ClusterConfig:
+    """The cluster in the lecture's file."""
+    return load(EXAMPLES / "lecture.yaml")
+
+
+def _apply(run: SceneRun) -> None:
+    run.actions.apply(
+        [manifests.pod("student"), manifests.service("student"), manifests.config_map("notes", page="1")]
+    )
+
+
+def _addresses(run: SceneRun) -> tuple[str, str]:
+    """The addresses of the Pod and the Service."""
+    pod, service = state.ready_pods(run, "student")[0], state.stored(run, SERVICES, "student")
+    return pod["status"]["podIP"], str(dig(service, "spec", "clusterIP"))
+
+
+def _in_subnets(run: SceneRun) -> bool:
+    pod, service = _addresses(run)
+    return ip_address(pod) in POD_SUBNET and ip_address(service) in SERVICE_SUBNET
+
+
+def _audited(run: SceneRun) -> bool:
+    """Whether an API server has logged the ConfigMap's creation in the configured audit log."""
+    for server in state.components(run, "kube-apiserver"):
+        for line in run.kernel.process(server).disk.records(AUDIT_LOG):
+            entry = orjson.loads(line)
+            if entry["verb"] == "create" and entry.get("objectRef", {}).get("name") == "notes":
+                return True
+    return False
+
+
+SCENE = Scene(
+    id="lecture-cluster",
+    title=localized("The lecture's configuration", "강의의 설정 파일"),
+    text=localized(
+        "A cluster started from the lecture's kubeadm file: external etcd, version, subnets and audit log.",
+        "강의의 kubeadm 설정으로 시작한 클러스터입니다. 외부 etcd, 버전, 서브넷, 감사 로그를 확인합니다.",
+    ),
+    config=lecture,
+    steps=(
+        say("The file asks for an external etcd, so its members run on three hosts of their own.",
+            "파일에 외부 etcd가 지정되어 있어 멤버가 전용 호스트 세 대에서 실행됩니다.",
+            focus.picture("configuration", "setting:etcd")),
+        Expect("external etcd of three", lambda run: state.components(run, "etcd") == MEMBERS
+               and state.etcd_leader(run) in MEMBERS),
+        Expect("the API is reached by its endpoint",
+               lambda run: tuple(run.cluster.api_address) == ("k8s-api.example.com", 6443)),
+        Do("ask for the version", lambda run: api.send(run, "version", "GET", "/version")),
+        Wait("v1.28.0", lambda run: dig(api.answer(run, "version").body, "gitVersion") == "v1.28.0"),
+        Expect("the nodes report it, too", lambda run: all(
+            dig(state.stored(run, NODES, node), "status", "nodeInfo", "kubeletVersion") == "v1.28.0"
+            for node in state.workers(run))),
+        Do("ask for the nodes", lambda run: terminal.type_line(run, "nodes", "kubectl get nodes")),
+        Wait("they are printed", lambda run: terminal.finished(run, "nodes")),
+        say("Every node runs the version that the file names.",
+            "모든 노드가 파일에 적힌 버전으로 실행됩니다.",
+            focus.picture("configuration", "setting:kubernetesVersion")),
+        Do("apply a Pod, a Service, a ConfigMap", _apply),
+        Wait("the Pod is Ready", lambda run: state.ready_pods(run, "student"), 2 * MINUTE),
+        Do("ask for their addresses", lambda run: terminal.type_line(run, "addresses", ADDRESSES)),
+        Wait("they are printed", lambda run: terminal.finished(run, "addresses")),
+        Expect("both", lambda run: all(
+            address in terminal.output(run, "addresses") for address in _addresses(run))),
+        say("A Pod and a Service get their addresses from the two subnets in the file.",
+            "Pod와 서비스는 파일에 적힌 두 서브넷에서 주소를 받습니다.",
+            focus.picture("configuration", "setting:podSubnet", "setting:serviceSubnet")),
+        Expect("addresses from the subnets", _in_subnets),
+        Expect("the API servers write the audit log where the file says", _audited),
+        say("Each API server writes its own audit log, at the path in the file.",
+            "API 서버마다 파일에 적힌 경로에 감사 로그를 씁니다.",
+            focus.picture("configuration", "setting:audit-log-path")),
+        Do("leave", lambda run: terminal.close(run, "nodes", "addresses")),
+    ),
+)

@@ -1,0 +1,82 @@
+"""cloud-controller-manager: a Service gets a load balancer, and the Node of a deleted machine disappears."""
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.cluster.config import CloudConfig
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import NODES, SERVICES
+from orrery.teaching.scenes import callers, focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+PORTS = [{"port": 80, "targetPort": 8080}]
+
+
+def _config() -> ClusterConfig:
+    return default_config().replace(name="cloud", cloud=CloudConfig())
+
+
+def _address(run: SceneRun) -> str:
+    found = dig(state.stored(run, SERVICES, "hello"), "status", "loadBalancer", "ingress") or [{}]
+    return str(found[0].get("ip", ""))
+
+
+def _zone(run: SceneRun, node: str) -> str:
+    zone: str = dig(state.stored(run, NODES, node, ""), "metadata", "labels", "topology.kubernetes.io/zone") or ""
+    return zone
+
+
+def _has_routes(run: SceneRun) -> bool:
+    """The route controller looks every ten seconds. Until then, packets from a node to Pods on another get lost."""
+    network = run.cluster.pods
+    return all(str(node.pods) in (network.routes or {}) for node in network.nodes.values())
+
+
+def _make(run: SceneRun) -> None:
+    run.actions.apply([manifests.service("hello", type="LoadBalancer", ports=PORTS)])
+
+
+def _is_reachable(run: SceneRun) -> bool:
+    """Whether every node has rules for the load balancer's address."""
+    tables = [node.netfilter.table for node in run.cluster.pods.nodes.values()]
+    return bool(_address(run)) and all(table.match(_address(run), 80) for table in tables) and callers.follows(run)
+
+
+def _ask(run: SceneRun) -> None:
+    terminal.type_line(run, "ask", f"curl -sS http://{_address(run)}", host=run.cluster.config.client.name)
+
+
+SCENE = Scene(
+    id="load-balancer",
+    title=localized("Load balancers of a cloud", "클라우드의 로드 밸런서"),
+    text=localized(
+        "In a cloud, cloud-controller-manager asks for load balancers, and keeps Nodes and machines in step.",
+        "클라우드에서는 cloud-controller-manager가 로드 밸런서를 요청하고 노드를 실제 머신과 맞춥니다.",
+    ),
+    steps=(
+        Wait("Nodes have a zone from the cloud", lambda run: _zone(run, "worker-1") and _zone(run, "worker-2")),
+        Wait("the cloud has routes to the Pods of every node", _has_routes),
+        Do("run the Pods", lambda run: run.actions.apply([manifests.deployment("hello", image=callers.IMAGE)])),
+        Wait("they are ready", lambda run: len(callers.servers(run)) == 3, 2 * MINUTE),
+        START,
+        say("In a cloud, a controller copies the zone and the outside address of each machine to its Node.",
+            "클라우드에서는 컨트롤러가 머신의 존과 외부 주소를 노드에 기록합니다.",
+            focus.picture("cloud", "host:worker-1", "host:worker-2")),
+        Do("make a Service of type LoadBalancer", _make),
+        Wait("it has an address", _is_reachable, 2 * MINUTE),
+        say("For a Service of type LoadBalancer it orders a load balancer, and writes its address into the Service.",
+            "LoadBalancer 유형의 서비스에는 로드 밸런서를 만들고, 그 주소를 서비스에 기록합니다.",
+            focus.picture("cloud", callers.SERVICE)),
+        Do("ask it from outside", _ask),
+        Wait("it is answered", lambda run: terminal.finished(run, "ask")),
+        Expect("by a Pod", lambda run: "Hello" in terminal.output(run, "ask")),
+        say("From outside, a request goes to the load balancer, then to a node, and from there to a Pod.",
+            "외부 요청은 로드 밸런서, 노드, Pod 순서로 전달됩니다.", callers.REQUESTS),
+        Do("delete a machine", lambda run: terminal.type_line(run, "delete", "cloud delete worker-4")),
+        Wait("its Node is gone", lambda run: state.stored(run, NODES, "worker-4", "") is None, 3 * MINUTE),
+        say("The machine worker-4 is deleted in the cloud, so the controller deletes its Node too.",
+            "클라우드에서 worker-4 머신을 삭제하면 컨트롤러가 그 노드도 삭제합니다.",
+            focus.picture("cloud", "host:worker-3", "host:worker-4")),
+        Do("close the terminals", lambda run: terminal.close(run, "ask", "delete")),
+    ),
+    config=_config,
+)

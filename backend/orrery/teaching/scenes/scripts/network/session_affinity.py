@@ -1,0 +1,48 @@
+"""With ClientIP affinity, one client always reaches the same Pod."""
+
+from orrery.cluster import default_config
+from orrery.kernel import MINUTE, localized
+from orrery.teaching.scenes import callers, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+
+def _keep(run: SceneRun) -> None:
+    callers.make(run, sessionAffinity="ClientIP")
+
+
+def _is_kept(run: SceneRun) -> bool:
+    rules = run.cluster.pods.nodes[callers.node(run)].netfilter.table.services["default/hello"]
+    return rules.affinity_s == 10800
+
+
+SCENE = Scene(
+    id="session-affinity",
+    title=localized("Session affinity", "세션 어피니티"),
+    text=localized(
+        "A client of a shop has its cart in one Pod's memory, so it has to reach the same Pod again.",
+        "장바구니가 한 Pod의 메모리에 있으면 같은 클라이언트는 같은 Pod로 가야 합니다.",
+    ),
+    steps=(
+        Do("make a Service, and a caller", callers.make),
+        Wait("they are ready", callers.is_ready, 2 * MINUTE),
+        START,
+        *callers.asking("any", 12),
+        Expect("several Pods answer", lambda run: len({*callers.who(run, "any")}) > 1),
+        say("Without affinity, the requests of one client are spread over the Pods.",
+            "어피니티가 없으면 한 클라이언트의 요청이 여러 Pod로 흩어집니다.", callers.REQUESTS),
+        Do("set sessionAffinity: ClientIP", _keep),
+        Wait("the rules follow", _is_kept),
+        *callers.asking("same", 12),
+        Expect("one Pod answers", lambda run: len({*callers.who(run, "same")}) == 1),
+        say("With sessionAffinity: ClientIP, all twelve go to the same Pod.",
+            "sessionAffinity: ClientIP를 설정하면 열두 요청이 모두 같은 Pod로 갑니다.", callers.REQUESTS),
+        *callers.typing("rules", "iptables -t nat -S | grep recent"),
+        Expect("the rules remember", lambda run: "--rcheck --seconds 10800" in terminal.output(run, "rules")),
+        *callers.asking("known", 6),
+        Expect("it is still the same", lambda run: {*callers.who(run, "known")} == {*callers.who(run, "same")}),
+        say("The node remembers the client for three hours. That rule comes before the random ones.",
+            "노드가 클라이언트를 세 시간 동안 기억합니다. 이 규칙이 무작위 규칙보다 먼저 적용됩니다.", callers.RULES),
+        Do("close the terminals", lambda run: terminal.close(run, "any", "same", "rules", "known")),
+    ),
+    config=default_config,  # it reads the rules of the mode iptables
+)

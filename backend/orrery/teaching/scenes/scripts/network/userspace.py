@@ -1,0 +1,52 @@
+"""The first mode of kube-proxy, removed in Kubernetes 1.26: every connection goes through the process itself."""
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import MINUTE, MessageSent, localized
+from orrery.node.proxy import ProxyConfig
+from orrery.teaching.scenes import callers, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+
+def _config() -> ClusterConfig:
+    config = default_config()
+    return config.replace(name="userspace", kubernetes_version="v1.25.0", proxy=ProxyConfig(mode="userspace"))
+
+
+def _through_proxy(run: SceneRun) -> bool:
+    """Whether the caller sent its request to kube-proxy, and that to a Pod."""
+    sent = [event for event in trace.events(run, MessageSent, part="request") if event.protocol == "traffic"]
+    return [event.source.partition("/")[2] for event in sent][1:] == ["kube-proxy"]
+
+
+def _proxy(run: SceneRun) -> str:
+    return f"component:{callers.node(run)}/kube-proxy"
+
+
+SCENE = Scene(
+    id="userspace",
+    title=localized("kube-proxy in userspace (history)", "유저스페이스 모드의 kube-proxy(과거)"),
+    text=localized(
+        "The first kube-proxy really was a proxy: it accepted every connection and opened another one to a Pod.",
+        "처음의 kube-proxy는 이름 그대로 프록시였습니다. 연결을 직접 받아 Pod로 새 연결을 열었습니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, MessageSent, skip_heartbeats=True)),
+        Do("make a Service, and a caller", callers.make),
+        Wait("they are ready", callers.is_ready_with_dns, 2 * MINUTE),
+        START,
+        *callers.asking("proxied", 1),
+        Expect("over kube-proxy", _through_proxy),
+        say("Until Kubernetes 1.25, kube-proxy could accept each connection itself, and open a new one to a Pod.",
+            "쿠버네티스 1.25까지는 kube-proxy가 연결을 직접 받아 Pod로 새 연결을 열 수 있었습니다.", callers.RULES),
+        Do("crash kube-proxy", lambda run: run.actions.fault(
+            "crash-process", component=_proxy(run).removeprefix("component:"))),
+        *callers.asking("refused", 1),
+        Expect("the connection is refused", lambda run: "curl: (7)" in terminal.output(run, "refused")),
+        say("If that process crashes, connections are refused, although all Pods are running.",
+            "이 프로세스가 중단되면 Pod가 모두 실행 중이어도 연결이 거부됩니다.", callers.RULES),
+        Do("start it again", lambda run: run.actions.fault(
+            "restart-process", component=_proxy(run).removeprefix("component:"))),
+        Do("close the terminals", lambda run: terminal.close(run, "proxied", "refused")),
+    ),
+    config=_config,
+)

@@ -1,0 +1,69 @@
+"""A Windows node: its kube-proxy writes load balancers into the Windows kernel (mode kernelspace)."""
+
+from dataclasses import replace
+
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import SERVICES
+from orrery.teaching.scenes import callers, focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+IMAGE = "mcr.microsoft.com/windows/servercore/iis:windowsservercore-ltsc2022"
+SITE = "service:default/site"
+TAINT = {"key": "os", "value": "windows"}
+
+
+def _config() -> ClusterConfig:
+    config = default_config()
+    *others, last = config.workers
+    windows = replace(last, name="windows-1", os="windows", taints=({**TAINT, "effect": "NoSchedule"},))
+    return config.replace(name="windows", workers=(*others, windows))
+
+
+def _make(run: SceneRun) -> None:
+    site = manifests.deployment("site", replicas=2, image=IMAGE)
+    site["spec"]["template"]["spec"].update(nodeSelector={"kubernetes.io/os": "windows"}, tolerations=[TAINT])
+    run.actions.apply([site, manifests.service("site"), manifests.deployment("web", replicas=3)])
+
+
+def _ready(run: SceneRun) -> bool:
+    return (
+        len(state.ready_pods(run, "site")) == 2 and len(state.ready_pods(run, "web")) == 3
+        and callers.follows(run, app="site", count=2) and state.is_reachable(run, "kube-dns:dns", "kube-system")
+    )
+
+
+def _nodes(run: SceneRun, app: str) -> set[str]:
+    return {state.node_of(pod) for pod in state.pods(run, app)}
+
+
+SCENE = Scene(
+    id="windows-node",
+    title=localized("A Windows node", "윈도우 노드"),
+    text=localized(
+        "Workers can run Windows. Its kernel has no iptables, so kube-proxy uses the mode kernelspace there.",
+        "워커 노드에는 윈도우도 쓸 수 있습니다. iptables가 없으므로 그곳의 kube-proxy는 kernelspace 모드입니다.",
+    ),
+    steps=(
+        Do("run a Windows site and a Linux site", _make),
+        Wait("both are ready", _ready, 5 * MINUTE),
+        START,
+        Expect("each on its system", lambda run: _nodes(run, "site") == {"windows-1"} != _nodes(run, "web")),
+        say("The Pods of site select the Windows node. Its taint keeps the Linux Pods of web away.",
+            "site의 Pod는 윈도우 노드를 선택합니다. 테인트가 있어 web의 리눅스 Pod는 그 노드에 가지 않습니다.",
+            focus.picture("placement", "namespace:default", "label:kubernetes.io/os")),
+        say("Every node gets the same endpoints. kube-proxy uses iptables on Linux, and kernelspace on Windows.",
+            "엔드포인트는 같지만 kube-proxy의 모드는 리눅스에서 iptables, 윈도우에서 kernelspace입니다.",
+            focus.picture("endpoints", SITE, focus.workers, "show:modes")),
+        Do("hnsdiag", lambda run: terminal.type_line(run, "hns", "hnsdiag list loadbalancers", host="windows-1")),
+        Wait("it is answered", lambda run: terminal.finished(run, "hns")),
+        Expect("it has the Service", lambda run: (
+            dig(state.stored(run, SERVICES, "site"), "spec", "clusterIP") in terminal.output(run, "hns"))),
+        say("There, a Service is a load balancer of the Windows Host Networking Service.",
+            "윈도우 노드에서 서비스는 호스트 네트워킹 서비스(HNS)의 로드 밸런서입니다.",
+            focus.picture("service-rules", SITE, "host:windows-1")),
+        Do("close the terminal", lambda run: terminal.close(run, "hns")),
+    ),
+    config=_config,
+)

@@ -1,0 +1,99 @@
+"""A HorizontalPodAutoscaler adds Pods under load, from the usage that metrics-server collects from the kubelets."""
+
+from typing import Any
+
+from orrery.images.addons import documents
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig, find_condition, is_deleting, labels_of, uid_of
+from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, PODS
+from orrery.teaching.scenes import focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+from orrery.teaching.scenes.waiting import BEGIN, seconds_pass, since_begin
+
+NAME, SERVER = "php-apache", "metrics-server"
+LINES = {"top": "kubectl top pods", "scaler": f"kubectl get hpa {NAME}"}
+LOAD = f"while sleep 0.01; do wget -q -O- http://{NAME}; done"
+_type = terminal.typed(LINES)
+
+
+def _autoscaler() -> dict[str, Any]:
+    target = {"type": "Utilization", "averageUtilization": 50}
+    return {
+        "apiVersion": HORIZONTALPODAUTOSCALERS.api_version, "kind": HORIZONTALPODAUTOSCALERS.kind,
+        "metadata": {"name": NAME, "namespace": "default"},
+        "spec": {
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": NAME},
+            "minReplicas": 1, "maxReplicas": 10,
+            "metrics": [{"type": "Resource", "resource": {"name": "cpu", "target": target}}],
+        },
+    }
+
+
+def _install(run: SceneRun) -> None:
+    app = [{**one, "metadata": {**one["metadata"], "namespace": "default"}} for one in documents(NAME)]
+    run.actions.apply([*documents(SERVER), *app, _autoscaler()])
+
+
+def _start_load(run: SceneRun) -> None:
+    command = {"command": ["/bin/sh", "-c", LOAD]}
+    run.actions.apply([manifests.pod("load-generator", image="busybox:1.28", container=command)])
+
+
+def _knows_usage(run: SceneRun) -> bool:
+    stored = state.stored(run, HORIZONTALPODAUTOSCALERS, NAME) or {}
+    return (find_condition(stored, "ScalingActive") or {}).get("status") == "True"
+
+
+def _replicas(run: SceneRun) -> int:
+    return int(dig(state.stored(run, DEPLOYMENTS, NAME) or {}, "spec", "replicas", default=0))
+
+
+def _pods(run: SceneRun) -> list[str]:
+    """The Pods of the Deployment that are there."""
+    found = [stored.document for stored in run.projections.objects.all_of(PODS)]
+    return [f"pod:{uid_of(pod)}" for pod in found if labels_of(pod).get("run") == NAME and not is_deleting(pod)]
+
+
+def _usage(run: SceneRun) -> int:
+    stored = state.stored(run, HORIZONTALPODAUTOSCALERS, NAME)
+    return int(dig(stored, "status", "currentMetrics", 0, "resource", "current", "averageUtilization", default=100))
+
+
+_AUTOSCALER = f"autoscaler:default/{NAME}"
+_CHART = since_begin("metrics", _AUTOSCALER)
+
+SCENE = Scene(
+    id="autoscaling",
+    title=localized("More Pods under load", "부하에 따라 늘어나는 Pod"),
+    text=localized(
+        "An autoscaler compares the CPU usage of Pods with a target, and changes their number.",
+        "오토스케일러가 Pod의 CPU 사용량을 목표와 비교해 Pod 수를 조절합니다.",
+    ),
+    steps=(
+        Do("install metrics-server, a web server and an autoscaler", _install),
+        Wait("the autoscaler knows the usage", _knows_usage, 4 * MINUTE, aside=True),
+        BEGIN,
+        Do("send requests without a pause", _start_load),
+        Wait("there are more Pods", lambda run: len(_pods(run)) >= 4, 4 * MINUTE, aside=True),
+        *seconds_pass(10),
+        START,
+        *_type("top"),
+        Expect("it shows the Pod", lambda run: f"{NAME}-" in output(run, "top")),
+        say("metrics-server collects the usage from every kubelet. The autoscaler compares it with its target.",
+            "metrics-server가 모든 kubelet에서 사용량을 모으고, 오토스케일러가 이를 목표와 비교합니다.",
+            focus.picture("monitoring", _AUTOSCALER)),
+        say("Under load, CPU usage rises far above the target, so the autoscaler adds Pods.",
+            "부하가 걸려 CPU 사용률이 목표를 크게 넘자 오토스케일러가 Pod를 늘립니다.",
+            _CHART),
+        Wait("there are enough Pods", lambda run: _replicas(run) >= 5 and _usage(run) <= 55, 4 * MINUTE, aside=True),
+        *seconds_pass(8),
+        *_type("scaler"),
+        Expect("the autoscaler shows it", lambda run: "/50%" in output(run, "scaler")),
+        say("More Pods share the same load, which brings their average usage back to the target.",
+            "늘어난 Pod가 부하를 나누어 평균 사용률이 목표 수준으로 내려옵니다.",
+            _CHART),
+        Do("stop the load", lambda run: run.actions.delete("pods", "default", "load-generator")),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

@@ -1,0 +1,51 @@
+"""The dashboard makes its pages from answers of the API server, and has no more rights than its user."""
+
+from orrery.images.addons import documents
+from orrery.kernel import MINUTE, localized
+from orrery.teaching.scenes import focus, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+
+NAME = "kubernetes-dashboard"
+LINES = {
+    "page": f"kubectl exec caller -- curl -s 'http://{NAME}.{NAME}/deployments?skip=1' | grep coredns",
+    "nodes": f"kubectl exec caller -- curl -s http://{NAME}.{NAME}/nodes | grep 403",
+}
+_type = terminal.typed(LINES)
+
+
+def _install(run: SceneRun) -> None:
+    caller = manifests.pod("caller", image="curlimages/curl", container={"command": ["sleep", "infinity"]})
+    run.actions.apply([*documents("dashboard"), caller])
+
+
+def _runs(run: SceneRun) -> bool:
+    """Whether the dashboard, the caller and CoreDNS (to look up the dashboard) are ready."""
+    reachable = state.is_reachable(run, "kube-dns:dns", "kube-system") and state.is_reachable(run, NAME, NAME)
+    return bool(reachable and state.ready_pods(run, "caller"))
+
+
+SCENE = Scene(
+    id="dashboard",
+    title=localized("A dashboard is a client too", "대시보드도 클라이언트"),
+    text=localized(
+        "The dashboard shows the cluster in a browser. It asks the API server, like kubectl, and needs permissions.",
+        "대시보드는 클러스터를 브라우저에 보여 줍니다. kubectl처럼 API 서버에 묻고, 권한도 필요합니다.",
+    ),
+    steps=(
+        Do("install the dashboard", _install),
+        Wait("it runs", _runs, 2 * MINUTE),
+        START,
+        *_type("page"),
+        Expect("the page has the Deployment", lambda run: "coredns</a>" in output(run, "page")),
+        say("The dashboard is a Pod and a client of the API server. It makes its list of Deployments from the answer.",
+            "대시보드는 API 서버의 클라이언트인 Pod입니다. API 서버의 응답으로 Deployment 목록을 만듭니다.",
+            focus.picture("dashboard")),
+        *_type("nodes"),
+        Expect("nodes are forbidden", lambda run: "nodes is forbidden" in output(run, "nodes")),
+        say("Its ServiceAccount may not list nodes. The API server refuses, and the page shows an error.",
+            "대시보드의 ServiceAccount로는 노드를 볼 수 없습니다. API 서버가 거부해 페이지에 오류가 나옵니다.",
+            focus.picture("dashboard")),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

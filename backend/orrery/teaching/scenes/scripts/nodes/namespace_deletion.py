@@ -1,0 +1,68 @@
+"""A namespace is deleted after everything in it."""
+
+from orrery.apiserver import RequestAuthorized
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, PODS
+from orrery.run.actions.user_actions import ADMIN
+from orrery.teaching.scenes import api, focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+SPACE = "workshop"
+MORE = CONFIGMAPS.path(SPACE)
+WORKSHOP = focus.applications(focus.object_(NAMESPACES, SPACE), whole=True)
+
+
+def _furnish(run: SceneRun) -> None:
+    pod, service = manifests.pod("lathe"), manifests.service("lathe")
+    pod["metadata"]["namespace"] = service["metadata"]["namespace"] = SPACE
+    run.actions.apply([manifests.namespace(SPACE), service, pod])
+
+
+def _left(run: SceneRun) -> list[str]:
+    """The keys that are left in the namespace."""
+    return [key for key, stored in run.projections.objects.by_key.items() if stored.namespace == SPACE]
+
+
+def _is_running(run: SceneRun) -> bool:
+    return str(dig(state.stored(run, PODS, "lathe", SPACE), "status", "phase")) == "Running"
+
+
+def _phase(run: SceneRun) -> str:
+    return str(dig(state.stored(run, NAMESPACES, SPACE), "status", "phase", default=""))
+
+
+SCENE = Scene(
+    id="namespace-deletion",
+    title=localized("When a namespace is deleted", "네임스페이스를 지우면"),
+    text=localized(
+        "The namespace turns Terminating and rejects new objects. Once everything inside is deleted, it is gone.",
+        "네임스페이스는 Terminating이 되어 새 오브젝트를 거절합니다. 안의 것이 모두 지워지면 사라집니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        Do("create a namespace with objects", _furnish),
+        Wait("its Pod runs", _is_running, 2 * MINUTE),
+        START,
+        say("The namespace workshop contains a Service and a Pod.",
+            "workshop 네임스페이스에 서비스와 Pod가 있습니다.", WORKSHOP),
+        Do("delete it", lambda run: run.actions.delete("namespaces", "", SPACE)),
+        Wait("Terminating", lambda run: _phase(run) == "Terminating"),
+        Do("make something in it", lambda run: api.send(
+            run, "late", "POST", MORE, manifests.config_map("late", namespace=SPACE))),
+        Wait("refused: 403", lambda run: api.code(run, "late") == 403),
+        Expect("because it is being terminated",
+               lambda run: "is being terminated" in api.answer(run, "late").body["message"]),
+        say("Once the namespace is being deleted, new objects in it are refused.",
+            "네임스페이스 삭제가 시작되면 그 안에 새 오브젝트를 만들 수 없습니다.",
+            focus.picture("request", focus.last_request(resource="configmaps", verb="create", user=ADMIN))),
+        Wait("its Pod is gone", lambda run: state.stored(run, PODS, "lathe", SPACE) is None, 2 * MINUTE),
+        Expect("the namespace is still there", lambda run: _phase(run) == "Terminating"),
+        say("The namespace stays Terminating while a controller deletes what is in it.",
+            "컨트롤러가 안의 오브젝트를 삭제하는 동안 네임스페이스는 Terminating 상태입니다.", WORKSHOP),
+        Wait("it is gone", lambda run: state.stored(run, NAMESPACES, SPACE) is None, 2 * MINUTE),
+        Expect("nothing is left of it", lambda run: not _left(run)),
+        say("Only when it is empty is the namespace itself deleted.",
+            "안이 모두 비워진 뒤에야 네임스페이스가 삭제됩니다.", WORKSHOP),
+    ),
+)

@@ -1,0 +1,90 @@
+"""A failed readiness probe stops the traffic; a failed liveness probe restarts the container."""
+
+from typing import Any
+
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import dig, pod_is_ready
+from orrery.machinery.resources import ENDPOINTSLICES, PODS
+from orrery.node.events import ProbeResult
+from orrery.teaching.scenes import focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.waiting import seconds_pass
+
+# Ready while the file is there, which is from second 5 to second 25 of its life; alive for 40 seconds.
+SCRIPT = "sleep 5; touch /tmp/ready; sleep 20; rm /tmp/ready; sleep 600"
+
+
+def _probe(path: str, **more: int) -> dict[str, Any]:
+    return {"exec": {"command": ["cat", path]}, "periodSeconds": 2, "failureThreshold": 2, **more}
+
+
+def _apply(run: SceneRun) -> None:
+    trace.listen(run, ProbeResult)
+    container = {
+        "command": ["sh", "-c", SCRIPT], "readinessProbe": _probe("/tmp/ready"),
+        "livenessProbe": _probe("/tmp/ready", initialDelaySeconds=12, failureThreshold=6),
+    }
+    pod = manifests.pod("patient-check", image="busybox:1.36", container=container, terminationGracePeriodSeconds=1)
+    run.actions.apply([pod, manifests.service("patient-check")])
+
+
+def _is_running(run: SceneRun) -> bool:
+    return bool(dig(_status(run), "state", "running"))
+
+
+def _status(run: SceneRun) -> dict[str, Any]:
+    pod = state.stored(run, PODS, "patient-check")
+    found: dict[str, Any] = dig(pod, "status", "containerStatuses", 0, default={})
+    return found
+
+
+def _is_ready(run: SceneRun) -> bool:
+    return pod_is_ready(state.stored(run, PODS, "patient-check") or {})
+
+
+def _ready_endpoints(run: SceneRun) -> int:
+    return sum(
+        1 for found in run.projections.objects.all_of(ENDPOINTSLICES)
+        if dig(found.document, "metadata", "labels", "kubernetes.io/service-name") == "patient-check"
+        for endpoint in found.document.get("endpoints") or () if dig(endpoint, "conditions", "ready")
+    )
+
+
+_READINESS = focus.picture("pod-timeline", focus.pod("patient-check"), "probe:readiness")
+
+SCENE = Scene(
+    id="probes",
+    title=localized("Probes: ready? alive?", "프로브: 준비됐는가, 살아 있는가"),
+    text=localized(
+        "A failed readiness probe takes the Pod out of its Service; a failed liveness probe restarts the container.",
+        "준비성 프로브가 실패하면 서비스의 엔드포인트에서 빠지고, 활성 프로브가 실패하면 컨테이너가 재시작됩니다.",
+    ),
+    steps=(
+        START,
+        Do("apply Pod and Service", _apply),
+        Wait("it runs", _is_running, MINUTE),
+        Expect("but it is not ready", lambda run: not _is_ready(run)),
+        Wait("now it is ready", _is_ready, MINUTE),
+        Wait("it is an endpoint", lambda run: _ready_endpoints(run) == 1),
+        *seconds_pass(6),
+        say("The container runs at once, but gets traffic only when its readiness probe passes.",
+            "컨테이너는 바로 실행되지만, 준비성 프로브가 성공해야 트래픽을 받습니다.",
+            _READINESS),
+        Wait("it is not ready any more", lambda run: not _is_ready(run), MINUTE, aside=True),
+        Wait("nor an endpoint", lambda run: _ready_endpoints(run) == 0),
+        *seconds_pass(6),
+        Expect("it was not restarted", lambda run: _is_running(run) and _status(run)["restartCount"] == 0),
+        say("The readiness probe fails, so the traffic stops. The container keeps running.",
+            "준비성 프로브가 실패하면 트래픽이 끊깁니다. 컨테이너는 계속 실행됩니다.",
+            _READINESS),
+        Wait("it is restarted", lambda run: _status(run)["restartCount"] == 1, MINUTE),
+        Expect("the liveness probe said so",
+               lambda run: trace.events(run, ProbeResult, probe="liveness", success=False)),
+        Wait("an Event says so", lambda run: state.events_about(run, "patient-check", "Unhealthy")),
+        Wait("and it is ready again", _is_ready, MINUTE),
+        *seconds_pass(8),
+        say("The liveness probe failed six times, so the kubelet killed the container and restarted it.",
+            "활성 프로브가 여섯 번 실패하자 kubelet이 컨테이너를 종료하고 다시 시작했습니다.",
+            focus.picture("pod-timeline", focus.pod("patient-check"), "probe:liveness")),
+    ),
+)

@@ -1,0 +1,76 @@
+"""Node affinity: required terms filter nodes, preferred ones add to the score."""
+
+from orrery.kernel import localized
+from orrery.scheduler.events import SchedulingDecision
+from orrery.teaching.scenes import focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+ZONE = "topology.kubernetes.io/zone"
+HOST = "kubernetes.io/hostname"
+
+
+def _term(key: str, value: str) -> dict[str, object]:
+    return {"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}
+
+
+def _choose(run: SceneRun) -> None:
+    """Requires the last worker's zone, prefers the last worker."""
+    last = state.workers(run)[-1]
+    run.notes.update(last=last, zone=state.zone_of(run, last))
+    affinity = {"nodeAffinity": {
+        "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [_term(ZONE, run.notes["zone"])]},
+        "preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "preference": _term(HOST, last)}],
+    }}
+    trace.listen(run, SchedulingDecision)
+    run.actions.apply([manifests.pod("choosy", affinity=affinity)])
+
+
+def _node(run: SceneRun) -> str:
+    """The Pod's node; empty if it has none."""
+    return "".join(state.node_of(pod) for pod in state.pods(run, "choosy"))
+
+
+def _others_refused(run: SceneRun) -> bool:
+    """Whether NodeAffinity rejected exactly the workers of other zones."""
+    decision = trace.events(run, SchedulingDecision, pod="default/choosy")[0]
+    return all(
+        (node.total is None) == (state.zone_of(run, node.node) != run.notes["zone"])
+        and (node.total is not None or node.filters[-1].plugin == "NodeAffinity")
+        for node in decision.nodes if node.node in state.workers(run)
+    )
+
+
+def _preferred_scored(run: SceneRun) -> bool:
+    decision = trace.events(run, SchedulingDecision, pod="default/choosy")[0]
+    given = {node.node: s.normalized for node in decision.nodes for s in node.scores if s.plugin == "NodeAffinity"}
+    return given[run.notes["last"]] == 100 and all(
+        score == 0 for node, score in given.items() if node != run.notes["last"]
+    )
+
+
+SCENE = Scene(
+    id="node-affinity",
+    title=localized("Node affinity", "노드 어피니티"),
+    text=localized(
+        "What a Pod requires removes nodes of other zones. What it prefers adds to a node's score.",
+        "required는 필터로 다른 존의 노드를 빼고, preferred는 점수로 한 노드를 앞세웁니다.",
+    ),
+    steps=(
+        START,
+        Do("apply a Pod with node affinity", _choose),
+        Wait("it is placed", lambda run: _node(run)),
+        Expect("nodes of other zones were filtered out", _others_refused),
+        say("A required rule is a filter: the nodes of the other zone are ruled out.",
+            "필수(required) 규칙은 필터입니다. 다른 존의 노드는 제외됩니다.",
+            focus.picture("placement", focus.pod("choosy"), "show:filters")),
+        Expect("the preferred node got the points", _preferred_scored),
+        say("A preferred rule is a score: the preferred node gets extra points, and wins.",
+            "선호(preferred) 규칙은 점수입니다. 선호하는 노드가 점수를 더 받아 선택됩니다.",
+            focus.picture("decision", focus.pod("choosy"), "step:choice")),
+        Expect("it is on the preferred node", lambda run: _node(run) == run.notes["last"]),
+        Wait("it is Ready", lambda run: state.ready_pods(run, "choosy")),
+        say("The Pod runs in the zone that it requires, on the node that it prefers.",
+            "Pod는 필수 조건인 존 안의, 선호하는 노드에서 실행됩니다.",
+            focus.picture("placement", focus.pod("choosy"))),
+    ),
+)

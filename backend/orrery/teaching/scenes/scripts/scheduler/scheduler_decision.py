@@ -1,0 +1,143 @@
+"""A scheduling decision in detail: the filters, the scores and the chosen node."""
+
+from orrery.apiserver import RequestAudited
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import NODES
+from orrery.scheduler.events import SchedulingDecision
+from orrery.scheduler.node_verdict import NodeVerdict
+from orrery.teaching.scenes import api, focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+BIG = {"resources": {"requests": {"cpu": "2", "memory": "1Gi"}}}
+SIZED = {"resources": {"requests": {"cpu": "2500m", "memory": "1Gi"}}}
+SMALL = {"resources": {"requests": {"cpu": "1", "memory": "3Gi"}}}
+FULL, CLOSED, USED = 0, 1, 2  # the full worker, the cordoned one, and one that still has room
+
+
+def _cordon(run: SceneRun, closed: bool) -> None:
+    node = state.workers(run)[CLOSED]
+    api.send(run, "cordon", "PATCH", NODES.path("", node), {"spec": {"unschedulable": closed}},
+              content_type=api.MERGE_PATCH)
+
+
+def _occupy(run: SceneRun) -> None:
+    """Applies a Pod that leaves too few resources on one worker, and a smaller one that lowers another's score."""
+    run.actions.apply([
+        manifests.pod("large", app="occupant", container=BIG, nodeName=state.workers(run)[FULL]),
+        manifests.pod("small", app="occupant", container=SMALL, nodeName=state.workers(run)[USED]),
+    ])
+
+
+def _ask(run: SceneRun) -> None:
+    trace.listen(run, SchedulingDecision, RequestAudited)
+    run.actions.apply([manifests.pod("newcomer", container=SIZED)])
+
+
+def _decision(run: SceneRun) -> SchedulingDecision | None:
+    return next(iter(trace.events(run, SchedulingDecision, pod="default/newcomer")), None)
+
+
+def _decided(run: SceneRun) -> SchedulingDecision:
+    decision = _decision(run)
+    assert decision is not None
+    return decision
+
+
+def _verdict(run: SceneRun, worker: int) -> NodeVerdict:
+    name = state.workers(run)[worker]
+    return next(node for node in _decided(run).nodes if node.node == name)
+
+
+def _refusal(run: SceneRun, worker: int) -> tuple[str, str]:
+    """The plugin that refused a node, and why."""
+    last = _verdict(run, worker).filters[-1]
+    return last.plugin, " ".join(last.reasons)
+
+
+def _control_planes_refuse(run: SceneRun) -> bool:
+    """Whether control planes reject the Pod by their taint, if they are Nodes."""
+    control_planes = {*run.cluster.config.node_names} - {*state.workers(run)}
+    last = [node.filters[-1] for node in _decided(run).nodes if node.node in control_planes]
+    return all(verdict.plugin == "TaintToleration" and verdict.reasons for verdict in last)
+
+
+def _winner_has_most(run: SceneRun) -> bool:
+    decision = _decided(run)
+    totals = {node.node: node.total for node in decision.nodes if node.total is not None}
+    return decision.selected in totals and totals[decision.selected] == max(totals.values())
+
+
+def _adds_up(run: SceneRun) -> bool:
+    nodes = _decided(run).nodes
+    return all(
+        score.weighted == score.normalized * score.weight for node in nodes for score in node.scores
+    ) and all(
+        node.total == sum(score.weighted for score in node.scores) for node in nodes if node.total is not None
+    )
+
+
+def _scorers(run: SceneRun) -> set[str]:
+    return {score.plugin for node in _decided(run).nodes for score in node.scores}
+
+
+def _asked(run: SceneRun, verb: str) -> list[str]:
+    """The scheduler's requests to the API server, without heartbeats."""
+    return [
+        f"{event.resource}/{event.subresource}" for event in trace.events(run, RequestAudited, verb=verb, quiet=False)
+        if event.user == "system:kube-scheduler" and event.resource in ("nodes", "pods")
+    ]
+
+
+SCENE = Scene(
+    id="scheduler-decision",
+    title=localized("Inside a scheduling decision", "스케줄러의 결정 들여다보기"),
+    text=localized(
+        "Filters remove nodes that do not fit, scores rank the rest. Every node has its reasons.",
+        "필터가 맞지 않는 노드를 빼고, 점수가 나머지의 순서를 정합니다. 노드마다 이유가 남습니다.",
+    ),
+    steps=(
+        Do("fill a worker", _occupy),
+        Do("cordon another", lambda run: _cordon(run, True)),
+        Wait("the occupants are Ready", lambda run: len(state.ready_pods(run, "occupant")) == 2, 60 * SECOND),
+        Wait("the cordon is stored", lambda run: dig(
+            state.stored(run, NODES, state.workers(run)[CLOSED]), "spec", "unschedulable")),
+        START,
+        Do("apply the Pod", _ask),
+        Wait("it is stored", lambda run: state.pods(run, "newcomer")),
+        say("A new Pod requests 2.5 CPUs. It waits in the scheduler's queue for a node.",
+            "새 Pod가 CPU 2.5개를 요청합니다. 스케줄러의 큐에서 노드를 기다립니다.",
+            focus.picture("placement", focus.pod("newcomer"), focus.pods("occupant"), "show:cpu", "show:queue")),
+        Wait("the scheduler decides", _decision),
+        Expect("every node was checked",
+               lambda run: {node.node for node in _decided(run).nodes} == {*run.cluster.config.node_names}),
+        Expect("control planes take no Pods of others", _control_planes_refuse),
+        Expect("the full node: Insufficient cpu",
+               lambda run: _refusal(run, FULL) == ("NodeResourcesFit", "Insufficient cpu")),
+        Expect("the cordoned node: unschedulable", lambda run: _refusal(run, CLOSED) == (
+            "NodeUnschedulable", "node(s) were unschedulable")),
+        say("First, filters remove the nodes that do not fit, each with a reason.",
+            "먼저 필터가 맞지 않는 노드를 제외합니다. 노드마다 이유가 있습니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:filter")),
+        Expect("resources were scored",
+               lambda run: {"NodeResourcesFit", "NodeResourcesBalancedAllocation"} <= _scorers(run)),
+        say("Then each plugin gives every remaining node a score from 0 to 100.",
+            "다음으로 플러그인마다 남은 노드에 0점에서 100점까지 점수를 매깁니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:score")),
+        Expect("the sums are right", _adds_up),
+        Expect("the winner has the highest total", _winner_has_most),
+        say("The weighted scores are added up. The node with the highest total wins.",
+            "점수에 가중치를 곱해 더합니다. 총점이 가장 높은 노드가 선택됩니다.",
+            focus.picture("decision", focus.pod("newcomer"), "step:choice")),
+        Wait("the Pod is bound", lambda run: state.node_of(state.pods(run, "newcomer")[0])),
+        Expect("to the winner",
+               lambda run: state.node_of(state.pods(run, "newcomer")[0]) == _decided(run).selected),
+        Wait("by one POST of a Binding", lambda run: _asked(run, "create") == ["pods/binding"]),
+        Expect("without reading anything", lambda run: not _asked(run, "get") and not _asked(run, "list")),
+        Wait("it is Ready", lambda run: state.ready_pods(run, "newcomer"), 60 * SECOND),
+        say("The scheduler sends one Binding to the API server. The kubelet sees it through its watch.",
+            "스케줄러는 API 서버에 Binding 하나를 보냅니다. kubelet은 watch로 이를 알게 됩니다.",
+            focus.overview(focus.leader("kube-scheduler"), focus.beside("newcomer", "kubelet"), focus.pod("newcomer"),
+                           whole=True)),
+    ),
+)

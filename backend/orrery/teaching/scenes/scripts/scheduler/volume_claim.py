@@ -1,0 +1,136 @@
+"""A volume is created only when the scheduler has chosen a node for its Pod."""
+
+from typing import Any
+
+from orrery.kernel import MessageSent, localized
+from orrery.machinery.objects import annotations_of, dig, find_condition, labels_of
+from orrery.machinery.resources import (
+    NODES,
+    PERSISTENTVOLUMECLAIMS,
+    PERSISTENTVOLUMES,
+    PODS,
+)
+from orrery.machinery.storage.volumes import SELECTED_NODE_ANNOTATION, volume_name_of
+from orrery.node.events import ContainerChanged
+from orrery.teaching.scenes import cleanup, csi_driver, focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+CLAIM = "data"
+ZONE = "topology.kubernetes.io/zone"
+CONFLICT = "node(s) didn't match PersistentVolume's node affinity"
+
+
+def _mounted_before_start(run: SceneRun) -> bool:
+    """Whether the driver staged and then published the volume before the container started."""
+    node = state.node_of(state.pods(run, "writer")[0])
+    asked = {
+        event.kind: event.time_ns for event in trace.events(run, MessageSent, protocol="csi", part="request")
+        if event.source == f"{node}/kubelet"
+    }
+    started = trace.events(run, ContainerChanged, container="writer", state="running")
+    return asked["NodeStageVolume"] < asked["NodePublishVolume"] < started[0].time_ns
+
+
+def _taken_back(run: SceneRun) -> bool:
+    asked = [event.kind for event in trace.events(run, MessageSent, protocol="csi", part="request")]
+    return asked.index("NodePublishVolume") < asked.index("NodeUnpublishVolume") < asked.index("NodeUnstageVolume")
+
+
+def _pod(name: str, zone: str) -> dict[str, Any]:
+    return manifests.pod(
+        name, nodeSelector={ZONE: zone}, volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": CLAIM}}],
+        container={"volumeMounts": [{"name": "data", "mountPath": "/data"}]},
+    )
+
+
+def _zones(run: SceneRun) -> list[str]:
+    found = [labels_of(state.stored(run, NODES, node) or {}).get(ZONE, "") for node in state.workers(run)]
+    return list(dict.fromkeys(zone for zone in found if zone))
+
+
+def _apply_writer(run: SceneRun) -> None:
+    run.notes["zone"] = _zones(run)[-1]
+    run.actions.apply([_pod("writer", run.notes["zone"])])
+
+
+def _the_claim(run: SceneRun) -> dict[str, Any]:
+    return state.stored(run, PERSISTENTVOLUMECLAIMS, CLAIM) or {}
+
+
+def _says_what_it_waits_for(run: SceneRun) -> bool:
+    events = state.events_about(run, CLAIM, "WaitForFirstConsumer")
+    uid = dig(_the_claim(run), "metadata", "uid")
+    return any(dig(event, "involvedObject", "uid") == uid for event in events)
+
+
+def _volume(run: SceneRun) -> dict[str, Any]:
+    return state.stored(run, PERSISTENTVOLUMES, volume_name_of(_the_claim(run))) or {}
+
+
+def _zone_of_volume(run: SceneRun) -> list[str]:
+    terms = dig(_volume(run), "spec", "nodeAffinity", "required", "nodeSelectorTerms", default=[])
+    return [value for term in terms for each in term["matchExpressions"] for value in each["values"]]
+
+
+def _why(run: SceneRun, name: str) -> str:
+    pods = state.pods(run, name)
+    return str((find_condition(pods[0], "PodScheduled") or {}).get("message", "")) if pods else ""
+
+
+def _note_volume(run: SceneRun) -> None:
+    run.notes["volume"] = volume_name_of(_the_claim(run))
+
+
+def _volume_is_gone(run: SceneRun) -> bool:
+    return state.stored(run, PERSISTENTVOLUMES, run.notes["volume"]) is None
+
+
+_OURS = ((PODS, "writer"), (PODS, "reader"), (PERSISTENTVOLUMECLAIMS, CLAIM))
+_BINDING = focus.picture("volumes", f"claim:default/{CLAIM}", "step:binding")
+
+SCENE = Scene(
+    id="volume-claim",
+    title=localized("A volume that waits for its Pod", "Pod를 기다리는 볼륨"),
+    text=localized(
+        "The volume is not created until a Pod needs it. It is created in the zone of the chosen node, and Pods follow "
+        "it.",
+        "볼륨은 Pod가 올 때까지 만들어지지 않습니다. 스케줄러가 노드를 고르면 그 존에 만들어지고, Pod가 볼륨을 "
+        "따라갑니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, MessageSent, ContainerChanged)),
+        *csi_driver.install(),
+        START,
+        Do("apply a claim", lambda run: run.actions.apply([csi_driver.claim(CLAIM)])),
+        Wait("the claim says what it waits for", _says_what_it_waits_for),
+        Expect("it is Pending", lambda run: dig(_the_claim(run), "status", "phase") == "Pending"),
+        say("The claim is Pending. Its StorageClass creates no volume until a Pod needs it.",
+            "클레임은 Pending입니다. 이 StorageClass는 Pod가 쓰려 할 때까지 볼륨을 만들지 않습니다.", _BINDING),
+        Do("apply a Pod that uses it", _apply_writer),
+        Wait("the claim names the node that the scheduler chose",
+             lambda run: SELECTED_NODE_ANNOTATION in annotations_of(_the_claim(run))),
+        Wait("the claim is bound", lambda run: dig(_the_claim(run), "status", "phase") == "Bound"),
+        Wait("the Pod has its node", lambda run: state.node_of(state.pods(run, "writer")[0])),
+        Expect("the volume is in the Pod's zone", lambda run: _zone_of_volume(run) == [run.notes["zone"]]),
+        say("A Pod uses the claim. The volume is created in the zone of the Pod's node, and bound.",
+            "Pod가 클레임을 사용하자, 그 Pod의 노드가 있는 존에 볼륨이 만들어져 바인딩됩니다.", _BINDING),
+        Wait("the Pod is Ready", lambda run: state.ready_pods(run, "writer")),
+        Expect("the driver staged and published the volume before the container started", _mounted_before_start),
+        say("The CSI driver mounts the volume on the node, then for the Pod. The container gets it at /data.",
+            "CSI 드라이버가 볼륨을 노드와 Pod 디렉터리에 차례로 마운트합니다. 컨테이너는 /data로 사용합니다.",
+            focus.picture("volumes", f"claim:default/{CLAIM}", "step:mount")),
+        Do("apply a Pod for another zone", lambda run: run.actions.apply([_pod("reader", _zones(run)[0])])),
+        Wait("it finds no node", lambda run: _why(run, "reader")),
+        Expect("the volume holds it back", lambda run: CONFLICT in _why(run, "reader")),
+        say("A Pod that must run in the other zone cannot reach the volume, and stays Pending.",
+            "다른 존에서만 실행될 수 있는 Pod는 이 볼륨에 접근할 수 없어 Pending으로 남습니다.", _BINDING),
+        Do("note the volume", _note_volume),
+        *cleanup.delete_first(*_OURS),
+        Wait("the volume is deleted with its claim", _volume_is_gone),
+        Expect("it was unmounted from the Pod, then from the node", _taken_back),
+        say("The claim is deleted. With the reclaim policy Delete, its volume is deleted too.",
+            "클레임을 삭제하면, 반환 정책이 Delete이므로 볼륨도 함께 삭제됩니다.",
+            focus.picture("volumes", f"claim:default/{CLAIM}", f"class:{csi_driver.CLASS}",
+                          lambda run: f"volume:{run.notes['volume']}")),
+    ),
+)

@@ -1,0 +1,63 @@
+"""AlwaysAllow and AlwaysDeny: authorizers that do not look at the request."""
+
+from orrery.apiserver import RequestAuthorized
+from orrery.apiserver.access_config import AccessConfig
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import localized
+from orrery.teaching.scenes import focus, judged, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, say
+from orrery.teaching.scenes.terminal import output
+
+SECRETS = "api/v1/namespaces/default/secrets"
+TOKEN = '-H "Authorization: Bearer $(kubectl create token default)"'
+LINES = {host: f"curl -sk {TOKEN} https://{host}:6443/{SECRETS}" for host in ("cp-1", "cp-2", "cp-3")}
+_type = terminal.typed(LINES)
+
+
+def _config() -> ClusterConfig:
+    return default_config().replace(access_of={
+        "cp-2": AccessConfig(modes=("AlwaysAllow",)), "cp-3": AccessConfig(modes=("Node", "RBAC", "AlwaysDeny")),
+    })
+
+
+def _judged_by(run: SceneRun, host: str) -> str:
+    """What the API server of a host said about the request."""
+    events = trace.events(run, RequestAuthorized, resource="secrets", source=f"{host}/kube-apiserver")
+    return next(verdict.reason for verdict in events[-1].stages if verdict.stage == "authorization")
+
+
+def _chain(host: str) -> Show:
+    request = judged.request(resource="secrets", source=f"{host}/kube-apiserver")
+    return focus.picture("authorizers", request, focus.step("authorization"))
+
+
+SCENE = Scene(
+    id="always",
+    title=localized("Everything or nothing", "전부 허용, 전부 거부"),
+    text=localized(
+        "AlwaysAllow and AlwaysDeny answer without looking at the request. They are meant for tests.",
+        "AlwaysAllow와 AlwaysDeny는 요청을 보지 않고 답합니다. 테스트용입니다.",
+    ),
+    config=_config,
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
+        START,
+        *_type("cp-1"),
+        Expect("RBAC refuses", lambda run: "forbidden" in output(run, "cp-1")),
+        say("An account without a role asks for Secrets. RBAC has no rule for it, so the answer is 403.",
+            "Role이 없는 계정이 Secret을 요청합니다. RBAC에 규칙이 없어 403으로 답합니다.",
+            _chain("cp-1")),
+        *_type("cp-2"),
+        Expect("AlwaysAllow allows it", lambda run: '"SecretList"' in output(run, "cp-2")),
+        Expect("without a reason", lambda run: _judged_by(run, "cp-2") == "allowed by AlwaysAllow"),
+        say("With AlwaysAllow the same account gets every Secret. Never use it in a real cluster.",
+            "AlwaysAllow에서는 같은 계정이 모든 Secret을 받습니다. 실제 클러스터에서는 쓰면 안 됩니다.",
+            _chain("cp-2")),
+        *_type("cp-3"),
+        Expect("AlwaysDeny refuses", lambda run: "Everything is forbidden." in output(run, "cp-3")),
+        say("AlwaysDeny allows nothing. Here it comes last, and gets what the others have not allowed.",
+            "AlwaysDeny는 아무것도 허용하지 않습니다. 여기서는 앞에서 허용되지 않은 요청을 마지막에 받습니다.",
+            _chain("cp-3")),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

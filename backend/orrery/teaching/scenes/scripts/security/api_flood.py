@@ -1,0 +1,130 @@
+"""Priority and fairness: one client floods the API server, and another still gets its answers."""
+
+from typing import Any
+
+from orrery.apiserver.events import RequestQueued
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import localized
+from orrery.machinery.objects import find_condition
+from orrery.machinery.policies.rbac import GROUP
+from orrery.machinery.resources import CLUSTERROLEBINDINGS, FLOWSCHEMAS, PODS
+from orrery.records.scenes import SceneFocus
+from orrery.teaching.pictures import PICTURES, Asked
+from orrery.teaching.scenes import api, focus, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+SEATS = 20
+FLOOD = 60
+CRAWLERS = "crawlers"
+_FLOW_CONTROL = "flowcontrol.apiserver.k8s.io/v1"
+
+
+def _account(name: str) -> api.Identity:
+    return f"system:serviceaccount:default:{name}", ("system:serviceaccounts", "system:serviceaccounts:default")
+
+
+CRAWLER, SHOP = _account("crawler"), _account("shop")
+USERS = (f"user:{CRAWLER[0]}", f"user:{SHOP[0]}")
+
+
+def _config() -> ClusterConfig:
+    return default_config().replace(requests_in_flight=SEATS)
+
+
+def _allow(run: SceneRun) -> None:
+    """Both programs may list Pods."""
+    run.actions.apply([{
+        "apiVersion": f"{GROUP}/v1", "kind": "ClusterRoleBinding", "metadata": {"name": "programs-view"},
+        "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": "view"},
+        "subjects": [{"apiGroup": GROUP, "kind": "Group", "name": "system:serviceaccounts:default"}],
+    }])
+
+
+def _limit(run: SceneRun) -> None:
+    """A level for the crawler, in which nothing waits."""
+    limited: dict[str, Any] = {
+        "nominalConcurrencyShares": 5, "lendablePercent": 0, "borrowingLimitPercent": 0,
+        "limitResponse": {"type": "Reject"},
+    }
+    rule = {
+        "subjects": [{"kind": "ServiceAccount", "serviceAccount": {"name": "crawler", "namespace": "default"}}],
+        "resourceRules": [{
+            "verbs": ["*"], "apiGroups": ["*"], "resources": ["*"], "namespaces": ["*"], "clusterScope": True,
+        }],
+    }
+    run.actions.apply([
+        {"apiVersion": _FLOW_CONTROL, "kind": "PriorityLevelConfiguration", "metadata": {"name": CRAWLERS},
+         "spec": {"type": "Limited", "limited": limited}},
+        {"apiVersion": _FLOW_CONTROL, "kind": "FlowSchema", "metadata": {"name": CRAWLERS},
+         "spec": {"matchingPrecedence": 500, "priorityLevelConfiguration": {"name": CRAWLERS}, "rules": [rule]}},
+    ])
+
+
+def _applies(run: SceneRun) -> bool:
+    schema = state.stored(run, FLOWSCHEMAS, CRAWLERS)
+    return schema is not None and (find_condition(schema, "Dangling") or {}).get("status") == "False"
+
+
+def _flood(run: SceneRun) -> None:
+    """The crawler sends everything at once."""
+    for number in range(FLOOD):
+        api.send(run, f"flood-{number}", "GET", PODS.path("default"), identity=CRAWLER)
+
+
+def _ask_as_shop(run: SceneRun) -> None:
+    api.send(run, "shop", "GET", PODS.path("default"), identity=SHOP)
+
+
+def _codes(run: SceneRun) -> list[int]:
+    """Of the crawler's requests that have been answered."""
+    return [code for code in (api.code(run, f"flood-{number}") for number in range(FLOOD)) if code]
+
+
+def _second_flood(run: SceneRun) -> SceneFocus:
+    """Without the end of the first one."""
+    asked = Asked(USERS, run.notes["limited_ns"])
+    drawn = PICTURES["priority-levels"].draw(run, asked)
+    return SceneFocus(view="pictures/priority-levels", marks=USERS, since_ns=asked.since_ns, figure=drawn)
+
+
+SCENE = Scene(
+    id="api-flood",
+    title=localized("A flood of requests", "요청이 쏟아질 때"),
+    text=localized(
+        "A program sends too many requests. Priority and fairness keeps the API server free for the others.",
+        "한 프로그램이 요청을 너무 많이 보냅니다. 우선순위와 공정성(APF) 덕분에 다른 클라이언트는 제때 응답을 "
+        "받습니다.",
+    ),
+    config=_config,
+    steps=(
+        Do("listen", lambda run: trace.listen(run, RequestQueued)),
+        Do("allow both programs to list Pods", _allow),
+        Wait("they may", lambda run: state.stored(run, CLUSTERROLEBINDINGS, "programs-view"), aside=True),
+        START,
+        Do("flood an API server", _flood),
+        Wait("most of the flood is queued", lambda run: len(trace.events(run, RequestQueued)) > FLOOD * 3 // 4),
+        say("A faulty crawler floods the API server. Its priority level has few seats, so most requests wait.",
+            "고장 난 crawler가 요청을 쏟아냅니다. 우선순위 레벨의 자리가 적어 대부분 대기합니다.",
+            focus.picture("priority-levels", f"user:{CRAWLER[0]}")),
+        Do("the shop asks", _ask_as_shop),
+        Wait("the shop is answered", lambda run: api.code(run, "shop")),
+        Expect("it may list Pods", lambda run: api.code(run, "shop") == 200),
+        Expect("most of the flood still waits", lambda run: len(_codes(run)) < FLOOD // 2),
+        say("The shop asks last, but is answered while the crawler still waits: each has its own queues.",
+            "shop은 나중에 요청했지만 crawler보다 먼저 응답을 받습니다. 대기열이 따로 있기 때문입니다.",
+            focus.picture("priority-levels", *USERS, whole=True)),
+        Wait("the flood is answered", lambda run: len(_codes(run)) == FLOOD, aside=True),
+        Expect("nothing was lost", lambda run: set(_codes(run)) == {200}),
+        Do("give the crawler a level of its own", _limit),
+        Wait("it applies", _applies, aside=True),
+        Do("note the time", lambda run: run.notes.update(limited_ns=run.kernel.now_ns)),
+        Do("flood it again", _flood),
+        Do("the shop asks", _ask_as_shop),
+        Wait("all are answered", lambda run: len(_codes(run)) == FLOOD and api.code(run, "shop")),
+        Expect("most were rejected", lambda run: _codes(run).count(429) > FLOOD // 2),
+        Expect("the shop was not", lambda run: api.code(run, "shop") == 200),
+        say("In a level of its own without queues, the crawler's excess is rejected at once with 429.",
+            "crawler를 대기열이 없는 별도 레벨에 넣으면, 넘치는 요청은 바로 429로 거부됩니다.",
+            _second_flood),
+    ),
+)

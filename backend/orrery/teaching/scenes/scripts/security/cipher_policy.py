@@ -1,0 +1,60 @@
+"""Cipher policy: the API servers' flags say which TLS versions and ciphers they accept."""
+
+from orrery.client.events import TlsHandshake
+from orrery.cluster import ClusterConfig, default_config
+from orrery.kernel import localized
+from orrery.machinery.pki.tls import TlsPolicy
+from orrery.teaching.scenes import focus, judged, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, say
+from orrery.teaching.scenes.terminal import output
+
+ONLY = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"
+URL = "https://k8s-api:6443/livez"
+LINES = {
+    "new": f"curl -k --tlsv1.2 {URL}",
+    "old": f"curl -k --tls-max 1.2 {URL}",
+    "weak": f"curl -k --tls-max 1.2 --ciphers ECDHE-ECDSA-AES128-SHA {URL}",
+}
+_type = terminal.typed(LINES)
+_AGREEMENT = focus.picture("handshake", judged.handshake(TlsHandshake, "hello", client=""), focus.step("TLS"))
+
+
+def _config() -> ClusterConfig:
+    return default_config().replace(tls=TlsPolicy(suites=(ONLY,)))
+
+
+def _last(run: SceneRun) -> TlsHandshake:
+    return trace.events(run, TlsHandshake, client="")[-1]
+
+
+SCENE = Scene(
+    id="cipher-policy",
+    title=localized("Cipher policy", "암호화 스위트 정책"),
+    text=localized(
+        "--tls-min-version and --tls-cipher-suites say what a server accepts. A client that offers nothing else fails.",
+        "--tls-min-version과 --tls-cipher-suites로 서버가 받아들일 것을 정합니다. 맞는 것이 없는 클라이언트는 "
+        "실패합니다.",
+    ),
+    config=_config,
+    steps=(
+        Do("listen", lambda run: trace.listen(run, TlsHandshake)),
+        START,
+        *_type("new"),
+        Expect("TLS 1.3 is chosen", lambda run: output(run, "new") == "ok" and _last(run).version == "TLS 1.3"),
+        say("Client and server use the newest version that both know: TLS 1.3, with its own cipher suites.",
+            "양쪽이 모두 아는 가장 새 버전을 씁니다. TLS 1.3에는 전용 암호화 스위트가 있습니다.",
+            _AGREEMENT),
+        *_type("old"),
+        Expect("the only suite is chosen", lambda run: _last(run).cipher == ONLY),
+        say("An older client knows only TLS 1.2. Of its many suites, this server accepts exactly one.",
+            "오래된 클라이언트는 TLS 1.2까지만 압니다. 제시한 여러 스위트 중 서버는 하나만 허용합니다.",
+            _AGREEMENT),
+        *_type("weak"),
+        Expect("the handshake fails", lambda run: "alert handshake failure" in output(run, "weak")),
+        Expect("the log says why", lambda run: "no cipher suite supported" in _last(run).refused),
+        say("This client offers only a weak suite. With none in common, there is no connection.",
+            "이 클라이언트는 약한 스위트만 제시합니다. 공통된 스위트가 없어 연결되지 않습니다.",
+            _AGREEMENT),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

@@ -1,0 +1,86 @@
+"""A ResourceQuota: a team gets its share of the cluster, and no Pod beyond it."""
+
+from typing import Any
+
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import DEPLOYMENTS, PODS, RESOURCEQUOTAS
+from orrery.run.actions.user_actions import ADMIN
+from orrery.teaching.scenes import api, focus, judged, manifests, state
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+TEAM, APP = "team-b", "shop"
+_USE = focus.picture("quota", f"quota:{TEAM}/share")
+
+
+def _quota(cpu: str) -> dict[str, Any]:
+    return {
+        "apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "share", "namespace": TEAM},
+        "spec": {"hard": {"requests.cpu": cpu}},
+    }
+
+
+def _deployment() -> dict[str, Any]:
+    made = manifests.deployment(APP, replicas=4, cpu="500m")
+    return {**made, "metadata": {"name": APP, "namespace": TEAM}}
+
+
+def _quota_is(run: SceneRun, cpu: str) -> bool:
+    return bool(dig(state.stored(run, RESOURCEQUOTAS, "share", TEAM), "status", "hard", "requests.cpu") == cpu)
+
+
+def _used(run: SceneRun) -> str:
+    return str(dig(state.stored(run, RESOURCEQUOTAS, "share", TEAM), "status", "used", "requests.cpu"))
+
+
+def _ready(run: SceneRun) -> int:
+    return int(dig(state.stored(run, DEPLOYMENTS, APP, TEAM), "status", "readyReplicas", default=0))
+
+
+def _failure(run: SceneRun) -> str:
+    """Why the Deployment has too few Pods."""
+    conditions = dig(state.stored(run, DEPLOYMENTS, APP, TEAM), "status", "conditions", default=[])
+    return next((str(found["message"]) for found in conditions if found["type"] == "ReplicaFailure"), "")
+
+
+def _extra() -> dict[str, Any]:
+    spec = _deployment()["spec"]["template"]["spec"]
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "extra"}, "spec": spec}
+
+
+SCENE = Scene(
+    id="quota",
+    title=localized("Resource quotas", "리소스 쿼터"),
+    text=localized(
+        "A ResourceQuota limits what all objects of a namespace may use together.",
+        "리소스 쿼터는 네임스페이스의 모든 오브젝트가 함께 쓸 수 있는 양을 제한합니다.",
+    ),
+    steps=(
+        START,
+        Do("create namespace and quota", lambda run: run.actions.apply([manifests.namespace(TEAM), _quota("1")])),
+        Wait("the quota is in force", lambda run: _quota_is(run, "1"), aside=True),
+        say("Team B gets a quota: all its Pods together may request one CPU. Nothing is used yet.",
+            "B팀의 Pod는 모두 합해 CPU 하나까지 요청할 수 있습니다. 아직은 쓰지 않았습니다.",
+            _USE),
+        Do("create a Deployment", lambda run: run.actions.apply([_deployment()])),
+        Wait("it has too few Pods", _failure, aside=True),
+        Wait("two Pods run", lambda run: _ready(run) == 2),
+        Expect("because of the quota", lambda run: "exceeded quota: share" in _failure(run)),
+        Expect("the quota is used up", lambda run: _used(run) == "1"),
+        say("The team wants four Pods of half a CPU. Two fill the quota, and the others are refused.",
+            "CPU 0.5개짜리 Pod 네 개를 원하지만, 두 개로 쿼터가 차서 나머지는 거부됩니다.",
+            _USE),
+        Do("create a Pod by hand", lambda run: api.send(run, "extra", "POST", PODS.path(TEAM), _extra())),
+        Wait("it is refused", lambda run: api.code(run, "extra") == 403),
+        say("The admission plugin ResourceQuota checks every new Pod, and refuses one that does not fit.",
+            "승인 플러그인 ResourceQuota가 새 Pod마다 검사하고, 쿼터를 넘으면 거부합니다.",
+            focus.picture("admission", judged.request(verb="create", resource="pods", user=ADMIN),
+                          focus.step("validating admission"))),
+        Do("raise the quota", lambda run: run.actions.apply([_quota("2")])),
+        Wait("all four run", lambda run: _ready(run) == 4, 180 * SECOND),
+        Expect("the quota is used up again", lambda run: _used(run) == "2"),
+        say("With the quota raised to two CPUs, all four Pods fit.",
+            "쿼터를 CPU 두 개로 늘리면 Pod 네 개가 모두 들어갑니다.",
+            _USE),
+    ),
+)

@@ -1,0 +1,94 @@
+"""RBAC: permissions in one namespace or everywhere. Nobody can give permissions that they do not have."""
+
+from typing import Any
+
+from orrery.kernel import localized
+from orrery.machinery.policies.rbac import GROUP
+from orrery.machinery.resources import CLUSTERROLEBINDINGS, ROLEBINDINGS, ROLES
+from orrery.teaching.scenes import focus, judged, manifests, state, terminal
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import output
+
+TEAM = "team-a"
+MORE = f"kubectl create rolebinding more --clusterrole=cluster-admin --user=jane --namespace={TEAM}"
+LINES = {
+    "inside": f"kubectl get pods --namespace={TEAM} --as=jane",
+    "outside": "kubectl get pods --namespace=default --as=jane",
+    "nodes": "kubectl get nodes --as=jane",
+    "more": f"{MORE} --as=jane",
+}
+_type = terminal.typed(LINES)
+
+
+def _binding(kind: str, role_kind: str, role: str) -> dict[str, Any]:
+    """Gives Jane a role: a RoleBinding in the team's namespace, a ClusterRoleBinding everywhere."""
+    metadata = {"name": f"jane-{role}"} | ({"namespace": TEAM} if kind == "RoleBinding" else {})
+    return {
+        "apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": metadata,
+        "roleRef": {"apiGroup": GROUP, "kind": role_kind, "name": role},
+        "subjects": [{"apiGroup": GROUP, "kind": "User", "name": "jane"}],
+    }
+
+
+def _bind_in_namespace(run: SceneRun) -> None:
+    rule = {"apiGroups": [GROUP], "resources": ["rolebindings"], "verbs": ["create"]}
+    role = {"apiVersion": f"{GROUP}/v1", "kind": "Role", "metadata": {"name": "binder", "namespace": TEAM},
+            "rules": [rule]}
+    run.actions.apply([
+        manifests.namespace(TEAM), role, _binding("RoleBinding", "Role", "binder"),
+        _binding("RoleBinding", "ClusterRole", "view"),
+    ])
+
+
+def _bind_everywhere(run: SceneRun) -> None:
+    rule = {"apiGroups": [""], "resources": ["nodes"], "verbs": ["get", "list"]}
+    run.actions.apply([
+        manifests.cluster_role("node-reader", rule), _binding("ClusterRoleBinding", "ClusterRole", "node-reader"),
+    ])
+
+
+SCENE = Scene(
+    id="roles",
+    title=localized("Roles and bindings", "Role과 RoleBinding"),
+    text=localized(
+        "Roles list what is allowed. Bindings say who has them: in one namespace, or in the whole cluster.",
+        "Role은 할 수 있는 일을 적습니다. 바인딩은 그 권한을 누구에게, 네임스페이스 하나에서 줄지 클러스터 전체에서 "
+        "줄지 정합니다.",
+    ),
+    steps=(
+        Do("bind Jane in the namespace", _bind_in_namespace),
+        Wait("she is bound", lambda run: state.stored(run, ROLEBINDINGS, "jane-view", TEAM), aside=True),
+        Expect("her Role exists", lambda run: state.stored(run, ROLES, "binder", TEAM)),
+        START,
+        *_type("inside"),
+        Expect("she may look there", lambda run: "No resources found" in output(run, "inside")),
+        say("A RoleBinding in team-a gives Jane the role view. One of its rules lets her list Pods there.",
+            "team-a의 RoleBinding이 Jane에게 view 역할을 줍니다. 그 규칙에 따라 Pod 목록을 볼 수 있습니다.",
+            focus.picture("access", judged.request(user="jane", resource="pods"))),
+        *_type("outside"),
+        Expect("but not elsewhere", lambda run: 'in the namespace "default"' in output(run, "outside")),
+        say("A RoleBinding counts only in its own namespace. In default she has none, and is refused.",
+            "RoleBinding은 자기 네임스페이스에서만 유효합니다. default에는 바인딩이 없어 거부됩니다.",
+            focus.picture("access", judged.request(user="jane", resource="pods", namespace=TEAM, earlier=True),
+                          judged.request(user="jane", resource="pods"))),
+        *_type("nodes"),
+        Expect("she may not list nodes", lambda run: "at the cluster scope" in output(run, "nodes")),
+        say("Nodes belong to no namespace. Without a ClusterRoleBinding she may not list them.",
+            "노드는 네임스페이스에 속하지 않습니다. ClusterRoleBinding이 없으면 볼 수 없습니다.",
+            focus.picture("access", judged.request(user="jane", resource="nodes"))),
+        Do("bind Jane in the cluster", _bind_everywhere),
+        Wait("she is bound", lambda run: state.stored(run, CLUSTERROLEBINDINGS, "jane-node-reader"), aside=True),
+        *_type("nodes"),
+        Expect("now she may", lambda run: all(node in output(run, "nodes") for node in state.workers(run))),
+        say("A ClusterRoleBinding counts in the whole cluster. Now she may list the nodes.",
+            "ClusterRoleBinding은 클러스터 전체에서 유효합니다. 이제 노드 목록을 볼 수 있습니다.",
+            focus.picture("access", judged.request(user="jane", resource="nodes"), focus.step("authorization"))),
+        *_type("more"),
+        Expect("she may not", lambda run: "permissions not currently held" in output(run, "more")),
+        Expect("nothing was stored", lambda run: state.stored(run, ROLEBINDINGS, "more", TEAM) is None),
+        say("She cannot bind herself to cluster-admin: nobody can give permissions that they do not have.",
+            "스스로 cluster-admin이 될 수는 없습니다. 자신에게 없는 권한은 줄 수 없기 때문입니다.",
+            focus.picture("access", judged.request(user="jane", resource="rolebindings"))),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+    ),
+)

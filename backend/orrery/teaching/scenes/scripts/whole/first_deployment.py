@@ -1,0 +1,80 @@
+"""A Deployment, from kubectl to its running containers."""
+
+from orrery.kernel import SECOND, MessageSent, localized
+from orrery.machinery.resources import DEPLOYMENTS
+from orrery.teaching.scenes import api, focus, manifests, state, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+
+KUBECTL = "component:client/kubectl"
+API_SERVER, BALANCER, ETCD = "kube-apiserver", "load-balancer", "etcd"
+ROLES = ("kube-scheduler", "kube-controller-manager", ETCD)
+# Messages on a node for its own Pods do not count, nor does opening a connection.
+ELSEWHERE = {"cri", "cni", "csi", "image", "dns", "probe", "tcp"}
+
+
+def _names(event: MessageSent) -> tuple[str, str]:
+    """The kinds of component at both ends, such as ("kubelet", "load-balancer")."""
+    return event.source.partition("/")[2], event.target.partition("/")[2]
+
+
+def _all_through_the_api(run: SceneRun) -> bool:
+    """Whether every message between different components goes to or from the API server or its load balancer."""
+    pairs = [{*_names(event)} for event in trace.events(run, MessageSent) if event.protocol not in ELSEWHERE]
+    return all(len(pair) == 1 or API_SERVER in pair or BALANCER in pair for pair in pairs)
+
+
+def _talkers_to_etcd(run: SceneRun) -> set[str]:
+    return {
+        name for event in trace.events(run, MessageSent, protocol="etcd") for name in _names(event) if name != ETCD
+    }
+
+
+def _callers(run: SceneRun) -> set[str]:
+    """The components that sent requests to the API server."""
+    return {
+        event.source.partition("/")[2] for event in trace.events(run, MessageSent, protocol="api", part="request")
+    }
+
+
+SCENE = Scene(
+    id="first-deployment",
+    title=localized("The first Deployment", "첫 Deployment"),
+    text=localized(
+        "kubectl creates a Deployment. The API server, etcd, controllers, the scheduler and kubelets act in turn until "
+        "its Pods run.",
+        "kubectl이 Deployment를 만듭니다. API 서버, etcd, 컨트롤러, 스케줄러, kubelet이 차례로 움직여 Pod가 "
+        "실행됩니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, MessageSent)),
+        START,
+        Do("create a Deployment of three",
+           lambda run: api.send(run, "web", "POST", DEPLOYMENTS.path("default"), manifests.deployment("web"))),
+        Wait("kubectl has its answer", lambda run: api.code(run, "web") == 201),
+        say("kubectl asks for a Deployment. The API server stores it in etcd, and answers.",
+            "kubectl이 Deployment를 요청합니다. API 서버가 etcd에 저장하고 응답합니다.",
+            focus.overview(KUBECTL, focus.all_of("etcd"))),
+        Wait("three Pods exist", lambda run: len(state.pods(run, "web")) == 3),
+        say("The controller manager sees it, and creates a ReplicaSet and three Pods.",
+            "컨트롤러 매니저가 이를 보고 ReplicaSet과 Pod 세 개를 만듭니다.",
+            focus.overview(focus.leader("kube-controller-manager"), focus.pods("web"), whole=True)),
+        Wait("all have a node", lambda run: all(map(state.node_of, state.pods(run, "web")))),
+        say("The scheduler learns of the Pods, and binds each to a node.",
+            "스케줄러가 새 Pod를 알게 되고, 각 Pod를 노드에 바인딩합니다.",
+            focus.overview(focus.leader("kube-scheduler"), focus.pods("web"), whole=True)),
+        Wait("all three are Ready", lambda run: len(state.ready_pods(run, "web")) == 3, 120 * SECOND),
+        Expect("each is on a worker",
+               lambda run: {state.node_of(pod) for pod in state.pods(run, "web")} <= {*state.workers(run)}),
+        say("Each kubelet has its runtime start the container, and reports that the Pod is running.",
+            "각 kubelet이 런타임으로 컨테이너를 시작하고, Pod가 실행 중이라고 보고합니다.",
+            focus.overview(focus.beside("web", "kubelet"), focus.beside("web", "containerd"), focus.pods("web"),
+                           whole=True)),
+        Expect("kubectl, controllers, scheduler and kubelets all asked the API server", lambda run: {
+            "kubectl", "kube-controller-manager", "kube-scheduler", "kubelet"} <= _callers(run)),
+        Expect("no request bypassed it", _all_through_the_api),
+        Expect("only API servers spoke to etcd", lambda run: _talkers_to_etcd(run) == {API_SERVER}),
+        say("Components never call each other: all meet at the API server, and only it talks to etcd.",
+            "컴포넌트는 서로 직접 호출하지 않고 API 서버에서 만납니다. etcd와는 API 서버만 통신합니다.",
+            focus.overview(KUBECTL, *map(focus.all_of, ROLES), focus.beside("web", "kubelet"), whole=True)),
+    ),
+)

@@ -1,0 +1,98 @@
+"""Requests to a Service reach several Pods, as the rules on the client's node decide."""
+
+from orrery.kernel import MINUTE, SECOND, MessageSent, localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import PODS
+from orrery.node.events import ServiceRouted
+from orrery.teaching.scenes import callers, state, terminal, trace
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.terminal import finished, output
+
+ASKED_TIMES = 12
+
+
+def _ask_from_outside(run: SceneRun) -> None:
+    node, port = state.workers(run)[0], callers.service(run)["ports"][0]["nodePort"]
+    trace.clear(run)
+    terminal.type_line(run, "outside", f"curl http://{node}:{port}", host=run.cluster.config.client.name)
+
+
+def _as_the_rules_said(run: SceneRun) -> bool:
+    """Whether each request was answered by the Pod that the node's rules had chosen."""
+    chosen = [event.endpoint.partition(":")[0] for event in trace.events(run, ServiceRouted)]
+    ips = {pod["metadata"]["name"]: dig(pod, "status", "podIP") for pod in state.ready_pods(run, "hello")}
+    sent = [event.target.partition("/")[2] for event in trace.events(run, MessageSent, part="request")
+            if event.protocol == "traffic"]
+    answering = callers.who(run, "many")
+    return len(answering) == ASKED_TIMES and sent == answering and [ips[name] for name in answering] == chosen
+
+
+def _over_a_node(run: SceneRun) -> bool:
+    """Whether the request went from the client to a node, and from there to a Pod."""
+    hops = [event for event in trace.events(run, MessageSent, part="request") if event.protocol == "traffic"]
+    return len(hops) == 2 and hops[0].target == hops[1].source == state.workers(run)[0] and (
+        hops[1].target.partition("/")[2] == callers.who(run, "outside")[0]
+    )
+
+
+def _stop_proxy(run: SceneRun) -> None:
+    run.notes["node"] = callers.node(run)
+    run.actions.fault("crash-process", component=f"{callers.node(run)}/kube-proxy")
+
+
+def _replace_all(run: SceneRun) -> None:
+    run.notes["before"] = callers.servers(run)
+    for name in run.notes["before"]:
+        run.actions.delete("pods", "default", name)
+
+
+def _all_new(run: SceneRun) -> bool:
+    others = [node for node in state.workers(run) if node != run.notes["node"]]
+    return not {*callers.servers(run)} & {*run.notes["before"]} and callers.follows(run, *others) and all(
+        state.stored(run, PODS, name) is None for name in run.notes["before"]
+    )
+
+
+SCENE = Scene(
+    id="traffic",
+    title=localized("Service traffic: who answers?", "서비스 트래픽: 누가 답하나"),
+    text=localized(
+        "A Pod sends requests to a Service. Its node's rules pick the Pod that answers. With old rules, requests fail.",
+        "Pod가 서비스 주소로 요청하면 노드의 규칙이 답할 Pod를 고릅니다. 규칙이 옛것이면 없는 Pod로 갑니다.",
+    ),
+    steps=(
+        Do("listen", lambda run: trace.listen(run, ServiceRouted, MessageSent, skip_heartbeats=True)),
+        Do("make a Service, and a caller", lambda run: callers.make(run, type="NodePort")),
+        Wait("they are ready, and the rules lead to them", callers.is_ready, 2 * MINUTE),
+        START,
+        *callers.asking("many", ASKED_TIMES),
+        Expect("by several Pods", lambda run: len({*callers.who(run, "many")}) > 1),
+        Expect("as the rules said", _as_the_rules_said),
+        say("The Pod caller sends twelve requests to one address. Each is sent on to one of the Service's Pods.",
+            "caller Pod가 한 주소로 열두 번 요청합니다. 요청마다 서비스의 Pod 하나로 전달됩니다.", callers.REQUESTS),
+        Do("ask from outside", _ask_from_outside),
+        Wait("that is answered", lambda run: finished(run, "outside")),
+        Expect("over the node", _over_a_node),
+        say("A client outside uses the NodePort of any node. That node forwards the request to a Pod.",
+            "외부 클라이언트는 아무 노드의 NodePort로 요청합니다. 그 노드가 Pod로 전달합니다.", callers.REQUESTS),
+        Do("stop kube-proxy", _stop_proxy),
+        *callers.asking("without", ASKED_TIMES),
+        Expect("all are answered", lambda run: len(callers.who(run, "without")) == ASKED_TIMES),
+        say("kube-proxy is down, and requests still arrive: the kernel applies the rules, not kube-proxy.",
+            "kube-proxy가 중단되어도 요청은 도착합니다. 규칙을 적용하는 것은 커널이기 때문입니다.", callers.RULES),
+        Do("replace the Pods", _replace_all),
+        Wait("other nodes lead to the new ones", _all_new, 3 * MINUTE),
+        *callers.asking("stale", 1),
+        Expect("it fails", lambda run: "curl: (7)" in output(run, "stale")),
+        say("But nobody updates the rules. After the Pods are replaced, they lead to Pods that no longer exist.",
+            "하지만 규칙이 갱신되지 않습니다. Pod가 교체되면 요청이 이미 없는 Pod로 갑니다.", callers.RULES),
+        Do("start kube-proxy", lambda run: run.actions.fault(
+            "restart-process", component=f"{run.notes['node']}/kube-proxy")),
+        Wait("the rules follow", lambda run: callers.follows(run), 30 * SECOND),
+        *callers.asking("again", 1),
+        Expect("a new Pod answers", lambda run: callers.who(run, "again")[0] in callers.servers(run)),
+        say("kube-proxy runs again and writes new rules. One more request reaches a new Pod.",
+            "kube-proxy가 다시 실행되어 새 규칙을 씁니다. 다음 요청은 새 Pod에 도착합니다.", callers.RULES),
+        Do("leave", lambda run: terminal.close(run, "many", "outside", "without", "stale", "again")),
+    ),
+)

@@ -1,0 +1,83 @@
+"""Which copies of earlier instants are kept."""
+
+from itertools import pairwise
+
+import pytest
+
+from orrery.kernel import SECOND
+from orrery.runner import checkpoints
+from orrery.runner.checkpoints import EVERY_S, FAR_S, MAX_KEPT, NEAR_NS, SIZE, Checkpoints, ProcessSize
+
+
+@pytest.fixture
+def kept(monkeypatch: pytest.MonkeyPatch) -> Checkpoints:
+    """Checkpoints without processes."""
+    monkeypatch.setattr(checkpoints, "fork", lambda work: 1)
+    monkeypatch.setattr(checkpoints, "size_of", lambda process: ProcessSize(SIZE, SIZE))
+    monkeypatch.setattr(checkpoints, "process_time", lambda: 0.0)
+    return Checkpoints(lambda: None)
+
+
+def play(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch, minutes: int, speed: float, most: int = 1 << 40) -> int:
+    """A run that computes `speed` virtual seconds in a second, with `most` bytes for checkpoints; returns its end."""
+    now_ns, step_s = 0, 1 / 16
+    for step in range(round(minutes * 60 / speed / step_s)):
+        now_ns = round(step * step_s * speed * SECOND)
+        monkeypatch.setattr(checkpoints, "process_time", lambda computed_s=step * step_s: computed_s)
+        kept.limit(most, now_ns)
+        if step == 0 or kept.is_due(now_ns):
+            kept.take(now_ns)
+    return now_ns
+
+
+def longest_replay_s(kept: Checkpoints, now_ns: int, speed: float) -> float:
+    """Of a branch from the last ten minutes."""
+    times = [0, *(each.time_ns for each in kept._kept), now_ns]
+    return max(after - before for before, after in pairwise(times) if after > now_ns - NEAR_NS) / SECOND / speed
+
+
+def test_an_idle_run_needs_few_checkpoints_beyond_ten_minutes(
+    kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now_ns = play(kept, monkeypatch, minutes=60, speed=100.0)
+    near = [each for each in kept._kept if each.time_ns >= now_ns - NEAR_NS]
+    gaps = [after.computed_s - before.computed_s for before, after in pairwise(kept._kept)]
+    assert len(near) >= 9 and max(gaps[-9:]) == pytest.approx(EVERY_S, rel=0.1)
+    assert len(kept._kept) < 20 and max(gaps) <= FAR_S, "each branch further back begins within seconds"
+
+
+def test_a_busy_run_keeps_most_checkpoints_near_the_present(
+    kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now_ns = play(kept, monkeypatch, minutes=120, speed=20.0)
+    assert len(kept._kept) == MAX_KEPT
+    assert sum(each.time_ns > now_ns - NEAR_NS for each in kept._kept) > MAX_KEPT / 2
+
+
+@pytest.mark.parametrize("minutes", [20, 43, 60])
+def test_few_checkpoints_cover_the_last_ten_minutes_evenly(
+    kept: Checkpoints, monkeypatch: pytest.MonkeyPatch, minutes: int
+) -> None:
+    now_ns = play(kept, monkeypatch, minutes, speed=60.0, most=10 * SIZE)
+    assert len(kept._kept) == 10 and longest_replay_s(kept, now_ns, 60.0) < 1.5
+
+
+def test_a_replay_takes_few_checkpoints(kept: Checkpoints, monkeypatch: pytest.MonkeyPatch) -> None:
+    kept.limit(1 << 40, 100 * SECOND)
+    monkeypatch.setattr(checkpoints, "process_time", lambda: 2 * EVERY_S)
+    assert kept.is_due(100 * SECOND) and not kept.is_due(99 * SECOND)
+
+
+def test_checkpoints_are_ended_when_their_memory_is_lowered_or_they_grow(
+    kept: Checkpoints, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now_ns = play(kept, monkeypatch, minutes=10, speed=100.0)
+    kept.limit(4 * SIZE, now_ns)
+    assert len(kept._kept) == 4
+    monkeypatch.setattr(checkpoints, "size_of", lambda process: ProcessSize(2 * SIZE, 2 * SIZE))
+    monkeypatch.setattr(checkpoints, "MEASURE_EVERY_S", 0.0)
+    kept.limit(4 * SIZE, now_ns)
+    assert len(kept._kept) == 2
+    kept.limit(0, now_ns)
+    kept.take(now_ns)
+    assert not kept._kept

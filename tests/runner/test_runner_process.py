@@ -1,0 +1,93 @@
+"""A run's process writes each input to the disk before anything that follows from it leaves."""
+
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from orrery.cluster import parse
+from orrery.kernel import SECOND
+from orrery.run.documents import new_run
+from orrery.runner.process import RunProcess
+from orrery.runner.protocol import Kind, Messages, RunSettings, pack
+from orrery.runner.run_folder import RunFolder
+
+SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
+FAULTS = 5
+
+
+class SlowPipe:
+    """A pipe whose other end takes data only now and then. `looks` gets each message when it leaves."""
+
+    is_busy = False
+
+    def __init__(self, folder: RunFolder) -> None:
+        self._folder = folder
+        self._waiting: list[bytes] = []
+        self._calls: list[bytes] = []
+        self._flushes = 0
+        self.is_closed = False
+        self.answered = 0
+        self.call(1, "open", {
+            "folder": str(folder.path), "pace": "real-time", "plugins": [],
+            "settings": RunSettings(), "help": "",
+        })
+
+    def call(self, number: int, operation: str, arguments: dict[str, Any]) -> None:
+        self._calls.append(pack(Kind.CALL, number, operation, arguments, ""))
+
+    def receive(self, timeout_s: float) -> bytes:
+        self._send()
+        self.is_closed = not self._calls and self.answered == FAULTS
+        return self._calls.pop(0) if self._calls else b""
+
+    def send(self, data: bytes) -> None:
+        self._waiting.append(data)
+
+    def flush(self) -> None:
+        self._flushes += 1
+        if self._flushes % 3 == 0:
+            self._send()
+
+    def close(self) -> None: ...
+
+    def _send(self) -> None:
+        for kind, number, *_ in Messages().feed(b"".join(self._waiting)):
+            if kind == Kind.END and number > 1:
+                self.answered += 1
+                assert len(list(self._folder.lines())) >= number - 1, "the input of this answer is on the disk"
+        self._waiting.clear()
+
+
+def test_no_answer_leaves_before_its_input_is_on_the_disk(tmp_path: Path) -> None:
+    folder = RunFolder(tmp_path / "run")
+    folder.create(new_run(7, parse(SMALL), 0))
+    pipe: Any = SlowPipe(folder)
+    for number in range(FAULTS):
+        body = b'{"fault":"crash-process","component":"cp-1/kubelet"}'
+        pipe.call(number + 2, "http", {"method": "POST", "path": "/fault", "query": "", "body": body})
+    process = RunProcess(forks=False)
+    process.connect(pipe)
+    process.serve(pipe)
+    assert pipe.answered == FAULTS and len(folder.document().inputs) == FAULTS
+
+
+def test_a_run_that_is_deleted_while_it_opens_ends_without_a_traceback(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    folder = RunFolder(tmp_path / "run")
+    folder.create(new_run(7, parse(SMALL), 0).model_copy(update={"until_ns": 60 * SECOND}))
+    inputs = RunFolder.inputs
+
+    def after_deletion(self: RunFolder, first: int) -> Any:
+        shutil.rmtree(self.path)
+        return inputs(self, first)
+
+    monkeypatch.setattr(RunFolder, "inputs", after_deletion)
+    pipe: Any = SlowPipe(folder)
+    process = RunProcess(forks=False)
+    process.connect(pipe)
+    with pytest.raises(SystemExit):
+        process.serve(pipe)
+    assert caplog.text == ""

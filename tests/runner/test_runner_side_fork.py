@@ -1,0 +1,56 @@
+"""Side work in a fork: its result, its limit, and its end."""
+
+import os
+import signal
+from collections.abc import Callable
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+
+from classroom import until
+from orrery.runner import side_fork
+from orrery.runner.side_fork import SideFork
+from orrery.teaching.exercises.side_work import DueWork
+
+pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+
+
+def begin(work: Callable[[Any], str]) -> tuple[SideFork, Mock]:
+    run = Mock()
+    return SideFork(run, DueWork(work, '["given up", 0]'), Mock(), lambda: None), run.exercise.kernel.inbox.take
+
+
+def forever(run: Any) -> str:
+    signal.pause()
+    return ""
+
+
+def test_the_run_takes_a_long_result() -> None:
+    fork, take = begin(lambda run: f'["tried", "{"x" * 1_000_000}"]')
+    until(fork.is_over)
+    take.assert_called_once_with("tried", "x" * 1_000_000)
+
+
+@pytest.mark.parametrize("work", [forever, lambda run: os._exit(1)])
+def test_work_without_a_result_is_given_up(work: Callable[[Any], str], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(side_fork, "LONGEST_S", 0.0)
+    fork, take = begin(work)
+    until(fork.is_over)
+    take.assert_called_once_with("given up", 0)
+
+
+def test_the_work_and_its_copies_end_with_the_run() -> None:
+    reading, writing = os.pipe()
+
+    def work(run: Any) -> str:
+        os.fork()
+        os.write(writing, b"+")
+        return forever(run)
+
+    fork, _ = begin(work)
+    os.close(writing)
+    with open(reading, "rb") as held_by_all:
+        assert held_by_all.read(2) == b"++" and not fork.is_over()
+        fork.close()
+        assert held_by_all.read() == b""
