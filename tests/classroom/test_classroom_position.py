@@ -19,7 +19,7 @@ FOLDER = Path(__file__).with_name("transcripts")
 LESSON = load(FOLDER / "lesson.yaml").lesson
 OUTLINE = Outline(LESSON)
 PROBLEM = Words(en="broken", ko="broken")
-EFFECTS = {position.Show: "show", position.GoLive: "live", position.TryRow: "try", position.Stop: "stop"}
+EFFECTS = {position.Show: "show", position.GoLive: "live", position.TryRow: "try", position.StopLesson: "stop"}
 
 
 def key_of(section):
@@ -32,7 +32,7 @@ def command_of(line):
     named = {name: json.loads(value) for name, _, value in (word.partition("=") for word in words if "=" in word)}
     if action == "start":
         teaching = Teaching(id="own", lesson=LESSON, alone=False, at=0)
-        return position.Start(teaching, named.get("number", 0), named.get("step", 0))
+        return position.StartLesson(teaching, named.get("number", 0), named.get("step", 0))
     if action == "ready":
         return position.Ready(plain[0], {OUTLINE.captions[1].placed.place: tuple(named.get("right", ()))})
     if action == "tried":
@@ -90,7 +90,7 @@ def played(*lines):
 def test_the_server_waits_for_the_rest_of_a_step_only_while_it_plays():
     state, lines = played("start"), ("ready 4000", "seek ms=3000", "seek ms=3000 plays=true")
     waits = [position.apply(state, command_of(line), 0.0) for line in lines]
-    assert waits == [[position.Wait(4000)], [position.Wait(None)], [position.Wait(1000)]]
+    assert waits == [[position.WaitForEnd(4000)], [position.WaitForEnd(None)], [position.WaitForEnd(1000)]]
 
 
 def test_votes_and_the_place_survive_a_crash():

@@ -9,6 +9,7 @@
     generated/    what the generated names and addresses in an input referred to, so that it survives a release
     projections/  trace events in, records for the page out
     events/       the history of the trace: why something happened, and what it caused
+    pace/         how fast virtual time passes for people and clients
     stories/      what happened and why, in a few plain lines
 
 Rules: nothing here reads the wall clock, opens a socket or starts a thread; `orrery.runner` drives a run in wall time.

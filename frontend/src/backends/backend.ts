@@ -33,7 +33,7 @@ type PathOf<Route, Method extends string> = Route extends `${Method} ${infer Pat
 export type Address<Method extends 'GET' | 'POST'> = PathOf<Pattern<keyof typeof SCOPES>, Method>;
 export type Scope = (typeof SCOPES)[keyof typeof SCOPES];
 
-/** What a request is about (`Scope` in `orrery.server.web.routes`). */
+/** What a request is about (`RouteScope` in `orrery.server.web.routes`). */
 export function scopeOf(address: string, { method = 'GET' }: Sent): Scope {
   const asked = `${method} ${address.split('?')[0]}`;
   const found = Object.entries(SCOPES).find(([route]) => new RegExp(`^${route.replaceAll('*', '[^/]+')}$`).test(asked));

@@ -81,9 +81,10 @@ class LessonService:
         command: position.Command = asked
         if isinstance(asked, LessonRequest) and asked.action == "start":
             teaching = Teaching(id=asked.id, lesson=self.library.find(asked.id), alone=asked.alone, at=0)
-            command = position.Start(teaching, asked.number, asked.step)
+            command = position.StartLesson(teaching, asked.number, asked.step)
         elif isinstance(asked, LessonRequest) and asked.action in ("detour", "boot"):
-            command = position.Visit(scene_section(asked.id) if asked.action == "detour" else file_section(asked.text))
+            section = scene_section(asked.id) if asked.action == "detour" else file_section(asked.text)
+            command = position.VisitSection(section)
         self._apply(command)
         await self.save()
 
@@ -105,11 +106,11 @@ class LessonService:
 
     def _apply(self, command: position.Command) -> None:
         for effect in position.apply(self.file.state, command, time.time()):
-            if isinstance(effect, position.Stop):
+            if isinstance(effect, position.StopLesson):
                 self._stop()
             elif isinstance(effect, position.Show):
                 self._begin("step", self._show(*effect))
-            elif isinstance(effect, position.Wait):
+            elif isinstance(effect, position.WaitForEnd):
                 self._begin("wait", self._wait(effect.ms))
             elif isinstance(effect, position.GoLive):
                 self._begin("live", self._go_live(effect.t_ns))

@@ -6,10 +6,10 @@ An effect cancels an earlier one that is not answered yet, except that rows are 
 | effect | answer |
 | --- | --- |
 | `Show` a step of a section | `Ready`, or `Failed` |
-| `Wait` while the step plays | `Played` |
+| `WaitForEnd` while the step plays | `Played` |
 | `GoLive` | `WentLive`, or `Failed` |
 | `TryRow` | `RowTried` |
-| `Stop` | |
+| `StopLesson` | |
 
 A page without a class decides the same for itself (`frontend/src/player/ownPosition.ts`). The transcripts in
 `tests/classroom/transcripts` hold for both.
@@ -29,7 +29,7 @@ NOT_NOW = localized("this cannot be done at this step of the lesson", "수업의
 Results = dict[str, tuple[bool, ...]]
 
 
-class Start(NamedTuple):
+class StartLesson(NamedTuple):
     teaching: Teaching
     part: int = 0
     step: int = 0
@@ -39,7 +39,7 @@ class Resume(NamedTuple):
     """The server has started again."""
 
 
-class Visit(NamedTuple):
+class VisitSection(NamedTuple):
     """A detour to a scene, or to a cluster's file."""
 
     section: Section
@@ -82,7 +82,7 @@ class Show(NamedTuple):
     step: int
 
 
-class Wait(NamedTuple):
+class WaitForEnd(NamedTuple):
     """`ms`: None while nothing plays."""
 
     ms: int | None
@@ -98,17 +98,17 @@ class TryRow(NamedTuple):
     section: Section
 
 
-class Stop(NamedTuple):
+class StopLesson(NamedTuple):
     pass
 
 
-Command = LessonRequest | Start | Resume | Visit | Vote | Ready | Failed | Played | WentLive | RowTried
-Effect = Show | Wait | GoLive | TryRow | Stop
+Command = LessonRequest | StartLesson | Resume | VisitSection | Vote | Ready | Failed | Played | WentLive | RowTried
+Effect = Show | WaitForEnd | GoLive | TryRow | StopLesson
 
 
 def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]:
     """`now_s`: the wall time. Raises ValueError, and then nothing has changed."""
-    if isinstance(command, Start):
+    if isinstance(command, StartLesson):
         return _start(state, command)
     teaching = state.teaching
     if teaching is None:
@@ -116,11 +116,11 @@ def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]
     if isinstance(command, LessonRequest):
         if command.action == "end" or (command.action == "next" and teaching.showing.is_over):
             state.end_lesson()
-            return [Stop()]
+            return [StopLesson()]
         return _request(teaching, command, now_s)
     if isinstance(command, Resume):
         return _go(teaching, teaching.at, is_finished=True)
-    if isinstance(command, Visit):
+    if isinstance(command, VisitSection):
         return _show(teaching, Detour(command.section))
     if isinstance(command, Vote):
         _vote(teaching, command)
@@ -128,14 +128,14 @@ def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]
     return _answer(teaching, command, now_s)
 
 
-def _start(state: ClassroomState, start: Start) -> list[Effect]:
+def _start(state: ClassroomState, start: StartLesson) -> list[Effect]:
     teaching = start.teaching
     at = _start_of_part(teaching, start.part) + start.step
     if at >= len(teaching.outline.captions) or teaching.outline.captions[at].part != start.part:
         raise ValueError(localized("this part has no such step", "이 부분에 그런 단계가 없습니다."))
     state.end_lesson()
     state.teaching = teaching
-    return [Stop(), *_go(teaching, at)]
+    return [StopLesson(), *_go(teaching, at)]
 
 
 def _request(teaching: Teaching, asked: LessonRequest, now_s: float) -> list[Effect]:
@@ -240,7 +240,7 @@ def _seek(teaching: Teaching, ms: int | None, *, plays: bool = False) -> list[Ef
 def _play(showing: Showing) -> list[Effect]:
     left_ms = 0 if showing.from_ms is None else max(0, (showing.duration_ms or 0) - showing.from_ms)
     showing.waits = showing.duration_ms is not None and left_ms == 0
-    return [Wait(left_ms if left_ms and showing.plays else None)]
+    return [WaitForEnd(left_ms if left_ms and showing.plays else None)]
 
 
 def _try(teaching: Teaching, row: int) -> list[Effect]:

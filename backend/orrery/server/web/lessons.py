@@ -19,11 +19,6 @@ from orrery.server.web.api.forwarding import ask_run, branch_of
 from orrery.server.web.viewers import Viewers
 
 COUNT_EVERY_S = 0.15
-NOT_SAVED = (
-    "The lesson and its votes cannot be saved, so a crash would lose them: {problem}. They are saved as soon as the "
-    "disk allows it.",
-    "수업과 투표를 저장할 수 없어 서버가 죽으면 사라집니다: {problem}. 디스크에 쓸 수 있게 되면 바로 저장합니다.",
-)
 
 
 def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Viewers, voters: Voters) -> None:
@@ -85,7 +80,12 @@ class _LessonNews:
         if is_presenter:
             playing = presenter_view(teaching, playing, self._viewers.pages_of_class, time.time())
             if playing.problem is None and lessons.file.problem:
-                problem = words(localized(*NOT_SAVED, problem=lessons.file.problem))
+                problem = words(localized(
+                    "The lesson and its votes cannot be saved, so a crash would lose them: {problem}. They are saved "
+                    "as soon as the disk allows it.",
+                    "수업과 투표를 저장할 수 없어 서버가 죽으면 사라집니다: {problem}. 디스크에 쓸 수 있게 되면 바로 "
+                    "저장합니다.", problem=lessons.file.problem,
+                ))
                 playing = playing.model_copy(update={"problem": problem})
         return LessonState(playing=playing)
 

@@ -24,7 +24,7 @@ class Need(Enum):
     LOCAL = "clients on this machine, unless --etcd-host opens the ports"
 
 
-class Scope(Enum):
+class RouteScope(Enum):
     """What a request is about. The page chooses by it who answers: a server, its worker, or a recording."""
 
     FIXED = "the same for everybody; a static site has it as a file"
@@ -35,97 +35,100 @@ class Scope(Enum):
     CHANGE = "it changes a run's cluster"
 
 
-class Route(NamedTuple):
+FIXED, CLASS, SERVER, READ, CLOCK, CHANGE = RouteScope
+
+
+class RouteRule(NamedTuple):
     """`most_bytes`: of the request's body. `has_whole_run`: its answer has an exercise's problem and all hints."""
 
     need: Need
-    scope: Scope
+    scope: RouteScope
     most_bytes: int = MIB
     is_logged: bool = True
     has_whole_run: bool = False
 
 
-def _all(need: Need, scope: Scope, method: str, paths: str) -> dict[str, Route]:
-    return {f"{method} {path}": Route(need, scope) for path in paths.split()}
+def _all(need: Need, scope: RouteScope, method: str, paths: str) -> dict[str, RouteRule]:
+    return {f"{method} {path}": RouteRule(need, scope) for path in paths.split()}
 
 
-ROUTES: Mapping[str, Route] = {
+ROUTES: Mapping[str, RouteRule] = {
     # The page
-    **_all(Need.LOOK, Scope.SERVER, "GET", "/ /explain /healthz /static/{path}"),
-    "WEBSOCKET /ws": Route(Need.LOOK, Scope.READ),
-    "WEBSOCKET /ws/terminal": Route(Need.ACT, Scope.CHANGE),
+    **_all(Need.LOOK, SERVER, "GET", "/ /explain /healthz /static/{path}"),
+    "WEBSOCKET /ws": RouteRule(Need.LOOK, READ),
+    "WEBSOCKET /ws/terminal": RouteRule(Need.ACT, CHANGE),
     # People
-    **_all(Need.LOOK, Scope.CLASS, "GET", "/api/access /api/access/code.svg"),
-    **_all(Need.LOOK, Scope.CLASS, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
-    "POST /api/access/branch": Route(Need.LOOK, Scope.CLASS, 4 * MIB),
-    "POST /api/access/view": Route(Need.PRESENT, Scope.CLASS),
+    **_all(Need.LOOK, CLASS, "GET", "/api/access /api/access/code.svg"),
+    **_all(Need.LOOK, CLASS, "POST", "/api/access/presenter /api/access/code /api/access/leave"),
+    "POST /api/access/branch": RouteRule(Need.LOOK, CLASS, 4 * MIB),
+    "POST /api/access/view": RouteRule(Need.PRESENT, CLASS),
     # The class list and exams
-    **_all(Need.PRESENT, Scope.CLASS, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
-    **_all(Need.PRESENT, Scope.CLASS, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
+    **_all(Need.PRESENT, CLASS, "GET", "/api/class /api/class/codes.csv /api/class/points.csv"),
+    **_all(Need.PRESENT, CLASS, "POST", "/api/class/list /api/class/list/remove /api/class/code /api/class/exam"),
     # Branches
-    "GET /api/branches": Route(Need.LOOK, Scope.SERVER),
-    "POST /api/fork": Route(Need.MAKE_BRANCH, Scope.SERVER, 4 * MIB),
-    "POST /api/open": Route(Need.MAKE_BRANCH, Scope.SERVER, 32 * MIB),
-    "POST /api/branch": Route(Need.ACT, Scope.SERVER),
-    "POST /api/run": Route(Need.PRESENT, Scope.SERVER, has_whole_run=True),
-    "GET /api/runs": Route(Need.PRESENT, Scope.CLASS),
-    "POST /api/runs": Route(Need.PRESENT, Scope.CLASS),
-    "GET /api/kubeconfig": Route(Need.ACT, Scope.READ),
+    "GET /api/branches": RouteRule(Need.LOOK, SERVER),
+    "POST /api/fork": RouteRule(Need.MAKE_BRANCH, SERVER, 4 * MIB),
+    "POST /api/open": RouteRule(Need.MAKE_BRANCH, SERVER, 32 * MIB),
+    "POST /api/branch": RouteRule(Need.ACT, SERVER),
+    "POST /api/run": RouteRule(Need.PRESENT, SERVER, has_whole_run=True),
+    "GET /api/runs": RouteRule(Need.PRESENT, CLASS),
+    "POST /api/runs": RouteRule(Need.PRESENT, CLASS),
+    "GET /api/kubeconfig": RouteRule(Need.ACT, READ),
     # The class's lesson; votes are anonymous
-    **_all(Need.LOOK, Scope.CLASS, "GET", "/api/lesson /api/lesson/vote"),
-    "POST /api/lesson": Route(Need.PRESENT, Scope.CLASS),
-    "POST /api/lesson/vote": Route(Need.LOOK, Scope.CLASS, is_logged=False),
-    "GET /api/lesson/votes.csv": Route(Need.PRESENT, Scope.CLASS),
+    **_all(Need.LOOK, CLASS, "GET", "/api/lesson /api/lesson/vote"),
+    "POST /api/lesson": RouteRule(Need.PRESENT, CLASS),
+    "POST /api/lesson/vote": RouteRule(Need.LOOK, CLASS, is_logged=False),
+    "GET /api/lesson/votes.csv": RouteRule(Need.PRESENT, CLASS),
     # Lessons and their prepared steps; these routes withhold what the class has not reached
-    **_all(Need.LOOK, Scope.CLASS, "GET", "/api/lessons /api/lesson/script /api/prepared/{key}/{name}"),
-    "POST /api/lessons": Route(Need.PRESENT, Scope.CLASS, 4 * MIB),
-    "POST /api/lesson/prepare": Route(Need.PRESENT, Scope.CLASS, is_logged=False),
-    "POST /api/lesson/copy": Route(Need.PRESENT, Scope.CLASS, 4 * MIB, is_logged=False),
-    **_all(Need.PRESENT, Scope.CLASS, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
-    "POST /api/scene/rehearse": Route(Need.PRESENT, Scope.CLOCK),
-    "POST /api/record": Route(Need.ACT, Scope.CLOCK),
+    **_all(Need.LOOK, CLASS, "GET", "/api/lessons /api/lesson/script /api/prepared/{key}/{name}"),
+    "POST /api/lessons": RouteRule(Need.PRESENT, CLASS, 4 * MIB),
+    "POST /api/lesson/prepare": RouteRule(Need.PRESENT, CLASS, is_logged=False),
+    "POST /api/lesson/copy": RouteRule(Need.PRESENT, CLASS, 4 * MIB, is_logged=False),
+    **_all(Need.PRESENT, CLASS, "POST", "/api/lesson/boot /api/lesson/rehearsal /api/lesson/rehearsal/end"),
+    "POST /api/scene/rehearse": RouteRule(Need.PRESENT, CLOCK),
+    "POST /api/record": RouteRule(Need.ACT, CLOCK),
     # Exercises: they concern only the attempts of the person who asks
-    "GET /api/exercises": Route(Need.LOOK, Scope.CLASS),
-    "POST /api/exercise": Route(Need.LOOK, Scope.SERVER),
-    "POST /api/exercise/help": Route(Need.ACT, Scope.SERVER),
-    "POST /api/exercises/hand-in": Route(Need.LOOK, Scope.CLASS),
-    "POST /api/exercises/resume": Route(Need.LOOK, Scope.CLASS, 32 * MIB),
-    "GET /api/roster": Route(Need.PRESENT, Scope.CLASS),
+    "GET /api/exercises": RouteRule(Need.LOOK, CLASS),
+    "POST /api/exercise": RouteRule(Need.LOOK, SERVER),
+    "POST /api/exercise/help": RouteRule(Need.ACT, SERVER),
+    "POST /api/exercises/hand-in": RouteRule(Need.LOOK, CLASS),
+    "POST /api/exercises/resume": RouteRule(Need.LOOK, CLASS, 32 * MIB),
+    "GET /api/roster": RouteRule(Need.PRESENT, CLASS),
     # Clusters in students' browsers; reports come all the time
-    **_all(Need.LOOK, Scope.CLASS, "POST", "/api/browser/task /api/browser/branch"),
-    "POST /api/browser/report": Route(Need.LOOK, Scope.CLASS, 2 * MIB, is_logged=False),
-    "POST /api/roster/show": Route(Need.PRESENT, Scope.CLASS),
+    **_all(Need.LOOK, CLASS, "POST", "/api/browser/task /api/browser/branch"),
+    "POST /api/browser/report": RouteRule(Need.LOOK, CLASS, 2 * MIB, is_logged=False),
+    "POST /api/roster/show": RouteRule(Need.PRESENT, CLASS),
     # What does not depend on a run
-    **_all(Need.LOOK, Scope.FIXED, "GET", "/api/keywords /api/atlas /api/faults /api/scenes"),
-    **_all(Need.LOOK, Scope.SERVER, "GET", "/api/schema /api/raft/losses"),
-    "POST /api/explain": Route(Need.LOOK, Scope.SERVER, 8 * MIB),
+    **_all(Need.LOOK, FIXED, "GET", "/api/keywords /api/atlas /api/faults /api/scenes"),
+    **_all(Need.LOOK, SERVER, "GET", "/api/schema /api/raft/losses"),
+    "POST /api/explain": RouteRule(Need.LOOK, SERVER, 8 * MIB),
     # A run's past and present
-    **_all(Need.LOOK, Scope.READ, "GET", """
+    **_all(Need.LOOK, READ, "GET", """
         /metrics /api/recording /api/recording/{number} /api/info /api/marks /api/metrics /api/etcd/{host}/metrics
         /api/components /api/components/metrics /api/components/{host}/{name}/metrics /api/prometheus /api/pictures
         /api/picture /api/objects /api/object /api/object/history /api/event/{number} /api/flow/{number}
         /api/story/flow/{number} /api/story/why /api/story/messages /api/sequence/{flow} /api/events /api/manifest
         /api/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
     """),
-    **_all(Need.LOOK, Scope.READ, "POST", "/api/answers /api/details"),
-    "GET /api/run": Route(Need.LOOK, Scope.READ, has_whole_run=True),
-    "GET /api/run/file": Route(Need.LOOK, Scope.READ, has_whole_run=True),
+    **_all(Need.LOOK, READ, "POST", "/api/answers /api/details"),
+    "GET /api/run": RouteRule(Need.LOOK, READ, has_whole_run=True),
+    "GET /api/run/file": RouteRule(Need.LOOK, READ, has_whole_run=True),
     # Actions in a run
-    **_all(Need.ACT, Scope.CLOCK, "POST", "/api/control /api/try /api/scene/next /api/scene/hurry /api/scene/stop"),
-    **_all(Need.ACT, Scope.CHANGE, "POST", """
+    **_all(Need.ACT, CLOCK, "POST", "/api/control /api/try /api/scene/next /api/scene/hurry /api/scene/stop"),
+    **_all(Need.ACT, CHANGE, "POST", """
         /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
     """),
-    "POST /api/scene": Route(Need.ACT, Scope.SERVER),
+    "POST /api/scene": RouteRule(Need.ACT, SERVER),
     # Ports of their own
-    "GATEWAY kubernetes": Route(Need.TOKEN, Scope.CHANGE),
-    "GATEWAY etcd": Route(Need.LOCAL, Scope.CHANGE),
+    "GATEWAY kubernetes": RouteRule(Need.TOKEN, CHANGE),
+    "GATEWAY etcd": RouteRule(Need.LOCAL, CHANGE),
 }
 
 # Only the server in a student's browser has these.
 IN_A_BROWSER = {
-    "POST /api/own/{action}": Route(Need.LOOK, Scope.SERVER), "GET /api/own/{subject}": Route(Need.LOOK, Scope.SERVER),
+    "POST /api/own/{action}": RouteRule(Need.LOOK, SERVER), "GET /api/own/{subject}": RouteRule(Need.LOOK, SERVER),
 }
-UNKNOWN = Route(Need.PRESENT, Scope.CHANGE)
+UNKNOWN = RouteRule(Need.PRESENT, CHANGE)
 
 _PATTERNS = [
     (re.compile(re.sub(r"\{path\}", ".+", re.sub(r"\{(?!path)\w+\}", "[^/]+", key))), route)
@@ -133,7 +136,7 @@ _PATTERNS = [
 ]
 
 
-def route_of(method: str, path: str) -> Route:
+def route_of(method: str, path: str) -> RouteRule:
     """For a request that is not in the table, one that needs the most."""
     asked = f"{'GET' if method in ('HEAD', 'OPTIONS') else method} {path}"
     return next((route for pattern, route in _PATTERNS if pattern.fullmatch(asked)), UNKNOWN)

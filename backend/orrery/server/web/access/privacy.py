@@ -6,7 +6,7 @@ from orrery.kernel import localized
 from orrery.runner.refusals import Refusal
 from orrery.server.branches.branch import Branch
 from orrery.server.web.access.people import ClassRole, Person
-from orrery.server.web.routes import Route
+from orrery.server.web.routes import RouteRule
 
 
 class Privacy:
@@ -20,7 +20,7 @@ class Privacy:
         branch = self._private(person, branch_id)
         return branch is not None and branch.owner != person.id and branch_id != self.presented
 
-    def check(self, person: Person, branch_id: str, route: Route) -> None:
+    def check(self, person: Person, branch_id: str, route: RouteRule) -> None:
         """Raises Refusal."""
         branch = self._private(person, branch_id)
         if branch is None:

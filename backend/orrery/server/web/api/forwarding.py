@@ -11,7 +11,7 @@ from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady, RunManager
 from orrery.server.web.access.people import person_of
 from orrery.server.web.reading import as_json
-from orrery.server.web.routes import Scope, route_of
+from orrery.server.web.routes import CHANGE, route_of
 
 WITH_OBJECTS: dict[str, type[ApplyRequest] | type[TryRequest]] = {
     "apply": ApplyRequest,
@@ -23,7 +23,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
     @api.api_route("/{path:path}", methods=["GET", "POST"], include_in_schema=False)
     async def forward(path: str, request: Request) -> Response:
         branch = branch_of(manager, request.query_params.get("branch", ""))
-        if request.method == "POST" and route_of("POST", f"/api/{path}").scope is Scope.CHANGE:
+        if request.method == "POST" and route_of("POST", f"/api/{path}").scope is CHANGE:
             branch.usage.note_use()
         body = await request.body()
         if path in WITH_OBJECTS:
