@@ -93,12 +93,14 @@ def steps_of(page: Page, server: PageApi, address: str) -> Iterator[int]:
     server.post("/api/lesson", {"action": "end"})
 
 
-def page_through(page: Page, first: int = 0) -> Iterator[int]:
-    """Goes through a lesson or scene with Page Down, and stops at the end of each step."""
+def page_through(page: Page, plays_ms: int = 0) -> Iterator[int]:
+    """Goes through a lesson or scene with Page Down, and stops at the end of each step, which plays for some time."""
     steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
-    for step in range(first, steps):
+    for step in range(steps):
         if page.wait_for_function(ARRIVED, arg=step, polling=30).json_value() == "failed":
             raise AssertionError(f"{page.url}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
+        if plays_ms and page.evaluate(ARRIVED, step) == "plays":
+            page.wait_for_timeout(plays_ms)
         page.evaluate(FINISH)
         page.locator("[data-testid=scene][data-waits=true]").wait_for()
         for row in page.locator("[data-testid^=row-]:not(:has([data-result]))").element_handles():

@@ -59,7 +59,8 @@ def test_a_link_opens_a_step_of_a_lesson_that_the_browser_has_to_simulate(chromi
     stage = follow(chromium, site_address, "#/study/lecture/1/2")
     stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
     stage.page.evaluate("location.hash = '#/study/lecture/6/1'")
-    stage.wait("another part is shown", lambda: stage.shown("lesson-parts").startswith("Authentication"), START_S)
+    first = str(ask_from(stage.page, "GET", "/api/lessons")["lessons"][0]["parts"][5]["first"])
+    stage.wait("another part is shown", lambda: stage.part("scene").get_attribute("data-step") == first, START_S)
     assert stage.errors == []
 
 

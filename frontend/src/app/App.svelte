@@ -144,7 +144,7 @@
       </div>
     {/if}
     <BudgetNotice />
-    <div class="place grow min-h-0 relative" class:two={side.two}>
+    <div class="place grow min-h-0 relative" class:two={side.two} data-prepared={store.prepared}>
       <RunNotice />
       {#if side.two}<div class="part min-w-0 min-h-0 h-full">{#await loadView(route.cluster) then Picture}<Picture />{/await}</div>{/if}
       <div class="part min-w-0 min-h-0 h-full" class:halved={side.panel && side.under}>

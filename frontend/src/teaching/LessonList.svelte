@@ -47,8 +47,8 @@
       <div class="flex wrapping gap-8">
         <button class="button primary" data-need="present" data-testid="teach-{lesson.id}" onclick={() => playLesson(lesson.id, localize(lesson.title), false, parts[lesson.id])}><Icon name="projector" size={1.1} />{t('teach.teach')}</button>
         <button class="button" data-testid="study-{lesson.id}" onclick={() => playLesson(lesson.id, localize(lesson.title), true, parts[lesson.id])}>{t('teach.alone')}</button>
-        <button class="button" data-testid="handout-{lesson.id}" onclick={() => handout(lesson)}>{t('teach.handout')}</button>
-        <button class="button" title={t('saved.hint')} data-testid="save-{lesson.id}" onclick={() => saveAsPage(lesson)}>{t('saved.saveLesson')}</button>
+        <button class="button" data-need="present" data-testid="handout-{lesson.id}" onclick={() => handout(lesson)}>{t('teach.handout')}</button>
+        <button class="button" data-need="present" title={t('saved.hint')} data-testid="save-{lesson.id}" onclick={() => saveAsPage(lesson)}>{t('saved.saveLesson')}</button>
       </div>
     </li>
   {/each}

@@ -25,7 +25,7 @@
   let isHandingIn = $state(false);
   const sceneIsOver = $derived(player.step !== null && player.step.state !== 'playing');
   /** A prepared step needs no cluster, until somebody asks for one. */
-  const isNeeded = $derived(currentBranch.id !== PREPARED || isAwaited);
+  const isNeeded = $derived(currentBranch.id !== PREPARED || (site.isAsked && (isAwaited || !store.prepared)));
 
   function ending(): string {
     if (now.phase !== 'failed') return t('site.elsewhere');

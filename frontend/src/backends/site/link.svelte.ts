@@ -54,6 +54,8 @@ export class SiteLink {
   isBlocked = $state(false);
   /** Why the browser does not keep the run; '' if it does. */
   unsaved = $state('');
+  /** Whether it was asked anything. */
+  isAsked = $state(false);
   /** Whether the page has got the recording; only the main branch has one. */
   showsOpening = $state(false);
   /** In a frame of another page, the cluster starts with a click, and is not kept. */
@@ -113,6 +115,7 @@ export class SiteLink {
 
   fetch(address: string, { method = 'GET', body = '' }: { method?: string; body?: string }): Promise<Response> {
     const id = this.newId();
+    queueMicrotask(() => (this.isAsked = true));
     this.wake();
     return new Promise((resolve, reject) => {
       if (this.hasEnded) return reject(new Error());

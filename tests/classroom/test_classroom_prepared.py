@@ -1,0 +1,97 @@
+"""Prepared sections: their recording, their key, the cache, and the command that fills it."""
+
+import gzip
+import json
+import os
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from orrery.cli.application import run as orrery
+from orrery.records.prepared import PreparedStep
+from orrery.run import release
+from orrery.runner.section_recorder import SUMMARY, SectionSummary, record_section
+from orrery.server.classroom.section_cache import SectionCache, key_of
+from orrery.teaching.lessons.outline import Outline
+from orrery.teaching.lessons.reading import read
+
+TEXT = Path(__file__).with_name("transcripts").joinpath("lesson.yaml").read_text()
+SHORT = "{format: lesson/1, title: Short, parts: [{title: One, minutes: 1, steps: [%s]}]}"
+STEP = "{start: {cluster: small}, say: Hello., do: [%s]}"
+
+
+def section_of(text=TEXT, folder=None):
+    return Outline(read(text, folder).lesson).sections[0]
+
+
+@cache
+def recorded():
+    return dict(filter(None, record_section(section_of(), 7)))
+
+
+def step(number):
+    return PreparedStep.model_validate_json(gzip.decompress(recorded()[str(number)]))
+
+
+def test_steps_follow_each_other_and_none_knows_a_later_answer():
+    steps, answer = [step(number) for number in range(3)], section_of().steps[1].place
+    assert [each.snapshot is not None for each in steps] == [True, False, False]
+    assert [each.to_ns for each in steps[:2]] == [each.from_ns for each in steps[1:]]
+    assert [each.results.get(answer) for each in steps] == [None, None, (False, True)]
+    for name in ("0", "0-details", "1", "1-details"):
+        assert b"It survives" not in gzip.decompress(recorded()[name])
+    assert any(path.startswith("/story/why") for path, _, _ in json.loads(gzip.decompress(recorded()["0-details"])))
+
+
+def test_a_section_is_recorded_the_same_every_time():
+    assert dict(filter(None, record_section(section_of(), 7))) == recorded()
+
+
+def test_the_run_of_a_step_replays_to_its_digest(tmp_path, capsys):
+    (tmp_path / "run.json").write_text(step(2).run)
+    assert orrery(["replay", str(tmp_path / "run.json")]) == 0
+    assert SectionSummary.model_validate_json(recorded()[SUMMARY]).steps[2].run.digest in capsys.readouterr().out
+
+
+def test_the_key_follows_seed_steps_files_and_code_but_not_notes(tmp_path, monkeypatch):
+    def key(pod="a", seed=1, text=SHORT % (STEP % "{apply: pod.yaml}")):
+        (tmp_path / "pod.yaml").write_text(f"{{apiVersion: v1, kind: ConfigMap, metadata: {{name: {pod}}}}}")
+        return key_of(section_of(text, tmp_path), seed)
+
+    assert key() == key(text=SHORT % (STEP.replace("say:", "notes: Mine., say:") % "{apply: pod.yaml}"))
+    keys = [key(), key(pod="b"), key(seed=2), key(text=SHORT % (STEP % "{wait: 1s}"))]
+    home = tmp_path / "orrery"
+    monkeypatch.setattr(release, "HOME", home)
+    try:
+        for package in ("teaching", "records", "runner", "server"):
+            (home / package).mkdir(parents=True)
+            (home / package / "__init__.py").write_text(package)
+            release.recording_release.cache_clear()
+            keys.append(key())
+    finally:
+        release.recording_release.cache_clear()
+    assert len(set(keys)) == len(keys) - 1 and keys[-1] == keys[-2], "only the server's code shapes no recording"
+
+
+def test_the_cache_drops_what_was_used_longest_ago_and_what_is_damaged(tmp_path):
+    kept = SectionCache(tmp_path, most_bytes=2500)
+    for age, key in enumerate("ab"):
+        kept.write(key, {"0": bytes(1000)})
+        os.utime(tmp_path / f"{key}.zip", (age, age))
+    assert kept.read("a") == {"0": bytes(1000)}
+    kept.write("c", {"0": bytes(1000)})
+    assert [kept.has(key) for key in "abc"] == [True, False, True]
+    (tmp_path / "c.zip").write_bytes((tmp_path / "c.zip").read_bytes().replace(bytes(1000), b"x" * 1000))
+    assert kept.read("c") is None and not kept.has("c")
+
+
+@pytest.mark.parametrize(("action", "code", "told"), [
+    ("{wait: 1s}", 0, "1 section is prepared"), ("{expect: 1 == 2}", 2, "'One' cannot be played"),
+])
+def test_the_command_fills_the_cache_or_names_what_fails(tmp_path, monkeypatch, capsys, action, code, told):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    (tmp_path / "mine.yaml").write_text(SHORT % (STEP % action))
+    assert orrery(["lesson", "prepare", str(tmp_path / "mine.yaml"), "--seed", "3"]) == code
+    assert told in "".join(capsys.readouterr())
+    assert SectionCache().has(key_of(section_of(SHORT % (STEP % action)), 3))
