@@ -66,6 +66,7 @@ def to_its_end(page):
     page.get_by_test_id("lesson-over").wait_for()
 
 
+@pytest.mark.long
 def test_a_lesson_is_exported_as_a_handout_and_as_a_file_that_plays(chromium, tmp_path):
     browser = ["--browser", shutil.which("chromium-headless-shell") or "chromium", "--seed", "7"]
     assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), "--handout", "--lang", "ko", *browser]) == 0

@@ -48,6 +48,7 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.wait("the reloaded page can replay the first caption", lambda: caption(stage) == first)
     stage.page.keyboard.press("PageDown")
     stage.wait("the second caption is shown again", lambda: caption(stage) == second and waits(stage))
+    move_pointer(stage)
     stage.part("scene-stop").click()
     stage.wait("the scene is closed", lambda: not stage.part("scene").count() and stage.part("narration").is_visible())
 

@@ -78,7 +78,7 @@
       {#if isScene && step && (teaching.leads || !playing) && !teaching.collecting}<SceneTools {step} />{/if}
     </div>
     {#if playing}
-      <Preparing {playing} />
+      <Preparing />
       {#if playing.exercise && !away}
         {#if !access.may('server')}<p class="muted">{t('saved.noExercise')}</p>
         {:else if teaching.leads && access.view.is_class && !alone}{#if !projector.shown}<StepProgress id={playing.exercise} />{/if}

@@ -3,16 +3,15 @@
   import { access } from '../state/access.svelte';
   import { api } from '../state/api';
   import { t } from '../text/index.svelte';
-  import type { PlayingLesson, Preparation } from '../wire';
+  import type { Preparation } from '../wire';
   import { lessonSource } from './lessonSource.svelte';
   import { teaching } from '../actions/teaching.svelte';
 
-  const { playing }: { playing: PlayingLesson } = $props();
   const NOTICED_MS = 250;
   const ASK_MS = 2000;
-  const { id } = $derived(playing.lesson);
+  const id = $derived(teaching.playing?.lesson.id);
   const isFetching = $derived(lessonSource.isFetching);
-  const isGoingLive = $derived(playing.is_preparing && !isFetching && lessonSource.playback?.plays === false);
+  const isGoingLive = $derived(teaching.playing?.is_preparing === true && !isFetching && lessonSource.playback?.plays === false);
   let isLate = $state(false);
   let prepared = $state.raw<Preparation>();
 

@@ -83,6 +83,9 @@ class Caption:
 
 
 def scene_named(scene_id: str) -> Scene:
+    """Raises ValueError."""
+    if scene_id not in SCENES and scene_id not in MERGED:
+        raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=scene_id))
     return SCENES[MERGED.get(scene_id, scene_id)]
 
 
@@ -99,8 +102,6 @@ def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answ
 
 def scene_lesson(scene_id: str) -> Lesson:
     """A scene as a lesson with one section. Raises ValueError."""
-    if scene_id not in SCENES and scene_id not in MERGED:
-        raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=scene_id))
     scene = scene_named(scene_id)
     title, step = _text(words(scene.title)), LessonStep.model_validate({"scene": scene.id})
     part = LessonPart(title=title, minutes=1, steps=(step,))

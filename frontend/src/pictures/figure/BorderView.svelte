@@ -25,24 +25,26 @@
 
 <div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names}>
   {@render children?.()}
-  <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>
-    {#snippet children({ address, title, tone, state, faint })}
-      <div class="top column">
-        <div class="head relative flex wrapping between items-center">
-          <Opener {address} name={localize(title)} />
-          <span class="fig-title" class:hue={tone !== 'plain'}>{localize(title)}</span>
-          {#if state}<LineView line={line(state, { tone })} />{/if}
+  <div class="top grid">
+    <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>
+      {#snippet children({ address, title, tone, state, faint })}
+        <div class="lines column">
+          <div class="head relative flex wrapping between items-center">
+            <Opener {address} name={localize(title)} />
+            <span class="fig-title" class:hue={tone !== 'plain'}>{localize(title)}</span>
+            {#if state}<LineView line={line(state, { tone })} />{/if}
+          </div>
+          {#if !faint}<Countdown {address} />{/if}
         </div>
-        {#if !faint}<Countdown {address} />{/if}
-      </div>
-    {/snippet}
-  </Reserved>
+      {/snippet}
+    </Reserved>
+  </div>
   {#if !children}<div class="items grid" style:grid-template-columns="repeat({perRow}, auto)"><Things now={items} versions={allItems} /></div>{/if}
   <Reserved now={border.note} versions={versions.map((each) => each?.note)}>{#snippet children(note)}<span class="fig-line hue weight-600">{localize(note)}</span>{/snippet}</Reserved>
 </div>
 
 <style>
-  .top {
+  .lines {
     gap: 0.45em;
   }
 

@@ -2,7 +2,6 @@
 
 from fastapi import APIRouter, Request
 
-from orrery.kernel import localized
 from orrery.records.scenes import SceneRequest
 from orrery.records.time import BranchView
 from orrery.server.branches.run_manager import RunManager
@@ -10,7 +9,7 @@ from orrery.server.branches.scene_branches import SceneBranches
 from orrery.server.web.access.branch_limits import check_branch_limit, owner_for
 from orrery.server.web.access.people import person_of
 from orrery.server.web.api.forwarding import branch_of
-from orrery.teaching.scenes import MERGED, SCENES
+from orrery.teaching.lessons.outline import scene_named
 
 
 def add(api: APIRouter, manager: RunManager) -> None:
@@ -20,9 +19,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
     async def scene(asked: SceneRequest, request: Request, branch: str = "") -> BranchView:
         """Plays a scene; returns the branch on which it plays."""
         here = branch_of(manager, branch)
-        wanted = SCENES.get(MERGED.get(asked.id, asked.id))
-        if wanted is None:
-            raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=asked.id))
+        wanted = scene_named(asked.id)
         person = person_of(request)
         found = await scene_branches.play(
             wanted, here, asked.name, presented=asked.presented, owner=owner_for(person), person=str(person),
