@@ -68,12 +68,12 @@ def to_its_end(page):
 
 @pytest.mark.long
 def test_a_lesson_is_exported_as_a_handout_and_as_a_file_that_plays(chromium, tmp_path):
-    browser = ["--browser", shutil.which("chromium-headless-shell") or "chromium", "--seed", "7"]
-    assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), "--handout", "--lang", "ko", *browser]) == 0
+    seed = ["--seed", "7"]
+    assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), "--handout", "--lang", "ko", *seed]) == 0
     handout = (tmp_path / "out.html").read_text()
     assert handout.count("<img") == 4 and "worker-1" in handout and 'lang="ko"' in handout
     assert handout.index("What works?") < handout.index("The kubelet keeps it."), "the answers are at the end"
-    assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), *browser]) == 0
+    assert orrery(["lesson", "export", SMALL, str(tmp_path / "out.html"), *seed]) == 0
     page = open_page(chromium)
     page.goto((tmp_path / "out.html").as_uri())
     page.get_by_test_id("saved-teach").click()

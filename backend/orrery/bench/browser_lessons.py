@@ -14,7 +14,7 @@ from orrery.bench.server import Server, command_s, server
 
 Say = Callable[[str], object]
 
-STEP_S, FIRST_S, PREPARE_S, AGAIN_S, LIVE_S, EXPORT_S = 0.2, 3.0, 300.0, 1.0, 2.0, 60.0
+STEP_MS, FIRST_S, PREPARE_S, AGAIN_S, LIVE_S, EXPORT_S = 200.0, 3.0, 300.0, 1.0, 2.0, 60.0
 STANDS_MS, READ_MS = 10_000, 700
 SCENES = ("first-deployment", "leader-crash", "network-policy")
 # The seconds from a key or a click until the frame after the one in which a selector matches.
@@ -95,7 +95,7 @@ def _taught(browser: Any, started: Server) -> list[BenchRow]:
             timed("Page Up", "PageUp", _at(part["first"] + 1))
             timed("R", "r", _at(part["first"]))
     rows = [
-        BenchRow(f"{name}: {word} of {len(found)}", "s", STEP_S, figure(found), 1.0)
+        BenchRow(f"{name}: {word} of {len(found)}", "ms", STEP_MS, 1000 * figure(found), 1.0)
         for name, found in times.items() for word, figure in (("median", median), ("slowest", max))
     ]
     page.wait_for_timeout(STANDS_MS)

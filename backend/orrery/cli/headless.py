@@ -16,10 +16,8 @@ from typing import Any
 
 import click
 
-PROGRAMS = (
-    "chromium", "chromium-browser", "google-chrome", "microsoft-edge", "chromium-headless-shell",
-    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-)
+from orrery.bench.chromium import BROWSERS
+
 LONGEST_S = 900.0
 START_S = 60.0
 BINDING = "orreryExported"  # the page calls it (`frontend/src/teaching/exporting.ts`)
@@ -28,7 +26,7 @@ SCREEN = {"width": 1280, "height": 720, "deviceScaleFactor": 1, "mobile": False}
 
 def find_browser(named: str | None) -> str:
     """Raises ClickException."""
-    found = next(filter(None, map(shutil.which, (named,) if named else PROGRAMS)), None)
+    found = next(filter(None, map(shutil.which, (named,) if named else BROWSERS)), None)
     if found is None:
         raise click.ClickException(
             f"{named or 'Chrome, Chromium or Edge'} was not found: name such a browser with --browser, or use the "
