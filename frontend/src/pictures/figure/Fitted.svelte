@@ -54,8 +54,8 @@
     const element = room;
     if (!element || width === 0) return;
     // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
-    const staysSmall = !presentation.on && frame === fittedTo && untrack(() => !scrolls && fits(element, fit.em));
-    const timer = staysSmall ? setTimeout(() => (calms += 1), GROWS_AFTER_MS) : undefined;
+    const staysSmall = (!presentation.on || !!store.prepared) && frame === fittedTo && untrack(() => !scrolls && fits(element, fit.em));
+    const timer = staysSmall && (!store.prepared || fit.isCrowded) ? setTimeout(() => (calms += 1), GROWS_AFTER_MS) : undefined;
     if (!staysSmall) choose(element);
     fittedTo = frame;
     untrack(() => (fit.layouts += 1));
@@ -63,10 +63,11 @@
     return () => clearTimeout(timer);
   });
 
+  /** It begins at the present size, which is often still right: each try is a layout. */
   function largest(room: HTMLElement): number {
     let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
-    while (low < high) {
-      const size = Math.ceil((low + high) / 2);
+    for (let size = untrack(() => fit.em), tries = 0; low < high; tries += 1) {
+      size = Math.min(high, Math.max(low + 1, tries < 2 ? size : Math.ceil((low + high) / 2)));
       if (fits(room, size)) low = size;
       else high = size - 1;
     }
@@ -76,8 +77,9 @@
   function choose(room: HTMLElement): void {
     room.classList.add('measuring');
     const low = largest(room);
-    room.classList.add('measuring-last');
-    const costsMuch = store.prepared && low * MOST_LOSS <= settings.rem * most && fits(room, low * MOST_LOSS);
+    const mayCost = !!store.prepared && low * MOST_LOSS <= settings.rem * most && room.querySelector('.fig-versions') !== null;
+    room.classList.toggle('measuring-last', mayCost);
+    const costsMuch = mayCost && fits(room, low * MOST_LOSS);
     room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
     if (store.prepared && (scrolls || costsMuch)) fit.isCrowded = true;

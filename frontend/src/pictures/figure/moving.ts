@@ -23,6 +23,7 @@ export function remember(root: Element): void {
 
 /** Lets the things come from where they were noted. */
 export function glide(root: Element): void {
+  if (places.size === 0) return;
   const things = thingsIn(root).filter((thing) => !thing.querySelector(THINGS));
   const keys = things.map(keyOf);
   const moving = new Set(root.getAnimations({ subtree: true }).flatMap(({ id, effect }) => (id === 'glide' ? [(effect as KeyframeEffect).target] : [])));
