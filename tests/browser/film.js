@@ -14,6 +14,7 @@
     if (seen('[data-thing], [data-component], [data-testid=raft-view], td, li').length === 0) fault('an empty picture');
     (film.steps[step] ??= []).push([strip.querySelector('[data-testid=scene-say]').innerText, picture.dataset.prepared, location.hash.split('?')[0]]);
     const places = new Map(seen('[data-thing]').map((thing) => [thing.dataset.thing, thing.getBoundingClientRect()]));
+    if ([...places.values()].some(({ left, right }) => left < 0 || right > innerWidth)) fault('a thing is cut off');
     const hasMoved = ([id, { x, y }]) => before.places.has(id) && Math.hypot(x - before.places.get(id).x, y - before.places.get(id).y) > 3;
     if (step === before.step && document.fonts.status === 'loaded' && [...places].some(hasMoved)) (film.shifts ??= {})[step] = true;
     before = { step, places: document.fonts.status === 'loaded' ? places : new Map() };

@@ -76,7 +76,7 @@ def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: L
     viewer.page.keyboard.press("Escape")
     viewer.go("scenes")
     viewer.part("card-who-may").wait_for()
-    viewer.expect(lambda: viewer.part("card-who-may").get_by_role("button").count() == 0)
+    viewer.expect(lambda: viewer.part("scene-who-may").is_visible() and not viewer.part("live-who-may").is_visible())
     viewer.page.evaluate("location.hash = '#/terminal'")
     viewer.part("terminal").wait_for()
     viewer.wait("the terminal is refused", lambda: REFUSAL in viewer.page.locator(".xterm-rows").inner_text())

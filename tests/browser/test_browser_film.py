@@ -18,6 +18,8 @@ from orrery.cli.application import run as orrery
 FILM = Path(__file__).with_name("film.js").read_text()
 SMALL = str(Path(__file__).parents[1] / "classroom" / "transcripts" / "lesson.yaml")
 STEP_MS = 1200  # of each step, before it is skipped to its end
+# Steps whose picture is too crowded to keep room for all its frames, or has a Pod that moves to its node.
+MOST_SHIFTS = {"lecture": 4, "raft": 1, "scheduling": 4}
 
 
 def faults_in(film, server, lesson):
@@ -54,7 +56,7 @@ def test_no_frame_is_empty_or_has_the_picture_of_another_step(chromium, live_ser
     live_server.begin_again()
     film = filmed(chromium, live_server, lesson)
     assert faults_in(film, live_server, lesson) == [] and film["frames"] > 3 * len(film["steps"])
-    assert len(film.get("shifts", ())) <= len(film["steps"]) // 20, "only a crowded picture may shift"
+    assert len(film.get("shifts", ())) <= MOST_SHIFTS.get(lesson, 0), film["shifts"]
     film["steps"]["0"] += film["steps"]["1"][:1]
     assert len(faults_in(film, live_server, lesson)) == 1, "the check finds a frame of the next step"
 

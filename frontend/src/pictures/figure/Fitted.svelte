@@ -44,10 +44,6 @@
     void [shape, width];
     fit.tooWide = false;
   });
-  $effect.pre(() => {
-    void [store.prepared, width, height, settings.language];
-    fit.isCrowded = false;
-  });
   $effect(() => {
     void [content, waits];
     const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
@@ -82,7 +78,7 @@
     const costsMuch = mayCost && fits(room, low * MOST_LOSS);
     room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
-    if (store.prepared && (scrolls || costsMuch)) fit.isCrowded = true;
+    if (store.prepared && (scrolls || costsMuch)) queueMicrotask(() => fit.giveUpRoom());
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;

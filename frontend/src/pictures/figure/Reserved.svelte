@@ -8,7 +8,7 @@
   const { now, versions, children }: { now: T | null | undefined; versions: readonly (T | null | undefined)[]; children: Snippet<[T]> } = $props();
   const others = $derived.by(() => {
     const [all, text] = [distinct(versions), JSON.stringify(versions.at(-1))];
-    const staysAsItIs = all.size === 1 && versions.every(Boolean) && !store.stepTables.some((each) => [...each.table('wait').values()].some(({ address }) => text.includes(address)));
+    const staysAsItIs = all.size === 1 && versions.every(Boolean) && (versions.length > 1 || JSON.stringify(now) === text) && !store.stepTables.some((each) => [...each.table('wait').values()].some(({ address }) => text.includes(address)));
     return staysAsItIs ? new Map<string, T>() : all;
   });
 </script>

@@ -1,6 +1,7 @@
 /** What the parts of a figure know about its size (`Fitted.svelte`). */
 import { getContext, setContext } from 'svelte';
 import { settings } from '../../settings/settings.svelte';
+import { store } from '../../state/store.svelte';
 
 const UPRIGHT_BELOW_REM = 44;
 
@@ -11,10 +12,16 @@ export class Fit {
   layouts = $state(0);
   /** The content has turned out to be too wide. */
   tooWide = $state(false);
-  /** There is no room for all versions of the content at once. */
-  isCrowded = $state(false);
+  private crowdedIn = $state('');
+  private readonly occasion = $derived([store.prepared, settings.width, settings.height, settings.language].join());
+  /** There is no room for all versions of this step's content at once. */
+  readonly isCrowded = $derived(this.crowdedIn === this.occasion);
   /** Things stand below each other, as on a phone. */
   readonly upright = $derived(this.tooWide || (settings.width < settings.height && settings.width < UPRIGHT_BELOW_REM * settings.rem));
+
+  giveUpRoom(): void {
+    this.crowdedIn = this.occasion;
+  }
 
   /** Those of a step's versions for which room is kept. */
   reserved<T>(versions: readonly T[]): readonly T[] {

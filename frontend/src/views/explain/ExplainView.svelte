@@ -21,7 +21,7 @@
   const TABS = ['play', 'compare', 'time'] as const;
   const PAUSE_MS = 900;
   let tab = $state<(typeof TABS)[number]>('play');
-  let desk = $state(true);
+  let showsInput = $state(true);
   let texts = $state<InputPanel>();
   let onward = $state(false);
 
@@ -86,11 +86,11 @@
 <svelte:window onkeydowncapture={(event) => decided && tab === 'play' && playerKeys(player, event)} />
 
 <section class="view h-full keep-words" aria-label={t('explain.title')} data-testid="explain-view">
-  <div class="parts grid h-full" class:wide={!desk}>
-    {#if desk}<InputPanel bind:this={texts} />{/if}
+  <div class="parts grid h-full" class:wide={!showsInput}>
+    {#if showsInput}<InputPanel bind:this={texts} />{/if}
     <div class="main column min-w-0 min-h-0 gap-8 pad-8-16">
       <div class="toolbar">
-        <button class="button" aria-pressed={!desk} aria-label={t('explain.wide')} title={t('explain.wide')} onclick={() => (desk = !desk)}><Icon name="panel" size={1.1} /></button>
+        <button class="button" aria-pressed={!showsInput} aria-label={t('explain.wide')} title={t('explain.wide')} onclick={() => (showsInput = !showsInput)}><Icon name="panel" size={1.1} /></button>
         <Tabs label={t('explain.title')} tabs={TABS} selected={tab} nameOf={(each) => t(`explain.part.${each}`)} onselect={(each) => (tab = each)} testid="explain-part" controls="explain-part">
           {#snippet more(each)}{#if each === 'compare' && count > 0}<span class="tag brass">{t('explain.count', { count })}</span>{/if}{/snippet}
         </Tabs>
