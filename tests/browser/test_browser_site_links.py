@@ -45,7 +45,7 @@ def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, s
     stage.page.keyboard.press("PageDown")
     stage.page.locator("[data-testid=scene][data-step='1']").wait_for()
     stage.page.mouse.move(600, 30, steps=3)
-    stage.part("open-host:worker-2").click()
+    stage.page.locator("[data-host=worker-2]").click(position={"x": 6, "y": 80})  # beside its Pods
     stage.expect(lambda: "worker-2" in stage.shown("inspector") and not stage.shown("site-loading"))
     stage.part("action-crash-host").click()
     stage.wait("the click is acknowledged", lambda: stage.shown("lesson-preparing") and stage.shown("site-loading"))

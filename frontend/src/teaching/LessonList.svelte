@@ -18,7 +18,7 @@
   $effect(() => void loader.ask(route.visits, api.lessons, true));
   let picker: HTMLInputElement;
   const parts = $state<Record<string, number>>({});
-  const handout = (lesson: LessonView) => attempt(import('./handout').then(({ saveHandout }) => saveHandout(lesson)));
+  const handout = async (lesson: LessonView) => attempt((await import('./handout')).saveHandout(lesson));
   const saveAsPage = async (lesson: LessonView) => (await attempt(import('./saved/making')))?.saveLesson(lesson);
 
   function picked(): void {

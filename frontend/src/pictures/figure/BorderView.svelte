@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { on } from 'svelte/events';
   import Countdown from '../../parts/Countdown.svelte';
   import { localize } from '../../text/index.svelte';
   import type { Border } from '../../wire';
@@ -21,9 +22,15 @@
   const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : 2);
   const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
   const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
+
+  /** Its empty room is a target too: a presenter's buttons may cover its title. */
+  function openOnClick(element: HTMLElement): () => void {
+    const open = ({ target }: Event) => (target as Element).closest('button, [data-thing]') === element && element.querySelector<HTMLElement>(':scope > .top button')?.click();
+    return on(element, 'click', open);
+  }
 </script>
 
-<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names}>
+<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names} {@attach openOnClick}>
   {@render children?.()}
   <div class="top grid">
     <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>

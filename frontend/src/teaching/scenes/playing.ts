@@ -12,7 +12,8 @@ type Opening = typeof opening;
 async function start(title: string, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {
   player.starting = title;
   if (fillsScreen) presentation.set(true);
-  if (await attempt(import('../opening').then(open).then(() => true))) return;
+  const loading = import('../opening'); // with a `then` on it, Vite would report a refusal as a missing part
+  if (await attempt(loading.then(open).then(() => true))) return;
   player.starting = null;
   presentation.set(false);
 }
