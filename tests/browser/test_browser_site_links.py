@@ -54,8 +54,7 @@ def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, s
     assert held and stage.errors == []
 
 
-@pytest.mark.long
-def test_a_link_opens_a_step_of_a_lesson_that_the_browser_has_to_simulate(chromium, site_address):
+def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/1/2")
     stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
     stage.page.evaluate("location.hash = '#/study/lecture/6/1'")

@@ -1,17 +1,21 @@
 """Prepared sections: their recording, their key, the cache, and the command that fills it."""
 
+import asyncio
 import gzip
 import json
 import os
 from functools import cache
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from orrery.cli.application import run as orrery
 from orrery.records.prepared import PreparedStep
 from orrery.run import release
+from orrery.runner.refusals import Refusal
 from orrery.runner.section_recorder import SUMMARY, SectionSummary, record_section
+from orrery.server.classroom.preparing import Preparer
 from orrery.server.classroom.section_cache import SectionCache, key_of
 from orrery.teaching.lessons.outline import Outline
 from orrery.teaching.lessons.reading import read
@@ -84,6 +88,18 @@ def test_the_cache_drops_what_was_used_longest_ago_and_what_is_damaged(tmp_path)
     assert [kept.has(key) for key in "abc"] == [True, False, True]
     (tmp_path / "c.zip").write_bytes((tmp_path / "c.zip").read_bytes().replace(bytes(1000), b"x" * 1000))
     assert kept.read("c") is None and not kept.has("c")
+
+
+def test_an_unexpected_error_answers_whoever_waits_for_a_step(tmp_path):
+    async def start():
+        raise OSError("too many open files")
+
+    async def wait():
+        preparer = Preparer(SimpleNamespace(seed=1, processes=SimpleNamespace(start=start)), SectionCache(tmp_path))
+        await asyncio.wait_for(preparer.file(preparer.key_of(section_of()), "0"), 5)
+
+    with pytest.raises(Refusal):
+        asyncio.run(wait())
 
 
 @pytest.mark.parametrize(("action", "code", "told"), [

@@ -6,7 +6,7 @@ const COLOURS = /(?<=:[^;{}]*)(?:#[0-9a-f]{3,8}\b|\b(?:rgb|hsl|oklch)a?\()/gi;
 const RAW = /(?<![\w.-])[\d.]+(rem|px)/;
 
 /** Set their own padding: cards that `pictures/stage/layout.ts` places, and bars that get smaller in low windows. */
-const MEASURED = /^(stage\/(Component|HostCard|HostTile|Pod)|shell\/(ViewBar|TimeBar))\.svelte: (padding|margin)/;
+const MEASURED = /^(pictures\/stage\/(Component|HostCard|HostTile|Pod)|app\/(ViewBar|TimeBar))\.svelte: (padding|margin)/;
 /** Allowed font sizes: text in an SVG uses the SVG's units, and the root's size defines rem. */
 const DRAWN = /font-size: (16px|max\(13px)/;
 

@@ -60,9 +60,9 @@ class LessonSource implements Source {
     };
   });
 
-  /** While a step plays on this screen, its end comes first, however far the server's clock is. */
+  /** While a step plays on this screen, its end comes first, however far the server's clock is. Only a step that waits is left. */
   next(): unknown {
-    if (this.isFetching) return;
+    if (this.isFetching || (this.playback?.isAtEnd && this.step?.waits === false)) return;
     return teaching.send(!this.isHere ? 'return' : this.playback?.isAtEnd === false ? 'seek' : 'next');
   }
 

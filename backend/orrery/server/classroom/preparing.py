@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from orrery.kernel import localized
 from orrery.records.prepared import Preparation
 from orrery.records.texts import words
-from orrery.runner.refusals import Refusal
+from orrery.runner.refusals import UNEXPECTED, Refusal
 from orrery.runner.section_recorder import SUMMARY, SectionSummary
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import RunManager
@@ -153,6 +153,9 @@ class Preparer:
             section.end()
         except (TimeoutError, RunLost, RunCallFailed, KeyError) as error:
             section.end(TOO_SLOW if isinstance(error, TimeoutError) else INTERRUPTED)
+        except Exception as error:  # whoever waits for the section must get an answer
+            log.error("A section of a lesson could not be prepared.", exc_info=error)
+            section.end(UNEXPECTED)
         finally:
             self._done.add(key)
             del self._working[key]
