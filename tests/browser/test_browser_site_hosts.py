@@ -126,7 +126,7 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
     with faulty_host(site_folder, Path(bundle(static_folder())["styles"][0]).name, faults) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address, wait_until="commit")
-        stage.page.wait_for_function("() => getComputedStyle(document.body).marginTop === '0px'")
+        stage.page.wait_for_function("() => document.body && getComputedStyle(document.body).marginTop === '0px'")
         assert len(faults) == 1, "the first answer was the broken one"
 
 

@@ -5,6 +5,7 @@ from urllib.parse import urlencode
 
 import pytest
 import yaml
+from classroom import until
 from live_server import LiveServer
 
 WEB = """
@@ -76,6 +77,7 @@ def test_the_schema_of_a_kind_matches_the_api_servers(server: LiveServer) -> Non
 
 def test_a_dry_run_of_apply_changes_nothing(server: LiveServer, shop: int) -> None:
     place = {"resource": "deployments", "namespace": "default", "name": "shop"}
+    until(lambda: "NewReplicaSetAvailable" in _ask(server, "/api/object", **place)["text"])
     before = _ask(server, "/api/object", **place)["revision"]
     changed = WEB.replace("replicas: 2", "replicas: 5")
     fresh = WEB.replace("shop", "fresh")
@@ -87,7 +89,7 @@ def test_a_dry_run_of_apply_changes_nothing(server: LiveServer, shop: int) -> No
     assert answers[1]["before"] == "" and "progressDeadlineSeconds" in answers[1]["after"]
     assert "spec.replicas" in answers[2]["message"] and 'unknown field "spec.replicsa"' in answers[3]["message"]
     after = _ask(server, "/api/object", **place)
-    assert "replicas: 3" in after["text"] and after["revision"] - before < 30
+    assert "replicas: 3" in after["text"] and after["revision"] == before
     assert server.get("/api/object?resource=deployments&namespace=default&name=fresh")[0] == 404
     server.post("/api/control", {"action": "pause"})
     assert server.post("/api/try", {"text": changed})[1] == {"results": []}
