@@ -14,7 +14,7 @@
   import BudgetNotice from './BudgetNotice.svelte';
   import BlankScreen from './BlankScreen.svelte';
   import { presentation } from '../settings/presentation.svelte';
-  import { clicker, keyboard, pointer } from './keyboard';
+  import { firstKeys, keyboard, pointer } from './keyboard';
   import Finder from './finder/Finder.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import { attempt } from '../actions/actions';
@@ -123,7 +123,7 @@
   $effect.pre(() => settings.apply());
 </script>
 
-<svelte:window onkeydown={keyboard} onkeydowncapture={clicker} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
+<svelte:window onkeydown={keyboard} onkeydowncapture={firstKeys} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
 {#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
 

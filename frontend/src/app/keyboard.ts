@@ -71,8 +71,19 @@ function keepsKey(target: Element, key: string): boolean {
   return target.closest(CHOOSING) !== null && (!pointed || CHOOSING_KEYS.includes(key));
 }
 
-/** For the capture phase: while the player shows a step, a clicker works wherever the focus is. */
-export function clicker(event: KeyboardEvent): void {
+const TYPED: Record<string, string> = { Enter: '\r', Backspace: '\x7f' };
+
+/** For the capture phase. Keys are kept for a terminal that is on its way, and a clicker works wherever the focus is. */
+export function firstKeys(event: KeyboardEvent): void {
+  const text = event.key.length === 1 && event.key !== '`' && !event.ctrlKey && !event.metaKey ? event.key : TYPED[event.key];
+  const isOnItsWay = drawer.open && access.actsHere && !route.isExercises && !document.querySelector('.xterm');
+  if (!text || !isOnItsWay || keepsKey(event.target as Element, event.key)) return clicker(event);
+  drawer.typed += text;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+function clicker(event: KeyboardEvent): void {
   const by = ({ PageDown: 1, PageUp: -1 } as const)[event.key];
   if (!by || !player.source || (teaching.playing && (teaching.leads || store.prepared)) || presentation.blank || event.ctrlKey || event.metaKey || event.altKey) return;
   if (isInFileEditor(event) || document.querySelector('dialog[open]')) return;

@@ -16,12 +16,22 @@ function kept(): number {
 }
 
 class Drawer {
-  open = $state(false);
+  private isOpen = $state(false);
+  /** Keys that were pressed while the terminal was on its way. */
+  typed = '';
   /** Lines that the terminal runs as soon as it is there. */
   waiting = $state.raw<readonly string[]>([]);
   height = $state(kept());
   readonly least = LEAST;
   readonly most = MOST;
+
+  get open(): boolean {
+    return this.isOpen;
+  }
+
+  set open(is: boolean) {
+    [this.isOpen, this.typed] = [is, ''];
+  }
 
   resize(height: number): void {
     this.height = Math.min(MOST, Math.max(LEAST, height));

@@ -41,7 +41,10 @@
   });
   $effect(() => {
     if (!shell) return;
-    void shell.show(place, !walked);
+    void shell.show(place, !walked).then(() => {
+      shell?.feed(drawer.typed);
+      drawer.typed = '';
+    });
     if (walked) requestAnimationFrame(() => document.querySelector<HTMLElement>('.pane [role=tab][aria-selected=true]')?.focus());
     walked = false;
     return () => shell.element.remove();

@@ -1,0 +1,59 @@
+"""Within a prepared step: moving, repeating, and going live while somebody types."""
+
+import pytest
+from playwright.sync_api import expect
+
+import classroom
+
+
+def held(page, address):
+    """Requests to this address wait until the test continues them."""
+    routes = []
+    page.route(address, lambda route: routes.append(route))
+    return routes
+
+
+@pytest.mark.needs_server("it holds back the server's answers")
+def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
+    page, scene = stage.page, stage.part("scene")
+    copies = held(page, "**/api/lesson/copy")
+    page.goto(f"{stage.server.address}/?lang=en#/present/first-deployment/2")
+    expect(scene).to_have_attribute("data-state", "playing", timeout=60_000)
+    page.mouse.move(600, 300, steps=3)
+    arrows, slider = page.locator("main [data-arrow]"), stage.part("step-scrubber")
+    slider.fill(slider.get_attribute("max"))
+    expect(scene).to_have_attribute("data-waits", "true")
+    stage.expect(lambda: arrows.count() > 0)
+    slider.fill("0")
+    expect(scene).to_have_attribute("data-waits", "false")
+    stage.keeps(lambda: slider.input_value() == "0", "the step stands where it was put")
+    stage.part("step-repeat").click()
+    stage.expect(lambda: slider.input_value() != "0")
+
+    stage.part("scene-say").click()
+    page.keyboard.type("`kubectl get nodes\n")
+    expect(stage.part("lesson-preparing")).to_be_visible()
+    assert stage.appearance()[1] == "en", "L was for the terminal"
+    stage.expect(lambda: len(copies) > 0)
+    page.unroute("**/api/lesson/copy")
+    expect(stage.part("terminal")).to_contain_text("control-plane", timeout=60_000)
+
+
+@pytest.mark.long
+def test_a_student_studies_any_lesson_but_the_one_that_is_taught(chromium, tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    server = classroom.start(tmp_path)
+    try:
+        presenter, student = chromium.new_page(), chromium.new_page()
+        presenter.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")
+        presenter.get_by_test_id("view-scenes").click()
+        presenter.get_by_test_id("teach-raft").click()
+        progress = presenter.get_by_test_id("lesson-prepared")
+        expect(progress).to_be_visible(timeout=60_000)
+        expect(progress).not_to_have_attribute("title", progress.get_attribute("title"), timeout=120_000)
+        student.goto(f"{server.address}/?lang=en#/study/raft")
+        expect(student.get_by_text("this lesson is being taught now")).to_be_visible(timeout=60_000)
+        student.goto(f"{server.address}/?lang=en&again#/study/scheduling")
+        expect(student.get_by_test_id("lesson-notes")).to_be_visible(timeout=60_000)
+    finally:
+        server.close()
