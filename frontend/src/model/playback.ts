@@ -49,12 +49,6 @@ export class Playback {
     return this.queuedMs - this.spentMs;
   }
 
-  /** Virtual nanoseconds per millisecond of real time, in the current segment. */
-  get slope(): number {
-    const piece = this.queue[0];
-    return piece && piece.wall_ms > 0 ? (piece.to_ns - piece.from_ns) / piece.wall_ms : 0;
-  }
-
   reset(nowNs: number): void {
     this.queue = [];
     this.spentMs = 0;

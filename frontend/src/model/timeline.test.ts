@@ -103,13 +103,11 @@ describe('a timeline', () => {
     expect(timeline.messages.inFlight(60)).toEqual([]);
   });
 
-  it('keeps each mark once and finds the last before an instant', () => {
+  it('keeps each mark once', () => {
     const timeline = new Timeline();
     const mark = (id: number, t_ns: number): Mark => ({ id, t_ns, kind: 'deploy', flow: 1, subject: 's', args: {}, over: [], prominent: true });
     timeline.extend(batch(0, [], { marks: [mark(1, 10), mark(2, 20)] }));
     timeline.extend(batch(0, [], { marks: [mark(2, 20), mark(3, 30)] }));
     expect(timeline.marks.map((m) => m.id)).toEqual([1, 2, 3]);
-    expect(timeline.lastMark(25)?.id).toBe(2);
-    expect(timeline.lastMark(5)).toBeNull();
   });
 });

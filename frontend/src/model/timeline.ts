@@ -124,15 +124,6 @@ export class Timeline {
     return new Cursor(this);
   }
 
-  /** The last mark at or before `t`. */
-  lastMark(t: number, accept: (mark: Mark) => boolean = () => true): Mark | null {
-    for (let index = this.marks.length - 1; index >= 0; index -= 1) {
-      const mark = this.marks[index]!;
-      if (mark.t_ns <= t && accept(mark)) return mark;
-    }
-    return null;
-  }
-
   clear(): void {
     this.messages.clear();
     this.paces.clear();

@@ -1,11 +1,6 @@
 /** The steps of a flow that the server has sent so far, with their causes and the lecture's numbers. */
 import type { MessageOutcome, SequenceReply, SequenceStep } from '../../wire';
 
-export interface Call {
-  request: SequenceStep;
-  answer: SequenceStep | null;
-}
-
 /** The state of a message at an instant. */
 export interface StepState {
   state: 'sent' | 'arrived' | 'held' | 'dropped';
