@@ -1,9 +1,11 @@
 /** The one interface behind which the page has a server, its own worker, both, or the data of a saved file. */
 import { SCOPES } from '../generated/routes';
 import type { PageSocket } from '../model/socket';
+import type { AccessView } from '../wire';
 
 /** In the place of a branch: the page shows a prepared step. */
 export const PREPARED = 'prepared';
+export const WITHOUT_CLASS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false };
 
 export interface Sent {
   method?: string;

@@ -1,10 +1,11 @@
 /** What this person may do. Without a class everybody may do everything. */
 import { api } from './api';
 import { currentBranch } from './currentBranch.svelte';
+import { WITHOUT_CLASS } from '../backends/backend';
 import { backend } from '../backends/current';
 import { store } from './store.svelte';
 import { exercise } from './exercise.svelte';
-import type { AccessView, BranchView } from '../wire';
+import type { BranchView } from '../wire';
 
 /** What a control can need: to act in the branch on the screen, to make a branch, to be the presenter, or something that an
  * exercise must allow. Scenes and the buttons that deploy examples need `faults`. `server` is all that a saved file cannot show. */
@@ -22,7 +23,7 @@ export function takeSecret(): string | null {
 }
 
 class Access {
-  view = $state.raw<AccessView>({ is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false });
+  view = $state.raw(WITHOUT_CLASS);
   /** Whether the server has told the role. */
   isKnown = $state(false);
   /** Resolves when the first answer about the role has come, or has failed. */

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Mapping
 
 import orjson
 
-from orrery.records.access import AccessView
 from orrery.records.lessons import LessonList
 from orrery.runner.section_recorder import SUMMARY
 from orrery.server.classroom.library import LessonLibrary
@@ -16,10 +15,6 @@ from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.outline import Outline
 
 STEPS = "api/prepared/"
-VISITOR = AccessView(
-    is_class=False, role="presenter", person="", name="", refusal="", address="", student_id="", needs_code=False,
-    has_listed_name=False,
-)
 
 Prepare = Callable[[Iterable[Lesson], int], Iterable[tuple[str, Mapping[str, bytes]]]]
 
@@ -30,7 +25,7 @@ def lesson_files(library: LessonLibrary, ids: Iterable[str], seed: int, prepare:
     scripts = {name: script_of(name, each, lambda section: key_of(section, seed)) for name, each in lessons.items()}
     listed = tuple(lesson_view(name, Outline(lesson)) for name, lesson in library.all().items())
     models = {
-        "access": VISITOR, "lessons": LessonList(lessons=listed, has_votes=False),
+        "lessons": LessonList(lessons=listed, has_votes=False),
         **{f"lesson/script/{name}": script for name, script in scripts.items()},
     }
     return {

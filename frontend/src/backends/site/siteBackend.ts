@@ -1,5 +1,5 @@
 /** A static site. Its files have the lessons and scenes (`orrery.site.build.prepared`); the server in the worker answers all else. */
-import { type Backend, PREPARED, scopeOf, type Sent } from '../backend';
+import { type Backend, PREPARED, scopeOf, type Sent, WITHOUT_CLASS } from '../backend';
 import type { PageSocket } from '../../model/socket';
 import type { SiteLink } from './link.svelte';
 
@@ -33,7 +33,8 @@ export class SiteBackend implements Backend {
   private async fromFiles(address: string, request: Sent): Promise<Response | undefined> {
     const [path = '', query] = address.split('?');
     const isList = path === '/api/lessons' && request.method !== 'POST' && this.worker.state.phase !== 'live'; // people can add to it
-    if (isList || path === '/api/access' || scopeOf(address, request) === 'fixed') return this.file(`${path}.json`);
+    if (path === '/api/access') return new Response(JSON.stringify(WITHOUT_CLASS));
+    if (isList || scopeOf(address, request) === 'fixed') return this.file(`${path}.json`);
     if (!/^\/api\/(lesson\/(script|prepare)|prepared\/.*)$/.test(path)) return undefined;
     const lessons: Lessons = await (this.lessons ??= this.file('/api/prepared.json').then((file) => (file?.json() as Promise<Lessons>) ?? {}).catch(() => ({})));
     const id = new URLSearchParams(query).get('id') ?? (JSON.parse(request.body ?? '{}') as { id?: string }).id ?? Object.keys(lessons).find((each) => lessons[each]!.includes(path.split('/')[3]!));

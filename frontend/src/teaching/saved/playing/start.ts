@@ -1,13 +1,11 @@
 /** Opens the data of the file that this page is. */
+import { WITHOUT_CLASS } from '../../../backends/backend';
 import { DESK } from '../../../backends/current';
 import type { SavedFile } from '../../../backends/file';
 import { Answers, type Entry } from '../../../player/answers';
-import type { AccessView } from '../../../wire';
 import type { SavedRun } from '../contents';
 import { bytesOf, unpack } from '../packing';
 import { RunPlayer } from './run';
-
-const ACCESS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false };
 
 export let contents = new Answers([]);
 
@@ -29,7 +27,7 @@ export async function openSaved(file: SavedFile): Promise<void> {
   file.contents = {
     answer(address, body) {
       const step = prepared.get(address);
-      const found = address === '/access' ? ([200, ACCESS] as const) : player ? player.answer(address, body) : contents.answer(address, 0);
+      const found = address === '/access' ? ([200, WITHOUT_CLASS] as const) : player ? player.answer(address, body) : contents.answer(address, 0);
       return step ? new Response(bytesOf(step)) : found && new Response(JSON.stringify(found[1] ?? null), { status: found[0] });
     },
     begin: (send) => player?.begin(send),
