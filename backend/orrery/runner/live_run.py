@@ -158,7 +158,7 @@ class LiveRun(Simulation):
 
     @property
     def is_needed(self) -> bool:
-        """Whether time passes here: not in a branch that nobody looks at or works with."""
+        """Whether time passes here. It stands in a branch that no page shows and no client uses."""
         settings, attempt = self.settings, self.exercise.attempt
         if settings.is_frozen or settings.is_time_up(RUNS_ON_S):
             return False

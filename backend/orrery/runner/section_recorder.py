@@ -41,7 +41,7 @@ TOO_LARGE = localized(
 
 
 class StepSummary(Model):
-    """`run`: the section's run up to the step's end."""
+    """What the server knows of a step. `run`: the section's run up to the step's end."""
 
     duration_ms: int
     results: dict[str, tuple[bool, ...]]
@@ -56,7 +56,7 @@ class SectionSummary(Model):
 
 
 class SectionFile(NamedTuple):
-    """`name`: a step's number, that with "-details", or SUMMARY, which comes again after each step."""
+    """A file. Its `name` is a step's number, that with "-details", or SUMMARY, which comes again after each step."""
 
     name: str
     data: bytes
@@ -162,7 +162,7 @@ class _SectionRecorder:
         }
 
     def _details(self, start: Json, name: str) -> Iterator[SectionFile | None]:
-        """Without the answers that an earlier step has already."""
+        """Collects a step's details, without the answers that an earlier step has already."""
         collector = DetailCollector(
             self._run, start["now_ns"], self._run.kernel.now_ns, is_thorough=False, is_first=len(self._steps) == 1
         )

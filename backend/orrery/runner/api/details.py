@@ -33,8 +33,8 @@ Json = Any
 
 
 class Detail(NamedTuple):
-    """`body`: JSON; None if it was left out. `share`: how much of the work is done, from 0 to 1. One without a path
-    ends its kind."""
+    """One recorded answer. `body`: JSON; None if it was left out. `share`: how much of the work is done, from 0 to 1.
+    One without a path ends its kind."""
 
     kind: DetailKind
     path: str
@@ -59,8 +59,9 @@ def answer_at(run: LiveRun, address: str) -> HttpReply:
 
 
 class DetailCollector:
-    """For the recording between two instants. `is_thorough`: also what does not change, background events and the
-    live pictures. Unless it `is_first`, the caller has the details of what exists at `from_ns` already."""
+    """Collects the answers about the recording between two instants. `is_thorough`: also what does not change,
+    background events and the live pictures. Unless it `is_first`, the caller has the details of
+    what exists at `from_ns` already."""
 
     def __init__(self, run: LiveRun, from_ns: int, to_ns: int, *, is_thorough: bool, is_first: bool = True) -> None:
         self.full: set[DetailKind] = set()

@@ -17,21 +17,23 @@ ResultRow = tuple[Words | str | int, ...]
 
 
 class VotingRound(BaseModel):
-    """`votes`: options by a hash of the voter, which no other file has. `hands`: counted by the presenter."""
+    """One round of votes. `votes`: options by a hash of the voter, which no other file has. `hands`: counted by the
+    presenter."""
 
     votes: dict[str, int] = {}
     hands: tuple[int, ...] = ()
 
 
 class Ballot(BaseModel):
-    """`right`: for each option, once the run has answered."""
+    """The votes on one question. `right`: for each option, once the run has answered."""
 
     rounds: list[VotingRound] = [VotingRound()]
     is_closed: bool = False
     right: tuple[bool, ...] = ()
 
     def cast(self, voter: str, round_number: int, option: int, device: str = "") -> None:
-        """It replaces the vote that the `device` has cast before its student entered a code. Raises ValueError."""
+        """Counts a vote. It replaces one that the `device` cast before its student entered a code. Raises
+        ValueError."""
         votes = self.rounds[-1].votes
         if self.is_closed or round_number != len(self.rounds):
             raise ValueError(localized("this vote is closed", "투표가 마감되었습니다."))
@@ -43,7 +45,7 @@ class Ballot(BaseModel):
         votes[voter] = option
 
     def again(self) -> None:
-        """Raises ValueError."""
+        """Begins the next round. Raises ValueError."""
         if len(self.rounds) >= MAX_ROUNDS:
             raise ValueError(localized(
                 "the class has voted twice already: reset the votes to start over",
@@ -65,7 +67,7 @@ class Ballot(BaseModel):
 
 
 def rows_of(head: ResultRow, question: Prediction, ballot: Ballot) -> Iterator[ResultRow]:
-    """`head`: the first three cells."""
+    """The ballot's rows for the CSV file. `head`: the first three cells."""
     split = ballot.split(len(question.options))
     for at, option in enumerate(question.options):
         right = ("yes" if ballot.right[at] else "no") if ballot.right else ""

@@ -21,8 +21,8 @@ PEOPLE, LESSONS = "people.json", "lessons.json"
 
 
 class ClassFolder:
-    """`state`: the state folder, whose files for this port are moved here; None: they stay. `say` gets notes for the
-    lecturer. Raises OSError."""
+    """The files of a class. `state`: the state folder, whose files for this port are moved here; None: they stay. `say`
+    gets notes for the lecturer. Raises OSError."""
 
     def __init__(
         self, data: Path, port: int, *, is_class: bool, state: Path | None, say: Callable[[str], object]
@@ -39,7 +39,7 @@ class ClassFolder:
         os.close(self._lock)
 
     def _continue_last(self, is_class: bool, say: Callable[[str], object]) -> None:
-        """A server without a class leaves the students of a class where they are."""
+        """Continues the latest class. A server without a class leaves the students of a class where they are."""
         others = [
             path for path in self._path.parent.iterdir()
             if _written_s(path) and (is_class or not (path / PEOPLE).exists())
@@ -57,7 +57,7 @@ class ClassFolder:
 
 
 def _own_folder(classes: Path, port: int) -> tuple[Path, int]:
-    """Servers at different addresses can have the same port."""
+    """The folder of this server's class. Servers at different addresses can have the same port."""
     numbers = count(2)
     path = classes / str(port)
     while True:
@@ -68,7 +68,7 @@ def _own_folder(classes: Path, port: int) -> tuple[Path, int]:
 
 
 def _written_s(folder: Path) -> float:
-    """0 if it has neither file."""
+    """When a class was last written; 0 if it has neither file."""
     times = [0.0]
     for name in (PEOPLE, LESSONS):
         with suppress(OSError):
@@ -77,7 +77,7 @@ def _written_s(folder: Path) -> float:
 
 
 def _move(source: Path, target: Path, say: Callable[[str], object]) -> None:
-    """The original stays under another name, because it may belong to another data folder."""
+    """Moves a file. The original stays under another name, because it may belong to another data folder."""
     if not source.is_file() or target.exists():
         return
     written_s, kept = source.stat().st_mtime, source.with_suffix(".moved")

@@ -33,8 +33,8 @@ WITHHELD = localized(
 
 
 class LessonService:
-    """`has_class`: people vote on their own devices. `on_change` is called with False if only the votes have changed.
-    `copy_id`: the branch with the live copy of the step; "" until it is there."""
+    """The lesson that this server teaches. `has_class`: people vote on their own devices. `on_change` is called with
+    False if only the votes have changed. `copy_id`: the branch with the live copy of the step; "" until it is there."""
 
     def __init__(
         self, manager: RunManager, library: LessonLibrary, file: ClassroomFile, *, has_class: bool,
@@ -62,7 +62,7 @@ class LessonService:
             self._apply(LessonRequest(action="end") if new else position.Resume())
 
     def stop(self) -> None:
-        """The server stops. Only the votes are kept."""
+        """Ends the lesson because the server stops. Only the votes are kept."""
         self.preparer.close()
         if self.teaching is not None or self.file.problem:
             self.file.state.end_lesson()
@@ -70,14 +70,14 @@ class LessonService:
             self.file.save_now()
 
     async def save(self) -> None:
-        """The presenter is told when the disk stops or starts working."""
+        """Saves the class. The presenter is told when the disk stops or starts working."""
         problem = self.file.problem
         await self.file.save()
         if self.file.problem != problem:
             self.on_change(False)
 
     async def command(self, asked: LessonRequest | position.Vote) -> None:
-        """Returns when it is saved. Raises ValueError."""
+        """Applies a command, and returns when its result is saved. Raises ValueError."""
         command: position.Command = asked
         if isinstance(asked, LessonRequest) and asked.action == "start":
             teaching = Teaching(id=asked.id, lesson=self.library.find(asked.id), alone=asked.alone, at=0)
@@ -89,7 +89,7 @@ class LessonService:
         await self.save()
 
     def check_shown(self, key: str, step: int) -> None:
-        """Raises Refusal if the class must not see this step yet."""
+        """Checks that the class may see this step already. Raises Refusal."""
         teaching = self.teaching
         if teaching is None or key == self.preparer.key_of(teaching.shown[0]) and step <= teaching.shown[1]:
             return
@@ -98,7 +98,7 @@ class LessonService:
             raise Refusal(403, WITHHELD, "role")
 
     def _keys_of(self, teaching: Teaching) -> list[str]:
-        """Of all its sections. They change with the seed."""
+        """The keys of all its sections. They change with the seed."""
         sections = teaching.outline.all_sections
         if self._keys[:1] != [self.preparer.key_of(sections[0])]:
             self._keys = [self.preparer.key_of(each) for each in sections]
@@ -153,7 +153,7 @@ class LessonService:
             self._apply(position.WentLive(branch.id))
 
     def _used(self) -> None:
-        """A program has acted in the copy."""
+        """Goes live, because a program has acted in the copy."""
         if self.teaching is not None and self.copy_id and not self.teaching.showing.live:
             self._begin("live", self._go_live(None, self.copy_id))
 

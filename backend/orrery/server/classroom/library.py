@@ -19,19 +19,19 @@ class LessonLibrary:
         self._opened: dict[str, Lesson] = {}
 
     def all(self) -> dict[str, Lesson]:
-        """Without the exams."""
+        """All lessons except the exams."""
         own = {name: lesson for name, lesson in self.own().items() if not lesson.exam}
         return own | {name: built_in(name).lesson for name in BUILT_IN}
 
     def own(self) -> dict[str, Lesson]:
-        """Those that are not built in, the latest first."""
+        """The lessons that are not built in, the latest first."""
         return dict(reversed(self._opened.items())) | self._given
 
     def own_exams(self) -> dict[str, Lesson]:
         return {name: lesson for name, lesson in self.own().items() if lesson.exam}
 
     def find(self, lesson_id: str) -> Lesson:
-        """Also a scene as a lesson, by its id after SCENE_PREFIX. Raises ValueError."""
+        """The lesson with this id, or the scene whose id follows SCENE_PREFIX. Raises ValueError."""
         if lesson_id.startswith(SCENE_PREFIX):
             return scene_lesson(lesson_id.removeprefix(SCENE_PREFIX))
         found = built_in(lesson_id).lesson if lesson_id in BUILT_IN else self.all().get(lesson_id)
@@ -44,7 +44,7 @@ class LessonLibrary:
         return found
 
     def add(self, lesson: Lesson) -> str:
-        """It replaces an earlier version with the same title. Returns its id."""
+        """Adds a lesson, and returns its id. It replaces an earlier version with the same title."""
         others = [(key, each) for key, each in self._opened.items() if each.title != lesson.title]
         self._opened = dict([*others, (id_of(lesson), lesson)][-MOST_OPENED:])
         return id_of(lesson)

@@ -26,7 +26,7 @@ class LiveCopy:
         self._turn = asyncio.Lock()
 
     async def move_to(self, key: str, run: RunDocument) -> Branch | None:
-        """To the end of a section's run. None if another moment was asked for meanwhile. Raises ValueError."""
+        """Moves the copy to the end of `run`. None if another moment was asked for meanwhile. Raises ValueError."""
         wanted = self._wanted = (key, run.until_ns)
         moving = asyncio.ensure_future(self._move(wanted, key, run))
         moving.add_done_callback(lambda task: task.cancelled() or task.exception())
@@ -72,7 +72,7 @@ class LiveCopy:
 
 
 def close_soon(manager: RunManager, branch: Branch, delay_s: float) -> None:
-    """Its run is deleted, unless somebody has acted in it."""
+    """Closes a branch after a delay. Its run is deleted, unless somebody has acted in it."""
     def close() -> None:
         if manager.is_wanted(branch):
             manager.remove(branch.id)

@@ -69,7 +69,7 @@ class WentLive(NamedTuple):
 
 
 class RowTried(NamedTuple):
-    """`results`: by column; without them, `problem` says why."""
+    """A table's row was tried. `results`: by column; without them, `problem` says why."""
 
     place: str
     row: int
@@ -83,7 +83,7 @@ class Show(NamedTuple):
 
 
 class WaitForEnd(NamedTuple):
-    """`ms`: None while nothing plays."""
+    """Asks for `Played` after `ms`; None while nothing plays."""
 
     ms: int | None
 
@@ -107,7 +107,7 @@ Effect = Show | WaitForEnd | GoLive | TryRow | StopLesson
 
 
 def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]:
-    """`now_s`: the wall time. Raises ValueError, and then nothing has changed."""
+    """Changes the state, and returns the effects. `now_s`: the wall time. After a ValueError nothing has changed."""
     if isinstance(command, StartLesson):
         return _start(state, command)
     teaching = state.teaching
@@ -202,7 +202,7 @@ def _next(teaching: Teaching, now_s: float) -> list[Effect]:
 
 
 def _back(teaching: Teaching, *, is_return: bool = True) -> list[Effect]:
-    """From the live cluster to the step that it has left, from a detour to the lesson, or else one step back."""
+    """Goes from the live cluster to its step, from a detour to the lesson, or else one step back."""
     showing = teaching.showing
     if showing.live or showing.is_going_live:
         return _show(teaching, showing.detour, is_finished=True)

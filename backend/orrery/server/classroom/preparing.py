@@ -81,7 +81,7 @@ class Preparer:
         self._has_warned = False
 
     def key_of(self, section: Section) -> str:
-        """Pages can ask for the section from now on."""
+        """The key by which pages can ask for the section from now on."""
         seed = self._manager.seed
         key = key_of(section, seed)
         self._known.pop(key, None)
@@ -91,7 +91,7 @@ class Preparer:
         return key
 
     def prepare(self, keys: Sequence[str]) -> Preparation:
-        """These come next, in this order. Where all runs share one thread, nothing is prepared unasked."""
+        """Queues sections, in this order. Where all runs share one thread, nothing is prepared unasked."""
         missing = [key for key in keys if key not in self._done and not self._cache.has(key)]
         if not self._manager.processes.prepares_ahead:
             return Preparation(done=len(keys), all=len(keys))
@@ -100,11 +100,11 @@ class Preparer:
         return Preparation(done=len(keys) - len(missing), all=len(keys))
 
     async def file(self, key: str, name: str) -> bytes:
-        """Waits until it is recorded. Raises Refusal."""
+        """A section's file, as soon as it is recorded. Raises Refusal."""
         return (await self._until(key, lambda section: name in section.files)).files[name]
 
     async def summary(self, key: str, step: int) -> SectionSummary:
-        """Waits until it has this step. Raises Refusal."""
+        """A section's summary, as soon as it has this step. Raises Refusal."""
         return (await self._until(key, lambda section: step < len(section.summary.steps))).summary
 
     def close(self) -> None:
@@ -153,7 +153,7 @@ class Preparer:
             section.end()
         except (TimeoutError, RunLost, RunCallFailed, KeyError) as error:
             section.end(TOO_SLOW if isinstance(error, TimeoutError) else INTERRUPTED)
-        except Exception as error:  # whoever waits for the section must get an answer
+        except Exception as error:  # requests that wait for the section need an answer
             log.error("A section of a lesson could not be prepared.", exc_info=error)
             section.end(UNEXPECTED)
         finally:

@@ -50,7 +50,7 @@ def detours_of(lesson: Lesson, part: int) -> tuple[DetourView, ...]:
 
 
 def question_of(caption: Caption) -> QuestionView | None:
-    """Without votes, and with every option's reason."""
+    """A question without votes, and with every option's reason."""
     question = caption.placed.step.question
     return None if question is None else QuestionView(
         id=caption.placed.place, ask=in_both(question.ask), phase="answered" if caption.kind == "answer" else "voting",
@@ -62,7 +62,7 @@ def question_of(caption: Caption) -> QuestionView | None:
 
 
 def table_of(caption: Caption) -> TableView | None:
-    """Without guesses and results."""
+    """A table without guesses and results."""
     table = caption.placed.step.table
     return None if table is None else TableView(
         title=in_both(table.title), columns=tuple(in_both(each.title) for each in table.columns),

@@ -25,7 +25,7 @@ def cache_folder() -> Path:
 
 
 def key_of(section: Section, seed: int) -> str:
-    """Notes shape no recording, and a scene is the same in every lesson."""
+    """A section's key. Notes shape no recording, and a scene is the same in every lesson."""
     first = section.steps[0].step
     content = f"{first.scene} {first.captions}" if first.scene else section.model_dump_json(exclude=WITHOUT_NOTES)
     return sha256(f"{recording_release()} {seed} {content}".encode()).hexdigest()[:20]
@@ -54,7 +54,7 @@ class SectionCache:
         return files
 
     def write(self, key: str, files: Mapping[str, bytes]) -> None:
-        """Raises OSError."""
+        """Stores a section's files. Raises OSError."""
         data = io.BytesIO()
         with zipfile.ZipFile(data, "w") as archive:
             for name, content in files.items():

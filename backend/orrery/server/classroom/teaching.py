@@ -25,7 +25,7 @@ EXAMS_KEPT = 1_000  # that were opened or closed
 
 
 class TableAnswers(BaseModel):
-    """By row. `guesses` are those of the class, by column."""
+    """A table's guesses and results, by row. The class's `guesses` are by column."""
 
     guesses: dict[int, dict[int, bool]] = {}
     results: dict[int, tuple[bool, ...]] = {}
@@ -62,8 +62,8 @@ class Showing:
 
 
 class Teaching(BaseModel):
-    """`at`: the caption. `clock_s`: the wall time at which the timetable began, with a step forward or an exercise.
-    Ballots and tables are kept by the place of their step."""
+    """A lesson that is being taught. `at`: the caption. `clock_s`: the wall time at which the timetable began, with a
+    step forward or an exercise. Ballots and tables are kept by the place of their step."""
 
     id: str
     lesson: Lesson
@@ -129,11 +129,11 @@ class Teaching(BaseModel):
         return any(voter in each.votes for ballot in self.ballots.values() for each in ballot.rounds)
 
     def reopen_empty_ballots(self) -> None:
-        """A question that was passed without votes can be voted on when the lesson returns to it."""
+        """Reopens the questions that were passed without votes, for when the lesson returns to them."""
         self.ballots = {place: ballot for place, ballot in self.ballots.items() if ballot.has_votes}
 
     def start_clock(self, now_s: float) -> None:
-        """The parts before the first one count as taught."""
+        """Starts the timetable. The parts before the first one count as taught."""
         if self.clock_s is None:
             self.clock_s = now_s - 60 * sum(part.minutes for part in self.lesson.parts[: self.caption.part])
 
@@ -146,8 +146,8 @@ class Teaching(BaseModel):
 
 
 class ClassroomState(BaseModel):
-    """`earlier`: the votes of earlier lessons. `voter_key`: signs voters. `open_exams`: what the presenter has
-    decided, by the exam's id."""
+    """What a class keeps. `earlier`: the votes of earlier lessons. `voter_key`: signs voters. `open_exams`: what the
+    presenter has decided, by the exam's id."""
 
     orrery: Literal["classroom/1"] = "classroom/1"
     teaching: Teaching | None = None
@@ -167,7 +167,7 @@ class ClassroomState(BaseModel):
 
 
 class ClassroomFile:
-    """`problem`: why it cannot be written; "" if it can."""
+    """The state with its file. `problem`: why it cannot be written; "" if it can."""
 
     def __init__(self, path: Path | None) -> None:
         self._path = path
@@ -188,7 +188,7 @@ class ClassroomFile:
             return ClassroomState()
 
     async def save(self) -> None:
-        """Returns when the state as it is now is on the disk. Votes that arrive together are written together."""
+        """Writes the state, and returns when it is on the disk. Votes that arrive together are written together."""
         self._changes = wanted = self._changes + 1
         async with self._lock:
             if self._written < wanted:

@@ -21,7 +21,7 @@ LIVE = localized("The live cluster", "라이브 클러스터")
 
 
 def class_view(teaching: Teaching, key_of: Callable[[Section], str], copy_id: str) -> PlayingLesson:
-    """`copy_id`: the branch with the step's live copy."""
+    """What the class sees of the lesson. `copy_id`: the branch with the step's live copy."""
     showing, caption = teaching.showing, teaching.caption
     (section, step), detour = teaching.shown, showing.detour
     result = None
@@ -41,7 +41,7 @@ def class_view(teaching: Teaching, key_of: Callable[[Section], str], copy_id: st
 
 
 def presenter_view(teaching: Teaching, for_class: PlayingLesson, pages: int, now_s: float) -> PlayingLesson:
-    """`pages`: how many the class has open."""
+    """What the presenter sees of the lesson. `pages`: how many the class has open."""
     question, following = for_class.question, teaching.outline.captions[teaching.at + 1 : teaching.at + 2]
     split = teaching.ballot.split(len(question.options)) if question is not None else ()
     return for_class.model_copy(update={

@@ -33,7 +33,7 @@ OWN_TEMPLATES = Path(__file__).parent / "templates"
 
 
 def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable[[], Files]) -> int:
-    """`lessons`: makes the files of `orrery.site.build.prepared`. Returns the site's size in bytes. Raises
+    """Writes a site, and returns its size in bytes. `lessons` makes the files of `orrery.site.build.prepared`. Raises
     SiteError, BootFailure and OSError."""
     earlier = _earlier_version(folder)
     check_programs()
@@ -65,7 +65,7 @@ def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable
 
 
 def _earlier_version(folder: Path) -> str:
-    """ "" if there is none. Raises SiteError if the folder has another site, or cannot be written."""
+    """The version in the folder, or "". Raises SiteError if it has another site, or cannot be written."""
     if not (above := next(path for path in (folder, *folder.absolute().parents) if path.exists())).is_dir():
         raise SiteError(f"{above} is a file: choose another folder")
     if not os.access(above, os.W_OK):

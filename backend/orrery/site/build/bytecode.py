@@ -21,7 +21,7 @@ def bytecode(source: str, path: str) -> bytes:
 
 
 def _strip(node: ast.AST, *, docstrings: bool, annotations: bool) -> None:
-    """`docstrings`, `annotations`: whether they stay."""
+    """Removes what no program needs. `docstrings`, `annotations`: whether they stay."""
     if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef) and not docstrings:
         _strip_docstring(node)
     if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and not annotations:

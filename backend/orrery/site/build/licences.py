@@ -41,8 +41,8 @@ def _texts(found: Distribution) -> list[str]:
 
 
 def _of_pyodide(parts: SiteParts) -> str:
-    """Its package has no file with the texts. They come from this machine, if it has them: Python's from Python, and
-    Mozilla's from orjson, which has the same licence."""
+    """Pyodide's licences. Its package has no file with the texts. They come from this machine, if it has them: Python's
+    from Python, and Mozilla's from orjson, which has the same licence."""
     mozilla = next((text for text in _texts(distribution("orjson")) if text.startswith("Mozilla Public License")), "")
     python = Path(sysconfig.get_path("stdlib"), "LICENSE.txt")
     package = json.loads((parts.pyodide / "package.json").read_text())

@@ -45,7 +45,7 @@ Files = dict[str, bytes]
 
 
 class Pack(NamedTuple):
-    """`is_first`: the start needs it."""
+    """Modules that are downloaded together. `is_first`: the start needs it."""
 
     data: bytes
     modules: list[str]
@@ -53,8 +53,8 @@ class Pack(NamedTuple):
 
 
 class PythonFiles(NamedTuple):
-    """`standard`: the zip file with what Pyodide's own start needs of the standard library; the rest is in `packs`.
-    `native`: the modules in WebAssembly, which only have their names there."""
+    """The Python code of a site. `standard`: the zip file with what Pyodide's own start needs of the standard library;
+    the rest is in `packs`. `native`: the modules in WebAssembly, which only have their names there."""
 
     packs: dict[str, Pack]
     native: Files
@@ -62,7 +62,8 @@ class PythonFiles(NamedTuple):
 
 
 def python_files(parts: SiteParts, settings: str, say: Say) -> PythonFiles:
-    """`settings`: for a trial start, which shows what is needed first. Raises SiteError."""
+    """Compiles and packs the code. `settings`: for a trial start, which shows what is needed first. Raises
+    SiteError."""
     files = _compiled(parts, dict(_libraries(parts)) | dict(_own()), say)
     before_loader, used = _trial(parts, files, settings, say)
     with zipfile.ZipFile(parts.pyodide / STANDARD) as source:
@@ -132,7 +133,7 @@ def _own() -> Iterator[tuple[str, bytes]]:
 
 
 def _compiled(parts: SiteParts, files: Files, say: Say) -> Files:
-    """With bytecode in the place of source."""
+    """The files with bytecode in the place of source."""
     folder, compiler = parts.cache / "bytecode", COMPILER.read_text()
     folder.mkdir(exist_ok=True)
     keys = {

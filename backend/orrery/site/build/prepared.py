@@ -20,7 +20,7 @@ Prepare = Callable[[Iterable[Lesson], int], Iterable[tuple[str, Mapping[str, byt
 
 
 def lesson_files(library: LessonLibrary, ids: Iterable[str], seed: int, prepare: Prepare) -> Files:
-    """`ids`: of the lessons and scenes to prepare."""
+    """The lists, and the scripts and steps of the lessons and scenes in `ids`."""
     lessons = {name: library.find(name) for name in ids}
     scripts = {name: script_of(name, each, lambda section: key_of(section, seed)) for name, each in lessons.items()}
     listed = tuple(lesson_view(name, Outline(lesson)) for name, lesson in library.all().items())

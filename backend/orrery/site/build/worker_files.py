@@ -16,7 +16,7 @@ OF_PYODIDE = {
 
 
 def worker_files(settings: SiteSettings, say: Say) -> Files:
-    """By their paths. Raises SiteError and OSError."""
+    """The files that a browser's worker needs, by their paths. Raises SiteError and OSError."""
     parts = site_parts(say)
     python = python_files(parts, settings.text(), say)
     native = {f"python/{path.partition('/')[0]}-{at}.wasm": path for at, path in enumerate(python.native)}

@@ -78,7 +78,7 @@ class ExerciseRun:
         attempt.show()
 
     def refuse(self, kind: str, payload: Any) -> None:
-        """Raises ValueError for an input that the exercise does not allow."""
+        """Refuses an input that the exercise does not allow. Raises ValueError."""
         if self.attempt is None:
             return
         if kind == BEGIN:

@@ -157,7 +157,7 @@ class Option(_Keys):
 
 
 class Prediction(Shown):
-    """It is asked between its own actions and the step's, and answered by the run after them."""
+    """A question. It is asked between its own actions and the step's, and answered by the run after them."""
 
     ask: Text
     do: Actions = Field((), description="Done before the vote, so that the picture shows what is asked about.")
@@ -176,7 +176,7 @@ class TableRow(Shown):
 
 
 class LessonTable(_Keys):
-    """Each row is tried in a branch: its actions, then those of each column."""
+    """A table to discuss. Each row is tried in a branch: its actions, then those of each column."""
 
     title: Text = Field(description="Stands above the rows' titles.")
     columns: tuple[TableColumn, ...] = Field(min_length=1, max_length=6)

@@ -83,7 +83,7 @@ class Caption:
 
 
 def scene_named(scene_id: str) -> Scene:
-    """Raises ValueError."""
+    """The scene with this id. Raises ValueError."""
     if scene_id not in SCENES and scene_id not in MERGED:
         raise ValueError(localized("there is no scene '{scene}'", "{scene} 장면이 없습니다.", scene=scene_id))
     return SCENES[MERGED.get(scene_id, scene_id)]
