@@ -17,6 +17,7 @@ PACKAGES = (
 )
 # Those that cannot change the recording of a lesson's section; all others can.
 ABOVE_RECORDINGS = ("bench", "cli", "server", "site")
+SOURCE, DATA = (".py", ".yaml"), (".txt", ".gz")
 STAMP = "release.txt"  # has both answers in a static site, which has no source
 HOME = Path(orrery.__file__).parent
 
@@ -24,7 +25,7 @@ HOME = Path(orrery.__file__).parent
 @cache
 def release() -> str:
     """The version and a hash of the simulation's source, such as "0.1.0+5f0c2a9b71d3"."""
-    return (HOME / STAMP).read_text().split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES)
+    return (HOME / STAMP).read_text().split()[0] if (HOME / STAMP).exists() else _hash_of(PACKAGES, SOURCE)
 
 
 @cache
@@ -33,14 +34,14 @@ def recording_release() -> str:
     if (HOME / STAMP).exists():
         return (HOME / STAMP).read_text().split()[1]
     packages = sorted(path.parent.name for path in HOME.glob("*/__init__.py"))
-    return _hash_of([package for package in packages if package not in ABOVE_RECORDINGS])
+    return _hash_of([package for package in packages if package not in ABOVE_RECORDINGS], (*SOURCE, *DATA))
 
 
-def _hash_of(packages: Sequence[str]) -> str:
+def _hash_of(packages: Sequence[str], suffixes: Sequence[str]) -> str:
     found = sha256()
     for package in packages:
         for file in sorted((HOME / package).rglob("*")):
-            if file.suffix in (".py", ".yaml"):
+            if file.suffix in suffixes:
                 found.update(file.relative_to(HOME).as_posix().encode() + b"\0")
                 found.update(file.read_bytes())
     return f"{orrery.__version__}+{found.hexdigest()[:12]}"
