@@ -52,6 +52,19 @@ def test_a_section_is_recorded_the_same_every_time():
     assert dict(filter(None, record_section(section_of(), 7))) == recorded()
 
 
+def test_a_step_begins_with_its_own_pod_or_request():
+    steps = """
+        {start: {cluster: small, do: [run: kubectl run old --image=nginx:1.27, wait: apps.old.ready == 1]},
+         do: [wait: 1s, run: kubectl run new --image=nginx:1.27, wait: 2s], say: A., show: reported,
+         subjects: [run=new]},
+        {do: [run: kubectl get nodes, wait: 1s, run: kubectl get secrets], say: B., show: access, subjects: [request]}
+    """
+    files = dict(filter(None, record_section(section_of(SHORT % steps), 7)))
+    for name, own, other in (("0", "new", "old"), ("1", "secrets", "nodes")):
+        figures = json.loads(gzip.decompress(files[name]))["figures"]
+        assert figures[0]["at_ms"] == 0 and own in str(figures[0]) and f"{other}'" not in str(figures)
+
+
 def test_the_run_of_a_step_replays_to_its_digest(tmp_path, capsys):
     (tmp_path / "run.json").write_text(step(2).run)
     assert orrery(["replay", str(tmp_path / "run.json")]) == 0
@@ -68,9 +81,9 @@ def test_the_key_follows_seed_steps_files_and_code_but_not_notes(tmp_path, monke
     home = tmp_path / "orrery"
     monkeypatch.setattr(release, "HOME", home)
     try:
-        for package in ("teaching", "records", "runner", "server"):
-            (home / package).mkdir(parents=True)
-            (home / package / "__init__.py").write_text(package)
+        for name in ("teaching/__init__.py", "teaching/fields.txt", "runner/__init__.py", "server/__init__.py"):
+            (home / name).parent.mkdir(parents=True, exist_ok=True)
+            (home / name).write_text(name)
             release.recording_release.cache_clear()
             keys.append(key())
     finally:

@@ -2,7 +2,8 @@
 
 It connects to the Unix socket ADDRESS, says KEY, and gets a call "open" with the folder of a run (`run_folder`). It
 replays the run up to the instant that it had reached, and then plays it. It ends when the connection does.
-After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened.
+After the calls "boot" and "prepare" it waits with an exercise instead, and its copies are opened. After
+"boot-to-record" it waits with the default cluster, and its copies record sections.
 
 It has one thread. In each round of its loop it takes messages, advances the run, writes the journal, and only then
 sends what it has to say: so nothing that anybody has seen can be lost.
@@ -19,7 +20,7 @@ from contextlib import closing, suppress
 from functools import cache
 from time import monotonic, sleep
 
-from orrery.cluster import BootFailure
+from orrery.cluster import BootFailure, default_config
 from orrery.run.documents import RunDocument
 from orrery.runner.attempts import prepare
 from orrery.runner.calls import CallServer, OpenCall
@@ -32,7 +33,7 @@ from orrery.runner.pipe import ProcessPipe, RunPipe
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
 from orrery.runner.run_folder import Journal
-from orrery.runner.section_recorder import record_section
+from orrery.runner.section_recorder import RecordingCluster, record_section
 from orrery.runner.step_limit import begin_step, end_on_limit
 from orrery.teaching.exercises.forks import CopyLost, Resumed, has_fork, in_fork, resume_in_fork
 from orrery.teaching.exercises.performing import ActionFailed
@@ -58,6 +59,7 @@ class RunProcess:
         self._server: CallServer
         self._left: list[CallServer] = []
         self._run: LiveRun | None = None
+        self._to_record: RecordingCluster | None = None
         self._is_opened = False
         self._job: Iterator[object] | None = None  # long work for a call; the run does not play meanwhile
         self._playing: PlayingRun | None = None
@@ -75,7 +77,8 @@ class RunProcess:
         self._pipe, self._messages, self._job, self._playing = pipe, Messages(), None, None
         self._server = CallServer({
             "open": self._open, "http": answer_general, "resume": _fork, "ping": OpenCall.end, "boot": self._boot,
-            "prepare": self._prepare, "record": lambda call: self._begin_job(_record(call)),
+            "prepare": self._prepare, "boot-to-record": self._boot_to_record,
+            "record": lambda call: self._begin_job(_record(call, self._to_record)),
         }, pipe.send)
 
     def serve(self, pipe: ProcessPipe) -> None:
@@ -115,7 +118,11 @@ class RunProcess:
     def _begin_job(self, job: Iterator[object]) -> None:
         self._job = job
 
-    # -- preparing an exercise
+    # -- preparing a section or an exercise
+
+    def _boot_to_record(self, call: OpenCall) -> None:
+        self._to_record = RecordingCluster(call.arguments["seed"], default_config())
+        call.end()
 
     def _boot(self, call: OpenCall) -> None:
         try:
@@ -190,11 +197,12 @@ class RunProcess:
             self._playing.release()
 
 
-def _record(call: OpenCall) -> Iterator[None]:
+def _record(call: OpenCall, booted: RecordingCluster | None) -> Iterator[None]:
     """Records a section; the call's items are its files."""
     if call.arguments["in_background"] and hasattr(os, "nice"):
         os.nice(BACKGROUND_NICENESS)
-    for file in record_section(Section.model_validate_json(call.arguments["section"]), call.arguments["seed"]):
+    section = Section.model_validate_json(call.arguments["section"])
+    for file in record_section(section, call.arguments["seed"], booted):
         if file is not None:
             call.put(list(file))
         yield

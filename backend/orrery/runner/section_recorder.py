@@ -8,11 +8,12 @@ import gzip
 import re
 from collections import Counter
 from collections.abc import Iterator
+from itertools import dropwhile
 from typing import Any, NamedTuple
 
 import orjson
 
-from orrery.cluster import BootFailure
+from orrery.cluster import BootFailure, ClusterConfig
 from orrery.kernel import DEFAULT_EPOCH_S, localized
 from orrery.kernel.localized import error_message
 from orrery.records.base import Model, Words
@@ -62,19 +63,24 @@ class SectionFile(NamedTuple):
     data: bytes
 
 
-class _RecordingClock:
-    def __init__(self) -> None:
-        self.now_s = 0.0
+class RecordingCluster:
+    """A booted cluster with a clock that depends only on how often it is read. Raises BootFailure."""
 
-    def read(self) -> float:
+    def __init__(self, seed: int, config: ClusterConfig) -> None:
+        self.now_s = 0.0
+        self.run = LiveRun(seed, config, epoch_s=DEFAULT_EPOCH_S, clock=self._read)
+        self.run.id = ""
+
+    def _read(self) -> float:
         self.now_s += LOOK_S
         return self.now_s
 
 
-def record_section(section: Section, seed: int) -> Iterator[SectionFile | None]:
-    """The files of a section as they are made; None in between, so that the caller can do other work."""
+def record_section(section: Section, seed: int, booted: RecordingCluster | None = None) -> Iterator[SectionFile | None]:
+    """The files of a section as they are made; None in between, so that the caller can do other work. `booted`: the
+    section's cluster with this seed, if the caller has it already."""
     try:
-        recorder = _SectionRecorder(section, seed)
+        recorder = _SectionRecorder(section, booted or RecordingCluster(seed, section.config()))
     except BootFailure as error:
         yield SectionFile(SUMMARY, SectionSummary(problem=words(error_message(error))).model_dump_json().encode())
     else:
@@ -82,12 +88,10 @@ def record_section(section: Section, seed: int) -> Iterator[SectionFile | None]:
 
 
 class _SectionRecorder:
-    def __init__(self, section: Section, seed: int) -> None:
-        self._section, self._clock = section, _RecordingClock()
-        self._run = run = LiveRun(seed, section.config(), epoch_s=DEFAULT_EPOCH_S, clock=self._clock.read)
-        run.id = ""
-        self._player = run.player = ScenePlayer(
-            scene_of(section), run, lambda: self._clock.now_s, presented=True, held_at=section.first
+    def __init__(self, section: Section, cluster: RecordingCluster) -> None:
+        self._section, self._cluster, self._run = section, cluster, cluster.run
+        self._player = cluster.run.player = ScenePlayer(
+            scene_of(section), cluster.run, lambda: cluster.now_s, presented=True, held_at=section.first
         )
         self._batches: list[Json] = []
         self._figures: list[tuple[int, SceneFocus]] = []  # with the number of batches before each
@@ -117,7 +121,7 @@ class _SectionRecorder:
             yield from self._details(start, f"{number}-details")
 
     def _play_frame(self) -> None:
-        self._clock.now_s += FRAME_S
+        self._cluster.now_s += FRAME_S
         self._run.play(FRAME_S)
         picture = self._player.picture
         if picture is not None and (not self._figures or self._figures[-1][1] != picture):
@@ -135,6 +139,7 @@ class _SectionRecorder:
         """A `PreparedStep`."""
         run, player = self._run, self._player
         last = player.picture or SceneFocus(view="overview", since_ns=start["now_ns"])
+        self._figures = list(dropwhile(lambda each: _lacks_subject(each[1], last), self._figures))
         is_only_picture = last.view.startswith("pictures") and last.figure is not None
         batches = _for_the_page(self._batches, start, self._figures[0][0] if is_only_picture else 0)
         ends_ms = [0.0]
@@ -178,6 +183,19 @@ class _SectionRecorder:
                     collector.full.add(detail.kind)
             yield None
         yield SectionFile(name, _packed(b"[%b]" % b",".join(entries)))
+
+
+def _lacks_subject(early: SceneFocus, last: SceneFocus) -> bool:
+    """Whether a picture is about something else, because the step's Pod or request does not exist yet."""
+    def of(kind: str, focus: SceneFocus) -> set[str]:
+        return {mark for mark in focus.marks if mark.startswith(kind)}
+
+    def pods_in(focus: SceneFocus) -> set[str]:
+        return set(re.findall(r'"(pod:[\w-]+)"', focus.figure.model_dump_json())) if focus.figure else set()
+
+    subjects, drawn = of("pod:", early) | of("pod:", last), pods_in(early)
+    is_of_other_pods = bool(drawn and subjects & pods_in(last)) and not drawn & (subjects | pods_in(last))
+    return is_of_other_pods or of("request:", last) != of("request:", early)
 
 
 def _for_the_page(batches: list[Json], start: Json, unseen: int) -> list[Json]:

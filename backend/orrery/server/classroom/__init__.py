@@ -8,6 +8,7 @@ views           what the class is told, and what only the presenter is
 script          all of a lesson, for a page that plays it by itself
 library         the lessons that can be started
 preparing       records sections in the background; `section_cache` keeps them on the disk
+recorders       the processes that record them
 live_copy       a live run at the moment of a prepared step
 class_folder    where the lesson's state and the class's people are in the data folder
 students/       exercises, exams and the roster

@@ -16,6 +16,7 @@ from orrery.runner.refusals import UNEXPECTED, Refusal
 from orrery.runner.section_recorder import SUMMARY, SectionSummary
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.recorders import Recorders
 from orrery.server.classroom.section_cache import SectionCache, key_of
 from orrery.teaching.lessons.format import Translations, as_localized
 from orrery.teaching.lessons.outline import Section
@@ -73,6 +74,7 @@ class Preparer:
 
     def __init__(self, manager: RunManager, cache: SectionCache) -> None:
         self._manager, self._cache = manager, cache
+        self.recorders = Recorders(manager)
         self._known: dict[str, tuple[Section, int]] = {}  # with the seed
         self._sections: dict[str, PreparedSection] = {}  # the one that was used last comes last
         self._queue: list[str] = []
@@ -109,6 +111,7 @@ class Preparer:
 
     def close(self) -> None:
         self._queue.clear()
+        self.recorders.close()
         for task in self._working.values():
             task.cancel()
 
@@ -165,7 +168,7 @@ class Preparer:
 
     async def _record(self, key: str, section: PreparedSection) -> None:
         wanted, seed = self._known[key]
-        process = await self._manager.processes.start()
+        process = await self.recorders.start(seed, wanted.config())
         try:
             process.watchdog.limit_memory(self._manager.run_bytes)
             call = process.connection.call("record", {

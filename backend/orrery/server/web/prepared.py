@@ -33,6 +33,7 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService) -> None:
 
     @api.get("/lessons")
     async def listed() -> LessonList:
+        preparer.recorders.expect(manager.seed)
         found = await asyncio.to_thread(lessons.library.all)
         views = tuple(lesson_view(name, Outline(lesson)) for name, lesson in found.items())
         return LessonList(lessons=views, has_votes=bool(lessons.file.state.rows()))
