@@ -51,7 +51,8 @@ class Member:
             assert playing["problem"] is None, playing["problem"]
             if playing["branch"] and not playing["waits"]:
                 self.http.post(f"/api/scene/hurry?branch={playing['branch']}", json={})
-            return playing["step"] == step and playing["waits"] and playing["branch"] and playing
+            assert playing["branch"] or playing["is_preparing"]
+            return playing["step"] == step and playing["waits"] and not playing["is_preparing"] and playing
 
         return until(arrived)
 

@@ -53,6 +53,11 @@ class LessonService:
     def teaching(self) -> Teaching | None:
         return self.file.state.teaching
 
+    @property
+    def is_copy_due(self) -> bool:
+        """Whether the step's live copy is still being made."""
+        return "step" in self._tasks and not self._tasks["step"].done()
+
     def resume(self, *, new: bool) -> None:
         """Continues the lesson of a server that has crashed, unless `new`."""
         for branch in self._manager.branches.values():

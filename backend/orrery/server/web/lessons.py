@@ -26,12 +26,12 @@ def add(api: APIRouter, manager: RunManager, lessons: LessonService, viewers: Vi
 
     @api.get("/lesson")
     async def state(request: Request) -> LessonState:
-        return news.state(person_of(request).role is ClassRole.PRESENTER)
+        return news.for_programs(person_of(request).role is ClassRole.PRESENTER)
 
     @api.post("/lesson")
     async def command(asked: LessonRequest) -> LessonState:
         await lessons.command(asked)
-        return news.state(True)
+        return news.for_programs(True)
 
     @api.post("/scene/hurry")
     async def hurry(request: Request, branch: str = "") -> Response:
@@ -88,6 +88,12 @@ class _LessonNews:
                 ))
                 playing = playing.model_copy(update={"problem": problem})
         return LessonState(playing=playing)
+
+    def for_programs(self, is_presenter: bool) -> LessonState:
+        """The state over HTTP. A program may use a step's `branch` as soon as the step is not being prepared."""
+        playing = self.state(is_presenter).playing
+        is_due = playing is not None and not playing.branch and self._lessons.is_copy_due
+        return LessonState(playing=playing and playing.model_copy(update={"is_preparing": True} if is_due else {}))
 
     def _changed(self, is_for_all: bool) -> None:
         if is_for_all:
