@@ -19,7 +19,7 @@ FILM = Path(__file__).with_name("film.js").read_text()
 SMALL = str(Path(__file__).parents[1] / "classroom" / "transcripts" / "lesson.yaml")
 STEP_MS = 1200  # of each step, before it is skipped to its end
 # Steps whose picture is too crowded to keep room for all its frames, or has a Pod that moves to its node.
-MOST_SHIFTS = {"lecture": 4, "raft": 1, "scheduling": 4}
+MOST_SHIFTS = {"lecture": 1, "scheduling": 3}
 
 
 def faults_in(film, server, lesson):
@@ -39,6 +39,7 @@ def faults_in(film, server, lesson):
 
 def filmed(chromium, server, lesson):
     page = open_page(chromium)
+    page.emulate_media(reduced_motion="no-preference")
     page.goto(f"{server.address}/?lang=en#/teach/{lesson}")
     page.evaluate(FILM)
     for _ in page_through(page, STEP_MS):

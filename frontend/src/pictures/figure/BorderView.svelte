@@ -19,7 +19,7 @@
   const fit = useFit();
   const last = $derived(versions.findLast(Boolean) ?? border);
   const [items, allItems] = $derived([isAbsent ? [] : border.items, versions.map((each) => each?.items)]);
-  const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : 2);
+  const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : (last.items.length === 3 && last.per_row === 1 ? 3 : 2) - fit.tightness);
   const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
   const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
 

@@ -34,7 +34,7 @@
   {:else}<ListingView listing={body} versions={like(body, all)} />{/if}
 {/snippet}
 
-<Fitted content={figure} {label} {most} {shape} {fit}>
+<Fitted content={figure} {label} {most} {shape} {fit} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
   <div class="panels flex middle" class:across>
     {#each places as { id, now, versions: all } (id)}
       {@const { body } = now ?? all.findLast(Boolean)!}

@@ -9,8 +9,8 @@
   import './figure.css';
 
   /** `content`: changes when the content does. `most`: the largest type, in rem. `shape`: if there is one, content
-   * that is too wide is turned upright, until its shape or the room changes. */
-  const { content, label, most = 1.7, shape, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; fit?: Fit; children: Snippet } = $props();
+   * that is too wide is turned upright, until its shape or the room changes. `tightens`: whether content that scrolls should give something up. */
+  const { content, label, most = 1.7, shape, tightens, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; fit?: Fit; children: Snippet } = $props();
   untrack(() => provideFit(fit));
   let room = $state<HTMLElement>();
   let width = $state(0);
@@ -44,9 +44,13 @@
     void [shape, width];
     fit.tooWide = false;
   });
+  $effect.pre(() => {
+    void [width, height, store.prepared, settings.language];
+    fit.tightness = 0;
+  });
   $effect(() => {
     void [content, waits];
-    const frame = [width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
+    const frame = [fit.tightness, width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
     const element = room;
     if (!element || width === 0) return;
     // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
@@ -79,6 +83,7 @@
     room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
     if (store.prepared && (scrolls || costsMuch)) queueMicrotask(() => fit.giveUpRoom());
+    if (tightens?.(room) && scrolls) queueMicrotask(() => (fit.tightness = Math.min(2, fit.tightness + 1)));
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;

@@ -26,19 +26,19 @@
     return all.filter(({ items }) => items.length > 0).map(({ items, at, known }) => ({ items, id: keepsOrder ? `${at}` : known < 0 ? `other ${at}` : `${known}` }));
   }
   const columns = $derived(placesOf(columnsOf(graph), versions.map(columnsOf), ({ id }) => id));
-  const indexOf = (items: (index: number) => readonly (Box | Border)[]) => columns.flatMap((_, index) => items(index).flatMap(idsOf).map((id) => [id, index] as const));
-  const columnOf = $derived(new Map([...indexOf((at) => columns[at]!.versions.flatMap((each) => each?.items ?? [])), ...indexOf((at) => columns[at]!.now?.items ?? [])]));
 
-  function arrowsOf(each: Graph | undefined) {
-    const [seen, ids] = [new Map<string, number>(), new Set(each?.columns.flat().flatMap(idsOf))];
-    return (each?.arrows ?? []).filter(({ source, target }) => ids.has(source) && ids.has(target)).map((arrow: Arrow) => {
+  /** `version`: its place among `versions`; -1 for the present one. A thing can be in another column in each. */
+  function arrowsOf(each: Graph | undefined, version: number) {
+    const columnOf = new Map(columns.flatMap(({ now, versions: all }, at) => ((version < 0 ? now : all[version])?.items ?? []).flatMap(idsOf).map((id) => [id, at] as const)));
+    const seen = new Map<string, number>();
+    return (each?.arrows ?? []).filter(({ source, target }) => columnOf.has(source) && columnOf.has(target)).map((arrow: Arrow) => {
       const ends = `${arrow.source}>${arrow.target}`;
       seen.set(ends, (seen.get(ends) ?? 0) + 1);
       return { arrow, key: `${ends} ${seen.get(ends)}`, from: columnOf.get(arrow.source)!, to: columnOf.get(arrow.target)! };
     });
   }
   /** Those that are still to come are routed too, so that the others keep their ways. */
-  const arrows = $derived(placesOf(arrowsOf(graph), versions.map(arrowsOf), ({ key }) => key, ({ from, to }) => `${from} ${to}`).map((place) => {
+  const arrows = $derived(placesOf(arrowsOf(graph, -1), versions.map(arrowsOf), ({ key }) => key, ({ from, to }) => `${from} ${to}`).map((place) => {
     const { arrow, from, to } = place.now ?? place.versions.findLast(Boolean)!;
     return { arrow, from, to, gap: gapOf(from, to), key: place.id, isShown: !!place.now, all: place.versions.map((each) => each?.arrow) };
   }));
@@ -80,7 +80,7 @@
   {#each columns as column, index (column.id)}
     {#if index > 0}
       {@const here = arrows.filter(({ gap }) => gap === index - 1)}
-      <div class="gap flex items-center middle" class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
+      <div class="gap flex items-center middle" style:--labels={here.filter(({ arrow, all }) => [arrow, ...all].some((each) => each?.label)).length || 1} class:empty-gap={!arrows.some(({ from, to }) => Math.min(from, to) < index && index <= Math.max(from, to))}>
         {#each here as each (each.key)}<div class="label relative" data-label={each.key}>{@render label(each)}</div>{/each}
       </div>
     {/if}
@@ -144,6 +144,7 @@
   }
 
   .upright > .gap:not(.empty-gap) {
+    --label-width: clamp(5em, 90vw / var(--labels) - 0.5em, 9em);
     max-height: 9em;
     padding: 1.4em 0;
   }

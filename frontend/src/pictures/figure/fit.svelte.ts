@@ -12,6 +12,8 @@ export class Fit {
   layouts = $state(0);
   /** The content has turned out to be too wide. */
   tooWide = $state(false);
+  /** How often the content has had to give something up to fit: 0, 1 or 2. */
+  tightness = $state(0);
   private crowdedIn = $state('');
   private readonly occasion = $derived([store.prepared, settings.width, settings.height, settings.language].join());
   /** There is no room for all versions of this step's content at once. */

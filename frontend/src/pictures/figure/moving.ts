@@ -11,6 +11,9 @@ function keyOf({ dataset }: HTMLElement): string {
   return dataset['pod'] ?? dataset['component'] ?? dataset['host'] ?? dataset['thing'] ?? '';
 }
 
+/** Two things of a picture can stand for the same host or Pod. */
+const ownKeyOf = (thing: HTMLElement) => `${keyOf(thing)} ${thing.dataset['thing']}`;
+
 function thingsIn(root: Element): HTMLElement[] {
   const things = [...root.querySelectorAll<HTMLElement>(THINGS)];
   return things.length > MOST ? [] : things;
@@ -18,7 +21,7 @@ function thingsIn(root: Element): HTMLElement[] {
 
 /** Notes where the things are now. */
 export function remember(root: Element): void {
-  places = new Map(thingsIn(root).map((thing) => [keyOf(thing), thing.getBoundingClientRect()]));
+  places = new Map(thingsIn(root).flatMap((thing) => [keyOf(thing), ownKeyOf(thing)].map((key) => [key, thing.getBoundingClientRect()])));
 }
 
 /** Lets the things come from where they were noted. */
@@ -28,7 +31,7 @@ export function glide(root: Element): void {
   const keys = things.map(keyOf);
   const moving = new Set(root.getAnimations({ subtree: true }).flatMap(({ id, effect }) => (id === 'glide' ? [(effect as KeyframeEffect).target] : [])));
   const moves = things.flatMap((thing, index) => {
-    const before = places.get(keys[index]!);
+    const before = places.get(ownKeyOf(thing)) ?? places.get(keys[index]!);
     if (!before || moving.has(thing) || keys.indexOf(keys[index]!) !== keys.lastIndexOf(keys[index]!)) return [];
     const now = thing.getBoundingClientRect();
     const scale = now.width / thing.offsetWidth || 1;

@@ -37,13 +37,16 @@
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
   const sinceNs = $derived(player.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
+  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow });
+  const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
+  const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
+  const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });
   // Records change all the time, but seldom in what is drawn here.
-  const wanted = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow });
   const text = $derived(JSON.stringify(pictureOf(tables, wanted)));
   const { graph, shows, namespaces } = $derived(JSON.parse(text) as Drawn);
   const figureOf = (body: Drawn['graph']) => ({ across: false, panels: [{ title: '', body }] });
   const figure = $derived(figureOf(graph));
-  const versions = $derived(player.focus ? store.stepTables.map((each) => figureOf(pictureOf(read(each), wanted).graph)) : []);
+  const versions = $derived(drawn.map((each, at) => figureOf((wanted.rollsOut && !each.rollsOut ? pictureOf(inStep[at]!, wanted) : each).graph)));
 
   function showAll(): void {
     opened = '';

@@ -58,8 +58,11 @@ export function storageOf(others: readonly AppRecord[], pods: readonly PodRecord
 
 export const lastGroups = ({ groups }: Application): Group[] => groups.slice(-MOST_GROUPS);
 
-export function ownersGraph({ applications, others }: Selection, withNodes: boolean): Graph {
-  const inRows = applications.some(({ groups }) => groups.length > 1) && !others.some(({ role }) => role === 'claim');
+export const hasRollout = ({ applications }: Selection): boolean => applications.some(({ groups }) => groups.length > 1);
+
+/** `rollsOut`: each ReplicaSet is a row with its Pods. */
+export function ownersGraph({ applications, others }: Selection, withNodes: boolean, rollsOut: boolean): Graph {
+  const inRows = rollsOut && !others.some(({ role }) => role === 'claim');
   const boxes = podBoxesOf(applications.flatMap(lastGroups), inRows ? MOST_IN_ROWS : MOST_IN_COLUMN, withNodes);
   const [tops, middles, pods, arrows]: [Box[], Box[], (Box | Border)[], Arrow[]] = [others.filter(({ role }) => role === 'custom').map((each) => objectBox(each)), [], [], []];
   const owns = (owner: AppRecord, id: string) => arrows.push(arrow(idOf(owner), id, owner.gone_ns === null ? { tone: 'blue' } : { dashed: true, faint: true }));

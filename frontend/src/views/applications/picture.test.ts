@@ -61,3 +61,10 @@ test('many applications are cards, and one of them can be opened', () => {
   const opened = draw(records, pods, [], { opened: 'pod:web7-1-3' });
   expect([opened.shows, ...boxes(opened.graph).map(({ title }) => title)]).toEqual(['opened', 'web7', 'web7-1', 'Pod ×17']);
 });
+
+test('a step with a rollout has each ReplicaSet around its Pods from its beginning', () => {
+  const borders = (rollsOut: boolean) => things(draw(db.records, db.pods, [], { rollsOut }).graph).filter(({ type }) => type === 'border').length;
+  expect([borders(false), borders(true)]).toEqual([0, 1]);
+  const next = app('owner', 'ReplicaSet', 'db-2', { owner: 'Deployment/db', desired: 1 });
+  expect([draw(db.records, db.pods).rollsOut, draw([...db.records, next], db.pods).rollsOut]).toEqual([false, true]);
+});

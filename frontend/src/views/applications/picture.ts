@@ -3,7 +3,7 @@ import type { AppRecord, Graph, PodRecord, TrafficRecord } from '../../wire';
 import { ADDON_NAMESPACES, deployedOf, isRefused, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
 import { networkGraph } from './network';
-import { namespaceGraph, ownersGraph } from './owners';
+import { hasRollout, namespaceGraph, ownersGraph } from './owners';
 
 export const [OWN, EVERY] = ['', '*'];
 const MOST_LIVE = 3;
@@ -26,6 +26,8 @@ export interface Wanted {
   /** The address of something in the application that the user has opened. */
   opened: string;
   cardsInRow: number;
+  /** The step has a rollout at some instant, so it is drawn as one all the time. */
+  rollsOut?: boolean;
 }
 
 export interface Drawn {
@@ -33,12 +35,13 @@ export interface Drawn {
   /** `opened`: one of many applications; `few`: all, in the same detail. */
   shows: 'nothing' | 'cards' | 'opened' | 'few';
   namespaces: string[];
+  rollsOut?: boolean;
 }
 
 const isEmpty = ({ applications, others }: Selection) => applications.length + others.length === 0;
 const fits = ({ applications, others }: Selection, most: number) => applications.length <= most && others.length <= MOST_OTHERS;
 
-export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, namespace, opened, cardsInRow }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
@@ -53,12 +56,12 @@ export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, 
     if (space) return namespaceGraph(space, selection);
     const own = trafficOf(deployed, selection, ways);
     const hasNetwork = own.length > 0 || selection.others.some(({ role }) => role === 'service' || role === 'ingress' || role === 'policy');
-    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')));
+    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection));
   }
 
   const marked = selectionOf(deployed, marks);
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
-  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces };
+  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
   return { graph: cardsGraph(deployed, isEmpty(one) ? all : one, ways, cardsInRow), shows: isEmpty(one) ? 'cards' : 'opened', namespaces };

@@ -28,7 +28,9 @@
   let courses = $state.raw(new Map<string, Course | null>());
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
-  const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright));
+  const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright || fit.tightness > 0, fit.tightness > 1));
+  /** A live cluster that does not fit has chips for its Pods, and narrow gaps. */
+  const isDense = $derived(fit.tightness > 1 && !store.prepared);
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
@@ -43,6 +45,7 @@
     { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
     subjects,
     busy,
+    isDense ? 1 : undefined,
   );
   // Records change all the time, but seldom in what is drawn here.
   const text = $derived(JSON.stringify(overviewIn(store)));
@@ -80,8 +83,8 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + outages} label={t('view.overview')} most={1.4} {fit}>
-    <div class="overview relative grid" class:upright={fit.upright} data-testid="overview" bind:this={root}>
+  <Fitted content={text + outages} label={t('view.overview')} most={1.4} {fit} tightens={() => player.on && !fit.upright}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={fit.tightness > 1} class:dense={isDense} data-testid="overview" bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
       {@render place('addons', ({ addons }) => addons)}
@@ -138,6 +141,18 @@
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
       'outages outages outages outages outages outages outages' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
+  }
+
+  .tight {
+    grid-template-rows: 0.7em auto minmax(2.6em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
+  }
+
+  .dense {
+    grid-template-rows: 0.7em auto 2.6em auto 0.4em 1.9em minmax(min-content, 1fr) auto;
+  }
+
+  .tight .parts {
+    gap: 0.4em;
   }
 
   .wide {

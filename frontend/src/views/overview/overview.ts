@@ -47,8 +47,8 @@ const ADDON_NAMESPACES = /^(kube-.*|kubernetes-dashboard|monitoring|ingress-ngin
 export class Subjects {
   private readonly roles = new Set<string>();
 
-  /** `brief`: there is no room for the names of replicas. */
-  constructor(readonly marks: readonly string[], readonly brief = false) {
+  /** `brief`: there is no room for the names of replicas. `bare`: nor for the parts of a worker that do nothing. */
+  constructor(readonly marks: readonly string[], readonly brief = false, readonly bare = false) {
     for (const [, kind, host, name = ''] of marks.map((mark) => /^(\w+):([^/]+)(?:\/(.+))?$/.exec(mark) ?? [])) {
       if (kind === 'host') this.roles.add(`${host}/kubelet`);
       if (kind === 'component') this.roles.add(name === CLIENT || ROLES.some((role) => role === name) ? name : `${host}/${name}`);
@@ -69,8 +69,8 @@ export class Subjects {
   }
 }
 
-/** `busy`: the roles that have an arrow. */
-export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>): Overview {
+/** `busy`: the roles that have an arrow. `mostBoxes`: with more Pods on a worker, all are chips. */
+export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>, mostBoxes = MOST_BOXES): Overview {
   const isAddon = (pod: PodRecord) => ADDON_NAMESPACES.test(pod.namespace) && !subjects.marks.includes(`pod:${pod.uid}`);
   const own = cluster.pods.filter((pod) => !isAddon(pod)).sort((a, b) => a.created_ns - b.created_ns || a.name.localeCompare(b.name));
   const podsOn = groupBy(own, (pod) => pod.node);
@@ -84,7 +84,7 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   return {
     client: box(CLIENT, CLIENT, { symbol: 'kubectl', faint: !subjects.hasRole(CLIENT), address: client ? `component:${client.id}` : '' }),
     roles: Object.fromEntries(ROLES.flatMap((role) => roleBox(cluster, role, subjects))),
-    workers: hosts.filter((host) => shown.has(host)).map((host) => worker(cluster, host, podsOn.get(host.name) ?? [], fullest, subjects)),
+    workers: hosts.filter((host) => shown.has(host)).map((host) => worker(cluster, host, podsOn.get(host.name) ?? [], fullest <= mostBoxes, subjects, busy)),
     others: hosts.filter((host) => !shown.has(host)).map((host) => line('', { tone: states.get(host)!.tone === 'plain' ? 'ok' : states.get(host)!.tone, address: `host:${host.name}` })),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
     waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: chipsOf(podsOn.get(null)!, 2, 12) }) : null,
@@ -142,14 +142,14 @@ function workerState(cluster: Cluster, host: HostRecord): { tone: Tone; state: s
   return node?.unschedulable ? { tone: 'wait', state: t('overview.cordoned') } : { tone: 'plain', state: '' };
 }
 
-function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], fullest: number, subjects: Subjects): Worker {
+function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], hasBoxes: boolean, subjects: Subjects, busy: ReadonlySet<string>): Worker {
   const address = `host:${host.name}`;
   const parts = ['kubelet', 'kube-proxy', ...RUNTIMES].flatMap((name) => {
     const component = cluster.components.find(({ id }) => id === `${host.name}/${name}`);
     if (!component) return [];
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
-    if (name !== 'kubelet' && !isSubject && !isBroken) return [];
+    if (name !== 'kubelet' && !isBroken && (!isSubject || (subjects.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];
   });
@@ -159,8 +159,8 @@ function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], 
   return {
     frame: border(address, host.name, [], { address, faint, ...state }),
     parts,
-    pods: fullest <= MOST_BOXES ? pods.map((pod) => podBox(pod, { faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating })) : [],
-    chips: fullest <= MOST_BOXES ? [] : chipsOf(pods, MOST_NAMES, MOST_CHIPS),
+    pods: hasBoxes ? pods.map((pod) => podBox(pod, { faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating })) : [],
+    chips: hasBoxes ? [] : chipsOf(pods, MOST_NAMES, MOST_CHIPS),
   };
 }
 
