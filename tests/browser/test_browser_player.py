@@ -1,9 +1,13 @@
-"""Within a prepared step: moving, repeating, and going live while somebody types."""
+"""Within a prepared step: moving, repeating, going live while somebody types, links, and the browser's Back."""
+
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
 import classroom
+
+FILM = Path(__file__).with_name("film.js").read_text()
 
 
 def held(page, address):
@@ -30,13 +34,45 @@ def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
     stage.part("step-repeat").click()
     stage.expect(lambda: slider.input_value() != "0")
 
+    slider.focus()
+    for cancel in ("q", "PageDown"):
+        page.keyboard.press("q")
+        expect(stage.part("lesson-preparing")).to_be_visible()
+        page.keyboard.press(cancel)
+        expect(stage.part("lesson-preparing")).to_have_count(0)
+
     stage.part("scene-say").click()
+    page.set_viewport_size({"width": 1280, "height": 720})
     page.keyboard.type("`kubectl get nodes\n")
     expect(stage.part("lesson-preparing")).to_be_visible()
     assert stage.appearance()[1] == "en", "L was for the terminal"
     stage.expect(lambda: len(copies) > 0)
     page.unroute("**/api/lesson/copy")
     expect(stage.part("terminal")).to_contain_text("control-plane", timeout=60_000)
+    kubelet = page.locator("[data-component='worker-1/kubelet']")
+    stage.expect(lambda: kubelet.bounding_box()["y"] + 100 < stage.part("terminal").bounding_box()["y"])  # for Pods
+
+
+def test_links_and_back_keep_a_caption_with_its_picture(stage):
+    page, scene, link = stage.page, stage.part("scene"), "#/study/scene-first-deployment/1/%d"
+    page.goto(f"{stage.server.address}/?lang=en{link % 2}")
+    expect(scene).to_have_attribute("data-step", "1", timeout=60_000)
+    own = page.url
+    page.evaluate(FILM)
+    for number in (2, 1, 2):
+        page.evaluate("link => { location.hash = link }", link % number)
+        expect(scene).to_have_attribute("data-step", str(number - 1))
+        page.wait_for_timeout(300)
+    assert page.evaluate("film.faults") == [] and page.url == own
+
+    page.keyboard.press("v")
+    stage.expect(lambda: page.url != own)
+    page.go_back()
+    stage.expect(lambda: page.url == own)
+    stage.keeps(scene.count, "the lesson goes on")
+    page.go_back()
+    expect(stage.part("lessons")).to_be_visible()
+    expect(scene).to_have_count(0)
 
 
 @pytest.mark.long

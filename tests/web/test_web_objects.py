@@ -5,8 +5,9 @@ from urllib.parse import urlencode
 
 import pytest
 import yaml
-from classroom import until
 from live_server import LiveServer
+
+from classroom import until
 
 WEB = """
 apiVersion: apps/v1

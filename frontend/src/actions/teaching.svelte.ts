@@ -42,9 +42,10 @@ class Teaching {
     return this.own !== null || access.view.role === 'presenter';
   }
 
-  /** Rejects with a sentence for the user. */
-  request(asked: LessonRequest): Promise<unknown> {
-    return this.own?.send(asked) ?? api.lesson(asked);
+  /** Resolves to the lesson after the request, or rejects with a sentence for the user. */
+  async request(asked: LessonRequest): Promise<PlayingLesson | null> {
+    const { own } = this;
+    return own ? own.send(asked).then(() => own.playing) : (await api.lesson(asked)).playing;
   }
 
   send(action: LessonRequest['action'], fields: Omit<LessonRequest, 'action'> = {}): Promise<unknown> {

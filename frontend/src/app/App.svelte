@@ -159,7 +159,7 @@
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
     </div>
-    {#if !notesInHead}<div class="flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if !notesInHead}<div class="notes flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
     {#if hasDrawer}
       {#await import('../views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
@@ -232,6 +232,11 @@
 
   .presenting {
     grid-template: 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
+  }
+
+  /* A lesson's buttons would cover them below the picture. */
+  .presenting .notes {
+    order: -1;
   }
 
   .resting {

@@ -129,9 +129,9 @@ export class OwnPosition {
     const { state, step, ballot, script } = this;
     const { showing } = state;
     const { detour } = showing;
+    if (showing.live || showing.isGoingLive) return this.back(true);
     if (this.isPreparing) return null;
     this.startClock(nowS);
-    if (showing.live) return this.back(true);
     if (showing.step && !showing.waits) return (this.seek(null, false), null);
     if (detour) return showing.step && detour.step + 1 < stepsOf(detour.section) ? this.show({ ...detour, step: detour.step + 1 }) : this.back(true);
     if (!showing.step) return this.goOrEnd(script.steps.findIndex(({ section }) => section > step.section));

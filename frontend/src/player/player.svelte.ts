@@ -41,6 +41,8 @@ class Player {
   starting = $state<string | null>(null);
   /** What the step has selected. The details panel opens only for selections by the user. */
   chosen = $state.raw<Choice | null>(null);
+  /** Counts how often the user has come back to the step, which then opens its view again. */
+  returns = $state(0);
   /** What Page Down does after a scene's end. */
   afterEnd: (() => unknown) | null = null;
   /** A step is shown only once its view is there. The page's frame knows the views, and sets this. */

@@ -1,4 +1,5 @@
 /** Plays one prepared step: it gives the store the recording up to the step's end, and moves its clock. */
+import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { store } from '../state/store.svelte';
 import type { PreparedStep, SceneFocus, StepAddress } from '../wire';
 import type { Answers } from './answers';
@@ -30,7 +31,7 @@ export class StepPlayback {
   /** Puts it on the screen. `ms`: null for its end. */
   seek(ms: number | null, plays: boolean): void {
     const name = `${this.address.key}/${this.address.step}`;
-    if (store.prepared !== name) store.showPrepared(name, this.steps[0]!.snapshot!, this.steps.flatMap(({ batches }) => batches), this.step.from_ns);
+    if (store.prepared !== name || currentBranch.id !== PREPARED) store.showPrepared(name, this.steps[0]!.snapshot!, this.steps.flatMap(({ batches }) => batches), this.step.from_ns);
     [this.ms, this.plays] = [Math.min(ms ?? Infinity, this.step.duration_ms), plays];
     store.jumpWith((wallMs) => this.advance(wallMs));
   }

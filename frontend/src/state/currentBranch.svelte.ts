@@ -12,8 +12,9 @@ class CurrentBranch {
     this.id = this.home = new URLSearchParams(location.search).get('branch') ?? 'main';
   }
 
-  /** The page opens with a lesson, so it needs no run. */
+  /** The page opens with a lesson, so it needs no run. The branch in its address may be the lesson's, which will be closed. */
   awaitPrepared(): void {
+    this.go('main');
     this.id = PREPARED;
   }
 

@@ -42,6 +42,9 @@ export interface Address {
   open?: Opened | null;
 }
 
+/** Starts a scene or lesson, such as `#/present/leader-crash` or `#/teach/lecture/2/3`. Its steps choose the view. */
+export const PLAY_ADDRESS = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/;
+
 const NUMBERED = ['message', 'event', 'flow'];
 const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'object'];
 
@@ -84,6 +87,7 @@ class RouteState {
 
   start(): () => void {
     const read = () => {
+      if (PLAY_ADDRESS.test(location.hash)) return;
       const address = parseAddress(location.hash);
       this.view = address.view;
       if (isCluster(address.view)) this.cluster = address.view;
@@ -119,7 +123,8 @@ class RouteState {
     this.set({ view: this.view, part: this.part, choice });
   }
 
-  set(address: Address): void {
+  /** `replaces`: the user has not chosen it, so the browser's Back does not return to the previous one. */
+  set(address: Address, replaces = false): void {
     if (!this.isCluster) this.before = this.view;
     if (isCluster(address.view)) this.cluster = address.view;
     this.view = address.view;
@@ -127,7 +132,8 @@ class RouteState {
     this.choice = address.choice;
     if (address.open !== undefined) this.open = address.open;
     const hash = formatAddress({ ...address, open: this.open });
-    if (hash !== location.hash) history.pushState(null, '', hash);
+    if (replaces) history.replaceState(history.state, '', hash);
+    else if (hash !== location.hash) history.pushState('view', '', hash);
   }
 }
 

@@ -51,12 +51,12 @@
   </div>
 {/if}
 {#if playing || (step && player.source !== lessonSource)}
-  <section class="relative column gap-6 on-bar" class:presenting={presentation.on} data-testid="scene" data-state={step?.state} data-waits={step?.waits ?? false} data-step={number} data-steps={count} aria-label={t('scene.caption')} data-keeps-following>
+  <section class="relative column gap-6 on-bar" class:presenting={presentation.on} class:unseen={player.starting !== null} class:slim={playing?.is_live && teaching.leads} data-testid="scene" data-state={step?.state} data-waits={step?.waits ?? false} data-step={number} data-steps={count} aria-label={t('scene.caption')} data-keeps-following>
     {#if problem}<p class="text-red weight-600 text-20" role="alert" data-testid="scene-reason">{localize(problem)} {#if !isScene && teaching.leads}{t('teach.failed')}{/if}</p>{/if}
     <div class="main aligned gap-16 grow">
       <div class="words grow min-w-0">
         {#if isScene && step && !presentation.on}<b class="text-brass">{localize(step.title)}</b>{/if}
-        {#if away && teaching.leads && (playing?.is_live || say !== localize(away))}<p class="text-brass weight-600" data-testid="lesson-away">{playing?.is_live ? t('teach.live') : t('teach.detour', { title: localize(away) })}</p>{/if}
+        {#if away && teaching.leads && (playing?.is_live || say !== localize(away))}<p class="text-brass weight-600" data-testid="lesson-away">{#if playing?.is_live}{t('teach.live')} <span class="no-phone">{t('teach.liveKeys')}</span>{:else}{t('teach.detour', { title: localize(away) })}{/if}</p>{/if}
         <div class="stack grid items-center">
           <p class="say weight-650" data-testid="scene-say" aria-live="polite">
             {question && !isAnswered ? localize(question.ask) : say || t('teach.preparing')}{#if playing && playing.result !== null && step?.waits}: <span class={playing.result ? 'text-ok' : 'text-red'}>{t(playing.result ? 'teach.yes' : 'teach.no')}</span>{/if}
@@ -88,7 +88,7 @@
       {/if}
       {#if question}<Options {question} {isAnswered} {alone} />{/if}
       {#if question && !teaching.leads}<p class="muted" class:unseen={isAnswered} role="status">{t(`teach.phone.${question.phase === 'voting' ? (question.round > 1 ? 'again' : 'voting') : 'closed'}`)}</p>{/if}
-      {#if notes}<p class="notes scroll leading-wide" class:unseen={question && !isAnswered} data-testid="lesson-notes">{notes}</p>{/if}
+      {#if notes && !(settings.upright && question && !isAnswered)}<p class="notes scroll leading-wide" class:unseen={question && !isAnswered} data-testid="lesson-notes">{notes}</p>{/if}
       {#if !isScene && teaching.leads && (presentation.hasControls || alone || settings.phone) && !teaching.collecting}<LessonTools {playing} />{/if}
     {/if}
     <div class="parts absolute flex gap-4" aria-hidden="true">
@@ -110,6 +110,16 @@
 
   .presenting .say {
     font-size: var(--text-28);
+  }
+
+  /* The live cluster needs the room. */
+  .slim {
+    min-height: 0;
+  }
+
+  .slim .say {
+    position: absolute;
+    opacity: 0;
   }
 
   .notes {

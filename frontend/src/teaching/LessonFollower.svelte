@@ -12,6 +12,7 @@
   import { store } from '../state/store.svelte';
   import { localize } from '../text/index.svelte';
   import { drawer } from '../state/drawer.svelte';
+  import { followHistory } from './browserHistory';
   import './CaptionStrip.svelte';
   import { serveDesk } from './deskLink.svelte';
   import { lessonKey } from './keys';
@@ -47,10 +48,11 @@
     return () => clearTimeout(timer);
   });
   $effect(() => {
-    if (!teaching.playsOn || !teaching.leads || !waits || !playback) return;
+    if (!teaching.playsOn || !teaching.leads || !waits || !playback || !player.focus) return;
     const timer = setTimeout(() => lessonSource.next(), Math.max(LOOK_MS, readingMs(localize(playback.step.say)) + LOOK_MS - playback.step.duration_ms));
     return () => clearTimeout(timer);
   });
+  onMount(followHistory);
   onMount(() => {
     const home = currentBranch.home;
     const stop = player.add(lessonSource);

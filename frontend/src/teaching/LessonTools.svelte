@@ -13,15 +13,19 @@
 
   const { playing }: { playing: PlayingLesson } = $props();
   const isInline = $derived(playing.alone || teaching.isDesk || settings.phone);
+  const isAway = $derived(!!playing.away || !(teaching.isDesk || lessonSource.isHere));
+  const hasRoom = $derived(!(isAway && settings.upright));
   const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 5 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && (word !== 'teach.leave' || access.may('server')) && (word !== 'access.invite' || (access.view.is_class && access.may('present')))));
 </script>
 
 <div class="flex items-center gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
-  <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
-    {#snippet face()}<span class="clip">{localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
-    {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
-  </Dropdown>
-  {#if playing.desk?.detours.length && access.may('server')}
+  {#if hasRoom}
+    <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
+      {#snippet face()}<span class="clip">{localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
+      {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
+    </Dropdown>
+  {/if}
+  {#if hasRoom && playing.desk?.detours.length && access.may('server')}
     <Dropdown class="button rigid" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
       {#snippet face()}{t('teach.detours')}{/snippet}
       {#each playing.desk.detours as { scene, title } (scene)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene })}>{localize(title)}</button>{/each}
@@ -34,7 +38,7 @@
   </Dropdown>
   {#if lessonSource.playback && !settings.upright}<Scrubber playback={lessonSource.playback} />{/if}
   <button class="button rigid push-end" aria-label={t('teach.previous')} title={t('teach.previous')} data-testid="scene-previous" onclick={() => move(-1)}><Icon name="back" fill size={1} /></button>
-  {#if playing.away || !(teaching.isDesk || lessonSource.isHere)}<button class="button" data-testid="lesson-return" onclick={() => teaching.send('return')}>{t('teach.return')}</button>{/if}
+  {#if isAway}<button class="button min-w-0" data-testid="lesson-return" onclick={() => teaching.send('return')}><span class="clip">{t('teach.return')}</span></button>{/if}
   <button class="button primary rigid" data-testid="scene-next" onclick={() => move(1)}>{t('teach.next')}<Icon name="step" fill size={1} /></button>
 </div>
 

@@ -11,7 +11,7 @@
   const ASK_MS = 2000;
   const id = $derived(teaching.playing?.lesson.id);
   const isFetching = $derived(lessonSource.isFetching);
-  const isGoingLive = $derived(teaching.playing?.is_preparing === true && !isFetching && lessonSource.playback?.plays === false);
+  const isGoingLive = $derived(lessonSource.going !== null);
   let isLate = $state(false);
   let prepared = $state.raw<Preparation>();
 
@@ -50,6 +50,10 @@
     left: 50%;
     translate: -50% 0;
     white-space: nowrap;
+  }
+
+  :global(body:has([data-testid='site-loading'])) .now {
+    display: none;
   }
 
   progress {

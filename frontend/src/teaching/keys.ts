@@ -15,7 +15,7 @@ const use = (tool: 'pointer' | 'pen') => (teaching.tool = teaching.tool === tool
 export const move = (by: -1 | 1): unknown => (teaching.isDesk ? teaching.send(by > 0 ? 'next' : 'previous') : player.source ? attempt(player.move(by)) : teaching.send('return'));
 
 function leave(): unknown {
-  if (teaching.playing?.away) return teaching.send('return');
+  if (teaching.playing?.away || lessonSource.going) return teaching.send('return');
   if (!access.actsHere && access.view.is_class) return (access.joining = true);
   return teaching.isDesk ? teaching.send('leave') : attempt(lessonSource.goLive());
 }
@@ -38,7 +38,7 @@ export function lessonKey(event: KeyboardEvent): void {
   if (isInFileEditor(event)) return;
   if (access.inviting && CLICKER.includes(event.key)) access.inviting = false;
   else {
-    const writes = (event.target as Element).closest('input, textarea, select, [contenteditable=true]') !== null;
+    const writes = (event.target as Element).closest(`input${event.key.startsWith('Arrow') ? '' : ':not([type=range])'}, textarea, select, [contenteditable=true]`) !== null;
     const found = LESSON_KEYS.find(({ keys }) => keys.includes(pressed(event)));
     if (!found || document.querySelector('dialog[open]') || (writes && !CLICKER.includes(event.key))) return;
     if (!event.repeat) found.act();

@@ -40,7 +40,10 @@ class LessonSource implements Source {
   isFetching = $state(false);
   /** How many of the picture's requests are not answered yet. */
   requests = 0;
+  /** The live cluster that this page waits for. */
+  going = $state.raw<Promise<string> | null>(null);
   private move = '';
+  private hasBegun = false;
   /** Whether the lesson is on the screen; a student may be in a branch of their own. */
   readonly isHere = $derived.by(() => {
     const { playing, problem } = this.position ?? {};
@@ -62,6 +65,7 @@ class LessonSource implements Source {
 
   /** While a step plays on this screen, its end comes first, however far the server's clock is. Only a step that waits is left. */
   next(): unknown {
+    if (this.going) return teaching.send('return');
     if (this.isFetching || (this.playback?.isAtEnd && this.step?.waits === false)) return;
     return teaching.send(!this.isHere ? 'return' : this.playback?.isAtEnd === false ? 'seek' : 'next');
   }
@@ -92,6 +96,14 @@ class LessonSource implements Source {
     else this.show({ playing: teaching.playing, playback });
   }
 
+  /** A lesson was started. Its first move may look like the one on the screen. */
+  beginAgain(playing: PlayingLesson): void {
+    this.hasBegun = true;
+    if (moveOf(playing) !== this.move) return;
+    this.move = '';
+    void this.follow(playing, true);
+  }
+
   private async fetch({ shown }: PlayingLesson): Promise<StepPlayback> {
     const steps = await stepsUpTo(shown);
     await loadPicture(steps.at(-1)!);
@@ -103,6 +115,8 @@ class LessonSource implements Source {
     const hasJoined = this.position?.playing.shown.move === shown.move || (!this.position && waits);
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
+    if (this.hasBegun) player.returns += 1;
+    this.hasBegun = false;
     if (this.position?.playing.is_live) toasts.unwatch(); // its Undo was for the live cluster
     [this.position, this.isFetching, player.starting] = [position, false, null];
     if (!playback) return store.goTo(branch);
@@ -126,22 +140,26 @@ class LessonSource implements Source {
     }, RETRY_MS);
   }
 
-  /** Goes on live from the instant on the screen. Resolves to the branch when the page shows it. */
-  async goLive(): Promise<string> {
-    const { playback } = this;
+  /** Goes on live from the instant on the screen. Resolves to the branch when the page shows it; to "" if that was cancelled, or has
+   * failed, which the step tells. */
+  goLive(): Promise<string> {
+    this.going ??= this.startLive().finally(() => (this.going = null));
+    return this.going;
+  }
+
+  private async startLive(): Promise<string> {
+    const { playback, isFetching } = this;
     if (!access.actsHere) throw new Error(t(backend.isLive ? 'teach.ownBranch' : 'saved.needsServer'));
-    if (playback && !teaching.playing?.is_preparing) {
-      const t_ns = playback.isAtEnd && store.live ? null : Math.round(store.ns);
-      playback.plays = false;
-      await teaching.request({ action: 'leave', t_ns });
-    }
-    for (let playing = teaching.playing; playing; playing = teaching.playing) {
+    if (isFetching) return '';
+    const t_ns = playback?.isAtEnd && store.live ? null : Math.round(store.ns);
+    if (playback) playback.plays = false;
+    const asked = (playback && (await teaching.request({ action: 'leave', t_ns }))) ?? teaching.playing;
+    for (let playing = teaching.playing; playing && asked; playing = teaching.playing) {
       if (playing.is_live && store.run?.branch === playing.branch) return playing.branch;
-      if (!playing.is_live && !playing.is_preparing && playing.problem) break;
-      if (!playing.is_live && playback !== this.playback) break;
+      if (!playing.is_live && (playback !== this.playback || (!playing.is_preparing && (playing.problem || playing.shown.move > asked.shown.move)))) break;
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
-    throw new Error(t('teach.notLive'));
+    return '';
   }
 
   /** The paused copy of the step, for what the recording cannot answer; "" if this person has none. */

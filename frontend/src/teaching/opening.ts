@@ -18,6 +18,7 @@ import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
 import type { LessonRequest } from '../wire';
 import './LessonFollower.svelte';
 import './LiveScene.svelte';
+import { lessonSource } from './lessonSource.svelte';
 import { OwnLesson } from './ownLesson.svelte';
 import { KEPT_LESSON, teaching } from '../actions/teaching.svelte';
 
@@ -38,6 +39,7 @@ async function orHome(work: () => Promise<unknown>): Promise<void> {
 function playOwn(lesson: OwnLesson): void {
   access.following = false;
   teaching.own = lesson;
+  lessonSource.beginAgain(lesson.playing);
 }
 
 /** The server keeps the position if others may follow it; otherwise this page does. */
@@ -48,6 +50,7 @@ export function openLesson(asked: LessonRequest, isForClass = () => true): Promi
     const { playing } = await api.lesson(asked);
     store.lesson ??= playing;
     if (teaching.own) await teaching.own.send({ action: 'end' });
+    if (playing) lessonSource.beginAgain(playing);
   });
 }
 

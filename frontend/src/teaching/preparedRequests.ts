@@ -25,7 +25,7 @@ async function answer(address: string, request: Sent): Promise<Response> {
   if (playback && NEW_BRANCHES.includes(address)) return backend.fetch(address, posting({ ...body, t_ns: Math.round(store.ns), run: playback.step.run }));
   if (['fixed', 'class', 'server'].includes(scope)) return backend.fetch(address, request);
   if (!playback) return refusal(new Error(t('teach.preparing')));
-  if (scope === 'change') return lessonSource.goLive().then(inBranch, refusal);
+  if (scope === 'change') return lessonSource.goLive().then((branch) => (branch ? inBranch(branch) : refusal(new Error(t('teach.notLive')))), refusal);
   if (address === '/api/control') {
     const { action } = body as ControlRequest;
     if (action === 'play' || action === 'pause') await teaching.request({ action: 'seek', ms: playback.isAtEnd && action === 'play' ? 0 : Math.round(playback.ms), plays: action === 'play' });

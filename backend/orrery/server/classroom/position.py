@@ -177,11 +177,11 @@ def _request(teaching: Teaching, asked: LessonRequest, now_s: float) -> list[Eff
 def _next(teaching: Teaching, now_s: float) -> list[Effect]:
     showing, captions, caption = teaching.showing, teaching.outline.captions, teaching.caption
     detour = showing.detour
+    if showing.live or showing.is_going_live:
+        return _back(teaching)
     if showing.is_preparing:
         return []
     teaching.start_clock(now_s)
-    if showing.live:
-        return _back(teaching)
     if showing.duration_ms is not None and not showing.waits:
         return _seek(teaching, None)
     if detour is not None:

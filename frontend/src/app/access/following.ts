@@ -23,7 +23,7 @@ export function viewHere(): PresenterView {
 export function follow(wanted: PresenterView): void {
   if (store.lesson?.is_live ? wanted.branch !== store.lesson.branch : wanted.step !== store.prepared) return; // one of the two pages is behind the lesson
   if (store.branches.some((branch) => branch.id === wanted.branch && ['ready', 'stored'].includes(branch.state))) store.goTo(wanted.branch);
-  if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`));
+  if (viewHere().route !== wanted.route) route.set(parseAddress(`#${wanted.route}`), true);
   if (wanted.t_ns !== null) store.scrubTo(wanted.t_ns);
   else if (!store.live) store.backToLive();
 }

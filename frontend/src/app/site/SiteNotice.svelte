@@ -54,7 +54,7 @@
     </p>
   </div>
 {:else if isNeeded && (now.phase !== 'live' || isBusy || site.isBlocked || site.missing)}
-  <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} role="status" data-testid="site-loading">
+  <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} class:high={isAwaited} role="status" data-testid="site-loading">
     {#if site.missing}<span class="break-anywhere" data-testid="site-missing">{t('site.missing', { reason: downloadText(site.missing) })}</span>
     {:else if site.isBlocked}<span>{t('site.blocked')}</span>
     {:else}<span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening ? t('site.opening') : ''}</span>{/if}
@@ -99,7 +99,7 @@
     translate: -50% 0;
   }
 
-  /* It stays, so it must not cover the keys of a terminal. */
+  /* It must not cover a caption, or the keys of a terminal. */
   .high {
     top: 0.4rem;
     bottom: auto;

@@ -3,13 +3,16 @@ import { player } from '../../player/player.svelte';
 import { attempt } from '../../actions/actions';
 import { presentation } from '../../settings/presentation.svelte';
 import { currentBranch } from '../../state/currentBranch.svelte';
-import { KEPT_LESSON } from '../../actions/teaching.svelte';
+import { api } from '../../state/api';
+import { formatAddress, PLAY_ADDRESS, route } from '../../state/route.svelte';
+import { localize } from '../../text/index.svelte';
+import { KEPT_LESSON, teaching } from '../../actions/teaching.svelte';
 import type * as opening from '../opening';
 
 type Opening = typeof opening;
 
-/** `title`: stands on the screen until the first step does. Full screen is allowed only right after a click. */
-async function start(title: string, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {
+/** `title`: stands on the screen until the first step does; null: the present step stays until then. Full screen is allowed only right after a click. */
+async function start(title: string | null, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {
   player.starting = title;
   if (fillsScreen) presentation.set(true);
   const loading = import('../opening'); // with a `then` on it, Vite would report a refusal as a missing part
@@ -22,7 +25,7 @@ async function start(title: string, fillsScreen: boolean, open: (opening: Openin
 export const playScene = (scene: string, title: string, presented: boolean): Promise<void> => start(title, presented, (opening) => opening.openScene(scene, presented));
 /** Plays a scene on the user's own cluster, or on a new one if that is in use. */
 export const playLive = (scene: string, title: string): Promise<void> => start(title, false, (opening) => opening.openLiveScene(scene));
-export const playLesson = (id: string, title: string, alone: boolean, number = 0, step = 0): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
+export const playLesson = (id: string, title: string | null, alone: boolean, number = 0, step = 0): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
 
 function keptLesson(): string {
   try {
@@ -32,14 +35,21 @@ function keptLesson(): string {
   }
 }
 
-/** Starts the scene or lesson of an address such as `#/present/leader-crash` or `#/teach/lecture/2`, now and when the address
- * changes; after a reload, continues the page's own. Returns a function that stops listening. */
+async function showTitle(id: string, isScene: boolean): Promise<void> {
+  const all = await (isScene ? api.scenes() : api.lessons().then(({ lessons }) => lessons)).catch(() => []); // the start tells what is wrong
+  if (player.starting === '') player.starting = localize(all.find((each) => each.id === id)?.title ?? '');
+}
+
+/** Starts the scene or lesson of an address, now and when the address changes; after a reload, continues the page's own. Returns a
+ * function that stops listening. */
 export function playByAddress(): () => void {
   const read = () => {
-    const [, kind, id, part = 1, step = 1] = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/.exec(location.hash) ?? [];
+    const [, kind, id, part = 1, step = 1] = PLAY_ADDRESS.exec(location.hash) ?? [];
     if (!id) return false;
-    history.replaceState(null, '', '#/'); // a reload must not start it again
-    void (kind === 'present' ? playScene(id, '', true) : playLesson(id, '', kind === 'study', Math.max(0, Number(part) - 1), Math.max(0, Number(step) - 1)));
+    history.replaceState('view', '', formatAddress(route)); // a reload must not start it again
+    const isOn = player.step !== null && teaching.playing?.lesson.id === id;
+    void (kind === 'present' ? playScene(id, '', true) : playLesson(id, isOn ? null : '', kind === 'study', Math.max(0, Number(part) - 1), Math.max(0, Number(step) - 1)));
+    if (!isOn) void showTitle(id, kind === 'present');
     return true;
   };
   const kept = keptLesson();

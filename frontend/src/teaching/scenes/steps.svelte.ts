@@ -16,7 +16,7 @@ export function showSteps(): void {
   const show = $derived(player.step?.show);
   const marks = $derived(show?.marks.join('|') ?? '');
   /** Changes with each step. A step opens its view only once, so a view that the user opens stays until the next step. */
-  const step = $derived(`${player.step?.id} ${show?.view} ${show?.open} ${marks}`);
+  const step = $derived(`${player.returns} ${player.step?.id} ${show?.view} ${show?.open} ${marks}`);
 
   // What has changed is marked as long as the picture is that of the previous step.
   let last = { number: 0, view: '' };
@@ -39,7 +39,7 @@ export function showSteps(): void {
       camera.before = null;
       if (place.view === 'stage' && !place.open && !route.open) camera.home();
       player.chosen = place.choice;
-      route.set(place);
+      route.set(place, true);
     });
   });
   $effect(() => {

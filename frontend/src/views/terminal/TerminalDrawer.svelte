@@ -62,6 +62,10 @@
     max-height: clamp(11rem, 100dvh - 39.6rem, 56dvh);
   }
 
+  :global(.presenting) .drawer {
+    max-height: 36dvh;
+  }
+
   .drawer:has(:global(.file-editor)) {
     min-height: 55dvh;
   }

@@ -139,6 +139,7 @@ export class Shell {
 
   private connect(): void {
     this.branch = currentBranch.id;
+    if (this.branch === PREPARED) return;
     const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id });
     const socket = backend.socket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
@@ -147,6 +148,7 @@ export class Shell {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
       this.editing?.cutOff();
+      if (this.branch !== currentBranch.id) return void (this.branch = ''); // `follow` connects when the terminal is shown again
       if (event.reason) this.notice.sayReason(event.reason);
       else this.notice.say(t('terminal.lost'));
       if (event.code === REFUSED) this.waiting = [];
