@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { currentBranch } from '../../state/currentBranch.svelte';
 import { Shell } from './shell.svelte';
 
 const written = vi.hoisted((): string[] => []);
@@ -14,7 +15,7 @@ vi.mock('@xterm/xterm', () => ({
   },
 }));
 vi.mock('../../actions/branches', () => ({}));
-vi.mock('../../state/currentBranch.svelte', () => ({ currentBranch: { id: 'main' } }));
+vi.mock('../../state/currentBranch.svelte', () => ({ currentBranch: { id: 'main' }, PREPARED: 'prepared' }));
 vi.mock('../../state/route.svelte', () => ({ route: {} }));
 vi.mock('../../state/exercise.svelte', () => ({ exercise: {} }));
 vi.mock('../../backends/current', () => ({ backend: { socket: (path: string) => new WebSocket(path) } }));
@@ -53,4 +54,8 @@ it('says once why its connection has ended, until it has had a prompt again', as
   sockets.at(-1)!.onmessage!({ data: JSON.stringify({ type: 'prompt', kind: 'ready', text: '# ' }) });
   close('');
   expect(times('terminal.lost')).toBe(2);
+
+  currentBranch.id = 'prepared';
+  close('there is no branch');
+  expect([times('no branch'), sockets.length], 'a lesson has gone on without its live cluster').toEqual([0, 7]);
 });
