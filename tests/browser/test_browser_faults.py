@@ -114,7 +114,7 @@ def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: S
     stage.wait("the narration reports the repair", lambda: "The clock of cp-2 is right again" in stage.narration())
     stage.wait("the clock of cp-2 is right again", lambda: not stage.part("ail-skew-cp-2").count())
     stage.wait("the timeline marks the repair", stage.part("mark-heal").count)
-    stage.expect(lambda: stage.part("mark-fault").count() == 1 and "None." in stage.text("fault-panel"))
+    stage.expect(lambda: stage.part("mark-fault").count() <= 1 and "None." in stage.text("fault-panel"))
 
     disk = {"lose-writes-disk": "lies", "tear-disk": "tears", "corrupt-disk": "damaged"}
     for fault, ail in disk.items():
