@@ -45,13 +45,13 @@
   showSteps();
 </script>
 
-{#if below}
+{#if below && player.starting === null}
   <div data-below-view style:height="min(36dvh, {lines * 1.6 + 2.4}rem)">
     {#if player.focus?.figure}<FigureView figure={player.focus.figure} versions={step?.figures} label={t('view.pictures')} most={1.3} />{/if}
   </div>
 {/if}
-{#if playing || (step && player.source !== lessonSource)}
-  <section class="relative column gap-6 on-bar" class:presenting={presentation.on} class:unseen={player.starting !== null} class:slim={playing?.is_live && teaching.leads} data-testid="scene" data-state={step?.state} data-waits={step?.waits ?? false} data-step={number} data-steps={count} aria-label={t('scene.caption')} data-keeps-following>
+{#if player.starting === null && (playing || (step && player.source !== lessonSource))}
+  <section class="relative column gap-6 on-bar" class:presenting={presentation.on} class:slim={playing?.is_live && teaching.leads} data-testid="scene" data-state={step?.state} data-waits={step?.waits ?? false} data-step={number} data-steps={count} aria-label={t('scene.caption')} data-keeps-following>
     {#if problem}<p class="text-red weight-600 text-20" role="alert" data-testid="scene-reason">{localize(problem)} {#if !isScene && teaching.leads}{t('teach.failed')}{/if}</p>{/if}
     <div class="main aligned gap-16 grow">
       <div class="words grow min-w-0">

@@ -96,10 +96,10 @@ class LessonSource implements Source {
     else this.show({ playing: teaching.playing, playback });
   }
 
-  /** A lesson was started. Its first move may look like the one on the screen. */
-  beginAgain(playing: PlayingLesson): void {
+  /** A lesson or a detour was started. Its first move may look like the one on the screen. */
+  begin(playing: PlayingLesson | null): void {
     this.hasBegun = true;
-    if (moveOf(playing) !== this.move) return;
+    if (!playing || moveOf(playing) !== this.move) return;
     this.move = '';
     void this.follow(playing, true);
   }
@@ -115,10 +115,8 @@ class LessonSource implements Source {
     const hasJoined = this.position?.playing.shown.move === shown.move || (!this.position && waits);
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
-    if (this.hasBegun) player.returns += 1;
-    this.hasBegun = false;
     if (this.position?.playing.is_live) toasts.unwatch(); // its Undo was for the live cluster
-    [this.position, this.isFetching, player.starting] = [position, false, null];
+    this.arrive(position);
     if (!playback) return store.goTo(branch);
     drawer.open = false; // a terminal needs the live cluster
     playback.seek(hasJoined && waits ? null : shown.from_ms, shown.plays);
@@ -128,10 +126,16 @@ class LessonSource implements Source {
     }, 300);
   }
 
+  /** A title stays until its own lesson has begun; the page may get the steps of another one before that. */
+  private arrive(position: Position): void {
+    if (this.hasBegun) [player.starting, player.returns] = [null, player.returns + 1];
+    [this.position, this.isFetching, this.hasBegun] = [position, false, false];
+  }
+
   /** Without a status the connection has failed, so it tries again. */
   private fail(playing: PlayingLesson, error: Error & { status?: number }): void {
     const [{ move }, text] = [this, error.message || t('teach.notFetched')];
-    [this.position, this.isFetching, player.starting] = [{ playing, playback: null, problem: { en: text, ko: text } }, false, null];
+    this.arrive({ playing, playback: null, problem: { en: text, ko: text } });
     if (error.status) return;
     setTimeout(() => {
       if (move !== this.move) return;

@@ -39,7 +39,7 @@ async function orHome(work: () => Promise<unknown>): Promise<void> {
 function playOwn(lesson: OwnLesson): void {
   access.following = false;
   teaching.own = lesson;
-  lessonSource.beginAgain(lesson.playing);
+  lessonSource.begin(lesson.playing);
 }
 
 /** The server keeps the position if others may follow it; otherwise this page does. */
@@ -50,7 +50,7 @@ export function openLesson(asked: LessonRequest, isForClass = () => true): Promi
     const { playing } = await api.lesson(asked);
     store.lesson ??= playing;
     if (teaching.own) await teaching.own.send({ action: 'end' });
-    if (playing) lessonSource.beginAgain(playing);
+    lessonSource.begin(playing);
   });
 }
 
@@ -58,7 +58,7 @@ export const resumeLesson = (kept: string): Promise<void> => orHome(() => OwnLes
 
 /** During a lesson it is a detour. */
 export async function openScene(scene: string, presented: boolean): Promise<unknown> {
-  if (teaching.leads && teaching.playing && !teaching.playing.lesson.scene) return teaching.request({ action: 'detour', id: scene });
+  if (teaching.leads && teaching.playing && !teaching.playing.lesson.scene) return lessonSource.begin(await teaching.request({ action: 'detour', id: scene }));
   teaching.playsOn = !presented;
   return openLesson({ action: 'start', id: `scene-${scene}` }, () => access.view.is_class);
 }
