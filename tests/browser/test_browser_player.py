@@ -63,7 +63,7 @@ def test_links_and_back_keep_a_caption_with_its_picture(stage):
         page.evaluate("link => { location.hash = link }", link % number)
         expect(scene).to_have_attribute("data-step", str(number - 1))
         page.wait_for_timeout(300)
-    assert page.evaluate("film.faults") == [] and page.url == own
+    stage.keeps(lambda: page.evaluate("film.faults") == [] and page.url == own, "no frame was empty")
 
     page.keyboard.press("v")
     stage.expect(lambda: page.url != own)

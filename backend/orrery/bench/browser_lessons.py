@@ -16,7 +16,7 @@ Say = Callable[[str], object]
 
 STEP_MS, FIRST_S, PREPARE_S, AGAIN_S, LIVE_S, EXPORT_S = 200.0, 3.0, 300.0, 1.0, 2.0, 60.0
 STANDS_MS, READ_MS = 10_000, 700
-SCENES = ("first-deployment", "leader-crash", "network-policy")
+SCENES = ("first-deployment", "leader-crash", "network-policy", "preemption", "ingress", "monitoring")
 # The seconds from a key or a click until the frame after the one in which a selector matches.
 UNTIL = """([act, selector]) => new Promise((done) => {
   const begun = performance.now();
@@ -50,7 +50,8 @@ def measure(browser: Any, say: Say) -> list[BenchRow]:
             }
     return [
         BenchRow("first step of the lecture, not prepared", "s", FIRST_S, first[0], 1.0),
-        BenchRow(f"first step of a scene, not prepared; slowest of {len(SCENES)}", "s", FIRST_S, max(first[1:]), 1.0),
+        *(BenchRow(f"first step of a scene, not prepared: {word} of {len(SCENES)}", "s", FIRST_S, pick(first[1:]), 1.0)
+          for word, pick in (("median", median), ("slowest", max))),
         BenchRow("preparing the lecture", "s", PREPARE_S, prepare_s, 1.0),
         BenchRow("its first step the next time", "s", AGAIN_S, again_s, 1.0),
         *taught,
