@@ -12,9 +12,8 @@ class CurrentBranch {
     this.id = this.home = new URLSearchParams(location.search).get('branch') ?? 'main';
   }
 
-  /** The page opens with a lesson, so it needs no run. The branch in its address may be the lesson's, which will be closed. */
+  /** The page opens with a lesson, so it needs no run. */
   awaitPrepared(): void {
-    this.go('main');
     this.id = PREPARED;
   }
 

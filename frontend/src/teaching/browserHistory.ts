@@ -4,6 +4,7 @@ import { player } from '../player/player.svelte';
 import { presentation } from '../settings/presentation.svelte';
 import { access } from '../state/access.svelte';
 import { route } from '../state/route.svelte';
+import { lessonSource } from './lessonSource.svelte';
 
 const [BEFORE, WITHIN] = ['before-lesson', 'lesson'];
 
@@ -20,7 +21,7 @@ export function followHistory(): () => void {
   function moved({ state }: PopStateEvent): void {
     const leaves = state === BEFORE || (player.focus !== null && route.choice === player.chosen);
     // The route follows the address first. An address that was entered has no state.
-    if (state) setTimeout(() => (leaves ? leave() : (player.returns += 1)));
+    if (state && lessonSource.isHere) setTimeout(() => (leaves ? leave() : (player.returns += 1)));
   }
 
   if (history.state !== WITHIN) {

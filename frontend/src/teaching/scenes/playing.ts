@@ -11,7 +11,8 @@ import type * as opening from '../opening';
 
 type Opening = typeof opening;
 
-/** `title`: stands on the screen until the first step does; null: the present step stays until then. Full screen is allowed only right after a click. */
+/** `title`: stands on the screen until the first step does; null: the present step stays until then.
+ * Full screen is allowed only right after a click. */
 async function start(title: string | null, fillsScreen: boolean, open: (opening: Opening) => Promise<unknown>): Promise<void> {
   player.starting = title;
   if (fillsScreen) presentation.set(true);
@@ -57,6 +58,7 @@ export function playByAddress(): () => void {
   if (exported && 'orreryExported' in window) void import('../exporting').then(({ exportLesson }) => exportLesson(format!, exported));
   const isAsked = read();
   if (kept && !isAsked) void start('', false, (opening) => opening.resumeLesson(kept));
+  if (kept) currentBranch.go('main'); // the branch in the address was its live copy
   if (kept || isAsked) currentBranch.awaitPrepared();
   addEventListener('hashchange', read);
   return () => removeEventListener('hashchange', read);
