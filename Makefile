@@ -49,7 +49,7 @@ kubectl: $(VENV)/dev.stamp
 	@$(PY) tests/support/real_tools.py
 
 test-python: pythons kubectl ## pytest without the browser (TESTS=tests/raft for one layer)
-	$(BIN)/pytest -n auto --dist worksteal -m "not long" --ignore=tests/browser $(TESTS)
+	$(BIN)/pytest -n auto --dist loadfile -m "not long" --ignore=tests/browser $(TESTS)
 
 test-long: browser pythons kubectl ## the tests that `make test` leaves out, and the browser tests against a static site
 	$(if $(filter tests,$(TESTS)),$(PY) tests/run.py --long,$(BIN)/pytest -m long $(TESTS)) $(ARGS)

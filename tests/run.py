@@ -21,7 +21,6 @@ BROWSER_FOLDER = "tests/browser"
 SERVER_FOLDERS = tuple(
     f"tests/{name}" for name in ("branches", "cli", "clients", "compat", "exercises", "remote", "web")
 )
-ON_ALL_CORES = ("-n", "auto", "--dist", "worksteal")
 FAILED, NO_TESTS = 1, 5  # pytest's exit codes
 
 
@@ -71,15 +70,17 @@ def main() -> int:
     build.mkdir(exist_ok=True)
     of_browsers = [each for each in more if each == "--screenshots"]
     more = [each for each in more if each not in of_browsers]
+    # The tests of a file often share a cluster, so one worker runs them in order. Long tests are too uneven for that.
+    on_all_cores = ("-n", "auto", "--dist", "worksteal" if options.long else "loadfile")
     chosen = ("-m", "long" if options.long else "not long", *more)
     groups = {Group(build / "browser-tests", (BROWSER_FOLDER, *chosen, *of_browsers)): share}
     if options.long:
         groups[Group(build / "site-tests", (BROWSER_FOLDER, "--site", *more))] = share
-    groups[Group(build / "server-tests", (*SERVER_FOLDERS, *chosen))] = (*share, *ON_ALL_CORES)
+    groups[Group(build / "server-tests", (*SERVER_FOLDERS, *chosen))] = (*share, *on_all_cores)
     ignored = [f"--ignore={folder}" for folder in (BROWSER_FOLDER, *SERVER_FOLDERS)]
     with (build / "tests.log").open("wb") as output:
         others = subprocess.Popen(
-            [sys.executable, "-m", "pytest", "tests", *ON_ALL_CORES, *chosen, *share, *ignored], cwd=ROOT,
+            [sys.executable, "-m", "pytest", "tests", *on_all_cores, *chosen, *share, *ignored], cwd=ROOT,
             stdout=output, stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=yield_to_others,
         )
         try:

@@ -34,8 +34,9 @@ def test_a_drop_in_replaces_the_command_and_files_replace_variables() -> None:
 
 
 def test_a_clean_restart_logs_no_failure(node: TerminalClient) -> None:
-    assert node.run("service kubelet restart; sleep 1") == ""
-    assert "Deactivated successfully" in (said := journal(node, 100)) and "FAILURE" not in said
+    assert node.run("sleep 3; service kubelet restart; sleep 1") == ""
+    said = node.run("journalctl -u kubelet --since -2s")
+    assert "Deactivated successfully" in said and "FAILURE" not in said
 
 
 def test_the_socket_of_the_runtime_can_be_a_link(node: TerminalClient) -> None:
