@@ -33,6 +33,7 @@ from orrery.cluster.proxying import proxy_image
 from orrery.cluster.static_pods import CONTROL_PLANE_LABELS, manifest_text, static_pods
 from orrery.images.addons.kube_proxy import ProxyProcess
 from orrery.images.addons.scheduler import SchedulerBuild
+from orrery.images.apps.calls import call_services
 from orrery.images.apps.databases.protocol import COMMAND
 from orrery.images.apps.defined import DefinedImages
 from orrery.images.catalogue import BUILT_IN, Catalogue
@@ -57,6 +58,7 @@ from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.registry import ImageRegistry, RegistryConfig
 from orrery.node.traffic.access import NetworkAccess
 from orrery.node.traffic.query import query
+from orrery.userland.http import CALLS
 
 LOAD_BALANCER = "load-balancer"
 
@@ -243,6 +245,7 @@ def _add_node(
     built = SchedulerBuild(config.kubernetes_version, config.scheduler_plugins, gates_in, flags_in)
     machine.parts.add(config.endpoint, cluster.pods, built)
     machine.commands[COMMAND] = query(cluster.pods)
+    machine.commands[CALLS] = call_services
     machine.network_stack = partial(NetworkAccess, cluster.pods, machine.host)
     node = cluster.pods.add(machine, pod_cidr)
 

@@ -36,6 +36,7 @@ from orrery.images.apps import (  # noqa: F401
     nginx,
     pause,
     plain_servers,
+    visitors,
     wordpress,
     work_queues,
 )

@@ -11,6 +11,7 @@ MAX_HEAD = 64 << 10  # characters of a request's headers
 NOT_HTTP = 0  # stands for an answer that is not HTTP
 QUERY = "QUERY"  # the method of requests to databases; their body, and that of the answer, are JSON
 SCRIPT = "script"  # instead of a command of the machine: a script that runs in the container
+CALLS = "call services"  # a command of the machine: it asks other servers, and prints only a failure
 
 
 @dataclass(frozen=True, slots=True)

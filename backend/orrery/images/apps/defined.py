@@ -14,7 +14,8 @@ from orrery.machinery.encoding.config_values import ConfigValue
 from orrery.machinery.objects import Object
 from orrery.userland.container_image import ContainerImage, Imitation, ServerContainer, ServerUsage
 from orrery.userland.files.container import ContainerFiles
-from orrery.userland.http import HttpPage, Request
+from orrery.userland.http import CALLS, HttpPage, Request
+from orrery.userland.http_client import parse
 from orrery.userland.image import MIB, Reference, parse_reference
 from orrery.userland.program import Behaviour
 
@@ -47,6 +48,7 @@ class ImageDefinition:
     lifetime_ns: int = 0
     exit_code: int = 0
     log: tuple[str, ...] = ()
+    calls: tuple[str, ...] = ()
     keys: tuple[str, ...] = ()
 
     def image(self, known: ContainerImage | None = None) -> ContainerImage:
@@ -74,6 +76,14 @@ class ImageDefinition:
         )
 
     def _answer(
+        self, known: ContainerImage, container: ServerContainer, port: int, request: Request
+    ) -> HttpPage | None:
+        page = self._own_answer(known, container, port, request)
+        if page is None or page.asks or not self.calls:
+            return page
+        return replace(page, asks=(CALLS, *self.calls))
+
+    def _own_answer(
         self, known: ContainerImage, container: ServerContainer, port: int, request: Request
     ) -> HttpPage | None:
         if not self.paths:
@@ -170,6 +180,14 @@ def _path(path: object, value: ConfigValue) -> tuple[str, int, str]:
     return path, 200 if status is None else status.integer(200, 599), body.removesuffix("\n") + "\n" if body else ""
 
 
+def _address(value: ConfigValue) -> str:
+    try:
+        url = parse(_text(value))
+    except ValueError:
+        raise value.error("must name a Service, such as cart, cart:8080 or http://cart.shop/items") from None
+    return url.geturl()
+
+
 # By key, in the order of reading: its meaning in Markdown, and the fields that its value sets.
 IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
     "ports": ("where it listens; without any, at the ports that its Pod declares", lambda value: {
@@ -177,6 +195,9 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
     "paths": ("its answers: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths give 404; "
               "without any, each names the Pod", lambda value: {
         "paths": tuple(_path(*item) for item in _items(value, value.items()))}),
+    "calls": ("the Services that it asks for each request, but not for probes: `[cart, api:8080/items]`. It answers "
+              "500 if one does, refuses, or takes 2 s to connect", lambda value: {
+        "calls": tuple(map(_address, _items(value, value.list())))}),
     "errorPercent": ("the share of requests and probes that get 500", lambda value: {
         "error_percent": value.integer(0, 100)}),
     "latency": ("the time before each answer", lambda value: {"latency_ns": value.span_ns()}),

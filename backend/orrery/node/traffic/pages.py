@@ -6,7 +6,7 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from orrery.node.containerd.running import Running
-from orrery.userland.http import NOT_HTTP, QUERY, SCRIPT, HttpPage, Request
+from orrery.userland.http import CALLS, NOT_HTTP, QUERY, SCRIPT, HttpPage, Request
 from orrery.userland.web_files import status_text
 
 _TLS_FLAGS = ("--tls-cert-file", "--auto-generate-certificates")
@@ -40,6 +40,8 @@ def encrypted(running: Running, port: int, request: Request, answer: HttpPage | 
 
 def passed_on(running: Running, request: Request, first: HttpPage, output: str | None) -> HttpPage:
     """The answer of a server that has passed a request on; ``output`` None: that failed."""
+    if first.asks[0] == CALLS:
+        return replace(first, asks=()) if output == "" else replace(first, code=500, text=output or "", asks=())
     finish = running.image.imitation.finish
     if finish is not None and first.asks[0] != SCRIPT:
         return replace(finish(request, first, output), asks=())

@@ -1,0 +1,115 @@
+# The demo shop: visitors ask the front end, which calls the API, which calls the cart. The cart has one replica.
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop}
+---
+apiVersion: orrery.dev/v1
+kind: Image
+metadata: {name: example.com/shop/frontend}
+spec: {ports: [8080], size: 20Mi, calls: [api]}
+---
+apiVersion: orrery.dev/v1
+kind: Image
+metadata: {name: example.com/shop/api}
+spec: {ports: [8080], size: 20Mi, calls: [cart]}
+---
+apiVersion: orrery.dev/v1
+kind: Image
+metadata: {name: example.com/shop/cart}
+spec: {ports: [8080], size: 20Mi}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: frontend, namespace: shop}
+spec:
+  replicas: 3
+  selector:
+    matchLabels: {app: frontend}
+  template:
+    metadata:
+      labels: {app: frontend}
+    spec:
+      containers:
+        - name: frontend
+          image: example.com/shop/frontend:1.0
+          ports: [{containerPort: 8080}]
+          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: frontend, namespace: shop}
+spec:
+  selector: {app: frontend}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: api, namespace: shop}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: api}
+  template:
+    metadata:
+      labels: {app: api}
+    spec:
+      containers:
+        - name: api
+          image: example.com/shop/api:1.0
+          ports: [{containerPort: 8080}]
+          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: api, namespace: shop}
+spec:
+  selector: {app: api}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: cart, namespace: shop}
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: cart}
+  template:
+    metadata:
+      labels: {app: cart}
+    spec:
+      containers:
+        - name: cart
+          image: example.com/shop/cart:1.0
+          ports: [{containerPort: 8080}]
+          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: cart, namespace: shop}
+spec:
+  selector: {app: cart}
+  ports: [{port: 80, targetPort: 8080}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: visitors, namespace: shop}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: visitors}
+  template:
+    metadata:
+      labels: {app: visitors}
+    spec:
+      containers:
+        - name: visitors
+          image: orrery/visitors:1.0
+          args: [http://frontend]
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
