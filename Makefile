@@ -23,8 +23,8 @@ export PYTHONDONTWRITEBYTECODE :=
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: $(VENV)/run.stamp ## install what is needed, start the server, open it in a browser (ARGS="--port 8001")
-	$(BIN)/orrery serve --open $(ARGS)
+run: $(VENV)/run.stamp ## install what is needed, start the server with the demo shop, open it in a browser (ARGS="--port 8001")
+	$(BIN)/orrery serve --open --demo $(ARGS)
 
 test: setup browser ## set everything up and run all tests but the long ones
 	$(MAKE) --no-print-directory -j 2 check test-frontend pythons kubectl

@@ -6,11 +6,12 @@ from pydantic import Field
 
 from orrery.records.access import PresenterView
 from orrery.records.applications import AppRecord, TrafficRecord
+from orrery.records.availability import AvailabilityRecord, ConsequenceRecord, DowntimeRecord, NeedsRecord
 from orrery.records.base import Model
 from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord, TimingRecord
 from orrery.records.exercises import ExerciseRecord
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
-from orrery.records.hops import HopRecord
+from orrery.records.hops import HopRecord, WatchesRecord
 from orrery.records.interiors import InteriorRecord
 from orrery.records.lessons import LessonState
 from orrery.records.machines import (
@@ -45,6 +46,10 @@ Record = Annotated[
     | ObjectRecord
     | AppRecord
     | TrafficRecord
+    | NeedsRecord
+    | AvailabilityRecord
+    | DowntimeRecord
+    | ConsequenceRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord
@@ -53,6 +58,7 @@ Record = Annotated[
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | WatchesRecord
     | StoryRecord
     | WaitRecord
     | SceneRecord

@@ -19,3 +19,11 @@ class HopRecord(Model):
     failed: bool
     last_ns: int
     event: int                  # the first of these messages
+
+
+class WatchesRecord(Model):
+    """The watches that a role has open."""
+    type: Literal["watches"] = "watches"
+    id: str                     # "watches/worker-1/kubelet"
+    role: str
+    count: int

@@ -26,6 +26,7 @@ from orrery.runner.attempts import prepare
 from orrery.runner.calls import CallServer, OpenCall
 from orrery.runner.checkpoints import Checkpoints
 from orrery.runner.collector import collect_rarely
+from orrery.runner.demo import begin_with_shop
 from orrery.runner.live_run import LiveRun, boot
 from orrery.runner.opening import RunOpening
 from orrery.runner.operations import answer_general, operations_of
@@ -166,6 +167,8 @@ class RunProcess:
             "continue": lambda call: self._begin_job(_continue(playing, call)),
         }
         self._take_checkpoint(run, at_once=not opening.document.until_ns)  # a new run can be copied from its beginning
+        if opening.call.arguments.get("demo") and not opening.document.until_ns:
+            begin_with_shop(run)
         result = opening.finish()
         journal.flush()
         playing.tell_attempt()

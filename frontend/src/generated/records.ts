@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 b5383eaea90b081adedfb26c71caee3ad94bea79bd9b7c5d77ea410aa8adb537
+// schema sha256 24d210d61f81b88cb17b74039d3de02663bcc6a940d0add4d717c61dbb38b61e
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -290,6 +290,24 @@ export interface AttemptReportRequest {
   takes: boolean;
 }
 /**
+ * A Service with a selector.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AvailabilityRecord".
+ */
+export interface AvailabilityRecord {
+  because: string;
+  created_ns: number;
+  endpoints: number;
+  id: string;
+  is_starting: boolean;
+  needs: string[];
+  service: string;
+  state: "up" | "partly" | "down" | "failing";
+  type: "availability";
+  working: number;
+}
+/**
  * An API server behind the load balancer.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -467,6 +485,10 @@ export interface RecordChange {
         | ObjectRecord
         | AppRecord
         | TrafficRecord
+        | NeedsRecord
+        | AvailabilityRecord
+        | DowntimeRecord
+        | ConsequenceRecord
         | DecisionRecord
         | BindingRecord
         | PlacementRecord
@@ -475,6 +497,7 @@ export interface RecordChange {
         | SchedulerRecord
         | FlowRecord
         | HopRecord
+        | WatchesRecord
         | StoryRecord
         | WaitRecord
         | SceneRecord
@@ -717,6 +740,66 @@ export interface TrafficRecord {
   server: string;
   service: string;
   type: "traffic";
+}
+/**
+ * The Services that some Pods call, or name in their variables, arguments or ConfigMaps.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NeedsRecord".
+ */
+export interface NeedsRecord {
+  id: string;
+  namespace: string;
+  pods: string;
+  services: string[];
+  type: "needs";
+}
+/**
+ * A time in which a Service was not up. GET /api/story/why?subject=downtime:NUMBER tells its story.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DowntimeRecord".
+ */
+export interface DowntimeRecord {
+  because: string;
+  failed: number;
+  from_ns: number;
+  id: string;
+  is_starting: boolean;
+  service: string;
+  state: "up" | "partly" | "down" | "failing";
+  type: "downtime";
+  until_ns: number | null;
+}
+/**
+ * What the latest crash or outage means for the applications, in one or two sentences.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ConsequenceRecord".
+ */
+export interface ConsequenceRecord {
+  began_ns: number;
+  hosts: string[];
+  id: string;
+  improvement: Improvement | null;
+  text: Words;
+  tone: "ok" | "wait" | "bad";
+  type: "consequence";
+}
+/**
+ * One change of a workload with which a crash might do less harm.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Improvement".
+ */
+export interface Improvement {
+  label: Words | string;
+  name: string;
+  namespace: string;
+  resource: string;
+  spec: {
+    [k: string]: unknown;
+  };
 }
 /**
  * A decision of a scheduler in the cluster.
@@ -1079,6 +1162,18 @@ export interface HopRecord {
   source: string;
   target: string;
   type: "hop";
+}
+/**
+ * The watches that a role has open.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "WatchesRecord".
+ */
+export interface WatchesRecord {
+  count: number;
+  id: string;
+  role: string;
+  type: "watches";
 }
 /**
  * How far the story of a flow has come.
@@ -3879,6 +3974,10 @@ export interface RecordSnapshot {
     | ObjectRecord
     | AppRecord
     | TrafficRecord
+    | NeedsRecord
+    | AvailabilityRecord
+    | DowntimeRecord
+    | ConsequenceRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord
@@ -3887,6 +3986,7 @@ export interface RecordSnapshot {
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | WatchesRecord
     | StoryRecord
     | WaitRecord
     | SceneRecord

@@ -100,5 +100,6 @@ export const SCOPES = {
   'POST /api/delete': 'change',
   'POST /api/etcd/join': 'change',
   'POST /api/raft/timing': 'change',
+  'POST /api/shop': 'change',
   'POST /api/scene': 'server',
 } as const;

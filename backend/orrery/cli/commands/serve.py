@@ -42,6 +42,7 @@ MAX_EXIT_S = 1.5  # from the signal to the end
 @config_option
 @plugin_option
 @seed_option
+@click.option("--demo", is_flag=True, help="Begin with a small shop and its visitors, instead of an empty cluster.")
 @click.option("--class", "is_class", is_flag=True,
               help="For a class: others can watch and act in branches of their own. Only you can change the main run.")
 @click.option("--in-browser", is_flag=True,
@@ -87,7 +88,7 @@ def command(
     pace: Literal["cinematic", "real-time", "fastest"], data: Path | None, no_data: bool, data_limit: int,
     run_memory: int | None,
     checkpoint_memory: int | None, ray: str | None, new: bool, open_page: bool, lessons: tuple[Path, ...],
-    public_url: "PublicUrl | None", in_browser: bool,
+    public_url: "PublicUrl | None", in_browser: bool, demo: bool,
 ) -> None:
     """Start the server: the page, the Kubernetes API and each etcd member have a port of their own.
 
@@ -128,7 +129,7 @@ def command(
         run_memory=run_memory,
         checkpoint_memory=checkpoint_memory, first_process=first_process,
         lessons=tuple(map(checked_lesson, lessons)), public_url=public_url,
-        worker=_worker_files() if in_browser else None,
+        worker=_worker_files() if in_browser else None, demo=demo,
     )
     page = _OpenOnce(open_page)
 

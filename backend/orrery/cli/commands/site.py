@@ -13,9 +13,10 @@ from orrery.cli.options import checked_lesson, config_option, lessons_option, re
 @click.option("--prepare", "wanted", metavar="NAMES", default="all", show_default=True,
               help="Which built-in lessons and scenes play at once: all, none, or names such as lecture,leader-crash. "
               "A visitor's browser has to simulate the others. Those of --lesson are always prepared.")
+@click.option("--empty", is_flag=True, help="Visitors begin with an empty cluster, instead of the demo shop.")
 @config_option
 @seed_option
-def command(folder: Path, lessons: tuple[Path, ...], wanted: str, config: Path | None, seed: int) -> None:
+def command(folder: Path, lessons: tuple[Path, ...], wanted: str, empty: bool, config: Path | None, seed: int) -> None:
     """Write a static site into DIR, for any web host. Every visitor's browser runs a cluster of its own.
 
     The first build needs the network: it downloads Pyodide and Python packages, and keeps them in ~/.cache/orrery.
@@ -34,7 +35,8 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, config: Path |
     from orrery.site.build.parts import SiteError
     from orrery.site.build.prepared import lesson_files
 
-    settings = SiteSettings(run=new_run(seed, read_config(config), 0), lessons=tuple(map(checked_lesson, lessons)))
+    run = new_run(seed, read_config(config), 0)
+    settings = SiteSettings(run=run, lessons=tuple(map(checked_lesson, lessons)), demo=not empty)
     library = LessonLibrary(settings.lessons)
     ids = [*(name for name in library.own() if name not in library.own_exams()), *_built_in(wanted)]
     try:

@@ -28,7 +28,17 @@ from orrery.client.events import TlsHandshake
 from orrery.controllers.events import LoopStarted, WorkChanged, ZonesChanged
 from orrery.etcd.events import EtcdWatchChanged
 from orrery.images.addons.events import NameAnswered
-from orrery.kernel import Kernel, LogLine, MessageReceived, MessageSent, TraceEvent, encode
+from orrery.kernel import (
+    Kernel,
+    LogLine,
+    MessageReceived,
+    MessageSent,
+    ProcessExited,
+    ProcessStarted,
+    TraceEvent,
+    encode,
+)
+from orrery.node.events import RequestEnded, ServiceRouted
 from orrery.records.event_details import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain
 from orrery.run.events.fault_origins import FaultOrigins
@@ -247,8 +257,15 @@ _number = attrgetter("id")
 
 
 def is_quiet(event: TraceEvent) -> bool:
-    """Whether it is a background event: a heartbeat, a lease renewal, or one of UPKEEP."""
-    return getattr(event, "quiet", False) or isinstance(event, UPKEEP)
+    """Whether it is a background event: a heartbeat, a lease renewal, one of UPKEEP, or traffic of no flow."""
+    return getattr(event, "quiet", False) or isinstance(event, UPKEEP) or (not event.flow and _is_traffic(event))
+
+
+def _is_traffic(event: TraceEvent) -> bool:
+    if isinstance(event, MessageSent):
+        return event.protocol in ("traffic", "dns")
+    is_command = isinstance(event, ProcessStarted | ProcessExited) and ":" in event.source  # in a container
+    return is_command or isinstance(event, ServiceRouted | RequestEnded)
 
 
 def _is_step(event: TraceEvent) -> bool:

@@ -5,7 +5,8 @@ and where the messages are the subject, as in an election, time is instead slow 
 speeds up. While the flow waits but something in the cluster is still going on, time passes fast; when nothing is going
 on, it passes in real time. A write or fault of a person takes the focus at once; its consequences (an election, an
 eviction) take it when the current flow has nothing to show. Reads, heartbeats and retries never take it.
-While the requests of a load generator fail, time passes only a little faster than real time.
+While the requests of a load generator fail, time passes only a little faster than real time, or so that a countdown
+for a node takes COUNTDOWN_S.
 
 Without viewers, time passes at least in real time, so that real clients are answered at once. With viewers, the request
 of a client is shown at an increasing speed, so that it is answered before the client has waited too long.
@@ -44,6 +45,7 @@ WAITING_RATE = 100.0  # virtual seconds a second, at most, while something is go
 KEEPING_RATE = 2.0  # while a real client keeps a lease alive, which it renews three times in its term
 LEADERLESS_RATE = 2.0
 OUTAGE_RATE = 3.0  # while the requests of a load generator fail or hang
+COUNTDOWN_S = 7.0
 BEHIND_S = 15.0  # seconds of slow motion before hops get less time
 MAX_BEHIND_S = 30.0  # then time passes in real time
 CATCH_UP = 2.0  # seconds of slow motion that each virtual second makes up for,
@@ -74,6 +76,7 @@ class PaceController:
         self._flows = projections.flows
         self._pending_work = projections.pending_work
         self._load = projections.load
+        self._waits = projections.waits
         self._clock = clock
         self.mode: Mode = "cinematic"
         self.every_message = False
@@ -327,7 +330,10 @@ class PaceController:
             return 1.0
         if self.patience.keeping_alive:
             return KEEPING_RATE
-        return OUTAGE_RATE if self._load.is_disturbed(self._kernel.now_ns) else WAITING_RATE
+        if not self._load.is_disturbed(self._kernel.now_ns):
+            return WAITING_RATE
+        lengths_ns = [wait.due_ns - wait.from_ns for wait in self._waits.by_address.values() if wait.kind != "restart"]
+        return min(WAITING_RATE, max(OUTAGE_RATE, min(lengths_ns, default=0) / SECOND / COUNTDOWN_S))
 
     def _is_busy(self) -> bool:
         last_ns = max(self._pending_work.changed_ns, self._store.marks[-1].t_ns if self._store.marks else 0)

@@ -25,8 +25,11 @@ from orrery.kernel import TraceEvent
 from orrery.run.guard import part_of
 from orrery.run.projections.active_faults import ActiveFaults
 from orrery.run.projections.applications import Applications
+from orrery.run.projections.availability import Availability
 from orrery.run.projections.component_logs import ComponentLogs
 from orrery.run.projections.consensus import Consensus
+from orrery.run.projections.consequences import Consequences
+from orrery.run.projections.dependencies import Dependencies
 from orrery.run.projections.election_timers import ElectionTimers
 from orrery.run.projections.etcd_activity import EtcdActivity
 from orrery.run.projections.etcd_cluster import EtcdClusterView, standby_members
@@ -48,6 +51,7 @@ from orrery.run.projections.recent_events import RecentEvents
 from orrery.run.projections.safety import Safety
 from orrery.run.projections.scheduling import Scheduling
 from orrery.run.projections.settings import settings_of
+from orrery.run.projections.standing_watches import StandingWatches
 from orrery.run.projections.timing import TimingAdvice
 from orrery.run.projections.traffic import Traffic
 from orrery.run.projections.waits import RunningWaits
@@ -91,8 +95,12 @@ class Projections:
         self.scheduling = self._add(Scheduling, store, self.workloads, self.objects)
         self._add(Applications, store, self.objects)
         self.traffic = self._add(Traffic, store, cluster, self.objects)
+        dependencies = self._add(Dependencies, store, cluster, self.objects)
+        self.availability = self._add(Availability, store, cluster, self.objects, dependencies, self.traffic)
+        self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
+        self._add(StandingWatches, store)
         self.recent = self._add(RecentEvents)
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)

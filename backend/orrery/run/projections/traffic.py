@@ -1,5 +1,6 @@
 """Requests and DNS queries on the Pod network, counted by flow, by their way, and by how they ended."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
@@ -65,7 +66,8 @@ class _Connection:
 
 
 class Traffic:
-    """The last WAYS_KEPT ways."""
+    """The last WAYS_KEPT ways. `on_failure` gets the instant and the Service of each request that is refused, is not
+    answered, or gets a status from 500 on."""
 
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
         self._store = store
@@ -79,6 +81,7 @@ class Traffic:
         self._last_route: ServiceRouted | None = None
         self._opening: dict[str, _Connection] = {}  # by the client's port
         self._calls: dict[int, _Connection] = {}
+        self.on_failure: Callable[[int, str], object] = lambda t_ns, service: None
         objects.watch(self._changed)
         store.polls.append(self._show_late)
 
@@ -178,10 +181,11 @@ class Traffic:
             connection = self._opening.get(body.destination.rpartition(":")[2])
             if connection is None or connection.first.source != event.target:
                 return
-            connection.settled = True
+            was_counted, connection.settled = connection.settled, True
             if event.part == "reset":
                 no_host = localized("no route to host", "호스트에 닿지 않음")
-                self._end(event, connection, no_host if event.kind == NO_HOST.kind else REFUSED, "server")
+                result = no_host if event.kind == NO_HOST.kind else REFUSED
+                self._end(event, connection, result, "server", was_counted=was_counted)
 
     def _follow(self, known: dict[Any, _Connection], key: object, event: MessageSent, body: Segment) -> None:
         """A packet starts at its client, or is passed on."""
@@ -208,11 +212,13 @@ class Traffic:
             del self._calls[event.call]
             self._end(event, connection, event.kind, "ok" if 0 < getattr(body, "code", 0) < 400 else "error")
 
-    def _end(self, event: TraceEvent, connection: _Connection, result: str, ended: Ended) -> None:
+    def _end(
+        self, event: TraceEvent, connection: _Connection, result: str, ended: Ended, *, was_counted: bool = False
+    ) -> None:
         server, request = connection.sockets[-1], connection.first.body
         route = self._routes.get((connection.client_ip, server))
         asked = self._virtual_host(request, route) if isinstance(request, Request) else ""
-        self._count(event, connection.client_ip, server, route, result, ended, asked=asked)
+        self._count(event, connection.client_ip, server, route, result, ended, asked=asked, was_counted=was_counted)
 
     def _virtual_host(self, request: Request, route: ServiceRouted | None) -> str:
         """Host and path, if the host is neither an address nor the name of the Service or of a machine."""
@@ -227,8 +233,9 @@ class Traffic:
 
     def _count(
         self, event: TraceEvent, client_ip: str, server: str, route: ServiceRouted | None, result: str, ended: Ended, *,
-        asked: str = "",
+        asked: str = "", was_counted: bool = False,
     ) -> None:
+        """`was_counted`: the request has failed in another way before."""
         client, balancer, node = self.party(client_ip), "", ""
         ip, _, port = (route.destination if route else server).rpartition(":")
         if route is not None and ip.strip("[]") in self._cluster.pods.balancers:
@@ -239,6 +246,8 @@ class Traffic:
             event.flow, "dns" if port == "53" else "traffic", client, balancer, node, _service(route) if route else "",
             self.party(without_port(server)) if server else "", asked, result, ended,
         )
+        if not was_counted and ended != "ok" and (ended != "error" or result.startswith("5")):
+            self.on_failure(event.time_ns, way.service)
         counted = self.ways.pop(way, None)
         if counted is None:
             self._made += 1

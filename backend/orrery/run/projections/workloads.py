@@ -124,7 +124,8 @@ class Workloads:
         self._touch_pods_of(event.time_ns, event.source)
 
     def _process_changed(self, event: TraceEvent) -> None:
-        self._touch_pods_of(event.time_ns, event.source.partition("/")[0])
+        if ":" not in event.source:  # otherwise it is a command in a container
+            self._touch_pods_of(event.time_ns, event.source.partition("/")[0])
 
     def _container_changed(self, event: ContainerChanged) -> None:
         uid = event.uid

@@ -16,6 +16,7 @@ names         what actors and things are called; `settings` the settings that de
 lines         from steps to lines
 flow_story    the story of a flow
 why           why a Pod, a node or a Service is as it is, at any instant; `instant` the run at that instant
+downtimes     why a Service was down
 needs         what a Pod or a Service needs from others and does not get
 """
 

@@ -23,6 +23,7 @@ class RunAtInstant:
 
     def __init__(self, cluster: Cluster, projections: Projections, at_ns: int) -> None:
         self._cluster = cluster
+        self._projections = projections
         self._objects = projections.objects
         self._versions = projections.object_versions
         self._log = projections.stories.log

@@ -27,6 +27,7 @@ from orrery.records.figures import Tone
 from orrery.records.stories import Story
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
+from orrery.run.stories.downtimes import DowntimeStories
 from orrery.run.stories.instant import MOST_FAULTS
 from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.needs import UnmetNeeds
@@ -35,16 +36,18 @@ from orrery.run.stories.steps import StoryStep
 from orrery.run.stories.wanted_nodes import wants
 
 
-class WhyStories(UnmetNeeds):
+class WhyStories(UnmetNeeds, DowntimeStories):
     """The answers at one instant."""
 
     def about(self, address: str) -> Story | None:
-        """`address`: "pod:UID", "host:NAME" or "object:ID". None: there is no such thing."""
+        """`address`: "pod:UID", "host:NAME", "object:ID" or "downtime:NUMBER". None: there is no such thing."""
         kind, _, name = address.partition(":")
         if kind == "pod":
             return self._pod(name)
         if kind == "host":
             return self._host(name)
+        if kind == "downtime":
+            return self._downtime(name)
         parts = name.split("/")
         resource = by_name(parts[1]) if kind == "object" and len(parts) == 4 else None
         document = self._document(resource, parts[2], parts[3]) if resource is not None else None
@@ -272,7 +275,7 @@ class WhyStories(UnmetNeeds):
         unserved = self._unserved(service, ready, state)
         if ready and unserved:
             title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
-        return story_of(title, [*steps, state, *unserved])
+        return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
 
     def _other(self, address: str, resource: Resource, document: Object) -> Story:
         name = names.cut(name_of(document))

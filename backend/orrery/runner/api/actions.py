@@ -18,6 +18,7 @@ from orrery.records.actions import (
 )
 from orrery.records.texts import localize
 from orrery.runner import outside_clock
+from orrery.runner.demo import add_shop
 from orrery.runner.live_run import ANSWER_S, LiveRun
 from orrery.runner.pasted_documents import read_before, read_objects
 from orrery.runner.promises import Promise
@@ -60,6 +61,12 @@ async def apply(request: ApplyRequest, live_run: LiveRun) -> HttpReply:
     documents = read_objects(request.text)
     outside_clock.note_content(live_run, request.text)
     return await _results(live_run, live_run.actions.apply(documents, read_before(request.before, documents)))
+
+
+@routes.post("/shop")
+async def shop(live_run: LiveRun) -> HttpReply:
+    """Applies the demo shop."""
+    return await _results(live_run, add_shop(live_run))
 
 
 @routes.post("/scale")

@@ -31,7 +31,8 @@ def story_of_flow(number: int, live_run: LiveRun, at_ns: Instant = None) -> Stor
 
 @routes.get("/story/why")
 def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns: Instant = None) -> Story:
-    """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME" or "object:ID"."""
+    """Why a thing is as it is, at an instant or now. `subject` is "pod:UID", "host:NAME", "object:ID" or
+    "downtime:NUMBER"."""
     need_aid(live_run, "why")
     story = WhyStories(live_run.cluster, live_run.projections, _instant(live_run, at_ns)).about(subject)
     if story is None:

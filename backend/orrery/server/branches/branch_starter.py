@@ -82,8 +82,9 @@ class BranchStarter:
 
         branch.make(make(), writing)
 
-    async def open(self, branch: Branch, copy: RunCopy | None = None) -> None:
-        """Starts a process that replays the branch's run up to its last instant, and another one if it ends."""
+    async def open(self, branch: Branch, copy: RunCopy | None = None, *, demo: bool = False) -> None:
+        """Starts a process that replays the branch's run up to its last instant, and another one if it ends. `demo`: a
+        new run begins with the shop."""
         while branch.state == "making":
             try:
                 forked, copy = await self._fork_for(branch, copy) if copy is not None else None, None
@@ -99,6 +100,7 @@ class BranchStarter:
                 branch.begin(await process.connection.ask("open", {
                     "folder": await process.open_folder(branch.folder), "pace": self._pace, "plugins": self._plugins,
                     "settings": self._owner.settings_of(branch), "help": branch.exercise.help.model_dump_json(),
+                    "demo": demo,
                 }))
                 process.on_end = lambda: self._lost(branch)
             except RunLost:

@@ -50,14 +50,16 @@ class RunManager:
     """Branches by id. `store` keeps their runs; `address` is the server's; `checkpoint_memory`: bytes for copies of
     earlier instants on each machine; `run_memory`: bytes for one run. `on_branches_ended` is called when a page may
     have to show another run, `on_silence` when the process of a branch stops answering, or answers again, and
-    `on_change` when anything about a branch has changed."""
+    `on_change` when anything about a branch has changed. `demo`: each main run begins with the shop."""
 
     _id_prefix = "b"
 
     def __init__(
         self, seed: int, config: ClusterConfig, store: RunStore, pace: Mode = "cinematic", address: str = "",
         checkpoint_memory: int | None = None, processes: RunProcesses | None = None, run_memory: int | None = None,
+        *, demo: bool = False,
     ) -> None:
+        self._demo = demo
         self._checkpoint_bytes = checkpoint_bytes() if checkpoint_memory is None else checkpoint_memory
         self._seed = seed
         self.config = config
@@ -145,7 +147,7 @@ class RunManager:
         stays in the store; other branches go on. Raises RunLost, or StoreError if it cannot be written."""
         document = new_run(self._seed if seed is None else seed, self.config, epoch_s or int(time.time()))
         main = Branch(MAIN, "main", self._new_folder(document), document.seed, BranchOrigin())
-        await self._starter.open(main)
+        await self._starter.open(main, demo=self._demo)
         if main.state != "ready":
             self.store.release(main.folder)
             raise RunLost(main.status.message)

@@ -117,6 +117,7 @@ ROUTES: Mapping[str, RouteRule] = {
     **_all(Need.ACT, CLOCK, "POST", "/api/control /api/try /api/scene/next /api/scene/hurry /api/scene/stop"),
     **_all(Need.ACT, CHANGE, "POST", """
         /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
+        /api/shop
     """),
     "POST /api/scene": RouteRule(Need.ACT, SERVER),
     # Ports of their own

@@ -72,6 +72,7 @@ class ServerOptions:
     lessons: tuple[Lesson, ...] = ()  # besides the built-in ones
     public_url: PublicUrl | None = None  # where people open the page, behind a proxy
     worker: WorkerFiles | None = None  # for students' clusters that run in their browsers
+    demo: bool = False  # the main run begins with the shop
 
 
 class _Server(uvicorn.Server):
@@ -94,7 +95,7 @@ async def serve(
     store = RunStore(temporary or options.data or Path(), options.data_most_bytes)
     manager = RunManager(seed, config, store, options.pace, f"{options.host}:{options.port}",
                          options.checkpoint_memory, processes or RunProcesses(options.first_process),
-                         options.run_memory)
+                         options.run_memory, demo=options.demo)
     hosts = HostNames(options.host, options.allowed_hosts, options.public_url)
     certificate = ServerCertificate(_certificate_names(options))
     secrets = certificate.credentials

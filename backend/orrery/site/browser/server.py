@@ -64,7 +64,7 @@ class BrowserServer:
         self._page, self._has_main = page, not student
         self._manager = manager = (StudentRuns if student else RunManager)(
             given.run.seed, given.run.cluster(), store, checkpoint_memory=0, processes=RunTasks(_ahead),
-            run_memory=TAB_BYTES,
+            run_memory=TAB_BYTES, demo=given.demo,
         )
         classroom, cache = ClassroomFile(data / "lessons.json"), SectionCache(data.with_name("sections"), CACHE_BYTES)
         self._lessons = LessonService(manager, LessonLibrary(given.lessons), classroom, has_class=False, cache=cache)

@@ -6,13 +6,16 @@ from orrery.teaching.lessons.format import Lesson
 
 
 class SiteSettings(Model):
-    """A site's settings. `run`: the seed and cluster with which a visitor begins. `lessons`: besides built-in ones."""
+    """A site's settings. `run`: the seed and cluster with which a visitor begins. `lessons`: besides built-in ones.
+    `demo`: that cluster has the shop."""
 
     run: RunDocument
     lessons: tuple[Lesson, ...] = ()
+    demo: bool = False
 
     def text(self) -> str:
-        return f'{{"run":{self.run.model_dump_json()},"lessons":[{",".join(map(lesson_json, self.lessons))}]}}'
+        lessons = ",".join(map(lesson_json, self.lessons))
+        return f'{{"run":{self.run.model_dump_json()},"lessons":[{lessons}],"demo":{str(self.demo).lower()}}}'
 
 
 def lesson_json(lesson: Lesson) -> str:

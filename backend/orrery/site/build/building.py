@@ -41,7 +41,8 @@ def build_site(folder: Path, settings: SiteSettings, say: Say, lessons: Callable
     page = bundle(static)
     if page is None or not (static / OF_THE_PAGE).exists():
         raise SiteError("the browser bundle is not built: run 'make setup', or install Orrery with 'pip install .'")
-    files = {"opening.json": opening(settings.run)} | worker_files(settings, say) | _page_files(static, say)
+    first_seconds = opening(settings.run, demo=settings.demo)
+    files = {"opening.json": first_seconds} | worker_files(settings, say) | _page_files(static, say)
     files |= lessons()
     templates = Environment(loader=FileSystemLoader([OWN_TEMPLATES, TEMPLATES]), autoescape=select_autoescape())
     sources = [path.read_bytes() for path in sorted((*OWN_TEMPLATES.iterdir(), *TEMPLATES.iterdir()))]

@@ -5,17 +5,20 @@ import orjson
 from orrery.kernel import DEFAULT_EPOCH_S
 from orrery.run.documents import RunDocument
 from orrery.run.frames import to_json
+from orrery.runner.demo import begin_with_shop
 from orrery.runner.live_run import LiveRun
 
 SECONDS = 20
 FRAME_S = 0.1
 
 
-def opening(document: RunDocument) -> bytes:
+def opening(document: RunDocument, *, demo: bool = False) -> bytes:
     """JSON: the frames of the page's websocket in steps of `frame_ms`. The first step has a snapshot, whose run has no
     id. Raises BootFailure."""
     run = LiveRun(document.seed, document.cluster(), epoch_s=DEFAULT_EPOCH_S)
     run.id = ""
+    if demo:
+        begin_with_shop(run)
     run.audience.count_viewers(1)
     run.pace.play()
     steps = [[to_json(run.snapshot(), run.store.guard).decode()]]

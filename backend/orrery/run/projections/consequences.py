@@ -1,0 +1,222 @@
+"""What the latest crash of a node, or the latest outage of a Service, means for the applications: the closing line.
+
+Crashes and outages belong together until no Service is in trouble any more, and no dead Pod waits for its eviction.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+from orrery.cluster import Cluster
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import HostCrashed, HostStarted, localized
+from orrery.machinery.objects import (
+    controller_of,
+    find_condition,
+    is_deleting,
+    node_name_of,
+    pod_is_terminal,
+    uid_of,
+)
+from orrery.machinery.resources import PODS
+from orrery.records.availability import ConsequenceRecord
+from orrery.records.texts import words
+from orrery.run.projections.availability import Availability, Downtime
+from orrery.run.projections.dependencies import group_of
+from orrery.run.projections.downtime_reasons import DowntimeReason, reason_of, span_text
+from orrery.run.projections.handlers import Handlers
+from orrery.run.projections.harm import harm_of
+from orrery.run.projections.objects import Objects, Stored
+from orrery.run.record_store import RecordStore
+
+SYSTEM = "kube-system"
+MOST_DOWNTIMES = 2_000  # of one crash or outage
+
+
+@dataclass(slots=True)
+class _Crash:
+    """`pods`: those of users that ran on the host, by uid, as long as they exist. `evicted`: how many of them were."""
+
+    host: str
+    time_ns: int
+    pods: dict[str, Stored]
+    groups: dict[str, None]
+    count: int
+    evicted: int = 0
+    evicted_ns: int = 0
+    is_back: bool = False
+
+    @property
+    def waits(self) -> bool:
+        return not self.is_back and self.evicted < self.count
+
+
+@dataclass(slots=True)
+class _Incident:
+    began_ns: int
+    hosts: dict[str, None] = field(default_factory=dict)
+    downtimes: dict[int, Downtime] = field(default_factory=dict)
+
+
+class Consequences:
+    """`reasons`: of the downtimes that are kept, by their number."""
+
+    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects, availability: Availability) -> None:
+        self._store = store
+        self._nodes = cluster.pods.nodes
+        self._objects = objects
+        self._availability = availability
+        self._crashes: dict[str, _Crash] = {}  # the latest of each host
+        self._latest: _Crash | None = None  # that has happened or was repaired
+        self._incident: _Incident | None = None
+        self.reasons: dict[int, DowntimeReason] = {}
+        objects.watch(self._changed)
+        availability.on_downtime = self._downtime_changed
+
+    def handlers(self) -> Handlers:
+        return {HostCrashed: self._crashed, HostStarted: self._started}
+
+    def _current(self, t_ns: int) -> _Incident:
+        """The incident that something at this instant belongs to."""
+        incident = self._incident
+        goes_on = incident is not None and (
+            incident.began_ns == t_ns or any(self._crashes[host].waits for host in incident.hosts)
+            or any(each.until_ns in (None, t_ns) for each in incident.downtimes.values())
+        )
+        if incident is None or not goes_on:
+            incident, self._latest = _Incident(t_ns), None
+        self._incident = incident
+        return incident
+
+    def _crashed(self, event: HostCrashed) -> None:
+        host = event.source
+        if host not in self._nodes:
+            return
+        pods = {uid_of(pod.document): pod for pod in self._objects.all_of(PODS) if _is_users(pod, host)}
+        self._current(event.time_ns).hosts[host] = None
+        groups = dict.fromkeys(map(group_of, pods.values()))
+        self._latest = self._crashes[host] = _Crash(host, event.time_ns, pods, groups, len(pods))
+        self._touch(event.time_ns)
+
+    def _started(self, event: HostStarted) -> None:
+        if (crash := self._crashes.get(event.source)) is not None and not crash.is_back:
+            crash.is_back, self._latest = True, crash
+            self._touch(event.time_ns)
+
+    def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        either = after or before
+        if not self._crashes or either is None or either.resource is not PODS:
+            return
+        crash, uid = self._crashes.get(node_name_of(either.document)), uid_of(either.document)
+        if crash is not None and uid in crash.pods:
+            is_evicted = after is None or is_deleting(after.document)
+            if is_evicted and not crash.is_back and not is_deleting(crash.pods[uid].document):
+                crash.evicted, crash.evicted_ns = crash.evicted + 1, event.time_ns
+            if after is not None and not (crash.is_back and not is_deleting(crash.pods[uid].document)):
+                crash.pods[uid] = after
+            else:
+                del crash.pods[uid]
+        if self._latest is not None and group_of(either) in self._latest.groups:
+            self._touch(event.time_ns)
+
+    def _downtime_changed(self, downtime: Downtime) -> None:
+        if downtime.until_ns is None and downtime.state == "down":
+            kept = self._availability.downtimes
+            if len(self.reasons) > 2 * len(kept):
+                self.reasons = {number: reason for number, reason in self.reasons.items() if number in kept}
+            self.reasons[downtime.number] = reason_of(downtime, self._objects)
+        if downtime.is_starting or downtime.service.startswith(f"{SYSTEM}/"):
+            return
+        if downtime.until_ns is None and len((incident := self._current(downtime.from_ns)).downtimes) < MOST_DOWNTIMES:
+            incident.downtimes[downtime.number] = downtime
+        self._touch(downtime.until_ns or downtime.from_ns)
+
+    # -- the record
+
+    def _touch(self, t_ns: int) -> None:
+        self._store.touch(t_ns, "consequence", self._record)
+
+    def _record(self) -> ConsequenceRecord | None:
+        incident, crash = self._incident, self._latest
+        if incident is None:
+            return None
+        downtimes = [each for each in incident.downtimes.values() if each.until_ns != each.from_ns]
+        harm = harm_of(downtimes, self._availability, self.reasons)
+        if crash is None and (harm is None or not harm.is_outage):
+            return None
+        stuck = next(self._stuck(crash), "") if crash is not None else ""
+        first = harm.text if harm is not None else _harmless(crash) if crash and not crash.is_back else ""
+        return ConsequenceRecord(
+            began_ns=incident.began_ns, hosts=tuple(incident.hosts),
+            text=words(first, _return(crash) if crash is not None and crash.is_back else stuck),
+            tone=harm.tone if harm is not None else "wait" if stuck or (crash and crash.waits) else "ok",
+            improvement=harm.improvement if harm is not None and incident.hosts else None,
+        )
+
+    def _stuck(self, crash: _Crash) -> Iterator[str]:
+        """What does not heal by itself."""
+        for pod in crash.pods.values():
+            owner = controller_of(pod.document)
+            if owner is None:
+                yield localized(
+                    "Nothing replaces {pod}: it has no controller.",
+                    "{pod}(은/는) 컨트롤러가 없어 다시 만들어지지 않습니다.",
+                    pod=pod.name,
+                )
+            elif owner["kind"] == "StatefulSet" and is_deleting(pod.document):
+                yield localized(
+                    "Its StatefulSet does not replace {pod} until {host} is back or its Node is deleted.",
+                    "{host}(이/가) 돌아오거나 그 노드를 삭제하기 전에는 StatefulSet이 {pod}(을/를) 대체하지 않습니다.",
+                    pod=pod.name, host=crash.host,
+                )
+        for pod in self._objects.all_of(PODS) if crash.evicted else ():
+            is_refused = (find_condition(pod.document, "PodScheduled") or {}).get("status") == "False"
+            if is_refused and group_of(pod) in crash.groups:
+                yield localized(
+                    "The new Pod {pod} fits on no node.", "새 Pod {pod}에 맞는 노드가 없습니다.", pod=pod.name
+                )
+
+
+def _is_users(pod: Stored, host: str) -> bool:
+    """Pods of DaemonSets and static Pods belong to their node."""
+    document = pod.document
+    if node_name_of(document) != host or pod.namespace == SYSTEM or pod_is_terminal(document) or is_deleting(document):
+        return False
+    return (controller_of(document) or {}).get("kind") not in ("DaemonSet", "Node")
+
+
+def _harmless(crash: _Crash) -> str:
+    if not crash.count:
+        return localized(
+            "No application is harmed: none of your Pods ran on {host}.",
+            "{host}에는 사용자의 Pod가 없어 애플리케이션에 피해가 없습니다.", host=crash.host,
+        )
+    if crash.waits:
+        return localized(
+            "No Service is down. The Pods of {host} are dead, but not evicted yet.",
+            "중단된 서비스는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
+        )
+    return localized(
+        "No Service was down. The Pods of {host} were evicted after {time}.",
+        "중단된 서비스는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
+        host=crash.host, time=span_text(crash.evicted_ns - crash.time_ns),
+    )
+
+
+def _return(crash: _Crash) -> str:
+    if not crash.count:
+        return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
+    if not crash.evicted:
+        return localized(
+            "{host} is back before any eviction, so it keeps its Pods.",
+            "{host}(이/가) 축출 전에 돌아와 Pod가 그대로 남습니다.", host=crash.host,
+        )
+    if any(is_deleting(pod.document) for pod in crash.pods.values()):
+        return localized(
+            "{host} is back, and removes its evicted Pods.",
+            "{host}(이/가) 돌아와 축출된 Pod를 정리합니다.",
+            host=crash.host,
+        )
+    return localized(
+        "{host} is back and has removed its evicted Pods. No running Pod moves back.",
+        "{host}(이/가) 돌아와 축출된 Pod를 정리했습니다. 실행 중인 Pod는 되돌아오지 않습니다.", host=crash.host,
+    )

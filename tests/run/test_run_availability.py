@@ -1,0 +1,141 @@
+"""Whether Services are up, what they need, and the stories of their outages."""
+
+import pytest
+from watched_cluster import WatchedCluster
+
+from orrery.kernel import SECOND
+from orrery.run.projections.named_services import hosts_in, services_at
+
+ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
+LONE = "kubectl create deployment lone --image=nginx:1.27; kubectl expose deployment lone --port=80"
+SLOW_START = """kubectl patch deployment lone -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx",
+"readinessProbe": {"httpGet": {"port": 80}, "initialDelaySeconds": 30, "periodSeconds": 1}}]}}}}'"""
+
+
+def seconds(downtime):
+    return round((downtime.until_ns - downtime.from_ns) / SECOND)
+
+
+@pytest.mark.parametrize(("text", "service"), [
+    ("CART_SERVICE_ADDR=cart:7070", "shop/cart"),
+    ("DB_HOST=cart", "shop/cart"),
+    ("X=postgres://me:secret@cart.data/items", "data/cart"),
+    ("run --peer cart-0.cart.data.svc.cluster.local", "data/cart"),
+    ("PEER=cart-0.cart:2888", "shop/cart"),
+    ("location / { proxy_pass http://cart/; }", "shop/cart"),
+    ('{"server": "cart"}', "shop/cart"),
+    ("MYSQL_DATABASE=cart", None),
+    ("OTEL_SERVICE_NAME=cart", None),
+    ("IMAGE=example.com/cart:12", None),
+    ("URL=https://cart.example.com/cart", None),
+    ("HOST=cart_2", None),
+])
+def test_a_service_is_named_only_as_an_address(text, service):
+    found = [name for host in hosts_in(text) for name in services_at(host, "shop") if name.endswith("/cart")]
+    assert {*found} == {service} - {None}
+
+
+def test_a_crash_takes_the_shop_down_without_any_traffic():
+    cluster = WatchedCluster(shop=True)
+    assert cluster.states() == ALL_UP and cluster.closing_line() == ""
+    node = cluster.node_of("cart")
+    cluster.fault("crash-host", 1, host=node)
+    assert cluster.states() == {"frontend": "failing cart", "api": "failing cart", "cart": "down"}
+    cluster.wait(380)
+    assert cluster.states() == ALL_UP
+    (down,), (failing,) = cluster.downtimes("cart"), cluster.downtimes("api")
+    assert 335 < seconds(down) == seconds(failing) < 370 and down.failed == 0
+    story = cluster.why(failing.id)
+    assert story[:2] == ["api: down for 6 minutes", f"You turned off {node}"]
+    assert any("evicted cart-" in line for line in story) and any("NotReady" in line for line in story)
+    assert story[-2:] == [
+        "Service cart had no working Pod for 6 minutes, because cart has one replica",
+        "Service api needs cart, and failed with it for 6 minutes",
+    ]
+
+
+def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
+    cluster = WatchedCluster(shop=True, visitors=True)
+    ask = "kubectl -n shop run probe --image=curlimages/curl --rm -qi --restart=Never -- curl -s http://frontend"
+    assert "in the Pod frontend-" in cluster.run(ask)
+    cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 20")
+    assert cluster.run(ask).startswith("GET http://api: status 500\n")
+    assert "GET http://frontend: status 500" in cluster.run("kubectl -n shop logs deployment/visitors")
+    counts = [cluster.downtimes(name)[-1].failed for name in ALL_UP]
+    assert min(counts) >= 20 and max(counts) - min(counts) <= 1
+    assert cluster.closing_line() == "The shop application is down, because cart has no Pods."
+    cluster.run("kubectl -n shop delete service cart; sleep 1")
+    assert cluster.states() == {"frontend": "failing cart", "api": "failing cart"}
+    assert "You ran kubectl -n shop delete service cart" in " ".join(cluster.why(cluster.downtimes("api")[-1].id))
+
+
+def test_the_visitors_do_not_crowd_out_other_events():
+    cluster = WatchedCluster(shop=True, visitors=True)
+    counts = cluster.simulation.history.counts
+    before = counts["MessageSent"] + counts["ProcessStarted"] + counts["ServiceRouted"]
+    cluster.wait(20)
+    assert sum(each.count for each in cluster.records("traffic") if each.service == "shop/cart") >= 20
+    assert counts["MessageSent"] + counts["ProcessStarted"] + counts["ServiceRouted"] == before
+
+
+def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE}; sleep 10; {' '.join(SLOW_START.splitlines())}; sleep 40", limit_s=60)
+    assert cluster.downtimes("lone") == []
+    cluster.run(f"kubectl drain {cluster.node_of('lone')} --pod-selector=app=lone; sleep 45", limit_s=90)
+    (down,) = cluster.downtimes("lone")
+    assert 30 <= seconds(down) < 40
+    line = f"Service lone had no working Pod for {seconds(down)} s, because lone has one replica"
+    assert line in cluster.why("object:object/services/default/lone")
+    story = cluster.why(down.id)
+    assert story[1].startswith("You ran kubectl drain") and story[-1] == line
+
+
+def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE}; kubectl scale deployment lone --replicas=3; sleep 10")
+    hosts = [*cluster.simulation.kernel.hosts]
+    cluster.fault("partition", 1, groups=[["worker-1"], [host for host in hosts if host != "worker-1"]])
+    assert cluster.states() == {"lone": "partly"}
+    cluster.wait(60)
+    assert cluster.states() == {"lone": "up"} and 35 < seconds(*cluster.downtimes("lone")) <= 55
+
+
+def test_a_dead_kubelet_harms_a_service_only_when_its_node_is_not_ready():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE}; sleep 10")
+    cluster.fault("crash-process", 20, component=f"{cluster.node_of('lone')}/kubelet")
+    assert cluster.states() == {"lone": "up"}
+    cluster.wait(40)
+    assert cluster.states() == {"lone": "down"}
+
+
+def test_a_wrong_target_port_is_down():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE}; sleep 10")
+    cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'; sleep 1""")
+    assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 81."
+
+
+def test_needs_follow_config_maps_and_may_form_a_circle():
+    cluster = WatchedCluster()
+    cluster.run(
+        "kubectl create configmap peers --from-literal=PEER_URL=http://b; for name in a b; do "
+        "kubectl create deployment $name --image=nginx:1.27; kubectl expose deployment $name --port=80; done; "
+        "kubectl set env deployment/a --from=configmap/peers; kubectl set env deployment/b PEER_HOST=a; sleep 15"
+    )
+    assert {each.service: each.needs for each in cluster.records("availability") if each.needs} == {
+        "default/a": ("default/b",), "default/b": ("default/a",),
+    }
+    cluster.run("kubectl scale deployment b --replicas=0; sleep 2")
+    assert cluster.states() == {"a": "failing b", "b": "down"}
+    cluster.run("""kubectl patch configmap peers -p '{"data": {"PEER_URL": ""}}'; sleep 1""")
+    assert cluster.states() == {"a": "up", "b": "down"}
+
+
+def test_each_role_has_standing_watches_until_its_api_server_ends():
+    cluster = WatchedCluster()
+    roles = {each.role for each in cluster.records("watches")}
+    assert roles >= {"kube-scheduler", "kube-controller-manager", "worker-1/kubelet", "worker-3/kubelet"}
+    cluster.fault("crash-process", 1, component="cp-1/kube-apiserver")
+    assert cluster.records("watches") == []

@@ -1,0 +1,88 @@
+"""The closing line of a crash."""
+
+from watched_cluster import WatchedCluster
+
+DATABASE = """
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  serviceName: db
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec: {containers: [{name: c, image: "nginx:1.27"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: db}
+spec: {selector: {app: db}, ports: [{port: 80}]}
+"""
+WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=3; kubectl expose deployment web --port=80; sleep 10"
+
+
+def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
+    cluster = WatchedCluster(shop=True)
+    node = cluster.node_of("cart")
+    cluster.fault("crash-host", 1, host=node)
+    assert cluster.closing_line() == "The shop application is down, because cart has one replica."
+    cluster.wait(380)
+    (record,) = cluster.records("consequence")
+    assert record.text.en == "The shop application was down for 6 minutes, because cart has one replica."
+    assert record.text.ko == "cart의 레플리카가 하나뿐이기 때문에 shop 애플리케이션(이/가) 6분 동안 중단되었습니다."
+    assert (record.hosts, record.improvement.name, record.improvement.spec) == ((node,), "cart", {"replicas": 2})
+    cluster.fault("restart-host", 40, host=node)
+    assert cluster.closing_line().endswith(
+        f"{node} is back and has removed its evicted Pods. No running Pod moves back."
+    )
+    assert [pod for pod in cluster.records("pod") if pod.node == node and pod.namespace == "shop"] == []
+
+
+def test_a_crash_without_pods_harms_nobody():
+    cluster = WatchedCluster()
+    cluster.fault("crash-host", 1, host="worker-2")
+    assert cluster.closing_line() == "No application is harmed: none of your Pods ran on worker-2."
+    cluster.fault("restart-host", 30, host="worker-2")
+    assert cluster.closing_line() == "worker-2 is back."
+
+
+def test_with_replicas_only_some_requests_fail():
+    cluster = WatchedCluster()
+    cluster.run(WEB)
+    cluster.fault("crash-host", 1, host="worker-2")
+    assert cluster.closing_line() == "No Service is down, but some requests to web go to dead Pods."
+    cluster.wait(70)
+    assert cluster.closing_line().startswith("No Service was down. For ")
+    cluster.fault("restart-host", 40, host="worker-2")
+    assert cluster.closing_line().endswith("worker-2 is back before any eviction, so it keeps its Pods.")
+    assert cluster.records("consequence")[0].improvement is None
+
+
+def test_a_stateful_set_does_not_heal_by_itself():
+    cluster = WatchedCluster()
+    cluster.apply(DATABASE)
+    node = cluster.node_of("db")
+    cluster.fault("crash-host", 380, host=node)
+    assert cluster.closing_line() == (
+        "db is down, because db has one replica. "
+        f"Its StatefulSet does not replace db-0 until {node} is back or its Node is deleted."
+    )
+    cluster.run(f"kubectl delete node {node}; sleep 100", limit_s=110)
+    assert cluster.closing_line().startswith("db was down for ") and "StatefulSet" not in cluster.closing_line()
+
+
+def test_nothing_replaces_a_pod_without_a_controller_also_after_its_eviction():
+    cluster = WatchedCluster()
+    cluster.run("kubectl run solo --image=nginx:1.27; sleep 10")
+    cluster.fault("crash-host", 380, host=cluster.node_of("solo"))
+    assert cluster.closing_line().endswith("evicted after 6 minutes. Nothing replaces solo: it has no controller.")
+
+
+def test_pods_that_share_a_node_could_be_spread():
+    cluster = WatchedCluster()
+    cluster.run(f"kubectl cordon worker-2 worker-3; {WEB}")
+    cluster.fault("crash-host", 380, host="worker-1")
+    line = cluster.closing_line()
+    assert line.startswith("web is down, because all 3 Pods of web ran on worker-1. The new Pod web-")
+    assert line.endswith("fits on no node.")
+    assert "topologySpreadConstraints" in cluster.records("consequence")[0].improvement.spec["template"]["spec"]

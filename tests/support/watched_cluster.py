@@ -1,0 +1,64 @@
+"""A small cluster with what the page would show about its Services."""
+
+import yaml
+from terminal_client import Simulation, TerminalClient
+
+from orrery.cluster import parse
+from orrery.images.addons import documents
+from orrery.run.stories.why import WhyStories
+
+CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 3}"
+
+
+class WatchedCluster(TerminalClient):
+    def __init__(self, *, shop=False, visitors=False):
+        super().__init__(Simulation(7, parse(CLUSTER)))
+        _ = self.simulation.history
+        self.wait(5)
+        if shop:
+            wanted = [each for each in documents("shop") if visitors or each["metadata"]["name"] != "visitors"]
+            self.simulation.actions.apply(wanted)
+            self.wait(10)
+
+    def apply(self, text):
+        self.simulation.actions.apply([*yaml.safe_load_all(text)])
+        self.wait(10)
+
+    def fault(self, name, seconds, **arguments):
+        self.simulation.actions.fault(name, **arguments)
+        self.wait(seconds)
+
+    def records(self, kind):
+        self.simulation.store.settle()
+        assert [mark for mark in self.simulation.store.marks if mark.kind == "display-error"] == []
+        return [each for each in self.simulation.store.records.values() if each.type == kind]
+
+    def node_of(self, name):
+        return next(pod.node for pod in self.records("pod") if pod.name.startswith(name) and not pod.terminating)
+
+    def states(self):
+        """Of the users' Services, by name; with the one that is the reason."""
+        found = (each for each in self.records("availability") if not each.service.startswith("kube-system"))
+        return {_name(each.service): f"{each.state} {_name(each.because)}".strip() for each in found}
+
+    def downtimes(self, name):
+        found = (each for each in self.records("downtime") if _name(each.service) == name and not each.is_starting)
+        return sorted(found, key=lambda each: each.from_ns)
+
+    def closing_line(self):
+        return next((each.text.en for each in self.records("consequence")), "")
+
+    def why(self, address):
+        run = self.simulation
+        story = WhyStories(run.cluster, run.projections, run.kernel.now_ns).about(
+            address.replace("downtime/", "downtime:")
+        )
+        return [_english(story.title), *(f"{_english(line.actor)} {_english(line.text)}" for line in story.lines)]
+
+
+def _name(service):
+    return service.partition("/")[2]
+
+
+def _english(text):
+    return getattr(text, "en", text)
