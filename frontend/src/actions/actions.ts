@@ -305,6 +305,11 @@ export function freshName(): string {
   }
 }
 
+export async function addShop(): Promise<void> {
+  const failed = (await attempt(inThePresent((run) => run.addShop())))?.results.find(({ verb }) => verb === 'failed');
+  if (failed) toast(t(failed.why ? `deploy.${failed.why}` : 'deploy.failed', { object: failed.object, message: failed.message }), true);
+}
+
 /** Applies YAML like `kubectl apply`; `say` shows errors. True if every object was applied. */
 export async function apply(text: string, say: Say = toast): Promise<boolean> {
   const reply = await attempt(inThePresent((run) => run.apply(text)), say);

@@ -10,6 +10,7 @@
   import Panel from '../inspector/Panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { player } from '../player/player.svelte';
+  import { hasClosingLine, hasLanes } from './availability/shown';
   import BottomBar from './BottomBar.svelte';
   import BudgetNotice from './BudgetNotice.svelte';
   import BlankScreen from './BlankScreen.svelte';
@@ -160,12 +161,14 @@
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
     </div>
     {#if !notesInHead}<div class="notes flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if presentation.on && hasLanes()}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}{/if}
+    {#if hasClosingLine() && !crowded}{#await import('./availability/ClosingLine.svelte') then { default: ClosingLine }}<ClosingLine />{/await}{/if}
     {#if hasDrawer}
       {#await import('../views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
     {#if teaching.recording}{#await import('../teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
     {#if hasStrip}{#await import('../teaching/CaptionStrip.svelte') then { default: CaptionStrip }}<CaptionStrip />{/await}{/if}
-    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded && !hasClosingLine()))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
     {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}

@@ -8,6 +8,7 @@
   import IconButton from '../parts/IconButton.svelte';
   import { attempt } from '../actions/actions';
   import { fork } from '../actions/branches';
+  import { hasLanes } from './availability/shown';
   import Speed from './Speed.svelte';
   import TimeBar from './TimeBar.svelte';
   import Transport from './Transport.svelte';
@@ -44,7 +45,8 @@
   }
 </script>
 
-<footer class="grid gap-24 line-top on-bar" class:phone={settings.phone} class:brief>
+<footer class="grid line-top on-bar" class:phone={settings.phone} class:brief>
+  {#if hasLanes()}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<ServiceLanes />{/await}{/if}
   <div class="left grid gap-4">
     <Transport {brief} />
     {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
@@ -76,9 +78,28 @@
     grid-area: bottom;
     /* The text next to the clock changes in width; the timeline must stay in place under the pointer. */
     grid-template-columns: auto 15.4rem minmax(0, 1fr);
+    grid-template-rows: auto 5.25rem;
     align-items: stretch;
-    height: 6.6rem;
+    column-gap: var(--space-24);
     padding: var(--space-12) var(--space-16) var(--space-8) var(--space-16);
+  }
+
+  footer > div {
+    grid-row: 2;
+  }
+
+  footer > :global(section) {
+    --name-width: 15.4rem;
+    --name-gap: var(--space-24);
+    grid-area: 1 / 2 / 2 / 4;
+    margin-top: calc(-1 * var(--space-8));
+  }
+
+  .phone > :global(section) {
+    --name-width: 5.5rem;
+    --name-gap: var(--space-8);
+    flex-basis: 100%;
+    margin-block: calc(-1 * var(--space-4));
   }
 
   .left {

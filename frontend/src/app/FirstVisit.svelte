@@ -7,11 +7,20 @@
   import { t } from '../text/index.svelte';
   import { playScene } from '../teaching/scenes/playing';
   import { COMMANDS } from './commands';
+  import { fault } from '../actions/actions';
+  import { ADDON_NAMESPACES } from '../parts/namespaces';
   import { kubectl } from '../actions/nodes';
+
+  /** Where the crash shows most: at the only Pod of a Service. Without one, a scene brings its own application. */
+  function crash(): unknown {
+    const lone = [...store.table('app').values()].find(({ role, namespace, endpoints }) => role === 'service' && endpoints.length === 1 && !ADDON_NAMESPACES.test(namespace) && store.table('pod').has(`pod/${endpoints[0]}`));
+    const host = store.table('pod').get(`pod/${lone?.endpoints[0]}`)?.node;
+    return host ? fault({ fault: 'crash-host', host }) : playScene('worker-crash', t('first.crash'), false);
+  }
 
   const OFFERS = [
     { id: 'pod', icon: 'sequence', run: COMMANDS['create-pod'].run },
-    { id: 'crash', icon: 'bolt', run: () => playScene('worker-crash', t('first.crash'), false) },
+    { id: 'crash', icon: 'bolt', run: crash },
     { id: 'kubectl', icon: 'terminal', run: () => kubectl('get pods -A') },
   ] as const;
   const left = $derived(OFFERS.filter(({ id }) => !settings.tried.includes(id)));

@@ -12,7 +12,7 @@
   import type { Mark } from '../wire';
   import { branchName } from '../actions/branches';
   import { markSentence } from '../pictures/narration/sentences';
-  import { instantAt, placeMarks, shareOf, windowOf } from '../model/timebar';
+  import { instantAt, placeMarks, shareOf } from '../model/timebar';
   import { timeZoom } from './timezoom.svelte';
 
   let width = $state(1000);
@@ -23,14 +23,7 @@
   const WORDS_REM = 9.9; // width of the longest label of a mark, with a margin
 
   const end = $derived(Math.max(store.endNs, store.ns));
-  const first = $derived(store.horizonNs);
-  const length = $derived(timeZoom.lengthNs);
-  // The window always includes the instant on the screen.
-  const wanted = $derived(windowOf(first, end, length === null ? null : Math.max(length, end - store.ns + length / 8)));
-  // The window moves in steps, so that marks stay in place between two of them.
-  const fromNs = $derived(wanted.fromNs);
-  const toNs = $derived(wanted.toNs);
-  const span = $derived({ fromNs, toNs });
+  const span = $derived(timeZoom.window);
   const marks = $derived(placeMarks(store.marks, span, (WORDS_REM * settings.rem) / Math.max(300, width)));
   const head = $derived(Math.min(1, Math.max(0, shareOf(span, store.ns))));
   /** In whole pixels: what moves by less is not drawn again. */

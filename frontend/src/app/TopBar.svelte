@@ -19,8 +19,8 @@
   import Narration from './Narration.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
-  const MENU: CommandId[] = ['paste-yaml', 'share', 'save-svg', 'save-png', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
-  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'paste-yaml', 'share', 'panel-toggle', 'present', 'theme'];
+  const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'share', 'save-svg', 'save-png', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
+  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'paste-yaml', 'add-shop', 'share', 'panel-toggle', 'present', 'theme'];
   let busy = $state(false);
   const { phone } = $derived(settings);
   const narrow = $derived(settings.units < 1320);

@@ -10,7 +10,7 @@ import { teaching } from '../actions/teaching.svelte';
 import type { TextKey } from '../text/index.svelte';
 import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
 import { drawer } from '../state/drawer.svelte';
-import { apply, attempt, freshName, heal, sampleDeployment, undo } from '../actions/actions';
+import { addShop, apply, attempt, freshName, heal, sampleDeployment, undo } from '../actions/actions';
 import { dialogs } from '../state/dialogs.svelte';
 import { presentation } from '../settings/presentation.svelte';
 import { side } from './side.svelte';
@@ -31,6 +31,7 @@ const savePicture = (format: 'svg' | 'png') => attempt(import('../pictures/pictu
 const commands = {
   'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => sixteenMessages.begin() },
   'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
+  'add-shop': { word: 'shop.add', icon: 'applications', need: 'faults', run: addShop },
   'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
   faults: { word: 'faults.title', icon: 'bolt', need: 'faults', run: () => faultPanel.toggle() },
   'heal-all': { word: 'top.fault.heal', icon: 'heal', need: 'repair', run: heal },

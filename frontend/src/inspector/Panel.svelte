@@ -63,6 +63,7 @@
   {:else if choice.kind === 'pod'}<PodPart uid={choice.id} />
   {:else if choice.kind === 'link'}<LinkPart id={choice.id} />
   {:else if choice.kind === 'object'}<ObjectPart id={choice.id} />
+  {:else if choice.kind === 'downtime'}{#await import('./DowntimePart.svelte') then { default: DowntimePart }}<DowntimePart id={choice.id} />{/await}
   {:else if choice.kind === 'decision'}
     {@const record = store.table('decision').get(choice.id)}
     {#if record}<DecisionPart {record} />{:else}<p class="muted">{t('inspect.gone')}</p>{/if}

@@ -93,6 +93,7 @@ export function apiOf(branch?: string) {
     losses: () => call<ClusterLosses[]>('GET', '/api/raft/losses'),
     chaos: (request: ChaosRequest) => call<unknown>('POST', '/api/chaos', request),
     apply: (text: string, before?: string) => call<ApplyReply>('POST', '/api/apply', { text, before }),
+    addShop: () => call<ApplyReply>('POST', '/api/shop'),
     scale: (namespace: string, name: string, replicas: number) => call<unknown>('POST', '/api/scale', { namespace, name, replicas }),
     remove: (resource: string, namespace: string, name: string) => call<unknown>('POST', '/api/delete', { resource, namespace, name }),
     event: (id: number) => call<EventView>('GET', `/api/event/${id}`),

@@ -19,6 +19,7 @@ export type Choice =
   | { kind: 'link'; id: string }
   | { kind: 'pod'; id: string }
   | { kind: 'decision'; id: string }
+  | { kind: 'downtime'; id: string }
   | { kind: 'object'; id: string };
 
 /** The card whose details are open on the stage. */
@@ -46,7 +47,7 @@ export interface Address {
 export const PLAY_ADDRESS = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/;
 
 const NUMBERED = ['message', 'event', 'flow'];
-const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'object'];
+const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'downtime', 'object'];
 
 /** Parses an address such as `#/raft?pod=…`; an empty or unknown one leads to the Overview, or with an open card to the machines. */
 export function parseAddress(hash: string): Address {

@@ -9,8 +9,9 @@
   import './figure.css';
 
   /** `content`: changes when the content does. `most`: the largest type, in rem. `shape`: if there is one, content
-   * that is too wide is turned upright, until its shape or the room changes. `tightens`: whether content that scrolls should give something up. */
-  const { content, label, most = 1.7, shape, tightens, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; fit?: Fit; children: Snippet } = $props();
+   * that is too wide is turned upright, until its shape or the room changes. `tightens`: whether content that scrolls should give something up,
+   * up to `tightest` times. `load`: grows with what needs room; when it has shrunk, the content takes back what it gave up. */
+  const { content, label, most = 1.7, shape, tightens, tightest = 2, load = 0, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; tightest?: number; load?: number; fit?: Fit; children: Snippet } = $props();
   untrack(() => provideFit(fit));
   let room = $state<HTMLElement>();
   let width = $state(0);
@@ -21,6 +22,7 @@
   /** A step's last frame gives up no more of its type size for the earlier ones. */
   const MOST_LOSS = 1.3;
   let fittedTo = '';
+  let tightenedAt = 0;
   /** Counts the times when the content has stopped changing. */
   let calms = $state(0);
   /** Countdowns take room in boxes. */
@@ -47,6 +49,11 @@
   $effect.pre(() => {
     void [width, height, store.prepared, settings.language];
     fit.tightness = 0;
+  });
+  $effect(() => {
+    if (load >= tightenedAt || store.prepared) return;
+    const timer = setTimeout(() => ([fit.tightness, tightenedAt] = [0, 0]), GROWS_AFTER_MS);
+    return () => clearTimeout(timer);
   });
   $effect(() => {
     void [content, waits];
@@ -83,7 +90,7 @@
     room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
     if (store.prepared && (scrolls || costsMuch)) queueMicrotask(() => fit.giveUpRoom());
-    if (tightens?.(room) && scrolls) queueMicrotask(() => (fit.tightness = Math.min(2, fit.tightness + 1)));
+    if (tightens?.(room) && scrolls) queueMicrotask(() => ([fit.tightness, tightenedAt] = [Math.min(tightest, fit.tightness + 1), load]));
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;

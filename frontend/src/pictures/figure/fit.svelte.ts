@@ -12,7 +12,7 @@ export class Fit {
   layouts = $state(0);
   /** The content has turned out to be too wide. */
   tooWide = $state(false);
-  /** How often the content has had to give something up to fit: 0, 1 or 2. */
+  /** How often the content has had to give something up to fit. */
   tightness = $state(0);
   private crowdedIn = $state('');
   private readonly occasion = $derived([store.prepared, settings.width, settings.height, settings.language].join());

@@ -81,3 +81,12 @@ export function pathOf(points: readonly Point[], bend?: 'x' | 'y'): string {
     })
     .join('');
 }
+
+/** Points on the path of `pathOf`, near enough to each other to move along it. */
+export function alongPath(points: readonly Point[], bend?: 'x'): Point[] {
+  return points.flatMap((point, index) => {
+    const last = points[index - 1];
+    if (!last || !bend || last.y === point.y) return [point];
+    return [0.2, 0.4, 0.6, 0.8, 1].map((at) => ({ x: last.x + (point.x - last.x) * (1.5 * at * (1 - at) + at ** 3), y: last.y + (point.y - last.y) * at ** 2 * (3 - 2 * at) }));
+  });
+}

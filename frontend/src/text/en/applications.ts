@@ -23,6 +23,7 @@ export const applications = {
   'apps.own': 'Your namespaces',
   'apps.every': 'All namespaces',
   'apps.back': 'All applications',
+  'apps.mapHint': 'Solid lines are requests; dashed ones lead to a Service that is only named.',
   'apps.hint': 'Click an application to see its Pods, Services and requests.',
   'apps.empty': 'No application runs here yet. Choose “Run a Deployment”, or type kubectl create deployment in the terminal.',
   'apps.left': '{count} more: choose a namespace',

@@ -24,6 +24,7 @@ import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import { sequence } from './sequence';
+import { services } from './services';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
@@ -57,6 +58,7 @@ export const en = {
   ...scenes,
   ...scheduling,
   ...sequence,
+  ...services,
   ...shell,
   ...stage,
   ...stories,

@@ -23,6 +23,7 @@ export const applications = {
   'apps.own': '내 네임스페이스',
   'apps.every': '모든 네임스페이스',
   'apps.back': '모든 애플리케이션',
+  'apps.mapHint': '실선은 실제 요청이고, 점선은 설정에 이름만 나온 서비스입니다.',
   'apps.hint': '애플리케이션을 클릭하면 Pod, 서비스, 요청이 나옵니다.',
   'apps.empty': '아직 실행 중인 애플리케이션이 없습니다. “Deployment 실행”을 누르거나 터미널에 kubectl create deployment를 입력하세요.',
   'apps.left': '{count}개 더 있음: 네임스페이스를 선택하세요',

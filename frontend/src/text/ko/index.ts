@@ -25,6 +25,7 @@ import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
 import { sequence } from './sequence';
+import { services } from './services';
 import { shell } from './shell';
 import { stage } from './stage';
 import { stories } from './stories';
@@ -58,6 +59,7 @@ export const ko: Record<TextKey, string> = {
   ...scenes,
   ...scheduling,
   ...sequence,
+  ...services,
   ...shell,
   ...stage,
   ...stories,

@@ -1,8 +1,10 @@
 <script lang="ts">
   /** What users deploy, and where its requests went. */
   import { untrack } from 'svelte';
+  import AddShop from '../../actions/AddShop.svelte';
   import FigureView from '../../pictures/figure/FigureView.svelte';
   import { presentation } from '../../settings/presentation.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
@@ -16,7 +18,7 @@
   const CROWD = 150;
   const CALM_MS = 400;
 
-  const read = (from: Pick<typeof store, 'table'> = store): Tables => ({ records: from.table('app'), pods: [...from.table('pod').values()], traffic: [...from.table('traffic').values()] });
+  const read = (from: Pick<typeof store, 'table'> = store): Tables => ({ records: from.table('app'), pods: [...from.table('pod').values()], traffic: [...from.table('traffic').values()], needs: [...from.table('needs').values()], services: from.table('availability') });
   let tables = $state.raw(read());
   let timer: ReturnType<typeof setTimeout> | undefined;
   let namespace = $state(OWN);
@@ -43,7 +45,7 @@
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });
   // Records change all the time, but seldom in what is drawn here.
   const text = $derived(JSON.stringify(pictureOf(tables, wanted)));
-  const { graph, shows, namespaces } = $derived(JSON.parse(text) as Drawn);
+  const { graph, shows, map, namespaces } = $derived(JSON.parse(text) as Drawn);
   const figureOf = (body: Drawn['graph']) => ({ across: false, panels: [{ title: '', body }] });
   const figure = $derived(figureOf(graph));
   const versions = $derived(drawn.map((each, at) => figureOf((wanted.rollsOut && !each.rollsOut ? pictureOf(inStep[at]!, wanted) : each).graph)));
@@ -65,13 +67,18 @@
           <option value={EVERY}>{t('apps.every')}</option>
           {#each new Set([...namespaces, namespace].filter((name) => name !== OWN && name !== EVERY)) as name (name)}<option value={name}>{name}</option>{/each}
         </select>
-        {#if shows === 'cards'}<p class="muted">{t('apps.hint')}</p>{/if}
+        {#if shows === 'cards' || shows === 'map'}<p class="muted">{map ? t('apps.mapHint') : ''} {t('apps.hint')}</p>{/if}
       {/if}
     </div>
   {/if}
   <div class="picture min-h-0">
     {#if shows === 'nothing'}
-      <p class="empty muted" role="status">{player.focus ? '' : t('apps.empty')}</p>
+      <div class="h-full column middle items-center gap-12 pad-16 text-center">
+        <p class="muted" role="status">{player.focus ? '' : t('apps.empty')}</p>
+        {#if !player.on && !exercise.record}<AddShop />{/if}
+      </div>
+    {:else if map}
+      {#await import('./MapView.svelte') then { default: MapView }}<MapView {map} />{/await}
     {:else}
       <FigureView {figure} {versions} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
     {/if}

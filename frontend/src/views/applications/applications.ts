@@ -1,5 +1,6 @@
 /** Sorts records into applications, and finds those that a scene or a selection is about. Pure functions. */
 import { groupBy } from '../../model/groupBy';
+import { serviceAddress } from '../../pictures/services/services';
 import type { AppRecord, PodRecord, TrafficRecord } from '../../wire';
 
 /** The Pods of one owner, or a Pod without one. */
@@ -32,10 +33,8 @@ export interface Selection {
 }
 
 const MOST_OWNERS = 6;
-export const ADDON_NAMESPACES = /^(kube-.*|kubernetes-dashboard|monitoring|ingress-nginx)$/;
 
 export const podAddress = (pod: PodRecord): string => `pod:${pod.uid}`;
-export const serviceAddress = (key: string): string => `object:object/services/${key}`;
 export const podsOf = ({ groups }: Application): PodRecord[] => groups.flatMap(({ pods }) => pods);
 export const isRefused = ({ ended }: TrafficRecord): boolean => ended !== 'ok' && ended !== 'error';
 const inOrder = (a: { created_ns: number; name: string }, b: typeof a) => a.created_ns - b.created_ns || a.name.localeCompare(b.name);

@@ -1,9 +1,10 @@
 /** Many applications at once: one card for each, by namespace. Pure functions. */
 import { border, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
+import { serviceAddress } from '../../pictures/services/services';
 import { t } from '../../text/index.svelte';
 import type { AppRecord, Box, Graph, Line, TrafficRecord } from '../../wire';
-import { type Application, concerns, type Deployed, leadsTo, podsOf, type Selection, serviceAddress } from './applications';
+import { type Application, concerns, type Deployed, leadsTo, podsOf, type Selection } from './applications';
 import { chipsOf, livePodBox, objectBox, shortened } from './boxes';
 
 const MOST_CARDS = 60;

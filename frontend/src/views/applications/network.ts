@@ -2,8 +2,9 @@
 import { arrow, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
 import { localize, t } from '../../text/index.svelte';
+import { serviceAddress } from '../../pictures/services/services';
 import type { AppRecord, Arrow, Border, Box, Graph, TrafficRecord } from '../../wire';
-import { type Application, concerns, type Deployed, isTied, leadsTo, namedOnly, podAddress, podsOf, type Selection, serviceAddress } from './applications';
+import { type Application, concerns, type Deployed, isTied, leadsTo, namedOnly, podAddress, podsOf, type Selection } from './applications';
 import { idOf, ingressBox, objectBox, policyBorder, serviceBox, shortened } from './boxes';
 import { lastGroups, ownerBorder, placesOf, podBoxesOf, storageOf } from './owners';
 import { requestArrows } from './requests';

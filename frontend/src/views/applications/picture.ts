@@ -1,7 +1,9 @@
 /** Chooses what the Applications draw, and in which way. Pure functions. */
-import type { AppRecord, Graph, PodRecord, TrafficRecord } from '../../wire';
-import { ADDON_NAMESPACES, deployedOf, isRefused, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
+import type { AppRecord, AvailabilityRecord, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
+import { ADDON_NAMESPACES } from '../../parts/namespaces';
+import { deployedOf, isRefused, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
+import { type ApplicationMap, mapOf } from './map';
 import { networkGraph } from './network';
 import { hasRollout, namespaceGraph, ownersGraph } from './owners';
 
@@ -14,6 +16,8 @@ export interface Tables {
   records: ReadonlyMap<string, AppRecord>;
   pods: readonly PodRecord[];
   traffic: readonly TrafficRecord[];
+  needs?: readonly NeedsRecord[];
+  services?: ReadonlyMap<string, AvailabilityRecord>;
 }
 
 export interface Wanted {
@@ -33,7 +37,8 @@ export interface Wanted {
 export interface Drawn {
   graph: Graph;
   /** `opened`: one of many applications; `few`: all, in the same detail. */
-  shows: 'nothing' | 'cards' | 'opened' | 'few';
+  shows: 'nothing' | 'map' | 'cards' | 'opened' | 'few';
+  map?: ApplicationMap;
   namespaces: string[];
   rollsOut?: boolean;
 }
@@ -41,7 +46,7 @@ export interface Drawn {
 const isEmpty = ({ applications, others }: Selection) => applications.length + others.length === 0;
 const fits = ({ applications, others }: Selection, most: number) => applications.length <= most && others.length <= MOST_OTHERS;
 
-export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
@@ -64,5 +69,7 @@ export function pictureOf({ records, pods, traffic }: Tables, { marks, sinceNs, 
   if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
+  const map = isEmpty(one) && !isScene ? mapOf(deployed, all, { needs, services, traffic: ways }) : null;
+  if (map) return { graph: { form: 'graph', columns: [], arrows: [] }, shows: 'map', map, namespaces };
   return { graph: cardsGraph(deployed, isEmpty(one) ? all : one, ways, cardsInRow), shows: isEmpty(one) ? 'cards' : 'opened', namespaces };
 }

@@ -35,6 +35,12 @@ export class Other {
     this.busy = false;
   }
 
+  /** Loads the branch's latest records; none if that fails. */
+  async lookAtEnd(): Promise<void> {
+    const last = (await this.api.chapters().catch(() => [])).at(-1);
+    if (last) await this.look(last.to_ns);
+  }
+
   private async read(ns: number): Promise<void> {
     if (performance.now() - this.readMs > REFRESH_MS) {
       this.readMs = performance.now();

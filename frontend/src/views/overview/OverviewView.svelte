@@ -1,36 +1,40 @@
 <script lang="ts">
   /** The lecture's diagram: one box for each role, with the messages of the flow in focus, or of a scene's step. */
-  import { untrack } from 'svelte';
-  import ArrowLabel from '../../pictures/figure/ArrowLabel.svelte';
-  import ArrowLine from '../../pictures/figure/ArrowLine.svelte';
+  import AddShop from '../../actions/AddShop.svelte';
   import BorderView from '../../pictures/figure/BorderView.svelte';
   import BoxView from '../../pictures/figure/BoxView.svelte';
   import Chips from '../../pictures/figure/Chips.svelte';
   import { Fit } from '../../pictures/figure/fit.svelte';
   import Fitted from '../../pictures/figure/Fitted.svelte';
-  import { rectIn } from '../../pictures/figure/geometry';
-  import { box, line } from '../../pictures/figure/make';
-  import Opener from '../../pictures/figure/Opener.svelte';
   import { placesOf } from '../../pictures/figure/places';
   import Reserved from '../../pictures/figure/Reserved.svelte';
   import Things from '../../pictures/figure/Things.svelte';
+  import { inCallOrder } from '../../pictures/services/services';
+  import { access } from '../../state/access.svelte';
+  import { exercise } from '../../state/exercise.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
   import { route } from '../../state/route.svelte';
   import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';
   import type { Box } from '../../wire';
-  import { type Course, courseOf, exchangesOf } from './arrows';
+  import { exchangesOf } from './arrows';
+  import { type Chain, chainOf, clientsOf } from './chain';
+  import { DENSITY } from './density';
+  import OtherWorkers from './OtherWorkers.svelte';
   import { type Overview, overviewOf, type Role, Subjects } from './overview';
+  import OverviewArrows from './OverviewArrows.svelte';
+  import { isHealthy } from './podChips';
+  import ServiceRow from './ServiceRow.svelte';
+  import WorkerWait from './WorkerWait.svelte';
 
-  const MOST_OTHERS = 20;
   const fit = new Fit();
   let root = $state<HTMLElement>();
-  let courses = $state.raw(new Map<string, Course | null>());
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
-  const subjects = $derived(new Subjects(marks ? marks.split(' ') : [], fit.upright || fit.tightness > 0, fit.tightness > 1));
-  /** A live cluster that does not fit has chips for its Pods, and narrow gaps. */
-  const isDense = $derived(fit.tightness > 1 && !store.prepared);
+  const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
+  const density = $derived(Math.max(fit.tightness, fit.upright ? DENSITY.brief : DENSITY.full));
+  const isFlat = $derived(density >= DENSITY.flat);
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
@@ -45,7 +49,7 @@
     { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
     subjects,
     busy,
-    isDense ? 1 : undefined,
+    density,
   );
   // Records change all the time, but seldom in what is drawn here.
   const text = $derived(JSON.stringify(overviewIn(store)));
@@ -54,24 +58,16 @@
   const versions = $derived(fit.reserved(allVersions));
   const roleOf = (role: Role) => (each: Overview) => each.roles[role];
 
-  function othersOf({ others }: Overview): Box | null {
-    const chips = [...others].sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok')).slice(0, MOST_OTHERS);
-    return others.length > 0 ? box('others', t('overview.others', { count: others.length }), { stack: others.length, chips: others.length > MOST_OTHERS ? [...chips, line('…')] : chips }) : null;
-  }
-
-  const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
-  const keyOf = ({ arrow }: (typeof exchanges)[number]) => `${arrow.source}>${arrow.target}`;
-
-  $effect(() => {
-    void [fit.layouts, exchanges];
-    untrack(() => {
-      const within = root;
-      if (!within) return;
-      const things = new Map([...within.querySelectorAll<HTMLElement>('[data-thing]')].map((thing) => [thing.dataset['thing'], thing]));
-      const rectOf = (id: string) => (things.has(id) ? rectIn(things.get(id)!, within) : undefined);
-      courses = new Map(exchanges.map((each) => [keyOf(each), courseOf(each, rectOf, fit.em, fit.upright)]));
-    });
+  const chainText = $derived.by(() => {
+    const services = player.on || !access.may('why') ? [] : inCallOrder(store.table('availability').values());
+    return services[0] ? JSON.stringify(chainOf(services, clientsOf(services[0].service, store.table('traffic').values(), store.table('pod')), fit.upright)) : '';
   });
+  /** A dead watcher's connection stays open for a while. */
+  const isRunning = (role: string) => all(store.table('component')).some(({ id, name, state }) => (id === role || name === role) && state === 'running');
+  const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ parts }) => parts[0]?.id === role)).filter(isRunning).join(' '));
+  const isEmpty = $derived(!player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
+  const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), store.table('wait').size + store.table('availability').size));
+  const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
 </script>
 
 {#snippet place(name: string, boxOf: (each: Overview) => Box | null | undefined, unseen = false)}
@@ -83,19 +79,19 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + outages} label={t('view.overview')} most={1.4} {fit} tightens={() => player.on && !fit.upright}>
-    <div class="overview relative grid" class:upright={fit.upright} class:tight={fit.tightness > 1} class:dense={isDense} data-testid="overview" bind:this={root}>
+  <Fitted content={text + chainText + outages + isEmpty} label={t('view.overview')} most={1.4} {fit} {load} tightens={() => true} tightest={DENSITY.signs}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} data-testid="overview" data-density={density} bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
       {@render place('addons', ({ addons }) => addons)}
       {@render place('client grid', ({ client }) => client)}
       <div class="deciders flex">
-        {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place('grid middle', roleOf(role), isLeftOut(role))}{/each}
+        {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place(`${role} grid middle`, roleOf(role), isLeftOut(role))}{/each}
       </div>
       {@render place('waiting', ({ waiting }) => waiting)}
       {@render place('api grid', roleOf('kube-apiserver'))}
       {@render place('etcd grid', roleOf('etcd'), isLeftOut('etcd'))}
-      <div class="workers grid" class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
+      <div class="workers grid" class:live={!player.on} class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
         {#each placesOf(now.workers, versions.map(({ workers }) => workers), ({ frame }) => frame.id) as { id, now: worker, versions: each } (id)}
           <BorderView border={(worker ?? each.findLast(Boolean)!).frame} versions={each.map((one) => one?.frame)} isAbsent={!worker}>
             <div class="parts grid" class:three={[worker, ...each].some((one) => one && one.parts.length > 2)}><Things now={worker?.parts ?? []} versions={each.map((one) => one?.parts)} /></div>
@@ -103,25 +99,16 @@
               <Things now={worker?.pods ?? []} versions={each.map((one) => one?.pods)} />
               <Reserved now={worker?.chips} versions={each.map((one) => (one?.chips.length ? one.chips : null))}>{#snippet children(chips)}<Chips {chips} />{/snippet}</Reserved>
             </div>
+            {#if !player.on}<WorkerWait host={id.replace('host:', '')} />{/if}
           </BorderView>
         {/each}
-        {@render place('others grid', othersOf)}
       </div>
-      {#if outages && subjects.all}<p class="outages text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
-      <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
-        {#each exchanges as each (keyOf(each))}
-          {#each courses.get(keyOf(each))?.lines ?? [] as points, index (index)}<ArrowLine arrow={each.arrow} {points} />{/each}
-        {/each}
-      </svg>
-      {#each exchanges as each (keyOf(each))}
-        {@const course = courses.get(keyOf(each))}
-        {#if course}
-          <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={each.arrow.source.endsWith('manager')} data-testid="hop-{keyOf(each)}">
-            <ArrowLabel arrow={fit.upright ? { ...each.arrow, label: '' } : each.arrow} />
-            <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
-          </div>
-        {/if}
-      {/each}
+      <div class="below column">
+        <Reserved now={now.others.length > 0 ? now.others : null} versions={versions.map(({ others }) => (others.length > 0 ? others : null))}>{#snippet children(groups)}<OtherWorkers {groups} />{/snippet}</Reserved>
+        {#if chainText}<ServiceRow chain={JSON.parse(chainText) as Chain} />{:else if isEmpty}<div class="flex middle"><AddShop /></div>{/if}
+        {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
+      </div>
+      {#if root}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
     </div>
   </Fitted>
 {/if}
@@ -140,23 +127,15 @@
       '. . . . . . .' 0.7em
       '. . . . . . .' minmax(3.9em, 0.3fr)
       'workers workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'outages outages outages outages outages outages outages' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
+      'below below below below below below below' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
   }
 
-  .tight {
+  .tight:not(.upright, .flat) {
     grid-template-rows: 0.7em auto minmax(2.6em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
-  }
-
-  .dense {
-    grid-template-rows: 0.7em auto 2.6em auto 0.4em 1.9em minmax(min-content, 1fr) auto;
   }
 
   .tight .parts {
     gap: 0.4em;
-  }
-
-  .wide {
-    --label-width: 20em;
   }
 
   .plane {
@@ -252,13 +231,17 @@
     background: var(--ground);
   }
 
-  .others {
-    --line-width: 9em;
+  /* Each worker shows the next of its timers, with the setting. */
+  .live :global(:is(.pods, .top) .countdown:not([data-kind='restart'])) {
+    display: none;
   }
 
-  .outages {
-    grid-area: outages;
-    padding-top: 0.3em;
+  .below {
+    grid-area: below;
+  }
+
+  .below > :global(*) {
+    margin-top: 0.5em;
   }
 
   .upright {
@@ -270,9 +253,9 @@
       'client . etcd' auto
       '. . .' 0.8em
       'workers workers workers' auto
+      'below below below' auto
       'waiting waiting waiting' auto
-      'addons addons addons' auto
-      'outages outages outages' auto / 1fr 2.2em 1fr;
+      'addons addons addons' auto / 1fr 2.2em 1fr;
     align-content: start;
     padding: 0.5em 0.5em 0 0;
   }
@@ -318,5 +301,81 @@
     --line-width: 22em;
     grid-area: addons;
     margin-top: 0.6em;
+  }
+
+  .flat {
+    grid-template:
+      'waiting scheduler . api . manager' minmax(3.3em, auto)
+      '. . . api . .' 0.4em
+      'addons client . api . etcd' minmax(3.3em, auto)
+      '. . . api . cloud' auto
+      '. . . . . .' 3em
+      'workers workers workers workers workers workers' minmax(min-content, 1fr)
+      'below below below below below below' auto / max-content max-content minmax(4em, 1fr) minmax(min-content, 0.6fr) minmax(4em, 1fr) max-content;
+  }
+
+  .flat.upright {
+    grid-template:
+      'scheduler . api . manager' minmax(3.6em, auto)
+      '. . api . .' 0.3em
+      'client . api . etcd' minmax(3.6em, auto)
+      '. . api . cloud' auto
+      '. . . . .' 0.5em
+      'workers workers workers workers workers' auto
+      'below below below below below' auto
+      'waiting waiting waiting waiting waiting' auto / 1fr 2.2em 1fr 2.2em 1fr;
+  }
+
+  .flat :is(.plane, .plane-name),
+  .flat.upright .addons {
+    display: none;
+  }
+
+  .flat .deciders {
+    display: contents;
+  }
+
+  .flat :is(.deciders, .api, .etcd, .client, .addons, .waiting) :global(.fig-box) {
+    padding: 0.15em 0.4em;
+    box-shadow: none;
+  }
+
+  .flat :global(.fig-title) {
+    font-size: 1em;
+  }
+
+  .flat.upright :global(.symbol) {
+    display: none;
+  }
+
+  .flat :global(.kube-scheduler) {
+    grid-area: scheduler;
+  }
+
+  .flat :global(.kube-controller-manager) {
+    grid-area: manager;
+  }
+
+  .flat :global(.cloud-controller-manager) {
+    grid-area: cloud;
+    margin-top: 0.4em;
+  }
+
+  .flat .client {
+    min-height: 0;
+  }
+
+  .flat .middle {
+    justify-content: stretch;
+  }
+
+  .flat:not(.upright) :is(.addons, .waiting) {
+    --line-width: 12em;
+    justify-self: stretch;
+    margin: 0 0.6em 0 0;
+  }
+
+  .flat .addons {
+    grid-area: addons;
   }
 </style>

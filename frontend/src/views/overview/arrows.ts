@@ -13,6 +13,16 @@ export interface Exchange {
   ends: [source: string, target: string][];
   /** Its first message. */
   event: number;
+  /** The last of its labels, for where there is room for only one. */
+  latest: string;
+}
+
+/** `rectOf` finds boxes by their roles, and the frames of workers by "host:NAME". `upright`: the workers stand in two columns. */
+export interface Plan {
+  rectOf: (id: string) => Rect | undefined;
+  em: number;
+  upright: boolean;
+  isFlat: boolean;
 }
 
 export interface Course {
@@ -22,9 +32,11 @@ export interface Course {
   align: Point;
 }
 
+export const API = 'kube-apiserver';
 const WORKERS = 'workers';
 const MOST_LABELS = 2;
 const sideOf = (role: string, other: string) => (!role.includes('/') ? role : other.includes('/') ? role.replace(/^.*\/(?!kubelet$).*$/, 'runtime').replace(/^.*\//, '') : WORKERS);
+export const sidesOf = (source: string, target: string): Pick<Arrow, 'source' | 'target'> => ({ source: sideOf(source, target), target: sideOf(target, source) });
 
 export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
   const ordered = [...hops].sort((a, b) => a.event - b.event);
@@ -38,12 +50,11 @@ export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
     const [source = '', target = ''] = key.split('>');
     const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
     const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
-    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join(source.endsWith('manager') ? ', ' : '\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event };
+    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join(source.endsWith('manager') ? ', ' : '\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, latest: labels.at(-1) ?? '' };
   });
 }
 
-/** `rectOf` finds boxes by their roles, and the frames of workers by "host:NAME". `upright`: the workers stand in two columns. */
-export function courseOf({ arrow: { source, target }, ends }: Exchange, rectOf: (id: string) => Rect | undefined, em: number, upright: boolean): Course | null {
+export function courseOf({ source, target }: Pick<Arrow, 'source' | 'target'>, ends: Exchange['ends'], { rectOf, em, upright, isFlat }: Plan): Course | null {
   const pairs = ends.flatMap(([from, to]) => (rectOf(from) && rectOf(to) ? [{ from, to }] : []));
   if (pairs.length === 0) return null;
   if (source === WORKERS || target === WORKERS) {
@@ -53,15 +64,16 @@ export function courseOf({ arrow: { source, target }, ends }: Exchange, rectOf: 
       const way = trunk(rectOf(down ? from : to)!, rectOf(part)!, rectOf(`host:${part.split('/')[0]}`)!, (down ? -0.7 : 0.7) * em, em, upright);
       return down ? way : way.reverse();
     });
-    const api = rectOf('kube-apiserver')!;
-    const y = upright ? Math.min(...lines.flat().map((point) => point.y)) + em * 1.3 : api.y + api.h + em * 1.5;
+    const api = rectOf(API)!;
+    const y = upright ? Math.min(...lines.flat().map((point) => point.y)) + em * 1.3 : api.y + api.h + em * (isFlat ? 0.9 : 1.5);
     return { lines, label: { x: middle(api).x + (down ? -1 : 1) * em * (upright ? 0.2 : 1), y }, align: { x: down ? 1 : 0, y: 0.5 } };
   }
-  const side = source === 'kubelet' ? 0 : target === 'etcd' || (source !== 'kube-apiserver' && source !== 'etcd') ? -1 : 1;
-  const lines = pairs.map(({ from, to }) => straight(rectOf(from)!, rectOf(to)!, side * em * (upright ? 1 : 0.65)));
+  const side = source === 'kubelet' ? 0 : target === 'etcd' || (source !== API && source !== 'etcd') ? -1 : 1;
+  const lines = pairs.map(({ from, to }) => straight(rectOf(from)!, rectOf(to)!, side * em * (isFlat ? 0.85 : upright ? 1 : 0.65)));
   const [start, end] = lines[0]!;
   const at = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const shift = em * 0.35;
+  if (isFlat && side !== 0) return { lines, label: at, align: { x: 0.5, y: 0.5 } };
   if (start.y === end.y) return { lines, label: { x: at.x, y: at.y + (side || -1) * shift }, align: { x: 0.5, y: side > 0 ? 0 : 1 } };
   // Between a component and the API server below it, both labels stand on its outer side, one above the other.
   const outer = source === 'kube-scheduler' || target === 'kube-scheduler' ? -1 : 1;

@@ -1,11 +1,15 @@
 /** The Overview's boxes, from the records. Pure functions. */
-import { border, box, line, podBox, podChip } from '../../pictures/figure/make';
+import { border, box, line, podBox, podChip, podTitle } from '../../pictures/figure/make';
 import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
+import { middled } from '../../parts/ends';
+import { ADDON_NAMESPACES } from '../../parts/namespaces';
 import { RUNTIMES } from '../../parts/runtimes';
 import { isProxyPod, shortPodName } from '../../pictures/stage/pods';
 import { t } from '../../text/index.svelte';
 import type { Border, Box, ComponentRecord, HostRecord, Line, LinkRecord, NodeRecord, PodRecord, QuorumRecord } from '../../wire';
+import { DENSITY } from './density';
+import { isHealthy, listed, podChips } from './podChips';
 
 export interface Cluster {
   hosts: readonly HostRecord[];
@@ -28,8 +32,8 @@ export interface Overview {
   client: Box;
   roles: Partial<Record<Role, Box>>;
   workers: Worker[];
-  /** Workers that have no room. */
-  others: Line[];
+  /** The workers without a frame: the chip of each, then those of its Pods that are not healthy. */
+  others: Line[][];
   addons: Box | null;
   waiting: Box | null;
 }
@@ -40,15 +44,15 @@ export const CLIENT = 'kubectl';
 const MOST_WORKERS = 5;
 const MOST_BOXES = 4;
 const MOST_NAMES = 8;
-const MOST_CHIPS = 24;
-const ADDON_NAMESPACES = /^(kube-.*|kubernetes-dashboard|monitoring|ingress-nginx)$/;
+/** Of the workers without a frame: with more, healthy ones have no names, and then are only counted. */
+const [MOST_NAMED_OTHERS, MOST_OTHERS] = [40, 100];
+const MOST_LETTERS = 20;
 
 /** What a scene is about: its marks, and the roles that they stand for. Without marks, everything is. */
 export class Subjects {
   private readonly roles = new Set<string>();
 
-  /** `brief`: there is no room for the names of replicas. `bare`: nor for the parts of a worker that do nothing. */
-  constructor(readonly marks: readonly string[], readonly brief = false, readonly bare = false) {
+  constructor(readonly marks: readonly string[]) {
     for (const [, kind, host, name = ''] of marks.map((mark) => /^(\w+):([^/]+)(?:\/(.+))?$/.exec(mark) ?? [])) {
       if (kind === 'host') this.roles.add(`${host}/kubelet`);
       if (kind === 'component') this.roles.add(name === CLIENT || ROLES.some((role) => role === name) ? name : `${host}/${name}`);
@@ -69,31 +73,53 @@ export class Subjects {
   }
 }
 
-/** `busy`: the roles that have an arrow. `mostBoxes`: with more Pods on a worker, all are chips. */
-export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>, mostBoxes = MOST_BOXES): Overview {
+/** `busy`: the roles that have an arrow. `density`: one of DENSITY. */
+export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>, density: number = DENSITY.full): Overview {
   const isAddon = (pod: PodRecord) => ADDON_NAMESPACES.test(pod.namespace) && !subjects.marks.includes(`pod:${pod.uid}`);
   const own = cluster.pods.filter((pod) => !isAddon(pod)).sort((a, b) => a.created_ns - b.created_ns || a.name.localeCompare(b.name));
   const podsOn = groupBy(own, (pod) => pod.node);
   const hosts = cluster.hosts.filter((host) => !host.deleted && (host.role === 'worker' || podsOn.has(host.name))).sort((a, b) => b.role.localeCompare(a.role) || a.order - b.order);
   const states = new Map(hosts.map((host) => [host, workerState(cluster, host)]));
+  const podsOf = (host: HostRecord) => podsOn.get(host.name) ?? [];
+  const isMarked = (pod: PodRecord) => subjects.marks.includes(`pod:${pod.uid}`);
+  const matters = (pod: PodRecord) => isMarked(pod) || !isHealthy(pod);
   const weight = (host: HostRecord) =>
-    4 * Number(subjects.marks.includes(`host:${host.name}`) || (podsOn.get(host.name) ?? []).some((pod) => subjects.marks.includes(`pod:${pod.uid}`))) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
+    4 * Number(subjects.marks.includes(`host:${host.name}`) || podsOf(host).some(isMarked)) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
   const shown = new Set(hosts.length <= MOST_WORKERS ? hosts : [...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_WORKERS - 1));
-  const fullest = Math.max(0, ...[...shown].map((host) => podsOn.get(host.name)?.length ?? 0));
+  const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
+  const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;
   const client = cluster.components.find(({ name }) => name === CLIENT);
   return {
     client: box(CLIENT, CLIENT, { symbol: 'kubectl', faint: !subjects.hasRole(CLIENT), address: client ? `component:${client.id}` : '' }),
-    roles: Object.fromEntries(ROLES.flatMap((role) => roleBox(cluster, role, subjects))),
-    workers: hosts.filter((host) => shown.has(host)).map((host) => worker(cluster, host, podsOn.get(host.name) ?? [], fullest <= mostBoxes, subjects, busy)),
-    others: hosts.filter((host) => !shown.has(host)).map((host) => line('', { tone: states.get(host)!.tone === 'plain' ? 'ok' : states.get(host)!.tone, address: `host:${host.name}` })),
+    roles: Object.fromEntries(ROLES.flatMap((role) => roleBox(cluster, role, subjects, density))),
+    workers: hosts.filter((host) => shown.has(host)).map((host) => ({
+      ...worker(cluster, host, podsOf(host), subjects, busy, density),
+      pods: hasBoxes ? podBoxes(podsOf(host), subjects) : [],
+      chips: hasBoxes ? [] : podChips(podsOf(host), matters, density),
+    })),
+    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
-    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: chipsOf(podsOn.get(null)!, 2, 12) }) : null,
+    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.signs ? 2 : 0, 12) }) : null,
   };
 }
 
-function chipsOf(pods: readonly PodRecord[], named: number, most: number): Line[] {
-  const chips = pods.slice(0, most).map((pod) => podChip(pod, pods.length <= named));
-  return pods.length > most ? [...chips, line(`+${pods.length - most}`)] : chips;
+/** Without its domain. */
+const hostTitle = (name: string, most = MOST_LETTERS) => middled(/^\d+\./.test(name) ? name : name.split('.')[0]!, most);
+
+function othersOf(workers: readonly { name: string; tone: Tone; pods: PodRecord[] }[], density: number): Line[][] {
+  const isQuiet = ({ tone, pods }: (typeof workers)[number]) => tone === 'plain' && pods.length === 0;
+  const shown = workers.length <= MOST_OTHERS ? workers : workers.filter((each) => !isQuiet(each)).slice(0, MOST_OTHERS);
+  const isNamed = (each: (typeof workers)[number]) => density < DENSITY.signs && (workers.length <= MOST_NAMED_OTHERS || !isQuiet(each));
+  const groups = shown.map((each) => [
+    line(isNamed(each) ? hostTitle(each.name, density < DENSITY.counts ? 14 : 9) : '', { tone: each.tone === 'plain' ? 'ok' : each.tone, address: `host:${each.name}` }),
+    ...podChips(each.pods, () => true, DENSITY.signs),
+  ]);
+  return shown.length < workers.length ? [...groups, [line(t('overview.others', { count: workers.length - shown.length }))]] : groups;
+}
+
+function podBoxes(pods: readonly PodRecord[], subjects: Subjects): Box[] {
+  const hasMarkedPods = subjects.marks.some((mark) => mark.startsWith('pod:'));
+  return pods.map((pod) => podBox(pod, { title: middled(podTitle(pod), MOST_LETTERS), faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating }));
 }
 
 const isCut = ({ links }: Cluster, a: string, b: string) => links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)));
@@ -111,13 +137,13 @@ function isReached(cluster: Cluster, { name, host }: ComponentRecord, replicas: 
   return name !== 'etcd' || replicas.length === 1 || replicas.some((other) => other.host !== host && !isCut(cluster, host, other.host));
 }
 
-function roleBox(cluster: Cluster, role: Role, subjects: Subjects): [Role, Box][] {
+function roleBox(cluster: Cluster, role: Role, subjects: Subjects, density: number): [Role, Box][] {
   const replicas = cluster.components.filter(({ name }) => name === role).sort((a, b) => a.id.localeCompare(b.id));
   if (replicas.length === 0) return [];
   const tones = replicas.map((each) => (toneOf(cluster, each) === 'bad' || isReached(cluster, each, replicas) ? toneOf(cluster, each) : 'unknown'));
   const healthy = tones.filter((tone) => tone === 'ok' || tone === 'leader').length;
   const marked = replicas.filter(({ id }) => subjects.marks.includes(`component:${id}`));
-  const named = (subjects.all && !subjects.brief) || (marked.length > 0 && healthy < replicas.length);
+  const named = subjects.all ? density < DENSITY.brief : marked.length > 0 && healthy < replicas.length && density < DENSITY.flat;
   const chips = replicas.map(({ id, host }, index) => line(named && replicas.length <= 3 ? host : '', { tone: tones[index]!, address: `component:${id}` }));
   const lines: Line[] = [];
   const entry = role === 'kube-apiserver' ? cluster.components.find(({ name }) => name === 'load-balancer') : undefined;
@@ -142,26 +168,20 @@ function workerState(cluster: Cluster, host: HostRecord): { tone: Tone; state: s
   return node?.unschedulable ? { tone: 'wait', state: t('overview.cordoned') } : { tone: 'plain', state: '' };
 }
 
-function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], hasBoxes: boolean, subjects: Subjects, busy: ReadonlySet<string>): Worker {
+function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], subjects: Subjects, busy: ReadonlySet<string>, density: number): Pick<Worker, 'frame' | 'parts'> {
   const address = `host:${host.name}`;
   const parts = ['kubelet', 'kube-proxy', ...RUNTIMES].flatMap((name) => {
     const component = cluster.components.find(({ id }) => id === `${host.name}/${name}`);
     if (!component) return [];
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
-    if (name !== 'kubelet' && !isBroken && (!isSubject || (subjects.bare && subjects.all && !busy.has(component.id)))) return [];
+    if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];
   });
   const state = workerState(cluster, host);
   const faint = state.tone === 'plain' && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
-  const hasMarkedPods = subjects.marks.some((mark) => mark.startsWith('pod:'));
-  return {
-    frame: border(address, host.name, [], { address, faint, ...state }),
-    parts,
-    pods: hasBoxes ? pods.map((pod) => podBox(pod, { faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating })) : [],
-    chips: hasBoxes ? [] : chipsOf(pods, MOST_NAMES, MOST_CHIPS),
-  };
+  return { frame: border(address, hostTitle(host.name), [], { address, faint, ...state }), parts };
 }
 
 /** One chip for each program; it is the Pod that is worst off. */

@@ -1,0 +1,44 @@
+/** The lanes of the timeline: when each Service was up, and when not. Pure functions. */
+import { groupBy } from '../../model/groupBy';
+import type { Window } from '../../model/timebar';
+import { inCallOrder, isOwn } from '../../pictures/services/services';
+import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
+
+export interface RunAvailability {
+  services: readonly AvailabilityRecord[];
+  downtimes: readonly DowntimeRecord[];
+  endNs: number;
+}
+
+export interface Lane {
+  service: string;
+  fromNs: number;
+  toNs: number;
+  /** Those in the window, oldest first. */
+  downtimes: DowntimeRecord[];
+  /** It shows the run that this one has branched from. */
+  isEarlier: boolean;
+}
+
+export const MOST_LANES = 60;
+
+export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
+
+/** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first. */
+export function lanesOf({ services, downtimes, endNs }: RunAvailability, window: Window, room: number, isEarlier = false): Lane[] {
+  const seen = downtimes.filter(({ until_ns, is_starting }) => until_ns === null || (!is_starting && until_ns >= window.fromNs)).sort((a, b) => a.from_ns - b.from_ns);
+  const byService = groupBy(seen, ({ service }) => service);
+  const reasons = new Set(seen.filter(({ service }) => isOwn(service)).map(({ because }) => because));
+  const starts = groupBy(downtimes.filter(({ is_starting }) => is_starting), ({ service }) => service);
+  const own = inCallOrder(services);
+  const lanes = [...own, ...services.filter((each) => reasons.has(each.service) && !own.includes(each))].map(({ service, created_ns }) => (
+    { service, fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)), toNs: endNs, downtimes: byService.get(service) ?? [], isEarlier }
+  ));
+  return (lanes.length > room ? lanes.sort((a, b) => Number(hasTrouble(b)) - Number(hasTrouble(a))) : lanes).slice(0, MOST_LANES);
+}
+
+/** The downtime at an instant, or else the nearest one within `nearNs`. */
+export function downtimeAt({ downtimes, toNs }: Lane, ns: number, nearNs: number): DowntimeRecord | undefined {
+  const distance = ({ from_ns, until_ns }: DowntimeRecord) => Math.max(0, from_ns - ns, ns - (until_ns ?? toNs));
+  return downtimes.filter((each) => distance(each) <= nearNs).sort((a, b) => distance(a) - distance(b))[0];
+}

@@ -1,0 +1,12 @@
+/** When the lanes and the closing line are on the screen. A lesson or a scene has a caption instead. */
+import { isOwn } from '../../pictures/services/services';
+import { player } from '../../player/player.svelte';
+import { access } from '../../state/access.svelte';
+import { present } from '../../state/present.svelte';
+import { route } from '../../state/route.svelte';
+import { store } from '../../state/store.svelte';
+
+const isFree = () => route.isCluster && !player.on && !store.prepared && access.may('why');
+
+export const hasLanes = (): boolean => isFree() && present.all('availability').some(({ service }) => isOwn(service));
+export const hasClosingLine = (): boolean => isFree() && store.table('consequence').size > 0;

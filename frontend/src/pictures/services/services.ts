@@ -1,0 +1,48 @@
+/** The users' Services in the order of their calls, and their states in words. Pure functions. */
+import { middled } from '../../parts/ends';
+import { ADDON_NAMESPACES } from '../../parts/namespaces';
+import { t } from '../../text/index.svelte';
+import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
+import type { Tone } from '../figure/tones';
+
+type Standing = Pick<DowntimeRecord, 'state' | 'because' | 'is_starting'>;
+
+const MOST_LETTERS = 22;
+
+export const serviceAddress = (key: string): string => `object:object/services/${key}`;
+export const serviceName = (key: string, most = MOST_LETTERS): string => middled(key.slice(key.indexOf('/') + 1), most);
+export const isOwn = (key: string): boolean => !ADDON_NAMESPACES.test(key.slice(0, key.indexOf('/')));
+
+/** A Service comes before those that it needs. One of an add-on is among them while it is the reason of another's trouble. */
+export function inCallOrder(records: Iterable<AvailabilityRecord>): AvailabilityRecord[] {
+  const all = [...records].sort((a, b) => a.created_ns - b.created_ns || a.service.localeCompare(b.service));
+  const reasons = new Set(all.filter(({ service }) => isOwn(service)).map(({ because }) => because));
+  const left = new Map(all.filter(({ service }) => isOwn(service) || reasons.has(service)).map((each) => [each.service, each]));
+  const ordered: AvailabilityRecord[] = [];
+  const add = (key: string) => {
+    const record = left.get(key);
+    if (!record) return;
+    left.delete(key);
+    for (const need of record.needs.toReversed()) add(need);
+    ordered.push(record);
+  };
+  for (const { service } of all.filter(({ service }) => !isOwn(service))) add(service);
+  for (const { service } of all.toReversed()) add(service);
+  return ordered.reverse();
+}
+
+export function toneOf({ state, is_starting }: Standing): Tone {
+  return state === 'up' ? 'ok' : state === 'partly' || is_starting ? 'wait' : 'bad';
+}
+
+/** "down", "fails because of cart". */
+export function troubleText({ state, because, is_starting }: Standing): string {
+  if (because) return t(state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing', { name: serviceName(because) });
+  return t(state === 'partly' ? 'service.partly' : is_starting ? 'service.starting' : 'service.down');
+}
+
+/** "2 of 3", "2 of 2, but needs cart". */
+export function standingText({ state, because, working, endpoints, is_starting }: AvailabilityRecord): string {
+  if (state === 'down') return t(is_starting ? 'service.starting' : 'service.noPod');
+  return t(because ? 'service.butNeeds' : 'service.working', { healthy: working, count: endpoints, name: serviceName(because) });
+}

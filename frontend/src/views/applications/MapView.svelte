@@ -1,0 +1,96 @@
+<!-- Draws a map of applications. Those that are joined to no other stand below it. -->
+<script lang="ts">
+  import ArrowLine from '../../pictures/figure/ArrowLine.svelte';
+  import BoxView from '../../pictures/figure/BoxView.svelte';
+  import { Fit } from '../../pictures/figure/fit.svelte';
+  import Fitted from '../../pictures/figure/Fitted.svelte';
+  import { alongPath } from '../../pictures/figure/geometry';
+  import { arrow } from '../../pictures/figure/make';
+  import Traveller from '../../pictures/figure/Traveller.svelte';
+  import { t } from '../../text/index.svelte';
+  import type { ApplicationMap } from './map';
+  import { type Ends, inOneColumn, layered, PLACE } from './mapLayout';
+
+  const { map }: { map: ApplicationMap } = $props();
+  const fit = new Fit();
+  let [width, height] = $state([0, 0]);
+  // Counts change with every request, and move nothing.
+  const endsText = $derived(JSON.stringify(map.roads.map(({ source, target }) => [source, target])));
+  const placesText = $derived(JSON.stringify(map.places));
+  const ends = $derived(JSON.parse(endsText) as Ends[]);
+  const joined = $derived([...new Set(ends.flat())].sort());
+  const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends));
+  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }));
+  const ways = $derived(layout.ways.map((way) => way.map(({ x, y }) => ({ x: x * fit.em, y: y * fit.em }))));
+  const bend = $derived(fit.upright ? undefined : 'x');
+  const places = $derived(JSON.parse(placesText) as ApplicationMap['places']);
+</script>
+
+<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit}>
+  <div class="room relative" style:min-width="{least.w}em" style:min-height="{least.h}em" data-testid="application-map" bind:clientWidth={width} bind:clientHeight={height}>
+    <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
+      <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
+        {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
+          <ArrowLine arrow={arrow(source, target, { tone: isBroken ? 'bad' : count > 0 ? 'pink' : 'plain', dashed: count === 0 })} points={ways[at]!} {bend} />
+        {/each}
+      </svg>
+      {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
+        {#if count > 0}<Traveller points={alongPath(ways[at]!, bend)} beat={count} tone={isBroken ? 'bad' : 'pink'} />{/if}
+      {/each}
+      {#each places as box (box.id)}
+        {@const rect = layout.rects.get(box.id)}
+        {#if rect}<div class="place grid absolute" style:left="{rect.x}em" style:top="{rect.y}em" style:width="{rect.w}em" style:height="{rect.h}em"><BoxView {box} /></div>{/if}
+      {/each}
+    </div>
+  </div>
+  <div class="loose flex wrapping middle">
+    {#each places.filter(({ id }) => !layout.rects.has(id)) as box (box.id)}<div class="place grid" style:min-width="{PLACE.w}em"><BoxView {box} /></div>{/each}
+  </div>
+</Fitted>
+
+<style>
+  .room {
+    flex: 1;
+  }
+
+  .map {
+    inset: 0;
+    margin: auto;
+  }
+
+  :global(.measuring) .map {
+    display: none;
+  }
+
+  .loose {
+    gap: 0.5em;
+  }
+
+  .loose:has(.place) {
+    margin-top: 1em;
+  }
+
+  .place :global(.fig-box) {
+    gap: 0;
+    min-width: 0;
+    padding: 0.1em 0.3em;
+  }
+
+  .place :global(.fig-title) {
+    font-size: 1em;
+  }
+
+  .place :global(.fig-line) {
+    max-width: 100%;
+  }
+
+  .place :global(.fig-line > span) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .place :global(.countdown) {
+    display: none;
+  }
+</style>

@@ -1,0 +1,30 @@
+/** Many Pods in little room. Pure functions. */
+import { line, podChip, podTitle } from '../../pictures/figure/make';
+import { podLook } from '../../pictures/stage/pods';
+import { middled } from '../../parts/ends';
+import type { Line, PodRecord } from '../../wire';
+import { DENSITY } from './density';
+
+const MOST_NAMES = 8;
+const MOST_SIGNS = 24;
+/** Of Pods that are not healthy: a kubelet runs 110. */
+const MOST_SHOWN = 110;
+const MOST_LETTERS = 17;
+
+export const isHealthy = (pod: PodRecord): boolean => ['running', 'done'].includes(podLook(pod));
+const chipOf = (pod: PodRecord, named: boolean): Line => ({ ...podChip(pod, false), text: named ? middled(podTitle(pod), MOST_LETTERS) : '' });
+
+/** Each has a chip, up to `most`; names only if there are at most `named`. */
+export function listed(pods: readonly PodRecord[], named: number, most: number): Line[] {
+  const chips = pods.slice(0, most).map((pod) => chipOf(pod, pods.length <= named));
+  return pods.length > most ? [...chips, line(`+${pods.length - most}`)] : chips;
+}
+
+/** The Pods of a node. Those that `matter` always have a chip of their own. */
+export function podChips(pods: readonly PodRecord[], matter: (pod: PodRecord) => boolean, density: number): Line[] {
+  const own = pods.filter(matter);
+  const rest = pods.length - own.length;
+  const named = density < DENSITY.signs && own.length <= 2 * MOST_NAMES;
+  if (density < DENSITY.counts && pods.length <= MOST_SIGNS) return pods.map((pod) => chipOf(pod, own.includes(pod) ? named : pods.length <= MOST_NAMES));
+  return [...listed(own, named ? Infinity : 0, MOST_SHOWN), ...(rest > 0 ? [line(`×${rest}`, { tone: 'ok' })] : [])];
+}
