@@ -142,7 +142,7 @@ def test_pods_that_do_not_run_name_their_obstacle(lab: Lab) -> None:
     stuck_ns = lab.now_ns
     lab.apply(manifests.config_map("colours", sky="blue"), then_s=20)
     tells(lab.why("needs"), "You applied Pod needs", '"colours" not found', "You applied ConfigMap colours", "started")
-    assert lab.why("needs", stuck_ns).lines[-1].running, "in the past it still waits"
+    assert lab.why("needs", stuck_ns).lines[-2].running, "in the past it still waits"
     lab.type("kubectl delete pod typo claims deaf sick hungry --wait=false", 1)
 
 
@@ -177,8 +177,8 @@ def test_what_others_withhold_is_part_of_the_answer(lab: Lab) -> None:
     tells(lab.why("late"), "You ran kubectl delete configmap sizes", "You applied Pod late", '"sizes" not found')
     tells(lab.why("marked"), "You applied", "You ran kubectl exec marked -- rm", "readiness probe of marked fail")
     tells(lab.why("store"), "You applied", 'slow: storageclass.storage.k8s.io "gold" not found', "tries again")
-    tells(lab.why(service("deaf-door")), "You applied", "3 of 3", "where no Pod listens [targetPort=8080]")
-    tells(lab.why(service("nameless-door")), "You applied", "where no Pod listens [targetPort=gone]")
+    tells(lab.why(service("deaf-door")), "You applied", "3 of 3", "listens on 80 [spec.ports[0].targetPort=8080]")
+    tells(lab.why(service("nameless-door")), "You applied", "no container has [spec.ports[0].targetPort=gone]")
     tells(lab.why(service("outer-door")), "You applied", "no cloud")
     assert "listens" not in text_of(lab.why(service("outer-door")))
     lab.type("kubectl delete pod store marked late --wait=false", 1)

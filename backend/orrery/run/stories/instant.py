@@ -8,6 +8,7 @@ from orrery.machinery.objects import Object
 from orrery.machinery.resources import Resource
 from orrery.run.projections import Projections
 from orrery.run.stories import names
+from orrery.run.stories.evidence import RunEvidence
 from orrery.run.stories.lines import RUNNING
 from orrery.run.stories.steps import ORIGINS, StoryStep
 
@@ -28,6 +29,7 @@ class RunAtInstant:
         self._versions = projections.object_versions
         self._log = projections.stories.log
         self._at_ns = at_ns
+        self._evidence = RunEvidence(cluster, projections, at_ns)
 
     def _with_causes(self, told: Iterable[StoryStep], address: str, *, brief: bool = False) -> list[StoryStep]:
         """The steps, and those about other things that led to them, oldest first. Of repeated causes, as in a rollout,
@@ -75,9 +77,7 @@ class RunAtInstant:
         return next((step for step in reversed(self._log.of(address, self._at_ns)) if step.kind == kind), None)
 
     def _document(self, resource: Resource, namespace: str, name: str) -> Object | None:
-        past = self._versions.past(resource, namespace, name)
-        version = past.at(self._at_ns) if past is not None else None
-        return self._versions.document(past, version) if past is not None and version is not None else None
+        return self._evidence.get(resource, namespace, name)
 
     def _faults(self) -> list[StoryStep]:
         """The faults that last at the instant."""

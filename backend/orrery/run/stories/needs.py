@@ -1,10 +1,9 @@
-"""What a Pod or a Service needs from others and does not get: an object, a volume, a port or an address."""
+"""What a Pod or a Service needs from others and does not get: an object, a volume or an address."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator
 
 from orrery.kernel import localized
-from orrery.machinery.objects import Object, dig, node_name_of, uid_of
+from orrery.machinery.objects import Object, dig
 from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS
 from orrery.run.stories import names
 from orrery.run.stories.instant import RunAtInstant
@@ -29,18 +28,9 @@ class UnmetNeeds(RunAtInstant):
                 address = f"object:object/{PERSISTENTVOLUMECLAIMS.plural}/{namespace}/{name}"
                 yield from filter(None, [self._last(address, "warned")])
 
-    def _unserved(self, service: Object, ready: Sequence[Object], since: StoryStep) -> list[StoryStep]:
+    def _unserved(self, service: Object, since: StoryStep) -> list[StoryStep]:
         """Why a Service may not answer although it has endpoints. `since`: its line about them."""
         steps = []
-        for port in dig(service, "spec", "ports", default=()):
-            target = port.get("targetPort", port.get("port"))
-            if ready and port.get("protocol", "TCP") == "TCP" and all(self._is_closed(pod, target) for pod in ready):
-                text = localized(
-                    "forwards to port {port}, where no Pod listens",
-                    "어느 Pod도 열지 않은 {port} 포트로 전달합니다",
-                    port=names.cut(str(target)),
-                )
-                steps.append(replace(since, text=text, tone="bad", setting=f"targetPort={names.cut(str(target))}"))
         if dig(service, "spec", "type") == "LoadBalancer" and not dig(service, "status", "loadBalancer", "ingress"):
             text = (
                 localized("waits for the cloud's load balancer", "클라우드의 로드 밸런서를 기다립니다")
@@ -51,12 +41,3 @@ class UnmetNeeds(RunAtInstant):
             )
             steps.append(self._running(names.CLUSTER, text, since))
         return steps
-
-    def _is_closed(self, pod: Object, port: int | str) -> bool:
-        """Only a container that still runs tells on which ports it listens."""
-        if isinstance(port, str):
-            declared = (each for container in pod["spec"]["containers"] for each in container.get("ports") or ())
-            return all(each.get("name") != port for each in declared)
-        node = self._cluster.pods.nodes.get(node_name_of(pod))
-        containers = node.machine.observed_in(uid_of(pod)) if node is not None else []
-        return bool(containers) and not any(container.accepts(port) for container in containers)

@@ -7,6 +7,7 @@ names a newer fault or action.
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
+from orrery.cluster import Cluster
 from orrery.controllers.nodes.taint_eviction import no_execute_taints, tolerated_seconds
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, TraceEvent, localized
@@ -18,6 +19,7 @@ from orrery.records.figures import Tone
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.stories import settings
 from orrery.run.stories.names import NODE_CONTROLLER, SCHEDULER, cut, pod_name
+from orrery.run.stories.open_ports import open_ports, running_in
 from orrery.run.stories.steps import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
 from orrery.run.stories.wanted_nodes import wants
 from orrery.run.stories.writes import ObjectWrite, owner_address, write_of
@@ -33,8 +35,9 @@ EXEC_COUNTS_NS = 45 * SECOND  # a probe with the default settings needs 30 s to 
 
 
 class PodRules:
-    def __init__(self, log: StepLog, objects: Objects) -> None:
+    def __init__(self, log: StepLog, cluster: Cluster, objects: Objects) -> None:
         self._log = log
+        self._cluster = cluster
         self._objects = objects
         self._pulls: dict[str, dict[str, int]] = {}  # by node and image: when it last arrived
 
@@ -207,11 +210,18 @@ class PodRules:
         if pod is None or event.success:
             return
         setting = settings.probe(settings.container_of(pod.document, event.container), event.probe, passes=False)
-        text = _probe_failed(event.probe, pod)
-        detail = event.output[:LONGEST_DETAIL]
-        self._follow(
-            _step(event.probe, pod, KUBELET, text, "bad", setting=setting, detail=detail, part=event.container), event
+        self._probe_failed(event, pod, event.probe, event.container, event.output, setting)
+
+    def _probe_failed(
+        self, event: TraceEvent, pod: Stored, probe: str, container: str, output: str, setting: str = ""
+    ) -> None:
+        text = localized(
+            "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다",
+            probe=probe, pod=pod_name(pod.name),
         )
+        step = _step(probe, pod, KUBELET, text, "bad", setting=setting, detail=output[:LONGEST_DETAIL], part=container)
+        step.ports = open_ports(running_in(self._cluster, pod.document, event.time_ns))
+        self._follow(step, event)
 
     def reported(self, event: EtcdApplied, report: Object) -> None:
         """A new Event object."""
@@ -222,9 +232,7 @@ class PodRules:
         elif pod is not None and str(report.get("message")).startswith("Readiness probe failed"):
             last = self._log.last(f"pod:{about['uid']}")
             if last is not None and last.kind in ("started", "restarted"):  # it has never passed, so no verdict changes
-                text = _probe_failed("readiness", pod)
-                detail = str(report["message"])[:LONGEST_DETAIL]
-                self._follow(_step("readiness", pod, KUBELET, text, "bad", detail=detail, part=last.part), event)
+                self._probe_failed(event, pod, "readiness", last.part, str(report["message"]))
 
     def _blocked(self, event: EtcdApplied, pod: Stored, message: str, text: str = "") -> None:
         text = text or localized(
@@ -372,13 +380,6 @@ class PodRules:
 def _step(kind: str, pod: Stored, actor: str, text: str, tone: Tone = "blue", **fields: Any) -> StoryStep:
     return StoryStep(
         kind, f"pod:{uid_of(pod.document)}", actor, text, tone, name=f"{pod.namespace}/{pod.name}", **fields
-    )
-
-
-def _probe_failed(probe: str, pod: Stored) -> str:
-    name = pod_name(pod.name)
-    return localized(
-        "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다", probe=probe, pod=name
     )
 
 

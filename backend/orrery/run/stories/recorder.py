@@ -35,7 +35,7 @@ class StoryRecorder:
         self._actions = ActionRules(log)
         self._components = components = ComponentRules(log, cluster)
         self._objects = ObjectRules(log, cluster)
-        self._pods = pods = PodRules(log, objects)
+        self._pods = pods = PodRules(log, cluster, objects)
         self._rules: dict[type[TraceEvent], Callable[[Any], None]] = {
             FlowStarted: self._flow_started,
             ProcessStarted: lambda event: self._actions.restarted(event.source, event.time_ns),

@@ -32,6 +32,7 @@ class StoryStep:
     minor: bool = False  # left out where the next step implies it
     sudden: bool = False  # the time since its cause was no wait for it
     places: tuple[str, ...] = ()  # of a fault: the hosts, components and links that it hits
+    ports: tuple[int, ...] | None = None  # of a failed probe: those on which the Pod listened
     ended_ns: int | None = None  # of a fault: when it was repaired
     # Set by the log:
     number: int = 0

@@ -1,7 +1,8 @@
 """Why a Pod, a node or a Service is as it is at an instant.
 
 The answer consists of the steps that made its state, with their causes back to an action or a fault, and ends with what
-it is waiting for. It says so if a thing has been there from the start, or if a cause is no longer kept.
+it is waiting for and the field that is wrong. It says so if a thing has been there from the start, or if a cause is no
+longer kept.
 """
 
 from collections.abc import Iterator
@@ -28,6 +29,7 @@ from orrery.records.stories import Story
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
 from orrery.run.stories.downtimes import DowntimeStories
+from orrery.run.stories.endings import StoryEndings
 from orrery.run.stories.instant import MOST_FAULTS
 from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.needs import UnmetNeeds
@@ -36,7 +38,7 @@ from orrery.run.stories.steps import StoryStep
 from orrery.run.stories.wanted_nodes import wants
 
 
-class WhyStories(UnmetNeeds, DowntimeStories):
+class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
     """The answers at one instant."""
 
     def about(self, address: str) -> Story | None:
@@ -96,6 +98,7 @@ class WhyStories(UnmetNeeds, DowntimeStories):
             if not any(step.kind == "created" for step in own):
                 steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
         steps += self._pod_waits(pod, own) if pod is not None else ()
+        steps += self._pod_ending([pod]) if pod is not None and not ends else ()
         for restart in [step for step in steps if step.kind == "restarted"][:-1]:
             if len(steps) > MOST_LINES:
                 steps.remove(restart)
@@ -272,7 +275,7 @@ class WhyStories(UnmetNeeds, DowntimeStories):
         tone: Tone = "ok" if ready else "bad" if selector else "plain"
         end_ns = steps[-1].time_ns
         state = StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
-        unserved = self._unserved(service, ready, state)
+        unserved = [*self._unserved(service, state), *self._service_ending(service, pods, ready)]
         if ready and unserved:
             title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
         return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
@@ -280,11 +283,13 @@ class WhyStories(UnmetNeeds, DowntimeStories):
     def _other(self, address: str, resource: Resource, document: Object) -> Story:
         name = names.cut(name_of(document))
         own = [step for step in self._log.of(address, self._at_ns) if step.subject == address]
-        steps = self._with_causes([*own[:1], *own[-1:]], address)
+        failure, ending = self._object_ending(document)
+        steps = self._with_causes([*own[:1], *own[-1:], *failure], address)
         if not own:
             key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
-            steps = [self._beginning(name, self._was_there(resource, key))]
-        return story_of(_why_here(name), steps)
+            steps.insert(0, self._beginning(name, self._was_there(resource, key)))
+        wrong = localized("What is wrong with {name}?", "{name}에 무슨 문제가 있나요?", name=name)
+        return story_of(wrong if ending else _why_here(name), [*steps, *ending])
 
 
 def _is_well(pod: Object | None) -> bool:

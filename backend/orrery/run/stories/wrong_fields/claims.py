@@ -1,0 +1,127 @@
+"""Why a claim gets no volume: the first of its fields after which no volume is left."""
+
+from collections.abc import Callable, Iterator
+
+from orrery.kernel import localized
+from orrery.machinery import quantity
+from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, STORAGECLASSES
+from orrery.machinery.selectors import from_labels, from_object
+from orrery.machinery.storage import volumes
+from orrery.run.stories.evidence import RunEvidence
+from orrery.run.stories.names import cut
+from orrery.run.stories.wrong_fields.field import FieldPath, WrongField, listed, missing, with_existing
+
+CLASS = ("spec", "storageClassName")
+
+
+def of_volumes(evidence: RunEvidence, pod: Object) -> WrongField | None:
+    """A Pod's first claim that does not exist or gets no volume."""
+    for index, volume in enumerate(dig(pod, "spec", "volumes", default=())):
+        name = volumes.claim_name(pod, volume)
+        claim = evidence.get(PERSISTENTVOLUMECLAIMS, namespace_of(pod), name) if name else None
+        if claim is None and "persistentVolumeClaim" in volume:
+            text = missing("PersistentVolumeClaim", name, evidence.all_of(PERSISTENTVOLUMECLAIMS, namespace_of(pod)))
+            return WrongField(pod, ("spec", "volumes", index, "persistentVolumeClaim", "claimName"), text)
+        if claim is not None and (found := of_claim(evidence, claim)):
+            return found
+    return None
+
+
+def of_claim(evidence: RunEvidence, claim: Object) -> WrongField | None:
+    """Nothing if a volume fits, or a provisioner is to create one."""
+    if dig(claim, "status", "phase") != "Pending":
+        return None
+    existing, classes = evidence.all_of(PERSISTENTVOLUMES), evidence.all_of(STORAGECLASSES)
+    if name := volumes.volume_name_of(claim):
+        named = [volume for volume in existing if name_of(volume) == name]
+        if not named:
+            return WrongField(claim, ("spec", "volumeName"), missing("PersistentVolume", name, existing))
+        if volumes.class_of(named[0]) != volumes.class_of(claim):
+            text = localized(
+                "names volume {name}, whose class is {other}", "지정한 볼륨 {name}의 클래스는 {other}입니다",
+                name=cut(name), other=cut(volumes.class_of(named[0])) or '""',
+            )
+            return WrongField(claim, CLASS, text)
+        return _unfit(claim, named, ("spec", "volumeName"))
+    name = volumes.class_of(volumes.with_default_class(dict(claim), classes))
+    own_class = next((each for each in classes if name_of(each) == name), None)
+    is_provisioned = own_class is not None and own_class.get("provisioner") != volumes.NO_PROVISIONER
+    if is_provisioned or any(volumes.fitting(claim, existing)):
+        return None
+    if alike := [volume for volume in existing if volumes.class_of(volume) == name]:
+        return _unfit(claim, alike, CLASS)
+    if own_class is not None:
+        text = localized(
+            "needs a volume of class {name}: there is none, and this class creates none",
+            "{name} 클래스의 볼륨이 없고, 이 클래스는 볼륨을 만들지 않습니다",
+            name=cut(name),
+        )
+        return WrongField(claim, CLASS, text)
+    if name:
+        return WrongField(claim, CLASS, missing("StorageClass", name, classes))
+    text = (
+        localized(
+            "has an empty class, so no volume is created for it, and no volume without a class exists",
+            "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
+        )
+        if volumes.has_class(claim)
+        else localized(
+            "names no class, and no StorageClass is the default",
+            "클래스를 지정하지 않았고 기본 StorageClass도 없습니다",
+        )
+    )
+    if classes:
+        text = localized(
+            "{text} (classes: {names})", "{text}(있는 클래스: {names})", text=text, names=listed(map(name_of, classes))
+        )
+    return WrongField(claim, CLASS, text)
+
+
+def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> WrongField | None:
+    """`candidates`: the volumes that the field `chosen_by` admits."""
+    left = [
+        volume for volume in candidates if not dig(volume, "spec", "claimRef") or volumes.is_meant_for(volume, claim)
+    ]
+    if not left:
+        taken = localized(
+            "can use only volumes that other claims have taken: {names}",
+            "쓸 수 있는 볼륨을 모두 다른 클레임이 차지했습니다: {names}",
+            names=listed(map(name_of, candidates)),
+        )
+        return WrongField(claim, chosen_by, taken)
+    for path, text, fits, offer in _demands(claim):
+        if not any(map(fits, left)):
+            return WrongField(claim, path, with_existing(text, map(offer, left)))
+        left = list(filter(fits, left))
+    return None
+
+
+def _demands(claim: Object) -> Iterator[tuple[FieldPath, str, Callable[[Object], bool], Callable[[Object], str]]]:
+    """A field, the sentence if no volume satisfies it, whether a volume does, and what a volume offers."""
+    size, selector = volumes.requested_by(claim), dig(claim, "spec", "selector")
+    yield (
+        ("spec", "resources", "requests", "storage"),
+        localized("is larger than every free volume of its class", "같은 클래스의 남은 볼륨이 모두 요청보다 작습니다"),
+        lambda volume: quantity.compare(volumes.capacity_of(volume), size) >= 0,
+        volumes.capacity_of,
+    )
+    yield (
+        ("spec", "accessModes"),
+        localized("needs an access mode that no suitable volume has", "요청한 접근 모드를 지원하는 볼륨이 없습니다"),
+        lambda volume: volumes.has_modes(volume, claim),
+        lambda volume: "+".join(dig(volume, "spec", "accessModes", default=())),
+    )
+    yield (
+        ("spec", "volumeMode"),
+        localized("needs a volume mode that no suitable volume has", "요청한 볼륨 모드와 같은 볼륨이 없습니다"),
+        lambda volume: volumes.has_volume_mode(volume, claim),
+        lambda volume: str(dig(volume, "spec", "volumeMode")),
+    )
+    if selector is not None and not volumes.volume_name_of(claim):
+        yield (
+            ("spec", "selector"),
+            localized("selects labels that no suitable volume has", "셀렉터에 맞는 레이블을 가진 볼륨이 없습니다"),
+            lambda volume: from_object(selector).matches(labels_of(volume)),
+            lambda volume: str(from_labels(labels_of(volume))) or "{}",
+        )

@@ -1,0 +1,155 @@
+"""Fields of a container that its status complains about: image, user, command and memory limit."""
+
+import re
+from dataclasses import dataclass
+
+from orrery.kernel import SECOND, localized
+from orrery.machinery.objects import Object, dig, node_name_of
+from orrery.machinery.resources import NODES
+from orrery.run.stories.evidence import RunEvidence
+from orrery.run.stories.names import cut
+from orrery.run.stories.pods import PULL_FAILURES
+from orrery.run.stories.wrong_fields.field import FieldPath, WrongField
+
+COMMAND_NOT_FOUND = 127  # a shell's exit code
+SAME_KILL_NS = 5 * SECOND  # between a container's end and the Event that its node had no memory left
+_NOT_EXECUTED = re.compile(r'exec: "(.*?)": (.*)')
+_NAMED_USER = re.compile(r"non-numeric user \((.*?)\)")
+
+
+@dataclass(frozen=True, slots=True)
+class PodContainer:
+    pod: Object
+    path: FieldPath
+    spec: Object
+    status: Object
+
+    @property
+    def runs(self) -> bool:
+        return dig(self.status, "state", "running") is not None
+
+    @property
+    def waiting(self) -> Object:
+        return dict(dig(self.status, "state", "waiting", default={}))
+
+    @property
+    def last_end(self) -> Object:
+        return dig(self.status, "state", "terminated") or dig(self.status, "lastState", "terminated") or {}
+
+    def wrong(self, text: str, *path: str | int) -> WrongField:
+        return WrongField(self.pod, (*self.path, *path), text)
+
+    def wrong_here_or_in_pod(self, text: str, *path: str) -> WrongField:
+        """For a field that the container inherits from the Pod unless it sets it."""
+        is_own = dig(self.spec, *path) is not None
+        return self.wrong(text, *path) if is_own else WrongField(self.pod, ("spec", *path), text)
+
+
+def image(container: PodContainer, obstacle: str) -> WrongField | None:
+    """`obstacle`: the message of the first failed pull. During the back-off, the status may not repeat it."""
+    reason, name = container.waiting.get("reason"), cut(container.spec.get("image", ""))
+    if reason not in PULL_FAILURES:
+        return None
+    message = container.waiting.get("message", "")
+    if reason == "ImagePullBackOff" and "failed to" not in message:
+        message = obstacle
+    if reason == "ErrImageNeverPull":
+        text = localized(
+            "may never pull {image}, and its node does not have it",
+            "노드에 없는 {image} 이미지를 받지 못하게 했습니다",
+            image=name,
+        )
+        return container.wrong(text, "imagePullPolicy")
+    if "401 Unauthorized" in message or "no basic auth" in message:
+        text = localized(
+            "has no login that the registry of {image} accepts", "{image}의 레지스트리에 맞는 인증 정보가 없습니다",
+            image=name,
+        )
+        return WrongField(container.pod, ("spec", "imagePullSecrets"), text)
+    if reason == "InvalidImageName":
+        text = localized(
+            "has an invalid image name: {reason}", "이미지 이름이 올바르지 않습니다: {reason}",
+            reason=cut(message.rpartition(": ")[2], 60),
+        )
+    elif "repository does not exist" in message:
+        text = localized(
+            "names a repository that does not exist or is private", "없거나 비공개인 리포지터리를 지정했습니다"
+        )
+    elif "no such host" in message:
+        text = localized("names a registry whose host does not exist", "레지스트리의 호스트를 찾을 수 없습니다")
+    elif "code = NotFound" in message:
+        text = localized(
+            "names an image or tag that the registry does not have", "레지스트리에 없는 이미지나 태그를 지정했습니다"
+        )
+    else:
+        return None
+    return container.wrong(text, "image")
+
+
+def user(container: PodContainer) -> WrongField | None:
+    message, name = container.waiting.get("message", ""), cut(container.spec.get("image", ""))
+    if "runAsUser breaks non-root policy" in message:
+        text = localized("asks for user 0, which runAsNonRoot forbids", "runAsNonRoot인데 사용자 0을 지정했습니다")
+        return container.wrong_here_or_in_pod(text, "securityContext", "runAsUser")
+    if "container has runAsNonRoot" not in message:
+        return None
+    if named := _NAMED_USER.search(message):
+        text = localized(
+            "needs a numeric runAsUser: {image} has only the user name {user}",
+            "{image} 이미지에는 사용자 이름({user})만 있어 숫자로 된 runAsUser가 필요합니다",
+            image=name, user=cut(named[1]),
+        )
+    else:
+        text = localized(
+            "forbids root and sets no runAsUser, but {image} runs as root",
+            "root를 금지했지만 runAsUser가 없고 {image} 이미지는 root로 실행됩니다",
+            image=name,
+        )
+    return container.wrong_here_or_in_pod(text, "securityContext", "runAsNonRoot")
+
+
+def command(container: PodContainer) -> WrongField | None:
+    end, name = container.last_end, cut(container.spec.get("image", ""))
+    field = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
+    may_be_stopped = any(key in container.spec for key in ("lifecycle", "livenessProbe", "startupProbe"))
+    if end.get("reason") == "StartError" and (found := _NOT_EXECUTED.search(end.get("message", ""))):
+        program = cut(found[1])
+        text = (
+            localized("runs {program}, which is not executable", "{program}에 실행 권한이 없습니다", program=program)
+            if "not found" not in found[2] and "no such file" not in found[2]
+            else localized(
+                "runs {program}, which {image} does not contain", "{image} 이미지에 없는 {program}(을/를) 실행합니다",
+                program=program, image=name,
+            )
+        )
+    elif end.get("exitCode") == COMMAND_NOT_FOUND and not container.status.get("ready"):
+        field = "args" if container.spec.get("args") else "command"  # there the script is
+        text = localized(
+            "ends with code 127: the shell did not find a command, see the log",
+            "종료 코드 127은 셸이 명령을 찾지 못했다는 뜻입니다. 로그를 확인하세요",
+        )
+    elif end.get("exitCode") == 0 and container.waiting.get("reason") == "CrashLoopBackOff" and not may_be_stopped:
+        text = localized(
+            "runs a program that finishes, but its restart policy needs one that keeps running",
+            "프로그램이 정상 종료하지만 재시작 정책 때문에 계속 다시 시작됩니다",
+        )
+    else:
+        return None
+    return container.wrong(text, field)
+
+
+def memory(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+    """Nothing if the whole node had no memory left: then the container may have been below its limit."""
+    path = ("resources", "limits", "memory")
+    limit = dig(container.spec, *path) or dig(container.pod, "spec", *path)
+    if container.last_end.get("reason") != "OOMKilled" or not limit:
+        return None
+    node = evidence.get(NODES, "", node_name_of(container.pod))
+    exits = [step for step in evidence.steps(container.pod, "exited") if step.part == container.spec["name"]]
+    shortages = evidence.events(node, "SystemOOM") if node is not None and exits else []
+    if any(time_ns > exits[-1].time_ns - SAME_KILL_NS for time_ns, _ in shortages):
+        return None
+    text = localized(
+        "needs more memory than its limit of {limit}", "메모리가 제한({limit})보다 많이 필요합니다", limit=cut(limit)
+    )
+    return container.wrong_here_or_in_pod(text, *path)

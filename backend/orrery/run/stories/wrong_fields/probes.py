@@ -1,0 +1,136 @@
+"""What a failing probe asks, and what the program answers."""
+
+import re
+
+from orrery.kernel import localized
+from orrery.machinery.objects import Object, dig
+from orrery.node.kubelet.containers.probes import PROBES
+from orrery.run.stories.evidence import RunEvidence
+from orrery.run.stories.names import cut
+from orrery.run.stories.open_ports import open_ports, running_in
+from orrery.run.stories.wrong_fields.containers import PodContainer
+from orrery.run.stories.wrong_fields.field import WrongField, listening, with_existing
+
+HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
+REFUSED = "connection refused"
+_STATUS = re.compile(r"statuscode: (\d+)")
+_PREFIX = re.compile(r"^(\(combined from similar events\): )?(\w+) probe (failed|errored[^:]*): ")
+
+
+def of_kill(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+    """The probe for which the kubelet ended the container last time, or is ending it."""
+    steps = evidence.steps(container.pod, "started", "restarted", "exited", "liveness", "startup")
+    own = [step for step in steps if step.part == container.spec["name"]]
+    for kind in ("restarted", "exited"):
+        if own and own[-1].kind == kind:
+            own.pop()
+    if not own or own[-1].kind not in PROBES:
+        return None
+    return _failed(container, own[-1].kind, own[-1].detail, own[-1].ports, has_killed=True)
+
+
+def of_running(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+    """The probe that keeps a running container from being ready, or one that the kubelet cannot make."""
+    if not container.runs:
+        return None
+    probe = "readiness" if container.status.get("started") else "startup"
+    found = None
+    if not container.status.get("ready") and (output := _last_output(evidence, container, probe)) is not None:
+        ports = open_ports(running_in(evidence.cluster, container.pod, evidence.at_ns))
+        recorded = [step.ports for step in evidence.steps(container.pod, probe)]
+        found = _failed(container, probe, output, recorded[-1] if ports is None and recorded else ports)
+    return found or next(filter(None, (_unknown_name(container, each) for each in PROBES)), None)
+
+
+def _last_output(evidence: RunEvidence, container: PodContainer, probe: str) -> str | None:
+    """Of the last failure since the Pod was ready. Only Events tell failures that change no verdict."""
+    name, pod = container.spec["name"], container.pod
+    outputs = [
+        (step.time_ns, step.detail) for step in evidence.steps(pod, probe) if step.part == name and step.setting
+    ]
+    for time_ns, event in evidence.events(pod, "Unhealthy"):
+        prefix = _PREFIX.match(message := event.get("message", ""))
+        is_own = dig(event, "involvedObject", "fieldPath", default="").endswith(f"{{{name}}}")
+        if is_own and prefix and prefix[2].lower() == probe:
+            outputs.append((time_ns, message[prefix.end() :]))
+    ready_ns = max((step.time_ns for step in evidence.steps(pod, "ready")), default=0)
+    time_ns, output = max(outputs, default=(-1, ""))
+    return output if time_ns >= ready_ns else None
+
+
+def _handler(container: PodContainer, probe: str) -> tuple[str, Object]:
+    spec = container.spec.get(f"{probe}Probe") or {}
+    return next(((kind, spec[kind]) for kind in HANDLERS if spec.get(kind)), ("", {}))
+
+
+def _named_ports(container: PodContainer) -> dict[str, int]:
+    return {port["name"]: port["containerPort"] for port in container.spec.get("ports") or () if port.get("name")}
+
+
+def _unknown_name(container: PodContainer, probe: str) -> WrongField | None:
+    kind, handler = _handler(container, probe)
+    port, named = handler.get("port"), _named_ports(container)
+    if not isinstance(port, str) or port in named:
+        return None
+    text = localized(
+        "cannot be probed for {probe}: the container has no port named {port}",
+        "컨테이너에 이름이 {port}인 포트가 없어 {probe} 프로브를 실행할 수 없습니다",
+        probe=probe, port=cut(port),
+    )
+    return container.wrong(with_existing(text, named, port), f"{probe}Probe", kind, "port")
+
+
+def _failed(
+    container: PodContainer, probe: str, output: str, ports: tuple[int, ...] | None, *, has_killed: bool = False
+) -> WrongField | None:
+    """`ports`: those on which the Pod listens. Nothing if the program only has not finished starting."""
+    kind, handler = _handler(container, probe)
+    port: int | str = handler.get("port", 0)
+    port = _named_ports(container).get(str(port), port)
+    error = output.strip().rpartition("\n")[2]
+    cause = cut(error.rpartition(": ")[2], 60)
+
+    def wrong(problem: str, *path: str) -> WrongField:
+        text = localized(
+            "fails its {probe} probe: {problem}", "{probe} 프로브 실패: {problem}", probe=probe, problem=problem
+        )
+        return container.wrong(text, f"{probe}Probe", *path)
+
+    if not kind or isinstance(port, str):
+        return None
+    if kind == "exec" and "command timed out" not in output:
+        silent = localized("the command's exit code is not 0", "명령의 종료 코드가 0이 아닙니다")
+        return wrong(cut(error, 60) or silent, kind, "command")
+    if status := _STATUS.search(output):
+        problem = localized(
+            "the program answers {path} with status {code}", "프로그램이 {path}에 상태 코드 {code}(으로/로) 응답합니다",
+            path=cut(handler.get("path", "/")), code=status[1],
+        )
+        return wrong(problem, kind, "path") if status[1] == "404" else wrong(problem, kind)
+    if "HTTP response to HTTPS client" in output:
+        problem = localized("port {port} speaks HTTP, not HTTPS", "{port} 포트는 HTTPS가 아니라 HTTP입니다", port=port)
+        return wrong(problem, kind, "scheme")
+    if handler.get("host"):
+        return wrong(cause, kind)
+    is_unanswered = REFUSED in output or "failed to connect" in output
+    if is_unanswered and ports is not None and port not in ports:
+        return wrong(_closed(port, ports), kind, "port")
+    if REFUSED in output and not has_killed:
+        return None
+    if REFUSED in output and ports is not None:
+        problem = localized(
+            "it gives up before the program has opened port {port}",
+            "프로그램이 {port} 포트를 열기 전에 실패로 판정합니다",
+            port=port,
+        )
+        return wrong(problem, "failureThreshold" if probe == "startup" else "initialDelaySeconds")
+    if not is_unanswered and any(word in output for word in ("timed out", "Timeout", "timeout")):
+        return wrong(localized("the answer does not come in time", "제한 시간 안에 응답이 없습니다"), "timeoutSeconds")
+    return wrong(cause, kind)
+
+
+def _closed(port: int, ports: tuple[int, ...]) -> str:
+    return localized(
+        "port {port} refuses the connection; {instead}", "{port} 포트가 연결을 거부합니다. {instead}",
+        port=port, instead=listening(ports),
+    )

@@ -1,0 +1,65 @@
+"""A Service's selector and targetPort."""
+
+from collections.abc import Sequence
+
+from orrery.kernel import localized
+from orrery.machinery.objects import Object, dig, labels_of, namespace_of
+from orrery.machinery.resources import PODS
+from orrery.run.stories.evidence import RunEvidence
+from orrery.run.stories.names import cut
+from orrery.run.stories.open_ports import open_ports, running_in
+from orrery.run.stories.wrong_fields.field import WrongField, containers_of, listening, similar_labels, with_existing
+
+
+def selector(evidence: RunEvidence, service: Object) -> WrongField | None:
+    """For a Service that selects no Pod: the first label after which none is left."""
+    left = evidence.all_of(PODS, namespace_of(service))
+    for key, value in dig(service, "spec", "selector", default={}).items():
+        matching = [pod for pod in left if labels_of(pod).get(key) == value]
+        if not matching:
+            label, others = f"{key}={value}", similar_labels(key, left)
+            text: str = localized("finds no Pod with {label}", "{label}인 Pod를 찾지 못합니다", label=cut(label))
+            text = with_existing(text, others, label)
+            return WrongField(service, ("spec", "selector", key), text) if others else None
+        left = matching
+    return None
+
+
+def target_port(evidence: RunEvidence, service: Object, ready: Sequence[Object]) -> WrongField | None:
+    """The first port that none of the ready Pods serves."""
+    for index, port in enumerate(dig(service, "spec", "ports", default=())):
+        target = port.get("targetPort", port.get("port"))
+        if isinstance(target, str):
+            text = _unknown_name(target, ready)
+        else:
+            text = _closed(evidence, target, ready) if port.get("protocol", "TCP") == "TCP" else ""
+        if text:
+            return WrongField(service, ("spec", "ports", index, "targetPort"), text)
+    return None
+
+
+def _unknown_name(target: str, ready: Sequence[Object]) -> str:
+    containers = (each for pod in ready for _, each in containers_of(pod))
+    names = [port["name"] for each in containers for port in each.get("ports") or () if port.get("name")]
+    if target in names:
+        return ""
+    text = localized(
+        "forwards to a port named {port}, which no container has",
+        "어느 컨테이너에도 없는 포트 이름 {port}(으로/로) 전달합니다",
+        port=cut(target),
+    )
+    return with_existing(text, names, target)
+
+
+def _closed(evidence: RunEvidence, target: int, ready: Sequence[Object]) -> str:
+    pods = [running_in(evidence.cluster, pod, evidence.at_ns) for pod in ready]
+    containers = [container for pod in pods for container in pod]
+    ports = open_ports(containers)
+    is_dns = any(target in container.receivers for container in containers)  # its TCP port is not simulated apart
+    if not all(pods) or ports is None or target in ports or is_dns:
+        return ""
+    return localized(
+        "forwards to port {port}, where no Pod listens; {instead}",
+        "어느 Pod도 열지 않은 {port} 포트로 전달합니다. {instead}",
+        port=target, instead=listening(ports),
+    )
