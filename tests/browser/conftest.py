@@ -88,7 +88,7 @@ def live_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer
 @pytest.fixture(scope="session")
 def site_folder(tmp_path_factory: pytest.TempPathFactory, bundle: None) -> Path:
     folder = tmp_path_factory.mktemp("host") / "course"
-    assert orrery(["site", str(folder), "--seed", "7", "--prepare", PREPARED]) == 0
+    assert orrery(["site", str(folder), "--seed", "7", "--empty", "--prepare", PREPARED]) == 0
     return folder
 
 

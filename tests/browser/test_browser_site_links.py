@@ -161,7 +161,9 @@ def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, 
 
         lesson = tmp_path / "lesson.yaml"
         lesson.write_text("{format: lesson/1, title: New, parts: [{title: One, minutes: 1, steps: [{say: Hello.}]}]}")
-        assert orrery(["site", str(folder), "--seed", "7", "--prepare", "none", "--lesson", str(lesson)]) == 0
+        assert (
+            orrery(["site", str(folder), "--seed", "7", "--empty", "--prepare", "none", "--lesson", str(lesson)]) == 0
+        )
         (new,) = {path.name for path in folder.glob("files-*")} - {old}
         stage.go("terminal")
         type_line(stage, "etcdctl member list && kubectl create deployment hello --image=nginx")

@@ -27,7 +27,7 @@ class AvailabilityRecord(Model):
     because: str = ""           # the Service whose trouble this is, if it is another one
     is_starting: bool = False   # it has never been up
     working: int = 0            # endpoints that get requests and can answer
-    endpoints: int = 0          # all, also those that are dead or not ready
+    endpoints: int = 0          # also those that are dead or not ready, but not those that have left
     needs: tuple[str, ...] = ()
 
 

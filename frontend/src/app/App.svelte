@@ -7,7 +7,6 @@
   import CutOverlay from './faults/CutOverlay.svelte';
   import { definitions } from '../state/definitions.svelte';
   import { faultPanel } from '../state/panel.svelte';
-  import Panel from '../inspector/Panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { player } from '../player/player.svelte';
   import { hasClosingLine, hasLanes } from './availability/shown';
@@ -53,6 +52,8 @@
 
   const SLOWEST_FRAME_MS = 250;
 
+  const loadPanel = () => import('../inspector/Panel.svelte');
+
   /** The lecture's sixteen messages have their own column, so that they cover nothing. */
   const guided = $derived(sixteenMessages.on);
   const hasStrip = $derived(!guided && (player.step !== null || teaching.playing !== null));
@@ -70,7 +71,7 @@
   /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
   const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
   const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
-  const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone || toasts.items.length === 0));
+  const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone ? !hasClosingLine() : toasts.items.length === 0));
 
   onMount(() => {
     void attempt(access.start());
@@ -85,6 +86,7 @@
     player.loadView = loadView;
     const stopPresenting = playByAddress();
     store.connect();
+    loadPanel().catch(() => undefined); // for the first click; `tellMissingPart` tells of a failure
     const stopProjecting = projector.listen(() => access.may('present'));
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
     return () => {
@@ -126,6 +128,7 @@
 
 <svelte:window onkeydown={keyboard} onkeydowncapture={firstKeys} onpointerdowncapture={pointer} ondragover={(event) => hasFile(event) && event.preventDefault()} ondrop={drop} />
 
+{#snippet panel()}{#await loadPanel() then { default: Panel }}<Panel />{/await}{/snippet}
 {#snippet faults()}{#await import('./faults/FaultPanel.svelte') then { default: FaultPanel }}<FaultPanel />{/await}{/snippet}
 
 {#if !presentation.on}<a class="skip on-brass pad-8-16" href="#stage">{t('app.skip')}</a>{/if}
@@ -155,7 +158,7 @@
             {#if player.starting !== null}<p class="muted text-20">{t('teach.preparing')}</p><progress aria-hidden="true"></progress>{/if}
           </div>
         {:else if store.run || !(site || inClass)}<ViewPlace />{/if}
-        {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top"><Panel /></aside>{/if}
+        {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top">{@render panel()}</aside>{/if}
       </div>
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
@@ -174,11 +177,11 @@
   {#if guided}
     <aside class="guided min-h-0 line-left on-bar column">
       {#await import('../views/sequence/SixteenMessages.svelte') then { default: SixteenMessages }}<SixteenMessages />{/await}
-      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render faults()}</div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top"><Panel /></div>{/if}
+      {#if hasFaults}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render faults()}</div>{:else if side.panel && !side.under && route.choice}<div class="part min-w-0 min-h-0 h-full grow line-top">{@render panel()}</div>{/if}
     </aside>
   {:else if hasFaults}<aside class="wide min-h-0 line-left on-bar">{@render faults()}</aside>{:else if side.panel && !side.under}
     <aside class="min-h-0 relative line-left on-bar">
-      <Panel />
+      {@render panel()}
       {#if phone && !route.choice}<span class="close absolute"><IconButton icon="cross" label={t('panel.close')} onclick={() => side.toggle()} /></span>{/if}
     </aside>
   {/if}

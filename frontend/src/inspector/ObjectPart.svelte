@@ -4,7 +4,7 @@
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
-  import WhyPart from './WhyPart.svelte';
+  import WhyPart, { WITH_STORY } from './WhyPart.svelte';
 
   const { id }: { id: string } = $props();
   const record = $derived(store.table('object').get(id));
@@ -15,7 +15,7 @@
     <h3 data-testid="inspector-title">{record.name}</h3>
     <p class="muted">{record.kind} · {record.summary}</p>
   </section>
-  {#if record.resource === 'services'}<WhyPart address="object:{id}" state={record.resource_version} />{/if}
+  {#if WITH_STORY.includes(record.resource)}<WhyPart address="object:{id}" state={record.resource_version} />{/if}
   <Facts>
     {#if record.namespace}<dt>{t('inspect.namespace')}</dt><dd class="mono">{record.namespace}</dd>{/if}
     {#if record.owner}<dt>{t('inspect.owner')}</dt><dd class="mono">{record.owner}</dd>{/if}

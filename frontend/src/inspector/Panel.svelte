@@ -7,6 +7,7 @@
   import BurstPart from './BurstPart.svelte';
   import ComponentPart from './ComponentPart.svelte';
   import DecisionPart from './DecisionPart.svelte';
+  import DowntimePart from './DowntimePart.svelte';
   import EventPart from './EventPart.svelte';
   import FlowPart from './FlowPart.svelte';
   import HostPart from './HostPart.svelte';
@@ -63,7 +64,7 @@
   {:else if choice.kind === 'pod'}<PodPart uid={choice.id} />
   {:else if choice.kind === 'link'}<LinkPart id={choice.id} />
   {:else if choice.kind === 'object'}<ObjectPart id={choice.id} />
-  {:else if choice.kind === 'downtime'}{#await import('./DowntimePart.svelte') then { default: DowntimePart }}<DowntimePart id={choice.id} />{/await}
+  {:else if choice.kind === 'downtime'}<DowntimePart id={choice.id} />
   {:else if choice.kind === 'decision'}
     {@const record = store.table('decision').get(choice.id)}
     {#if record}<DecisionPart {record} />{:else}<p class="muted">{t('inspect.gone')}</p>{/if}

@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** The resources whose objects have an answer, besides Pods and Nodes. */
+  export const WITH_STORY = ['services', 'deployments', 'statefulsets', 'daemonsets', 'jobs', 'persistentvolumeclaims'];
+</script>
+
 <script lang="ts">
   /** Why a thing is as it is at the instant on the screen, and the timer that runs for it. */
   import { access } from '../state/access.svelte';

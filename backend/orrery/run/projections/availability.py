@@ -177,7 +177,7 @@ class Availability:
 
     def _check(self, t_ns: int, service: _Service, *, spreads: bool = False) -> None:
         endpoints, known, namespace = service.endpoints.values(), service.works, service.key.partition("/")[0]
-        used = [each for each in endpoints if each.is_ready] or [each for each in endpoints if each.is_leaving]
+        used = [each for each in endpoints if each.is_ready] or [each for each in endpoints if each.is_serving]
         service.works = {
             each.uid: known[each.uid] if each.uid in known else self._health.works(namespace, each) for each in used
         }
@@ -263,5 +263,6 @@ class Availability:
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
-            working=sum(service.works.values()), endpoints=len(service.endpoints), needs=service.needs,
+            working=sum(service.works.values()), needs=service.needs,
+            endpoints=sum(not each.is_terminating or uid in service.works for uid, each in service.endpoints.items()),
         )

@@ -16,14 +16,15 @@ LONG_AFTER_START_NS = 1 << 60
 
 
 class ListedEndpoint(NamedTuple):
-    """`is_leaving`: it terminates but still serves, and gets requests if no other is ready."""
+    """One that terminates but still serves gets requests if no other is ready."""
 
     uid: str
     pod: str
     node: str
     ports: tuple[int, ...]
     is_ready: bool
-    is_leaving: bool
+    is_terminating: bool
+    is_serving: bool
 
 
 def endpoints_in(endpoint_slice: Object) -> Iterator[ListedEndpoint]:
@@ -34,7 +35,7 @@ def endpoints_in(endpoint_slice: Object) -> Iterator[ListedEndpoint]:
         yield ListedEndpoint(
             pod.get("uid") or dig(each, "addresses", 0, default=""), pod.get("name", ""), each.get("nodeName", ""),
             ports, conditions.get("ready") is not False,
-            bool(conditions.get("terminating") and conditions.get("serving")),
+            bool(conditions.get("terminating")), bool(conditions.get("serving")),
         )
 
 

@@ -9,7 +9,7 @@
   import { localize, t } from '../../text/index.svelte';
   import type { ConsequenceRecord, Improvement } from '../../wire';
 
-  const ICONS = { ok: 'tick', wait: 'dots', bad: 'cross' } as const;
+  const ICONS = { ok: 'tick', wait: 'clock', bad: 'cross' } as const;
   const record = $derived(store.table('consequence').get('consequence'));
   const key = $derived(`${store.run?.id} ${record?.began_ns} ${record?.text.en}`);
   let dismissed = $state('');

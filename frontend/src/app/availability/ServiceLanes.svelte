@@ -23,7 +23,7 @@
 </script>
 
 {#if own.length > 0}
-  <section class="lanes grid" style:--rows={own.length > room ? rows + 0.4 : rows} aria-label={t('service.lanes')} data-testid="service-lanes">
+  <section class="lanes grid" style:--rows={own.length > room && !isCramped ? rows + 0.4 : rows} aria-label={t('service.lanes')} data-testid="service-lanes">
     {#each [...before, ...own] as lane (`${lane.isEarlier} ${lane.service}`)}<ServiceLane {lane} />{/each}
   </section>
 {/if}

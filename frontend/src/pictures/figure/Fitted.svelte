@@ -22,7 +22,9 @@
   /** A step's last frame gives up no more of its type size for the earlier ones. */
   const MOST_LOSS = 1.3;
   let fittedTo = '';
-  let tightenedAt = 0;
+  let [tightenedAt, tightenedIn] = [0, ''];
+  /** The layout is only tried, and never seen: things move from the one before it to the one after it. */
+  let isTrial = false;
   /** Counts the times when the content has stopped changing. */
   let calms = $state(0);
   /** Countdowns take room in boxes. */
@@ -40,15 +42,11 @@
   });
   $effect.pre(() => {
     void content;
-    untrack(() => room && remember(room));
+    untrack(() => room && !isTrial && remember(room));
   });
   $effect(() => {
     void [shape, width];
     fit.tooWide = false;
-  });
-  $effect.pre(() => {
-    void [width, height, store.prepared, settings.language];
-    fit.tightness = 0;
   });
   $effect(() => {
     if (load >= tightenedAt || store.prepared) return;
@@ -60,13 +58,17 @@
     const frame = [fit.tightness, width, height, fonts, settings.language, settings.rem, fit.upright, fit.isCrowded, store.prepared, calms].join();
     const element = room;
     if (!element || width === 0) return;
+    const occasion = [width, height, store.prepared, settings.language].join();
+    isTrial = occasion !== tightenedIn && fit.tightness > 0;
+    tightenedIn = occasion;
+    if (isTrial) return queueMicrotask(() => (fit.tightness = 0));
     // While a cluster changes, the type keeps its size as long as it fits: choosing one takes several layouts.
     const staysSmall = (!presentation.on || !!store.prepared) && frame === fittedTo && untrack(() => !scrolls && fits(element, fit.em));
     const timer = staysSmall && (!store.prepared || fit.isCrowded) ? setTimeout(() => (calms += 1), GROWS_AFTER_MS) : undefined;
-    if (!staysSmall) choose(element);
+    isTrial = !staysSmall && !choose(element);
     fittedTo = frame;
     untrack(() => (fit.layouts += 1));
-    glide(element);
+    if (!isTrial) glide(element);
     return () => clearTimeout(timer);
   });
 
@@ -81,7 +83,8 @@
     return low;
   }
 
-  function choose(room: HTMLElement): void {
+  /** Returns false if the content has to give something up first. */
+  function choose(room: HTMLElement): boolean {
     room.classList.add('measuring');
     const low = largest(room);
     const mayCost = !!store.prepared && low * MOST_LOSS <= settings.rem * most && room.querySelector('.fig-versions') !== null;
@@ -90,10 +93,13 @@
     room.classList.remove('measuring-last');
     scrolls = !fits(room, low);
     if (store.prepared && (scrolls || costsMuch)) queueMicrotask(() => fit.giveUpRoom());
-    if (tightens?.(room) && scrolls) queueMicrotask(() => ([fit.tightness, tightenedAt] = [Math.min(tightest, fit.tightness + 1), load]));
+    const tighter = fit.tightness + 1;
+    const givesUp = scrolls && tighter <= tightest && (tightens?.(room) ?? false);
+    if (givesUp) queueMicrotask(() => ([fit.tightness, tightenedAt] = [tighter, load]));
     if (shape && room.scrollWidth > room.clientWidth) fit.tooWide = true;
     room.classList.remove('measuring');
     fit.em = low;
+    return !givesUp;
   }
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import WhyPart from '../../inspector/WhyPart.svelte';
+  import WhyPart, { WITH_STORY } from '../../inspector/WhyPart.svelte';
   import Facts from '../../parts/Facts.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { fullName } from '../../parts/names';
@@ -41,7 +41,7 @@
 </script>
 
 <div class="overview scroll grid content-start h-full gap-24 one-column page">
-  {#if ['Pod', 'Node', 'Service'].includes(row.kind)}<WhyPart address="object:{row.id}" state={row.revision} />{/if}
+  {#if ['pods', 'nodes', ...WITH_STORY].includes(row.id.split('/')[1] ?? '')}<WhyPart address="object:{row.id}" state={row.revision} />{/if}
   <section class="standing" data-testid="object-standing">
     <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.title')}</h3>
     {#if view.standing.length === 0}<p class="muted">{t('objectStatus.nothing')}</p>

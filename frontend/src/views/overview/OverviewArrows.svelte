@@ -7,18 +7,26 @@
   import { pathOf, type Point, rectIn } from '../../pictures/figure/geometry';
   import Opener from '../../pictures/figure/Opener.svelte';
   import Traveller from '../../pictures/figure/Traveller.svelte';
+  import { widthOf } from '../../parts/ends';
   import { store } from '../../state/store.svelte';
   import { localize } from '../../text/index.svelte';
+  import type { Arrow } from '../../wire';
   import { API, type Course, courseOf, type Exchange, type Plan, sidesOf } from './arrows';
 
   /** `root`: has the boxes. `watchers`: the roles whose standing watches are drawn. */
   const { root, exchanges, watchers, isFlat }: { root: HTMLElement; exchanges: readonly Exchange[]; watchers: readonly string[]; isFlat: boolean } = $props();
+  const [NUMBER_EM, LETTER_EM] = [3, 0.53];
   const fit = useFit();
   let courses = $state.raw(new Map<string, Course | null>());
   let standing = $state.raw<{ role: string; points: Point[] }[]>([]);
   const keyOf = ({ arrow }: Exchange) => `${arrow.source}>${arrow.target}`;
   /** A renewed Lease is a kubelet's heartbeat. */
   const beatOf = (role: string) => store.table('node').get(`node/${role.split('/')[0]}`)?.lease_renewed_ns ?? 0;
+
+  function labelOf({ arrow, latest }: Exchange, { room = Infinity }: Course): Arrow['label'] {
+    if (fit.upright || !isFlat) return fit.upright ? '' : arrow.label;
+    return (NUMBER_EM + widthOf(latest) * LETTER_EM) * fit.em < room ? latest : '';
+  }
 
   function measure(): void {
     const things = new Map([...root.querySelectorAll<HTMLElement>('[data-thing]')].map((thing) => [thing.dataset['thing'], thing]));
@@ -47,7 +55,7 @@
   {@const course = courses.get(keyOf(each))}
   {#if course}
     <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={isFlat || each.arrow.source.endsWith('manager')} data-testid="hop-{keyOf(each)}">
-      <ArrowLabel arrow={fit.upright ? { ...each.arrow, label: '' } : isFlat ? { ...each.arrow, label: each.latest } : each.arrow} />
+      <ArrowLabel arrow={{ ...each.arrow, label: labelOf(each, course) }} />
       <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
     </div>
   {/if}

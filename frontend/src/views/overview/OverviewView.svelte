@@ -59,13 +59,13 @@
   const roleOf = (role: Role) => (each: Overview) => each.roles[role];
 
   const chainText = $derived.by(() => {
-    const services = player.on || !access.may('why') ? [] : inCallOrder(store.table('availability').values());
+    const services = player.on || density >= DENSITY.least || !access.may('why') ? [] : inCallOrder(store.table('availability').values());
     return services[0] ? JSON.stringify(chainOf(services, clientsOf(services[0].service, store.table('traffic').values(), store.table('pod')), fit.upright)) : '';
   });
   /** A dead watcher's connection stays open for a while. */
   const isRunning = (role: string) => all(store.table('component')).some(({ id, name, state }) => (id === role || name === role) && state === 'running');
-  const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ parts }) => parts[0]?.id === role)).filter(isRunning).join(' '));
-  const isEmpty = $derived(!player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
+  const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ frame }) => `${frame.id}/kubelet` === `host:${role}`)).filter(isRunning).join(' '));
+  const isEmpty = $derived(density < DENSITY.bare && !player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
   const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), store.table('wait').size + store.table('availability').size));
   const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
 </script>
@@ -79,7 +79,7 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + chainText + outages + isEmpty} label={t('view.overview')} most={1.4} {fit} {load} tightens={() => true} tightest={DENSITY.signs}>
+  <Fitted content={text + chainText + outages + isEmpty} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
     <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} data-testid="overview" data-density={density} bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
@@ -134,8 +134,12 @@
     grid-template-rows: 0.7em auto minmax(2.6em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
   }
 
-  .tight .parts {
+  .tight:not(.upright, .flat) .parts {
     gap: 0.4em;
+  }
+
+  .parts:not(:has(:global(.fig-box))) {
+    display: none;
   }
 
   .plane {
@@ -284,7 +288,7 @@
   }
 
   /* The runtime comes right below the kubelet, with room for the arrow between them. */
-  .upright .parts > :global(:first-child) {
+  .upright .parts > :global(:first-child:not(:last-child)) {
     margin-bottom: 1.5em;
   }
 
@@ -311,7 +315,7 @@
       '. . . api . cloud' auto
       '. . . . . .' 3em
       'workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'below below below below below below' auto / max-content max-content minmax(4em, 1fr) minmax(min-content, 0.6fr) minmax(4em, 1fr) max-content;
+      'below below below below below below' auto / max-content max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
   }
 
   .flat.upright {
@@ -320,10 +324,11 @@
       '. . api . .' 0.3em
       'client . api . etcd' minmax(3.6em, auto)
       '. . api . cloud' auto
-      '. . . . .' 0.5em
+      '. . . . .' 1.9em
       'workers workers workers workers workers' auto
       'below below below below below' auto
-      'waiting waiting waiting waiting waiting' auto / 1fr 2.2em 1fr 2.2em 1fr;
+      'waiting waiting waiting waiting waiting' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);
+    padding: 0;
   }
 
   .flat :is(.plane, .plane-name),
@@ -361,7 +366,21 @@
     margin-top: 0.4em;
   }
 
-  .flat .client {
+  .flat.upright :is(.deciders, .api, .etcd) :global(.fig-box) {
+    padding-inline: 0;
+  }
+
+  .flat.upright :global(.fig-chips) {
+    gap: 0.15em;
+  }
+
+  .flat.upright .workers :global(.fig-border) {
+    gap: 0.15em;
+    padding: 0.3em 0.5em;
+  }
+
+  .flat :is(.client, .etcd) {
+    min-width: 0;
     min-height: 0;
   }
 

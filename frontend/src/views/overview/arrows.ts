@@ -30,6 +30,8 @@ export interface Course {
   /** The label's anchor, and which of its corners or sides is there, as shares of its size. */
   label: Point;
   align: Point;
+  /** The width that the label may have, if it stands on its line. */
+  room?: number;
 }
 
 export const API = 'kube-apiserver';
@@ -55,17 +57,20 @@ export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
 }
 
 export function courseOf({ source, target }: Pick<Arrow, 'source' | 'target'>, ends: Exchange['ends'], { rectOf, em, upright, isFlat }: Plan): Course | null {
-  const pairs = ends.flatMap(([from, to]) => (rectOf(from) && rectOf(to) ? [{ from, to }] : []));
+  const toWorkers = source === WORKERS || target === WORKERS;
+  const frameOf = (part: string) => rectOf(`host:${part.split('/')[0]}`);
+  const isThere = (role: string) => rectOf(role) ?? (toWorkers && frameOf(role));
+  const pairs = ends.flatMap(([from, to]) => (isThere(from) && isThere(to) ? [{ from, to }] : []));
   if (pairs.length === 0) return null;
-  if (source === WORKERS || target === WORKERS) {
+  if (toWorkers) {
     const down = target === WORKERS;
     const lines = pairs.map(({ from, to }) => {
       const part = down ? to : from;
-      const way = trunk(rectOf(down ? from : to)!, rectOf(part)!, rectOf(`host:${part.split('/')[0]}`)!, (down ? -0.7 : 0.7) * em, em, upright);
+      const way = trunk(rectOf(down ? from : to)!, rectOf(part) ?? frameOf(part)!, frameOf(part)!, (down ? -0.7 : 0.7) * em, em, upright);
       return down ? way : way.reverse();
     });
     const api = rectOf(API)!;
-    const y = upright ? Math.min(...lines.flat().map((point) => point.y)) + em * 1.3 : api.y + api.h + em * (isFlat ? 0.9 : 1.5);
+    const y = api.y + api.h + em * (isFlat ? 0.95 : upright ? 1.3 : 1.5);
     return { lines, label: { x: middle(api).x + (down ? -1 : 1) * em * (upright ? 0.2 : 1), y }, align: { x: down ? 1 : 0, y: 0.5 } };
   }
   const side = source === 'kubelet' ? 0 : target === 'etcd' || (source !== API && source !== 'etcd') ? -1 : 1;
@@ -73,7 +78,7 @@ export function courseOf({ source, target }: Pick<Arrow, 'source' | 'target'>, e
   const [start, end] = lines[0]!;
   const at = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const shift = em * 0.35;
-  if (isFlat && side !== 0) return { lines, label: at, align: { x: 0.5, y: 0.5 } };
+  if (isFlat && side !== 0) return { lines, label: { x: at.x + Math.sign(start.x - end.x) * shift, y: at.y }, align: { x: 0.5, y: 0.5 }, room: Math.abs(end.x - start.x) - 1.5 * em };
   if (start.y === end.y) return { lines, label: { x: at.x, y: at.y + (side || -1) * shift }, align: { x: 0.5, y: side > 0 ? 0 : 1 } };
   // Between a component and the API server below it, both labels stand on its outer side, one above the other.
   const outer = source === 'kube-scheduler' || target === 'kube-scheduler' ? -1 : 1;

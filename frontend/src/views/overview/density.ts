@@ -9,8 +9,10 @@ export const DENSITY = {
   flat: 3,
   /** Pods are chips. */
   chips: 4,
-  /** Healthy Pods are counted. */
+  /** Healthy Pods are counted, and only the broken parts of a worker are drawn. */
   counts: 5,
   /** The others have no names. */
   signs: 6,
+  /** The row of Services is left out: the timeline has their lanes. */
+  least: 7,
 } as const;

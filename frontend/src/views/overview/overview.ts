@@ -175,12 +175,13 @@ function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], 
     if (!component) return [];
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
+    if (!isBroken && density >= DENSITY.counts && !subjects.marks.includes(`component:${component.id}`)) return [];
     if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];
   });
   const state = workerState(cluster, host);
-  const faint = state.tone === 'plain' && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
+  const faint = state.tone === 'plain' && !subjects.hasRole(`${host.name}/kubelet`) && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
   return { frame: border(address, hostTitle(host.name), [], { address, faint, ...state }), parts };
 }
 

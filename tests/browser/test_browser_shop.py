@@ -1,0 +1,102 @@
+"""The demo shop, and what a crash does to it: requests, lanes, the closing line, and a second try."""
+
+from contextlib import closing
+
+import pytest
+from browser_stage import Stage
+from live_server import LiveServer
+from static_host import hosted
+
+from orrery.cli.application import run as orrery
+
+# Counts the dots that begin to travel.
+COUNT_TRAVELS = """() => {
+  const animate = Element.prototype.animate;
+  window.travels = 0;
+  Element.prototype.animate = function (...all) {
+    window.travels += Number(this.dataset.testid === 'traveller');
+    return animate.apply(this, all);
+  };
+}"""
+
+
+def is_up(stage):
+    return all(count in stage.shown("service-row") for count in ("visitors", "3 of 3", "2 of 2", "1 of 1"))
+
+
+def add_shop(stage):
+    stage.open()
+    stage.go("overview")
+    stage.wait("the standing watches are drawn", lambda: stage.page.locator("[data-watch]").count() == 6)
+    stage.server.real_time(10)
+    stage.part("add-shop").click()
+    stage.wait("the shop is up", lambda: is_up(stage), 90)
+
+
+def states_in(stage, lane):
+    return (
+        stage.part(f"lane-{lane}")
+        .get_by_test_id("downtime")
+        .evaluate_all("all => all.map((each) => each.dataset.state)")
+    )
+
+
+def test_a_crash_shows_its_whole_consequence(stage):
+    add_shop(stage)
+    stage.server.real_time()
+    stage.page.evaluate(COUNT_TRAVELS)
+    stage.wait("requests travel", lambda: stage.page.evaluate("travels") > 2)
+
+    stage.part("first-crash").click()
+    stage.expect(lambda: stage.shown("closing-line").startswith("The shop application is down, because cart has one"))
+    stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
+    stage.expect(lambda: stage.page.locator("[data-watch]").count() == 5)
+    stage.expect(lambda: "requests failed" in stage.part("lane-shop/cart").get_attribute("aria-label"))
+    stage.expect(lambda: (states_in(stage, "shop/cart"), states_in(stage, "shop/frontend")) == (["down"], ["failing"]))
+    stage.expect(lambda: stage.violations() == [])
+
+    stage.control(action="mode", mode="fastest")
+    stage.wait("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 150)
+    stage.server.real_time()
+    stage.part("lane-shop/frontend").get_by_test_id("downtime").click()
+    stage.expect(lambda: stage.shown("downtime-length").startswith("5 min"))
+    stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why") and "needs cart" in stage.shown("why"))
+    stage.part("downtime-begin").click()
+    stage.expect(lambda: "no working Pod" in stage.shown("service-row"))
+    stage.expect(lambda: "5 min" in stage.shown("lane-shop/cart"), "the lanes still show the whole run")
+
+
+@pytest.mark.long
+def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
+    add_shop(stage)
+    stage.part("first-crash").click()
+    stage.part("try-again").click()
+    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"), 90)
+    stage.expect(lambda: states_in(stage, "earlier-shop/frontend") == ["failing"])
+    stage.expect(lambda: states_in(stage, "shop/cart") == ["partly"])
+
+
+@pytest.mark.long
+def test_with_demo_the_first_screen_has_the_shop_and_with_reduced_motion_nothing_travels(chromium, tmp_path):
+    with closing(LiveServer(tmp_path, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
+        stage = Stage(chromium.new_page(reduced_motion="reduce"), server, False)
+        stage.page.goto(f"{server.address}/?lang=en")
+        stage.expect(lambda: is_up(stage))
+        stage.page.evaluate(COUNT_TRAVELS)
+        stage.keeps(lambda: stage.page.evaluate("travels") == 0, "nothing travels", 3000)
+        link = server.get("/api/run")[1]["code"]
+        opened = server.post("/api/open", {"text": link})[1]["id"]
+        stage.wait("its link gives the same run", lambda: any(
+            each["id"] == opened and each["same"] for each in server.get("/api/branches")[1]
+        ))
+
+
+@pytest.mark.long
+def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
+    assert orrery(["site", str(tmp_path / "site"), "--prepare", "none"]) == 0
+    with hosted(tmp_path / "site") as address:
+        stage = Stage(chromium.new_page(), None, False)
+        stage.page.goto(f"{address}?lang=en")
+        stage.expect(lambda: is_up(stage))
+        stage.part("first-crash").click(timeout=120_000)
+        stage.wait("it is live", lambda: "because cart has one replica" in stage.shown("closing-line"), 120)
