@@ -9,6 +9,7 @@ import pytest
 from orrery.records.base import Words
 from orrery.records.lessons import BallotRequest, LessonRequest
 from orrery.server.classroom import position
+from orrery.server.classroom.library import id_of
 from orrery.server.classroom.script import script_of
 from orrery.server.classroom.teaching import ClassroomState, Teaching
 from orrery.server.classroom.views import class_view, presenter_view
@@ -36,8 +37,8 @@ def command_of(line):
     if action == "ready":
         return position.Ready(plain[0], {OUTLINE.captions[1].placed.place: tuple(named.get("right", ()))})
     if action == "tried":
-        row, results = plain
-        return position.RowTried(OUTLINE.captions[3].placed.place, row, tuple(results), None if results else PROBLEM)
+        (row, results), place, lasted_s = plain, OUTLINE.captions[3].placed.place, tuple(named.get("lasted", ()))
+        return position.RowTried(place, row, tuple(results), None if results else PROBLEM, lasted_s)
     answers = {"played": position.Played(), "failed": position.Failed(PROBLEM), "went-live": position.WentLive("b1")}
     return answers[action] if action in answers else LessonRequest(action=action, **named)
 
@@ -64,7 +65,7 @@ def told(state, line):
     if view.question:
         said += [view.question.phase, *(short([each.votes, each.right]) for each in view.question.options)]
     if view.table:
-        said += [short([row.guesses, row.results, row.is_tried_now]) for row in view.table.rows]
+        said += [short([row.guesses, row.results, row.is_tried_now, *row.lasted_s]) for row in view.table.rows]
     return " ".join(said)
 
 
@@ -116,3 +117,7 @@ def test_nothing_after_an_open_question_is_given_to_the_class():
         assert withheld(teaching) == [(0, 2), (1, 0)] and (OUTLINE.sections[0], 2) not in teaching.ahead
     answered = played("start step=2").teaching
     assert withheld(answered) == [] and answered.withholds(len(OUTLINE.sections), 0), "a branch is shown, not fetched"
+
+
+def test_a_lesson_with_a_table_has_the_id_that_earlier_releases_gave_it():
+    assert id_of(LESSON) == "81a1e5540655"

@@ -10,6 +10,7 @@ from korean_terms import OTHER_WORDS
 from samples import one_in
 
 from orrery.cluster import default_config
+from orrery.records.scenes import SceneProgress
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons import checking, class_concepts
 from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
@@ -19,10 +20,10 @@ from orrery.teaching.lessons.reading import load, read
 LESSONS = {name: built_in(name) for name in BUILT_IN} | {"example": load(EXAMPLE)}
 TRIALS = {f"{name}-{at}": (name, trial) for name, file in LESSONS.items()
           for at, trial in enumerate(checking.trials(file.lesson))}
-# What the tables of the lecture must find, by row.
+# What the tables of the lecture must find, by row. A t held only for some time.
 TABLES = [
     ("API server", "YY..."), ("etcd", "YY..."), ("Scheduler", "YYY.."), ("Controller manager", "YYYY."),
-    ("kubelet", "YYY.."), ("API server", "YYY"), ("etcd", "Y.Y"), ("Scheduler", "..Y"), ("Controller manager", "..Y"),
+    ("kubelet", "YtY.."), ("API server", "YYY"), ("etcd", "Y.Y"), ("Scheduler", "..Y"), ("Controller manager", "..Y"),
 ]
 
 
@@ -39,10 +40,69 @@ def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> 
         run = usual if trial.section.config() == usual.config else None
         progress = checking.play(pickle.loads(pickle.dumps(trial)), seed, run).progress
         assert [LESSONS[name].mistake(*each).sentence for each in checking.mistakes_of(trial, {seed: progress})] == []
-        if cells := "".join(".Y"[found[0]] for place, found in progress.results.items() if ".columns" in place):
+        if cells := cells_of(progress):
             assert (trial.section.title.en, cells) in TABLES
 
     apart(play)
+
+
+def cells_of(progress: SceneProgress) -> str:
+    return "".join(
+        "Y" if found[0] else ".t"[place in progress.lasted_s]
+        for place, found in progress.results.items() if ".columns" in place
+    )
+
+
+def test_without_kubelets_the_lectures_service_answers_until_the_nodes_are_not_ready() -> None:
+    [trial] = [each for name, each in TRIALS.values() if (name, each.section.title.en) == ("lecture", "kubelet")]
+
+    def play() -> None:
+        progress = checking.play(trial, 1, booted(1)).progress
+        assert cells_of(progress) == "YtY.." and 40 <= sum(progress.lasted_s.values()) <= 60
+
+    apart(play)
+
+
+TABLE = """\
+format: lesson/1
+title: t
+parts:
+- title: p
+  minutes: 1
+  steps:
+  - start:
+      cluster: small
+      do:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: a, labels: {app: a}}
+          spec:
+            nodeName: worker-1
+            tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 100}]
+            containers: [{name: a, image: "nginx:1.27"}]
+      - wait: apps.a.ready == 1
+    say: s
+    table:
+      title: t
+      settle: SETTLE
+      rows: [{title: r, do: [{fault: crash-host, host: worker-1}]}]
+      columns:
+      - {title: never, check: apps.a.running == 1}
+      - {title: until NotReady, check: "nodes['worker-1'].ready"}
+      - {title: until the eviction, check: size(apps.a.pods) == 1}
+      - {title: always, check: "nodes['worker-2'].ready"}
+      - {title: once, do: [{fault: crash-host, host: worker-2}], check: "true"}
+"""
+
+
+@pytest.mark.parametrize(("settle", "cells", "seconds"), [("true", ".ttYY", [50, 150]), ("false", ".YYYY", [])])
+def test_a_row_that_settles_waits_for_timers_and_measures_how_long_columns_held(
+    settle: str, cells: str, seconds: list[int]
+) -> None:
+    _, row = checking.trials(read(TABLE.replace("SETTLE", settle)).lesson)
+    progress = checking.play(row, 1).progress
+    assert cells_of(progress) == cells and list(progress.lasted_s.values()) == pytest.approx(seconds, abs=10)
 
 
 def test_the_lecture_has_its_timetable_its_discussion_its_keywords_and_both_languages() -> None:

@@ -52,6 +52,7 @@ class TableRowView(Model):
     title: Words
     guesses: tuple[bool | None, ...]
     results: tuple[bool, ...] = ()  # empty until it was tried
+    lasted_s: tuple[int, ...] = ()  # by column: for about how long it held at first; 0: it never did, or never stopped
     is_tried_now: bool = False
 
 

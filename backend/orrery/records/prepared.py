@@ -25,6 +25,7 @@ class PreparedStep(Model):
     show: SceneFocus            # its figure is that of the last frame
     figures: tuple[FigureVersion, ...]  # before the first one there is no figure yet
     results: dict[str, tuple[bool, ...]]    # what the section has found so far, by the place of each step
+    lasted_s: dict[str, int]    # as in `SceneProgress`
     run: str                    # the file of the run up to its end
 
 

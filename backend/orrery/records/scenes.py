@@ -62,6 +62,7 @@ class SceneProgress(Model):
     waits: bool = False
     is_held: bool = False                   # it is prepared, and has not begun
     results: dict[str, tuple[bool, ...]] = {}   # what the steps of a lesson have found
+    lasted_s: dict[str, int] = {}           # how long a table's columns held, of those that stopped
     place: str = ""                         # the name of the step that failed
     reason: Words | None = None
 

@@ -46,6 +46,7 @@ class StepSummary(Model):
 
     duration_ms: int
     results: dict[str, tuple[bool, ...]]
+    lasted_s: dict[str, int]
     run: RunDocument
 
 
@@ -151,13 +152,16 @@ class _SectionRecorder:
         ]  # they stay subjects as long as they exist
         title = self._section.title
         document = document_of(run.kernel, run.config, " / ".join(dict.fromkeys((title.ko, title.en)))[:80])
-        summary = StepSummary(duration_ms=round(ends_ms[-1]), results=player.progress().results, run=document)
+        found = player.progress()
+        summary = StepSummary(
+            duration_ms=round(ends_ms[-1]), results=found.results, lasted_s=found.lasted_s, run=document
+        )
         self._steps.append(summary)
         assert player.caption is not None
         return {
             "snapshot": start | {"records": _without_scene(start["records"])} if is_first else None, "batches": batches,
             "from_ns": start["now_ns"], "to_ns": run.kernel.now_ns, "duration_ms": summary.duration_ms,
-            "say": words(player.caption.text).model_dump(), "results": summary.results,
+            "say": words(player.caption.text).model_dump(), "results": summary.results, "lasted_s": summary.lasted_s,
             "run": document.model_dump_json(),
             "show": last.model_copy(update={"marks": tuple(dict.fromkeys((*last.marks, *gone)))}).model_dump(),
             "figures": [

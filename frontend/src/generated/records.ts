@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 24d210d61f81b88cb17b74039d3de02663bcc6a940d0add4d717c61dbb38b61e
+// schema sha256 5fb54b5209b51c06832ed5563c132316f842a6ebe75dd34f2b2ac3efdc45c8c5
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3552,6 +3552,7 @@ export interface TableView {
 export interface TableRowView {
   guesses: (boolean | null)[];
   is_tried_now: boolean;
+  lasted_s: number[];
   results: boolean[];
   title: Words;
 }
@@ -3945,6 +3946,9 @@ export interface PreparedStep {
   duration_ms: number;
   figures: FigureVersion[];
   from_ns: number;
+  lasted_s: {
+    [k: string]: number;
+  };
   results: {
     [k: string]: boolean[];
   };

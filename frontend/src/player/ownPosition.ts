@@ -19,7 +19,7 @@ interface Detour {
   isRow: boolean;
 }
 
-/** `ballots`: by question. `guesses`: by a row's section and a column. `results`: by a row's section. */
+/** `ballots`: by question. `guesses`: by a row's section and a column. `results` and `lastedS`: by a row's section. */
 export interface Position {
   at: number;
   alone: boolean;
@@ -27,6 +27,7 @@ export interface Position {
   ballots: Record<string, Ballot>;
   guesses: Record<string, boolean>;
   results: Record<number, boolean[]>;
+  lastedS: Record<number, number[]>;
   showing: ReturnType<typeof showingOf>;
 }
 
@@ -38,7 +39,7 @@ export type Command =
   | { action: 'ready'; step: Pick<PreparedStep, 'duration_ms' | 'results'> }
   | { action: 'failed'; problem: Words }
   | { action: 'went-live'; branch: string }
-  | { action: 'tried'; section: number; results: boolean[]; problem: Words | null };
+  | { action: 'tried'; section: number; results: boolean[]; lastedS: number[]; problem: Words | null };
 
 /** `refuse`: the command does not fit this step. */
 export type Effect = { kind: 'show' | 'stop' | 'refuse' } | { kind: 'live'; t_ns: number | null } | { kind: 'try'; section: number };
@@ -51,7 +52,7 @@ const showingOf = (move: number, detour: Detour | null, fromMs: number | null) =
 export const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 export const hasVotes = ({ rounds, own }: Ballot): boolean => own !== null || sum(rounds.flat()) > 0;
 export const stepsOf = ({ captions, first }: ScriptSection): number => captions - first;
-export const newPosition = (alone: boolean): Position => ({ at: 0, alone, clockS: null, ballots: {}, guesses: {}, results: {}, showing: showingOf(0, null, 0) });
+export const newPosition = (alone: boolean): Position => ({ at: 0, alone, clockS: null, ballots: {}, guesses: {}, results: {}, lastedS: {}, showing: showingOf(0, null, 0) });
 
 export class OwnPosition {
   constructor(
@@ -119,7 +120,7 @@ export class OwnPosition {
       case 'played': return only(true, () => (showing.waits = true));
       case 'went-live': return only(true, () => Object.assign(showing, { live: command.branch, isGoingLive: false, isOver: false }));
       case 'tried':
-        if (command.results.length > 0) state.results[command.section] = command.results;
+        if (command.results.length > 0) [state.results[command.section], state.lastedS[command.section]] = [command.results, command.lastedS];
         return only(true, () => step.branches.includes(command.section) && Object.assign(showing, { trying: showing.trying.filter((each) => each !== command.section), problem: command.problem ?? showing.problem }));
       default: return { kind: 'refuse' };
     }

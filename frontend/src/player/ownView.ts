@@ -25,6 +25,7 @@ function tableOf({ step: { table, branches }, state }: OwnPosition): TableView |
       ...row,
       guesses: row.guesses.map((_, column) => state.guesses[`${branches[at]} ${column}`] ?? null),
       results: state.results[branches[at]!] ?? [],
+      lasted_s: state.lastedS[branches[at]!] ?? [],
       is_tried_now: state.showing.trying.includes(branches[at]!),
     })),
   };

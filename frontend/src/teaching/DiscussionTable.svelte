@@ -10,6 +10,7 @@
   const { table }: { table: TableView } = $props();
   const acts = $derived(teaching.leads && presentation.hasControls);
   const word = (value: boolean | null | undefined) => t(value == null ? 'teach.open' : value ? 'teach.yes' : 'teach.no');
+  const forAbout = (seconds: number) => (seconds < 120 ? t('teach.forSeconds', { value: seconds }) : t('teach.forMinutes', { value: Math.round(seconds / 60) }));
 </script>
 
 <Fitted content={table} label={localize(table.title)} most={1.5}>
@@ -26,8 +27,10 @@
           </th>
           {#each row.guesses as guess, column (column)}
             {@const result = row.results[column]}
-            <td class="relative text-center rounded tinted" class:surprise={isTried && guess !== null && guess !== result} style:--hue="var(--{isTried ? (result ? 'ok' : 'red-ink') : 'line-strong'})" data-result={result}>
-              {#if isTried}<span class="sign centered hue"><svg viewBox="0 0 24 24" aria-hidden="true"><path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} /></svg><span class="sr">{word(result)}</span></span>{/if}
+            {@const lasted = result === false ? row.lasted_s[column] : 0}
+            <td class="relative text-center rounded tinted" class:surprise={isTried && guess !== null && guess !== result} style:--hue="var(--{isTried ? (result ? 'ok' : lasted ? 'amber' : 'red-ink') : 'line-strong'})" data-result={result}>
+              {#if lasted}<span class="block hue weight-650 leading-tight" data-testid="lasted">{forAbout(lasted)}</span>
+              {:else if isTried}<span class="sign centered hue"><svg viewBox="0 0 24 24" aria-hidden="true"><path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} /></svg><span class="sr">{word(result)}</span></span>{/if}
               {#if guess !== null && guess !== result}<span class="block" class:text-amber={isTried}>{t('teach.guess', { guess: word(guess) })}</span>{:else if !isTried}<span class="centered muted"><Icon name="question" size={1.5} /></span>{/if}
               {#if acts && !isTried}<button class="cover" aria-label="{localize(row.title)}, {localize(table.columns[column]!)}: {word(guess)}" data-testid="guess-{number}-{column}" onclick={() => teaching.send('guess', { number, column })}></button>{/if}
             </td>

@@ -82,8 +82,9 @@ export class OwnLesson implements LessonOfPage {
   private async tryRow(section: number): Promise<void> {
     const row = this.position.script.sections[section]!;
     const { showing } = this.position.state;
-    const resultsOf = ({ results }: PreparedStep) => row.places.slice(row.first + 1).map((place) => results[place]![0]!);
-    const tried = await stepAt({ key: row.key, step: stepsOf(row) - 1 }).then((step) => ({ results: resultsOf(step), problem: null }), (error: unknown) => ({ results: [], problem: problemOf(error) }));
+    const columns = row.places.slice(row.first + 1);
+    const found = ({ results, lasted_s }: PreparedStep) => ({ results: columns.map((place) => results[place]![0]!), lastedS: columns.map((place) => lasted_s[place] ?? 0), problem: null });
+    const tried = await stepAt({ key: row.key, step: stepsOf(row) - 1 }).then(found, (error: unknown) => ({ results: [], lastedS: [], problem: problemOf(error) }));
     if (teaching.own === this || showing === this.position.state.showing) this.apply({ action: 'tried', section, ...tried });
   }
 

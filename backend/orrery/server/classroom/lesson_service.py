@@ -165,8 +165,10 @@ class LessonService:
     async def _try(self, place: str, row: int, section: Section) -> None:
         try:
             summary = await self.preparer.summary(self.preparer.key_of(section), section.shown_steps - 1)
-            found = summary.steps[-1].results
-            tried = position.RowTried(place, row, tuple(found[each.place][0] for each in section.steps if each.check))
+            found, columns = summary.steps[-1], [each.place for each in section.steps if each.check]
+            results = tuple(found.results[each][0] for each in columns)
+            lasted_s = tuple(found.lasted_s.get(each, 0) for each in columns)
+            tried = position.RowTried(place, row, results, lasted_s=lasted_s)
         except Refusal as refusal:
             tried = position.RowTried(place, row, problem=words(localized(
                 "this row could not be tried: {reason}", "이 행을 시험하지 못했습니다: {reason}", reason=refusal.message

@@ -69,12 +69,13 @@ class WentLive(NamedTuple):
 
 
 class RowTried(NamedTuple):
-    """A table's row was tried. `results`: by column; without them, `problem` says why."""
+    """A table's row was tried. `results` and `lasted_s`: by column; without them, `problem` says why."""
 
     place: str
     row: int
     results: tuple[bool, ...] = ()
     problem: Words | None = None
+    lasted_s: tuple[int, ...] = ()
 
 
 class Show(NamedTuple):
@@ -277,7 +278,8 @@ def _answer(teaching: Teaching, answer: Ready | Failed | Played | WentLive | Row
         showing.live, showing.is_going_live, showing.is_over = answer.branch, False, False
     else:
         if answer.results:
-            teaching.table_at(answer.place).results[answer.row] = answer.results
+            table = teaching.table_at(answer.place)
+            table.results[answer.row], table.lasted_s[answer.row] = answer.results, answer.lasted_s
         if answer.place == caption.placed.place:
             showing.trying = tuple(row for row in showing.trying if row != answer.row)
             showing.problem = answer.problem or showing.problem

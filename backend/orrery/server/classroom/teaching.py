@@ -29,6 +29,7 @@ class TableAnswers(BaseModel):
 
     guesses: dict[int, dict[int, bool]] = {}
     results: dict[int, tuple[bool, ...]] = {}
+    lasted_s: dict[int, tuple[int, ...]] = {}
 
 
 class Detour(NamedTuple):

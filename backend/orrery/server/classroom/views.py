@@ -80,6 +80,7 @@ def _table(teaching: Teaching) -> TableView | None:
     return table and table.model_copy(update={"rows": tuple(
         row.model_copy(update={
             "results": teaching.table.results.get(at, ()), "is_tried_now": at in teaching.showing.trying,
+            "lasted_s": teaching.table.lasted_s.get(at, ()),
             "guesses": tuple(map(teaching.table.guesses.get(at, {}).get, range(len(table.columns)))),
         })
         for at, row in enumerate(table.rows)

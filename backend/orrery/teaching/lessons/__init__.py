@@ -8,6 +8,7 @@ library        the lessons in `files/`
 clusters       the cluster that a step names
 outline        a lesson as sections and captions
 playing        from a section to a scene
+settling       tries a table's row until nothing more will change
 actions        the steps of a scene for each action
 observations   what conditions can see
 client_requests how the requests of each app have ended

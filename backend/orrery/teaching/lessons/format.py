@@ -1,9 +1,10 @@
 """The keys of a lesson's file. The descriptions are those that an editor shows from the JSON Schema."""
 
 import json
+from collections.abc import Callable
 from typing import Annotated, Any, Literal, Self
 
-from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_serializer, model_validator
 from pydantic.alias_generators import to_camel
 
 from orrery.kernel import LocalizedText, localized
@@ -181,6 +182,14 @@ class LessonTable(_Keys):
     title: Text = Field(description="Stands above the rows' titles.")
     columns: tuple[TableColumn, ...] = Field(min_length=1, max_length=6)
     rows: tuple[TableRow, ...] = Field(min_length=1, max_length=10)
+    settle: bool = Field(
+        False, description="Wait after a row's actions until nothing more will change, and time the columns that stop."
+    )
+
+    @model_serializer(mode="wrap")
+    def _without_default(self, dump: Callable[[Self], dict[str, Any]]) -> dict[str, Any]:
+        """A lesson's id is a hash of its keys, and must not change for a file without `settle`."""
+        return {key: value for key, value in dump(self).items() if key != "settle" or value}
 
 
 def _as_expression(value: Any) -> Any:

@@ -50,7 +50,7 @@ class Observer:
         run.notes["stops"].append(run.kernel.trace.subscribe(self._on_event))
 
     def begin_step(self) -> None:
-        self._began_ns = self._run.kernel.now_ns
+        self.began_ns = self._run.kernel.now_ns
         self._initial = self._objects("")
         self._requests = {"ok": 0, "failed": 0}
         self._clients: dict[str, ClientRequests] = {}
@@ -256,7 +256,7 @@ _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "original": lambda observer, _: ComputedMap(observer._is_original),
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
     "saved": lambda observer, _: observer.saved,
-    "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer._began_ns) // SECOND,
+    "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer.began_ns) // SECOND,
 }
 
 

@@ -33,12 +33,14 @@ BOOTED = localized("This cluster was booted from the edited file.", "수정한 �
 
 class PlacedStep(BaseModel):
     """A step with its `place` in the file. `check`: a condition whose value after the actions is the step's result.
-    `counts_from`: the action from which seconds and requests are counted."""
+    `counts_from`: the action from which seconds and requests are counted. `watched`: the columns that are tried after a
+    row's actions until its cluster has settled; None: it need not settle."""
 
     place: str
     step: LessonStep
     check: str = ""
     counts_from: int = 0
+    watched: "tuple[PlacedStep, ...] | None" = None
 
 
 class Section(BaseModel):
@@ -197,12 +199,17 @@ class Outline:
         table, place = caption.placed.step.table, f"{caption.placed.place}.table"
         assert table is not None
         row, steps = table.rows[number], self._until(caption, None, caption.placed.step.do)
-        own = [PlacedStep(place=f"{place}.rows[{number}]", step=_step(row, row.title, row.do))]
+        columns = []
         for at, column in enumerate(table.columns):
             step = _step(column if column != _unshown(column) else row, column.title, column.do)
-            own.append(PlacedStep(place=f"{place}.columns[{at}]", step=step, check=column.check))
+            columns.append(PlacedStep(place=f"{place}.columns[{at}]", step=step, check=column.check))
+        harmless = tuple(each for each in columns if not any(action.fault for action in each.step.do))
+        own = PlacedStep(
+            place=f"{place}.rows[{number}]", step=_step(row, row.title, row.do),
+            watched=harmless if table.settle else None,
+        )
         first = sum(len(captions_of(each.step)) for each in steps)
-        return Section(title=in_both(row.title), steps=(*steps, *own), first=first)
+        return Section(title=in_both(row.title), steps=(*steps, own, *columns), first=first)
 
     def _until(
         self, caption: Caption, cluster: str | dict[str, Any] | None, more: tuple[LessonAction, ...] = ()

@@ -24,7 +24,7 @@ from orrery.run.simulation import CLIENT
 from orrery.teaching.scenes import failure_reasons
 from orrery.teaching.scenes.cleanup import CLEANUP
 from orrery.teaching.scenes.interruption import Interruption
-from orrery.teaching.scenes.scene import RESULTS, START, Do, Expect, Say, Scene, Step, StepFailed, Wait
+from orrery.teaching.scenes.scene import LASTED, RESULTS, START, Do, Expect, Say, Scene, Step, StepFailed, Wait
 from orrery.teaching.scenes.scene_run import PlayableRun, SceneContext
 
 READ_AT_LEAST_S = 1.0
@@ -131,6 +131,7 @@ class ScenePlayer:
         return SceneProgress(
             state=self.state, step=self._held_at or max(self._captions - 1, 0), waits=self._waits_for_presenter,
             is_held=self._is_held, results=self.run.notes.get(RESULTS, {}), place=self._failed_at, reason=self._reason,
+            lasted_s=self.run.notes.get(LASTED, {}),
         )
 
     # -- playing

@@ -82,6 +82,7 @@ Step = Say | Do | Wait | Expect
 
 START = Do("the preparation is over", lambda run: None)
 RESULTS = "results"  # the note for `SceneProgress.results`
+LASTED = "lasted_s"  # and for `SceneProgress.lasted_s`
 
 
 @dataclass(frozen=True, slots=True)

@@ -58,6 +58,8 @@ export const teaching = {
   'teach.phone.closed': 'The vote is closed. Watch what happens.',
   'teach.yes': 'yes',
   'teach.no': 'no',
+  'teach.forSeconds': 'for about {value}\u00a0s',
+  'teach.forMinutes': 'for about {value}\u00a0min',
   'teach.open': 'no guess',
   'teach.guess': 'Guess: {guess}',
   'teach.try': 'Try',

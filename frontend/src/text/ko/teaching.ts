@@ -58,6 +58,8 @@ export const teaching = {
   'teach.phone.closed': '투표가 마감되었습니다. 결과를 지켜보세요.',
   'teach.yes': '예',
   'teach.no': '아니요',
+  'teach.forSeconds': '약 {value}초 동안만',
+  'teach.forMinutes': '약 {value}분 동안만',
   'teach.open': '예상 없음',
   'teach.guess': '예상: {guess}',
   'teach.try': '시험',

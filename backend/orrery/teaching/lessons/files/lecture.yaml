@@ -1000,31 +1000,41 @@ parts:
     say: {en: "What still works if all replicas of a component fail?", ko: "한 컴포넌트의 레플리카가 모두 죽으면 무엇이 계속 동작할까요?"}
     table:
       title: {en: If this fails, ko: 장애}
+      settle: true
       rows:
-      - {title: {en: API server, ko: API 서버}, do: [{fault: crash-process, component: "*/kube-apiserver"}, wait: 10s]}
-      - {title: {en: etcd, ko: etcd}, do: [{fault: crash-process, component: "*/etcd"}, wait: 10s]}
-      - {title: {en: Scheduler, ko: 스케줄러}, do: [{fault: crash-process, component: "*/kube-scheduler"}, wait: 10s]}
-      - {title: {en: Controller manager, ko: 컨트롤러 매니저}, do: [{fault: crash-process, component: "*/kube-controller-manager"}, wait: 10s]}
-      - {title: {en: kubelet, ko: kubelet}, do: [{fault: crash-process, component: "*/kubelet"}, wait: 10s]}
+      - {title: {en: API server, ko: API 서버}, do: [{fault: crash-process, component: "*/kube-apiserver"}]}
+      - {title: {en: etcd, ko: etcd}, do: [{fault: crash-process, component: "*/etcd"}]}
+      - {title: {en: Scheduler, ko: 스케줄러}, do: [{fault: crash-process, component: "*/kube-scheduler"}]}
+      - {title: {en: Controller manager, ko: 컨트롤러 매니저}, do: [{fault: crash-process, component: "*/kube-controller-manager"}]}
+      - {title: {en: kubelet, ko: kubelet}, do: [{fault: crash-process, component: "*/kubelet"}]}
       columns:
       - {title: {en: Running Pods, ko: 실행 중인 Pod}, check: apps.web.running == 3}
       - {title: {en: Service traffic, ko: 서비스 트래픽}, do: [*requests], check: requests.ok == 6, show: applications, subjects: [service/web]}
-      - {title: {en: kubectl, ko: kubectl}, do: [run: kubectl label deployment web checked=yes --request-timeout=5s], check: last.ok, output: {last: 2}}
+      - title: {en: kubectl, ko: kubectl}
+        do: [run: kubectl create configmap test --request-timeout=5s && kubectl delete configmap test]
+        check: last.ok
+        output: {last: 2}
       - title: {en: New Pods, ko: 새 Pod}
-        do: [run: kubectl run new --image=nginx:1.27 --request-timeout=5s, wait: apps.new.running == 1 || seconds > 15]
-        check: apps.new.running == 1
+        do:
+        - run: kubectl delete pod new --force --ignore-not-found --request-timeout=5s
+        - run: kubectl run new --image=nginx:1.27 --request-timeout=5s
+        - wait: "!last.ok || apps.new.running == 1 || seconds > 15"
+        check: last.ok && apps.new.running == 1
       - title: {en: Self-healing, ko: 자가 치유}
         do: [{fault: crash-host, host: "${{ apps.web.nodes[0] }}"}, wait: apps.web.running == 3 || seconds > 85]
         check: apps.web.running == 3
     notes:
       en: >-
-        Click cells to enter the class's guesses; Page Down tries the next row. Running Pods and their traffic survive
-        every row. Without the API server or etcd nothing can change. New Pods means kubectl run: such a Pod needs no
-        controller, so it starts without the controller manager, but a Deployment would get none. Self-healing needs all.
+        Click cells to enter the class's guesses; Page Down tries the next row. Running Pods survive every row. Their
+        traffic survives all but the last: without kubelets the nodes become NotReady, and their Pods leave the Service's
+        endpoints. Without the API server or etcd nothing can change. New Pods means kubectl run, which needs no
+        controller; a Deployment would need the controller manager. Self-healing means replacing the Pod of a crashed node,
+        which needs all five.
       ko: >-
-        칸을 클릭해 예상을 적고 Page Down으로 다음 행을 시험합니다. 실행 중인 Pod와 그 트래픽은 어느 행에서나 살아남습니다.
-        API 서버나 etcd가 없으면 아무것도 바꿀 수 없습니다. '새 Pod'는 kubectl run입니다. 컨트롤러가 필요 없으므로 컨트롤러
-        매니저 없이도 시작되지만, Deployment였다면 Pod가 생기지 않습니다. 자가 치유에는 전부 필요합니다.
+        칸을 클릭해 예상을 적고 Page Down으로 다음 행을 시험합니다. 실행 중인 Pod는 어느 행에서나 살아남습니다. 트래픽은
+        마지막 행에서만 끊깁니다. kubelet이 없으면 노드가 NotReady가 되고 Pod가 서비스의 엔드포인트에서 빠지기 때문입니다.
+        API 서버나 etcd가 없으면 아무것도 바꿀 수 없습니다. '새 Pod'는 컨트롤러가 필요 없는 kubectl run입니다.
+        Deployment였다면 컨트롤러 매니저가 필요합니다. '자가 치유'는 죽은 노드의 Pod를 교체하는 것으로, 다섯 모두 필요합니다.
   - say: {en: "With several replicas: what scales, and what only stands by?", ko: "레플리카를 늘리면 무엇이 확장되고 무엇이 대기만 할까요?"}
     table:
       title: {en: Several of, ko: 여러 개로}
