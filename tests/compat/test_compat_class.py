@@ -15,6 +15,8 @@ from websockets.sync.client import ClientConnection, connect
 import classroom
 from classroom import Member, until
 from orrery.bench.ports import free_port
+from orrery.server.classroom.teaching import ClassroomFile
+from orrery.server.classroom.views import class_view, presenter_view
 
 SAMPLES = Path(__file__).with_name("94ab0748")
 COMMAND = ("--config", str(SAMPLES / "cluster.yaml"), "--lesson", str(SAMPLES / "week.yaml"))
@@ -51,6 +53,21 @@ def check_class(server: LiveServer) -> tuple[Member, Member]:
     assert bo.vote(0).is_success and presenter.lesson["desk"]["split"] == [[1, 1]]
     assert roster(presenter) == [("김하나", True, ["serves", "spare"], 0), ("Bo O'Neil", False, ["serves"], 1)]
     return presenter, bo
+
+
+def test_votes_stay_with_their_options_although_the_built_in_lesson_has_changed(tmp_path: Path) -> None:
+    """A class keeps its own copy of the lesson. Here that copy claims to be the lecture, whose options differ."""
+    with tarfile.open(SAMPLES / "class.tar.gz") as archive:
+        state = json.load(archive.extractfile(next(each for each in archive if "lessons-19400" in each.name)))
+    state["teaching"]["id"] = "lecture"
+    [ballot] = state["teaching"]["ballots"].values()
+    ballot["rounds"][0]["hands"] = [0, 5]
+    (tmp_path / "lessons.json").write_text(json.dumps(state))
+    kept = ClassroomFile(tmp_path / "lessons.json").state
+    view = presenter_view(kept.teaching, class_view(kept.teaching, lambda section: "", ""), 0, 0.0)
+    assert view.question.options[1].text.en == "Three" and view.desk.split == ((1, 6),)
+    kept.end_lesson()
+    assert [(row[5].en, row[7]) for row in kept.rows()][-1] == ("Three", 6)
 
 
 def test_the_killed_class_continues_and_a_copy_of_its_data_has_everything(tmp_path: Path) -> None:

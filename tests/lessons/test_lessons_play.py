@@ -3,16 +3,21 @@
 import pickle
 from functools import cache
 from itertools import product
+from pathlib import Path
 
 import pytest
 from apart import apart
+from click.testing import CliRunner
 from korean_terms import OTHER_WORDS
 from samples import one_in
 
+from orrery.cli.commands.lesson import command
 from orrery.cluster import default_config
 from orrery.records.scenes import SceneProgress
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons import checking, class_concepts
+from orrery.teaching.lessons.format import Prediction
+from orrery.teaching.lessons.guessing import AnsweredQuestion, guessing_warnings
 from orrery.teaching.lessons.library import BUILT_IN, EXAMPLE, FILES, built_in
 from orrery.teaching.lessons.outline import Outline
 from orrery.teaching.lessons.reading import load, read
@@ -25,6 +30,15 @@ TABLES = [
     ("API server", "YY..."), ("etcd", "YY..."), ("Scheduler", "YYY.."), ("Controller manager", "YYYY."),
     ("kubelet", "YtY.."), ("API server", "YYY"), ("etcd", "Y.Y"), ("Scheduler", "..Y"), ("Controller manager", "..Y"),
 ]
+RIGHT_LETTERS = {"lecture": "CBAABCACBA", "raft": "AABCBA", "scheduling": "ABBABA", "example": "B"}
+
+
+def answers_of(name: str) -> dict[str, AnsweredQuestion]:
+    asked = [each.placed for each in Outline(LESSONS[name].lesson).captions if each.kind == "question"]
+    return {
+        each.place: AnsweredQuestion(each.step.question, "ABCD".index(letter))
+        for each, letter in zip(asked, RIGHT_LETTERS[name], strict=True)
+    }
 
 
 @cache
@@ -40,6 +54,8 @@ def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> 
         run = usual if trial.section.config() == usual.config else None
         progress = checking.play(pickle.loads(pickle.dumps(trial)), seed, run).progress
         assert [LESSONS[name].mistake(*each).sentence for each in checking.mistakes_of(trial, {seed: progress})] == []
+        for place, answer in answers_of(name).items():
+            assert place not in progress.results or progress.results[place].index(True) == answer.right, place
         if cells := cells_of(progress):
             assert (trial.section.title.en, cells) in TABLES
 
@@ -119,6 +135,43 @@ def test_there_are_enough_questions_and_all_texts_have_both_languages() -> None:
         assert list(class_concepts.untranslated(built_in(name).lesson)) == []
         text = (FILES / f"{name}.yaml").read_text()
         assert [other for other, _ in OTHER_WORDS if other in text] == []
+
+
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_the_answers_of_a_built_in_lesson_cannot_be_guessed(name: str) -> None:
+    assert list(guessing_warnings(list(answers_of(name).values()))) == []
+
+
+@pytest.mark.parametrize(("questions", "warned"), [
+    ("aB abC abcD aB", ["the last option is right in 4 of 4"]),
+    ("Ab Abc Ab aB", ["the first option is right in 3 of 4"]),
+    ("aBc aBc aB Ab", ["the second option is right in 3 of 4"]),
+    ("Lb aL Lbc abL", ["the longest option is right in 4 of 4"]),
+    ("Lb Lb Lb Lb", ["the first option is right in 4 of 4", "the longest option is right in 4 of 4"]),
+    ("aB aB aB", []),
+    ("aB aB aB aB Ab Ab", []),
+])
+def test_a_position_or_the_longest_option_that_is_usually_right_gets_a_warning(
+    questions: str, warned: list[str]
+) -> None:
+    """A word is a question, and its capital the right option. L is the longest, in Korean only."""
+    answers = [
+        AnsweredQuestion(Prediction.model_validate({"ask": "q", "options": [
+            {"text": {"en": letter, "ko": "가" * (1 + (letter == "L"))}, "right": "true"} for letter in word
+        ]}), [letter.isupper() for letter in word].index(True))
+        for word in questions.split()
+    ]
+    assert [each.partition(" questions")[0] for each in guessing_warnings(answers)] == warned
+
+
+def test_a_check_with_a_warning_succeeds(tmp_path: Path) -> None:
+    question = "question: {ask: q, options: [{text: a, right: 'false', why: w}, {text: b, right: 'true'}]}"
+    steps = ", ".join([f"{{say: s, start: {{cluster: small}}, {question}}}", *[f"{{say: s, {question}}}"] * 3])
+    file = tmp_path / "mine.yaml"
+    file.write_text(f"{{format: lesson/1, title: t, parts: [{{title: p, minutes: 9, steps: [{steps}]}}]}}")
+    result = CliRunner().invoke(command, ["check", str(file), "--seeds", "1"], standalone_mode=False)
+    assert result.return_value == 0 and "No mistakes" in result.output
+    assert f"{file}: warning: the last option is right in 4 of 4 questions" in result.output
 
 
 @pytest.mark.long

@@ -1,6 +1,7 @@
 /** The transcripts of the server's state machine (tests/classroom/test_classroom_position.py) hold for the page's too. */
 import { expect, test } from 'vitest';
 import type { LessonScript } from '../wire';
+import { keptOf, restored } from './keptLesson';
 import { type Command, newPosition, OwnPosition } from './ownPosition';
 import { viewOf } from './ownView';
 
@@ -45,4 +46,14 @@ test('a student who is alone gets the answer with one key after voting', () => {
   for (const line of ['start step=1', 'ready 0', 'vote number=0']) told(position, line);
   expect(told(position, 'next')).toMatch(/^show 2 /);
   expect(position.ballot.own).toBe(0);
+});
+
+test('after a reload, votes stay with their options although these have another order', () => {
+  const position = new OwnPosition(script, newPosition(true));
+  for (const line of ['start step=1', 'ready 0', 'vote number=0', 'hands hands=[3,9]']) told(position, line);
+  const [kept, later] = [keptOf(position), structuredClone(script)];
+  for (const { question } of later.steps) question?.options.reverse();
+  expect(restored(kept, script)).toEqual(kept.state);
+  expect(new OwnPosition(later, restored(kept, later)).ballot).toMatchObject({ own: 1, rounds: [[9, 3]] });
+  expect(restored({ id: kept.id, steps: kept.steps, state: kept.state }, later)).toMatchObject({ at: 1, ballots: {} });
 });

@@ -4,6 +4,7 @@ import { api, apiOf } from '../state/api';
 import { t } from '../text/index.svelte';
 import type { LessonRequest, LessonScript, PlayingLesson, PreparedStep } from '../wire';
 import { type Command, newPosition, OwnPosition, type Position, stepsOf } from '../player/ownPosition';
+import { type KeptLesson, keptOf, restored } from '../player/keptLesson';
 import { viewOf } from '../player/ownView';
 import { KEPT_LESSON, type LessonOfPage, teaching } from '../actions/teaching.svelte';
 
@@ -29,9 +30,9 @@ export class OwnLesson implements LessonOfPage {
 
   /** The lesson from before a reload. */
   static async resume(kept: string): Promise<OwnLesson> {
-    const { id, steps, state } = JSON.parse(kept) as { id: string; steps: number; state: Position };
-    const script = await api.script(id);
-    const lesson = new OwnLesson(script, script.steps.length === steps ? state : newPosition(state.alone));
+    const before = JSON.parse(kept) as KeptLesson;
+    const script = await api.script(before.id);
+    const lesson = new OwnLesson(script, restored(before, script));
     lesson.apply({ action: 'resume' });
     return lesson;
   }
@@ -60,7 +61,7 @@ export class OwnLesson implements LessonOfPage {
     if (effect?.kind === 'refuse') throw new Error(t(command.action === 'start' ? 'teach.noStep' : 'teach.notNow'));
     if (effect?.kind === 'stop') return this.stop();
     this.playing = viewOf(position, Date.now() / 1000);
-    keep(JSON.stringify({ id: position.script.lesson.id, steps: position.script.steps.length, state: { ...position.state, showing: { ...position.state.showing, step: null } } }));
+    keep(JSON.stringify(keptOf(position)));
     if (effect?.kind === 'show') this.answer(stepAt(position.shown).then((step) => ({ action: 'ready', step })));
     if (effect?.kind === 'live') this.answer(this.goLive(effect.t_ns));
     if (effect?.kind === 'try') void this.tryRow(effect.section);

@@ -76,7 +76,8 @@ def check(file: Path, seeds: int) -> int:
     """Play a lesson without a browser, and print its mistakes and the duration of each part.
 
     FILE may also be a built-in lesson: lecture, raft or scheduling. Every question must have exactly one right option,
-    the same with each seed. The branches of wrong options and the rows of tables are played too.
+    the same with each seed. The branches of wrong options and the rows of tables are played too. It warns if one
+    position, or the longest option, is usually right.
 
     For an exercise, in a lesson or by its own file or id, it proves that the start and waiting alone fail, that every
     solution passes, and that every cheat fails.
@@ -108,6 +109,8 @@ def check(file: Path, seeds: int) -> int:
     click.echo(f"{sum(part.minutes for part in read.lesson.parts):3g} min  {sum(report.seconds) / 60:5.1f} min  in all")
     for mistake in sorted(read.mistake(place, text) for place, text in report.mistakes):
         click.echo(f"{file}: {mistake.sentence}")
+    for warning in report.warnings:
+        click.echo(f"{file}: warning: {warning}")
     if not report.mistakes:
         click.echo(f"No mistakes with {seeds} seed{'s' * (seeds > 1)}.")
     return int(bool(report.mistakes))

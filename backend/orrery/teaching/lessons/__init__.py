@@ -20,6 +20,7 @@ spreadsheet    CSV of votes and grades
 showing        the picture of a step, and its subjects
 cluster_file   a cluster's file, with what each line has created
 checking       plays a lesson with several seeds, and estimates its duration
+guessing       warns if one position, or the longest option, is usually right
 expressions/   finds wrong fields and names in expressions
 suggestions    what a wrong name may have meant
 recording      turns what a person has done into steps

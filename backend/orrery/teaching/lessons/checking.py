@@ -13,6 +13,7 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.lessons.expressions.mistakes import mistakes_of_lesson
 from orrery.teaching.lessons.expressions.run_names import RunNames, merged, noting_names
 from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.guessing import AnsweredQuestion, guessing_warnings
 from orrery.teaching.lessons.outline import Caption, Outline, Section
 from orrery.teaching.lessons.playing import scene_of
 from orrery.teaching.scenes.headless import progress_at_pace
@@ -42,6 +43,7 @@ class TrialResult(NamedTuple):
 class LessonReport:
     seconds: list[float]
     mistakes: list[tuple[str, str]] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
 
 
 def trials(lesson: Lesson) -> list[LessonTrial]:
@@ -109,7 +111,17 @@ def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[Tria
     has_ended = all(each.progress.state != "failed" for each in played)  # else later steps have created nothing
     found.mistakes += mistakes_of_lesson(lesson, merged(each.names for each in played) if has_ended else None)
     found.mistakes = list(dict.fromkeys(found.mistakes))
+    found.warnings += guessing_warnings(list(_answers(captions, played)))
     return found
+
+
+def _answers(captions: Sequence[Caption], played: Sequence[TrialResult]) -> Iterator[AnsweredQuestion]:
+    """The questions that have one right option."""
+    results = {place: values for each in played for place, values in each.progress.results.items()}
+    for caption in captions:
+        question, right = caption.placed.step.question, results.get(caption.placed.place, ())
+        if question is not None and caption.kind == "answer" and sum(right) == 1:
+            yield AnsweredQuestion(question, right.index(True))
 
 
 def _talk_s(caption: Caption, *, is_first: bool) -> float:

@@ -57,9 +57,8 @@ parts:
         채점하지 않는다고 알려 줍니다. 틀려 봐야 답이 기억에 남습니다.
   - question:
       ask:
-        en: All three control-plane machines lose power. What happens to the Pods?
-        ko: 컨트롤 플레인 세 대의 전원이 모두 꺼집니다. Pod는 어떻게 될까요?
-      do: [{fault: crash-host, host: "cp-*"}, wait: 1ms]
+        en: We will cut the power of all three control-plane machines. What happens to the Pods?
+        ko: 이제 컨트롤 플레인 세 대의 전원을 모두 끕니다. Pod는 어떻게 될까요?
       subjects: [etcd, kube-scheduler, kube-controller-manager, app=web]
       options:
       - text: {en: They stop in seconds, ko: 몇 초 안에 멈춘다}
@@ -74,6 +73,7 @@ parts:
       - text: {en: They keep running, ko: 계속 실행된다}
         right: apps.web.running == 4
     do:
+    - {fault: crash-host, host: "cp-*"}
     - wait: 5s
     - save: {soon: apps.web.running}
     - wait: 70s
@@ -237,12 +237,14 @@ parts:
         워커, 스케줄러를 차례로 자세히 봅니다.
   - question:
       ask:
-        en: Somebody deletes one of the three Pods. What is there ten seconds later?
-        ko: Pod 세 개 중 하나를 삭제합니다. 10초 뒤에는 어떻게 되어 있을까요?
-      do: [save: {pod: "apps.web.pods[0]"}, {run: "kubectl delete pod ${{ saved.pod }}", background: true}, wait: size(apps.web.pods) == 2]
+        en: We will delete one of these three Pods. What is there ten seconds later?
+        ko: 이제 Pod 세 개 중 하나를 삭제합니다. 10초 뒤에는 어떻게 되어 있을까요?
+      do: [save: {pod: "apps.web.pods[0]"}]
       show: applications
       options:
-      - text: {en: Two Pods, ko: Pod 두 개}
+      - text: {en: A new Pod with a new name, ko: 새 이름의 새 Pod가 생긴다}
+        right: size(apps.web.pods) == 3 && !(saved.pod in apps.web.pods)
+      - text: {en: Only the other two Pods, ko: 나머지 Pod 두 개만 남는다}
         right: size(apps.web.pods) == 2
         why: {en: The desired state still says three., ko: 원하는 상태는 여전히 세 개입니다.}
         instead:
@@ -252,9 +254,7 @@ parts:
       - text: {en: "The same Pod, restarted", ko: 같은 Pod가 재시작된다}
         right: saved.pod in apps.web.pods
         why: {en: A deleted Pod never comes back., ko: 삭제된 Pod는 돌아오지 않습니다.}
-      - text: {en: A new Pod with a new name, ko: 새 이름의 새 Pod가 생긴다}
-        right: size(apps.web.pods) == 3 && !(saved.pod in apps.web.pods)
-    do: [wait: 10s]
+    do: [{run: "kubectl delete pod ${{ saved.pod }}", background: true}, wait: 10s]
     say:
       en: The ReplicaSet controller saw two Pods, needed three, and created one.
       ko: ReplicaSet 컨트롤러가 Pod가 두 개임을 보고, 세 개가 필요하므로 하나를 새로 만들었습니다.
@@ -278,6 +278,8 @@ parts:
       do: [{fault: crash-process, component: "*/kube-proxy"}, wait: 2s]
       subjects: ["worker-*/kube-proxy", app=web]
       options:
+      - text: {en: "Yes, as before", ko: 전과 같이 도착한다}
+        right: requests.ok > 0 && requests.failed == 0
       - text: {en: "No, they all fail", ko: 모두 실패한다}
         right: requests.ok == 0
         why: {en: Packets never pass through kube-proxy., ko: 패킷은 kube-proxy를 지나지 않습니다.}
@@ -288,8 +290,6 @@ parts:
           - wait: apps.web.ready == 3
           - &requests {run: "curl -s -m 2 -o /dev/null 'http://${{ objects['services/web'].spec.clusterIP }}/?[1-6]'", host: worker-1}
           say: {en: "Once the Pods are replaced, the old rules lead nowhere.", ko: Pod가 교체되고 나면 낡은 규칙은 아무 데도 닿지 않습니다.}
-      - text: {en: "Yes, as before", ko: 전과 같이 도착한다}
-        right: requests.ok > 0 && requests.failed == 0
     do: [*requests]
     say:
       en: All six requests reach a Pod. The kernel applies the rules that kube-proxy has left.
@@ -300,11 +300,11 @@ parts:
       en: >-
         The same pattern as with the control plane. What is set up keeps working, but nothing is updated. Ask when the
         failure would be noticed: at the next rollout, when the rules point to Pods that are gone. The branch of the
-        first option shows that. The old userspace mode did pass packets through kube-proxy, which is where its name
+        option "No" shows that. The old userspace mode did pass packets through kube-proxy, which is where its name
         comes from.
       ko: >-
         컨트롤 플레인과 같은 패턴입니다. 이미 설정된 것은 계속 동작하지만 갱신은 되지 않습니다. 이 장애가 언제 드러날지
-        물어봅니다. 다음 롤아웃 때, 규칙이 사라진 Pod를 가리키면서 드러납니다. 첫 번째 선택지의 브랜치에서 볼 수 있습니다.
+        물어봅니다. 다음 롤아웃 때, 규칙이 사라진 Pod를 가리키면서 드러납니다. '모두 실패한다'의 브랜치에서 볼 수 있습니다.
         예전 userspace 모드에서는 패킷이 실제로 kube-proxy를 지났고, 이름도 거기서 왔습니다.
   - scene: pod-life
     captions: [1, 2, 3]
@@ -518,6 +518,8 @@ parts:
       show: links
       subjects: [kube-scheduler, "worker-*/kubelet"]
       options:
+      - text: {en: "Yes, it starts", ko: 시작된다}
+        right: apps.new.running == 1
       - text: {en: "No, it gets no node", ko: 노드를 배정받지 못한다}
         right: apps.new.pending == 1
         why: {en: The scheduler learns about nodes from the API server., ko: 스케줄러는 노드 정보를 API 서버에서 받습니다.}
@@ -527,8 +529,6 @@ parts:
       - text: {en: "No, the kubelet is never told", ko: kubelet이 통보받지 못한다}
         right: apps.new.pending == 0 && apps.new.running == 0
         why: {en: The scheduler never calls a kubelet., ko: 스케줄러는 kubelet을 호출하지 않습니다.}
-      - text: {en: "Yes, it starts", ko: 시작된다}
-        right: apps.new.running == 1
     do:
     - run: kubectl run new --image=nginx:1.27
     - wait: apps.new.ready == 1 || seconds > 20
@@ -617,12 +617,12 @@ parts:
         Authentication asks who you are: a certificate, a ServiceAccount token, OIDC, a webhook or a proxy tells.
         Authorization asks what you may do, usually by RBAC. The default is no. Kubernetes stores no users: a name comes
         from the credential. A Role lists verbs on resources, and a binding gives it to a user or a group. Let the class
-        say what is missing for jane, then play the first option's branch.
+        say what is missing for jane, then play the branch of the option "Yes".
       ko: >-
         인증은 누구인지를 묻습니다. 인증서, 서비스 어카운트 토큰, OIDC, 웹훅, 프록시로 확인합니다. 권한 부여는 무엇을 할 수
         있는지를 묻고 보통 RBAC을 씁니다. 기본값은 거부입니다. Kubernetes는 사용자를 저장하지 않습니다. 이름은 자격
         증명에서 나옵니다. Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
-        빠졌는지 말해 보게 한 뒤 첫 번째 선택지의 브랜치를 실행합니다.
+        빠졌는지 말해 보게 한 뒤 '된다'는 선택지의 브랜치를 실행합니다.
   - scene: service-account
     captions: [1, 3, 4]
     notes:
@@ -679,11 +679,11 @@ parts:
       - text: {en: kubectl gets an error, ko: kubectl이 오류를 받는다}
         right: "!last.ok"
         why: {en: "kubectl changes a number; it creates no Pods.", ko: kubectl은 숫자를 바꿀 뿐 Pod를 만들지 않습니다.}
+      - text: {en: Only two Pods exist, ko: Pod가 둘만 생긴다}
+        right: last.ok && size(apps.web.pods) == 2
       - text: {en: "Two Pods run, two are Pending", ko: 둘은 실행되고 둘은 Pending}
         right: last.ok && size(apps.web.pods) == 4
         why: {en: A refused Pod is never stored., ko: 거부된 Pod는 저장되지도 않습니다.}
-      - text: {en: Only two Pods exist, ko: Pod가 둘만 생긴다}
-        right: last.ok && size(apps.web.pods) == 2
     do: [run: kubectl scale deployment web --replicas=4, wait: 3s]
     say:
       en: The new number is accepted. Admission refuses the controller's third and fourth Pod.
@@ -774,6 +774,8 @@ parts:
       show: raft
       only: true
       options:
+      - text: {en: "No, as with three", ko: 안 된다. 셋일 때와 같다}
+        right: "!last.ok"
       - text: {en: "Yes, four are safer than three", ko: 된다. 넷이 셋보다 안전하다}
         right: last.ok
         why: {en: Two of four are half. A majority is three., ko: 넷 중 둘은 절반일 뿐이고 과반은 셋입니다.}
@@ -782,8 +784,6 @@ parts:
           say: {en: "With five members, three are left, and writes succeed.", ko: 멤버가 다섯이면 셋이 남아 쓰기가 됩니다.}
           show: raft
           subjects: [entries]
-      - text: {en: "No, as with three", ko: 안 된다. 셋일 때와 같다}
-        right: "!last.ok"
     do: [wait: 5s, run: kubectl create configmap test]
     say:
       en: Two of four are no majority, so nothing can be written. Four members survive one loss, as three do.

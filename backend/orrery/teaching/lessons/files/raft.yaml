@@ -19,13 +19,13 @@ parts:
       show: raft
       only: true
       options:
+      - {text: {en: It succeeds with two, ko: 둘만으로 성공한다}, right: last.ok}
       - text: {en: It waits for all three, ko: 셋 모두를 기다린다}
         right: "!last.ok"
         why: {en: The leader and one follower are a majority., ko: 리더와 팔로워 하나면 이미 과반입니다.}
         instead:
           before: [{fault: crash-process, component: "${{ etcd.followers[1] }}/etcd"}]
           say: {en: "Only when both followers are gone does the write fail.", ko: 팔로워가 둘 다 없을 때에만 쓰기가 실패합니다.}
-      - {text: {en: It succeeds, ko: 성공한다}, right: last.ok}
     do: [{run: etcdctl put note written, host: "${{ leaders.etcd }}"}]
     say: {en: "The write succeeds, and the frozen member falls behind.", ko: "쓰기는 성공하고, 멈춘 멤버만 뒤처집니다."}
     show: raft
@@ -105,7 +105,7 @@ parts:
         instead:
           do: [{run: etcdctl get note --consistency=s --write-out=json, host: "${{ saved.old }}"}]
           say: {en: "A serializable read asks nobody, and misses the new key.", ko: serializable 읽기는 확인 없이 응답하므로 새 키가 없습니다.}
-      - {text: {en: An error, ko: 오류}, right: "!last.ok"}
+      - {text: {en: An error message, ko: 오류 메시지}, right: "!last.ok"}
     do: [{run: etcdctl get note, host: "${{ saved.old }}"}]
     say: {en: The read fails. etcd prefers no answer to a wrong one., ko: 읽기가 실패합니다. etcd는 틀린 값을 주느니 응답하지 않습니다.}
     show: raft
@@ -127,10 +127,10 @@ parts:
       show: copies
       subjects: ["key:/registry/configmaps/default/precious"]
       options:
+      - {text: {en: None, ko: 하나도 없다}, right: "!last.output.contains('precious')"}
       - text: {en: The two followers, ko: 팔로워 둘}
         right: last.output.contains('precious')
         why: {en: A deletion is a write and is copied too., ko: 삭제도 쓰기이므로 똑같이 복제됩니다.}
-      - {text: {en: None, ko: 하나도 없다}, right: "!last.output.contains('precious')"}
     do:
     - run: kubectl delete configmap precious
     - wait: 1s

@@ -17,13 +17,13 @@ parts:
       show: placement
       subjects: ["show:cpu"]
       options:
+      - {text: {en: It stays Pending, ko: Pending으로 남는다}, right: apps.big.pending == 1}
       - text: {en: "It runs, since 4 CPUs are free", ko: CPU 4개가 남으니 실행된다}
         right: apps.big.pending == 0
         why: {en: A Pod must fit on one node., ko: Pod는 노드 하나에 들어가야 합니다.}
         instead:
           cluster: {workers: [{cpu: "4", memory: 8Gi}]}
           say: {en: On one node with 4 CPUs it fits., ko: CPU 4개짜리 노드 하나에는 들어갑니다.}
-      - {text: {en: It stays Pending, ko: Pending으로 남는다}, right: apps.big.pending == 1}
     do:
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: big, labels: {app: big}}, spec: {containers: [{name: big, image: "nginx:1.27", resources: {requests: {cpu: 3}}}]}}
     - wait: 6s
@@ -58,7 +58,7 @@ parts:
         instead:
           before: [scale: {name: idle, replicas: 1}, wait: 3s]
           say: {en: "With one request gone, the Pod fits.", ko: 요청 하나가 사라지면 Pod가 들어갑니다.}
-      - {text: {en: "No, it waits", ko: 안 된다. 기다린다}, right: apps.more.pending == 1}
+      - {text: {en: "No, the CPUs are reserved", ko: CPU가 예약되어 있어 안 된다}, right: apps.more.pending == 1}
     do:
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: more, labels: {app: more}}, spec: {containers: [{name: more, image: "nginx:1.27", resources: {requests: {cpu: 1}}}]}}
     - wait: 4s
@@ -76,13 +76,13 @@ parts:
       ask: {en: "worker-1 has a taint. Four Pods tolerate it. Where do they go?", ko: "worker-1에 테인트가 있고, Pod 네 개가 그것을 톨러레이트합니다. 어디에 배치될까요?"}
       show: placement
       options:
-      - text: {en: All to worker-1, ko: 모두 worker-1에}
+      - text: {en: All of them to worker-1, ko: 모두 worker-1에}
         right: apps.job.nodes.all(node, node == 'worker-1')
         why: {en: A toleration allows a node but does not attract., ko: 톨러레이션은 허용할 뿐 끌어당기지 않습니다.}
         instead:
           before: [run: kubectl cordon worker-2 worker-3 worker-4]
           say: {en: Only another rule that excludes the other nodes sends all to worker-1., ko: 다른 노드를 제외하는 규칙이 있어야 모두 worker-1로 갑니다.}
-      - {text: {en: To any worker, ko: 아무 워커에나}, right: "apps.job.nodes.exists(node, node != 'worker-1')"}
+      - {text: {en: To any of the workers, ko: 어느 워커에든 배치된다}, right: "apps.job.nodes.exists(node, node != 'worker-1')"}
     do:
     - apply:
         apiVersion: apps/v1
@@ -104,13 +104,13 @@ parts:
       show: placement
       subjects: [app=job]
       options:
+      - {text: {en: It stays there, ko: 그대로 있다}, right: "'worker-2' in apps.job.nodes"}
       - text: {en: It is evicted, ko: 축출된다}
         right: "!('worker-2' in apps.job.nodes)"
         why: {en: NoSchedule concerns only new Pods., ko: NoSchedule은 새 Pod에만 적용됩니다.}
         instead:
           do: [run: kubectl taint node worker-2 repair=yes:NoExecute, wait: 10s]
           say: {en: The effect NoExecute also evicts running Pods., ko: NoExecute는 실행 중인 Pod도 축출합니다.}
-      - {text: {en: It stays, ko: 그대로 있다}, right: "'worker-2' in apps.job.nodes"}
     do: [run: kubectl taint node worker-2 repair=yes:NoSchedule, wait: 10s]
     say: {en: The Pod stays on the tainted node., ko: Pod는 테인트가 추가된 노드에 그대로 있습니다.}
     show: placement
@@ -134,7 +134,7 @@ parts:
         instead:
           do: [run: kubectl uncordon worker-2 worker-3 worker-4, run: kubectl rollout restart deployment web, run: kubectl rollout status deployment web]
           say: {en: "A restart creates new Pods, and those are spread.", ko: "재시작하면 새 Pod가 만들어지고, 그것은 분산됩니다."}
-      - {text: {en: "No, they stay", ko: 그대로 있다}, right: "apps.web.nodes.all(node, node == 'worker-1')"}
+      - {text: {en: "No, they all stay on that node", ko: 모두 그 노드에 그대로 있다}, right: "apps.web.nodes.all(node, node == 'worker-1')"}
     do: [run: kubectl uncordon worker-2 worker-3 worker-4, wait: 60s]
     say: {en: A minute later all four are still on one node. A Pod never moves., ko: 1분이 지나도 네 개 모두 한 노드에 있습니다. Pod는 옮겨지지 않습니다.}
     show: placement
@@ -152,13 +152,13 @@ parts:
       show: placement
       subjects: [app=idle, "show:cpu"]
       options:
+      - {text: {en: Another Pod is evicted for it, ko: 다른 Pod가 축출된다}, right: apps.urgent.pending == 0 && apps.idle.pending == 1}
       - text: {en: It waits at the front of the queue, ko: 큐의 맨 앞에서 기다린다}
         right: apps.urgent.pending == 1
         why: {en: By default a priority also preempts., ko: 기본 설정에서는 우선순위가 높으면 선점합니다.}
         instead:
           before: [run: kubectl delete priorityclass urgent, run: kubectl create priorityclass urgent --value=1000 --preemption-policy=Never]
           say: {en: "With preemptionPolicy: Never, it only waits.", ko: preemptionPolicy가 Never이면 기다리기만 합니다.}
-      - {text: {en: Another Pod is evicted for it, ko: 다른 Pod가 축출된다}, right: apps.urgent.pending == 0 && apps.idle.pending == 1}
     do:
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: urgent, labels: {app: urgent}}, spec: {priorityClassName: urgent, containers: [{name: urgent, image: "nginx:1.27", resources: {requests: {cpu: 1}}}]}}
     - wait: apps.urgent.ready == 1 || seconds > 20
