@@ -104,14 +104,13 @@ def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> No
 
 
 def _check_story(story: list[list[str]]) -> None:
-    """A Pod is Pending without a card, then starting on a worker's card, then running on the same card. It may have
-    been Pending only while a screenshot was taken."""
+    """A Pod is Pending until its kubelet reports it, then starting, then running, and never changes its worker. It may
+    have been Pending only while a screenshot was taken."""
     order = ["대기", "시작 중", "실행 중"]
     words = [next(word for word in (*order, "준비") if word in said) for said, _ in story]
     places = [order.index(word) for word in words if word in order]
     assert places == sorted(places) and {1, 2} <= set(places), story
-    assert all(card == "" for word, (_, card) in zip(words, story, strict=True) if word == "대기"), story
-    cards = {card for word, (_, card) in zip(words, story, strict=True) if word != "대기" and card}  # none while moving
+    cards = {card for _, card in story if card}  # none before its binding, and while it moves
     assert len(cards) == 1 and cards.pop().startswith("worker-"), story
 
 

@@ -251,6 +251,8 @@ describe('Pods', () => {
 
   it('have a look for each state', () => {
     expect(podLook({ ...pod(1, null), phase: 'Pending', status: 'Pending', ready: false })).toBe('pending');
+    expect(podLook({ ...pod(1, 'n'), phase: 'Pending', status: 'Pending', ready: false, actual: 'stopped' })).toBe('pending');
+    expect(podLook({ ...pod(1, 'n'), phase: 'Pending', status: 'Pending', ready: false, actual: 'running' })).toBe('starting');
     expect(podLook({ ...pod(1, 'n'), phase: 'Pending', status: 'ContainerCreating', ready: false })).toBe('starting');
     expect(podLook({ ...pod(1, 'n'), status: 'CrashLoopBackOff', ready: false })).toBe('failed');
     expect(podLook({ ...pod(1, 'n'), terminating: true })).toBe('terminating');

@@ -208,7 +208,8 @@ export function podLook(pod: PodRecord): PodLook {
   if (pod.phase === 'Failed' || FAILING.test(pod.status)) return 'failed';
   if (pod.phase === 'Succeeded') return 'done';
   if (pod.phase === 'Running') return pod.ready ? 'running' : 'unready';
-  return pod.node === null ? 'pending' : 'starting';
+  const isTakenUp = pod.status !== 'Pending' || pod.actual === 'running'; // a binding alone starts nothing
+  return pod.node !== null && isTakenUp ? 'starting' : 'pending';
 }
 
 /** Nothing of it runs on its host, but the API server still reports it as running. */
