@@ -49,6 +49,7 @@ def test_each_setting_of_the_lectures_file_leads_to_things_in_the_picture() -> N
     assert [text for text, found in things.items() if not found] == [line.text for line in focus.file[:3]]
     assert things["- https://etcd2.example.com:2379"] == ("member-1",)
     assert things["networking:"] == ("services", "pods") and things['audit-log-maxage: "30"'] == ("audit",)
+    assert things["kubernetesVersion: v1.28.0"] == ("api", "scheduler", "manager")
     assert sum(line.chosen for line in focus.file) == 4
     drawn = focus.figure.model_dump_json()
     assert all(f'"id":"{thing}"' in drawn for found in things.values() for thing in found)

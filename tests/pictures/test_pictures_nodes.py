@@ -26,11 +26,13 @@ def labels(scene: str, frame: int) -> list[str]:
 
 @pytest.mark.long
 def test_calls_to_the_runtime_are_in_order_and_counted() -> None:
-    started = [(text_of(arrow.label).split()[0], arrow.count) for arrow in parts("pod-life", 0, Arrow)]
+    arrows = parts("pod-life", 0, Arrow)
+    asked, answer = arrows[1], arrows.pop(2)
+    assert (answer.source, answer.target) == ("cni", asked.source) and text_of(answer.label).startswith("10.244.")
+    started = [(text_of(arrow.label), arrow.count) for arrow in arrows]
     assert started == [
         ("RunPodSandbox", 1), ("ADD", 1), ("PullImage", 3), ("CreateContainer", 3), ("StartContainer", 3)]
-    assert [label.split()[0] for label in labels("pod-life", 3)] == [
-        "StopContainer", "StopPodSandbox", "DEL", "RemovePodSandbox"]
+    assert labels("pod-life", 3) == ["StopContainer", "StopPodSandbox", "DEL", "RemovePodSandbox"]
 
 
 def test_the_time_line_has_init_containers_before_the_others() -> None:

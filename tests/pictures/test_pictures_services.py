@@ -12,7 +12,7 @@ from orrery.records.figures import Arrow, Box
 from orrery.run.projections.applications import GONE_KEPT
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
-from orrery.teaching.scenes import SCENES, manifests, run_headless
+from orrery.teaching.scenes import SCENES, manifests, run_headless, state
 
 
 def labels(focus: object, **fields: object) -> list[str]:
@@ -55,10 +55,26 @@ def test_round_robin_is_drawn_as_turns_and_not_as_chances() -> None:
 
 @pytest.mark.long
 def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_machine() -> None:
-    _, ordered, _, deleted = shown_by("load-balancer")
+    _, ordered, asked, deleted = shown_by("load-balancer")
     boxes = {box.id: box for box in parts_of(ordered, Box)}
     assert boxes["balancer:default/hello"].title == boxes["service:default/hello"].state != ""
     assert [box.id for box in parts_of(deleted, Box) if box.missing] == ["machine:worker-4", "node:worker-4"]
+    address, way = text_of(boxes["balancer:default/hello"].title), text_of(asked.figure)
+    assert f"iptables {address}:80" in way and "10.96." not in way, "the cluster IP is no hop"
+    assert [each.target for each in parts_of(asked, Arrow) if each.source.startswith("from ")] == ["balancer"]
+
+
+@pytest.mark.long
+def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
+    run, _ = played("self-healing")
+    since_ns, gone = run.kernel.now_ns, state.pods(run, "phoenix")[0]
+    run.actions.delete("pods", "default", gone["metadata"]["name"])
+    run.kernel.run_for(10 * SECOND)
+    marks = [f"pod:{pod['metadata']['uid']}" for pod in state.pods(run, "phoenix")]
+    drawn = PICTURES["control-loop"].draw(run, Asked(("controller:replicaset", *marks), since_ns))
+    pods = [box for box in parts_of(drawn, Box) if box.id.startswith("pod:")]
+    assert [box.id for box in pods if box.missing] == [f"pod:{gone['metadata']['uid']}"]
+    assert [text_of(box.kind) for box in pods] == ["", "", "", "new"]
 
 
 @pytest.mark.long

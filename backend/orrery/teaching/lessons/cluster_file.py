@@ -12,7 +12,7 @@ from orrery.teaching.scenes.scene import SceneRun, StepFailed
 # The things of `created` for the keys of a file. The first pattern that matches counts.
 _THINGS = (
     (r"metadata\.name|clusterName", "cluster"),
-    (r"kubernetesVersion", "api scheduler manager nodes"),
+    (r"kubernetesVersion", "api scheduler manager"),
     (r"controlPlaneEndpoint", "balancer"),
     (r"controlPlanes.*", "api scheduler manager"),
     (r"workers.*", "nodes"),

@@ -4,13 +4,13 @@ from collections.abc import Callable
 
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
-from orrery.machinery.resources import NODES, PODS, SERVICES
+from orrery.machinery.resources import PODS, SERVICES
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
-from orrery.run.projections.workloads import readiness
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import component_box, pod_box, shortened
 
 MOST = 4
+VERSIONED = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 Effect = tuple[str, list[Box]]  # a setting's value, and the things that it has led to
 
 
@@ -26,12 +26,9 @@ def _etcd(run: PictureRun) -> Effect:
 
 
 def _version(run: PictureRun) -> Effect:
-    nodes = sorted(run.projections.objects.all_of(NODES), key=lambda node: node.name)
+    """It chooses the images of the control plane. A kubelet has the version of the package on its machine."""
     return run.cluster.config.kubernetes_version, [
-        Box(id=f"host:{node.name}", address=f"host:{node.name}", title=node.name, symbol="node",
-            state=str(dig(node.document, "status", "nodeInfo", "kubeletVersion", default="")),
-            tone="ok" if readiness(node.document) == "True" else "bad")
-        for node in nodes[-MOST:]
+        component_box(run, found[0], stack=len(found)) for name in VERSIONED if (found := _components(run, name))
     ]
 
 

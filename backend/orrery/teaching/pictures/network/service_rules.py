@@ -3,8 +3,9 @@
 from collections import Counter
 from dataclasses import dataclass
 
+from orrery.cluster.cloud.balancing import CloudLoadBalancer
 from orrery.kernel import localized
-from orrery.machinery.ip_families import with_port
+from orrery.machinery.ip_families import with_port, without_port
 from orrery.node.events import ServiceRouted
 from orrery.node.proxy.config import IPTABLES, IPVS, KERNELSPACE, USERSPACE
 from orrery.node.proxy.iptables import proxy_port
@@ -13,7 +14,7 @@ from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.network.proxied import box_at, chosen_service, connections, rules_on, services
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.teaching.pictures.things import component_box, node_border
+from orrery.teaching.pictures.things import component_box, node_border, role_name
 
 MOST_ENDPOINTS = 4
 MOST_CLIENTS = 3
@@ -24,7 +25,8 @@ KERNEL = shared_words.KERNEL
 
 @dataclass(frozen=True, slots=True)
 class _Node:
-    """`routed`: the new connections to the Service on this node."""
+    """`routed`: the new connections to the Service on this node. `balancer`: the address of the cloud's load
+    balancer, if all came through it."""
 
     name: str
     mode: str
@@ -32,6 +34,7 @@ class _Node:
     rules: ServiceRules
     routed: list[ServiceRouted]
     proxy: Box
+    balancer: str
 
     @property
     def jumps(self) -> tuple[Jump, ...]:
@@ -39,6 +42,8 @@ class _Node:
 
     @property
     def address(self) -> str:
+        if self.balancer:
+            return self.routed[-1].destination
         to = self.rules.destinations[0][0]
         return with_port(to.ip, to.port)
 
@@ -63,8 +68,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     config = run.cluster.pods.nodes[name].netfilter.config
     proxy = component_box(run, f"{name}/kube-proxy", tone="pink")
     own = [event for event in routed if event.source == name and event.service == rules.name]
-    node = _Node(name, config.mode, config.scheduler, rules, own, proxy)
+    node = _Node(name, config.mode, config.scheduler, rules, own, proxy, _balancer(run, own))
     return figure(_graph(run, node, bool(asked.one("component"))))
+
+
+def _balancer(run: PictureRun, routed: list[ServiceRouted]) -> str:
+    called = {without_port(event.destination) for event in routed}
+    balancers = (each for each in run.cluster.pods.balancers.values() if isinstance(each, CloudLoadBalancer))
+    return next((ip for each in balancers for ip in each.ips if called == {ip}), "")
 
 
 def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
@@ -75,9 +86,15 @@ def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
     counts = Counter(event.client for event in node.routed).most_common(MOST_CLIENTS)
     clients = [box_at(run, ip, id=f"from {ip}", state="", tone="plain") for ip, _ in counts]
     first = inside[0].items[0] if isinstance(inside[0], Border) else inside[0]
+    senders = [(box, count) for box, (_, count) in zip(clients, counts, strict=True)]
+    columns = [tuple(clients)]
+    if node.balancer:
+        balancer = Box(id="balancer", kind=role_name("load-balancer"), title=node.balancer, symbol="load-balancer")
+        arrows += [Arrow(source=box.id, target=balancer.id, tone="pink") for box in clients]
+        senders, columns = [(balancer, len(node.routed))], [*columns, (balancer,)]
     arrows += [
         Arrow(source=box.id, target=first.id, label=f"×{count}", tone="pink", refused=not node.jumps)
-        for box, (_, count) in zip(clients, counts, strict=True)
+        for box, count in senders
     ]
     if node.mode != USERSPACE:
         writes = shows_writer and node.proxy.tone != "bad"
@@ -86,7 +103,7 @@ def _graph(run: PictureRun, node: _Node, shows_writer: bool) -> Graph:
     if more := len(node.rules.jumps) - len(node.jumps):
         pods.append(Box(id="more", title=f"+{more}", stack=more, faint=True))
     frame = node_border(run, node.name, *inside)
-    return Graph(columns=(tuple(clients), (frame,), tuple(pods)), arrows=tuple(arrows))
+    return Graph(columns=(*columns, (frame,), tuple(pods)), arrows=tuple(arrows))
 
 
 def _to_pod(source: str, pod: Box, label: str, count: int) -> Arrow:

@@ -51,12 +51,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         for kind, count in Counter(call.kind for call in ordered).items()
     ]
     for command, event in {event.command: event for event in network if not event.error}.items():
-        rows.append((event.id, runtime, "cni", f"{command} {event.ip}", 1))
+        rows.append((event.id, runtime, "cni", command, 1))
+        if command == "ADD":  # the plugin chooses the address, and returns it
+            rows.append((event.id, "cni", runtime, event.ip, 1))
     if network:
         lanes.append(Box(id="cni", title=localized("CNI plugin", "CNI 플러그인"), symbol="globe"))
     return figure(Lanes(lanes=tuple(lanes), arrows=tuple(
-        Arrow(source=source, target=target, label=label, count=count, number=number, tone="orange")
-        for number, (_, source, target, label, count) in enumerate(sorted(rows), 1)
+        Arrow(source=source, target=to, label=label, count=count, number=number, tone="orange", dashed=source == "cni")
+        for number, (_, source, to, label, count) in enumerate(sorted(rows, key=lambda row: row[0]), 1)
     )))
 
 

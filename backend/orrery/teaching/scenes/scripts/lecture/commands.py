@@ -15,7 +15,7 @@ FLAGS = (
 ASKED = {
     "nodes": "kubectl get nodes -o wide",
     "system": "kubectl get pods -n kube-system",
-    "health": f"kubectl exec -n kube-system etcd-master1 -- etcdctl {FLAGS} endpoint health",
+    "health": f"kubectl exec -n kube-system etcd-cp-1 -- etcdctl {FLAGS} endpoint health",
     "healthz": "kubectl get --raw='/healthz'",
     "endpoints": "kubectl get endpoints kube-scheduler -n kube-system -o yaml",
     "lease": "kubectl get lease kube-scheduler -n kube-system -o yaml",

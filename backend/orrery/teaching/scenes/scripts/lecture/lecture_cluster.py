@@ -7,7 +7,7 @@ import orjson
 from orrery.cluster import EXAMPLES, ClusterConfig, load
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
-from orrery.machinery.resources import NODES, SERVICES
+from orrery.machinery.resources import SERVICES
 from orrery.teaching.scenes import api, focus, manifests, state, terminal
 from orrery.teaching.scenes.scene import Do, Expect, Scene, SceneRun, Wait, say
 
@@ -58,8 +58,8 @@ SCENE = Scene(
     ),
     config=lecture,
     steps=(
-        say("The file asks for an external etcd, so its members run on three hosts of their own.",
-            "파일에 외부 etcd가 지정되어 있어 멤버가 전용 호스트 세 대에서 실행됩니다.",
+        say("The file names an external etcd, whose members run on three hosts of their own.",
+            "파일은 전용 호스트 세 대에서 실행되는 외부 etcd를 가리킵니다.",
             focus.picture("configuration", "setting:etcd")),
         Expect("external etcd of three", lambda run: state.components(run, "etcd") == MEMBERS
                and state.etcd_leader(run) in MEMBERS),
@@ -67,13 +67,8 @@ SCENE = Scene(
                lambda run: tuple(run.cluster.api_address) == ("k8s-api.example.com", 6443)),
         Do("ask for the version", lambda run: api.send(run, "version", "GET", "/version")),
         Wait("v1.28.0", lambda run: dig(api.answer(run, "version").body, "gitVersion") == "v1.28.0"),
-        Expect("the nodes report it, too", lambda run: all(
-            dig(state.stored(run, NODES, node), "status", "nodeInfo", "kubeletVersion") == "v1.28.0"
-            for node in state.workers(run))),
-        Do("ask for the nodes", lambda run: terminal.type_line(run, "nodes", "kubectl get nodes")),
-        Wait("they are printed", lambda run: terminal.finished(run, "nodes")),
-        say("Every node runs the version that the file names.",
-            "모든 노드가 파일에 적힌 버전으로 실행됩니다.",
+        say("The file sets the version of the control plane. Kubelets are installed separately, on each machine.",
+            "파일의 버전은 컨트롤 플레인에 적용됩니다. kubelet은 머신마다 따로 설치합니다.",
             focus.picture("configuration", "setting:kubernetesVersion")),
         Do("apply a Pod, a Service, a ConfigMap", _apply),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "student"), 2 * MINUTE),
@@ -86,9 +81,9 @@ SCENE = Scene(
             focus.picture("configuration", "setting:podSubnet", "setting:serviceSubnet")),
         Expect("addresses from the subnets", _in_subnets),
         Expect("the API servers write the audit log where the file says", _audited),
-        say("Each API server writes its own audit log, at the path in the file.",
-            "API 서버마다 파일에 적힌 경로에 감사 로그를 씁니다.",
+        say("Each API server writes its own audit log at this path. A real one also needs a policy file.",
+            "API 서버마다 이 경로에 감사 로그를 씁니다. 실제 클러스터에서는 정책 파일도 필요합니다.",
             focus.picture("configuration", "setting:audit-log-path")),
-        Do("leave", lambda run: terminal.close(run, "nodes", "addresses")),
+        Do("leave", lambda run: terminal.close(run, "addresses")),
     ),
 )

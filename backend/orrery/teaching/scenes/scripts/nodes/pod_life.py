@@ -85,8 +85,8 @@ SCENE = Scene(
         Expect("sandbox, image, container, start: in this order", lambda run: _is_in_order(
             run, "RunPodSandbox", "ImageStatus", "CreateContainer", "StartContainer")),
         Expect("the CNI plugin assigned an address from the node's Pod CIDR", _network),
-        say("The kubelet asks containerd for a sandbox, which gets an address, then for images and containers.",
-            "kubelet은 containerd에 샌드박스를 요청합니다. 주소가 생기면 이미지를 받고 컨테이너를 시작합니다.",
+        say("The kubelet asks for a sandbox, and the CNI plugin returns its address. Images and containers follow.",
+            "kubelet이 샌드박스를 요청하면 CNI 플러그인이 주소를 반환합니다. 이미지와 컨테이너는 그다음입니다.",
             focus.picture("runtime-calls", focus.pod("duo"))),
         *seconds_pass(4),
         Expect("one sandbox; the init container came first", _one_sandbox_for_all),
