@@ -69,7 +69,7 @@ parts:
           say: {en: Pods stop at once when their workers lose power., ko: Pod가 바로 멈추는 것은 워커의 전원이 꺼졌을 때입니다.}
       - text: {en: They stop in a minute, ko: 1분 안에 멈춘다}
         right: saved.soon > 0 && apps.web.running == 0
-        why: {en: A kubelet stops nothing because it has lost contact., ko: kubelet은 연결이 끊겼다고 Pod를 멈추지 않습니다.}
+        why: {en: A kubelet does not stop Pods when it loses contact., ko: kubelet은 연결이 끊겼다고 Pod를 멈추지 않습니다.}
       - text: {en: They keep running, ko: 계속 실행된다}
         right: apps.web.running == 4
     do:
@@ -151,10 +151,12 @@ parts:
     notes:
       en: >-
         It runs many controllers: Deployment, ReplicaSet, Node, Job, Namespace, volumes and more. Each compares the
-        desired state with the actual one, and acts. The Pods are only objects so far.
+        desired state with the actual one, and acts. Here the Deployment controller has created a ReplicaSet, and the
+        ReplicaSet controller its Pods. The Pods are only objects so far.
       ko: >-
         컨트롤러 매니저 안에는 Deployment, ReplicaSet, Node, Job, Namespace, 볼륨 등 많은 컨트롤러가 있습니다. 각각 원하는
-        상태와 실제 상태를 비교해 조정합니다. Pod는 아직 오브젝트일 뿐입니다.
+        상태와 실제 상태를 비교해 조정합니다. 방금은 Deployment 컨트롤러가 ReplicaSet을, ReplicaSet 컨트롤러가 Pod를
+        만들었습니다. Pod는 아직 오브젝트일 뿐입니다.
   - question:
       ask:
         en: The scheduler is still stopped, and three Pods have no node. What will it do with them?
@@ -164,7 +166,7 @@ parts:
       options:
       - text: {en: It starts their containers, ko: 컨테이너를 시작한다}
         right: apps.web.running == 3
-        why: {en: Only a kubelet has containers started., ko: 컨테이너를 시작시키는 것은 kubelet뿐입니다.}
+        why: {en: Starting containers is the kubelet's job., ko: 컨테이너를 시작시키는 것은 kubelet뿐입니다.}
         instead:
           before: [{fault: resume-process, component: "worker-*/kubelet"}]
           say: {en: "With the kubelets at work, the containers start.", ko: kubelet이 동작하면 컨테이너가 시작됩니다.}
@@ -175,8 +177,8 @@ parts:
         why: {en: It watches for Pods without a node by itself., ko: 스케줄러는 노드가 없는 Pod를 스스로 감시합니다.}
     do: [{fault: resume-process, component: "*/kube-scheduler"}, wait: apps.web.pending == 0, wait: 8s]
     say:
-      en: The scheduler binds each Pod to a node. No container starts, because the kubelets are stopped.
-      ko: 스케줄러가 Pod마다 노드를 바인딩합니다. kubelet이 멈춰 있어 컨테이너는 시작되지 않습니다.
+      en: The scheduler binds each Pod to a node. They stay Pending, because the kubelets are stopped.
+      ko: 스케줄러가 Pod마다 노드를 바인딩합니다. kubelet이 멈춰 있어 Pod는 계속 대기합니다.
     subjects: [etcd, kube-controller-manager, kube-scheduler, app=web]
     only: true
     notes:
@@ -209,11 +211,11 @@ parts:
     subjects: [service/web, worker-1, worker-1/kube-proxy]
     notes:
       en: >-
-        Pods come and go, so clients use the Service's virtual address. kube-proxy writes iptables or IPVS rules for
-        it. Remember that it writes rules: we will come back to that.
+        Pods come and go, so clients use the Service's virtual address. kube-proxy writes iptables, nftables or
+        IPVS rules for it. Remember that it writes rules: we will come back to that.
       ko: >-
-        Pod는 계속 바뀌므로 클라이언트는 서비스의 가상 IP를 씁니다. kube-proxy는 그 주소에 대한 iptables나 IPVS 규칙을
-        씁니다. '규칙을 쓴다'는 점을 기억해 둡니다.
+        Pod는 계속 바뀌므로 클라이언트는 서비스의 가상 IP를 씁니다. kube-proxy는 그 주소에 대한 iptables, nftables, IPVS
+        규칙 중 하나를 씁니다. '규칙을 쓴다'는 점을 기억해 둡니다.
   - do: [wait: 1s]
     say:
       en: Add-ons such as DNS are ordinary Pods.
@@ -259,16 +261,16 @@ parts:
       en: The ReplicaSet controller saw two Pods, needed three, and created one.
       ko: ReplicaSet 컨트롤러가 Pod가 두 개임을 보고, 세 개가 필요하므로 하나를 새로 만들었습니다.
     show: control-loop
-    subjects: ["controller:replicaset"]
+    subjects: ["controller:replicaset", app=web]
     notes:
       en: >-
-        This is the control loop: observe, diff, act, and again. Self-healing is nothing more than that. Nobody told the
-        controller that a Pod was deleted and must be replaced: it only counted. So it also does the right thing after
+        This is the control loop: observe, diff, act, and again. Self-healing is nothing more than that. The watch event
+        only wakes the controller, which then counts the Pods. So it also does the right thing after
         it has missed an event or was restarted. Ask what it would do if it found four Pods. The same loop, with another
         desired state, rolls out Deployments, runs Jobs and collects garbage.
       ko: >-
-        이것이 제어 루프입니다. 관찰하고, 비교하고, 조정하기를 반복합니다. 자가 치유는 이 루프의 결과일 뿐입니다. 삭제되었으니
-        다시 만들라고 지시한 것이 아닙니다. 컨트롤러는 개수를 셌을 뿐입니다. 그래서 이벤트를 놓쳤거나 재시작한 뒤에도 올바르게
+        이것이 제어 루프입니다. 관찰하고, 비교하고, 조정하기를 반복합니다. 자가 치유는 이 루프의 결과일 뿐입니다. watch
+        이벤트는 컨트롤러를 깨울 뿐이고, 컨트롤러는 Pod의 개수를 셉니다. 그래서 이벤트를 놓쳤거나 재시작한 뒤에도 올바르게
         동작합니다. Pod가 네 개라면 어떻게 할지 물어봅니다. Deployment 롤아웃, Job 실행, 가비지 컬렉션도 원하는
         상태만 다를 뿐 같은 루프입니다.
   - question:
@@ -354,7 +356,7 @@ parts:
       options:
       - text: {en: It restarts it, ko: 재시작한다}
         right: apps.shop.restarts > 0
-        why: {en: Only a liveness probe leads to a restart., ko: 재시작시키는 것은 활성 프로브입니다.}
+        why: {en: Only liveness and startup probes lead to a restart., ko: 재시작시키는 것은 활성 프로브와 스타트업 프로브입니다.}
         instead:
           before:
           - run: kubectl delete pod shop
@@ -371,19 +373,19 @@ parts:
         right: apps.shop.restarts == 0 && apps.shop.running == 1
     do: [run: kubectl exec shop -- rm /tmp/ok, wait: 20s]
     say:
-      en: The container keeps running. The Pod is only reported as not ready, and gets no traffic.
-      ko: 컨테이너는 계속 실행됩니다. Pod가 준비되지 않았다고 보고되어 트래픽만 끊깁니다.
+      en: The container keeps running. The Pod is only reported as not ready, and gets no Service traffic.
+      ko: 컨테이너는 계속 실행됩니다. Pod가 준비되지 않았다고 보고되어 서비스 트래픽만 끊깁니다.
     show: pod-timeline
     subjects: *readiness
     notes:
       en: >-
         Health checks are the kubelet's work, on the node, and go on without the control plane. Readiness asks whether
         the Pod should get traffic, liveness whether the container should be restarted. Ask which of the two should
-        check the connection to a database. If liveness did, an outage of the database would restart every Pod at once.
+        check the connection to a database. If liveness did, an outage of the database would restart all their containers.
       ko: >-
         헬스 체크는 노드의 kubelet이 하므로 컨트롤 플레인이 없어도 계속됩니다. 준비성 프로브는 트래픽을 받아도 되는지를, 활성
         프로브는 재시작해야 하는지를 묻습니다. 데이터베이스 연결은 어느 쪽에서 검사해야 할지 물어봅니다. 활성 프로브로 검사하면
-        데이터베이스 장애 한 번에 모든 Pod가 재시작됩니다.
+        데이터베이스 장애 한 번에 모든 Pod의 컨테이너가 재시작됩니다.
   - scene: scheduler-decision
     captions: [2, 4]
     notes:
@@ -405,9 +407,9 @@ parts:
     captions: [1, 2, 3]
     notes:
     - en: >-
-        So far we drew one API server. There are three, and all clients know only the load balancer's address.
+        So far we drew one API server. There are three, and kubectl and the workers know only the load balancer's address.
       ko: >-
-        지금까지 API 서버를 하나처럼 말했지만 실제로는 셋입니다. 클라이언트는 로드 밸런서의 주소만 압니다.
+        지금까지 API 서버를 하나처럼 말했지만 실제로는 셋입니다. kubectl과 워커는 로드 밸런서의 주소만 압니다.
     - en: >-
         Note which server took the write. Ask what is lost if that one crashes now.
       ko: >-
@@ -446,7 +448,7 @@ parts:
     do: [wait: "apps.web.ready == 3 && !(saved.node in apps.web.nodes)"]
     say:
       en: "Two waits take almost all the time: a short one for the node, then 300 seconds for the Pod."
-      ko: 시간은 대부분 두 번의 기다림입니다. 노드를 잠깐, 이어서 Pod를 300초 기다립니다.
+      ko: 대부분은 기다리는 시간입니다. 노드를 잠깐 기다린 뒤, Pod를 300초 기다립니다.
     show: story
     subjects: ["pod/${{ apps.web.pods.filter(p, !(p in saved.old))[0] }}"]
     notes:
@@ -463,11 +465,11 @@ parts:
     captions: [1, 2]
     notes:
     - en: >-
-        The last component exists only in a cloud. The cloud controller manager holds all code that knows a provider, so
-        the rest of Kubernetes is the same everywhere.
+        The last component exists only in a cloud. The cloud controller manager holds a provider's code for nodes, routes
+        and load balancers; disks have CSI drivers. So the rest of Kubernetes is the same everywhere.
       ko: >-
-        마지막 컴포넌트는 클라우드에만 있습니다. 공급자마다 다른 코드는 모두 클라우드 컨트롤러 매니저에 모여 있어, 나머지는 어디서나
-        같습니다.
+        마지막 컴포넌트는 클라우드에만 있습니다. 노드, 라우트, 로드 밸런서를 다루는 공급자별 코드는 클라우드 컨트롤러 매니저에,
+        디스크를 다루는 코드는 CSI 드라이버에 있습니다. 그래서 나머지는 어디서나 같습니다.
     - en: >-
         It is the same control loop, acting on the cloud. Ask what happens to such a Service on a laptop: its address
         stays pending for ever.
@@ -550,10 +552,10 @@ parts:
     notes:
     - en: >-
         How does a component learn of a change if nobody calls it? Compare two clients. Both list once and keep a cache.
-        One then asks again and again; the other opens a watch, a request whose answer never ends.
+        One then asks again and again; the other opens a watch, a request whose answer stays open.
       ko: >-
         아무도 호출해 주지 않는데 변경을 어떻게 알까요? 두 클라이언트를 비교합니다. 둘 다 목록을 한 번 읽어 캐시에 둡니다. 그
-        뒤 하나는 계속 다시 묻고, 다른 하나는 응답이 끝나지 않는 요청인 watch를 엽니다.
+        뒤 하나는 계속 다시 묻고, 다른 하나는 응답이 계속 열려 있는 요청인 watch를 엽니다.
     - en: >-
         The event carries only the changed object and its version. After a lost connection the client continues from
         that version. If it is too old, the client lists again.
@@ -570,11 +572,11 @@ parts:
     captions: [1, 2, 4]
     notes:
     - en: >-
-        Since everything passes through one door, that door must be safe. Every link uses TLS. In a browser only the
-        server proves who it is; here both sides do.
+        Since everything passes through one door, that door must be safe. Every link to it uses TLS. In a browser only
+        the server shows a certificate; here the control plane and the kubelets show theirs too. Pods send a token instead.
       ko: >-
-        모든 것이 입구 하나를 지나므로 그 입구가 안전해야 합니다. 모든 연결은 TLS를 씁니다. 브라우저에서는 서버만 신원을
-        증명하지만 여기서는 양쪽 모두 증명합니다.
+        모든 것이 입구 하나를 지나므로 그 입구가 안전해야 합니다. 입구로 가는 연결은 모두 TLS를 씁니다. 브라우저에서는 서버만
+        인증서를 제시하지만 여기서는 컨트롤 플레인과 kubelet도 자기 인증서를 제시합니다. Pod는 대신 토큰을 보냅니다.
     - en: >-
         The name in a certificate is the component's identity. Ask why etcd has an authority of its own. Otherwise the
         certificate of any kubelet would also open etcd, and with it every Secret, past all the checks that follow.
@@ -582,11 +584,11 @@ parts:
         인증서의 이름이 곧 컴포넌트의 신원입니다. etcd가 왜 인증 기관을 따로 두는지 물어봅니다. 그렇지 않으면 아무
         kubelet의 인증서로도 etcd에 접속해, 뒤에 나올 검사를 모두 건너뛰고 모든 Secret을 읽을 수 있습니다.
     - en: >-
-        Kubelets renew their certificates automatically. Those of the control plane expire after a year, a common cause
-        of outages. Behind TLS, every request meets three checks: authentication, authorization and admission.
+        Kubelets renew their client certificates automatically. kubeadm's for the control plane expire after a year
+        without an upgrade, a common cause of outages. Behind TLS come three checks: authentication, authorization and admission.
       ko: >-
-        kubelet은 인증서를 자동으로 갱신합니다. 컨트롤 플레인 인증서는 1년 뒤 만료되며 흔한 장애 원인입니다. TLS를 지난
-        요청은 인증, 권한 부여, 승인 제어의 세 검사를 차례로 받습니다.
+        kubelet은 클라이언트 인증서를 자동으로 갱신합니다. kubeadm이 만든 컨트롤 플레인 인증서는 업그레이드하지 않으면 1년 뒤
+        만료되며 흔한 장애 원인입니다. TLS 다음에는 인증, 권한 부여, 승인 제어의 세 검사가 있습니다.
   - question:
       ask:
         en: A binding lets lee list Pods. No rule names jane. May she list them too?
@@ -603,7 +605,7 @@ parts:
           say: {en: "With a binding to the role view, she may.", ko: view 역할에 바인딩하면 조회할 수 있습니다.}
       - text: {en: "No: 401 Unauthorized", ko: 401 Unauthorized로 거부된다}
         right: last.output.contains('Unauthorized')
-        why: {en: 401 means that her identity is unknown., ko: 401은 신원을 확인하지 못했다는 뜻입니다.}
+        why: {en: 401 means that authentication has failed., ko: 401은 인증에 실패했다는 뜻입니다.}
       - text: {en: "No: 403 Forbidden", ko: 403 Forbidden으로 거부된다}
         right: last.output.contains('Forbidden')
     do: [run: kubectl get pods --as jane]
@@ -616,12 +618,14 @@ parts:
       en: >-
         Authentication asks who you are: a certificate, a ServiceAccount token, OIDC, a webhook or a proxy tells.
         Authorization asks what you may do, usually by RBAC. The default is no. Kubernetes stores no users: a name comes
-        from the credential. A Role lists verbs on resources, and a binding gives it to a user or a group. Let the class
+        from the credential; here the administrator impersonates her with --as.
+        A Role lists verbs on resources, and a binding gives it to a user or a group. Let the class
         say what is missing for jane, then play the branch of the option "Yes".
       ko: >-
         인증은 누구인지를 묻습니다. 인증서, 서비스 어카운트 토큰, OIDC, 웹훅, 프록시로 확인합니다. 권한 부여는 무엇을 할 수
         있는지를 묻고 보통 RBAC을 씁니다. 기본값은 거부입니다. Kubernetes는 사용자를 저장하지 않습니다. 이름은 자격
-        증명에서 나옵니다. Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
+        증명에서 나오며, 여기서는 관리자가 --as로 jane을 가장합니다.
+        Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
         빠졌는지 말해 보게 한 뒤 '된다'는 선택지의 브랜치를 실행합니다.
   - scene: service-account
     captions: [1, 3, 4]
@@ -653,10 +657,10 @@ parts:
     captions: [2, 3]
     notes:
     - en: >-
-        The third check is only for writes, and looks at the object itself. Admission may refuse what RBAC has allowed.
+        The third check looks at the object itself, and reads skip it. Admission may refuse what RBAC has allowed.
         Webhooks, policies and quotas plug in here.
       ko: >-
-        세 번째 검사는 쓰기 요청에만 적용되고 오브젝트 자체를 봅니다. RBAC이 허용한 요청도 승인 제어가 거부할 수 있습니다.
+        세 번째 검사는 오브젝트 자체를 보며, 읽기 요청에는 적용되지 않습니다. RBAC이 허용한 요청도 승인 제어가 거부할 수 있습니다.
         웹훅, 정책, 쿼터가 여기에 붙습니다.
     - en: >-
         Mutating admission also changes objects. Point at the added tolerations: that is where the 300 seconds of the
@@ -686,19 +690,19 @@ parts:
         why: {en: A refused Pod is never stored., ko: 거부된 Pod는 저장되지도 않습니다.}
     do: [run: kubectl scale deployment web --replicas=4, wait: 3s]
     say:
-      en: The new number is accepted. Admission refuses the controller's third and fourth Pod.
-      ko: 변경은 받아들여집니다. 컨트롤러가 요청한 셋째와 넷째 Pod를 승인 제어가 거부합니다.
+      en: The new number is accepted. Admission refuses every further Pod of the controller.
+      ko: 변경은 받아들여집니다. 컨트롤러가 더 만들려는 Pod는 승인 제어가 거부합니다.
     show: quota
     notes:
       en: >-
         This joins the whole part. Controllers are clients like any other, and their requests meet the same three
         checks. The error goes to the one who asked, the ReplicaSet controller, which records it as an Event and tries
-        again. So "created" from kubectl never means "running". Ask where one would look for the reason: kubectl
+        again. So "scaled" from kubectl never means "running". Ask where one would look for the reason: kubectl
         describe on the ReplicaSet.
       ko: >-
         이 부분 전체를 잇는 질문입니다. 컨트롤러도 클라이언트일 뿐이어서 그 요청도 같은 세 검사를 받습니다. 오류는 요청한 쪽인
         ReplicaSet 컨트롤러가 받고, 컨트롤러는 이벤트로 기록한 뒤 다시 시도합니다. 그래서 kubectl의
-        "created"는 실행 중이라는 뜻이 아닙니다. 원인을 어디서 찾을지 물어봅니다. ReplicaSet을 kubectl
+        "scaled"는 실행 중이라는 뜻이 아닙니다. 원인을 어디서 찾을지 물어봅니다. ReplicaSet을 kubectl
         describe로 보면 됩니다.
 
 - title: {en: etcd and state, ko: etcd와 상태 관리}
@@ -716,21 +720,21 @@ parts:
         있을지, 이 디스크의 사본을 가진 사람은 그것을 읽을 수 있을지 물어봅니다.
     - en: >-
         A write counts once a majority of the members has it. Every write raises one revision counter, and an object's
-        resourceVersion is that number. Watches read this history, and compaction removes its old part. etcd also has
+        resourceVersion is the revision of its last change. Watches read this history, and compaction removes its old part. etcd also has
         transactions, and leases that delete keys after a time.
       ko: >-
-        쓰기는 멤버의 과반이 받아야 확정됩니다. 쓰기마다 리비전이 하나씩 올라가고, 오브젝트의 resourceVersion이 바로 그
-        번호입니다. watch는 이 이력을 읽고, 압축은 오래된 이력을 지웁니다. etcd에는 트랜잭션과, 시간이 지나면 키를 지우는
+        쓰기는 멤버의 과반이 받아야 확정됩니다. 쓰기마다 리비전이 하나씩 올라가고, 오브젝트의 resourceVersion은
+        마지막으로 바뀐 때의 리비전입니다. watch는 이 이력을 읽고, 압축은 오래된 이력을 지웁니다. etcd에는 트랜잭션과, 시간이 지나면 키를 지우는
         리스도 있습니다.
   - scene: leader-crash
     captions: [2, 3, 4]
     notes:
     - en: >-
         This is Raft. One leader orders all writes and sends heartbeats. Each follower has a timer that a heartbeat
-        resets. The timers are random, so one usually runs out first: that gives liveness.
+        resets. The timers are random, so one usually runs out first, and the votes are seldom split.
       ko: >-
         이것이 Raft입니다. 리더 하나가 모든 쓰기의 순서를 정하고 하트비트를 보냅니다. 팔로워의 타이머는 하트비트를 받을 때마다
-        초기화됩니다. 타이머가 무작위여서 대개 하나가 먼저 만료되고, 이것이 활성도를 보장합니다.
+        초기화됩니다. 타이머가 무작위여서 대개 하나가 먼저 만료되므로 표가 갈리는 일은 드뭅니다.
     - en: >-
         Safety: a member votes once in a term, and only for a log that is at least as new as its own. Ask why there
         cannot be two leaders in one term. Two majorities always share a member.
@@ -758,9 +762,11 @@ parts:
         안 됩니다. 과반은 많아야 한쪽에만 있으므로 스플릿 브레인이 생기지 않습니다. etcd는 일관성을 지키려고 소수 쪽의 가용성을
         포기합니다.
     - en: >-
-        The higher term tells the old leader that its time is over. Nothing needs to be merged.
+        The old leader stepped down when no majority answered it. Now it learns the higher term. Nothing is merged: entries
+        that it could not commit are overwritten.
       ko: >-
-        예전 리더는 더 높은 임기를 보고 물러납니다. 병합할 것은 없습니다.
+        예전 리더는 과반의 응답이 끊겼을 때 이미 물러났고, 이제 더 높은 임기를 알게 됩니다. 병합은 없습니다. 커밋하지 못한
+        엔트리는 덮어씁니다.
   - start: {cluster: {etcd: {external: 4}}}
     question:
       ask:
@@ -792,11 +798,13 @@ parts:
     subjects: [votes]
     notes:
       en: >-
-        That is why clusters have 3, 5 or 7 members. Once the majority is lost for good, only a backup helps. Let the
+        That is why clusters have 3, 5 or 7 members. Once the majority is lost for good, etcd must be rebuilt from a
+        snapshot or from a surviving member's data. Let the
         class work out the majority and the tolerated losses for one to seven members. If two of four were enough, a
         split network would have two leaders.
       ko: >-
-        그래서 멤버 수는 3, 5, 7로 합니다. 과반을 영구히 잃으면 스냅샷 백업으로 복구해야 합니다. 멤버가 하나일 때부터 일곱일
+        그래서 멤버 수는 3, 5, 7로 합니다. 과반을 영구히 잃으면 스냅샷이나 남은 멤버의 데이터로 etcd를 다시 구성해야
+        합니다. 멤버가 하나일 때부터 일곱일
         때까지 과반과 견딜 수 있는 장애 수를 계산해 보게 합니다. 넷 중 둘로 충분하다면 네트워크가 분할될 때 리더가 둘이 됩니다.
   - scene: etcd-backup
     captions: [1, 2]
@@ -831,7 +839,7 @@ parts:
         etcd is strongly consistent, but the cluster is only eventually consistent. Ask what that means for a deployment
         script: it must wait for a status, not for a number of seconds.
       ko: >-
-        etcd는 강한 일관성을 보장하지만 클러스터 전체는 최종 일관성입니다. 배포 스크립트에는 어떤 의미일지 물어봅니다. 몇 초가
+        etcd는 강한 일관성을 보장하지만 클러스터 전체는 최종 일관성만 보장합니다. 배포 스크립트에는 어떤 의미일지 물어봅니다. 몇 초가
         아니라 status를 기다려야 합니다.
   - scene: two-writers
     captions: [2, 3, 4]
@@ -843,10 +851,10 @@ parts:
         여러 컴포넌트가 같은 오브젝트에 쓰지만 아무도 잠그지 않습니다. 지금 B가 자기 사본을 그대로 저장하면 A의 변경은 어떻게
         될지 물어봅니다.
     - en: >-
-        Each write names the version that it has read. etcd compares and writes in one transaction. This is optimistic
+        An update names the version that it has read. etcd compares and writes in one transaction. This is optimistic
         concurrency control.
       ko: >-
-        쓰기마다 읽었던 버전을 함께 보내고, etcd는 비교와 쓰기를 트랜잭션 하나로 처리합니다. 낙관적 동시성 제어입니다.
+        업데이트 요청은 읽었던 버전을 함께 보내고, etcd는 비교와 쓰기를 트랜잭션 하나로 처리합니다. 낙관적 동시성 제어입니다.
     - en: >-
         For a controller a conflict is normal: it runs its loop again. Ask why locks would be worse. A component that
         crashes while it holds one would block all others.
@@ -860,29 +868,33 @@ parts:
   steps:
   - start: {cluster: lecture}
     say:
-      en: The file's endpoint has become a load balancer in front of the API servers.
-      ko: 파일의 controlPlaneEndpoint는 API 서버 앞의 로드 밸런서가 됩니다.
+      en: The file's endpoint is the address of a load balancer in front of the API servers.
+      ko: 파일의 controlPlaneEndpoint는 API 서버 앞에 둔 로드 밸런서의 주소입니다.
     show: file
     subjects: [controlPlaneEndpoint]
     notes:
       en: >-
-        Click any line to see what it created, or a box to see its lines. Ask
+        kubeadm creates no load balancer: you set one up first, and the file only names it. Here Orrery has done that.
+        Click any line to see what it stands for, or a box to see its lines. Ask
         what would happen if the endpoint named one API server instead: losing that machine would cut off every kubelet,
         although two servers still run.
       ko: >-
-        줄을 클릭하면 그 줄이 만든 것이, 상자를 클릭하면 그것을 만든 줄이 표시됩니다.
+        kubeadm은 로드 밸런서를 만들지 않습니다. 미리 준비한 것의 주소를 파일에 적을 뿐이고, 여기서는 Orrery가 준비했습니다.
+        줄을 클릭하면 해당하는 상자가, 상자를 클릭하면 해당하는 줄이 표시됩니다.
         엔드포인트가 API 서버 한 대를 직접 가리키면 어떻게 될지 물어봅니다. 나머지 두 대가 살아 있어도 그 머신이 죽으면 모든
         kubelet의 연결이 끊깁니다.
   - say:
-      en: Three endpoints give an external etcd of three members, on machines of their own.
-      ko: 엔드포인트 세 개는 전용 머신에서 실행되는 외부 etcd 멤버 셋이 됩니다.
+      en: Three endpoints name an external etcd of three members, on machines of their own.
+      ko: 엔드포인트 세 개는 전용 머신에서 실행되는 외부 etcd 멤버 셋을 가리킵니다.
     show: file
     subjects: [etcd.external.endpoints]
     notes:
       en: >-
+        This etcd, too, must run before kubeadm init.
         Losing a control-plane machine then costs no etcd member. The alternative is a stacked etcd, which needs half
         the machines. Try it: remove the etcd section with Edit and boot, and compare.
       ko: >-
+        이 etcd도 kubeadm init 전에 미리 실행해 두어야 합니다.
         컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않습니다. 대안인 스택형 etcd는 머신이 절반만 필요합니다. '수정해서
         부팅'으로 etcd 항목을 지우고 비교해 봅니다.
   - say:
@@ -893,21 +905,25 @@ parts:
     notes:
       en: >-
         Each node gets its own block of the Pod subnet. A /16 in blocks of /24 is enough for 256 nodes. A Service's
-        address is on no network card: it exists only in the rules of kube-proxy.
+        address belongs to no Pod or machine: it works only through the rules of kube-proxy.
       ko: >-
         노드마다 Pod 서브넷의 한 블록을 받습니다. /16을 /24 블록으로 나누면 노드 256개까지 쓸 수 있습니다. 서비스의
-        주소는 어느 네트워크 카드에도 없고 kube-proxy의 규칙에만 있습니다.
+        주소는 어느 Pod나 머신의 것도 아니며 kube-proxy의 규칙을 통해서만 동작합니다.
   - say:
-      en: The API servers write an audit log, and their certificate is valid for the endpoint's names.
-      ko: API 서버는 감사 로그를 남기고, 서버 인증서는 엔드포인트의 이름으로 발급됩니다.
+      en: The file gives the audit log's path, and the names in the API servers' certificate.
+      ko: 파일에는 감사 로그의 경로와 API 서버 인증서에 넣을 이름이 있습니다.
     show: file
     subjects: [apiServer]
     notes:
       en: >-
+        With this file alone a real API server logs nothing: it also needs a policy in audit-policy-file, and extraVolumes
+        for the policy and the log. Orrery supplies a policy.
         A client checks that the name which it has called is in the server's certificate. Ask what happens if somebody
         later gives the load balancer a new name: every client refuses the connection until the certificate is issued
         again. Next we follow new Pods with three of the lecture's commands.
       ko: >-
+        이 파일만으로는 실제 API 서버가 아무것도 기록하지 않습니다. audit-policy-file로 정책을 지정하고, 정책과 로그의 경로를
+        extraVolumes로 마운트해야 합니다. 여기서는 Orrery가 정책을 제공합니다.
         클라이언트는 자기가 접속한 이름이 서버 인증서에 있는지 확인합니다. 나중에 로드 밸런서의 이름을 바꾸면 어떻게 될지
         물어봅니다. 인증서를 다시 발급할 때까지 모든 클라이언트가 연결을 거부합니다. 이어서 강의 자료의 명령 세 개로 새 Pod를
         추적합니다.
@@ -942,27 +958,37 @@ parts:
       ko: >-
         시퀀스 다이어그램의 세 번째 구간을 노드에서 본 것입니다. 노드는 배정되었는데 컨테이너가 없으면 여기를 봅니다.
         kubelet은 Pod가 아니라 머신의 서비스이므로 로그를 journalctl로 읽습니다.
-  - do: [{run: tcpdump -i any port 6443 -n, host: worker-1, background: true}, delete: {resource: pods, name: two}, wait: 3s]
-    say: {en: "On the wire, the kubelet talks only to port 6443 of the API.", ko: 패킷을 보면 kubelet은 API의 6443 포트와만 통신합니다.}
+  - do:
+    - delete: {resource: pods, name: two}
+    - {run: tcpdump -i eth0 -n, host: worker-1, background: true}
+    - wait: 3s
+    - expect: last.output.contains(' > ') && last.output.split('\n').all(line, !line.contains(' > ') || line.contains('.6443'))
+    say:
+      en: The capture has no filter, yet every packet goes to or comes from the API's port 6443.
+      ko: 필터 없이 캡처했는데도 모든 패킷이 API의 6443 포트와 주고받은 것입니다.
     subjects: [worker-1]
     show: connections
-    output: {mark: ["6443"], lines: ["6443:"], last: 2, width: 70}
+    output: {mark: ["6443"], last: 2, width: 70}
     notes:
       en: >-
-        We see addresses and lengths, but no content, because of TLS. Ask which ports a firewall must open. Workers need
-        6443, and never etcd's 2379. For logs and exec, the API server calls the kubelet's port 10250.
+        The lecture's command adds "port 6443", which would hide any other traffic. We see addresses and lengths, but no
+        content, because of TLS. Ask which ports a firewall must open. Workers need 6443, and not etcd's 2379. At other
+        times they also pull images, resolve names and carry the Pods' traffic. For logs and exec, the API server calls the
+        kubelet's port 10250.
       ko: >-
+        강의 자료의 명령에는 'port 6443'이 있어 다른 트래픽이 있어도 보이지 않습니다.
         TLS 때문에 주소와 길이만 보이고 내용은 보이지 않습니다. 방화벽에서 어느 포트를 열어야 할지 물어봅니다. 워커에는
-        6443이 필요하고 etcd의 2379는 필요 없습니다. 로그와 exec에는 API 서버가 kubelet의 10250 포트로
+        6443이 필요하고 etcd의 2379는 필요 없습니다. 평소에는 이미지 다운로드, DNS, Pod 간 트래픽도 오갑니다.
+        로그와 exec에는 API 서버가 kubelet의 10250 포트로
         접속합니다.
   - scene: commands
     notes:
     - en: >-
         These are the lecture's other commands, on a cluster whose etcd runs as Pods. Students can type them in their
-        own branch. Ready means that the kubelet has reported lately.
+        own branch. Ready means that the kubelet has lately reported a healthy node.
       ko: >-
         강의 자료의 나머지 명령입니다. etcd가 Pod로 실행되는 클러스터에서 입력합니다. 학생들도 자기 브랜치에서 입력해 볼 수
-        있습니다. Ready는 kubelet이 최근에 보고했다는 뜻입니다.
+        있습니다. Ready는 kubelet이 최근에 노드가 정상이라고 보고했다는 뜻입니다.
     - en: >-
         Ask who can start the API server's Pod while there is no API server. The kubelet does, from a file on its
         machine: a static Pod.
@@ -970,9 +996,11 @@ parts:
         API 서버가 없을 때 API 서버의 Pod는 누가 시작할지 물어봅니다. kubelet이 자기 머신의 파일을 읽어 시작합니다.
         스태틱 Pod입니다.
     - en: >-
-        When kubectl fails, check from the bottom up: etcd first, then the API server.
+        When kubectl fails, check from the bottom up: etcd first, then the API server. The lecture calls this Pod
+        etcd-master1: a static Pod is named after its node. /healthz still answers, but /livez and /readyz have replaced it.
       ko: >-
-        kubectl이 실패하면 아래에서부터 확인합니다. etcd가 먼저이고 그다음이 API 서버입니다.
+        kubectl이 실패하면 아래에서부터 확인합니다. etcd가 먼저이고 그다음이 API 서버입니다. 스태틱 Pod에는 노드 이름이
+        붙으므로 강의 자료에서는 etcd-master1입니다. /healthz도 아직 응답하지만 /livez와 /readyz로 대체되었습니다.
     - en: >-
         Older material looks for the leader in Endpoints. The holder renews this Lease every two seconds; if it stops,
         another scheduler takes over.
@@ -1060,10 +1088,12 @@ parts:
         check: apps.web.running == 10
     notes:
       en: >-
-        Only the stateless API server scales. Every etcd member stores every write, so more members make writes slower.
+        Only the stateless API server scales. etcd's members can share reads, but each stores every write, so more
+        members make writes slower.
         Of the others, one leader works and the rest stand by.
       ko: >-
-        무상태인 API 서버만 확장됩니다. etcd는 모든 멤버가 모든 쓰기를 저장하므로 멤버가 늘면 쓰기가 느려집니다. 나머지는 리더
+        무상태인 API 서버만 확장됩니다. etcd는 읽기는 나눌 수 있지만 모든 멤버가 모든 쓰기를 저장하므로 멤버가 늘면
+        쓰기가 느려집니다. 나머지는 리더
         하나만 일하고 다른 것은 대기합니다.
   - say: {en: "Today's keywords, in four groups.", ko: 오늘의 핵심 키워드를 네 묶음으로 정리합니다.}
     show: keywords

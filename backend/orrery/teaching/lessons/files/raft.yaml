@@ -30,7 +30,7 @@ parts:
     say: {en: "The write succeeds, and the frozen member falls behind.", ko: "쓰기는 성공하고, 멈춘 멤버만 뒤처집니다."}
     show: raft
     subjects: [entries]
-    notes: {en: "A write is as fast as the faster half, not as the slowest member.", ko: 쓰기 속도는 가장 느린 멤버가 아니라 빠른 과반이 정합니다.}
+    notes: {en: "A write is as fast as the fastest majority, not as the slowest member.", ko: 쓰기 속도는 가장 느린 멤버가 아니라 빠른 과반이 정합니다.}
   - start: {}
     question:
       ask: {en: "The leader loses power. How long until there is a new one?", ko: "리더의 전원이 꺼집니다. 새 리더가 생기기까지 얼마나 걸릴까요?"}
@@ -110,7 +110,7 @@ parts:
     say: {en: The read fails. etcd prefers no answer to a wrong one., ko: 읽기가 실패합니다. etcd는 틀린 값을 주느니 응답하지 않습니다.}
     show: raft
     output: {last: 1, mark: [Error]}
-    notes: {en: That is strong consistency. Its price is availability on the smaller side., ko: 이것이 강한 일관성입니다. 그 대가로 소수 쪽은 쓸 수 없습니다.}
+    notes: {en: That is strong consistency. Its price is availability on the smaller side., ko: 이것이 강한 일관성입니다. 그 대가로 소수 쪽은 가용성을 잃습니다.}
   - do: [fault: heal-partition, wait: 5s]
     say: {en: "The network heals, and all three logs are the same again.", ko: 네트워크가 복구되면 세 로그가 다시 같아집니다.}
     show: raft
@@ -138,7 +138,9 @@ parts:
     say: {en: It is gone from all three. Replication is no backup., ko: 세 멤버 모두에서 사라졌습니다. 복제는 백업이 아닙니다.}
     show: copies
     subjects: ["key:/registry/configmaps/default/precious"]
-    notes: {en: "Replicas protect against broken machines, snapshots against mistakes.", ko: "레플리카는 머신 장애를, 스냅샷은 실수를 막아 줍니다."}
+    notes:
+      en: Replicas protect against broken machines, snapshots against mistakes. The old revision lasts only until it is compacted, within minutes.
+      ko: 레플리카는 머신 장애에, 스냅샷은 실수에 대비합니다. 이전 리비전은 몇 분 뒤 압축될 때까지만 남아 있습니다.
   - scene: etcd-backup
     captions: [1, 2, 3]
     notes: {en: A backup counts only if it was checked and restored once., ko: 검증하고 복원해 본 백업만 백업입니다.}

@@ -130,10 +130,10 @@ parts:
       options:
       - text: {en: "Yes, the scheduler balances them", ko: 스케줄러가 재배치한다}
         right: apps.web.nodes.exists(node, node != 'worker-1')
-        why: {en: The scheduler only looks at Pods without a node., ko: 스케줄러는 노드가 없는 Pod만 봅니다.}
+        why: {en: The scheduler only places Pods that have no node., ko: 스케줄러는 노드가 없는 Pod만 배치합니다.}
         instead:
           do: [run: kubectl uncordon worker-2 worker-3 worker-4, run: kubectl rollout restart deployment web, run: kubectl rollout status deployment web]
-          say: {en: "A restart creates new Pods, and those are spread.", ko: "재시작하면 새 Pod가 만들어지고, 그것은 분산됩니다."}
+          say: {en: "A rollout restart creates new Pods, and those are spread.", ko: "rollout restart를 하면 새 Pod가 만들어지고, 그것은 분산됩니다."}
       - {text: {en: "No, they all stay on that node", ko: 모두 그 노드에 그대로 있다}, right: "apps.web.nodes.all(node, node == 'worker-1')"}
     do: [run: kubectl uncordon worker-2 worker-3 worker-4, wait: 60s]
     say: {en: A minute later all four are still on one node. A Pod never moves., ko: 1분이 지나도 네 개 모두 한 노드에 있습니다. Pod는 옮겨지지 않습니다.}
