@@ -15,7 +15,7 @@ function commandOf(line: string): Command {
   const [first, second] = words.filter((word) => !word.includes('=')).map((word) => JSON.parse(word) as unknown) as [number, boolean[]];
   const named = Object.fromEntries(words.filter((word) => word.includes('=')).map((word) => [word.split('=')[0]!, JSON.parse(word.split('=')[1]!) as boolean[]]));
   if (action === 'ready') return { action, step: { duration_ms: first, results: { [script.steps[1]!.question!.id]: named['right'] ?? [] } } };
-  if (action === 'tried') return { action, section: script.steps[3]!.branches[first]!, results: second, lastedS: named['lasted'] ?? [], problem: second.length > 0 ? null : problem };
+  if (action === 'tried') return { action, section: script.steps[3]!.branches[first]!, results: second, lastedS: named['lasted']?.map(Number) ?? [], problem: second.length > 0 ? null : problem };
   return { action, problem, branch: 'b1', ...named } as Command;
 }
 
