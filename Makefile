@@ -18,7 +18,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .PHONY: help run test setup check check-python check-frontend test-python test-long test-share test-frontend test-browser pythons \
-        kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames docs pictures lock lowest browser clean
+        kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames film docs pictures lock lowest browser clean
 
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -111,6 +111,9 @@ atlas: $(VENV)/dev.stamp ## play every entry of the atlas and count them (ARGS=-
 
 frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of every scene (ARGS="etcd ipvs --blind")
 	$(PY) tests/browser/scene_frames.py $(ARGS)
+
+film: $(VENV)/dev.stamp browser ## film the steps of lessons and scenes, and write strips (ARGS="lecture --steps 8 10")
+	$(PY) tests/browser/step_films.py $(ARGS)
 
 docs: $(VENV)/dev.stamp ## write the generated pages of the manual: the scenes, the keys of the configuration
 	$(PY) tests/repository/generated_pages.py

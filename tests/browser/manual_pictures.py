@@ -2,16 +2,20 @@
 
 import sys
 import tempfile
+from contextlib import closing
 from pathlib import Path
 
+from PIL import Image
 from playwright.sync_api import Browser, Page
 from scene_frames import ROOT, LiveServer, open_page, present, teach
+from step_films import FRAME_S, film, picture_of
 
 from orrery.bench.chromium import chromium
 
 FOLDER = ROOT / "docs" / "pictures"
 # The file's name, with the scene and the number of its step; -1: the last.
 FRAMES = {"applications": ("network-policy", -1), "present": ("two-writers", 3)}
+SPEED = 2
 
 
 def save(page: Page, name: str) -> None:
@@ -67,9 +71,38 @@ def save_question(page: Page, server: LiveServer) -> None:
             return save(page, "question")
 
 
+def save_crash(browser: Browser, state: Path) -> None:
+    """The README's animation: a worker of the shop crashes. It plays SPEED times as fast as the page."""
+    with closing(LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
+        page = open_page(browser)
+        page.emulate_media(reduced_motion="no-preference")
+        page.goto(f"{server.address}/?lang=en&theme=dark")
+        page.get_by_test_id("first-dismiss").click()
+        page.mouse.move(0, 0)
+        host = page.locator("[data-host]", has_text="cart-").get_attribute("data-host")
+        page.wait_for_timeout(3000)
+
+        def crash() -> None:
+            page.wait_for_timeout(4000)
+            server.post("/api/fault", {"fault": "crash-host", "host": host})
+            page.get_by_test_id("closing-line").get_by_text("was down").wait_for()
+            page.wait_for_timeout(5000)
+
+        frames = [picture_of(frame) for frame in film(page, crash, format="png")[:: 2 * SPEED]]
+        page.close()
+    sample = Image.new("RGB", (frames[0].width, frames[0].height * 3))
+    for at, frame in enumerate((frames[0], frames[len(frames) // 2], frames[-1])):
+        sample.paste(frame, (0, at * frame.height))
+    palette = sample.quantize(96, Image.Quantize.FASTOCTREE)
+    first, *others = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames)
+    lengths_ms = [*[round(2000 * FRAME_S)] * len(others), 4000]
+    first.save(FOLDER / "crash.gif", save_all=True, append_images=others, duration=lengths_ms, loop=0, optimize=True)
+
+
 def main() -> int:
     FOLDER.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
+        save_crash(browser, Path(state))
         server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
         try:
             save_live(browser, server)

@@ -53,6 +53,8 @@ def test_make_run_opens_the_page_and_for_a_class_its_private_address(tmp_path, m
         assert shown.startswith(address) and ("#present=" in shown) == bool(more)
         assert until(lambda: shown.rstrip("/") in (tmp_path / "log").read_text())
         assert httpx.get(shown, timeout=60).status_code == 200
+        shop = {"resource": "deployments", "namespace": "shop", "name": "frontend"}
+        assert httpx.get(f"{address}/api/object", params=shop).json()["object"]["status"]["readyReplicas"] == 3
         sockets = (each for child in psutil.Process(process.pid).children(True) for each in child.net_connections())
         assert {each.laddr.ip for each in sockets if each.status == "LISTEN"} == {"127.0.0.1"}
 

@@ -107,6 +107,13 @@ class QuorumRecord(Model):
     unstarted: tuple[str, ...] = ()  # peer URLs of members that were added and never started, learners too
 
 
+class WaitingWritesRecord(Model):
+    """Writes that etcd has not answered for a while, also the renewals of Leases."""
+    type: Literal["waiting-writes"] = "waiting-writes"
+    id: Literal["waiting-writes"] = "waiting-writes"
+    count: int
+
+
 class SafetyProperty(Model):
     """One of Raft's safety properties, checked on the trace."""
     property: Literal[

@@ -8,7 +8,14 @@ from orrery.records.access import PresenterView
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.availability import AvailabilityRecord, ConsequenceRecord, DowntimeRecord, NeedsRecord
 from orrery.records.base import Model
-from orrery.records.consensus import QuorumRecord, RaftRecord, SafetyRecord, TimerRecord, TimingRecord
+from orrery.records.consensus import (
+    QuorumRecord,
+    RaftRecord,
+    SafetyRecord,
+    TimerRecord,
+    TimingRecord,
+    WaitingWritesRecord,
+)
 from orrery.records.exercises import ExerciseRecord
 from orrery.records.flows import FlowRecord, Mark, MessageOutcome, MessageView
 from orrery.records.hops import HopRecord, WatchesRecord
@@ -64,6 +71,7 @@ Record = Annotated[
     | SceneRecord
     | TimerRecord
     | QuorumRecord
+    | WaitingWritesRecord
     | SafetyRecord
     | TimingRecord
     | InteriorRecord

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5fb54b5209b51c06832ed5563c132316f842a6ebe75dd34f2b2ac3efdc45c8c5
+// schema sha256 71a21f8b2fe3d966dd56efa1864119f7e144e463743e42bf3a3f4763a1f4e6de
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -503,6 +503,7 @@ export interface RecordChange {
         | SceneRecord
         | TimerRecord
         | QuorumRecord
+        | WaitingWritesRecord
         | SafetyRecord
         | TimingRecord
         | InteriorRecord
@@ -1516,6 +1517,17 @@ export interface Voter {
   state: "running" | "hung" | "down" | "unstarted";
   votes: number;
   why: Words;
+}
+/**
+ * Writes that etcd has not answered for a while, also the renewals of Leases.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "WaitingWritesRecord".
+ */
+export interface WaitingWritesRecord {
+  count: number;
+  id: "waiting-writes";
+  type: "waiting-writes";
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3996,6 +4008,7 @@ export interface RecordSnapshot {
     | SceneRecord
     | TimerRecord
     | QuorumRecord
+    | WaitingWritesRecord
     | SafetyRecord
     | TimingRecord
     | InteriorRecord

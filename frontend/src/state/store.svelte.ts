@@ -42,6 +42,7 @@ const TYPES: RecordType[] = [
   'downtime',
   'consequence',
   'watches',
+  'waiting-writes',
   'decision',
   'binding',
   'placement',

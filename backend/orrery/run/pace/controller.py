@@ -43,7 +43,7 @@ MANY_STEPS = 40  # a flow with more steps is shown faster
 SPEED_UP_S = 0.06  # between hops the rate grows e-fold in this time
 WAITING_RATE = 100.0  # virtual seconds a second, at most, while something is going on
 KEEPING_RATE = 2.0  # while a real client keeps a lease alive, which it renews three times in its term
-LEADERLESS_RATE = 2.0
+LEADERLESS_RATE = 0.5  # so that the election timers are seen to run out
 OUTAGE_RATE = 3.0  # while the requests of a load generator fail or hang
 COUNTDOWN_S = 7.0
 BEHIND_S = 15.0  # seconds of slow motion before hops get less time
@@ -325,7 +325,7 @@ class PaceController:
 
     def _waiting_rate(self) -> float:
         if self._pending_work.leaderless():
-            return LEADERLESS_RATE
+            return max(LEADERLESS_RATE, self._least_rate())
         if not self._is_busy():
             return 1.0
         if self.patience.keeping_alive:

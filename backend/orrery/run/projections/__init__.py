@@ -54,6 +54,7 @@ from orrery.run.projections.settings import settings_of
 from orrery.run.projections.standing_watches import StandingWatches
 from orrery.run.projections.timing import TimingAdvice
 from orrery.run.projections.traffic import Traffic
+from orrery.run.projections.waiting_writes import WaitingWrites
 from orrery.run.projections.waits import RunningWaits
 from orrery.run.projections.watch_requests import WatchRequests
 from orrery.run.projections.workloads import Workloads
@@ -84,6 +85,7 @@ class Projections:
         self._add(ElectionTimers, store, etcd)
         self._add(TimingAdvice, store, etcd)
         self.quorum = self._add(Quorum, store, etcd)
+        self._add(WaitingWrites, store, kernel)
         self.safety = self._add(Safety, store, kernel)
         self.objects = self._add(GuardedObjects, store)
         self.object_versions = self._add(ObjectVersions, self.objects)

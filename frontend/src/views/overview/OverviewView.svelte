@@ -66,7 +66,13 @@
   const isRunning = (role: string) => all(store.table('component')).some(({ id, name, state }) => (id === role || name === role) && state === 'running');
   const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ frame }) => `${frame.id}/kubelet` === `host:${role}`)).filter(isRunning).join(' '));
   const isEmpty = $derived(density < DENSITY.bare && !player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
+  const quorum = $derived(store.table('quorum').get('quorum'));
+  const isElecting = $derived(!player.on && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
+  let hasElected = $state(false);
+  $effect(() => void (hasElected ||= isElecting));
   const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), store.table('wait').size + store.table('availability').size));
+  /** A worker with many Pods in trouble gets the room that the others' counts leave. */
+  const columns = $derived(density >= DENSITY.counts && !fit.upright && !store.prepared ? now.workers.map(({ chips }) => (chips.length > 4 ? '2.4fr' : '1fr')).join(' ') : undefined);
   const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
 </script>
 
@@ -91,7 +97,7 @@
       {@render place('waiting', ({ waiting }) => waiting)}
       {@render place('api grid', roleOf('kube-apiserver'))}
       {@render place('etcd grid', roleOf('etcd'), isLeftOut('etcd'))}
-      <div class="workers grid" class:live={!player.on} class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
+      <div class="workers grid" class:live={!player.on} style:grid-template-columns={columns} class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
         {#each placesOf(now.workers, versions.map(({ workers }) => workers), ({ frame }) => frame.id) as { id, now: worker, versions: each } (id)}
           <BorderView border={(worker ?? each.findLast(Boolean)!).frame} versions={each.map((one) => one?.frame)} isAbsent={!worker}>
             <div class="parts grid" class:three={[worker, ...each].some((one) => one && one.parts.length > 2)}><Things now={worker?.parts ?? []} versions={each.map((one) => one?.parts)} /></div>
@@ -109,6 +115,7 @@
         {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       </div>
       {#if root}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
+      {#if root && hasElected && !player.on}{#await import('./Election.svelte') then { default: Election }}<Election {root} {isElecting} />{/await}{/if}
     </div>
   </Fitted>
 {/if}

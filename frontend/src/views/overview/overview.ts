@@ -88,30 +88,36 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   const shown = new Set(hosts.length <= MOST_WORKERS ? hosts : [...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_WORKERS - 1));
   const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
   const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;
+  const titles = titlesOf(hosts, density < DENSITY.chips && hosts.length <= MOST_WORKERS ? MOST_LETTERS : 12);
   const client = cluster.components.find(({ name }) => name === CLIENT);
   return {
     client: box(CLIENT, CLIENT, { symbol: 'kubectl', faint: !subjects.hasRole(CLIENT), address: client ? `component:${client.id}` : '' }),
     roles: Object.fromEntries(ROLES.flatMap((role) => roleBox(cluster, role, subjects, density))),
     workers: hosts.filter((host) => shown.has(host)).map((host) => ({
-      ...worker(cluster, host, podsOf(host), subjects, busy, density),
+      ...worker(cluster, host, titles.get(host.name)!, podsOf(host), subjects, busy, density),
       pods: hasBoxes ? podBoxes(podsOf(host), subjects) : [],
       chips: hasBoxes ? [] : podChips(podsOf(host), matters, density),
     })),
-    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
+    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: titles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
     waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.signs ? 2 : 0, 12) }) : null,
   };
 }
 
-/** Without its domain. */
-const hostTitle = (name: string, most = MOST_LETTERS) => middled(/^\d+\./.test(name) ? name : name.split('.')[0]!, most);
+/** Without their domains, and as short as they still differ. */
+function titlesOf(hosts: readonly HostRecord[], most: number): Map<string, string> {
+  const bare = hosts.map(({ name }) => (/^\d+\./.test(name) ? name : name.split('.')[0]!));
+  const tries = [most, 16, MOST_LETTERS, 28].filter((each) => each >= most).map((length) => bare.map((name) => middled(name, length)));
+  const titles = tries.find((each) => new Set(each).size === each.length) ?? tries.at(-1)!;
+  return new Map(hosts.map(({ name }, at) => [name, titles[at]!]));
+}
 
-function othersOf(workers: readonly { name: string; tone: Tone; pods: PodRecord[] }[], density: number): Line[][] {
+function othersOf(workers: readonly { name: string; title: string; tone: Tone; pods: PodRecord[] }[], density: number): Line[][] {
   const isQuiet = ({ tone, pods }: (typeof workers)[number]) => tone === 'plain' && pods.length === 0;
   const shown = workers.length <= MOST_OTHERS ? workers : workers.filter((each) => !isQuiet(each)).slice(0, MOST_OTHERS);
   const isNamed = (each: (typeof workers)[number]) => density < DENSITY.signs && (workers.length <= MOST_NAMED_OTHERS || !isQuiet(each));
   const groups = shown.map((each) => [
-    line(isNamed(each) ? hostTitle(each.name, density < DENSITY.counts ? 14 : 9) : '', { tone: each.tone === 'plain' ? 'ok' : each.tone, address: `host:${each.name}` }),
+    line(isNamed(each) ? each.title : '', { tone: each.tone === 'plain' ? 'ok' : each.tone, address: `host:${each.name}` }),
     ...podChips(each.pods, () => true, DENSITY.signs),
   ]);
   return shown.length < workers.length ? [...groups, [line(t('overview.others', { count: workers.length - shown.length }))]] : groups;
@@ -168,7 +174,7 @@ function workerState(cluster: Cluster, host: HostRecord): { tone: Tone; state: s
   return node?.unschedulable ? { tone: 'wait', state: t('overview.cordoned') } : { tone: 'plain', state: '' };
 }
 
-function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], subjects: Subjects, busy: ReadonlySet<string>, density: number): Pick<Worker, 'frame' | 'parts'> {
+function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonly PodRecord[], subjects: Subjects, busy: ReadonlySet<string>, density: number): Pick<Worker, 'frame' | 'parts'> {
   const address = `host:${host.name}`;
   const parts = ['kubelet', 'kube-proxy', ...RUNTIMES].flatMap((name) => {
     const component = cluster.components.find(({ id }) => id === `${host.name}/${name}`);
@@ -182,7 +188,7 @@ function worker(cluster: Cluster, host: HostRecord, pods: readonly PodRecord[], 
   });
   const state = workerState(cluster, host);
   const faint = state.tone === 'plain' && !subjects.hasRole(`${host.name}/kubelet`) && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
-  return { frame: border(address, hostTitle(host.name), [], { address, faint, ...state }), parts };
+  return { frame: border(address, title, [], { address, faint, ...state }), parts };
 }
 
 /** One chip for each program; it is the Pod that is worst off. */

@@ -1,0 +1,83 @@
+<!-- While etcd elects a leader, its box opens into the picture of its members. It closes a little after the election. -->
+<script lang="ts">
+  import { scale } from 'svelte/transition';
+  import Icon from '../../parts/Icon.svelte';
+  import IconButton from '../../parts/IconButton.svelte';
+  import { memberHost } from '../../parts/names';
+  import { middle, rectIn } from '../../pictures/figure/geometry';
+  import { reducedMotion } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { t } from '../../text/index.svelte';
+  import MemberRing from '../raft/MemberRing.svelte';
+  import { leaderOf, membersOf } from '../raft/raft';
+
+  /** `root`: has etcd's box. */
+  const { root, isElecting }: { root: HTMLElement; isElecting: boolean } = $props();
+  const STAYS_MS = 4000;
+  const BEFORE_NS = 0.2e9;
+  let isOpen = $state(false);
+  const members = $derived(membersOf(store.table('raft').values(), store.table('component'), store.table('host')));
+  const leader = $derived(isElecting ? undefined : leaderOf(members));
+  const votes = $derived(members.filter(({ up, raft }) => up && raft.counting).map(({ raft }) => raft).sort((a, b) => b.counting!.term - a.counting!.term)[0]);
+  const waiting = $derived(store.table('waiting-writes').get('waiting-writes')?.count ?? 0);
+  const sentence = $derived.by(() => {
+    if (!votes?.counting || (isElecting && votes.role === 'leader')) return t('election.timers');
+    const count = Object.values(votes.ballots).filter((vote) => vote === 'granted').length;
+    return t(leader ? 'election.won' : votes.counting.pre ? 'election.asks' : 'election.stands', { name: memberHost(votes.member), count, needed: votes.counting.needed });
+  });
+
+  $effect(() => {
+    if (isElecting) return void (isOpen = true);
+    const timer = setTimeout(() => (isOpen = false), STAYS_MS);
+    return () => clearTimeout(timer);
+  });
+
+  function fromEtcd(element: HTMLElement) {
+    const etcd = root.querySelector<HTMLElement>("[data-thing='etcd']");
+    const [from, own] = [middle(rectIn(etcd ?? element, root)), rectIn(element, root)];
+    element.style.transformOrigin = `${from.x - own.x}px ${from.y - own.y}px`;
+    return scale(element, { start: 0.15, duration: reducedMotion() ? 0 : 300 });
+  }
+
+  function showAgain(): void {
+    const lost = store.marks.findLast(({ kind, t_ns }) => kind === 'no-leader' && t_ns <= store.ns);
+    if (!lost) return;
+    store.scrubTo(lost.t_ns - BEFORE_NS);
+    store.playPast(1);
+  }
+</script>
+
+{#if isOpen}
+  <section class="election absolute grid on-ground rounded-card" aria-label={t('view.raft')} data-testid="election" transition:fromEtcd>
+    <div class="aligned gap-8">
+      <Icon name="etcd" tone="green" />
+      <b class="grow leading-tight keep-words" role="status">etcd: {sentence}</b>
+      <IconButton icon="cross" label={t('toast.close')} onclick={() => (isOpen = false)} />
+    </div>
+    <MemberRing {members} />
+    <div class="foot aligned between gap-8">
+      <b class="aligned gap-4 text-{waiting > 0 || !leader ? 'amber' : 'ok'}" data-testid="waiting-writes">
+        <Icon name={waiting > 0 || !leader ? 'hang' : 'tick'} />{waiting > 0 ? t('election.waiting', { count: waiting }) : t(leader ? 'election.writes' : 'election.noWrites')}
+      </b>
+      {#if leader}<button class="button small rigid" data-testid="election-again" onclick={showAgain}><Icon name="again" size={1} />{t('election.again')}</button>{/if}
+    </div>
+  </section>
+{/if}
+
+<style>
+  .election {
+    z-index: 2;
+    inset: 0 0 auto auto;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+    width: min(100%, 40rem);
+    height: min(100%, 32rem);
+    padding: var(--space-4) var(--space-8) var(--space-8) var(--space-12);
+    border: var(--stroke-strong) solid var(--green);
+    box-shadow: var(--shadow);
+    font-size: var(--text-18);
+  }
+
+  .foot {
+    min-height: 2.4rem;
+  }
+</style>
