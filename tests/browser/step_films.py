@@ -36,11 +36,12 @@ def film(page: Page, action: Callable[[], object], *, format: str = "jpeg") -> l
         session.send("Page.screencastFrameAck", {"sessionId": frame["sessionId"]})
 
     session.on("Page.screencastFrame", take)
+    session.send("Emulation.setDeviceMetricsOverride", {**page.viewport_size, "deviceScaleFactor": 1, "mobile": False})
     session.send("Page.startScreencast", {"format": format})
     action()
     count = round((time.time() - begun_s) / FRAME_S)
     session.remove_listener("Page.screencastFrame", take)
-    session.detach()
+    session.send("Page.stopScreencast")
     return [next(data for at_s, data in reversed(sent) if at_s <= number * FRAME_S) for number in range(count + 1)]
 
 
@@ -70,13 +71,17 @@ def strip_of(pictures: Sequence[Image.Image]) -> Image.Image:
 def film_steps(page: Page, server: LiveServer, name: str, wanted: Sequence[int], folder: Path) -> list[str]:
     """Writes the strips, without captions. Returns the steps that stand still."""
     still, lesson = [], name if name in LESSONS else f"scene-{name}"
-    for step in wanted or range(1, len(server.get(f"/api/lesson/script?id={lesson}")[1]["steps"]) + 1):
-        assert server.post("/api/lesson", {"action": "start", "id": lesson, "step": step - 1})[0] == 200
+    parts = [each["part"] for each in server.get(f"/api/lesson/script?id={lesson}")[1]["steps"]]
+    for step in wanted or range(1, len(parts) + 1):
+        place = {"number": parts[step - 1], "step": step - 1 - parts.index(parts[step - 1])}
+        assert server.post("/api/lesson", {"action": "start", "id": lesson, **place})[0] == 200
         if page.url == "about:blank":
             page.goto(f"{server.address}/?lang=en&theme=dark")
             page.keyboard.press("p")
         page.wait_for_function(ARRIVED, arg=step - 1, polling=30)
-        page.keyboard.press("Home")
+        page.get_by_test_id("scene-starting").wait_for(state="detached")
+        assert server.post("/api/lesson", {"action": "seek", "ms": 0, "plays": True})[0] == 200
+        page.wait_for_timeout(100)
         box = page.locator("main .place").first.bounding_box()
         area = tuple(map(round, (box["x"], box["y"], box["x"] + box["width"], box["y"] + box["height"])))
         frames = film(page, page.locator(f"[data-testid=scene][data-step='{step - 1}'][data-waits=true]").wait_for)

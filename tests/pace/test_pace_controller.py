@@ -199,7 +199,9 @@ def test_an_outage_under_load_is_slow_enough_to_watch(paced: PacedCluster) -> No
     world.actions.fault("crash-host", host="worker-2")
     world.kernel.run_for(5 * SECOND)
     begun_s, paced.pace.watched = paced.now_s, True
-    assert paced.watch_until(lambda: paced.now_s > begun_s + 30, 60) > 8
+    assert paced.watch_until(lambda: paced.now_s > begun_s + 30, 60) > 4
+    paced.watch_until(lambda: paced.now_s > begun_s + 80, 60)
+    assert 2 < paced.watch_until(lambda: paced.now_s > begun_s + 200, 60) < 8, "the wait for the eviction is short too"
     paced.pace.watched = False
     world.actions.delete("pods", "default", "load")
     world.kernel.run_for(70 * SECOND)

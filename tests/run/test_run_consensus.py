@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from terminal_client import default_run
+from watched_cluster import WatchedCluster
 
 from orrery.cluster import default_config
 from orrery.etcd.events import EtcdMembershipChanged, RaftLogChanged, RaftStateChanged, VoteCast
@@ -277,3 +278,12 @@ def test_a_member_that_applies_old_changes_does_not_revert_the_membership() -> N
     tell("cp-1/etcd", 12, [*two, "cp-3/etcd"], [])
     tell("cp-3/etcd", 10, two, [])  # the new member applies the log from the start
     assert (insight.standing("cp-3/etcd"), insight.voters) == ("voter", [*two, "cp-3/etcd"])
+
+
+def test_writes_wait_while_etcd_does_not_answer() -> None:
+    cluster = WatchedCluster()
+    assert cluster.records("waiting-writes") == []
+    cluster.fault("hang-process", 3, component="cp-1/etcd")
+    assert cluster.records("waiting-writes")[0].count >= 2, "scheduler and controller manager renew their Leases"
+    cluster.fault("resume-process", 3, component="cp-1/etcd")
+    assert cluster.records("waiting-writes") == []

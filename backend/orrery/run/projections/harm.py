@@ -9,6 +9,23 @@ from orrery.run.projections.availability import Availability, Downtime
 from orrery.run.projections.downtime_reasons import DowntimeReason, span_text
 
 MOST_NAMES = 3
+# By whether it still lasts, and whether its subject is plural.
+_OUTAGE = {
+    (True, False): localized(
+        "{subject} is down, because {reason}.", "{reason} 때문에 {subject}(이/가) 중단되었습니다."
+    ),
+    (True, True): localized(
+        "{subject} are down, because {reason}.", "{reason} 때문에 {subject}(이/가) 중단되었습니다."
+    ),
+    (False, False): localized(
+        "{subject} was down for {time}, because {reason}.",
+        "{reason} 때문에 {subject}(이/가) {time} 동안 중단되었습니다.",
+    ),
+    (False, True): localized(
+        "{subject} were down for {time}, because {reason}.",
+        "{reason} 때문에 {subject}(이/가) {time} 동안 중단되었습니다.",
+    ),
+}
 
 
 class Harm(NamedTuple):
@@ -37,19 +54,8 @@ def harm_of(
     namespace = worst.service.partition("/")[0]
     is_whole = len(hit) > 1 and namespace != "default" and hit.keys() >= {*availability.services_in(namespace)}
     subject = localized("The {name} application", "{name} 애플리케이션", name=namespace) if is_whole else _names(hit)
-    is_many = len(hit) > 1 and not is_whole
-    parts = {"subject": subject, "reason": reason.text}
-    if lasting:
-        text = localized(
-            "{subject} {verb} down, because {reason}.", "{reason} 때문에 {subject}(이/가) 중단되었습니다.",
-            verb="are" if is_many else "is", **parts,
-        )
-    else:
-        text = localized(
-            "{subject} {verb} down for {time}, because {reason}.",
-            "{reason} 때문에 {subject}(이/가) {time} 동안 중단되었습니다.",
-            verb="were" if is_many else "was", time=span_text(_length_ns(worst)), **parts,
-        )
+    form = _OUTAGE[bool(lasting), len(hit) > 1 and not is_whole]
+    text = form.filled({"subject": subject, "reason": reason.text, "time": span_text(_length_ns(worst))})
     return Harm(text, "bad" if lasting else "wait", True, reason.improvement)
 
 
@@ -80,4 +86,4 @@ def _names(services: Mapping[str, None]) -> str:
         return localized(
             "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=first[0], count=len(first)
         )
-    return localized("{first} and {last}", "{first}, {last}", first=first, last=last) if first else last
+    return localized("{first} and {last}", "{first} 및 {last}", first=first, last=last) if first else last

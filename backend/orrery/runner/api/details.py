@@ -27,7 +27,7 @@ MOST_LISTS = 120  # of all objects
 RENEWED = ("object/leases/", "object/events/")  # they change all the time
 READ = (
     "type", "id", "uid", "name", "namespace", "up", "ready", "taints", "resource", "resource_version", "address",
-    "latest", "steps", "flow", "in_flight", "event", "show",
+    "latest", "steps", "flow", "in_flight", "event", "show", "until_ns", "is_starting",
 )  # of a record
 
 Json = Any
@@ -244,7 +244,7 @@ def _subject_of(record: Mapping[str, Any], t_ns: int) -> tuple[str, object] | No
             return f"host:{record['name']}", (record["ready"], record["taints"])
         case {"type": "object", "resource": resource} if resource in WITH_STORY:
             return f"object:{record['id']}", record["resource_version"]
-        case {"type": "downtime"}:
+        case {"type": "downtime", "is_starting": False}:
             return record["id"].replace("/", ":"), record["until_ns"]
         case {"type": "wait"}:
             return record["address"], t_ns

@@ -25,6 +25,7 @@ export const pictures = {
   'election.noWrites': 'Nothing can be written',
   'election.waiting': '{count} {count|write waits|writes wait}',
   'election.writes': 'Writes go through again',
+  'election.newWrites': 'New writes go through; {count} from before still {count|waits|wait}',
   'election.again': 'Show again',
   'pictures.subject': 'Subject',
   'pictures.latest': 'Choose for me',

@@ -25,6 +25,7 @@ export const pictures = {
   'election.noWrites': '지금은 쓸 수 없습니다',
   'election.waiting': '쓰기 {count}건 대기 중',
   'election.writes': '쓰기가 다시 처리됩니다',
+  'election.newWrites': '새 쓰기는 처리됩니다. 이전 {count}건은 아직 대기 중',
   'election.again': '다시 보기',
   'pictures.subject': '대상',
   'pictures.latest': '자동 선택',

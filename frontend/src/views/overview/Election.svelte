@@ -15,6 +15,8 @@
   const { root, isElecting }: { root: HTMLElement; isElecting: boolean } = $props();
   const STAYS_MS = 4000;
   const BEFORE_NS = 0.2e9;
+  /** Without and with a leader; without and with waiting writes. Those that went to the old leader wait for their timeout. */
+  const WRITES = [['election.noWrites', 'election.waiting'], ['election.writes', 'election.newWrites']] as const;
   let isOpen = $state(false);
   const members = $derived(membersOf(store.table('raft').values(), store.table('component'), store.table('host')));
   const leader = $derived(isElecting ? undefined : leaderOf(members));
@@ -56,8 +58,8 @@
     </div>
     <MemberRing {members} />
     <div class="foot aligned between gap-8">
-      <b class="aligned gap-4 text-{waiting > 0 || !leader ? 'amber' : 'ok'}" data-testid="waiting-writes">
-        <Icon name={waiting > 0 || !leader ? 'hang' : 'tick'} />{waiting > 0 ? t('election.waiting', { count: waiting }) : t(leader ? 'election.writes' : 'election.noWrites')}
+      <b class="aligned gap-4 text-{leader ? 'ok' : 'amber'} leading-tight" data-testid="waiting-writes">
+        <Icon name={leader ? 'tick' : 'hang'} />{t(WRITES[Number(!!leader)]![Number(waiting > 0)]!, { count: waiting })}
       </b>
       {#if leader}<button class="button small rigid" data-testid="election-again" onclick={showAgain}><Icon name="again" size={1} />{t('election.again')}</button>{/if}
     </div>
@@ -70,7 +72,7 @@
     inset: 0 0 auto auto;
     grid-template-rows: auto minmax(0, 1fr) auto;
     width: min(100%, 40rem);
-    height: min(100%, 32rem);
+    height: min(100%, 38rem);
     padding: var(--space-4) var(--space-8) var(--space-8) var(--space-12);
     border: var(--stroke-strong) solid var(--green);
     box-shadow: var(--shadow);

@@ -42,9 +42,10 @@
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
   const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
   const hopsIn = (tables: Tables) => all(tables.table('hop')).filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target)));
-  const exchanges = $derived(exchangesOf(hopsIn(store)));
   const stepTables = $derived(player.focus ? store.stepTables : []);
-  const busy = $derived(new Set(hopsIn(stepTables.at(-1) ?? store).flatMap(({ source, target }) => [source, target])));
+  const lastHops = $derived(hopsIn(stepTables.at(-1) ?? store));
+  const exchanges = $derived(exchangesOf(hopsIn(store), lastHops));
+  const busy = $derived(new Set(lastHops.flatMap(({ source, target }) => [source, target])));
   const overviewIn = (tables: Tables) => overviewOf(
     { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
     subjects,

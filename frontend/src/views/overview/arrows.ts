@@ -40,8 +40,22 @@ const MOST_LABELS = 2;
 const sideOf = (role: string, other: string) => (!role.includes('/') ? role : other.includes('/') ? role.replace(/^.*\/(?!kubelet$).*$/, 'runtime').replace(/^.*\//, '') : WORKERS);
 export const sidesOf = (source: string, target: string): Pick<Arrow, 'source' | 'target'> => ({ source: sideOf(source, target), target: sideOf(target, source) });
 
-export function exchangesOf(hops: readonly HopRecord[]): Exchange[] {
+const isRequest = ({ target, protocol }: HopRecord) => target === API && protocol === 'api';
+
+/**
+ * What etcd stores is drawn after the request that it is stored for, although it has stored other things before.
+ * `atEnd`: the hops at the end of a lesson's step, which may have that request.
+ */
+function byCauses(hops: readonly HopRecord[], atEnd: readonly HopRecord[]): HopRecord[] {
   const ordered = [...hops].sort((a, b) => a.event - b.event);
+  const first = ordered.findIndex(isRequest);
+  const isEarly = (hop: HopRecord, at: number) => hop.protocol === 'etcd' && (first < 0 ? atEnd.some(isRequest) : at < first);
+  const others = ordered.filter((hop, at) => !isEarly(hop, at));
+  return first < 0 ? others : others.toSpliced(others.findIndex(isRequest) + 1, 0, ...ordered.filter(isEarly));
+}
+
+export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {
+  const ordered = byCauses(hops, atEnd);
   const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
   return [...groups].map(([key, group], index) => {
     const last = group.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { settings } from '../../settings/settings.svelte';
 import type { ComponentRecord, HopRecord, HostRecord, PodRecord } from '../../wire';
 import { exchangesOf } from './arrows';
+import { DENSITY } from './density';
 import { type Cluster, overviewOf, Subjects } from './overview';
 
 const host = (name: string, role: string, order = 0, up = true) => ({ name, role, order, up }) as HostRecord;
@@ -35,4 +36,22 @@ it('of many workers shows the subject and the broken ones', () => {
 it('makes one numbered arrow of the messages to all workers', () => {
   const hops = [hop('kube-apiserver', 'worker-1/kubelet', 'watch: Pod', 9, 2), hop('kubectl', 'kube-apiserver', 'create Pod', 1), hop('kube-apiserver', 'worker-2/kubelet', 'watch: Pod', 11)];
   expect(exchangesOf(hops).map(({ arrow, ends }) => [arrow.number, arrow.label, ends.length])).toEqual([[1, 'create Pod', 1], [2, 'watch: Pod\u00a0×3', 2]]);
+});
+
+it('numbers what etcd stores after the request, and not before there is one', () => {
+  const stored = [hop('kube-apiserver', 'etcd', 'store', 1), hop('etcd', 'kube-apiserver', '', 2)].map((each) => ({ ...each, protocol: 'etcd' as const }));
+  const all = [...stored, hop('kube-apiserver', 'kube-scheduler', 'watch: Pod', 5), hop('kube-scheduler', 'kube-apiserver', 'bind Pod', 7)];
+  expect(exchangesOf(all).map(({ arrow }) => arrow.label)).toEqual(['watch: Pod', 'bind Pod', 'store', '']);
+  expect([exchangesOf(stored, all).length, exchangesOf(stored).length]).toEqual([0, 2]);
+});
+
+it('counts healthy Pods when room is short, and keeps a chip for each of the others', () => {
+  const pods = Array.from({ length: 10 }, (_, at) => ({ ...pod(`web-${at}`, 'worker-1'), ready: at > 1 }));
+  const chipsAt = (density: number) => overviewOf(cluster({ pods }), new Subjects([]), new Set(), density).workers[0]!.chips.map(({ text }) => text);
+  expect([chipsAt(DENSITY.chips).length, chipsAt(DENSITY.counts), chipsAt(DENSITY.signs)]).toEqual([10, ['web-0', 'web-1', '×8'], ['', '', '×8']]);
+});
+
+it('shortens the names of workers only as far as they still differ', () => {
+  const hosts = ['100', '101'].map((part, at) => host(`ip-10-0-${part}-217.eu-central-1.compute.internal`, 'worker', at));
+  expect(overviewOf(cluster({ hosts }), new Subjects([]), new Set(), DENSITY.counts).workers.map(({ frame }) => frame.title)).toEqual(['ip-10-0-100-217', 'ip-10-0-101-217']);
 });
