@@ -18,6 +18,7 @@ export const pictures = {
   'overview.off': 'off',
   'overview.cut': 'cut off',
   'overview.cordoned': 'cordoned',
+  'election.title': 'etcd: {sentence}',
   'election.timers': 'no leader, so the election timers run out',
   'election.asks': '{name} asks whether it would be elected: {count} of {needed}',
   'election.stands': '{name} asks for votes: {count} of {needed}',

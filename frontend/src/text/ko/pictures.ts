@@ -18,6 +18,7 @@ export const pictures = {
   'overview.off': '꺼짐',
   'overview.cut': '단절',
   'overview.cordoned': '스케줄링 중지',
+  'election.title': 'etcd: {sentence}',
   'election.timers': '리더가 없어 선거 타이머가 줄어듭니다',
   'election.asks': '{name}의 사전 투표: {needed}표 중 {count}표',
   'election.stands': '{name}의 투표 요청: {needed}표 중 {count}표',

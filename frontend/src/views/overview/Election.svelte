@@ -53,7 +53,7 @@
   <section class="election absolute grid on-ground rounded-card" aria-label={t('view.raft')} data-testid="election" transition:fromEtcd>
     <div class="aligned gap-8">
       <Icon name="etcd" tone="green" />
-      <b class="grow leading-tight keep-words" role="status">etcd: {sentence}</b>
+      <b class="grow leading-tight keep-words" role="status">{t('election.title', { sentence })}</b>
       <IconButton icon="cross" label={t('toast.close')} onclick={() => (isOpen = false)} />
     </div>
     <MemberRing {members} />

@@ -323,7 +323,7 @@
       '. . . api . cloud' auto
       '. . . . . .' 3em
       'workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'below below below below below below' auto / max-content max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
+      'below below below below below below' auto / minmax(min(13em, 14%), max-content) max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
   }
 
   .flat.upright {

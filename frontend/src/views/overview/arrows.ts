@@ -51,7 +51,8 @@ function byCauses(hops: readonly HopRecord[], atEnd: readonly HopRecord[]): HopR
   const first = ordered.findIndex(isRequest);
   const isEarly = (hop: HopRecord, at: number) => hop.protocol === 'etcd' && (first < 0 ? atEnd.some(isRequest) : at < first);
   const others = ordered.filter((hop, at) => !isEarly(hop, at));
-  return first < 0 ? others : others.toSpliced(others.findIndex(isRequest) + 1, 0, ...ordered.filter(isEarly));
+  if (first >= 0) others.splice(others.findIndex(isRequest) + 1, 0, ...ordered.filter(isEarly));
+  return others;
 }
 
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {

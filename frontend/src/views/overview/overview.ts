@@ -100,7 +100,7 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
     })),
     others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: titles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
-    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.signs ? 2 : 0, 12) }) : null,
+    waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.flat ? 2 : 1, density < DENSITY.flat ? 12 : 4) }) : null,
   };
 }
 
