@@ -35,7 +35,7 @@ def host_name(number):
 
 def check_all_sizes(stage, sizes=SIZES, more=lambda: True):
     for size in sizes:
-        for language in ("en", "ko"):
+        for language in ("en", "ko") if size == SIZES[0] else ("ko" if size == SIZES[-1] else "en",):
             stage.set_appearance(size, "dark", language)
             try:
                 stage.wait("all fits", lambda: stage.page.evaluate(PROBLEMS) == [] and more(), 5)

@@ -86,3 +86,18 @@ def test_pods_that_share_a_node_could_be_spread():
     assert line.startswith("web is down, because all 3 Pods of web ran on worker-1. The new Pod web-")
     assert line.endswith("fits on no node.")
     assert "topologySpreadConstraints" in cluster.records("consequence")[0].improvement.spec["template"]["spec"]
+
+
+def test_a_crash_is_told_apart_from_an_older_outage_and_a_deleted_application_has_no_line():
+    cluster = WatchedCluster(shop=True)
+    cluster.run(f"{WEB}; kubectl scale deployment web --replicas=0; sleep 5")
+    assert cluster.closing_line() == "web is down, because web has no Pods."
+    crashed_ns = cluster.simulation.kernel.now_ns
+    cluster.fault("crash-host", 1, host=cluster.node_of("cart"))
+    (record,) = cluster.records("consequence")
+    assert record.began_ns == crashed_ns and record.text.en.startswith("The shop application is down")
+    cluster.fault("heal-all", 40)
+    cluster.run("kubectl delete service web; kubectl scale -n shop deployment cart --replicas=0; sleep 5")
+    assert cluster.closing_line() == "The shop application is down, because cart has no Pods."
+    cluster.run("kubectl delete namespace shop", limit_s=90)
+    assert cluster.closing_line() == "" and cluster.states() == {}

@@ -9,7 +9,7 @@ from run_viewer import POD, RunViewer
 from orrery.kernel import Cause, Kernel, LogLine, MessageReceived, MessageSent, ProcessExited, TraceEvent, packed_list
 from orrery.kernel.packed_list import CHUNK
 from orrery.records.events import EventPage
-from orrery.run.events.history import UPKEEP, EventHistory
+from orrery.run.events.history import EventHistory, is_quiet
 from orrery.run.events.pages import EventFilter, page
 from orrery.run.events.ring import Arrivals, EventRing
 from orrery.run.projections import watch_requests
@@ -142,7 +142,7 @@ def test_paging_backwards_or_forwards_returns_every_event_once(driver: RunViewer
     expected = [
         e.id for e in driver.events
         if not isinstance(e, MessageReceived)
-        and (quiet or not (getattr(e, "quiet", False) or isinstance(e, UPKEEP)))
+        and (quiet or not is_quiet(e))
     ]
     assert [number for number in backwards if number >= first] == expected
     forwards, after = [], first - 1

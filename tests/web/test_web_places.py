@@ -33,7 +33,7 @@ Visit = Callable[[RunManager, Browser], Awaitable[None]]
 @pytest.fixture
 def in_class(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[Visit], None]:
     """A server whose branches have folders, but no processes."""
-    async def open_(starter: BranchStarter, branch: Branch, copy: object = None) -> None:
+    async def open_(starter: BranchStarter, branch: Branch, copy: object = None, *, demo=False) -> None:
         branch.status.change("ready")
 
     monkeypatch.setattr(BranchStarter, "open", open_)

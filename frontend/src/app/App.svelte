@@ -9,7 +9,7 @@
   import { faultPanel } from '../state/panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { player } from '../player/player.svelte';
-  import { hasClosingLine, hasLanes } from './availability/shown';
+  import { hasClosingLine, hasLanes } from './availability/shown.svelte';
   import BottomBar from './BottomBar.svelte';
   import BudgetNotice from './BudgetNotice.svelte';
   import BlankScreen from './BlankScreen.svelte';

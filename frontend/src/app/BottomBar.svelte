@@ -8,7 +8,7 @@
   import IconButton from '../parts/IconButton.svelte';
   import { attempt } from '../actions/actions';
   import { fork } from '../actions/branches';
-  import { hasLanes } from './availability/shown';
+  import { hasLanes } from './availability/shown.svelte';
   import Speed from './Speed.svelte';
   import TimeBar from './TimeBar.svelte';
   import Transport from './Transport.svelte';

@@ -1,6 +1,6 @@
 """What the latest crash of a node, or the latest outage of a Service, means for the applications: the closing line.
 
-Crashes and outages belong together until no Service is in trouble any more, and no dead Pod waits for its eviction.
+Crashes and outages belong together while a Service is in trouble through them, or a dead Pod waits for its eviction.
 """
 
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from orrery.machinery.objects import (
     pod_is_terminal,
     uid_of,
 )
-from orrery.machinery.resources import PODS
+from orrery.machinery.resources import PODS, SERVICES
 from orrery.records.availability import ConsequenceRecord
 from orrery.records.texts import words
 from orrery.run.projections.availability import Availability, Downtime
@@ -75,24 +75,24 @@ class Consequences:
     def handlers(self) -> Handlers:
         return {HostCrashed: self._crashed, HostStarted: self._started}
 
-    def _current(self, t_ns: int) -> _Incident:
-        """The incident that something at this instant belongs to."""
-        incident = self._incident
-        goes_on = incident is not None and (
-            incident.began_ns == t_ns or any(self._crashes[host].waits for host in incident.hosts)
-            or any(each.until_ns in (None, t_ns) for each in incident.downtimes.values())
-        )
-        if incident is None or not goes_on:
-            incident, self._latest = _Incident(t_ns), None
-        self._incident = incident
-        return incident
+    def _current(self, t_ns: int, *, is_crash: bool = False) -> _Incident:
+        """The incident that something at this instant belongs to. A new one takes over the downtimes that last."""
+        before = self._incident or _Incident(-1)
+        lasting = {number: each for number, each in before.downtimes.items() if each.until_ns in (None, t_ns)}
+        crashes = [self._crashes[host] for host in before.hosts]
+        is_caused = any(each.from_ns >= before.began_ns for each in lasting.values())
+        goes_on = is_caused and (not is_crash or any(not crash.is_back for crash in crashes))
+        if before.began_ns == t_ns or goes_on or any(crash.waits for crash in crashes):
+            return before
+        self._incident, self._latest = _Incident(t_ns, downtimes=lasting), None
+        return self._incident
 
     def _crashed(self, event: HostCrashed) -> None:
         host = event.source
         if host not in self._nodes:
             return
         pods = {uid_of(pod.document): pod for pod in self._objects.all_of(PODS) if _is_users(pod, host)}
-        self._current(event.time_ns).hosts[host] = None
+        self._current(event.time_ns, is_crash=True).hosts[host] = None
         groups = dict.fromkeys(map(group_of, pods.values()))
         self._latest = self._crashes[host] = _Crash(host, event.time_ns, pods, groups, len(pods))
         self._touch(event.time_ns)
@@ -104,6 +104,8 @@ class Consequences:
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         either = after or before
+        if after is None and before is not None and before.resource is SERVICES:
+            self._touch(event.time_ns)
         if not self._crashes or either is None or either.resource is not PODS:
             return
         crash, uid = self._crashes.get(node_name_of(either.document)), uid_of(either.document)
@@ -139,8 +141,13 @@ class Consequences:
         incident, crash = self._incident, self._latest
         if incident is None:
             return None
-        downtimes = [each for each in incident.downtimes.values() if each.until_ns != each.from_ns]
-        harm = harm_of(downtimes, self._availability, self.reasons)
+        downtimes = [
+            each for each in incident.downtimes.values()
+            if each.until_ns != each.from_ns and self._objects.get(SERVICES, *each.service.split("/")) is not None
+        ]
+        caused = [each for each in downtimes if each.from_ns >= incident.began_ns]
+        is_own = any(each.state != "partly" for each in caused)  # otherwise an older outage may still be true
+        harm = harm_of(caused if is_own else downtimes, self._availability, self.reasons)
         if crash is None and (harm is None or not harm.is_outage):
             return None
         stuck = next(self._stuck(crash), "") if crash is not None else ""
@@ -149,7 +156,7 @@ class Consequences:
             began_ns=incident.began_ns, hosts=tuple(incident.hosts),
             text=words(first, _return(crash) if crash is not None and crash.is_back else stuck),
             tone=harm.tone if harm is not None else "wait" if stuck or (crash and crash.waits) else "ok",
-            improvement=harm.improvement if harm is not None and incident.hosts else None,
+            improvement=harm.improvement if harm is not None and is_own and incident.hosts else None,
         )
 
     def _stuck(self, crash: _Crash) -> Iterator[str]:

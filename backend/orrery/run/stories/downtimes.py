@@ -31,20 +31,19 @@ class DowntimeStories(RunAtInstant):
         else:
             title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)
         root = self._root_of(downtime)
-        steps = self._course_of(root) if root is not None else self._deletion_of(downtime.because)
-        return story_of(title, [*steps, *(map(self._line_of, filter(None, [root]))), *self._spread(downtime)])
+        steps = [*self._course_of(root), self._line_of(root)] if root is not None else []
+        if downtime.because:
+            steps += [*self._deletion_of(downtime), self._line_of(downtime)]
+        return story_of(title, steps)
 
     def _last_outage(self, address: str) -> list[StoryStep]:
-        """The line about the latest time in which a Service was down; for one that it needs, also that one's."""
+        """The line about the latest time in which a Service was down, or failed because of another."""
         key = address.removeprefix("object:object/services/")
         outages = [
             each for each in self._projections.availability.downtimes.values()
             if each.service == key and each.state != "partly" and not each.is_starting and each.from_ns <= self._at_ns
         ]
         return [self._line_of(each) for each in outages[-1:]]
-
-    def _spread(self, downtime: Downtime) -> list[StoryStep]:
-        return [self._line_of(downtime)] if downtime.because else []
 
     def _root_of(self, downtime: Downtime) -> Downtime | None:
         """The downtime of the Service whose trouble it is; None if that Service does not exist."""
@@ -55,9 +54,13 @@ class DowntimeStories(RunAtInstant):
             if each.service == downtime.because and each.from_ns <= downtime.from_ns < (each.until_ns or 1 << 62)
         ), None)
 
-    def _deletion_of(self, key: str) -> list[StoryStep]:
-        address = _address(key)
-        return self._with_causes(filter(None, [self._last(address, "deleted Service")]), address)
+    def _deletion_of(self, downtime: Downtime) -> list[StoryStep]:
+        """If the Service that was needed did not exist at some time of it."""
+        address = _address(downtime.because)
+        written = [step for step in self._log.of(address, self._end_ns(downtime)) if step.kind.endswith(" Service")]
+        before = [step for step in written if step.time_ns <= downtime.from_ns][-1:]
+        during = [step for step in written if step.time_ns > downtime.from_ns]
+        return self._with_causes([step for step in (*before, *during) if step.kind == "deleted Service"][-1:], address)
 
     def _course_of(self, downtime: Downtime) -> list[StoryStep]:
         """The faults of its Pods' nodes, the changes of its endpoints, and the way of the Pod that has ended it."""

@@ -8,11 +8,10 @@
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ConsequenceRecord, Improvement } from '../../wire';
+  import { dismissClosingLine } from './shown.svelte';
 
   const ICONS = { ok: 'tick', wait: 'clock', bad: 'cross' } as const;
   const record = $derived(store.table('consequence').get('consequence'));
-  const key = $derived(`${store.run?.id} ${record?.began_ns} ${record?.text.en}`);
-  let dismissed = $state('');
   let isTrying = $state(false);
 
   async function again(crash: ConsequenceRecord, improvement: Improvement): Promise<void> {
@@ -22,7 +21,7 @@
   }
 </script>
 
-{#if record && key !== dismissed}
+{#if record}
   {@const { improvement } = record}
   <section class="closing aligned gap-4-8 line-top on-bar" class:wrapping={settings.upright} aria-label={t('again.label')} data-testid="closing-line" data-tone={record.tone}>
     {#if !settings.phone}<Icon name={ICONS[record.tone]} size={1.5} tone={record.tone === 'bad' ? 'red-ink' : record.tone === 'ok' ? 'ok' : 'amber'} />{/if}
@@ -30,7 +29,7 @@
     {#if improvement && record.began_ns > store.horizonNs}
       <button class="button rigid" data-need="branch" disabled={isTrying} data-testid="try-again" onclick={() => again(record, improvement)}><Icon name="branch" size={1.1} tone="brass" />{localize(improvement.label)}</button>
     {/if}
-    <span class="close"><IconButton icon="cross" label={t('toast.close')} data-testid="closing-dismiss" onclick={() => (dismissed = key)} /></span>
+    <IconButton icon="cross" label={t('toast.close')} data-testid="closing-dismiss" onclick={dismissClosingLine} />
   </section>
 {/if}
 

@@ -41,6 +41,8 @@
   let roomPx = $state(Infinity);
   const neededRem = $derived(17 + 4.1 * (0.95 * filters.length + 1.35 * scorers.length));
   const folded = $derived(scoring && sifted && roomPx < neededRem * parseFloat(getComputedStyle(document.documentElement).fontSize));
+  // On a phone, each row is a card with a line for each score.
+  const isStacked = $derived(settings.phone && settings.upright);
   const columns = $derived(folded ? filters.slice(0, 1) : filters);
   // Rows slide when their order changes, but not when they only make room for a reason above them.
   const sequence = $derived(rows.map((row) => row.nodes[0]).join());
@@ -73,7 +75,7 @@
 <!-- Scrollable, so it must be focusable. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="wrap scroll shrink" role="region" tabindex="0" aria-label={t('sched.title')} bind:clientWidth={roomPx}>
-  <table class="row-table" data-testid="decision-matrix" class:unscored={!scoring} class:folded style:min-width="{folded ? 17.8 + 3.3 * scorers.length : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
+  <table class="row-table" data-testid="decision-matrix" class:unscored={!scoring} class:folded class:stacked={isStacked} style:min-width="{isStacked ? 0 : folded ? 17.8 + 3.3 * scorers.length : neededRem}rem" style:--parts={filters.length + 1.5 * scorers.length} style:--row="{!scoring ? 2.9 : low ? 2.6 : rows.length <= 6 ? 4.2 : rows.length <= 10 ? 3.5 : 3.1}rem">
     <colgroup>
       <col class="node" />
       {#each columns as filter (filter.plugin)}<col class="filter" />{/each}
@@ -122,7 +124,7 @@
           {:else if scoring}
             {#each scorers as scorer, i (scorer.plugin)}
               {@const score = row.scores[scorer.place]}
-              <td class="score leading-tight" class:first={i === 0} title={score ? t('sched.scoreTitle', { plugin: scorer.plugin, weight: scorer.weight, ...score }) : ''}>
+              <td class="score leading-tight" class:first={i === 0} data-plugin={pluginText(scorer.plugin)} title={score ? t('sched.scoreTitle', { plugin: scorer.plugin, weight: scorer.weight, ...score }) : ''}>
                 {#if score && scorer.place < seen.scoreColumns}
                   <b class="weight-650">{seen.weighted ? score.weighted : seen.normalized ? score.normalized : score.raw}</b>
                   <span class="bar block"><Meter share={(seen.normalized ? score.normalized : (100 * score.raw) / scales[scorer.place]!) / 100} hue={wins(row) ? 'brass' : 'blue'} /></span>
@@ -328,5 +330,64 @@
       opacity: 0;
       translate: 0.8rem 0;
     }
+  }
+
+  .stacked,
+  .stacked tbody {
+    display: block;
+  }
+
+  .stacked :is(colgroup, thead, .small),
+  .stacked tbody td:not(.score, .total, .reason, .alone) {
+    display: none;
+  }
+
+  .stacked tbody tr {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-2) var(--space-8);
+    margin-bottom: var(--space-8);
+    padding: var(--space-8);
+    border: var(--stroke) solid var(--line);
+    border-radius: var(--radius);
+  }
+
+  .stacked tbody .winner {
+    border-color: var(--brass);
+  }
+
+  .stacked tbody tr > :is(th, td) {
+    position: static;
+    width: auto;
+    height: auto;
+    padding: 0;
+    border: 0;
+    background: none;
+    box-shadow: none;
+    text-align: left;
+  }
+
+  .stacked :is(.score, .reason, .alone) {
+    grid-column: 1 / 3;
+  }
+
+  .stacked .total {
+    grid-area: 1 / 2;
+  }
+
+  .stacked .total .bar {
+    display: none;
+  }
+
+  .stacked .score {
+    display: grid;
+    grid-template-columns: 7.5rem 2.5rem minmax(0, 1fr);
+    align-items: center;
+  }
+
+  .stacked .score::before {
+    content: attr(data-plugin);
+    color: var(--muted);
   }
 </style>

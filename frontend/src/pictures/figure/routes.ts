@@ -31,7 +31,8 @@ export interface Column {
 /** The gap with an arrow's label, by the column at its left; -1 for an arrow within a column. */
 export const gapOf = (from: number, to: number): number => (from === to ? -1 : from < to ? from : from - 1);
 
-export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], height: number, em: number): Way[] {
+/** `boxes`: all of them, also those inside borders. */
+export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], boxes: readonly Rect[], height: number, em: number): Way[] {
   const levels = labelLevels(arrows, columns.length, height, em);
   const port = ports(arrows, levels, em);
   return arrows.map((arrow, index) => {
@@ -43,16 +44,26 @@ export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[
     const [start, end, y] = [port.get(`${index} from`)!, port.get(`${index} to`)!, levels[index]!];
     const leaves = far(columns[from.column]!.rect);
     const x = (leaves + near(columns[from.column + way]!.rect)) / 2;
-    const points = [{ x: far(from.rect), y: start }, { x: leaves, y: start }];
+    const points = wayOut({ x: far(from.rect), y: start }, leaves, boxes, em);
     if (arrow.w > 0) points.push({ x: x - (way * arrow.w) / 2, y }, { x: x + (way * arrow.w) / 2, y });
     for (let column = from.column + way; column !== to.column; column += way) {
       const { rect, items } = columns[column]!;
       const free = freeLevel(items, y, em);
       points.push({ x: near(rect), y: free }, { x: far(rect), y: free });
     }
-    points.push({ x: near(columns[to.column]!.rect) - way * em * 0.7, y: end }, { x: near(to.rect), y: end });
+    points.push(...wayOut({ x: near(to.rect), y: end }, near(columns[to.column]!.rect) - way * em * 0.7, boxes, em).reverse());
     return { points, label: { x, y } };
   });
+}
+
+/** From the side of a box to the edge of its column, around the boxes in between. */
+function wayOut(start: Point, edge: number, boxes: readonly Rect[], em: number): Point[] {
+  const [left, right] = [Math.min(start.x, edge), Math.max(start.x, edge)];
+  const between = boxes.filter(({ x, w }) => x + w > left + 1 && x < right - 1 && (x >= start.x - 1 || x + w <= start.x + 1));
+  if (!between.some(({ y, h }) => y < start.y && start.y < y + h)) return [start, { x: edge, y: start.y }];
+  const gap = Math.min(...between.map(({ x, w }) => (edge > start.x ? x - start.x : start.x - x - w)));
+  const [x, y] = [start.x + Math.sign(edge - start.x) * Math.min(gap * 0.7, em), freeLevel(between, start.y, em * 0.6)];
+  return [start, { x, y: start.y }, { x, y }, { x: edge, y }];
 }
 
 function withinColumn({ from, to, w, h }: Wanted, arrows: readonly Wanted[], em: number): Way {

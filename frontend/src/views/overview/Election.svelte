@@ -1,5 +1,6 @@
 <!-- While etcd elects a leader, its box opens into the picture of its members. It closes a little after the election. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { scale } from 'svelte/transition';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
@@ -18,6 +19,7 @@
   /** Without and with a leader; without and with waiting writes. Those that went to the old leader wait for their timeout. */
   const WRITES = [['election.noWrites', 'election.waiting'], ['election.writes', 'election.newWrites']] as const;
   let isOpen = $state(false);
+  let beganNs = 0;
   const members = $derived(membersOf(store.table('raft').values(), store.table('component'), store.table('host')));
   const leader = $derived(isElecting ? undefined : leaderOf(members));
   const votes = $derived(members.filter(({ up, raft }) => up && raft.counting).map(({ raft }) => raft).sort((a, b) => b.counting!.term - a.counting!.term)[0]);
@@ -29,7 +31,7 @@
   });
 
   $effect(() => {
-    if (isElecting) return void (isOpen = true);
+    if (isElecting) return void ([isOpen, beganNs] = [true, untrack(() => store.ns)]);
     const timer = setTimeout(() => (isOpen = false), STAYS_MS);
     return () => clearTimeout(timer);
   });
@@ -42,9 +44,7 @@
   }
 
   function showAgain(): void {
-    const lost = store.marks.findLast(({ kind, t_ns }) => kind === 'no-leader' && t_ns <= store.ns);
-    if (!lost) return;
-    store.scrubTo(lost.t_ns - BEFORE_NS);
+    store.scrubTo(beganNs - BEFORE_NS);
     store.playPast(1);
   }
 </script>

@@ -378,10 +378,6 @@
     padding-inline: 0;
   }
 
-  .flat.upright :global(.fig-chips) {
-    gap: 0.15em;
-  }
-
   .flat.upright .workers :global(.fig-border) {
     gap: 0.15em;
     padding: 0.3em 0.5em;

@@ -6,7 +6,15 @@ import { present } from '../../state/present.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 
+let dismissed = $state('');
+
+function lineKey(): string {
+  const record = store.table('consequence').get('consequence');
+  return record ? `${store.run?.id} ${record.began_ns} ${record.text.en}` : '';
+}
+
 const isFree = () => route.isCluster && !player.on && !store.prepared && access.may('why');
 
 export const hasLanes = (): boolean => isFree() && present.all('availability').some(({ service }) => isOwn(service));
-export const hasClosingLine = (): boolean => isFree() && store.table('consequence').size > 0;
+export const hasClosingLine = (): boolean => isFree() && ![dismissed, ''].includes(lineKey());
+export const dismissClosingLine = (): void => void (dismissed = lineKey());
