@@ -1,7 +1,7 @@
 <script lang="ts">
   import { instantAt, shareOf } from '../../model/timebar';
   import { widthOf } from '../../parts/ends';
-  import { serviceName, toneOf, troubleText } from '../../pictures/services/services';
+  import { toneOf, troubleText } from '../../pictures/services/services';
   import { settings } from '../../settings/settings.svelte';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
@@ -18,7 +18,7 @@
   const LETTER_REM = 0.58;
   let track = $state<HTMLElement>();
   let width = $state(0);
-  const name = $derived(lane.isEarlier ? t('service.earlier', { name: serviceName(lane.service) }) : serviceName(lane.service));
+  const name = $derived(lane.isEarlier ? t('service.earlier', { name: lane.name }) : lane.name);
   const pixelOf = (ns: number) => Math.round(Math.min(1, Math.max(0, shareOf(timeZoom.window, ns))) * width);
 
   /** The longest of its texts that fits. */

@@ -1,7 +1,7 @@
 /** The lanes of the timeline: when each Service was up, and when not. Pure functions. */
 import { groupBy } from '../../model/groupBy';
 import type { Window } from '../../model/timebar';
-import { inCallOrder, isOwn } from '../../pictures/services/services';
+import { inCallOrder, isOwn, nameAmong } from '../../pictures/services/services';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
 
 export interface RunAvailability {
@@ -12,6 +12,7 @@ export interface RunAvailability {
 
 export interface Lane {
   service: string;
+  name: string;
   fromNs: number;
   toNs: number;
   /** Those in the window, oldest first. */
@@ -23,6 +24,7 @@ export interface Lane {
 export const MOST_LANES = 60;
 
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
+const urgency = (lane: Lane) => Number(hasTrouble(lane)) + Number(lane.downtimes.at(-1)?.until_ns === null);
 
 /** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first. */
 export function lanesOf({ services, downtimes, endNs }: RunAvailability, window: Window, room: number, isEarlier = false): Lane[] {
@@ -32,9 +34,9 @@ export function lanesOf({ services, downtimes, endNs }: RunAvailability, window:
   const starts = groupBy(downtimes.filter(({ is_starting }) => is_starting), ({ service }) => service);
   const own = inCallOrder(services);
   const lanes = [...own, ...services.filter((each) => reasons.has(each.service) && !own.includes(each))].map(({ service, created_ns }) => (
-    { service, fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)), toNs: endNs, downtimes: byService.get(service) ?? [], isEarlier }
+    { service, name: nameAmong(service, own), fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)), toNs: endNs, downtimes: byService.get(service) ?? [], isEarlier }
   ));
-  return (lanes.length > room ? lanes.sort((a, b) => Number(hasTrouble(b)) - Number(hasTrouble(a))) : lanes).slice(0, MOST_LANES);
+  return (lanes.length > room ? lanes.sort((a, b) => urgency(b) - urgency(a)) : lanes).slice(0, MOST_LANES);
 }
 
 /** The downtime at an instant, or else the nearest one within `nearNs`. */

@@ -357,7 +357,7 @@
     border-color: var(--brass);
   }
 
-  .stacked tbody tr > :is(th, td) {
+  .stacked tbody tr > :is(th, td, td.first) {
     position: static;
     width: auto;
     height: auto;

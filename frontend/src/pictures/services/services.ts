@@ -13,6 +13,12 @@ export const serviceAddress = (key: string): string => `object:object/services/$
 export const serviceName = (key: string, most = MOST_LETTERS): string => middled(key.slice(key.indexOf('/') + 1), most);
 export const isOwn = (key: string): boolean => !ADDON_NAMESPACES.test(key.slice(0, key.indexOf('/')));
 
+/** With its namespace, if another Service has the same name. */
+export function nameAmong(key: string, services: readonly AvailabilityRecord[]): string {
+  const name = key.slice(key.indexOf('/'));
+  return services.some(({ service }) => service !== key && service.endsWith(name)) ? middled(key, MOST_LETTERS) : serviceName(key);
+}
+
 /** A Service comes before those that it needs. One of an add-on is among them while it is the reason of another's trouble. */
 export function inCallOrder(records: Iterable<AvailabilityRecord>): AvailabilityRecord[] {
   const all = [...records].sort((a, b) => a.created_ns - b.created_ns || a.service.localeCompare(b.service));

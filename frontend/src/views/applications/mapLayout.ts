@@ -12,8 +12,10 @@ export interface MapLayout {
   ways: Point[][];
 }
 
-export const PLACE = { w: 12.6, h: 3.3 };
-const GAP = { x: 2.4, y: 0.5 };
+export const PLACE = { w: 13.4, h: 3.3 };
+const GAP = { x: 2.6, y: 0.5 };
+/** The straight end of a line, for its head. */
+const HEAD = 0.8;
 const RAIL = 0.8;
 const MOST_RAILS = 7;
 
@@ -36,7 +38,8 @@ export function layered(ids: readonly string[], lines: readonly Ends[], room = {
     const stops = [rects.get(source)!, ...passes[at]!.map(rectAt), rects.get(target)!];
     const isBack = stops.at(-1)!.x < stops[0]!.x;
     const sides = stops.flatMap(({ x, y, w, h }) => (isBack ? [x + w, x] : [x, x + w]).map((side) => ({ x: side, y: y + h / 2 + (isBack ? 0.6 : 0) })));
-    return sides.slice(1, -1);
+    const end = sides.at(-2)!;
+    return [...sides.slice(1, -2), { x: end.x + (isBack ? HEAD : -HEAD), y: end.y }, end];
   });
   return { w: (columns.length - 1) * pitch + PLACE.w, h: span * stretch + PLACE.h, rects, ways };
 }
@@ -47,11 +50,11 @@ export function inOneColumn(ids: readonly string[], lines: readonly Ends[]): Map
   const order = [...ids].sort((a, b) => wide.get(a)!.x - wide.get(b)!.x || wide.get(a)!.y - wide.get(b)!.y);
   const sources = order.filter((id) => lines.some(([source]) => source === id));
   const left = (Math.min(sources.length, MOST_RAILS) + 1.5) * RAIL;
-  const rects = new Map(order.map((id, at) => [id, { x: left, y: at * (PLACE.h + GAP.y), w: PLACE.w + 3, h: PLACE.h }]));
+  const rects = new Map(order.map((id, at) => [id, { x: left, y: at * (PLACE.h + GAP.y), w: PLACE.w + 2, h: PLACE.h }]));
   const ways = lines.map(([source, target]) => {
     const x = (sources.indexOf(source) % MOST_RAILS) * RAIL + RAIL / 2;
     const [from, to] = [rects.get(source)!.y + PLACE.h * 0.72, rects.get(target)!.y + PLACE.h * 0.33];
     return [{ x: left, y: from }, { x, y: from }, { x, y: to }, { x: left, y: to }];
   });
-  return { w: left + PLACE.w + 3, h: order.length * (PLACE.h + GAP.y) - GAP.y, rects, ways };
+  return { w: left + PLACE.w + 2, h: order.length * (PLACE.h + GAP.y) - GAP.y, rects, ways };
 }

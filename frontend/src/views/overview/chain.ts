@@ -1,6 +1,6 @@
 /** The row of Services below the workers: a chain of calls, or chips if it is none. Pure functions. */
 import { box, line } from '../../pictures/figure/make';
-import { serviceAddress, serviceName, standingText, toneOf } from '../../pictures/services/services';
+import { nameAmong, serviceAddress, serviceName, standingText, toneOf } from '../../pictures/services/services';
 import { shortPodName } from '../../pictures/stage/pods';
 import { middled } from '../../parts/ends';
 import { t } from '../../text/index.svelte';
@@ -42,7 +42,7 @@ export function chainOf(services: readonly AvailabilityRecord[], clients: readon
 /** If not all fit, those that are up are left out first. */
 function chipsOf(services: readonly AvailabilityRecord[], most: number): Line[] {
   const worst = [...services].sort((a, b) => Number(a.state === 'up') - Number(b.state === 'up')).slice(0, most);
-  const chips = services.filter((each) => worst.includes(each)).map((each) => line(serviceName(each.service), { tone: toneOf(each), address: serviceAddress(each.service) }));
+  const chips = services.filter((each) => worst.includes(each)).map((each) => line(nameAmong(each.service, services), { tone: toneOf(each), address: serviceAddress(each.service) }));
   return services.length > most ? [...chips, line(`+${services.length - most}`)] : chips;
 }
 
