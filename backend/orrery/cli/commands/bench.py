@@ -264,9 +264,11 @@ def _browser(browser: Any, repetitions: int, progress: Progress, soak: float) ->
         rows += browser_speed.past(page, server, repetitions, say)
         rows += browser_speed.soak(page, server, soak, say) if soak else []
         page.close()
-    yield measure.table("Browser", "limit", "measured", rows)
     with started() as server:
-        rows = browser_pictures.frames(browser, server, say)
+        costs, counts = browser_pictures.with_shop(browser, server, say)
+    yield measure.table("Browser", "limit", "measured", [*rows, *costs])
+    with started() as server:
+        rows = [*browser_pictures.frames(browser, server, say), *counts]
     yield measure.table("Browser, pictures", "measured", "wanted", rows)
     say(f"starting a server with {browser_crowd.NODES} nodes ...")
     with started(browser_crowd.CLUSTER) as server:

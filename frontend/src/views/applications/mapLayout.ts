@@ -37,7 +37,7 @@ export function layered(ids: readonly string[], lines: readonly Ends[], room = {
   const ways = lines.map(([source, target], at) => {
     const stops = [rects.get(source)!, ...passes[at]!.map(rectAt), rects.get(target)!];
     const isBack = stops.at(-1)!.x < stops[0]!.x;
-    const sides = stops.flatMap(({ x, y, w, h }) => (isBack ? [x + w, x] : [x, x + w]).map((side) => ({ x: side, y: y + h / 2 + (isBack ? 0.6 : 0) })));
+    const sides = stops.flatMap(({ x, y, w, h }, stop) => (isBack ? [x + w, x] : [x, x + w]).map((side) => ({ x: side, y: y + h / 2 + (isBack && stop % (stops.length - 1) === 0 ? 0.6 : 0) })));
     const end = sides.at(-2)!;
     return [...sides.slice(1, -2), { x: end.x + (isBack ? HEAD : -HEAD), y: end.y }, end];
   });
