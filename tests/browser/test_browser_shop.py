@@ -65,11 +65,11 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.wait("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 150)
     stage.server.real_time()
     stage.part("lane-shop/frontend").get_by_test_id("downtime").click()
-    stage.expect(lambda: stage.shown("downtime-length").startswith(("5 min", "6 min")))
+    stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
     stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why") and "needs cart" in stage.shown("why"))
     stage.part("downtime-begin").click()
     stage.expect(lambda: "no working Pod" in stage.shown("service-row"))
-    stage.expect(lambda: " min " in stage.shown("lane-shop/cart"), "the lanes still show the whole run")
+    stage.expect(lambda: "min" in stage.shown("lane-shop/cart").split(), "the lanes still show the whole run")
 
 
 @pytest.mark.long

@@ -9,6 +9,8 @@
   import WhyPart from './WhyPart.svelte';
 
   const { id }: { id: string } = $props();
+  /** A fast run records its changes a little after they happen. */
+  const SHOWN_AFTER_NS = 2e9;
   const record = $derived(store.table('downtime').get(id));
   const second = (ns: number) => clockText(ns).slice(0, 8);
 </script>
@@ -25,7 +27,7 @@
   </Facts>
   <WhyPart address={id.replace('/', ':')} state={record.until_ns} />
   <div class="flex wrapping gap-8">
-    {#if record.from_ns >= store.horizonNs}<button class="button" data-testid="downtime-begin" onclick={() => store.scrubTo(record.from_ns)}>{t('service.toBeginning')}</button>{/if}
+    {#if record.from_ns >= store.horizonNs}<button class="button" data-testid="downtime-begin" onclick={() => store.scrubTo(record.from_ns + Math.min(SHOWN_AFTER_NS, ((record.until_ns ?? Infinity) - record.from_ns) / 2))}>{t('service.toBeginning')}</button>{/if}
     <button class="button" onclick={() => route.choose({ kind: 'object', id: `object/services/${record.service}` })}>{t('service.open')}</button>
   </div>
 {:else}

@@ -90,7 +90,7 @@
     <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} data-testid="overview" data-density={density} bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
-      {@render place('addons', ({ addons }) => addons)}
+      {@render place('addons', ({ addons }) => (isFlat && fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
       {@render place('client grid', ({ client }) => client)}
       <div class="deciders flex">
         {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place(`${role} grid middle`, roleOf(role), isLeftOut(role))}{/each}
@@ -328,19 +328,19 @@
 
   .flat.upright {
     grid-template:
-      'scheduler . api . manager' minmax(3.6em, auto)
+      'scheduler . api . manager' minmax(3.9em, auto)
       '. . api . .' 0.3em
-      'client . api . etcd' minmax(3.6em, auto)
+      'client . api . etcd' minmax(3.9em, auto)
       '. . api . cloud' auto
       '. . . . .' 1.9em
       'workers workers workers workers workers' auto
       'below below below below below' auto
-      'waiting waiting waiting waiting waiting' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);
+      'waiting waiting waiting waiting waiting' auto
+      'addons addons addons addons addons' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);
     padding: 0;
   }
 
-  .flat :is(.plane, .plane-name),
-  .flat.upright .addons {
+  .flat :is(.plane, .plane-name) {
     display: none;
   }
 
