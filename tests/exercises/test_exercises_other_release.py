@@ -7,10 +7,12 @@ from exercise_lab import types
 from other_release import add_a_random_draw, without_references
 from terminal_client import TerminalClient
 
+from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.teaching.exercises.checking import prepared
 from orrery.teaching.exercises.grading import grade
 from orrery.teaching.exercises.hand_in import handed_attempt
+from orrery.teaching.exercises.library import built_in_exercise
 from orrery.teaching.lessons.reading import read
 
 TEXT = """
@@ -88,6 +90,18 @@ def test_a_name_that_may_mean_two_pods_leaves_open_only_what_depends_on_it(right
 def test_a_replay_that_leaves_what_the_student_saw_is_no_zero(right, form):
     found = graded(form(right[0]), TEXT.replace("deployment web", "deployment www").replace("apps.web", "apps.www"))
     assert found.goals == (None, None) and f"nothing in the replay matches {right[1]} in line 2" in found.doubt
+
+
+def test_the_hand_in_of_a_solved_exercise_does_not_depend_on_the_pace():
+    def solved(slice_ns):
+        run = prepared(built_in_exercise("run-this-pod"), 3)
+        TerminalClient(run.simulation).run("kubectl set image pods --all '*=nginx:1.27'")
+        for _ in range(20 * SECOND // slice_ns):
+            run.kernel.run_for(slice_ns)
+        assert run.attempt.passed_at is not None
+        return handed_attempt(run)
+
+    assert solved(20 * SECOND) == solved(40 * MILLISECOND)
 
 
 def test_a_claim_earns_nothing():

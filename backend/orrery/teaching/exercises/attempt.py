@@ -134,8 +134,8 @@ class ExerciseAttempt:
             elif was_met and progress.state == "unmet" and last is not None:
                 self._lost[name] = Setback(kind="goal", text=self._filled(goal.text), t_ns=now_ns, action=last)
         if not self._broken and all(each.state == "met" for each in self.goals.values()):
-            kernel = self._run.kernel
-            self.passed_at = RunPlace(now_ns, kernel.steps, len(kernel.inbox.inputs))
+            inputs = self._run.kernel.inbox.inputs  # in a callback, the kernel's count of steps depends on the pace
+            self.passed_at = RunPlace(now_ns, inputs[len(inputs) - 1].steps, len(inputs))
         self.show()
 
     def _is_true(self, condition: str) -> bool:
