@@ -1,6 +1,6 @@
 """Films the steps of lessons and scenes at ten frames a second, and writes strips of eight frames: `make film`.
 
-The strips go to artifacts/film. The last lines name the steps whose picture stands still for too long before their end.
+It saves each step's frames in artifacts/film, and lists the steps whose picture stops moving too early.
 """
 
 import argparse

@@ -1,9 +1,11 @@
 """Every view passes axe's WCAG 2.2 AA checks, and a presenter can work with the keyboard alone."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 import pytest
 from browser_stage import VIEWS, Stage
+from playwright.sync_api import Error as PlaywrightError
 from samples import one_in
 
 TYPE_PX = "() => parseFloat(getComputedStyle(document.documentElement).fontSize)"
@@ -127,7 +129,13 @@ def test_a_presenter_can_work_without_a_mouse(stage: Stage) -> None:
     keys.press("p")
     keys.press("s")
     stage.wait("the stage is beside the view again", lambda: stage.part("stage").count() == 1)
-    stage.page.set_viewport_size({"width": 1024, "height": 768})
+
+    def is_tablet() -> bool:
+        with suppress(PlaywrightError):  # a window cannot be resized until it has left full screen
+            stage.page.set_viewport_size({"width": 1024, "height": 768})
+        return bool(stage.page.evaluate("innerWidth") == 1024)
+
+    stage.wait("the window has left full screen and is resized", is_tablet)
     stage.wait("a tablet has no room for both", lambda: stage.part("stage").count() == 0)
     keys.press("s")
     stage.wait("the stage replaces the view on a tablet", lambda: stage.part("stage").count() == 1)

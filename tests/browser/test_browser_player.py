@@ -71,7 +71,7 @@ def test_links_and_back_keep_a_caption_with_its_picture(stage):
     stage.expect(lambda: page.url == own)
     stage.keeps(scene.count, "the lesson goes on")
     page.go_back()
-    expect(stage.part("lessons")).to_be_visible()
+    expect(stage.part("lessons")).to_be_visible(timeout=60_000)  # on a site, Python first reads the lessons
     expect(scene).to_have_count(0)
 
 

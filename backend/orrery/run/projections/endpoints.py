@@ -1,4 +1,4 @@
-"""The endpoints of a Service, and whether each can really answer, whatever its status says."""
+"""The endpoints of a Service, and which of them can answer now. Their status may be out of date."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
