@@ -84,7 +84,7 @@ def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     steps = [text_of(arrow.label) for arrow in parts_of(mounted, Arrow) if arrow.number]
     assert steps == ["NodeStage", "NodePublish", "runtime"]
     assert refusals(conflict) == {"volume": "out of reach"}
-    assert [text_of(each.state) for each in parts_of(deleted, Box) if each.missing] == ["deleted", "deleted"]
+    assert [text_of(each.state) for each in parts_of(deleted, Box) if each.removed] == ["deleted", "deleted"]
 
 
 @pytest.mark.long

@@ -58,7 +58,7 @@ def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_mac
     _, ordered, asked, deleted = shown_by("load-balancer")
     boxes = {box.id: box for box in parts_of(ordered, Box)}
     assert boxes["balancer:default/hello"].title == boxes["service:default/hello"].state != ""
-    assert [box.id for box in parts_of(deleted, Box) if box.missing] == ["machine:worker-4", "node:worker-4"]
+    assert [box.id for box in parts_of(deleted, Box) if box.removed] == ["machine:worker-4", "node:worker-4"]
     address, way = text_of(boxes["balancer:default/hello"].title), text_of(asked.figure)
     assert f"iptables {address}:80" in way and "10.96." not in way, "the cluster IP is no hop"
     assert [each.target for each in parts_of(asked, Arrow) if each.source.startswith("from ")] == ["balancer"]
@@ -73,7 +73,7 @@ def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
     marks = [f"pod:{pod['metadata']['uid']}" for pod in state.pods(run, "phoenix")]
     drawn = PICTURES["control-loop"].draw(run, Asked(("controller:replicaset", *marks), since_ns))
     pods = [box for box in parts_of(drawn, Box) if box.id.startswith("pod:")]
-    assert [box.id for box in pods if box.missing] == [f"pod:{gone['metadata']['uid']}"]
+    assert [box.id for box in pods if box.removed] == [f"pod:{gone['metadata']['uid']}"]
     assert [text_of(box.kind) for box in pods] == ["", "", "", "new"]
 
 

@@ -50,6 +50,7 @@ class Box(Model):
     stack: int = 1                  # it stands for this many replicas
     faint: bool = False             # it is not the subject
     missing: bool = False           # only its outline: it should be here and is not
+    removed: bool = False           # a missing one is crossed out: it was here, and has been deleted or evicted
     address: str = ""               # what a click selects, as in `SceneFocus.marks`: "pod:UID"
 
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 71a21f8b2fe3d966dd56efa1864119f7e144e463743e42bf3a3f4763a1f4e6de
+// schema sha256 4b8bdc3d1f2396d471365a0b7c8826e114d6bc8c3ad9c5a03530ae0fb8f30a94
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -1305,6 +1305,7 @@ export interface Box {
   kind: Words | string;
   lines: Line[];
   missing: boolean;
+  removed: boolean;
   round: boolean;
   share: number | null;
   stack: number;

@@ -31,6 +31,7 @@
   class:round={box.round}
   class:faint={box.faint}
   class:missing={box.missing}
+  class:removed={box.removed}
   class:stacked-boxes={box.stack > 1}
   class:changed={changes.has(box)}
   style:--hue={hueOf(box.tone)}

@@ -7,8 +7,11 @@ import type { Tone } from './tones';
 export const line = (text: DisplayText, fields: Partial<Line> = {}): Line => ({ text, tone: 'plain', mono: false, struck: false, address: '', ...fields });
 
 export const box = (id: string, title: DisplayText, fields: Partial<Box> = {}): Box => ({
-  type: 'box', id, title, kind: '', state: '', tone: 'plain', symbol: '', lines: [], chips: [], share: null, round: false, stack: 1, faint: false, missing: false, address: '', ...fields,
+  type: 'box', id, title, kind: '', state: '', tone: 'plain', symbol: '', lines: [], chips: [], share: null, round: false, stack: 1, faint: false, missing: false, removed: false, address: '', ...fields,
 });
+
+/** What has been deleted or evicted stays in its place, dashed and crossed out. */
+export const REMOVED = { missing: true, removed: true, address: '' } as const;
 
 export const border = (id: string, title: DisplayText, items: Border['items'], fields: Partial<Border> = {}): Border => ({
   type: 'border', id, title, items, state: '', note: '', tone: 'plain', dashed: false, per_row: 1, faint: false, address: '', ...fields,

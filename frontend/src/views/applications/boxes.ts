@@ -1,5 +1,5 @@
 /** The boxes of owners, Pods, Services, Ingresses, claims and policies. Pure functions. */
-import { border, box, line, podBox, podChip } from '../../pictures/figure/make';
+import { border, box, line, podBox, podChip, REMOVED } from '../../pictures/figure/make';
 import type { Tone } from '../../pictures/figure/tones';
 import { podLook, shortPodName } from '../../pictures/stage/pods';
 import { localize, t } from '../../text/index.svelte';
@@ -29,7 +29,7 @@ export function standingOf(record: AppRecord): { tone: Tone; state: string } {
 
 export function objectBox(record: AppRecord, fields: Partial<Box> = {}): Box {
   const { kind, name, address, gone_ns } = record;
-  return box(idOf(record), shortened(name), { kind, address: gone_ns === null ? address : '', missing: gone_ns !== null, ...standingOf(record), ...fields });
+  return box(idOf(record), shortened(name), { kind, address, ...(gone_ns === null ? {} : REMOVED), ...standingOf(record), ...fields });
 }
 
 export function ownerBox(owner: AppRecord): Box {

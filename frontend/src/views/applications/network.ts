@@ -1,5 +1,5 @@
 /** Applications with their Services, from the clients at the left to the Pods at the right. Pure functions. */
-import { arrow, box, line } from '../../pictures/figure/make';
+import { arrow, box, line, REMOVED } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
 import { localize, t } from '../../text/index.svelte';
 import { serviceAddress } from '../../pictures/services/services';
@@ -30,7 +30,7 @@ function nodeBox(entry: string): Box {
 
 /** A machine, an address, or a Pod of which nothing is known any more. */
 function strangerBox(party: string): Box {
-  if (party.startsWith('pod:')) return box(party, 'Pod', { state: t('apps.deleted'), tone: 'bad', missing: true });
+  if (party.startsWith('pod:')) return box(party, 'Pod', { state: t('apps.deleted'), tone: 'bad', ...REMOVED });
   return party.startsWith('host:') ? box(party, shortened(party.slice(5)), { address: party }) : box(party, party, { tone: 'unknown' });
 }
 

@@ -65,21 +65,21 @@ export function ownersGraph({ applications, others }: Selection, withNodes: bool
   const inRows = rollsOut && !others.some(({ role }) => role === 'claim');
   const boxes = podBoxesOf(applications.flatMap(lastGroups), inRows ? MOST_IN_ROWS : MOST_IN_COLUMN, withNodes);
   const [tops, middles, pods, arrows]: [Box[], Box[], (Box | Border)[], Arrow[]] = [others.filter(({ role }) => role === 'custom').map((each) => objectBox(each)), [], [], []];
-  const owns = (owner: AppRecord, id: string) => arrows.push(arrow(idOf(owner), id, owner.gone_ns === null ? { tone: 'blue' } : { dashed: true, faint: true }));
+  const owns = (owner: AppRecord, id: string, isRemoved = false) => arrows.push(arrow(idOf(owner), id, owner.gone_ns === null && !isRemoved ? { tone: 'blue' } : { dashed: true, faint: true }));
   for (const application of applications) {
     const { top } = application;
     if (top) tops.push(ownerBox(top));
     for (const group of lastGroups(application)) {
       const [{ owner }, drawn] = [group, boxes.get(group)!];
       const isBetween = top !== null && owner !== null && owner.id !== top.id;
-      if (isBetween) owns(top, idOf(owner));
+      if (isBetween) owns(top, idOf(owner), owner.gone_ns !== null);
       if (isBetween && inRows) {
         pods.push(ownerBorder(owner, drawn, { per_row: drawn.length === 4 ? 4 : 3 }));
         continue;
       }
       if (isBetween) middles.push(ownerBox(owner));
       pods.push(...drawn);
-      if (owner) for (const { id } of drawn) owns(owner, id);
+      if (owner) for (const { id, removed } of drawn) owns(owner, id, removed);
     }
   }
   const storage = storageOf(others, applications.flatMap(podsOf), placesOf(boxes));

@@ -120,7 +120,7 @@ def _server(run: PictureRun, stored: Stored) -> Box:
             return pod_box(pod.document, kind="Pod")
     return Box(
         id=f"server of {stored.name}", kind="Pod", title=shortened(str(named.get("name")), 30), tone="bad",
-        state=shared_words.GONE, missing=True,
+        state=shared_words.GONE, missing=True, removed=True,
     )
 
 

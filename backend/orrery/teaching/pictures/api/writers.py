@@ -90,7 +90,8 @@ def _object(run: PictureRun, path: str, stored: Stored | None, since_ns: int) ->
     """New fields are green, and those that were replaced are crossed out."""
     if stored is None:
         name = shortened(path.rpartition("/")[2], 30)
-        return Box(id=OBJECT, title=name, symbol="file", state=shared_words.GONE, tone="unknown", missing=True)
+        return Box(id=OBJECT, title=name, symbol="file", state=shared_words.GONE, tone="unknown", missing=True,
+                   removed=True)
     versions = run.projections.object_versions
     past = versions.past(stored.resource, stored.namespace, stored.name)
     earlier = past.at(since_ns) if past is not None else None

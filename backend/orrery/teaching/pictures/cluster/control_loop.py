@@ -62,7 +62,7 @@ def _pods(run: PictureRun, asked: Asked) -> tuple[Box, ...]:
     boxes = []
     for uid, pod in (then | now).items():
         if uid not in now and controller_of(pod) in owners:
-            boxes.append(pod_box(pod, state=shared_words.DELETED, tone="bad", missing=True, address=""))
+            boxes.append(pod_box(pod, state=shared_words.DELETED, tone="bad", missing=True, removed=True, address=""))
         elif uid in now and uid in uids:
             boxes.append(pod_box(pod, faint=True) if uid in then else pod_box(pod, kind=shared_words.NEW))
     return tuple(boxes[-MOST_PODS:])

@@ -73,7 +73,7 @@ def _opened(run: PictureRun, member: EtcdMember, key: str, name: str, fields: li
     if kv is None:
         existed = any(change.key == key for change in run.projections.etcd_activity.changes)
         state = etcd_words.DELETED if existed else etcd_words.ABSENT
-        return Box(id=f"key:{key}", title=name, state=state, tone="bad", missing=True)
+        return Box(id=f"key:{key}", title=name, state=state, tone="bad", missing=True, removed=existed)
     lines = [Line(text=line, mono=True) for line in value_lines(kv.value, fields)]
     lease = member.machine.lessor.leases.get(kv.lease)
     if lease is not None:

@@ -47,7 +47,7 @@ def _machine(run: PictureRun, name: str, *, exists: bool) -> Row:
     stored, title = run.projections.objects.get(NODES, "", name), shortened(name, 20)
     there = Box(id=f"machine:{name}", kind=localized("Machine", "머신"), title=title, address=f"host:{name}")
     here = Box(id=f"node:{name}", kind="Node", title=title)
-    gone = {"state": Line(text=DELETED).text, "tone": "bad", "missing": True, "address": ""}
+    gone = {"state": Line(text=DELETED).text, "tone": "bad", "missing": True, "removed": True, "address": ""}
     if not exists:
         there = there.model_copy(update=gone)
     if stored is None:

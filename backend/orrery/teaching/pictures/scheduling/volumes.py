@@ -1,6 +1,7 @@
 """A claim between its Pods and its volume, with the zones of both; and how far the volume is mounted for a Pod."""
 
 from collections.abc import Iterator
+from typing import Any
 
 from orrery.apiserver.events import RequestAudited
 from orrery.kernel import localized
@@ -117,24 +118,26 @@ def _places(run: PictureRun, pods: list[Object]) -> placing.Column:
     return (*(placing.zone_border(run, zone, *items) for zone, items in zones.items()), *anywhere)
 
 
-def _absence(run: PictureRun, resource: Resource, name: str) -> str:
+def _absence(run: PictureRun, resource: Resource, name: str) -> dict[str, Any]:
+    """The fields of a box for an object that does not exist."""
     was_deleted = any(
         (each.verb, each.resource, each.name) == ("delete", resource.plural, name) and each.code < 300
         for each in run.projections.recent.of(RequestAudited)
     )
-    return shared_words.DELETED if was_deleted else shared_words.NOT_FOUND
+    state = shared_words.DELETED if was_deleted else shared_words.NOT_FOUND
+    return {"state": state, "missing": True, "removed": was_deleted}
 
 
 def _after_deletion(run: PictureRun, claim: str, asked: Asked) -> Graph:
     boxes = [Box(id="claim", kind=shared_words.CLAIM, title=shortened(claim, 28), symbol="file", tone="bad",
-                 missing=True, state=_absence(run, PERSISTENTVOLUMECLAIMS, claim))]
+                 **_absence(run, PERSISTENTVOLUMECLAIMS, claim))]
     if asked.one("class"):
         boxes.append(_class_box(run, asked.one("class"), "reclaimPolicy"))
     if name := asked.one("volume"):
         volume = run.projections.objects.get(PERSISTENTVOLUMES, "", name)
         boxes.append(volume_box(volume) if volume is not None else Box(
             id="volume", kind=shared_words.VOLUME, title=shortened(name, 13), symbol="disk", tone="bad",
-            missing=True, state=_absence(run, PERSISTENTVOLUMES, name),
+            **_absence(run, PERSISTENTVOLUMES, name),
         ))
     arrows = (Arrow(source=one.id, target=other.id) for one, other in zip(boxes, boxes[1:], strict=False))
     return Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows))
