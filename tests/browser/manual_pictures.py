@@ -63,11 +63,11 @@ def save_live(browser: Browser, server: LiveServer) -> None:
 def save_question(page: Page, server: LiveServer) -> None:
     """The lecture's first question, with the hands of a class of 24 in two rounds."""
     for frame in teach(page, server, "lecture", ["en"]):
-        if frame.step == 4:
+        if frame.step == 5:
             for asked in ({"action": "hands", "hands": [9, 8, 7]}, {"action": "again"},
                           {"action": "hands", "hands": [3, 5, 16]}, {"action": "next"}):
                 server.post("/api/lesson", asked)
-        elif frame.step == 5:
+        elif frame.step == 6:
             return save(page, "question")
 
 

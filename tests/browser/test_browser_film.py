@@ -94,7 +94,7 @@ def test_the_lecture_is_taught_to_a_phone_through_a_crash(chromium, tmp_path):
         phone.goto(f"{server.address}/?lang=en")
         for step in page_through(page):
             expect(phone.get_by_test_id("scene-say")).to_have_text(page.get_by_test_id("scene-say").inner_text())
-            if step != 8:
+            if step != 11:
                 continue
             phone.get_by_test_id("vote-1").click()
             expect(page.get_by_test_id("vote-count")).to_contain_text("1 vote")

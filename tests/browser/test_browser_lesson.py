@@ -35,8 +35,9 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         with laptop.expect_page() as opened:
             page.keyboard.press("w")
         desk = opened.value
-        expect(desk.get_by_test_id("desk-next")).to_contain_text("Goal 2")
-        for step in (1, 2, 3):
+        expect(desk.get_by_test_id("desk-next")).to_contain_text("Goal 1")
+        expect(page.get_by_test_id("lesson-part")).to_have_text("Part 1 of 6")
+        for step in (1, 2, 3, 4):
             desk.keyboard.press("PageDown")
             arrive(page, step)
 
@@ -65,7 +66,7 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         expect(page.get_by_test_id("votes-0-0")).to_contain_text("1")
         expect(page.get_by_test_id("votes-2-1")).to_contain_text("2")
         page.keyboard.press("PageDown")
-        arrive(page, 4)
+        arrive(page, 5)
         for each in (page, *phones):
             expect(each.get_by_test_id("option-2")).to_have_attribute("data-right", "true")
         assert projector.violations() == Stage(desk, server, False).violations() == []

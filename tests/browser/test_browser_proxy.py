@@ -95,8 +95,8 @@ def test_a_class_works_behind_nginx(chromium: Browser, tmp_path: Path, removes_p
         with laptop.expect_page() as opened:
             page.keyboard.press("w")
         desk = opened.value
-        expect(desk.get_by_test_id("desk-next")).to_contain_text("Goal 2")
-        for step in (1, 2, 3):
+        expect(desk.get_by_test_id("desk-next")).to_contain_text("Goal 1")
+        for step in (1, 2, 3, 4):
             desk.keyboard.press("PageDown")
             arrive(page, step)
         phone = device(390, 844).new_page()

@@ -33,7 +33,7 @@ def command_of(line):
     named = {name: json.loads(value) for name, _, value in (word.partition("=") for word in words if "=" in word)}
     if action == "start":
         teaching = Teaching(id="own", lesson=LESSON, alone=False, at=0)
-        return position.StartLesson(teaching, named.get("number", 0), named.get("step", 0))
+        return position.StartLesson(teaching, named.get("number", 0), named.get("step"))
     if action == "ready":
         return position.Ready(plain[0], {OUTLINE.captions[1].placed.place: tuple(named.get("right", ()))})
     if action == "tried":

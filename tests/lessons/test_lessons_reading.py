@@ -27,6 +27,10 @@ POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
     ("  - say: a\n    do: [{expect: a[0] == 1}]", 0, "put it in double quotes"),
     ("  - say: a\n    \u00a0\u00a0notes: n", 8, "no-break"),
     ("  - scene: job\n    notes: [a]", 8, "one text for each caption"),
+    ("  - say: a\n  - {say: b, detour: d}", 8, "give this step 'start'"),
+    ("  - {scene: job, detour: d}", 6, "a step that is no detour"),
+    ("  - say: a\n  - {say: b, detour: d, start: {}}\n  - say: c\n"
+     "    table: {title: t, rows: [title: r], columns: [{title: c, check: 'true'}]}", 9, "a question or a table"),
     ("  - notes: n", 7, "needs a caption in 'say'"),
     ("  - say: a\n    do: [wait: 30]", 8, "such as 500ms"),
     ("  - say: yes", 7, "put it in quotes"),

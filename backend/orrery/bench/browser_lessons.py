@@ -90,11 +90,10 @@ def _taught(browser: Any, started: Server) -> list[BenchRow]:
         for row in range(len(step["branches"]) if step["table"] else 0):
             timed("a table's row", "PageDown", f"[data-testid=row-{row}] [data-result]")
         timed("Page Down", "PageDown", _at(at + 1))
-    for number, part in reversed(list(enumerate(parts, 1))):
-        if part["first"] + 2 < len(steps) and steps[part["first"] + 2]["part"] == number - 1:
-            timed("a jump", f"#/teach/lecture/{number}/3", _at(part["first"] + 2))
-            timed("Page Up", "PageUp", _at(part["first"] + 1))
-            timed("R", "r", _at(part["first"]))
+    for number, (part, links) in reversed(list(enumerate(zip(parts, script["links"], strict=True), 1))):
+        timed("a jump", f"#/teach/lecture/{number}/3", _at(links[2]["at"]))
+        timed("Page Up", "PageUp", _at(links[2]["at"] - 1))
+        timed("R", "r", _at(part["first"]))
     rows = [
         BenchRow(f"{name}: {word} of {len(found)}", "ms", STEP_MS, 1000 * figure(found), 1.0)
         for name, found in times.items() for word, figure in (("median", median), ("slowest", max))

@@ -13,6 +13,8 @@ class PartView(Model):
     title: Words
     minutes: float
     first: int                  # the number of its first caption in the lesson
+    has_opening: bool = False   # that caption is the part's title
+    summary: tuple[Words, ...] = ()     # what its last caption shows
 
 
 class LessonView(Model):
@@ -63,8 +65,9 @@ class TableView(Model):
 
 
 class DetourView(Model):
-    scene: str
+    scene: str                  # "": steps of the lesson
     title: Words
+    section: int | None = None  # of those steps, in the lesson's script
 
 
 class PresenterDesk(Model):
@@ -121,14 +124,15 @@ class LessonState(Model):
 
 
 class LessonRequest(Model):
-    """POST /api/lesson. `number` is a part (start, part), an option (branch) or a row (try, look, guess)."""
+    """POST /api/lesson. `number` is a part (start, part), an option (branch), a row (try, look, guess), or one of the
+    part's detours (detour without `id`)."""
     action: Literal[
         "start", "end", "next", "previous", "restart", "part", "leave", "return", "detour", "boot", "again", "reset",
         "hands", "branch", "try", "look", "guess", "seek",
     ]
     id: str = Field(default="", max_length=100)         # of a lesson, or of a detour's scene
     number: int = Field(default=0, ge=0, le=100)
-    step: int = Field(default=0, ge=0, le=10_000)       # within the part, at the start
+    step: int | None = Field(default=None, ge=0, le=10_000)     # start: as in links, but from 0; None: the part's start
     column: int = Field(default=0, ge=0, le=100)
     alone: bool = False
     text: str = Field(default="", max_length=100_000)   # a cluster's file to boot

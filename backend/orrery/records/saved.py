@@ -42,6 +42,7 @@ class ScriptSection(Model):
     captions: int
     places: tuple[str, ...]     # of its steps, as keys of `PreparedStep.results`
     key: str                    # of its prepared steps
+    notes: tuple[Words, ...] = ()   # of each caption, if it is one of the lesson's own detours
 
 
 class ScriptStep(Model):
@@ -57,12 +58,20 @@ class ScriptStep(Model):
     branches: tuple[int | None, ...]    # for each option of an answer, or each row of a table, its section
 
 
+class ScriptLink(Model):
+    """What a link to a step opens: the step `at`, or a `step` of a detour's `section`, which then leads to it."""
+    at: int
+    section: int | None
+    step: int
+
+
 class LessonScript(Model):
     """GET /api/lesson/script: all of a lesson that is known without playing it."""
     lesson: LessonView
     steps: tuple[ScriptStep, ...]
-    sections: tuple[ScriptSection, ...]     # those of options and rows come after the lesson's own
+    sections: tuple[ScriptSection, ...]     # those of detours, options and rows come after the main line's
     detours: tuple[tuple[DetourView, ...], ...]     # of each part
+    links: tuple[tuple[ScriptLink, ...], ...]       # of each part, by the step's number in a link
 
 
 class RehearsalRequest(Model):

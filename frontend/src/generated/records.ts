@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 4b8bdc3d1f2396d471365a0b7c8826e114d6bc8c3ad9c5a03530ae0fb8f30a94
+// schema sha256 9da3777b28aa267c04337500a9b22161abdadff82b27136c96a6480b4287ec76
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2866,6 +2866,7 @@ export interface DetailsRequest {
  */
 export interface DetourView {
   scene: string;
+  section: number | null;
   title: Words;
 }
 /**
@@ -3441,11 +3442,14 @@ export interface LessonView {
  */
 export interface PartView {
   first: number;
+  has_opening: boolean;
   minutes: number;
+  summary: Words[];
   title: Words;
 }
 /**
- * POST /api/lesson. `number` is a part (start, part), an option (branch) or a row (try, look, guess).
+ * POST /api/lesson. `number` is a part (start, part), an option (branch), a row (try, look, guess), or one of the
+ * part's detours (detour without `id`).
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "LessonRequest".
@@ -3480,7 +3484,7 @@ export interface LessonRequest {
   ms?: number | null;
   number?: number;
   plays?: boolean;
-  step?: number;
+  step?: number | null;
   t_ns?: number | null;
   text?: string;
 }
@@ -3493,8 +3497,20 @@ export interface LessonRequest {
 export interface LessonScript {
   detours: DetourView[][];
   lesson: LessonView;
+  links: ScriptLink[][];
   sections: ScriptSection[];
   steps: ScriptStep[];
+}
+/**
+ * What a link to a step opens: the step `at`, or a `step` of a detour's `section`, which then leads to it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ScriptLink".
+ */
+export interface ScriptLink {
+  at: number;
+  section: number | null;
+  step: number;
 }
 /**
  * What plays on one cluster. Captions before `first` are preparation.
@@ -3506,6 +3522,7 @@ export interface ScriptSection {
   captions: number;
   first: number;
   key: string;
+  notes: Words[];
   places: string[];
   title: Words;
 }

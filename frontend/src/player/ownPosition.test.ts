@@ -1,7 +1,7 @@
 /** The transcripts of the server's state machine (tests/classroom/test_classroom_position.py) hold for the page's too. */
 import { expect, test } from 'vitest';
 import type { LessonScript } from '../wire';
-import { keptOf, restored } from './keptLesson';
+import { keptOf, restored, resumption } from './keptLesson';
 import { type Command, newPosition, OwnPosition } from './ownPosition';
 import { viewOf } from './ownView';
 
@@ -56,4 +56,33 @@ test('after a reload, votes stay with their options although these have another 
   expect(restored(kept, script)).toEqual(kept.state);
   expect(new OwnPosition(later, restored(kept, later)).ballot).toMatchObject({ own: 1, rounds: [[9, 3]] });
   expect(restored({ id: kept.id, steps: kept.steps, state: kept.state }, later)).toMatchObject({ at: 1, ballots: {} });
+});
+
+/** The same lesson, after it has got an opening, and its first step has become a detour. */
+function rearranged(): LessonScript {
+  const later = structuredClone(script);
+  const section = later.sections.push({ ...later.sections[0]!, key: 'detour', captions: 1, notes: [problem] }) - 1;
+  later.steps.unshift(later.steps[0]!);
+  later.lesson.parts[1]!.first += 1;
+  for (const link of later.links.flat()) link.at += 1;
+  later.links[0]![0]!.section = section;
+  later.detours[0] = [{ scene: '', title: problem, section }];
+  return later;
+}
+
+test('links count without the opening, and lead into detours, which have their own notes', () => {
+  const position = new OwnPosition(rearranged(), newPosition(false));
+  expect(['start', 'detour', 'start step=1', 'detour number=1', 'start step=0'].map((line) => told(position, line).split('@')[0])).toEqual([
+    'show 0 s0/0', 'show 0 detour/0', 'show 2 s0/1', 'refused', 'show 1 detour/0',
+  ]);
+  expect(viewOf(position, 0).desk!.notes).toEqual(problem);
+});
+
+test.each([[0, 'detour/0'], [1, 's0/1']])('after a reload, step %i and the votes stay although the lesson was rearranged', (step, shown) => {
+  const [before, later] = [new OwnPosition(script, newPosition(true)), rearranged()];
+  for (const line of ['start step=1', 'ready 0', 'vote number=1', `start step=${step}`]) told(before, line);
+  const position = new OwnPosition(later, restored(keptOf(before), later));
+  position.apply(resumption(keptOf(before), later), 0);
+  expect(`${position.shown.key}/${position.shown.step}`).toBe(shown);
+  expect(position.state.ballots[script.steps[1]!.question!.id]!.own).toBe(1);
 });

@@ -93,8 +93,14 @@ export class OwnPosition {
     switch (command.action) {
       case 'start': case 'part': case 'restart': {
         const part = command.action === 'restart' ? step.part : number;
-        const at = (script.lesson.parts[part]?.first ?? NaN) + (command.action === 'start' ? (command.step ?? 0) : 0);
-        return script.steps[at]?.part === part ? this.go(at) : { kind: 'refuse' };
+        const linked = command.action === 'start' ? (command.step ?? null) : null;
+        if (linked === null) return script.lesson.parts[part] ? this.go(script.lesson.parts[part].first) : { kind: 'refuse' };
+        const link = script.links[part]?.[linked];
+        return link ? this.go(link.at, false, this.detourTo(link.section, link.step)) : { kind: 'refuse' };
+      }
+      case 'detour': {
+        const detour = this.detourTo(script.detours[step.part]![number]?.section ?? null, 0);
+        return detour ? this.show(detour) : { kind: 'refuse' };
       }
       case 'resume': return this.go(state.at, true);
       case 'end': return { kind: 'stop' };
@@ -157,12 +163,16 @@ export class OwnPosition {
     return null;
   }
 
-  private go(at: number, isFinished = false): Effect {
+  private detourTo(section: number | null, step: number): Detour | null {
+    return section === null ? null : { section: this.script.sections[section]!, step, isRow: false };
+  }
+
+  private go(at: number, isFinished = false, detour: Detour | null = null): Effect {
     const { state } = this;
     state.at = at;
     state.ballots = Object.fromEntries(Object.entries(state.ballots).filter(([, ballot]) => hasVotes(ballot)));
     if (this.step.question?.phase === 'answered') this.ballot.isClosed = true;
-    return this.show(null, isFinished);
+    return this.show(detour, isFinished);
   }
 
   private show(detour: Detour | null, isFinished = false): Effect {

@@ -4,6 +4,7 @@
   import FigureView from '../pictures/figure/FigureView.svelte';
   import Icon from '../parts/Icon.svelte';
   import { player } from '../player/player.svelte';
+  import { isAtOpening, isInOwnDetour } from '../player/stepKinds';
   import { presentation } from '../settings/presentation.svelte';
   import { route } from '../state/route.svelte';
   import { settings } from '../settings/settings.svelte';
@@ -29,10 +30,11 @@
     return teaching.leads || (step && !isInLab) || offered || found?.question?.phase === 'voting' ? found : undefined;
   });
   const [away, alone] = $derived([playing?.away ?? null, playing?.alone ?? false]);
+  const isOpening = $derived(!!playing && isAtOpening(playing));
   const question = $derived(away || projector.shown ? null : playing?.question);
   const isAnswered = $derived(question?.phase === 'answered' && (lessonSource.playback?.isAtEnd ?? true));
   const say = $derived(localize(step?.say ?? playing?.caption ?? ''));
-  const notes = $derived(alone && !away && question?.phase !== 'voting' && question?.phase !== 'closed' ? localize(playing?.desk?.notes ?? '') : '');
+  const notes = $derived(playing?.alone && (!away || isInOwnDetour(playing)) && question?.phase !== 'voting' && question?.phase !== 'closed' ? localize(playing.desk?.notes ?? '') : '');
   const problem = $derived(step?.problem ?? (step?.state === 'failed' ? t('scene.noReason') : playing?.problem));
   const [number, count] = $derived(step ? [step.number, step.count] : [playing?.step ?? 0, playing?.lesson.steps ?? 0]);
   const isScene = $derived(!playing || playing.lesson.scene !== '');
@@ -57,8 +59,9 @@
       <div class="words grow min-w-0">
         {#if isScene && step && !presentation.on}<b class="text-brass">{localize(step.title)}</b>{/if}
         {#if away && teaching.leads && (playing?.is_live || say !== localize(away))}<p class="text-brass weight-600" data-testid="lesson-away">{#if playing?.is_live}{t('teach.live')} <span class="no-phone">{t('teach.liveKeys')}</span>{:else}{t('teach.detour', { title: localize(away) })}{/if}</p>{/if}
+        {#if playing && isOpening}<p class="text-brass weight-600 text-20" data-testid="lesson-part">{t('teach.partOf', { number: playing.part + 1, count: playing.lesson.parts.length })}</p>{/if}
         <div class="stack grid items-center">
-          <p class="say weight-650" data-testid="scene-say" aria-live="polite">
+          <p class="say weight-650" class:title={isOpening} data-testid="scene-say" aria-live="polite">
             {question && !isAnswered ? localize(question.ask) : say || t('teach.preparing')}{#if playing && playing.result !== null && step?.waits}: <span class={playing.result ? 'text-ok' : 'text-red'}>{t(playing.result ? 'teach.yes' : 'teach.no')}</span>{/if}
           </p>
           {#if question}<p class="say weight-650 unseen" aria-hidden="true">{isAnswered ? localize(question.ask) : say}</p>{/if}
@@ -110,6 +113,10 @@
 
   .presenting .say {
     font-size: var(--text-28);
+  }
+
+  section .say.title {
+    font-size: var(--text-32);
   }
 
   /* The live cluster needs the room. */

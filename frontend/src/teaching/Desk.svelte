@@ -7,6 +7,7 @@
   import { attempt } from '../actions/actions';
   import LanguageButton from '../parts/LanguageButton.svelte';
   import Toasts from '../parts/Toasts.svelte';
+  import { isInOwnDetour, summaryAt } from '../player/stepKinds';
   import { serverUrl } from '../backends/backend';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
@@ -84,7 +85,10 @@
         {#if store.connection === 'lost'}<p class="notice red" role="alert">{t('teach.lost')}</p>{/if}
         {#if playing.problem}<p class="notice red" role="alert">{localize(playing.problem)}</p>{/if}
         {#if playing.away}<p class="text-brass">{t('teach.detour', { title: localize(playing.away) })}</p>{/if}
-        <p class="weight-650 text-24" data-testid="desk-caption">{localize(playing.caption)}</p>
+        {#if !isInOwnDetour(playing)}
+          <p class="weight-650 text-24" data-testid="desk-caption">{localize(playing.caption)}</p>
+          {#each summaryAt(playing) as statement, index (index)}<p class="leading-wide text-24">{index + 1}. {localize(statement)}</p>{/each}
+        {/if}
         <p class="leading-wide text-24" data-testid="desk-notes">{localize(desk.notes)}</p>
       </section>
       <div class="column gap-16 scroll">

@@ -15,6 +15,8 @@
   const isInline = $derived(playing.alone || teaching.isDesk || settings.phone);
   const isAway = $derived(!!playing.away || !(teaching.isDesk || lessonSource.isHere));
   const hasRoom = $derived(!(isAway && settings.upright));
+  /** A saved file has only the lesson's own, which come first. */
+  const detours = $derived(playing.desk?.detours.filter(({ scene }) => !scene || access.may('server')) ?? []);
   const others = $derived(LESSON_KEYS.slice(2, teaching.isDesk ? 5 : undefined).filter(({ word }) => (word !== 'teach.again' || playing.question) && (word !== 'teach.leave' || access.may('server')) && (word !== 'access.invite' || (access.view.is_class && access.may('present')))));
 </script>
 
@@ -25,10 +27,10 @@
       {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
     </Dropdown>
   {/if}
-  {#if hasRoom && playing.desk?.detours.length && access.may('server')}
+  {#if hasRoom && detours.length > 0}
     <Dropdown class="button rigid" label={t('teach.detours')} testid="lesson-detours" opens="above-end">
       {#snippet face()}{t('teach.detours')}{/snippet}
-      {#each playing.desk.detours as { scene, title } (scene)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene })}>{localize(title)}</button>{/each}
+      {#each detours as { scene, title }, number (number)}<button class="list-row" onclick={() => teaching.send('detour', { id: scene, number })}>{localize(title)}</button>{/each}
     </Dropdown>
   {/if}
   <Dropdown class="button rigid" label={t('top.menu')} testid="lesson-more" opens="above-end">

@@ -7,7 +7,7 @@ import { toasts } from '../state/toasts.svelte';
 import { api } from '../state/api';
 import { settings } from '../settings/settings.svelte';
 import { localize, t } from '../text/index.svelte';
-import type { LessonView, PlayingLesson } from '../wire';
+import type { LessonView, PlayingLesson, Words } from '../wire';
 import { lessonSource } from './lessonSource.svelte';
 import { openLesson } from './opening';
 import { teaching } from '../actions/teaching.svelte';
@@ -30,11 +30,11 @@ function frameOf({ caption, question, desk }: PlayingLesson, hasNotes: boolean):
 }
 
 /** Waits for the end of the step, with all rows of its table. Throws if the lesson fails, or is ended or moved meanwhile. */
-async function finish(step: number): Promise<PlayingLesson> {
+async function finish(step: number, away: Words | null = null): Promise<PlayingLesson> {
   for (; ; await pause(LOOK_MS)) {
     const { playing } = teaching;
     const problem = playing?.problem ?? player.step?.problem;
-    if (playing?.step !== step || playing.away || problem) throw new Error(`${t('teach.handoutFailed')} ${localize(problem ?? '')}`);
+    if (playing?.step !== step || playing.away?.en !== away?.en || problem) throw new Error(`${t('teach.handoutFailed')} ${localize(problem ?? '')}`);
     if (playing.is_preparing || lessonSource.isFetching || lessonSource.position?.playing.shown.move !== playing.shown.move) continue;
     const row = playing.table?.rows.findIndex(({ results }) => results.length === 0) ?? -1;
     if (!playing.waits) await teaching.request({ action: 'seek' });
@@ -56,6 +56,21 @@ async function stillPicture(): Promise<void> {
   changes.disconnect();
 }
 
+/** The frames of the part's own detours. */
+async function detourFrames({ step, desk }: PlayingLesson): Promise<string[]> {
+  const frames: string[] = [];
+  for (const [number, { title }] of desk!.detours.filter(({ scene }) => !scene).entries()) {
+    frames.push(tag('h3', t('teach.detour', { title: localize(title) })));
+    for (await teaching.request({ action: 'detour', number }); teaching.playing?.away; await teaching.request({ action: 'next' })) {
+      const playing = await finish(step, title);
+      await stillPicture();
+      frames.push(frameOf({ ...playing, caption: lessonSource.playback!.step.say, question: null }, true));
+    }
+    await finish(step);
+  }
+  return frames;
+}
+
 /** An answer stands at the end, so that a reader can predict it first. */
 async function collect({ id, parts, steps }: LessonView): Promise<string> {
   const [body, answers] = [[] as string[], [] as string[]];
@@ -69,6 +84,7 @@ async function collect({ id, parts, steps }: LessonView): Promise<string> {
     if (playing.question?.phase === 'answered') answers.push(tag('h3', localize(playing.question.ask)), frameOf(playing, true));
     else body.push(frameOf(playing, own !== notes && !playing.question));
     notes = own;
+    if (step + 1 === (parts[playing.part + 1]?.first ?? steps)) body.push(...(await detourFrames(playing)));
     if (step + 1 < steps) await teaching.request({ action: 'next' });
   }
   return [...body, answers.length > 0 ? tag('h2', t('teach.answers')) : '', ...answers].join('\n');

@@ -4,7 +4,7 @@ import { api, apiOf } from '../state/api';
 import { t } from '../text/index.svelte';
 import type { LessonRequest, LessonScript, PlayingLesson, PreparedStep } from '../wire';
 import { type Command, newPosition, OwnPosition, type Position, stepsOf } from '../player/ownPosition';
-import { type KeptLesson, keptOf, restored } from '../player/keptLesson';
+import { type KeptLesson, keptOf, restored, resumption } from '../player/keptLesson';
 import { viewOf } from '../player/ownView';
 import { KEPT_LESSON, type LessonOfPage, teaching } from '../actions/teaching.svelte';
 
@@ -33,7 +33,7 @@ export class OwnLesson implements LessonOfPage {
     const before = JSON.parse(kept) as KeptLesson;
     const script = await api.script(before.id);
     const lesson = new OwnLesson(script, restored(before, script));
-    lesson.apply({ action: 'resume' });
+    lesson.apply(resumption(before, script));
     return lesson;
   }
 
@@ -43,7 +43,7 @@ export class OwnLesson implements LessonOfPage {
   }
 
   async send(command: Command): Promise<void> {
-    if (command.action === 'detour') this.apply({ action: 'visit', section: (await api.script(`scene-${command.id}`)).sections[0]! });
+    if (command.action === 'detour' && command.id) this.apply({ action: 'visit', section: (await api.script(`scene-${command.id}`)).sections[0]! });
     else if (command.action === 'boot') this.apply({ action: 'visit', section: await api.boot(command.text ?? '') });
     else this.apply(command);
   }

@@ -87,7 +87,7 @@ class LessonService:
         if isinstance(asked, LessonRequest) and asked.action == "start":
             teaching = Teaching(id=asked.id, lesson=self.library.find(asked.id), alone=asked.alone, at=0)
             command = position.StartLesson(teaching, asked.number, asked.step)
-        elif isinstance(asked, LessonRequest) and asked.action in ("detour", "boot"):
+        elif isinstance(asked, LessonRequest) and (asked.action == "boot" or (asked.action == "detour" and asked.id)):
             section = scene_section(asked.id) if asked.action == "detour" else file_section(asked.text)
             command = position.VisitSection(section)
         self._apply(command)

@@ -22,7 +22,7 @@ from orrery.records.base import Words
 from orrery.records.lessons import BallotRequest, LessonRequest
 from orrery.server.classroom.ballots import MAX_VOTERS, Ballot
 from orrery.server.classroom.teaching import ClassroomState, Detour, Showing, Teaching
-from orrery.teaching.lessons.outline import Section
+from orrery.teaching.lessons.outline import LinkTarget, Section
 
 NOT_NOW = localized("this cannot be done at this step of the lesson", "수업의 이 단계에서는 할 수 없습니다.")
 
@@ -30,9 +30,11 @@ Results = dict[str, tuple[bool, ...]]
 
 
 class StartLesson(NamedTuple):
+    """`step`: one of the part's `Outline.links`; None: its beginning."""
+
     teaching: Teaching
     part: int = 0
-    step: int = 0
+    step: int | None = None
 
 
 class Resume(NamedTuple):
@@ -131,12 +133,15 @@ def apply(state: ClassroomState, command: Command, now_s: float) -> list[Effect]
 
 def _start(state: ClassroomState, start: StartLesson) -> list[Effect]:
     teaching = start.teaching
-    at = _start_of_part(teaching, start.part) + start.step
-    if at >= len(teaching.outline.captions) or teaching.outline.captions[at].part != start.part:
-        raise ValueError(localized("this part has no such step", "이 부분에 그런 단계가 없습니다."))
+    link, outline = LinkTarget(_start_of_part(teaching, start.part)), teaching.outline
+    if start.step is not None:
+        if start.step >= len(outline.links[start.part]):
+            raise ValueError(localized("this part has no such step", "이 부분에 그런 단계가 없습니다."))
+        link = outline.links[start.part][start.step]
     state.end_lesson()
     state.teaching = teaching
-    return [StopLesson(), *_go(teaching, at)]
+    detour = None if link.detour is None else Detour(outline.detours[link.detour].section, link.step)
+    return [StopLesson(), *_go(teaching, link.at, detour)]
 
 
 def _request(teaching: Teaching, asked: LessonRequest, now_s: float) -> list[Effect]:
@@ -148,6 +153,8 @@ def _request(teaching: Teaching, asked: LessonRequest, now_s: float) -> list[Eff
             return _back(teaching, is_return=asked.action == "return")
         case "part" | "restart":
             return _go(teaching, _start_of_part(teaching, asked.number if asked.action == "part" else caption.part))
+        case "detour":
+            return _show(teaching, Detour(_own_detour(teaching, asked.number)))
         case "seek" if not showing.live:
             return _seek(teaching, asked.ms, plays=asked.plays)
         case "leave" if not showing.live and (showing.problem is None or showing.duration_ms is not None):
@@ -219,12 +226,12 @@ def _go_or_end(teaching: Teaching, at: int) -> list[Effect]:
     return []
 
 
-def _go(teaching: Teaching, at: int, *, is_finished: bool = False) -> list[Effect]:
+def _go(teaching: Teaching, at: int, detour: Detour | None = None, *, is_finished: bool = False) -> list[Effect]:
     teaching.at = at
     teaching.reopen_empty_ballots()
     if teaching.caption.kind == "answer":
         teaching.ballot.is_closed = True
-    return _show(teaching, None, is_finished=is_finished)
+    return _show(teaching, detour, is_finished=is_finished)
 
 
 def _show(teaching: Teaching, detour: Detour | None, *, is_finished: bool = False) -> list[Effect]:
@@ -290,6 +297,13 @@ def _start_of_part(teaching: Teaching, part: int) -> int:
     if part >= len(teaching.lesson.parts):
         raise ValueError(localized("the lesson has no such part", "수업에 그런 부분이 없습니다."))
     return teaching.outline.start_of_part(part)
+
+
+def _own_detour(teaching: Teaching, number: int) -> Section:
+    own = [each.section for each in teaching.outline.detours if each.part == teaching.caption.part]
+    if number >= len(own):
+        raise ValueError(NOT_NOW)
+    return own[number]
 
 
 def _branch(teaching: Teaching, number: int) -> Section:

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from orrery.records.lessons import DetourView, LessonView, OptionView, PartView, QuestionView, TableRowView, TableView
-from orrery.records.saved import LessonScript, ScriptSection, ScriptStep
+from orrery.records.saved import LessonScript, ScriptLink, ScriptSection, ScriptStep
 from orrery.records.texts import words
 from orrery.teaching.lessons.format import Lesson, in_both
 from orrery.teaching.lessons.outline import SCENE_PREFIX, Caption, Outline, Section, scene_named
@@ -14,7 +14,10 @@ def lesson_view(lesson_id: str, outline: Outline) -> LessonView:
     return LessonView(
         id=lesson_id, title=in_both(lesson.title), text=in_both(lesson.text), steps=len(outline.captions),
         questions=sum(caption.kind == "question" for caption in outline.captions), parts=tuple(
-            PartView(title=in_both(part.title), minutes=part.minutes, first=outline.start_of_part(at))
+            PartView(
+                title=in_both(part.title), minutes=part.minutes, first=outline.start_of_part(at),
+                has_opening=part.opening is not None, summary=tuple(map(in_both, part.summary)),
+            )
             for at, part in enumerate(lesson.parts)
         ),
         scene=lesson_id.removeprefix(SCENE_PREFIX) if lesson_id.startswith(SCENE_PREFIX) else "",
@@ -34,19 +37,31 @@ def script_of(lesson_id: str, lesson: Lesson, key_of: Callable[[Section], str]) 
             for caption, branches in zip(outline.captions, outline.branches, strict=True)
         ),
         sections=tuple(section_view(section, key_of(section)) for section in outline.all_sections),
-        detours=tuple(detours_of(lesson, part) for part in range(len(lesson.parts))),
+        detours=tuple(detours_of(outline, part) for part in range(len(lesson.parts))),
+        links=tuple(
+            tuple(
+                ScriptLink(at=at, section=None if detour is None else outline.detour_places[detour], step=step)
+                for at, detour, step in links
+            )
+            for links in outline.links
+        ),
     )
 
 
 def section_view(section: Section, key: str) -> ScriptSection:
     return ScriptSection(
         title=section.title, first=section.first, captions=section.first + section.shown_steps,
-        places=tuple(each.place for each in section.steps), key=key,
+        places=tuple(each.place for each in section.steps), key=key, notes=section.notes if section.is_detour else (),
     )
 
 
-def detours_of(lesson: Lesson, part: int) -> tuple[DetourView, ...]:
-    return tuple(DetourView(scene=name, title=words(scene_named(name).title)) for name in lesson.parts[part].detours)
+def detours_of(outline: Outline, part: int) -> tuple[DetourView, ...]:
+    """The part's own detours, then its scenes."""
+    own = zip(outline.detours, outline.detour_places, strict=True)
+    return (
+        *(DetourView(scene="", title=each.section.title, section=place) for each, place in own if each.part == part),
+        *(DetourView(scene=name, title=words(scene_named(name).title)) for name in outline.lesson.parts[part].detours),
+    )
 
 
 def question_of(caption: Caption) -> QuestionView | None:

@@ -114,10 +114,10 @@ class Teaching(BaseModel):
 
     def withholds(self, section: int, step: int) -> bool:
         """Whether a step of one of `all_sections` lies after an open question, or gives an answer. A built-in scene
-        has no secrets."""
+        and a detour have no secrets."""
         captions, sections = self.outline.captions, self.outline.sections
         if section >= len(sections):
-            return True
+            return section not in self.outline.detour_places
         asked = next((each for each in captions[self.at :] if each.kind == "question"), None)
         is_later = asked is not None and (section, step) > (asked.section, asked.number)
         return is_later and sections[section].steps[0].step.scene is None

@@ -12,7 +12,7 @@ from orrery.records.scenes import SceneProgress
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons.expressions.mistakes import mistakes_of_lesson
 from orrery.teaching.lessons.expressions.run_names import RunNames, merged, noting_names
-from orrery.teaching.lessons.format import Lesson
+from orrery.teaching.lessons.format import Lesson, in_both
 from orrery.teaching.lessons.guessing import AnsweredQuestion, guessing_warnings
 from orrery.teaching.lessons.outline import Caption, Outline, Section
 from orrery.teaching.lessons.playing import scene_of
@@ -29,7 +29,7 @@ class LessonTrial(NamedTuple):
     """A section to play. `expected`: the place of a result that must be true."""
 
     section: Section
-    part: int | None = None  # None: a branch beside the lesson
+    part: int | None = None  # None: a branch or a detour beside the lesson
     expected: str = ""
 
 
@@ -51,6 +51,7 @@ def trials(lesson: Lesson) -> list[LessonTrial]:
     parts = {caption.section: caption.part for caption in outline.captions}
     found = [LessonTrial(section, parts[at]) for at, section in enumerate(outline.sections)]
     found = [each for each in found if each.section.steps[0].step.exercise is None]  # those have their own check
+    found += [LessonTrial(each.section) for each in outline.detours]
     for caption in outline.captions:
         step = caption.placed.step
         for at, option in enumerate(step.question.options if step.question and caption.kind == "question" else ()):
@@ -107,6 +108,8 @@ def report(lesson: Lesson, seeds: Sequence[int], results: Sequence[Sequence[Tria
             found.seconds[trial.part] += max(each.seconds for each in own)
     for at, caption in enumerate(captions):
         found.seconds[caption.part] += _talk_s(caption, is_first=at == 0 or captions[at - 1].notes != caption.notes)
+    for at, part in enumerate(lesson.parts):
+        found.seconds[at] += _spoken_s([in_both(each) for each in part.summary])
     played = [each for own in results for each in own]
     has_ended = all(each.progress.state != "failed" for each in played)  # else later steps have created nothing
     found.mistakes += mistakes_of_lesson(lesson, merged(each.names for each in played) if has_ended else None)
@@ -129,12 +132,15 @@ def _talk_s(caption: Caption, *, is_first: bool) -> float:
     step = caption.placed.step
     if step.exercise is not None:
         return 60.0 * step.exercise.minutes
-    texts = [caption.text, *([caption.notes] if is_first else [])]
-    spoken_s = max(
+    spoken_s = _spoken_s([caption.text, *([caption.notes] if is_first else [])])
+    return spoken_s + VOTE_S * (caption.kind == "question") + ROW_S * (len(step.table.rows) if step.table else 0)
+
+
+def _spoken_s(texts: Sequence[Words]) -> float:
+    return max(
         sum(len(text) / SPOKEN_PER_S["ko" if re.search("[가-힣]", text) else "en"] for text in language)
         for language in ([each.en for each in texts], [each.ko for each in texts])
     )
-    return spoken_s + VOTE_S * (caption.kind == "question") + ROW_S * (len(step.table.rows) if step.table else 0)
 
 
 def mistakes_of(trial: LessonTrial, by_seed: dict[int, SceneProgress]) -> Iterator[tuple[str, str]]:

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Callable
-from typing import Annotated, Any, Literal, Self
+from typing import Annotated, Any, ClassVar, Literal, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_serializer, model_validator
 from pydantic.alias_generators import to_camel
@@ -18,6 +18,16 @@ VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save")
 
 class _Keys(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True, alias_generator=to_camel, populate_by_name=True)
+
+
+class _ExtendedKeys(_Keys):
+    """A lesson's id is a hash of its keys, and must not change for a file without those that were added `later`."""
+
+    later: ClassVar[tuple[str, ...]]
+
+    @model_serializer(mode="wrap")
+    def _without_default(self, dump: Callable[[Self], dict[str, Any]]) -> dict[str, Any]:
+        return {key: value for key, value in dump(self).items() if key not in self.later or value}
 
 
 def _one_of(model: BaseModel, *keys: str) -> None:
@@ -176,8 +186,10 @@ class TableRow(Shown):
     do: Actions = ()
 
 
-class LessonTable(_Keys):
+class LessonTable(_ExtendedKeys):
     """A table to discuss. Each row is tried in a branch: its actions, then those of each column."""
+
+    later = ("settle",)
 
     title: Text = Field(description="Stands above the rows' titles.")
     columns: tuple[TableColumn, ...] = Field(min_length=1, max_length=6)
@@ -185,11 +197,6 @@ class LessonTable(_Keys):
     settle: bool = Field(
         False, description="Wait after a row's actions until nothing more will change, and time the columns that stop."
     )
-
-    @model_serializer(mode="wrap")
-    def _without_default(self, dump: Callable[[Self], dict[str, Any]]) -> dict[str, Any]:
-        """A lesson's id is a hash of its keys, and must not change for a file without `settle`."""
-        return {key: value for key, value in dump(self).items() if key != "settle" or value}
 
 
 def _as_expression(value: Any) -> Any:
@@ -258,10 +265,11 @@ class Exercise(_Keys):
         return duration_setting(self.within) or 0
 
 
-class LessonStep(Shown):
+class LessonStep(Shown, _ExtendedKeys):
     """A built-in scene, an exercise, or a caption that stands after the actions that make it true."""
 
     model_config = ConfigDict(json_schema_extra=_schema_of_one("scene", "say", "exercise"))
+    later = ("detour",)
 
     scene: Name | None = None
     captions: tuple[int, ...] = Field((), max_length=20, description="The scene's captions to keep, counted from 1.")
@@ -273,6 +281,9 @@ class LessonStep(Shown):
     table: LessonTable | None = None
     notes: Text | Annotated[tuple[Text, ...], Field(min_length=1, max_length=20)] | None = Field(
         None, description="For the presenter, and for students who are alone. A list has one text for each caption."
+    )
+    detour: Text | None = Field(
+        None, description="With scene or start: the steps on this cluster are a detour with this title."
     )
 
     @property
@@ -292,11 +303,23 @@ class LessonStep(Shown):
         return self
 
 
-class LessonPart(_Keys):
+class PartOpening(_Keys):
+    """The part's title and number, below the Overview."""
+
+    subjects: tuple[Name, ...] = Field((), max_length=40, description="What the part is about. The rest is dimmed.")
+    start: Start | None = None
+    notes: Text | None = None
+
+
+class LessonPart(_ExtendedKeys):
+    later = ("opening", "summary")
+
     title: Text
     minutes: float = Field(gt=0, le=600, description="The planned duration.")
     detours: tuple[Name, ...] = Field((), max_length=40, description="Scenes to offer if there is time.")
     steps: tuple[LessonStep, ...] = Field(min_length=1, max_length=MOST_STEPS)
+    opening: PartOpening | None = None
+    summary: tuple[Text, ...] = Field((), max_length=4, description="Short statements with which the part ends.")
 
 
 class Lesson(_Keys):

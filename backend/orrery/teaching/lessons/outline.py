@@ -1,9 +1,10 @@
 """A lesson as sections, which each play on one cluster, and as captions, at which it waits."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import count
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from pydantic import BaseModel
 
@@ -62,6 +63,16 @@ class Section(BaseModel):
         """The number of captions from `first` on."""
         return sum(len(captions_of(each.step)) for each in self.steps) - self.first
 
+    @property
+    def is_detour(self) -> bool:
+        """Whether it is one of a lesson's own detours."""
+        return self.steps[0].step.detour is not None
+
+    @property
+    def notes(self) -> tuple[Words, ...]:
+        """The notes of each caption."""
+        return tuple(notes for each in self.steps for notes in _notes_of(each.step))
+
     def config(self) -> ClusterConfig:
         scene = self.steps[0].step.scene
         return (scene_named(scene).config or default_config)() if scene else cluster_of(self.start.cluster)
@@ -84,6 +95,21 @@ class Caption:
         return self.placed.step.exercise.id if self.placed.step.exercise is not None else ""
 
 
+class OwnDetour(NamedTuple):
+    """Steps of a part that Page Down leaves out."""
+
+    part: int
+    section: Section
+
+
+class LinkTarget(NamedTuple):
+    """What a link to a step opens: the caption `at`, or a `step` of one of `detours`, which then leads to it."""
+
+    at: int
+    detour: int | None = None
+    step: int = 0
+
+
 def scene_named(scene_id: str) -> Scene:
     """The scene with this id. Raises ValueError."""
     if scene_id not in SCENES and scene_id not in MERGED:
@@ -100,6 +126,11 @@ def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answ
     if step.question is not None:
         return [("question", in_both(step.question.ask)), ("answer", in_both(step.say))]
     return [("say" if step.table is None else "table", in_both(step.say))]
+
+
+def _notes_of(step: LessonStep) -> list[Words]:
+    notes = step.notes if isinstance(step.notes, tuple) else (step.notes,) * len(captions_of(step))
+    return [in_both(each) for each in notes]
 
 
 def scene_lesson(scene_id: str) -> Lesson:
@@ -121,25 +152,66 @@ def file_section(text: str) -> Section:
     return Section(title=words(BOOTED), steps=(PlacedStep(place="file", step=step),))
 
 
+def groups_of(part: LessonPart) -> list[dict[int, LessonStep]]:
+    """The steps that share a cluster, by their index. A scene and a step with `start` each begin a group; so does the
+    step after a scene."""
+    groups: list[dict[int, LessonStep]] = []
+    for index, step in enumerate(part.steps):
+        if index == 0 or step.start or any(each.scene or each.exercise for each in (step, part.steps[index - 1])):
+            groups.append({})
+        groups[-1][index] = step
+    return groups
+
+
+def _sections_of(part: LessonPart, at: int) -> Iterator[Section]:
+    for group in groups_of(part):
+        steps = tuple(PlacedStep(place=f"parts[{at}].steps[{index}]", step=step) for index, step in group.items())
+        first = steps[0].step
+        title = words(scene_named(first.scene).title) if first.scene else in_both(part.title)
+        yield Section(title=in_both(first.detour) if first.detour else title, steps=steps)
+
+
 class Outline:
-    """A lesson's sections. A part, a scene and a step with `start` each begin one; so does the step after a scene."""
+    """A lesson's main line, as sections and captions, and its own detours. `links`: for each part, what its step
+    numbers lead to. They count its `steps` as they stand in the file, so that an opening, a summary or a new detour
+    changes no link."""
 
     def __init__(self, lesson: Lesson) -> None:
         self.lesson = lesson
         self.captions: list[Caption] = []
-        groups: list[tuple[Words, list[PlacedStep]]] = []
+        self.sections: list[Section] = []
+        self.detours: list[OwnDetour] = []
+        self.links: list[list[LinkTarget]] = []
         for at, part in enumerate(lesson.parts):
-            for index, step in enumerate(part.steps):
-                before_it = part.steps[index - 1]
-                if index == 0 or step.start or any(each.scene or each.exercise for each in (step, before_it)):
-                    groups.append((words(scene_named(step.scene).title) if step.scene else in_both(part.title), []))
-                placed = PlacedStep(place=f"parts[{at}].steps[{index}]", step=step)
-                before = sum(len(captions_of(each.step)) for each in groups[-1][1])
-                groups[-1][1].append(placed)
-                for number, (kind, text) in enumerate(captions_of(step)):
-                    notes = in_both(step.notes[number] if isinstance(step.notes, tuple) else step.notes)
-                    self.captions.append(Caption(at, len(groups) - 1, before + number, kind, text, notes, placed))
-        self.sections = [Section(title=title, steps=tuple(steps)) for title, steps in groups]
+            self._add_part(at, part)
+
+    def _add_part(self, at: int, part: LessonPart) -> None:
+        def add_step(key: str, step: LessonStep) -> None:
+            placed = PlacedStep(place=f"parts[{at}].{key}", step=step)
+            self._add(at, Section(title=in_both(part.title), steps=(placed,)))
+
+        if (opening := part.opening) is not None:
+            step = _step(Shown(subjects=opening.subjects), part.title, (), opening.start)
+            add_step("opening", step.model_copy(update={"notes": opening.notes}))
+        links: list[LinkTarget] = []
+        for section in _sections_of(part, at):
+            following, numbers = len(self.captions), range(section.shown_steps)
+            if not section.is_detour:
+                links += [LinkTarget(following + number) for number in numbers]
+                self._add(at, section)
+            else:
+                links += [LinkTarget(following, len(self.detours), number) for number in numbers]
+                self.detours.append(OwnDetour(at, section))
+        if part.summary:
+            say = localized("Summary of part {number}", "{number}부 요약", number=at + 1)
+            add_step("summary", _step(Shown(show="summary"), _text(words(say)), ()))
+        self.links.append([link._replace(at=min(link.at, len(self.captions) - 1)) for link in links])
+
+    def _add(self, part: int, section: Section) -> None:
+        said = [(kind, text, placed) for placed in section.steps for kind, text in captions_of(placed.step)]
+        for number, ((kind, text, placed), notes) in enumerate(zip(said, section.notes, strict=True)):
+            self.captions.append(Caption(part, len(self.sections), number, kind, text, notes, placed))
+        self.sections.append(section)
 
     @property
     def has_answers(self) -> bool:
@@ -147,13 +219,19 @@ class Outline:
 
     @cached_property
     def all_sections(self) -> list[Section]:
-        """The lesson's own sections, then those of its options and rows."""
-        return [*self.sections, *(each for found in self._branches for each in found if each is not None)]
+        """The sections of the main line, then those of its detours, then those of its options and rows."""
+        branches = (each for found in self._branches for each in found if each is not None)
+        return [*self.sections, *(each.section for each in self.detours), *branches]
+
+    @property
+    def detour_places(self) -> range:
+        """The place in `all_sections` of each of `detours`."""
+        return range(len(self.sections), len(self.sections) + len(self.detours))
 
     @cached_property
     def branches(self) -> list[tuple[int | None, ...]]:
         """For each caption, the place in `all_sections` of each option of its answer, or each row of its table."""
-        places = count(len(self.sections))
+        places = count(self.detour_places.stop)
         return [tuple(None if each is None else next(places) for each in found) for found in self._branches]
 
     @cached_property
@@ -172,7 +250,7 @@ class Outline:
         steps = list(zip(self.captions, self.branches, strict=True))
         steps = steps[caption:] + steps[:caption]
         needed = (each for own, branches in steps for each in (own.section, *branches) if each is not None)
-        return list(dict.fromkeys(needed))
+        return [*dict.fromkeys(needed), *self.detour_places]
 
     def start_of_part(self, part: int) -> int:
         return next(at for at, caption in enumerate(self.captions) if caption.part == part)

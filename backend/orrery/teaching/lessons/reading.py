@@ -32,7 +32,7 @@ from orrery.teaching.lessons.format import (
     Start,
 )
 from orrery.teaching.lessons.observations import INSERTED
-from orrery.teaching.lessons.outline import captions_of, scene_named
+from orrery.teaching.lessons.outline import captions_of, groups_of, scene_named
 from orrery.teaching.lessons.suggestions import with_suggestion
 from orrery.teaching.scenes import MERGED, SCENES
 
@@ -277,6 +277,7 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         yield from _cluster(model.cluster)
     if isinstance(model, LessonPart):
         yield from ((f"detours[{at}]", text) for at, name in enumerate(model.detours) for text in _scene(name))
+        yield from _detours(model)
     elif isinstance(model, LessonStep):
         yield from _step(model)
     elif isinstance(model, LessonAction):
@@ -313,9 +314,27 @@ def _scene(name: str) -> Iterator[str]:
         yield with_suggestion(text, name, SCENES)
 
 
+def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
+    groups = groups_of(part)
+    for group in groups:
+        for index, step in group.items():
+            if step.detour is not None and not (step.scene or step.start):
+                yield f"steps[{index}].detour", localized(
+                    "a detour plays on a cluster of its own: give this step 'start'",
+                    "곁가지는 별도의 클러스터에서 실행됩니다. 이 단계에 'start'를 쓰세요",
+                )
+            if part.steps[min(group)].detour is not None and (step.question or step.table):
+                yield f"steps[{index}]", localized(
+                    "a detour cannot have a question or a table; it ends at the next 'start' or 'scene'",
+                    "곁가지에는 질문이나 표를 넣을 수 없습니다. 곁가지는 다음 'start'나 'scene'에서 끝납니다",
+                )
+    if all(part.steps[min(group)].detour is not None for group in groups):
+        yield "steps", localized("a part needs a step that is no detour", "곁가지가 아닌 단계가 하나는 있어야 합니다")
+
+
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
     given = step.model_fields_set
-    unused = given - {"scene", "captions", "notes"} if step.scene else given & {"captions"}
+    unused = given - {"scene", "captions", "notes", "detour"} if step.scene else given & {"captions"}
     unused = given - {"exercise", "notes"} if step.exercise else unused
     yield from ((key, _unknown_key(key, ())) for key in sorted(unused))
     if step.scene and (unknown := list(_scene(step.scene))):

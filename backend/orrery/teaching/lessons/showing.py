@@ -17,7 +17,7 @@ from orrery.teaching.scenes import focus, state, terminal
 from orrery.teaching.scenes.scene import SceneRun, Show, StepFailed
 
 VIEWS = {"overview": "overview", "machines": "", "applications": "applications", "raft": "raft"}
-OF_THE_PAGE = {"keywords": "pictures/keywords", "table": "pictures/table"}
+OF_THE_PAGE = {name: f"pictures/{name}" for name in ("keywords", "table", "summary")}
 NAMES = (*VIEWS, "file", "keywords", *PICTURES)
 OF_PICTURES = {
     "services": "service", "persistentvolumeclaims": "claim", "resourcequotas": "quota",

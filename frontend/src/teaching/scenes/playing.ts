@@ -26,7 +26,7 @@ async function start(title: string | null, fillsScreen: boolean, open: (opening:
 export const playScene = (scene: string, title: string, presented: boolean): Promise<void> => start(title, presented, (opening) => opening.openScene(scene, presented));
 /** Plays a scene on the user's own cluster, or on a new one if that is in use. */
 export const playLive = (scene: string, title: string): Promise<void> => start(title, false, (opening) => opening.openLiveScene(scene));
-export const playLesson = (id: string, title: string | null, alone: boolean, number = 0, step = 0): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
+export const playLesson = (id: string, title: string | null, alone: boolean, number = 0, step: number | null = null): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
 
 function keptLesson(): string {
   try {
@@ -45,11 +45,11 @@ async function showTitle(id: string, isScene: boolean): Promise<void> {
  * function that stops listening. */
 export function playByAddress(): () => void {
   const read = () => {
-    const [, kind, id, part = 1, step = 1] = PLAY_ADDRESS.exec(location.hash) ?? [];
+    const [, kind, id, part = 1, step] = PLAY_ADDRESS.exec(location.hash) ?? [];
     if (!id) return false;
     history.replaceState('view', '', formatAddress(route)); // a reload must not start it again
     const isOn = player.step !== null && teaching.playing?.lesson.id === id;
-    void (kind === 'present' ? playScene(id, '', true) : playLesson(id, isOn ? null : '', kind === 'study', Math.max(0, Number(part) - 1), Math.max(0, Number(step) - 1)));
+    void (kind === 'present' ? playScene(id, '', true) : playLesson(id, isOn ? null : '', kind === 'study', Math.max(0, Number(part) - 1), step ? Math.max(0, Number(step) - 1) : null));
     if (!isOn) void showTitle(id, kind === 'present');
     return true;
   };

@@ -28,7 +28,7 @@ export const saved = {
   'saved.badge': 'Recording',
   'saved.about': 'About this file',
   'saved.about.run': 'This file is a recording: you can play it and inspect it, but not change the cluster. To go on live, save the run’s file and open it under Share in any Orrery.',
-  'saved.about.lesson': 'This file is a recording of the lesson. Page Down goes on, Page Up goes back, and W opens your notes. Votes on phones, exercises, detours and the live cluster need an Orrery.',
+  'saved.about.lesson': 'This file is a recording of the lesson. Page Down goes on, Page Up goes back, and W opens your notes. Votes on phones, exercises, detours to other scenes and the live cluster need an Orrery.',
   'saved.document': 'Save the run’s file',
   'saved.licences': 'Licences',
   'saved.noView': 'This view needs a live cluster',

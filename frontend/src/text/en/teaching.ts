@@ -16,6 +16,7 @@ export const teaching = {
   'teach.return': 'Back to the lesson',
   'teach.end': 'End the lesson',
   'teach.parts': 'Parts',
+  'teach.partOf': 'Part {number} of {count}',
   'teach.detours': 'Detours',
   'teach.detour': 'Detour: {title}',
   'teach.live': 'This is a live cluster. Nothing here changes the lesson.',

@@ -28,7 +28,7 @@ export const saved = {
   'saved.badge': '기록',
   'saved.about': '이 파일에 대하여',
   'saved.about.run': '이 파일은 기록입니다. 재생하고 살펴볼 수 있지만 클러스터를 바꿀 수는 없습니다. 이어서 실행하려면 실행 파일을 저장한 뒤 Orrery의 ‘이 실행 공유’에서 여세요.',
-  'saved.about.lesson': '이 파일은 수업의 기록입니다. Page Down은 다음, Page Up은 이전 단계이고 W는 발표자 노트를 엽니다. 휴대폰 투표, 실습, 곁가지, 라이브 클러스터에는 Orrery가 필요합니다.',
+  'saved.about.lesson': '이 파일은 수업의 기록입니다. Page Down은 다음, Page Up은 이전 단계이고 W는 발표자 노트를 엽니다. 휴대폰 투표, 실습, 다른 장면으로 가는 곁가지, 라이브 클러스터에는 Orrery가 필요합니다.',
   'saved.document': '실행 파일 저장',
   'saved.licences': '라이선스',
   'saved.noView': '이 화면에는 라이브 클러스터가 필요합니다',

@@ -16,6 +16,7 @@ export const teaching = {
   'teach.return': '수업으로 돌아가기',
   'teach.end': '수업 끝내기',
   'teach.parts': '수업의 부분',
+  'teach.partOf': '전체 {count}부 중 {number}부',
   'teach.detours': '곁가지',
   'teach.detour': '곁가지: {title}',
   'teach.live': '라이브 클러스터입니다. 여기서 한 일은 수업에 영향을 주지 않습니다.',

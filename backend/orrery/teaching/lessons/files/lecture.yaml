@@ -3,25 +3,35 @@ title: {en: Kubernetes architecture in depth, ko: Kubernetes 아키텍처 심화
 text:
   en: The components, how they talk, and where the state lives. One hour.
   ko: 컴포넌트의 역할, 컴포넌트 간 통신, etcd와 상태 관리를 한 시간에 다룹니다.
+# Links such as #/teach/lecture/3/2 count the captions of a part's `steps`, detours included. To keep them, add steps
+# only at a part's end, and make a step a `detour` instead of removing it.
 parts:
 - title: {en: Goals, ko: 학습 목표}
   minutes: 5
   detours: [first-deployment, rolling-update]
-  steps:
-  - start: &web
+  opening:
+    start: &web
       do:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
       - wait: apps.web.ready == 3
+    notes:
+      en: >-
+        Last time we saw why containers need an orchestrator. Today we open it. This picture is our map: each of the six
+        parts begins with it, and dims what the part is not about.
+      ko: >-
+        지난 시간에는 오케스트레이션이 왜 필요한지 봤고, 오늘은 그 내부를 봅니다. 이 그림이 오늘의 지도입니다. 여섯 부 모두 이
+        그림으로 시작하고, 그 부에서 다루지 않는 것은 흐리게 표시됩니다.
+  steps:
+  - start: *web
     say:
       en: "Goal 1: what each component of the control plane and of the workers does."
       ko: "목표 1: 컨트롤 플레인과 워커 노드의 컴포넌트가 각각 무슨 일을 하는지 이해합니다."
     notes:
       en: >-
-        Last time we saw why containers need an orchestrator. Today we open it. This is a running cluster, not a slide:
-        three control-plane machines above, four workers below. One question leads through the hour: what still works
-        when a part fails?
+        This is a running cluster, not a slide: three control-plane machines above, four workers below. One question
+        leads through the hour: what still works when a component fails?
       ko: >-
-        지난 시간에는 오케스트레이션이 왜 필요한지 봤고, 오늘은 그 내부를 봅니다. 화면은 슬라이드가 아니라 실행 중인
+        화면은 슬라이드가 아니라 실행 중인
         클러스터입니다. 위는 컨트롤 플레인 세 대, 아래는 워커 네 대입니다. 한 시간 동안 이어지는 질문은 하나입니다.
         어느 한 부분이 죽으면 무엇이 계속 동작할까요?
   - do:
@@ -99,11 +109,26 @@ parts:
         컨트롤 플레인은 결정하고 워커는 실행합니다. 컨트롤 플레인이 없으면 새 일은 없지만 하던 일도 멈추지 않습니다. 운영자가
         무엇을 가장 먼저 알아챌지 물어봅니다. kubectl이 응답하지 않고 배포도 확장도 안 되지만 고객은 아무것도 느끼지
         못합니다. 수업 끝에는 모든 컴포넌트에 대해 같은 질문에 답해 봅니다.
+  summary:
+  - en: The control plane decides, and the workers run the Pods.
+    ko: 컨트롤 플레인은 결정하고, 워커는 Pod를 실행합니다.
+  - en: Components talk through the API server. The state is in etcd.
+    ko: 컴포넌트는 API 서버를 통해 통신하고, 상태는 etcd에 있습니다.
+  - en: Without the control plane, running Pods keep running.
+    ko: 컨트롤 플레인이 멈춰도 실행 중인 Pod는 계속 실행됩니다.
 
 - title: {en: The cluster's architecture, ko: 클러스터 아키텍처}
   minutes: 20
   detours: [rest-api, custom-resource, taints, node-affinity, job, garbage-collection, probes,
             container-runtimes, ipvs, network-policy, cluster-dns, dashboard, monitoring]
+  opening:
+    start: *web
+    subjects: [kube-apiserver, kube-scheduler, kube-controller-manager, "worker-*/kubelet", "worker-*/containerd", "worker-*/kube-proxy"]
+    notes:
+      en: >-
+        This part is about who does what. etcd is only a store for now: part 4 opens it.
+      ko: >-
+        이번에는 어느 컴포넌트가 무슨 일을 하는지 봅니다. etcd는 일단 저장소로만 보고, 내부는 4부에서 다룹니다.
   steps:
   - start:
       do:
@@ -476,10 +501,26 @@ parts:
       ko: >-
         같은 제어 루프가 클라우드를 조정할 뿐입니다. 노트북에서 이런 서비스를 만들면 어떻게 될지 물어봅니다. 주소가 계속
         pending으로 남습니다.
+  summary:
+  - en: Controllers keep moving the actual state to the desired one.
+    ko: 컨트롤러는 실제 상태를 원하는 상태에 계속 맞춥니다.
+  - en: The scheduler picks a node, and its kubelet starts the Pod.
+    ko: 스케줄러가 노드를 고르면 그 노드의 kubelet이 Pod를 시작합니다.
+  - en: kube-proxy writes rules, and the kernel forwards the packets.
+    ko: kube-proxy는 규칙을 쓰고, 패킷은 커널이 전달합니다.
+  - en: By default, a dead node's Pods are replaced after about six minutes.
+    ko: 죽은 노드의 Pod는 기본 설정에서 약 6분 뒤에 교체됩니다.
 
 - title: {en: How components communicate, ko: 컴포넌트 간 통신}
-  minutes: 15
+  minutes: 14
   detours: [relist, identity-providers, roles, authorizers, kubelet-certificate, admission-webhook, quota]
+  opening:
+    subjects: [kubectl, kube-apiserver]
+    notes:
+      en: >-
+        From the boxes to the lines between them. Almost all of them end at the API server.
+      ko: >-
+        이제 컴포넌트 사이의 연결을 봅니다. 거의 모든 연결이 API 서버로 모입니다.
   steps:
   - scene: pod-creation
     notes:
@@ -620,14 +661,17 @@ parts:
         Authorization asks what you may do, usually by RBAC. The default is no. Kubernetes stores no users: a name comes
         from the credential; here the administrator impersonates her with --as.
         A Role lists verbs on resources, and a binding gives it to a user or a group. Let the class
-        say what is missing for jane, then play the branch of the option "Yes".
+        say what is missing for jane, then play the branch of the option "Yes". Programs in Pods and kubelets are users
+        too: the first two detours show their rights.
       ko: >-
         인증은 누구인지를 묻습니다. 인증서, 서비스 어카운트 토큰, OIDC, 웹훅, 프록시로 확인합니다. 권한 부여는 무엇을 할 수
         있는지를 묻고 보통 RBAC을 씁니다. 기본값은 거부입니다. Kubernetes는 사용자를 저장하지 않습니다. 이름은 자격
         증명에서 나오며, 여기서는 관리자가 --as로 jane을 가장합니다.
         Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
-        빠졌는지 말해 보게 한 뒤 '된다'는 선택지의 브랜치를 실행합니다.
+        빠졌는지 말해 보게 한 뒤 '된다'는 선택지의 브랜치를 실행합니다. Pod 안의 프로그램과 kubelet도 사용자입니다.
+        이들의 권한은 처음 두 곁가지에서 볼 수 있습니다.
   - scene: service-account
+    detour: {en: A Pod's identity and rights, ko: Pod의 신원과 권한}
     captions: [1, 3, 4]
     notes:
     - en: >-
@@ -649,6 +693,7 @@ parts:
         최소 권한 원칙입니다. 이 Pod에 침입한 공격자가 무엇을 얻을지, 오류를 없애려고 이 계정을 cluster-admin에
         바인딩했다면 어떨지 물어봅니다.
   - scene: who-may
+    detour: {en: What a kubelet may read, ko: kubelet이 읽을 수 있는 범위}
     captions: [4]
     notes:
       en: Components are users too. Each gets only what it needs, so a stolen node cannot read the whole cluster.
@@ -704,10 +749,26 @@ parts:
         ReplicaSet 컨트롤러가 받고, 컨트롤러는 이벤트로 기록한 뒤 다시 시도합니다. 그래서 kubectl의
         "scaled"는 실행 중이라는 뜻이 아닙니다. 원인을 어디서 찾을지 물어봅니다. ReplicaSet을 kubectl
         describe로 보면 됩니다.
+  summary:
+  - en: Components share objects through the API server.
+    ko: 컴포넌트는 API 서버를 통해 오브젝트를 공유합니다.
+  - en: They list once, and then watch for changes.
+    ko: 목록은 한 번만 읽고, 그 뒤의 변경은 watch로 받습니다.
+  - en: TLS protects the links, and certificates identify the components.
+    ko: TLS로 연결을 보호하고, 인증서로 컴포넌트의 신원을 확인합니다.
+  - en: A write must pass authentication, authorization and admission.
+    ko: 쓰기 요청은 인증, 권한 부여, 승인 제어를 모두 통과해야 합니다.
 
 - title: {en: etcd and state, ko: etcd와 상태 관리}
-  minutes: 10
+  minutes: 9
   detours: [five-members, etcd-members, etcd-compaction, lease-expiry, etcd-disaster]
+  opening:
+    subjects: [etcd]
+    notes:
+      en: >-
+        Every write so far has ended in this box. Ask what would be left of the cluster if its data were lost.
+      ko: >-
+        지금까지의 쓰기는 모두 여기에 저장되었습니다. 이 데이터를 잃으면 클러스터에 무엇이 남을지 물어봅니다.
   steps:
   - scene: etcd-store
     captions: [1, 2]
@@ -801,12 +862,14 @@ parts:
         That is why clusters have 3, 5 or 7 members. Once the majority is lost for good, etcd must be rebuilt from a
         snapshot or from a surviving member's data. Let the
         class work out the majority and the tolerated losses for one to seven members. If two of four were enough, a
-        split network would have two leaders.
+        split network would have two leaders. Replication is no backup: the detour "A snapshot of etcd" takes one.
       ko: >-
         그래서 멤버 수는 3, 5, 7로 합니다. 과반을 영구히 잃으면 스냅샷이나 남은 멤버의 데이터로 etcd를 다시 구성해야
         합니다. 멤버가 하나일 때부터 일곱일
         때까지 과반과 견딜 수 있는 장애 수를 계산해 보게 합니다. 넷 중 둘로 충분하다면 네트워크가 분할될 때 리더가 둘이 됩니다.
+        복제는 백업이 아닙니다. 백업은 곁가지 'etcd 스냅샷'에서 볼 수 있습니다.
   - scene: etcd-backup
+    detour: {en: A snapshot of etcd, ko: etcd 스냅샷}
     captions: [1, 2]
     notes:
     - en: >-
@@ -817,10 +880,10 @@ parts:
         Secret을 포함한 클러스터 전체입니다. 애플리케이션 볼륨의 데이터는 들어 있지 않습니다.
     - en: >-
         A restore goes back to this revision, and all later writes are lost. Ask how often they would take a snapshot,
-        and where they would keep it. The detours show a whole recovery.
+        and where they would keep it. Another detour shows a whole recovery.
       ko: >-
         복원하면 이 리비전으로 돌아가고 그 뒤의 쓰기는 모두 사라집니다. 스냅샷을 얼마나 자주 뜨고 어디에 보관할지 물어봅니다. 복구
-        전체 과정은 곁가지 장면에 있습니다.
+        전체 과정은 다른 곁가지에 있습니다.
   - scene: slow-link
     notes:
     - en: >-
@@ -861,10 +924,27 @@ parts:
       ko: >-
         컨트롤러에게 충돌은 일상입니다. 루프를 한 번 더 돌 뿐입니다. 잠금이 왜 더 나쁜지 물어봅니다. 잠금을 쥔 채 죽은
         컴포넌트가 나머지를 모두 막습니다.
+  summary:
+  - en: A write counts once a majority of etcd's members has it.
+    ko: 쓰기는 etcd 멤버의 과반이 받아야 확정됩니다.
+  - en: Three members survive one loss, and five survive two.
+    ko: 멤버가 셋이면 하나, 다섯이면 둘이 죽어도 동작합니다.
+  - en: The spec is what we want. The status is the last report.
+    ko: spec은 원하는 상태이고, status는 마지막으로 보고된 상태입니다.
+  - en: An update from an outdated version is refused, and tried again.
+    ko: 오래된 버전으로 보낸 업데이트는 거부되므로 다시 읽고 재시도합니다.
 
 - title: {en: A real configuration, ko: 아키텍처 구성 분석}
-  minutes: 7
+  minutes: 3
   detours: [cluster-settings, mutual-tls]
+  opening:
+    start: {cluster: lecture}
+    subjects: [kube-apiserver, etcd]
+    notes:
+      en: >-
+        This cluster was built from the lecture's kubeadm file. We read how the file arranges the API servers and etcd.
+      ko: >-
+        강의 자료의 kubeadm 설정 파일로 만든 클러스터입니다. 파일이 API 서버와 etcd를 어떻게 배치하는지 읽어 봅니다.
   steps:
   - start: {cluster: lecture}
     say:
@@ -905,11 +985,15 @@ parts:
     notes:
       en: >-
         Each node gets its own block of the Pod subnet. A /16 in blocks of /24 is enough for 256 nodes. A Service's
-        address belongs to no Pod or machine: it works only through the rules of kube-proxy.
+        address belongs to no Pod or machine: it works only through the rules of kube-proxy. The rest of the file, and
+        the lecture's commands, are in the detours "Logs and packets" and "Commands that check a cluster".
       ko: >-
         노드마다 Pod 서브넷의 한 블록을 받습니다. /16을 /24 블록으로 나누면 노드 256개까지 쓸 수 있습니다. 서비스의
-        주소는 어느 Pod나 머신의 것도 아니며 kube-proxy의 규칙을 통해서만 동작합니다.
-  - say:
+        주소는 어느 Pod나 머신의 것도 아니며 kube-proxy의 규칙을 통해서만 동작합니다. 파일의 나머지와 강의 자료의 명령은
+        곁가지 '로그와 패킷', '클러스터 점검 명령'에 있습니다.
+  - detour: {en: Logs and packets, ko: 로그와 패킷}
+    start: {cluster: lecture}
+    say:
       en: The file gives the audit log's path, and the names in the API servers' certificate.
       ko: 파일에는 감사 로그의 경로와 API 서버 인증서에 넣을 이름이 있습니다.
     show: file
@@ -982,6 +1066,7 @@ parts:
         로그와 exec에는 API 서버가 kubelet의 10250 포트로
         접속합니다.
   - scene: commands
+    detour: {en: Commands that check a cluster, ko: 클러스터 점검 명령}
     notes:
     - en: >-
         These are the lecture's other commands, on a cluster whose etcd runs as Pods. Students can type them in their
@@ -1013,10 +1098,26 @@ parts:
       ko: >-
         시퀀스 다이어그램의 쓰기를 이번에는 etcd 쪽에서 봅니다. 공부할 때 etcd를 읽는 것은 좋지만 직접 쓰면 안 됩니다.
         모든 검사를 건너뛰기 때문입니다.
+  summary:
+  - en: Clients reach the API servers through one load balancer.
+    ko: 클라이언트는 로드 밸런서 주소 하나로 API 서버에 접속합니다.
+  - en: An external etcd needs more machines, but fails separately.
+    ko: 외부 etcd는 머신이 더 필요하지만 장애가 분리됩니다.
+  - en: Pods and Services have separate address ranges.
+    ko: Pod와 서비스는 서로 다른 주소 대역을 씁니다.
 
 - title: {en: Discussion, ko: 토론 및 정리}
-  minutes: 3
+  minutes: 9
   detours: [scheduler-failover, quorum-loss]
+  opening:
+    subjects: [kube-apiserver, etcd, kube-scheduler, kube-controller-manager, "worker-*/kubelet"]
+    notes:
+      en: >-
+        Back to the question of the hour. Form five groups, one for each marked component. Give them two minutes to
+        agree on what stops without their component, and on what more replicas of it would bring.
+      ko: >-
+        처음의 질문으로 돌아갑니다. 표시된 컴포넌트마다 한 조씩 다섯 조로 나눕니다. 그 컴포넌트가 없으면 무엇이 멈추는지,
+        레플리카를 늘리면 무엇이 좋아지는지 2분 동안 토의하게 합니다.
   steps:
   - start:
       do:
@@ -1053,13 +1154,13 @@ parts:
         check: apps.web.running == 3
     notes:
       en: >-
-        Click cells to enter the class's guesses; Page Down tries the next row. Running Pods survive every row. Their
+        Click cells to enter each group's guesses, and ask for the reason; Page Down tries the next row. Running Pods survive every row. Their
         traffic survives all but the last: without kubelets the nodes become NotReady, and their Pods leave the Service's
         endpoints. Without the API server or etcd nothing can change. New Pods means kubectl run, which needs no
         controller; a Deployment would need the controller manager. Self-healing means replacing the Pod of a crashed node,
         which needs all five.
       ko: >-
-        칸을 클릭해 예상을 적고 Page Down으로 다음 행을 시험합니다. 실행 중인 Pod는 어느 행에서나 살아남습니다. 트래픽은
+        조마다 이유를 듣고 칸을 클릭해 예상을 적은 뒤 Page Down으로 다음 행을 시험합니다. 실행 중인 Pod는 어느 행에서나 살아남습니다. 트래픽은
         마지막 행에서만 끊깁니다. kubelet이 없으면 노드가 NotReady가 되고 Pod가 서비스의 엔드포인트에서 빠지기 때문입니다.
         API 서버나 etcd가 없으면 아무것도 바꿀 수 없습니다. '새 Pod'는 컨트롤러가 필요 없는 kubectl run입니다.
         Deployment였다면 컨트롤러 매니저가 필요합니다. '자가 치유'는 죽은 노드의 Pod를 교체하는 것으로, 다섯 모두 필요합니다.
@@ -1100,3 +1201,12 @@ parts:
     notes:
       en: A click on a keyword lists the scenes that show it. Students find the same index under Scenes.
       ko: 키워드를 클릭하면 그것을 보여 주는 장면이 나옵니다. 학생들은 장면 화면에서 같은 색인을 볼 수 있습니다.
+  summary:
+  - en: Each failed component stops some changes, but no running Pod.
+    ko: 컴포넌트가 죽으면 일부 변경이 막히지만 Pod는 계속 실행됩니다.
+  - en: API servers keep no state, so more of them share the load.
+    ko: API 서버는 무상태이므로 늘리면 부하가 분산됩니다.
+  - en: More etcd members survive more failures, but write no faster.
+    ko: etcd 멤버를 늘리면 장애에는 강해지지만 쓰기는 빨라지지 않습니다.
+  - en: One scheduler and one controller manager work. The rest stand by.
+    ko: 스케줄러와 컨트롤러 매니저는 리더만 일하고 나머지는 대기합니다.
