@@ -62,7 +62,7 @@ def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
     stage.wait("another part is shown", lambda: stage.part("scene").get_attribute("data-step") == first, START_S)
     stage.page.evaluate("location.hash = '#/study/lecture/5/9'")
     stage.wait("a step of a detour is shown", lambda: "runs as Pods" in stage.shown("scene-say"), START_S)
-    assert "static Pod" in stage.shown("lesson-notes")
+    stage.wait("it has its own notes", lambda: "static Pod" in stage.shown("lesson-notes"))
     assert stage.errors == []
 
 

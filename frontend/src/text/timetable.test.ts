@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { minutesText, timeLeft } from './timetable';
 
-const parts = [5, 20, 3].map((minutes) => ({ title: { en: '', ko: '' }, minutes, first: 0 }));
+const parts = [5, 20, 3].map((minutes) => ({ title: { en: '', ko: '' }, minutes, first: 0, has_opening: false, summary: [] }));
 
 it('counts what is left by the timetable, so that an overrun shortens the next part', () => {
   expect(timeLeft(parts, 0, 420)).toEqual({ part: -120, lesson: 1260 });
