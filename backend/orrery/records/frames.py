@@ -30,6 +30,7 @@ from orrery.records.machines import (
     OutageRecord,
     SettingsRecord,
 )
+from orrery.records.moments import MomentRecord
 from orrery.records.scenes import SceneRecord
 from orrery.records.scheduling import (
     BindingRecord,
@@ -65,6 +66,7 @@ Record = Annotated[
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | MomentRecord
     | WatchesRecord
     | StoryRecord
     | WaitRecord
@@ -140,9 +142,10 @@ class Hello(Model):
 
 
 class PageVisibility(Model):
-    """Page to server: whether the page is visible."""
+    """Page to server: whether the page is visible, and whether it slows down for the run's moments by itself."""
     type: Literal["seen"] = "seen"
     seen: bool
+    animates: bool = False
 
 
 ServerFrame = Annotated[

@@ -47,21 +47,26 @@ class Audience:
     """Counts the pages that show a run and the requests that wait for its clock, and knows when it was last used."""
 
     def __init__(self) -> None:
-        self.viewers = self._hidden_viewers = self.waiting_requests = 0
+        self.viewers = self._hidden_viewers = self._animating_viewers = self.waiting_requests = 0
         self._client_s = self._acted_s = -inf
 
     @property
     def is_watching(self) -> bool:
         return self.viewers > self._hidden_viewers
 
+    @property
+    def animates(self) -> bool:
+        """Whether all visible pages slow down for the run's moments by themselves."""
+        return 0 < self._animating_viewers == self.viewers - self._hidden_viewers
+
     def is_present(self, after_action_s: float) -> bool:
         """Whether a page shows the run, a real client uses it, or somebody has acted within that time."""
         now_s = monotonic()
         return self.viewers > 0 or now_s - self._client_s < CLIENT_S or now_s - self._acted_s < after_action_s
 
-    def count_viewers(self, viewers: int, hidden: int = 0) -> None:
-        """Sets the number of pages, and of those among them that are in the background."""
-        self.viewers, self._hidden_viewers = viewers, hidden
+    def count_viewers(self, viewers: int, hidden: int = 0, animating: int = 0) -> None:
+        """Sets the number of pages, and of those among them that are in the background, or animate by themselves."""
+        self.viewers, self._hidden_viewers, self._animating_viewers = viewers, hidden, animating
 
     def note_client(self) -> None:
         self._client_s = monotonic()
@@ -81,7 +86,7 @@ class Audience:
             self.waiting_requests -= 1
 
     def leave(self) -> None:
-        self.viewers = self._hidden_viewers = self.waiting_requests = 0
+        self.viewers = self._hidden_viewers = self._animating_viewers = self.waiting_requests = 0
 
 
 class LiveRun(Simulation):
@@ -197,6 +202,7 @@ class LiveRun(Simulation):
         pace, player = self.pace, self.player
         with self.batches.marking_steps() if pace.running else nullcontext():
             pace.watched = (player is not None and player.state == "playing") or self.audience.is_watching
+            pace.pages_animate = self.audience.animates
             for segment in pace.advance(wall_s, BUDGET_S) if player is None else player.advance(pace, wall_s, BUDGET_S):
                 self.batches.send(segment)
             self.batches.send_rest()

@@ -68,7 +68,7 @@ def _send_snapshot(run: LiveRun, call: OpenCall) -> None:
 
 
 def _count_viewers(run: LiveRun, call: OpenCall) -> None:
-    run.audience.count_viewers(call.arguments["all"], call.arguments["hidden"])
+    run.audience.count_viewers(call.arguments["all"], call.arguments["hidden"], call.arguments.get("animating", 0))
     run.poke()
     call.end()
 

@@ -2,7 +2,7 @@
   import { backend } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
-  import { clockText, rateText } from '../text/format';
+  import { clockText, rateText, secondsText } from '../text/format';
   import { t } from '../text/index.svelte';
   import Icon from '../parts/Icon.svelte';
   import IconButton from '../parts/IconButton.svelte';
@@ -52,11 +52,13 @@
     {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
   </div>
   <div class="clock grid min-w-0" class:idle={store.live}>
-    <output class="mono time weight-500 tight text-24" class:past={!store.live} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
+    <output class="mono time weight-500 tight text-24" class:past={!store.live || store.isBehind} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
         <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(backend.hasEnd ? 'saved.end' : 'clock.live')}</button>
         <button data-need="branch" class="here touch aligned text-brass weight-600 gap-4 rounded-card" title={t('branch.hereHint')} disabled={forking} onclick={branchHere} data-testid="branch-here"><Icon name="branch" size={1} />{t('branch.here')}</button>
+      {:else if store.isBehind}
+        <span class="clip text-brass weight-600" data-testid="behind">{t('animation.behind', { time: secondsText(Math.max(1, Math.floor(store.endNs / 1e9) - store.second) * 1e9) })}</span>
       {:else if store.pace.waiting_requests > 0 && store.pace.paused}
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
       {:else}

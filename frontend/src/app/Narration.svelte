@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
+  import AnimationButton from './AnimationButton.svelte';
   import Glyph from '../parts/Glyph.svelte';
   import { player } from '../player/player.svelte';
   import { narrator } from '../pictures/narration/narration.svelte';
@@ -18,10 +19,13 @@
 </script>
 
 <!-- Hidden while a scene's caption or the lecture's messages are shown. -->
-<p class="narration {sentence.tone} aligned weight-600 gap-12 text-18 max-w-full border on-card" class:silent={player.on} role="status" aria-live="polite" data-testid="narration" title={sentence.text} bind:clientWidth={width}>
-  {#if sentence.protocol}<Glyph protocol={sentence.protocol} />{:else}<i class="rigid circle"></i>{/if}
-  <span class="clip" bind:this={words} data-lines="1">{sentence.text}</span>
-</p>
+<div class="narration {sentence.tone} aligned weight-600 gap-12 text-18 max-w-full border on-card" class:silent={player.on} bind:clientWidth={width}>
+  <p class="aligned grow gap-12 min-w-0" role="status" aria-live="polite" data-testid="narration" data-tone={sentence.tone} title={sentence.text}>
+    {#if sentence.protocol}<Glyph protocol={sentence.protocol} />{:else}<i class="rigid circle"></i>{/if}
+    <span class="clip" bind:this={words} data-lines="1">{sentence.text}</span>
+  </p>
+  <AnimationButton />
+</div>
 
 <style>
   .narration {
@@ -29,6 +33,11 @@
     min-width: min(34rem, 100%);
     height: 2.75rem;
     padding: 0 var(--space-24);
+    border-radius: var(--radius-pill);
+  }
+
+  .narration > :global(button) {
+    margin-right: calc(var(--space-6) - var(--space-24));
     border-radius: var(--radius-pill);
   }
 

@@ -7,6 +7,7 @@ import { control } from '../actions/actions';
 import { type Step, stepForward } from './past';
 
 export function playOrPause(): void {
+  store.isPausedHere = true;
   if (store.live && backend.hasEnd) {
     store.scrubTo(0);
     store.playPast(1);
@@ -17,11 +18,15 @@ export function playOrPause(): void {
 }
 
 export function goOn(step: Step): void {
-  if (!store.live) void stepForward(step);
+  store.isPausedHere = false;
+  if (store.isBehind) store.backToLive();
+  else if (!store.live) void stepForward(step);
   else if (backend.isLive) control({ action: 'step', step });
 }
 
 export function skip(): void {
-  if (!store.live) void stepForward('milestone');
+  store.isPausedHere = false;
+  if (store.isBehind) store.backToLive();
+  else if (!store.live) void stepForward('milestone');
   else if (backend.isLive) control({ action: 'skip' });
 }

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 9da3777b28aa267c04337500a9b22161abdadff82b27136c96a6480b4287ec76
+// schema sha256 1b299d7c1f717ccecc341976efee0e327e1c39c47f0f00b3cf518f9591c92f72
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -497,6 +497,7 @@ export interface RecordChange {
         | SchedulerRecord
         | FlowRecord
         | HopRecord
+        | MomentRecord
         | WatchesRecord
         | StoryRecord
         | WaitRecord
@@ -1163,6 +1164,65 @@ export interface HopRecord {
   source: string;
   target: string;
   type: "hop";
+}
+/**
+ * One thing that has happened at `time_ns`. A page that plays it takes `ms` from `from_ns` to `to_ns`. These spans
+ * do not overlap, so that the instant on the screen decides what is drawn.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "MomentRecord".
+ */
+export interface MomentRecord {
+  cpu_milli: number;
+  event: number;
+  flow: number;
+  from_ns: number;
+  id: string;
+  is_last: boolean;
+  kind:
+    | "fault"
+    | "vote"
+    | "message"
+    | "stored"
+    | "asks"
+    | "filter"
+    | "fits"
+    | "score"
+    | "lot"
+    | "choice"
+    | "refused"
+    | "preemption"
+    | "bound"
+    | "sandbox"
+    | "image"
+    | "container";
+  label: Words | string;
+  memory_bytes: number;
+  ms: number;
+  node: string;
+  nodes: NodeResult[];
+  pod: string;
+  protocol: "api" | "watch" | "etcd" | "raft" | "cri" | "cni" | "csi" | "image" | "traffic" | "dns" | "probe" | "tcp";
+  sentence: Words | string;
+  source: string;
+  subject: string;
+  target: string;
+  time_ns: number;
+  to_ns: number;
+  tone:
+    "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
+  type: "moment";
+}
+/**
+ * What a moment of a scheduling decision says about one node.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "NodeResult".
+ */
+export interface NodeResult {
+  node: string;
+  points: number;
+  text: Words | string;
 }
 /**
  * The watches that a role has open.
@@ -3904,12 +3964,13 @@ export interface OwnVotes {
   question: string;
 }
 /**
- * Page to server: whether the page is visible.
+ * Page to server: whether the page is visible, and whether it slows down for the run's moments by itself.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "PageVisibility".
  */
 export interface PageVisibility {
+  animates?: boolean;
   seen: boolean;
   type?: "seen";
 }
@@ -4020,6 +4081,7 @@ export interface RecordSnapshot {
     | SchedulerRecord
     | FlowRecord
     | HopRecord
+    | MomentRecord
     | WatchesRecord
     | StoryRecord
     | WaitRecord

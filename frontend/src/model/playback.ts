@@ -6,6 +6,7 @@
  * In the past the clock is paused, or plays the recording forward or backward.
  */
 import type { PlaybackSegment } from '../wire';
+import { Delay } from './moments';
 
 const TARGET_MS = 40;
 const LATE_MS = 1500;
@@ -29,10 +30,12 @@ export class Playback {
   patient = false;
   /** Playback is paused on this screen; new segments are kept for later. */
   held = false;
+  /** Keeps the live view behind the present while an animation plays. */
+  readonly delay = new Delay();
 
   /** The instant on the screen. */
   get displayNs(): number {
-    return this.scrubbedNs ?? this.liveNs;
+    return this.scrubbedNs ?? this.delay.ns ?? this.liveNs;
   }
 
   /** The instant of the live view, even while the past is shown. */
@@ -54,6 +57,7 @@ export class Playback {
     this.spentMs = 0;
     this.queuedMs = 0;
     this.liveNs = nowNs;
+    this.delay.restart(nowNs + 1);
     this.scrubbedNs = null;
     this.direction = 0;
   }
@@ -77,12 +81,13 @@ export class Playback {
 
   /** Plays the recording from the current instant; forward at most to `untilNs`. */
   play(direction: -1 | 1, untilNs = Infinity): void {
-    this.scrubbedNs ??= this.liveNs;
+    this.scrubbedNs ??= this.displayNs;
     this.direction = direction;
     this.untilNs = untilNs;
   }
 
   backToLive(): void {
+    this.delay.catchUp(this.liveNs);
     this.scrubbedNs = null;
     this.direction = 0;
   }

@@ -70,13 +70,13 @@ describe('the websocket', () => {
 
   it('reports that the page is hidden, also on a new connection', () => {
     const { socket } = connect();
-    socket.show(false);
+    socket.show({ seen: false, animates: false });
     const line = FakeSocket.made[0]!;
     expect(line.sent).toEqual([]);
     line.onopen!();
-    expect(JSON.parse(line.sent[1]!)).toEqual({ type: 'seen', seen: false });
-    socket.show(true);
-    expect(JSON.parse(line.sent[2]!)).toEqual({ type: 'seen', seen: true });
+    expect(JSON.parse(line.sent[1]!)).toEqual({ type: 'seen', seen: false, animates: false });
+    socket.show({ seen: true, animates: false });
+    expect(JSON.parse(line.sent[2]!)).toEqual({ type: 'seen', seen: true, animates: false });
   });
 
   it('reconnects with growing delays', () => {

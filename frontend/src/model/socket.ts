@@ -40,7 +40,7 @@ export class FrameSocket {
   private delayMs = FIRST_DELAY_MS;
   private closed = false;
   private ready = false;
-  private seen = true;
+  private shown = { seen: true, animates: false };
 
   constructor(
     private readonly hooks: SocketHooks,
@@ -55,7 +55,7 @@ export class FrameSocket {
     socket.onopen = () => {
       socket.send(JSON.stringify(this.hooks.hello()));
       this.ready = true;
-      if (!this.seen) this.show(false);
+      if (!this.shown.seen || this.shown.animates) this.show(this.shown);
     };
     socket.binaryType = 'arraybuffer';
     const take = (text: string) => {
@@ -84,9 +84,9 @@ export class FrameSocket {
   }
 
   /** Reports whether the page is visible: a hidden page does not slow the clock down. */
-  show(seen: boolean): void {
-    this.seen = seen;
-    const frame: PageVisibility = { type: 'seen', seen };
+  show(shown: Omit<PageVisibility, 'type'>): void {
+    this.shown = shown;
+    const frame: PageVisibility = { type: 'seen', ...shown };
     if (this.ready) this.socket?.send(JSON.stringify(frame));
   }
 

@@ -5,9 +5,11 @@
  * forward or back and find the records that differ, so that playing and scrubbing use the same code. Memory is bounded:
  * the oldest versions are deleted, and `horizonNs` is the instant from which the recording is complete.
  */
-import type { AnyRecord, Batch, RecordChange, Mark, RecordSnapshot } from '../wire';
+import type { AnyRecord, Batch, RecordChange, Mark, MomentRecord, RecordSnapshot } from '../wire';
 import { KEPT, MessageLog } from './messages';
 import { PaceLog } from './pacelog';
+
+const MOMENTS_KEPT = 200;
 
 interface Versions {
   times: number[];
@@ -29,6 +31,8 @@ export class Timeline {
   readonly messages: MessageLog;
   readonly paces = new PaceLog();
   marks: Mark[] = [];
+  /** The latest ones, in order. */
+  moments: MomentRecord[] = [];
   /** The recording is complete from this instant on. */
   horizonNs = 0;
   /** The latest known instant. */
@@ -128,7 +132,7 @@ export class Timeline {
     this.messages.clear();
     this.paces.clear();
     this.focus = { times: [], flows: [] };
-    this.marks = [];
+    [this.marks, this.moments] = [[], []];
     this.markIds.clear();
     this.versions.clear();
     this.journalStart += this.journal.length;
@@ -155,6 +159,7 @@ export class Timeline {
     versions.times.push(t);
     versions.values.push(record);
     this.journal.push({ t, id });
+    if (record?.type === 'moment' && record.from_ns > (this.moments.at(-1)?.from_ns ?? -1)) this.moments = [...this.moments.slice(1 - MOMENTS_KEPT), record];
   }
 
   private focusOn(t: number, flow: number | null): void {

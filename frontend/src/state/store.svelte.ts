@@ -7,6 +7,7 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
+import { leadingFlow, momentAt, walkMoments } from '../model/moments';
 import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
@@ -16,7 +17,7 @@ import { api } from './api';
 import { currentBranch, PREPARED } from './currentBranch.svelte';
 import { CALM_MS } from './frames';
 import { type RunChange, runChange } from './runChange';
-import type { AnyRecord, Batch, BranchView, Mark, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
+import type { AnyRecord, Batch, BranchView, Mark, MomentRecord, Pace, PlayingLesson, PresenterView, RecordOf, RecordType, RunInfo, ServerFrame, RecordSnapshot } from '../wire';
 import { backend } from '../backends/current';
 
 export type Table<T extends RecordType> = ReadonlyMap<string, RecordOf<T>>;
@@ -51,6 +52,7 @@ const TYPES: RecordType[] = [
   'scheduler',
   'flow',
   'hop',
+  'moment',
   'story',
   'wait',
   'scene',
@@ -111,6 +113,24 @@ export class Store {
   bands = $state.raw<readonly Band[]>([]);
   /** Virtual seconds per second of real time, measured on this screen a few times a second. */
   rate = $state(0);
+  /** The moment that is being played. */
+  moment = $state.raw<MomentRecord | null>(null);
+  /** The live view plays an animation of what has already happened. */
+  isBehind = $state(false);
+  /** While it does, the records after its last known moment, so that a picture can be laid out for them. */
+  endTables = $state.raw<readonly Tables[]>([]);
+  /** The user has paused on this page, so an animation pauses too. */
+  isPausedHere = false;
+  /** The picture on the screen can play moments. */
+  private playsMoments = $state(false);
+  private readonly animates = $derived(this.playsMoments && !this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
+  /** The beginning of the latest animation, if it can be shown again. */
+  readonly replayable = $derived.by(() => {
+    const moments = this.animates && this.live ? [...this.table('moment').values()] : [];
+    const flow = leadingFlow(moments);
+    const first = moments.find((each) => each.flow === flow && each.ms > 0 && each.kind !== 'vote');
+    return first && first.from_ns > this.recording.live.horizonNs ? first.from_ns : null;
+  });
   private readonly tables = new SvelteMap<RecordType, Records<AnyRecord>>(TYPES.map((type) => [type, new Records()]));
   private present: Pace = NO_PACE;
   private cursor: Cursor = this.recording.live.cursor();
@@ -126,6 +146,7 @@ export class Store {
   private slowTick = 0;
   private measured = 0;
   private retryMs = 0;
+  private endTablesNs: number | null = null;
   private clock: PreparedClock | null = null;
   private readonly listeners = new Set<FrameListener>();
   private readonly resets = new Set<() => void>();
@@ -184,7 +205,23 @@ export class Store {
     this.tellSeen();
   }
 
-  private readonly tellSeen = (): void => this.socket?.show(!document.hidden);
+  private readonly tellSeen = (): void => this.socket?.show({ seen: !document.hidden, animates: this.playsMoments });
+
+  /** For a picture that plays moments. Returns a function to call when it does so no more. */
+  playMoments(): () => void {
+    const set = (plays: boolean) => {
+      this.playsMoments = plays;
+      this.tellSeen();
+    };
+    set(true);
+    return () => set(false);
+  }
+
+  showAgain(): void {
+    if (this.replayable !== null) this.playback.delay.restart(this.replayable);
+    this.isPausedHere = false;
+    this.jumped();
+  }
 
   disconnect(): void {
     document.removeEventListener('visibilitychange', this.tellSeen);
@@ -274,11 +311,13 @@ export class Store {
     const before = this.playback.presentNs;
     if (this.clock) this.standAt(this.clock(wallMs));
     this.playback.paused = this.pace.paused;
-    const ns = this.playback.advance(wallMs);
+    this.playback.advance(wallMs);
+    const ns = this.delayed(wallMs);
     if (wallMs > 0) this.measure((this.playback.presentNs - before) / 1e6 / wallMs);
     this.retryMs -= wallMs;
     this.followPlayback();
     this.show(ns);
+    this.moment = this.isBehind || this.prepared || (this.animates && !this.live) ? momentAt(this.timeline.moments, ns) : null;
     if (this.ns !== ns) this.ns = ns;
     const second = Math.floor(ns / 1e9);
     if (this.second !== second) this.second = second;
@@ -288,9 +327,21 @@ export class Store {
       if (this.rate !== this.measured) this.rate = this.measured;
       this.readMarks();
     }
-    let waitMs = CALM_MS;
+    let waitMs = this.moment || this.isBehind ? 0 : CALM_MS;
     for (const listener of this.listeners) waitMs = Math.min(waitMs, listener(ns, wallMs) ?? CALM_MS);
     return waitMs;
+  }
+
+  /** The instant to show, after the time that moments take. */
+  private delayed(wallMs: number): number {
+    const { delay, presentNs, live } = this.playback;
+    const { moments, paces } = this.recording.live;
+    const isPaused = this.isPausedHere && this.pace.paused;
+    delay.advance(this.animates && live ? moments : [], presentNs, isPaused ? 0 : wallMs * this.pace.factor, (ns, ms) => paces.walk(ns, ms));
+    this.isBehind = delay.ns !== null;
+    const endNs = this.isBehind ? moments.at(-1)!.to_ns : null;
+    if (endNs !== this.endTablesNs) [this.endTablesNs, this.endTables] = [endNs, endNs === null ? [] : [tablesAt(this.recording.live, endNs)]];
+    return this.playback.displayNs;
   }
 
   private standAt({ ns, paused }: ReturnType<PreparedClock>): void {
@@ -338,7 +389,7 @@ export class Store {
     this.recording.live.extend(batch);
     this.playback.push(batch.stretch);
     if (batch.pace) this.present = batch.pace;
-    if (batch.pace && this.live) this.pace = batch.pace;
+    if (batch.pace && this.live && !this.isBehind) this.pace = batch.pace;
     if (batch.branches) this.follow(batch.branches);
     if (batch.digest && this.run) this.run = { ...this.run, digest: batch.digest };
   }
@@ -376,7 +427,7 @@ export class Store {
 
   /** In the past, the flow in focus is the one of that time. */
   private lookAtFocus(ns: number): void {
-    if (this.live) {
+    if (this.live && !this.isBehind) {
       if (this.pace !== this.present) this.pace = this.present;
       return;
     }
@@ -392,7 +443,9 @@ export class Store {
     if (!segment) return ns; // not loaded yet
     const { mode, factor } = this.pace;
     const rate = mode === 'fastest' ? FAST_FORWARD : factor;
-    const next = mode === 'cinematic' ? segment.timeline.paces.walk(ns, wallMs) : ns + wallMs * 1e6 * rate;
+    const { timeline } = segment;
+    const moments = this.animates && !backward ? timeline.moments.filter(({ pod, flow, from_ns }) => pod || flow === timeline.focusAt(from_ns)) : [];
+    const next = mode === 'cinematic' ? walkMoments(moments, ns, wallMs, (at, ms) => timeline.paces.walk(at, ms)) : ns + wallMs * 1e6 * rate;
     if (backward) return Math.max(next === ns ? segment.fromNs : next, segment.fromNs, this.horizonNs);
     return Math.min(next === ns ? segment.toNs : next, segment.toNs);
   }

@@ -11,6 +11,9 @@ for a node takes COUNTDOWN_S.
 Without viewers, time passes at least in real time, so that real clients are answered at once. With viewers, the request
 of a client is shown at an increasing speed, so that it is answered before the client has waited too long.
 
+The Overview plays moments from the recording (`projections/moments`). While all viewers show it, time does not slow
+down for a request or for a client that waits.
+
 The clock cannot fall behind without limit: in W seconds without a pause at least (W - MAX_BEHIND_S) / CATCH_UP virtual
 seconds pass, if the machine is fast enough and nobody has paused or slowed the clock. The further it is behind, the
 less time each hop gets.
@@ -77,6 +80,8 @@ class PaceController:
         self._pending_work = projections.pending_work
         self._load = projections.load
         self._waits = projections.waits
+        self._moments = projections.moments
+        self._moments_seen = 0
         self._clock = clock
         self.mode: Mode = "cinematic"
         self.every_message = False
@@ -86,6 +91,7 @@ class PaceController:
         self.rate = 1.0
         self.least_rate = 0.0  # of cinematic time, while a scene does not want to wait
         self.watched = True
+        self.pages_animate = False
         self.patience = Patience(clock)
         self.after_slice: Callable[[], bool] = lambda: False  # a scene checks its condition; True: stop here
         self._next_focus: int | None = None
@@ -253,6 +259,8 @@ class PaceController:
             rate = self._store.guard.call("the pace", self._fitting_rate, wall_s, otherwise=1.0)
             rate = max(rate, self.least_rate * self.factor)
         left_s = self.patience.left_s()
+        if left_s is not None and self._is_animated:
+            return max(rate, min(self.factor, 1.0))
         if left_s is None or rate >= 1.0:
             return rate
         return min(1.0, rate * PATIENCE_S / max(left_s, 1e-9))
@@ -263,7 +271,9 @@ class PaceController:
         if self._lingers():
             self._catch_up = CATCH_UP
             return self.factor * max(LINGERING_RATE, self._least_rate())
-        if self._follows_story():
+        if self._pages_play_focus():
+            self.rate = max(self.rate, self.factor)
+        elif self._follows_story():
             if shown := self._story.moving(self._kernel.now_ns):
                 latency_ns = min(message.arrives_ns - message.time_ns for message in shown)
                 return self.factor * max(latency_ns / SECOND / STORY_HOP_S, LINGERING_RATE, self._least_rate())
@@ -285,10 +295,17 @@ class PaceController:
         self._story.follow(self.focus)
         return flow.kind != "election" and flow.number != self._request_without_api
 
+    @property
+    def _is_animated(self) -> bool:
+        return self.pages_animate and self.mode == "cinematic" and not self.every_message
+
+    def _pages_play_focus(self) -> bool:
+        return self._is_animated and self._follows_story() and self._flows.by_number[self.focus or 0].kind == "request"
+
     def _lingers(self) -> bool:
         """Not while a client waits for its answer."""
         is_watched = self.mode == "cinematic" and self.watched and self.patience.left_s() is None
-        return is_watched and self._follows_story() and self._story.linger_s > 0
+        return is_watched and self._follows_story() and self._story.linger_s > 0 and not self._pages_play_focus()
 
     def _least_rate(self) -> float:
         """0 while the clock is only a little behind, then from a ten-thousandth up to real time."""
@@ -362,6 +379,10 @@ class PaceController:
             arrived = self._awaited_messages.pop(event.message, False)  # type: ignore[attr-defined]
             if self._goal == "message" and (arrived or self._calm):
                 self._stop_here()
+        if self._moments_seen != self._moments.count:
+            self._moments_seen = self._moments.count
+            if self._is_cinematic():
+                self._stop_here()  # so that the recording has the records of this instant
         if self._goal == "event" and kind is not MessageReceived and self._is_step(event):
             self._stop_here()
 

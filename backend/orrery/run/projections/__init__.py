@@ -41,6 +41,7 @@ from orrery.run.projections.load import RequestLoad
 from orrery.run.projections.machines import Machines
 from orrery.run.projections.marks import Marks
 from orrery.run.projections.metrics import MetricSamples
+from orrery.run.projections.moments import Moments
 from orrery.run.projections.object_versions import ObjectVersions
 from orrery.run.projections.observations import Observations
 from orrery.run.projections.outages import Outages
@@ -102,6 +103,7 @@ class Projections:
         self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
+        self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops).log
         self._add(StandingWatches, store)
         self.recent = self._add(RecentEvents)
         self.etcd_activity = self._add(EtcdActivity)
@@ -125,6 +127,7 @@ class Projections:
         self.flows.by_number.clear()
         self.scheduling.forget()
         self.hops.forget()
+        self.moments.forget()
         self.machines.show_all()
         self._store.begin()
 

@@ -35,7 +35,9 @@ class _Key(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class _Hop:
+class Hop:
+    """Messages of one kind between two roles."""
+
     key: _Key
     protocol: ProtocolName
     event: int
@@ -43,18 +45,19 @@ class _Hop:
     count: int = 1
     failed: bool = False
     is_read: bool = False
-    answer: int = 0  # of a request: the event in which the API server has answered it
+    is_answered: bool = False  # of a request: the load balancer has its answer
 
 
 class Hops:
-    """The last HOPS_KEPT hops."""
+    """The last HOPS_KEPT hops. `added`: by the latest message."""
 
     def __init__(self, store: RecordStore, kernel: Kernel) -> None:
         self._store = store
         self._kernel = kernel
-        self._hops: dict[_Key, _Hop] = {}
-        self._calls: dict[int, tuple[int, _Hop]] = {}  # unanswered requests: by call, the last message and the hop
-        self._news: dict[tuple[int, str], _Hop | None] = {}  # a manager's first watch event of a flow; None: drawn
+        self.added: list[Hop] = []
+        self._hops: dict[_Key, Hop] = {}
+        self._calls: dict[int, tuple[int, Hop]] = {}  # unanswered requests: by call, the last message and the hop
+        self._news: dict[tuple[int, str], Hop | None] = {}  # a manager's first watch event of a flow; None: drawn
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent, MessageDropped: self._dropped}
@@ -64,6 +67,7 @@ class Hops:
             self._remove(key)
 
     def _sent(self, event: MessageSent) -> None:
+        self.added.clear()
         if event.quiet or not event.flow or event.protocol == "raft":
             return
         if event.protocol == "api" and event.part in ("request", "stream"):
@@ -109,23 +113,26 @@ class Hops:
         hop = replace(_hop(event, role, API, _request_label(method, plural, subresource)), is_read=is_read)
         self._await(event, self._add(hop))
 
-    def _await(self, event: MessageSent, hop: _Hop) -> None:
+    def _await(self, event: MessageSent, hop: Hop) -> None:
         self._calls[event.call] = (event.message, hop)
         if len(self._calls) > CALLS_KEPT:
             del self._calls[next(iter(self._calls))]
 
     def _answered(self, event: MessageSent) -> None:
         asked = self._calls[event.call][1]
-        if asked.key.source not in (API, self._role(event.target)):
-            self._calls[event.call] = (event.message, replace(asked, answer=event.id))  # to the load balancer
+        is_final = asked.key.source in (API, self._role(event.target))  # otherwise it goes to the load balancer
+        if is_final:
+            del self._calls[event.call]
+        else:
+            self._calls[event.call] = (event.message, replace(asked, is_answered=event.part == "response"))
+        if asked.is_answered if event.part == "response" else not is_final:
             return
-        del self._calls[event.call]
         failed = event.part == "error" or getattr(event.body, "code", 200) >= 400
         label = localized("error", "오류") if event.part == "error" else event.kind if event.protocol == "api" else ""
         if asked.key.source == CLIENT or asked.key.target == ETCD:
             answer = _hop(event, asked.key.target, asked.key.source, label)
             key = answer.key._replace(flow=asked.key.flow)
-            self._add(replace(answer, key=key, event=asked.answer or event.id, failed=failed, is_read=asked.is_read))
+            self._add(replace(answer, key=key, failed=failed, is_read=asked.is_read))
 
     def _dropped(self, event: MessageDropped) -> None:
         for call, (message, hop) in self._calls.items():
@@ -150,14 +157,15 @@ class Hops:
         """Schedulers that stand by watch too."""
         return getattr(self._store.records.get(component), "leader", None) is not False
 
-    def _add(self, hop: _Hop) -> _Hop:
+    def _add(self, hop: Hop) -> Hop:
+        self.added.append(hop)
         before = self._hops.pop(hop.key, None)
         self._show(hop if before is None else replace(hop, event=before.event, count=before.count + 1))
         if len(self._hops) > HOPS_KEPT:
             self._remove(next(iter(self._hops)))
         return hop
 
-    def _show(self, hop: _Hop) -> None:
+    def _show(self, hop: Hop) -> None:
         self._hops[hop.key] = hop
         key, record_id = hop.key, _id(hop.key)
         self._store.touch(hop.last_ns, record_id, lambda: HopRecord(
@@ -174,9 +182,9 @@ def _id(key: _Key) -> str:
     return f"hop/{key.flow}/{key.source}>{key.target}/{key.label}"
 
 
-def _hop(event: MessageSent, source: str, target: str, label: str) -> _Hop:
+def _hop(event: MessageSent, source: str, target: str, label: str) -> Hop:
     protocol: Any = event.protocol
-    return _Hop(_Key(event.flow, source, target, label), protocol, event.id, event.time_ns)
+    return Hop(_Key(event.flow, source, target, label), protocol, event.id, event.time_ns)
 
 
 def _asked(kind: str) -> tuple[str, str, str]:

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
-from typing import Any
+from typing import Any, Literal
 
 import orjson
 
@@ -20,6 +20,8 @@ from orrery.server.branches.connection import RunConnection
 
 MAX_KEPT = 8 << 20  # bytes
 KEPT_FOR_ONE = 512 << 10  # of a student's branch: a snapshot for one page costs little, and a class has many branches
+
+PageState = Literal["hidden", "watching", "animating"]
 
 
 class PageBatch:
@@ -44,7 +46,7 @@ class Batches(ABC):
 
     def __init__(self, run_id: str, seq: int = 0) -> None:
         self.run_id = run_id
-        self.listeners: dict[Callable[[PageBatch], object], bool] = {}  # with whether the page is in the background
+        self.listeners: dict[Callable[[PageBatch], object], PageState] = {}
         self._kept: deque[PageBatch] = deque()
         self._kept_size = 0
         self._most_bytes = MAX_KEPT
@@ -72,10 +74,11 @@ class Batches(ABC):
     async def snapshot(self) -> PageBatch:
         """The current state, with the number of the last batch that it contains. Raises RunLost."""
 
-    def listen(self, listener: Callable[[PageBatch], object], *, hidden: bool) -> None:
-        """Adds a page, or changes whether it is `hidden` in the background."""
-        if self.listeners.get(listener) != hidden:
-            self.listeners[listener] = hidden
+    def listen(self, listener: Callable[[PageBatch], object], *, hidden: bool, animates: bool = False) -> None:
+        """Adds a page, or changes whether it is `hidden` in the background, or `animates` by itself."""
+        state: PageState = "hidden" if hidden else "animating" if animates else "watching"
+        if self.listeners.get(listener) != state:
+            self.listeners[listener] = state
             self._count()
 
     def leave(self, listener: Callable[[PageBatch], object]) -> None:
@@ -106,7 +109,9 @@ class Feed(Batches):
 
     def _count(self) -> None:
         if not self._connection.is_lost:
-            self._connection.call("viewers", {"all": len(self.listeners), "hidden": sum(self.listeners.values())})
+            states = list(self.listeners.values())
+            counts = {"all": len(states), "hidden": states.count("hidden"), "animating": states.count("animating")}
+            self._connection.call("viewers", counts)
 
     async def _fetch(self) -> PageBatch:
         seq, text = await self._connection.ask("snapshot")

@@ -49,7 +49,7 @@ class Viewer:
         self._woken = asyncio.Event()
         self._feed: Batches | None = None
         self._hide_timer: asyncio.TimerHandle | None = None
-        self._is_hidden = False
+        self._is_hidden = self._animates = False
         self.behind = False  # it lost batches and needs a snapshot
         self.run_has_ended = False  # another run has begun
         self._notices: dict[str, str] = {}  # frames of the server that were not sent yet: the latest of each type
@@ -61,8 +61,9 @@ class Viewer:
         self._feed = feed
         self._report_visibility()
 
-    def set_visible(self, seen: bool) -> None:
-        """The page came to the front or went to the background."""
+    def set_visible(self, seen: bool, *, animates: bool = False) -> None:
+        """The page came to the front or went to the background, or shows another picture."""
+        self._animates = animates
         if self._hide_timer is not None:
             self._hide_timer.cancel()
             self._hide_timer = None
@@ -78,7 +79,7 @@ class Viewer:
 
     def _report_visibility(self) -> None:
         if self._feed is not None:
-            self._feed.listen(self.add_batch, hidden=self._is_hidden)
+            self._feed.listen(self.add_batch, hidden=self._is_hidden, animates=self._animates)
 
     def add_batch(self, batch: PageBatch) -> None:
         if len(self._waiting) >= MAX_WAITING:
@@ -304,6 +305,7 @@ async def _until_closed(socket: WebSocket, viewer: Viewer) -> None:
             text = message.get("text") or ""
             if len(text) <= MAX_SEEN:
                 with suppress(ValidationError):
-                    viewer.set_visible(PageVisibility.model_validate_json(text).seen)
+                    told = PageVisibility.model_validate_json(text)
+                    viewer.set_visible(told.seen, animates=told.animates)
     except (WebSocketDisconnect, RuntimeError):
         return

@@ -73,6 +73,11 @@ class Section(BaseModel):
         """The notes of each caption."""
         return tuple(notes for each in self.steps for notes in _notes_of(each.step))
 
+    @property
+    def is_animated(self) -> bool:
+        """A table's row shows only its results: it has too many actions to watch each message."""
+        return ".table." not in self.steps[-1].place
+
     def config(self) -> ClusterConfig:
         scene = self.steps[0].step.scene
         return (scene_named(scene).config or default_config)() if scene else cluster_of(self.start.cluster)

@@ -1,13 +1,14 @@
 /**
  * The sentence at the top: what is happening now.
  *
- * It follows the story of the flow in focus. Other sentences stay long enough to be read, unless they are no longer true or
+ * It tells the moment that an animation plays, or follows the story of the flow in focus. Other sentences stay long enough to be read, unless they are no longer true or
  * something breaks: marks of the timeline, then the newest message in focus if the pace shows every message or the flow has
  * no story. While nothing happens, it names the worst problem or says that the cluster is idle.
  */
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
-import type { Mark, MessageView, MessageOutcome, Protocol, StoryLine, StoryRecord } from '../../wire';
+import { localize } from '../../text/index.svelte';
+import type { Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
 import { readingMs } from '../../model/reading';
 import { hopSentence, markSentence, situationSentence, storySentence } from './sentences';
 import { currentSituation, isStillTrue } from './situation';
@@ -87,6 +88,7 @@ class Narrator {
     this.lookedNs = ns;
     const story = this.story();
     this.hear(from, ns, story);
+    if (store.moment?.sentence) return this.sayMoment(store.moment);
     const stepped = this.steppedTo(ns);
     if (stepped) return this.sayHop(stepped, ns);
     const { hop } = this;
@@ -144,6 +146,12 @@ class Narrator {
     const lost = store.messages.endedBetween(from, ns).find((message) => own(message) && store.messages.lost(message));
     if (lost || onlyLost) return lost;
     return store.messages.inFlight(ns).filter(own).sort((a, b) => b.sent_ns - a.sent_ns)[0];
+  }
+
+  /** What the marks and the story say meanwhile is about the same, or about the Pods that are not followed. */
+  private sayMoment({ sentence, kind, tone, source, protocol, from_ns }: MomentRecord): void {
+    this.news = this.line = null;
+    this.say(() => localize(sentence), { tone: kind === 'refused' || tone === 'bad' ? 'bad' : 'busy', protocol: source ? protocol : null }, (ns) => ns >= from_ns);
   }
 
   private sayLine(line: StoryLine): void {

@@ -61,7 +61,7 @@
       <b class="aligned gap-4 text-{leader ? 'ok' : 'amber'} leading-tight" data-testid="waiting-writes">
         <Icon name={leader ? 'tick' : 'hang'} />{t(WRITES[Number(!!leader)]![Number(waiting > 0)]!, { count: waiting })}
       </b>
-      {#if leader}<button class="button small rigid" data-testid="election-again" onclick={showAgain}><Icon name="again" size={1} />{t('election.again')}</button>{/if}
+      {#if leader}<button class="button small rigid" data-testid="election-again" onclick={showAgain}><Icon name="again" size={1} />{t('animation.again')}</button>{/if}
     </div>
   </section>
 {/if}

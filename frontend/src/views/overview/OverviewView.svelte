@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The lecture's diagram: one box for each role, with the messages of the flow in focus, or of a scene's step. */
+  import { untrack } from 'svelte';
   import AddShop from '../../actions/AddShop.svelte';
   import BorderView from '../../pictures/figure/BorderView.svelte';
   import BoxView from '../../pictures/figure/BoxView.svelte';
@@ -18,6 +19,7 @@
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';
   import type { Box } from '../../wire';
+  import { Played } from './animation/played.svelte';
   import { exchangesOf } from './arrows';
   import { type Chain, chainOf, clientsOf } from './chain';
   import { DENSITY } from './density';
@@ -38,18 +40,20 @@
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
+  const played = new Played();
+  $effect(() => (player.on ? undefined : untrack(() => store.playMoments())));
   const sinceNs = $derived(player.focus?.since_ns);
-  const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : store.pace.focus);
+  const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : played.flow);
   const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
   const hopsIn = (tables: Tables) => all(tables.table('hop')).filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target)));
-  const stepTables = $derived(player.focus ? store.stepTables : []);
+  const stepTables = $derived(player.focus ? store.stepTables : store.endTables);
   const lastHops = $derived(hopsIn(stepTables.at(-1) ?? store));
-  const exchanges = $derived(exchangesOf(hopsIn(store), lastHops));
-  const busy = $derived(new Set(lastHops.flatMap(({ source, target }) => [source, target])));
+  const exchanges = $derived(exchangesOf(hopsIn(store).filter((hop) => !played.isComing(hop)), lastHops));
+  const busyIn = (tables: Tables) => new Set([...(player.focus ? lastHops : hopsIn(tables)).flatMap(({ source, target }) => [source, target]), ...played.busy]);
   const overviewIn = (tables: Tables) => overviewOf(
-    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
+    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter(({ uid, node }) => node || uid !== played.pod || tables !== store), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
     subjects,
-    busy,
+    busyIn(tables),
     density,
   );
   // Records change all the time, but seldom in what is drawn here.
@@ -57,6 +61,7 @@
   const now = $derived(JSON.parse(text) as Overview);
   const allVersions = $derived(stepTables.map(overviewIn));
   const versions = $derived(fit.reserved(allVersions));
+  const reservedText = $derived(player.focus ? '' : JSON.stringify(allVersions));
   const roleOf = (role: Role) => (each: Overview) => each.roles[role];
 
   const chainText = $derived.by(() => {
@@ -86,8 +91,8 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + chainText + outages + isEmpty} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
-    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} data-testid="overview" data-density={density} bind:this={root}>
+  <Fitted content={text + reservedText + chainText + outages + isEmpty} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
       <div class="plane fig-border plain dashed"></div>
       <span class="plane-name muted">{t('caption.controlPlane')}</span>
       {@render place('addons', ({ addons }) => (isFlat && fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
@@ -116,6 +121,9 @@
         {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       </div>
       {#if root}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
+      {#if root && store.table('moment').size > 0}
+        {#await import('./animation/Animation.svelte') then { default: Animation }}<Animation {root} moments={played.moments} coming={played.coming} isOn={played.isOn} {isFlat} />{/await}
+      {/if}
       {#if root && hasElected && !player.on}{#await import('./Election.svelte') then { default: Election }}<Election {root} {isElecting} />{/await}{/if}
     </div>
   </Fitted>
@@ -158,6 +166,12 @@
   .plane-name {
     grid-area: name;
     margin: -0.6em 0 0 0.8em;
+  }
+
+  /* What goes on beside an animation fades. */
+  .playing .plane-name,
+  .playing :global(:is([data-testid='traveller'], .standing)) {
+    visibility: hidden;
   }
 
   .addons {

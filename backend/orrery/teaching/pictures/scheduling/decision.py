@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from orrery.kernel import localized
 from orrery.records.figures import Bar, Bars, Cell, Figure, Grid, GridRow, Line, Listing, Panel, Stretch, Tone
+from orrery.run.stories.scheduling_words import refusal_words, scorer_words
 from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.teaching.pictures import shared_words
@@ -12,16 +13,6 @@ from orrery.teaching.pictures.scheduling import placing
 from orrery.teaching.pictures.things import shortened
 
 MOST_SCORED, MOST_REFUSALS, MOST_PLUGINS = 4, 4, 5
-_OTHER_TONES: tuple[Tone, ...] = ("pink", "orange")
-_SCORES: dict[str, tuple[str, Tone]] = {
-    "TaintToleration": (localized("taints", "테인트"), "violet"),
-    "NodeResourcesFit": (localized("resources", "리소스"), "blue"),
-    "NodeResourcesBalancedAllocation": (localized("balance", "균형"), "teal"),
-    "ImageLocality": (localized("image", "이미지"), "green"),
-    "NodeAffinity": (localized("preferred", "선호"), "pink"),
-    "InterPodAffinity": (localized("Pod affinity", "Pod 어피니티"), "orange"),
-    "PodTopologySpread": (localized("spread", "분산"), "orange"),
-}
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -89,7 +80,7 @@ def _filters(decision: SchedulingDecision, *, each_passed: bool) -> Grid:
 def _verdict(node: NodeVerdict, plugin: str) -> Cell:
     """Filters after the one that refused the node did not run."""
     if node.filters[-1].plugin == plugin:
-        return Cell(text=placing.refusal_words(node.filters[-1]), tone="bad")
+        return Cell(text=refusal_words(node.filters[-1]), tone="bad")
     return Cell(tone="ok" if any(each.plugin == plugin for each in node.filters) else "plain")
 
 
@@ -101,10 +92,7 @@ def _scorers(nodes: list[NodeVerdict]) -> dict[str, tuple[str, Tone]]:
         points = [score.weighted for node in nodes for score in node.scores if score.plugin == plugin]
         return max(points) - min(points)
 
-    return {
-        plugin: _SCORES.get(plugin, (shortened(plugin, 20), _OTHER_TONES[place % len(_OTHER_TONES)]))
-        for place, plugin in enumerate(sorted(given, key=difference))
-    }
+    return {plugin: scorer_words(plugin, place) for place, plugin in enumerate(sorted(given, key=difference))}
 
 
 def _scores(nodes: list[NodeVerdict]) -> Grid:

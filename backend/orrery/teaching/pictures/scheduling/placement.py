@@ -19,6 +19,7 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import NODES, PODDISRUPTIONBUDGETS, PODS
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line, Panel
+from orrery.run.stories.scheduling_words import CORDONED, refusal_words
 from orrery.scheduler.decision import Preemption
 from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.pod_requirements.requests import CPU, pod_requests
@@ -148,7 +149,7 @@ class _Placement:
     def _badges(self, node: Object) -> Iterator[Box]:
         name = name_of(node)
         if dig(node, "spec", "unschedulable"):
-            yield Box(id=f"cordon:{name}", title=shared_words.CORDONED, symbol="lock", tone="orange",
+            yield Box(id=f"cordon:{name}", title=CORDONED, symbol="lock", tone="orange",
                       round=True)
         for index, taint in enumerate(dig(node, "spec", "taints") or ()):
             if taint["key"] != f"{BUILT_IN_TAINTS}unschedulable":
@@ -234,7 +235,7 @@ class _Placement:
         for verdict in self.last[uid].nodes if uid in self.last else ():
             if verdict.node in nodes and not verdict.passed:
                 yield Arrow(source=f"pod:{uid}", target=f"host:{verdict.node}", tone="bad", refused=True,
-                            label=placing.refusal_words(verdict.filters[-1]))
+                            label=refusal_words(verdict.filters[-1]))
             elif verdict.node in nodes and self.filtered is not None:
                 yield Arrow(source=f"pod:{uid}", target=f"host:{verdict.node}", tone="ok",
                             label=shared_words.FITS)

@@ -9,7 +9,6 @@ from orrery.machinery.objects import Object, labels_of, name_of, node_name_of, p
 from orrery.machinery.resources import NODES, PODS
 from orrery.records.figures import Border, Box, Tone
 from orrery.scheduler.events import SchedulingDecision
-from orrery.scheduler.node_verdict import FilterVerdict
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, PictureRun
 from orrery.teaching.pictures.things import short_name, shortened
@@ -20,26 +19,6 @@ ZONE, HOSTNAME = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 SYSTEM = "kube-system"
 MOST_SUBJECTS = 40
 _ZONE_TONES: tuple[Tone, ...] = ("blue", "violet", "teal", "pink")
-# By a part of Kubernetes' own reason; the first that matches.
-_REASONS = {
-    "Insufficient cpu": localized("too little CPU", "CPU 부족"),
-    "Insufficient memory": localized("too little memory", "메모리 부족"),
-    "were unschedulable": shared_words.CORDONED,
-    "untolerated taint": localized("taint", "테인트"),
-    "PersistentVolume's node affinity": localized("volume elsewhere", "볼륨이 다른 곳에"),
-    "node affinity/selector": localized("no match", "조건 불일치"),
-    "existing pods anti-affinity": localized("their rule", "기존 Pod의 규칙"),
-    "pod anti-affinity": localized("anti-affinity", "안티어피니티"),
-    "pod affinity": localized("affinity", "어피니티"),
-    "topology spread": localized("too uneven", "차이 초과"),
-}
-
-
-def refusal_words(verdict: FilterVerdict) -> str:
-    """Why a filter refused a node."""
-    reasons = ", ".join(verdict.reasons)
-    known = (words for part, words in _REASONS.items() if part in reasons)
-    return next(known, shortened(reasons.removeprefix("node(s) ").removeprefix("are ") or verdict.plugin, 40))
 
 
 def more(count: int) -> str:

@@ -1,0 +1,51 @@
+"""Gives the moments of a recorded step their time, as the Overview does for a live run."""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from orrery.kernel import SECOND
+from orrery.records.scenes import SceneFocus
+from orrery.run.projections.hops import API, SCHEDULER
+from orrery.runner.api.details import Json
+
+NEAR_NS = 2 * SECOND  # so near to a moment, the pace's own slow motion is left out
+MOST_MOMENTS = 45
+
+
+def moments_in(batches: Sequence[Json]) -> list[Json]:
+    records = (change["record"] for batch in batches for change in batch["changes"])
+    return sorted((each for each in records if each and each["type"] == "moment"), key=lambda each: each["from_ns"])
+
+
+def shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
+    """The moments between the subjects of a step on the Overview. The pace itself slows down for an election."""
+    def is_subject(role: str) -> bool:
+        host = role.partition("/")[0]
+        return not focus.marks or role == API or any(
+            mark == f"host:{host}" or (mark.startswith("component:") and mark.endswith((f"/{role}", f":{role}")))
+            for mark in focus.marks
+        )
+
+    def is_shown(moment: Json) -> bool:
+        if moment["protocol"] == "cri" and moment["pod"]:
+            return is_subject(moment["source"]) or f"pod:{moment['pod']}" in focus.marks
+        return all(map(is_subject, (moment["source"], moment["target"]) if moment["source"] else (SCHEDULER,)))
+
+    found = [each for each in moments if each["kind"] not in ("fault", "vote") and is_shown(each)]
+    return found[:MOST_MOMENTS] if focus.view == "overview" else []
+
+
+def timed(batch: Json, moments: Sequence[Json], from_ns: int, to_ns: int) -> Iterator[Json]:
+    """A batch that plays from one instant to another, in pieces that each have one pace. The first has its content."""
+    stretch = batch["stretch"]
+    is_near = any(each["from_ns"] - NEAR_NS < to_ns and from_ns < each["to_ns"] + NEAR_NS for each in moments)
+    wall_ms = min(stretch["wall_ms"], (to_ns - from_ns) / 1e6) if is_near else stretch["wall_ms"]
+    inner = {each[end] for each in moments for end in ("from_ns", "to_ns") if from_ns < each[end] < to_ns}
+    for begin_ns, end_ns in pairwise((from_ns, *sorted(inner), to_ns)):
+        moment = next((each for each in moments if each["from_ns"] <= begin_ns < each["to_ns"]), None)
+        if moment is not None:
+            ms = moment["ms"] * (end_ns - begin_ns) / (moment["to_ns"] - moment["from_ns"])
+        else:
+            ms = wall_ms * (end_ns - begin_ns) / (to_ns - from_ns) if inner else wall_ms
+        yield batch | {"stretch": {"from_ns": begin_ns, "to_ns": end_ns, "wall_ms": round(ms, 1)}}
+        batch = batch | {"changes": [], "messages": [], "outcomes": [], "marks": [], "pace": None}

@@ -1,0 +1,81 @@
+/** The time that an animation's moments take on the screen. The run does not wait for them, so the screen falls behind it. */
+import type { MomentRecord } from '../wire';
+
+/** Flows that begin so near to each other come from one command. */
+const TOGETHER_NS = 2e9;
+/** A shorter gap between two moments takes no time. */
+const NEAR_NS = 50e6;
+/** In a gap the recording plays twice as fast after this time; sooner if no moment follows. */
+const [DOUBLES_MS, DOUBLES_AT_END_MS] = [700, 200];
+/** After so long without a frame the tab was hidden. */
+const HIDDEN_MS = 3000;
+
+type Walk = (ns: number, wallMs: number) => number;
+
+/** The flow to show: the one that began last. Of those that began together, the one that follows a Pod. */
+export function leadingFlow(moments: readonly MomentRecord[]): number | null {
+  const begins = new Map<number, number>();
+  for (const { flow, time_ns } of moments) if (!begins.has(flow)) begins.set(flow, time_ns);
+  const [last, lastNs] = [...begins].at(-1) ?? [null, 0];
+  const isCommand = (flow: number | null) => moments.find((each) => each.flow === flow)?.kind !== 'fault';
+  const withPod = moments.findLast(({ flow, pod }) => pod && lastNs - begins.get(flow)! < TOGETHER_NS);
+  return withPod && isCommand(last) ? withPod.flow : last;
+}
+
+/** The moment whose span contains an instant. At its very beginning nothing is played yet. */
+export const momentAt = (moments: readonly MomentRecord[], ns: number): MomentRecord | null => moments.findLast(({ from_ns, to_ns, ms }) => ms > 0 && from_ns < ns && ns < to_ns) ?? null;
+
+/** The instant `wallMs` later. Between moments, `recorded` gives it. */
+export function walkMoments(moments: readonly MomentRecord[], ns: number, wallMs: number, recorded: Walk): number {
+  const [first, second] = moments.filter(({ to_ns, ms }) => ms > 0 && to_ns > ns);
+  if (!first) return recorded(ns, wallMs);
+  const isPlaying = ns > first.from_ns;
+  const next = isPlaying ? ns + ((first.to_ns - first.from_ns) * wallMs) / first.ms : first.from_ns - ns < NEAR_NS ? Infinity : recorded(ns, wallMs);
+  if (!isPlaying) return next < first.from_ns ? next : first.from_ns + 1;
+  if (next < first.to_ns) return next;
+  return second && second.from_ns - first.to_ns < NEAR_NS ? second.from_ns + 1 : first.to_ns;
+}
+
+/** How far the screen is behind the live run. */
+export class Delay {
+  /** The instant on the screen; null: the present. */
+  ns: number | null = null;
+  /** Moments that begin before this instant are over. */
+  private doneNs = 0;
+  private flow: number | null = null;
+  private skippedFlow: number | null = null;
+  private gapMs = 0;
+
+  /** `all`: the latest moments in order, also those after `liveNs`. */
+  advance(all: readonly MomentRecord[], liveNs: number, wallMs: number, recorded: Walk): void {
+    if (this.ns === null && (all.at(-1)?.from_ns ?? -1) < this.doneNs) return this.goOnAt(liveNs);
+    const happened = all.filter(({ time_ns }) => time_ns <= liveNs);
+    const flow = leadingFlow(happened);
+    const moments = flow === this.skippedFlow || wallMs > HIDDEN_MS ? [] : happened.filter((each) => each.flow === flow && each.ms > 0 && each.from_ns >= this.doneNs);
+    const last = moments.at(-1);
+    if (this.ns === null || flow !== this.flow || !last) {
+      this.flow = flow;
+      return last ? void (this.ns = moments[0]!.from_ns + 1) : this.goOnAt(liveNs);
+    }
+    this.gapMs = momentAt(moments, this.ns) ? 0 : this.gapMs + wallMs;
+    const speed = 2 ** (this.gapMs / (this.ns < last.to_ns ? DOUBLES_MS : DOUBLES_AT_END_MS));
+    const before = this.ns;
+    this.ns = walkMoments(moments, before, wallMs, (ns, ms) => recorded(ns, ms * speed));
+    if (this.ns >= last.to_ns && (this.ns >= liveNs || (this.ns === before && wallMs > 0))) this.goOnAt(Math.max(liveNs, last.to_ns));
+  }
+
+  /** Shows the present, and no more of the flow that was being played. */
+  catchUp(liveNs: number): void {
+    if (this.ns !== null) this.skippedFlow = this.flow;
+    this.goOnAt(liveNs);
+  }
+
+  /** Plays the moments from an instant on, again if they are over. */
+  restart(fromNs: number): void {
+    [this.ns, this.doneNs, this.skippedFlow] = [null, fromNs, null];
+  }
+
+  private goOnAt(ns: number): void {
+    [this.ns, this.doneNs, this.gapMs] = [null, Math.max(this.doneNs, ns), 0];
+  }
+}

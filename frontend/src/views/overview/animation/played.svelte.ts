@@ -1,0 +1,39 @@
+/** The moments that the Overview shows at the instant on the screen: those of a lesson's step, or of the latest action. */
+import { leadingFlow } from '../../../model/moments';
+import { player } from '../../../player/player.svelte';
+import { route } from '../../../state/route.svelte';
+import { store } from '../../../state/store.svelte';
+import type { HopRecord } from '../../../wire';
+
+export class Played {
+  private readonly all = $derived([...store.table('moment').values()].sort((a, b) => a.from_ns - b.from_ns));
+  /** The flow whose arrows are drawn: the one in focus, unless that came with a command whose Pod is followed. */
+  readonly flow = $derived.by(() => {
+    const { focus } = store.pace;
+    const hasMoments = this.all.some(({ flow }) => flow === focus);
+    return store.moment?.flow ?? (hasMoments ? leadingFlow(this.all) : focus);
+  });
+  private readonly own = $derived.by(() => {
+    const sinceNs = player.focus?.since_ns;
+    const flow = route.choice?.kind === 'flow' ? route.choice.id : this.flow;
+    return this.all.filter((each) => each.kind !== 'fault' && each.kind !== 'vote' && (sinceNs === undefined ? each.flow === flow : each.time_ns >= sinceNs));
+  });
+  /** Those that have begun. Others have happened at the same instant, and come after the one that is being played. */
+  readonly moments = $derived(this.own.filter(({ from_ns }) => from_ns <= (store.moment?.from_ns ?? Infinity)));
+  readonly coming = $derived(this.own.slice(this.moments.length));
+  /** It is being played, or waits for a later moment of its Pod. */
+  readonly isOn = $derived.by(() => {
+    const last = this.moments.at(-1);
+    if (!last || store.moment) return !!last;
+    const goesOn = store.isBehind || !!store.prepared || store.direction === 1;
+    return goesOn && !!last.pod && store.timeline.moments.some(({ pod, from_ns }) => pod === last.pod && from_ns > last.from_ns);
+  });
+  /** The uid of the Pod that is drawn as a card. */
+  readonly pod = $derived((this.isOn && this.moments.findLast(({ pod }) => pod)?.pod) || '');
+  /** The kubelet of the node that gets the Pod, which therefore needs a frame. */
+  readonly busy = $derived(this.own.filter(({ kind }) => kind === 'choice').map(({ node }) => `${node}/kubelet`));
+
+  isComing({ event }: HopRecord): boolean {
+    return this.coming.some((each) => each.kind === 'message' && each.event === event);
+  }
+}
