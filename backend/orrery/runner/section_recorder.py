@@ -24,7 +24,7 @@ from orrery.run.documents import RunDocument, document_of
 from orrery.run.frames import to_json
 from orrery.runner.api.details import DetailCollector, Json
 from orrery.runner.live_run import LiveRun
-from orrery.runner.moment_times import moments_in, shown_by, timed
+from orrery.runner.step_times import StepTimes
 from orrery.teaching.lessons.outline import Section
 from orrery.teaching.lessons.playing import scene_of
 from orrery.teaching.scenes import ScenePlayer
@@ -98,7 +98,7 @@ class _SectionRecorder:
         self._batches: list[Json] = []
         self._figures: list[tuple[int, SceneFocus]] = []  # with the number of batches before each
         self._bytes = 0
-        self._shown_ns = 0  # the end of the last step, or of its last moment, which may be a little later
+        self._times = StepTimes(is_animated=section.is_animated)
         self._steps: list[StepSummary] = []
         self._answers: dict[str, int] = {}  # a hash of the last answer to each question
 
@@ -145,10 +145,7 @@ class _SectionRecorder:
         self._figures = list(dropwhile(lambda each: _lacks_subject(each[1], last), self._figures))
         is_only_picture = last.view.startswith("pictures") and last.figure is not None
         batches = _for_the_page(self._batches, start, self._figures[0][0] if is_only_picture else 0)
-        from_ns, moments = max(start["now_ns"], self._shown_ns), moments_in(batches)
-        self._shown_ns = max(run.kernel.now_ns, from_ns, *(each["to_ns"] for each in moments))
-        shown = shown_by(last, moments) if self._section.is_animated else []
-        batches, ends_ms = _with_times(batches, shown, from_ns, self._shown_ns)
+        batches, ends_ms = self._times.of_step(batches, last, start["now_ns"], run.kernel.now_ns)
         gone = [
             mark for _, each in self._figures for mark in each.marks
             if mark.startswith("pod:") and mark.replace(":", "/") not in run.store.records
@@ -163,7 +160,7 @@ class _SectionRecorder:
         assert player.caption is not None
         return {
             "snapshot": start | {"records": _without_scene(start["records"])} if is_first else None, "batches": batches,
-            "from_ns": from_ns, "to_ns": self._shown_ns, "duration_ms": summary.duration_ms,
+            "from_ns": self._times.from_ns, "to_ns": self._times.to_ns, "duration_ms": summary.duration_ms,
             "say": words(player.caption.text).model_dump(), "results": summary.results, "lasted_s": summary.lasted_s,
             "run": document.model_dump_json(),
             "show": last.model_copy(update={"marks": tuple(dict.fromkeys((*last.marks, *gone)))}).model_dump(),
@@ -216,18 +213,6 @@ def _for_the_page(batches: list[Json], start: Json, unseen: int) -> list[Json]:
             "seq": 0, "stretch": stretch, "pace": pace, "digest": None, "changes": _without_scene(batch["changes"]),
         })
     return found
-
-
-def _with_times(batches: list[Json], moments: list[Json], from_ns: int, to_ns: int) -> tuple[list[Json], list[float]]:
-    """The batches with time for the moments, and the milliseconds before each of the given ones and after the last."""
-    found: list[Json] = []
-    ends_ms = [0.0]
-    for batch in batches:
-        begin_ns, end_ns = (max(batch["stretch"][end], from_ns) for end in ("from_ns", "to_ns"))
-        pieces = list(timed(batch, moments, begin_ns, to_ns if batch is batches[-1] else end_ns))
-        found += pieces
-        ends_ms.append(ends_ms[-1] + sum(each["stretch"]["wall_ms"] for each in pieces))
-    return found, ends_ms
 
 
 def _without_scene(items: list[Json]) -> list[Json]:

@@ -3,13 +3,14 @@
   import Icon from '../parts/Icon.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { settings } from '../settings/settings.svelte';
+  import { route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { playScene } from '../teaching/scenes/playing';
-  import { COMMANDS } from './commands';
-  import { fault } from '../actions/actions';
+  import { apply, fault } from '../actions/actions';
   import { ADDON_NAMESPACES } from '../parts/namespaces';
   import { kubectl } from '../actions/nodes';
+  import { freshPod, samplePod } from '../views/sequence/sixteenMessages.svelte';
 
   /** Where the crash shows most: at the only Pod of a Service. Without one, a scene brings its own application. */
   function crash(): unknown {
@@ -18,8 +19,13 @@
     return host ? fault({ fault: 'crash-host', host }) : playScene('worker-crash', t('first.crash'), false);
   }
 
+  function startPod(): unknown {
+    route.go('overview');
+    return apply(samplePod(freshPod(new Set([...store.table('pod').values()].map(({ name }) => name)))));
+  }
+
   const OFFERS = [
-    { id: 'pod', icon: 'sequence', run: COMMANDS['create-pod'].run },
+    { id: 'pod', icon: 'sequence', run: startPod },
     { id: 'crash', icon: 'bolt', run: crash },
     { id: 'kubectl', icon: 'terminal', run: () => kubectl('get pods -A') },
   ] as const;

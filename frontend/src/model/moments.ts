@@ -22,8 +22,12 @@ export function leadingFlow(moments: readonly MomentRecord[]): number | null {
   return withPod && isCommand(last) ? withPod.flow : last;
 }
 
-/** The moment whose span contains an instant. At its very beginning nothing is played yet. */
-export const momentAt = (moments: readonly MomentRecord[], ns: number): MomentRecord | null => moments.findLast(({ from_ns, to_ns, ms }) => ms > 0 && from_ns < ns && ns < to_ns) ?? null;
+/** The moment whose span contains an instant. At the very beginning of a row of moments nothing is played yet. */
+export function momentAt(moments: readonly MomentRecord[], ns: number): MomentRecord | null {
+  const at = moments.findLastIndex(({ from_ns }) => from_ns <= ns);
+  const moment = moments[at];
+  return moment && moment.ms > 0 && ns < moment.to_ns && (ns > moment.from_ns || moments[at - 1]?.to_ns === ns) ? moment : null;
+}
 
 /** The instant `wallMs` later. Between moments, `recorded` gives it. */
 export function walkMoments(moments: readonly MomentRecord[], ns: number, wallMs: number, recorded: Walk): number {

@@ -174,6 +174,11 @@ export class Store {
     return this.tables.get(type) as unknown as Table<T>;
   }
 
+  /** The records at an instant of the part on the screen. */
+  tablesAt(ns: number): Tables {
+    return tablesAt(this.timeline, ns);
+  }
+
   /** Calls back in each frame, after the tables have been updated. */
   onFrame(listener: FrameListener): () => void {
     this.listeners.add(listener);
@@ -318,6 +323,7 @@ export class Store {
     this.followPlayback();
     this.show(ns);
     this.moment = this.isBehind || this.prepared || (this.animates && !this.live) ? momentAt(this.timeline.moments, ns) : null;
+    const playsMoment = this.ns !== ns && (this.isBehind || this.moment !== null);
     if (this.ns !== ns) this.ns = ns;
     const second = Math.floor(ns / 1e9);
     if (this.second !== second) this.second = second;
@@ -327,7 +333,7 @@ export class Store {
       if (this.rate !== this.measured) this.rate = this.measured;
       this.readMarks();
     }
-    let waitMs = this.moment || this.isBehind ? 0 : CALM_MS;
+    let waitMs = playsMoment ? 0 : CALM_MS;
     for (const listener of this.listeners) waitMs = Math.min(waitMs, listener(ns, wallMs) ?? CALM_MS);
     return waitMs;
   }

@@ -208,6 +208,8 @@ def _request_label(method: str, plural: str, subresource: str) -> str:
         return localized("{kind} status", "{kind} 상태", kind=kind)
     if subresource not in ("", "scale"):
         return f"{kind} {subresource[:40]}"
+    if method == "POST" and plural == "nodes":
+        return localized("register Node", "Node 등록")
     if method == "POST":
         return localized("create {kind}", "{kind} 생성", kind=kind)
     if method == "DELETE":

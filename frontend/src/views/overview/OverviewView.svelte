@@ -18,7 +18,7 @@
   import { store, type Tables } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import { player } from '../../player/player.svelte';
-  import type { Box } from '../../wire';
+  import type { Box, PodRecord } from '../../wire';
   import { Played } from './animation/played.svelte';
   import { exchangesOf } from './arrows';
   import { type Chain, chainOf, clientsOf } from './chain';
@@ -45,13 +45,16 @@
   const sinceNs = $derived(player.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : played.flow);
   const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
-  const hopsIn = (tables: Tables) => all(tables.table('hop')).filter((hop) => (sinceNs === undefined ? hop.flow === flow : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target)));
+  const hopsIn = (tables: Tables) => all(tables.table('hop')).filter((hop) => (sinceNs === undefined ? hop.flow === flow && hop.last_ns >= played.fromNs : hop.last_ns >= sinceNs && subjects.hasRole(hop.source) && subjects.hasRole(hop.target)));
   const stepTables = $derived(player.focus ? store.stepTables : store.endTables);
   const lastHops = $derived(hopsIn(stepTables.at(-1) ?? store));
   const exchanges = $derived(exchangesOf(hopsIn(store).filter((hop) => !played.isComing(hop)), lastHops));
   const busyIn = (tables: Tables) => new Set([...(player.focus ? lastHops : hopsIn(tables)).flatMap(({ source, target }) => [source, target]), ...played.busy]);
+  const beganNs = $derived(store.table('flow').get(`flow/${flow}`)?.started_ns);
+  /** At the beginning of the step, or of what the arrows show. */
+  const podsBefore = $derived(all((player.focus ? stepTables[0] : beganNs === undefined ? undefined : store.tablesAt(beganNs))?.table('pod') ?? new Map<string, PodRecord>()));
   const overviewIn = (tables: Tables) => overviewOf(
-    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter(({ uid, node }) => node || uid !== played.pod || tables !== store), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum') },
+    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter(({ uid, node }) => node || uid !== played.pod || tables !== store), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
     subjects,
     busyIn(tables),
     density,
@@ -73,10 +76,10 @@
   const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ frame }) => `${frame.id}/kubelet` === `host:${role}`)).filter(isRunning).join(' '));
   const isEmpty = $derived(density < DENSITY.bare && !player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
   const quorum = $derived(store.table('quorum').get('quorum'));
-  const isElecting = $derived(!player.on && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
+  const isElecting = $derived((!player.on || (!!player.focus && subjects.hasRole('etcd'))) && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
   let hasElected = $state(false);
   $effect(() => void (hasElected ||= isElecting));
-  const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), store.table('wait').size + store.table('availability').size));
+  const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), all(store.table('host')).filter(({ up }) => !up).length + store.table('availability').size));
   /** A worker with many Pods in trouble gets the room that the others' counts leave. */
   const columns = $derived(density >= DENSITY.counts && !fit.upright && !store.prepared ? now.workers.map(({ chips }) => (chips.length > 4 ? '2.4fr' : '1fr')).join(' ') : undefined);
   const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
@@ -124,7 +127,7 @@
       {#if root && store.table('moment').size > 0}
         {#await import('./animation/Animation.svelte') then { default: Animation }}<Animation {root} moments={played.moments} coming={played.coming} isOn={played.isOn} {isFlat} />{/await}
       {/if}
-      {#if root && hasElected && !player.on}{#await import('./Election.svelte') then { default: Election }}<Election {root} {isElecting} />{/await}{/if}
+      {#if root && hasElected}{#await import('./Election.svelte') then { default: Election }}<Election {root} {isElecting} />{/await}{/if}
     </div>
   </Fitted>
 {/if}
@@ -278,7 +281,7 @@
       '. . .' 2.8em
       'client . etcd' auto
       '. . .' 0.8em
-      'workers workers workers' auto
+      'workers workers workers' minmax(min-content, 1fr)
       'below below below' auto
       'waiting waiting waiting' auto
       'addons addons addons' auto / 1fr 2.2em 1fr;
@@ -347,7 +350,7 @@
       'client . api . etcd' minmax(3.9em, auto)
       '. . api . cloud' auto
       '. . . . .' 1.9em
-      'workers workers workers workers workers' auto
+      'workers workers workers workers workers' minmax(min-content, 1fr)
       'below below below below below' auto
       'waiting waiting waiting waiting waiting' auto
       'addons addons addons addons addons' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);

@@ -1,5 +1,5 @@
 /** The Overview's boxes, from the records. Pure functions. */
-import { border, box, line, podBox, podChip, podTitle } from '../../pictures/figure/make';
+import { border, box, line, podBox, podChip, podTitle, REMOVED } from '../../pictures/figure/make';
 import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
 import { middled } from '../../parts/ends';
@@ -16,6 +16,8 @@ export interface Cluster {
   components: readonly ComponentRecord[];
   nodes: readonly NodeRecord[];
   pods: readonly PodRecord[];
+  /** Pods that are gone, but were there when what is shown began. */
+  removed?: readonly PodRecord[];
   links: readonly LinkRecord[];
   quorum: QuorumRecord | undefined;
 }
@@ -43,10 +45,13 @@ export type Role = (typeof ROLES)[number];
 export const CLIENT = 'kubectl';
 const MOST_WORKERS = 5;
 const MOST_BOXES = 4;
+const MOST_GHOSTS = 4;
 const MOST_NAMES = 8;
 /** Of the workers without a frame: with more, healthy ones have no names, and then are only counted. */
 const [MOST_NAMED_OTHERS, MOST_OTHERS] = [40, 100];
 const MOST_LETTERS = 20;
+
+const byAge = (a: PodRecord, b: PodRecord) => a.created_ns - b.created_ns || a.name.localeCompare(b.name);
 
 /** What a scene is about: its marks, and the roles that they stand for. Without marks, everything is. */
 export class Subjects {
@@ -76,7 +81,7 @@ export class Subjects {
 /** `busy`: the roles that have an arrow. `density`: one of DENSITY. */
 export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>, density: number = DENSITY.full): Overview {
   const isAddon = (pod: PodRecord) => ADDON_NAMESPACES.test(pod.namespace) && !subjects.marks.includes(`pod:${pod.uid}`);
-  const own = cluster.pods.filter((pod) => !isAddon(pod)).sort((a, b) => a.created_ns - b.created_ns || a.name.localeCompare(b.name));
+  const own = cluster.pods.filter((pod) => !isAddon(pod)).sort(byAge);
   const podsOn = groupBy(own, (pod) => pod.node);
   const hosts = cluster.hosts.filter((host) => !host.deleted && (host.role === 'worker' || podsOn.has(host.name))).sort((a, b) => b.role.localeCompare(a.role) || a.order - b.order);
   const states = new Map(hosts.map((host) => [host, workerState(cluster, host)]));
@@ -88,6 +93,8 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   const shown = new Set(hosts.length <= MOST_WORKERS ? hosts : [...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_WORKERS - 1));
   const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
   const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;
+  const removed = (cluster.removed ?? []).filter((pod) => pod.node && !isAddon(pod));
+  const ghostsOf = (host: HostRecord) => (removed.length <= MOST_GHOSTS ? removed.filter(({ node }) => node === host.name) : []);
   const titles = titlesOf(hosts, density < DENSITY.chips && hosts.length <= MOST_WORKERS ? MOST_LETTERS : 12);
   const client = cluster.components.find(({ name }) => name === CLIENT);
   return {
@@ -95,8 +102,8 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
     roles: Object.fromEntries(ROLES.flatMap((role) => roleBox(cluster, role, subjects, density))),
     workers: hosts.filter((host) => shown.has(host)).map((host) => ({
       ...worker(cluster, host, titles.get(host.name)!, podsOf(host), subjects, busy, density),
-      pods: hasBoxes ? podBoxes(podsOf(host), subjects) : [],
-      chips: hasBoxes ? [] : podChips(podsOf(host), matters, density),
+      pods: hasBoxes ? podBoxes(podsOf(host), ghostsOf(host), subjects) : [],
+      chips: hasBoxes ? [] : [...podChips(podsOf(host), matters, density), ...(density < DENSITY.signs ? ghostsOf(host).map((pod) => line(middled(podTitle(pod), MOST_LETTERS), { tone: 'unknown', struck: true })) : [])],
     })),
     others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: titles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
@@ -123,9 +130,13 @@ function othersOf(workers: readonly { name: string; title: string; tone: Tone; p
   return shown.length < workers.length ? [...groups, [line(t('overview.others', { count: workers.length - shown.length }))]] : groups;
 }
 
-function podBoxes(pods: readonly PodRecord[], subjects: Subjects): Box[] {
+function podBoxes(pods: readonly PodRecord[], ghosts: readonly PodRecord[], subjects: Subjects): Box[] {
   const hasMarkedPods = subjects.marks.some((mark) => mark.startsWith('pod:'));
-  return pods.map((pod) => podBox(pod, { title: middled(podTitle(pod), MOST_LETTERS), faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating }));
+  return [...pods, ...ghosts].sort(byAge).map((pod) => {
+    const title = middled(podTitle(pod), MOST_LETTERS);
+    if (ghosts.includes(pod)) return box(`pod:${pod.uid}`, title, { ...REMOVED, tone: 'unknown', state: t('apps.deleted') });
+    return podBox(pod, { title, faint: hasMarkedPods && !subjects.has(`pod:${pod.uid}`) && !pod.terminating });
+  });
 }
 
 const isCut = ({ links }: Cluster, a: string, b: string) => links.some((link) => link.cut !== 'no' && ((link.a === a && link.b === b) || (link.a === b && link.b === a)));

@@ -30,10 +30,11 @@ def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
         return
     passed = [each for each in decision.nodes if each.passed]
     workers = decision.evaluated - sum(not (each.passed or is_worker(each.node)) for each in decision.nodes)
-    yield Part("fits", localized(
-        "Workers that pass all filters: {count} of {workers}.", "모든 필터를 통과한 워커는 {workers}개 중 {count}개입니다.",
-        count=decision.feasible, workers=workers,
-    ), {"nodes": tuple(NodeResult(node=each.node) for each in passed)})
+    if workers > 1:
+        yield Part("fits", localized(
+            "Workers that pass all filters: {count} of {workers}.",
+            "모든 필터를 통과한 워커는 {workers}개 중 {count}개입니다.", count=decision.feasible, workers=workers,
+        ), {"nodes": tuple(NodeResult(node=each.node) for each in passed)})
     scored = [each for each in passed if each.total is not None]
     yield from _scores(scored)
     yield from _choice(decision, decision.selected, is_scored=bool(scored))

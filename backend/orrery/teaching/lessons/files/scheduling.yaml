@@ -28,8 +28,7 @@ parts:
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: big, labels: {app: big}}, spec: {containers: [{name: big, image: "nginx:1.27", resources: {requests: {cpu: 3}}}]}}
     - wait: 6s
     say: {en: "No single node has 3 CPUs, so the Pod waits.", ko: CPU 3개가 있는 노드가 없어 Pod가 기다립니다.}
-    show: placement
-    subjects: [app=big, "show:cpu"]
+    subjects: [kubectl, etcd, kube-scheduler, "worker-*", app=big, "until:refused"]
     notes: {en: Free capacity in small pieces is of no use to a large Pod., ko: 잘게 나뉜 여유 리소스는 큰 Pod에 쓸모가 없습니다.}
   - start: *two
     do:
@@ -163,8 +162,7 @@ parts:
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: urgent, labels: {app: urgent}}, spec: {priorityClassName: urgent, containers: [{name: urgent, image: "nginx:1.27", resources: {requests: {cpu: 1}}}]}}
     - wait: apps.urgent.ready == 1 || seconds > 20
     say: {en: The urgent Pod has taken a place. The evicted Pod's replacement waits instead., ko: "급한 Pod가 자리를 차지했고, 축출된 Pod의 대체 Pod가 대신 기다립니다."}
-    show: placement
-    subjects: [app=idle, app=urgent, "show:cpu"]
+    subjects: [kube-scheduler, kube-controller-manager, "worker-*", app=idle, app=urgent]
     notes: {en: Priority decides who waits. It adds no capacity., ko: 우선순위는 누가 기다릴지를 정할 뿐 용량을 늘리지 않습니다.}
   - scene: preemption
     captions: [2, 3]

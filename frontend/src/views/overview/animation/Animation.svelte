@@ -21,6 +21,8 @@
   const TRAVELS = 0.75;
   const fit = useFit();
   let rects = $state.raw(new Map<string, Rect>());
+  /** By node: the room beside its name, in em. */
+  let spare = $state.raw(new Map<string, number>());
   let room = $state.raw({ w: 0, h: 0 });
   const size = $state({ w: 0, h: 0 });
   const { moment } = $derived(store);
@@ -42,6 +44,8 @@
   function measure(): void {
     const things = [...root.querySelectorAll<HTMLElement>('[data-thing]')].filter((thing) => !thing.closest('.unseen'));
     rects = new Map(things.map((thing) => [thing.dataset['thing']!, rectIn(thing, root)]));
+    const widthOf = (head: Element | null) => [...(head?.querySelectorAll<HTMLElement>(':scope > :not(button)') ?? [])].reduce((sum, each) => sum + each.offsetWidth + fit.em, fit.em);
+    spare = new Map(things.filter((thing) => thing.dataset['host']).map((frame) => [frame.dataset['host']!, (frame.offsetWidth - widthOf(frame.querySelector('.top .head'))) / fit.em]));
     room = { w: root.offsetWidth, h: root.offsetHeight };
   }
 
@@ -59,7 +63,7 @@
 </script>
 
 <div class="animation cover no-pointer" data-testid="animation" data-moment={moment?.kind ?? ''} data-at={moment?.from_ns} aria-hidden={isOn}>
-  {#if decision.length > 0}<Decision {decision} {coming} {rects} {progress} isOpen={isDeciding} />{/if}
+  {#if decision.length > 0}<Decision {decision} {coming} {rects} {spare} {progress} isOpen={isDeciding} />{/if}
   {#if entry && etcd && (isOn || !fit.upright)}
     <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h - 2}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
       <b>{entry.subject}</b>{localize(entry.label)}
@@ -69,7 +73,7 @@
     <i class="dot fig-loose circle" style:translate="{dotAt.x}px {dotAt.y}px" style:--hue={hueOf(moment.tone === 'bad' ? 'bad' : (PROTOCOLS[moment.protocol].colour.slice(2) as Tone))} data-testid="message-dot"></i>
   {/if}
   {#if card}
-    <div class="card fig-loose" class:unseen={!cardAt} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
+    <div class="followed fig-loose" class:unseen={!cardAt} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
       <ObjectCard {card} filled={travelled} isOnNode={card.place === 'node' && (!movesCard || hasArrived)} />
     </div>
   {/if}
@@ -108,7 +112,7 @@
     background: var(--hue);
   }
 
-  .card,
+  .followed,
   .dot {
     will-change: translate;
   }

@@ -1,5 +1,6 @@
 <!-- A scheduling decision on the workers where they stand. Afterwards each keeps its result. -->
 <script lang="ts">
+  import { widthOf } from '../../../parts/ends';
   import type { Rect } from '../../../pictures/figure/geometry';
   import Sign from '../../../pictures/figure/Sign.svelte';
   import { store } from '../../../state/store.svelte';
@@ -9,9 +10,10 @@
   import FreeRoom from './FreeRoom.svelte';
 
   /** `decision`: its moments so far. `coming`: the others, so that the scores have one scale from the start. */
-  const { decision, coming, rects, progress, isOpen }: { decision: readonly MomentRecord[]; coming: readonly MomentRecord[]; rects: ReadonlyMap<string, Rect>; progress: number; isOpen: boolean } = $props();
+  const { decision, coming, rects, spare, progress, isOpen }: { decision: readonly MomentRecord[]; coming: readonly MomentRecord[]; rects: ReadonlyMap<string, Rect>; spare: ReadonlyMap<string, number>; progress: number; isOpen: boolean } = $props();
   /** Shares of a bar's height, in per cent. */
   const [SAME, ONLY_SAME, ABOVE] = [22, 70, 78];
+  const [SIGN_EM, LETTER_EM] = [1.3, 0.53];
   const verdicts = $derived(verdictsOf(decision));
   const most = $derived(Math.max(0, ...[...verdictsOf(decisionOf([...decision, ...coming])).values()].map((each) => totalOf(each) - (each.scores[0]?.points ?? 0))));
   const frames = $derived([...rects].flatMap(([id, rect]) => (id.startsWith('host:') ? [{ node: id.slice('host:'.length), rect }] : [])));
@@ -21,6 +23,14 @@
   const isChosen = $derived(decision.some(({ kind }) => kind === 'choice'));
   const heightOf = ({ moment, points }: Verdict['scores'][number], at: number) => (at === 0 ? (most > 0 ? SAME : ONLY_SAME) : (ABOVE * points) / most) * (moment === store.moment ? grown : 1);
   const hueOf = (tone: string) => `var(--${tone === 'plain' ? 'grey' : tone})`;
+
+  /** The longest wording that fits beside the node's name; undefined: not even the sign does. */
+  function traceOf(verdict: Verdict, roomEm: number): string | undefined {
+    const { refusal, evicts, wins, scores } = verdict;
+    const total = scores.length > 0 ? String(totalOf(verdict)) : '';
+    const longest = refusal ? localize(evicts ?? refusal) : wins ? `${total} ${localize(wins)}`.trim() : t('animation.points', { points: total });
+    return [longest, total, ''].find((words) => SIGN_EM + widthOf(words) * LETTER_EM < roomEm);
+  }
 </script>
 
 {#each frames as { node, rect } (node)}
@@ -45,15 +55,13 @@
               </b>
             </div>
           </div>
-        {:else if verdict?.fits}
+        {:else if verdict?.fits || wins}
           <div class="result column grow text-ok weight-650" style:--hue="var(--ok)"><span class="sign"><Sign name="tick" /></span>{localize(wins ?? t('animation.fits'))}</div>
         {/if}
       </div>
     {:else if verdict && (refusal || wins || scores.length > 0)}
-      <span class="trace fig-label" class:plain={!refusal && !wins}>
-        {#if refusal}<Sign name={evicts ? 'minus' : 'cross'} />{localize(evicts ?? refusal)}
-        {:else}{#if wins}<Sign name="tick" />{/if}{[scores.length > 0 && (wins ? totalOf(verdict) : t('animation.points', { points: totalOf(verdict) })), wins && localize(wins)].filter(Boolean).join(' ')}{/if}
-      </span>
+      {@const words = traceOf(verdict, spare.get(node) ?? 0)}
+      {#if words !== undefined}<span class="trace aligned nowrap weight-600" class:hue={refusal || wins} class:muted={!refusal && !wins}><Sign name={evicts ? 'minus' : refusal ? 'cross' : wins ? 'tick' : ''} />{words}</span>{/if}
     {/if}
   </div>
 {/each}
@@ -62,6 +70,10 @@
   .frame {
     border-radius: 0.9em;
     container-type: size;
+  }
+
+  :global(.upright) .trace {
+    bottom: 0.45em;
   }
 
   .open.marked {
@@ -122,14 +134,8 @@
   .trace {
     position: absolute;
     right: 0.7em;
-    bottom: -0.7em;
-    max-width: none;
-    padding-block: 0;
-    white-space: nowrap;
-  }
-
-  .trace.plain {
-    color: var(--muted);
+    bottom: 0.6em;
+    gap: 0.25em;
   }
 
   @container (height < 9em) {

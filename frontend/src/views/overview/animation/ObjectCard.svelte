@@ -24,7 +24,7 @@
   .object {
     width: max-content;
     padding: 0.25em 0.5em;
-    box-shadow: 0 0 0 0.25em color-mix(in srgb, var(--hue) 30%, transparent), var(--shadow);
+    box-shadow: 0 0 0 0.25em color-mix(in srgb, var(--hue) 30%, transparent);
   }
 
   .stages {
@@ -33,6 +33,10 @@
 
   :global(.upright) .stages {
     max-width: 9em;
+  }
+
+  :global(.upright) .label {
+    max-width: 7em;
   }
 
   .stage {

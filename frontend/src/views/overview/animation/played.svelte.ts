@@ -5,6 +5,9 @@ import { route } from '../../../state/route.svelte';
 import { store } from '../../../state/store.svelte';
 import type { HopRecord } from '../../../wire';
 
+/** After so long a wait, what a flow does next is drawn anew. */
+const LONG_WAIT_NS = 40e9;
+
 export class Played {
   private readonly all = $derived([...store.table('moment').values()].sort((a, b) => a.from_ns - b.from_ns));
   /** The flow whose arrows are drawn: the one in focus, unless that came with a command whose Pod is followed. */
@@ -20,6 +23,8 @@ export class Played {
   });
   /** Those that have begun. Others have happened at the same instant, and come after the one that is being played. */
   readonly moments = $derived(this.own.filter(({ from_ns }) => from_ns <= (store.moment?.from_ns ?? Infinity)));
+  /** The end of the flow's latest long wait, such as that for an eviction. A flow that the user has chosen is drawn whole. */
+  readonly fromNs = $derived(route.choice?.kind === 'flow' ? 0 : (this.own.findLast(({ time_ns, pod }, at) => !pod && time_ns - (this.own[at - 1]?.time_ns ?? time_ns) > LONG_WAIT_NS)?.time_ns ?? 0));
   readonly coming = $derived(this.own.slice(this.moments.length));
   /** It is being played, or waits for a later moment of its Pod. */
   readonly isOn = $derived.by(() => {

@@ -7,7 +7,7 @@ from orrery.machinery.resources import NODES
 from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.node_verdict import NodeVerdict
 from orrery.teaching.scenes import api, focus, manifests, state, trace
-from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Show, Wait, say
 
 BIG = {"resources": {"requests": {"cpu": "2", "memory": "1Gi"}}}
 SIZED = {"resources": {"requests": {"cpu": "2500m", "memory": "1Gi"}}}
@@ -89,6 +89,12 @@ def _asked(run: SceneRun, verb: str) -> list[str]:
     ]
 
 
+def _until(moment: str) -> Show:
+    """The decision on the Overview, up to one of its moments."""
+    marks = (focus.leader("kube-scheduler"), focus.workers, focus.pod("newcomer"), f"until:{moment}")
+    return focus.overview(*marks, whole=True)
+
+
 SCENE = Scene(
     id="scheduler-decision",
     title=localized("Inside a scheduling decision", "스케줄러의 결정 들여다보기"),
@@ -118,17 +124,17 @@ SCENE = Scene(
             "NodeUnschedulable", "node(s) were unschedulable")),
         say("First, filters remove the nodes that do not fit, each with a reason.",
             "먼저 필터가 맞지 않는 노드를 제외합니다. 노드마다 이유가 있습니다.",
-            focus.picture("decision", focus.pod("newcomer"), "step:filter")),
+            _until("fits")),
         Expect("resources were scored",
                lambda run: {"NodeResourcesFit", "NodeResourcesBalancedAllocation"} <= _scorers(run)),
-        say("Then each plugin gives every remaining node a score from 0 to 100.",
-            "다음으로 플러그인마다 남은 노드에 0점에서 100점까지 점수를 매깁니다.",
-            focus.picture("decision", focus.pod("newcomer"), "step:score")),
+        say("Then plugins score the remaining nodes. Only the points in which they differ can decide.",
+            "다음으로 플러그인이 남은 노드에 점수를 매깁니다. 노드 간에 차이가 나는 점수가 결과를 가릅니다.",
+            _until("score")),
         Expect("the sums are right", _adds_up),
         Expect("the winner has the highest total", _winner_has_most),
-        say("The weighted scores are added up. The node with the highest total wins.",
-            "점수에 가중치를 곱해 더합니다. 총점이 가장 높은 노드가 선택됩니다.",
-            focus.picture("decision", focus.pod("newcomer"), "step:choice")),
+        say("The plugins' scores are added up. The node with the highest total wins.",
+            "플러그인의 점수를 모두 더합니다. 총점이 가장 높은 노드가 선택됩니다.",
+            _until("choice")),
         Wait("the Pod is bound", lambda run: state.node_of(state.pods(run, "newcomer")[0])),
         Expect("to the winner",
                lambda run: state.node_of(state.pods(run, "newcomer")[0]) == _decided(run).selected),

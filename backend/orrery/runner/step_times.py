@@ -12,12 +12,38 @@ NEAR_NS = 2 * SECOND  # so near to a moment, the pace's own slow motion is left 
 MOST_MOMENTS = 45
 
 
-def moments_in(batches: Sequence[Json]) -> list[Json]:
-    records = (change["record"] for batch in batches for change in batch["changes"])
-    return sorted((each for each in records if each and each["type"] == "moment"), key=lambda each: each["from_ns"])
+class StepTimes:
+    """For the steps of one section, in order. `from_ns`, `to_ns`: what the latest one shows. It ends after its last
+    moment, or within the one that a mark such as "until:fits" names; the next step then plays the others."""
+
+    def __init__(self, *, is_animated: bool) -> None:
+        self._is_animated = is_animated
+        self._left: list[Json] = []
+        self.from_ns = self.to_ns = 0
+
+    def of_step(
+        self, batches: Sequence[Json], focus: SceneFocus, from_ns: int, to_ns: int
+    ) -> tuple[list[Json], list[float]]:
+        """The batches with time for the moments, and the milliseconds before each given one and after the last."""
+        records = (change["record"] for batch in batches for change in batch["changes"])
+        moments = [*self._left, *(each for each in records if each and each["type"] == "moment")]
+        shown = _shown_by(focus, moments) if self._is_animated else []
+        last = next((each for each in reversed(shown) if f"until:{each['kind']}" in focus.marks), None)
+        self.from_ns = self.to_ns if self._left else max(from_ns, self.to_ns)
+        self.to_ns = last["to_ns"] - 1 if last else max(to_ns, self.from_ns, *(each["to_ns"] for each in moments))
+        self._left = [each for each in moments if each["from_ns"] > self.to_ns]
+        found: list[Json] = []
+        ends_ms, begin_ns = [0.0], self.from_ns
+        for batch in batches:
+            end_ns = self.to_ns if batch is batches[-1] else min(max(batch["stretch"]["to_ns"], begin_ns), self.to_ns)
+            pieces = list(_timed(batch, shown, begin_ns, end_ns))
+            found += pieces
+            ends_ms.append(ends_ms[-1] + sum(each["stretch"]["wall_ms"] for each in pieces))
+            begin_ns = end_ns
+        return found, ends_ms
 
 
-def shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
+def _shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
     """The moments between the subjects of a step on the Overview. The pace itself slows down for an election."""
     def is_subject(role: str) -> bool:
         host = role.partition("/")[0]
@@ -35,7 +61,7 @@ def shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
     return found[:MOST_MOMENTS] if focus.view == "overview" else []
 
 
-def timed(batch: Json, moments: Sequence[Json], from_ns: int, to_ns: int) -> Iterator[Json]:
+def _timed(batch: Json, moments: Sequence[Json], from_ns: int, to_ns: int) -> Iterator[Json]:
     """A batch that plays from one instant to another, in pieces that each have one pace. The first has its content."""
     stretch = batch["stretch"]
     is_near = any(each["from_ns"] - NEAR_NS < to_ns and from_ns < each["to_ns"] + NEAR_NS for each in moments)
