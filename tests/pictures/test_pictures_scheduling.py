@@ -12,7 +12,7 @@ from orrery.kernel import SECOND
 from orrery.records.figures import Arrow, Bar, Border, Box, GridRow
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
-from orrery.teaching.scenes import manifests
+from orrery.teaching.scenes import SCENES, manifests, run_headless
 
 
 def frames(scene: str) -> list:
@@ -29,7 +29,18 @@ def box(figure, title: str) -> Box:
 
 @pytest.mark.long
 def test_a_decision_has_every_refusal_and_totals_that_are_the_sums_of_their_bars():
-    _, filters, _, totals, _ = frames("scheduler-decision")
+    run = Simulation(7, default_config())
+    drawn = []
+
+    def draw(focus):
+        marks = [mark for mark in focus.marks if mark.startswith("pod:")]
+        if "until:choice" in focus.marks:
+            drawn.extend(
+                PICTURES["decision"].draw(run, Asked((*marks, f"step:{each}"))) for each in ("filter", "choice")
+            )
+
+    run_headless(SCENES["scheduler-decision"], run, draw)
+    filters, totals = drawn
     refused = {
         row.cells[0].text: text_of(cell.text) for row in parts_of(filters, GridRow) for cell in row.cells
         if cell.tone == "bad"

@@ -12,13 +12,13 @@ const HIDDEN_MS = 3000;
 
 type Walk = (ns: number, wallMs: number) => number;
 
-/** The flow to show: the one that began last. Of those that began together, the one that follows a Pod. */
+/** The flow to show: the one that began last. Of those that began together, the one whose Pod is still on its way. */
 export function leadingFlow(moments: readonly MomentRecord[]): number | null {
   const begins = new Map<number, number>();
   for (const { flow, time_ns } of moments) if (!begins.has(flow)) begins.set(flow, time_ns);
   const [last, lastNs] = [...begins].at(-1) ?? [null, 0];
   const isCommand = (flow: number | null) => moments.find((each) => each.flow === flow)?.kind !== 'fault';
-  const withPod = moments.findLast(({ flow, pod }) => pod && lastNs - begins.get(flow)! < TOGETHER_NS);
+  const withPod = moments.findLast(({ flow, pod, time_ns }) => pod && time_ns >= lastNs && lastNs - begins.get(flow)! < TOGETHER_NS);
   return withPod && isCommand(last) ? withPod.flow : last;
 }
 

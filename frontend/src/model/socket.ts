@@ -40,7 +40,7 @@ export class FrameSocket {
   private delayMs = FIRST_DELAY_MS;
   private closed = false;
   private ready = false;
-  private shown = { seen: true, animates: false };
+  private shown: Omit<PageVisibility, 'type'> = { seen: true, animates: false };
 
   constructor(
     private readonly hooks: SocketHooks,

@@ -30,6 +30,7 @@
   import ServiceRow from './ServiceRow.svelte';
   import WorkerWait from './WorkerWait.svelte';
 
+  const IDLE_MS = 1500;
   const fit = new Fit();
   let root = $state<HTMLElement>();
 
@@ -42,6 +43,12 @@
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
   const played = new Played();
   $effect(() => (player.on ? undefined : untrack(() => store.playMoments())));
+  /** The first screen is there: the animation's code can be loaded, before it is needed. */
+  let isIdle = $state(false);
+  $effect(() => {
+    const timer = setTimeout(() => (isIdle = true), IDLE_MS);
+    return () => clearTimeout(timer);
+  });
   const sinceNs = $derived(player.focus?.since_ns);
   const flow = $derived(route.choice?.kind === 'flow' ? route.choice.id : played.flow);
   const all = <T,>(table: ReadonlyMap<string, T>) => [...table.values()];
@@ -124,7 +131,7 @@
         {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       </div>
       {#if root}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
-      {#if root && store.table('moment').size > 0}
+      {#if root && (isIdle || store.table('moment').size > 0)}
         {#await import('./animation/Animation.svelte') then { default: Animation }}<Animation {root} moments={played.moments} coming={played.coming} isOn={played.isOn} {isFlat} />{/await}
       {/if}
       {#if root && hasElected}{#await import('./Election.svelte') then { default: Election }}<Election {root} {isElecting} />{/await}{/if}

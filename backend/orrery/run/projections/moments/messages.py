@@ -1,10 +1,11 @@
 """The messages that travel in an animation: the first of each kind in a flow, and those about the followed Pod."""
 
 from collections.abc import Mapping
+from typing import Any
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import MessageSent, localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import dig, is_deleting
 from orrery.machinery.resources import PODS, by_name
 from orrery.run.projections.hops import API, CLIENT, ETCD, UPKEEP, Hop
 from orrery.run.projections.moments.followed_pod import LONGEST_NAME, FollowedPod
@@ -31,9 +32,11 @@ class MessageMoments:
         is_about_pod = is_own and pod is not None and _is_about(event, pod.uid, pod.key)
         if not is_about_pod and self._followed.has_had_one(flow) and _brings_pod_further(event):
             return
+        if pod is not None and pod.flow == flow and "Endpoint" in label:  # they change again when it is ready
+            return
         if not self._is_first(flow, source.rpartition("/")[2], target.rpartition("/")[2], label, is_about_pod):
             return
-        fields = {
+        fields: dict[str, Any] = {
             "source": source,
             "target": target,
             "protocol": hop.protocol,
@@ -56,12 +59,19 @@ class MessageMoments:
         if either.resource is PODS and before is None and self._followed.has_had_one(event.flow):
             return
         subject = f"{either.resource.kind} {cut(pod_name(either.name), LONGEST_NAME)}"
+        label: str
         if before is None:
             label = localized("created", "생성됨")
+        elif after is not None and is_deleting(after.document):
+            label = "Terminating"
         else:
             label = localized("deleted", "삭제됨") if after is None else localized("changed", "수정됨")
-        sentence = localized("etcd stores it: {subject} {label}.", "etcd에 저장됩니다: {subject} {label}.",
-                             subject=subject, label=label)
+        sentence = localized(
+            "etcd records the write: {subject}, {label}.",
+            "etcd에 쓰기가 기록됩니다: {subject}, {label}.",
+            subject=subject,
+            label=label,
+        )
         self._log.add(
             "stored", event.id, sentence, flow=event.flow, source=API, target=ETCD, protocol="etcd", subject=subject,
             label=label,

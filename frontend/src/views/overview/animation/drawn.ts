@@ -41,21 +41,18 @@ function placeAfter(moment: MomentRecord, place: Place | undefined): Place | nul
   return kind === 'bound' || protocol === 'watch' || protocol === 'cri' ? 'node' : null;
 }
 
-export function cardOf(moments: readonly MomentRecord[]): Card | null {
-  let card: Card | null = null;
-  for (const moment of moments) {
-    const before: Card | null = card;
-    const place = placeAfter(moment, before?.place);
-    const { subject, pod, node } = moment;
-    if (place && (typeof place === 'object' || !before)) card = { subject, place, last: null, moved: moment, pod, node, label: '', stages: {} };
-    else if (place && before && place !== before.place) card = { ...before, subject, place, last: before.place, moved: moment, pod, node };
-    if (!card || !pod) continue;
-    const stage = STAGES.find((each) => each === moment.kind);
-    if (stage) card.stages = { ...card.stages, [stage]: moment };
-    if (stage || moment.is_last || ['asks', 'preemption', 'bound'].includes(moment.kind)) card.label = moment.label;
-  }
-  return card;
+function cardAfter(card: Card | null, moment: MomentRecord): Card | null {
+  const { subject, pod, node, kind } = moment;
+  const place = placeAfter(moment, card?.place);
+  if (place && (typeof place === 'object' || !card)) card = { subject, place, last: null, moved: moment, pod, node, label: '', stages: {} };
+  else if (place && card && place !== card.place) card = { ...card, subject, place, last: card.place, moved: moment, pod, node };
+  if (!card || !pod) return card;
+  const stage = STAGES.find((each) => each === kind);
+  const hasLabel = stage || moment.is_last || ['asks', 'preemption', 'bound'].includes(kind);
+  return { ...card, label: hasLabel ? moment.label : card.label, stages: stage ? { ...card.stages, [stage]: moment } : card.stages };
 }
+
+export const cardOf = (moments: readonly MomentRecord[]): Card | null => moments.reduce(cardAfter, null);
 
 /** The moments from the beginning of the latest scheduling decision on. */
 export function decisionOf(moments: readonly MomentRecord[]): MomentRecord[] {

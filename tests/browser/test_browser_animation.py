@@ -1,0 +1,72 @@
+"""A Pod's creation and scheduling play on the Overview, behind the run."""
+
+import pytest
+
+POD = """{apiVersion: v1, kind: Pod, metadata: {name: %s},
+spec: {containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: %s}}}]}}"""
+# Notes for each moment what it shows at its end, and the places of the Pod and the message.
+WATCH = """() => {
+  window.played = [];
+  const find = (id) => document.querySelector(`[data-testid=${id}]`);
+  const look = () => {
+    const { moment, at } = find('animation')?.dataset ?? {};
+    if (moment) {
+      if (played.at(-1)?.at !== at) played.push({ at, moment, places: [] });
+      const now = played.at(-1);
+      const place = (find('message-dot') ?? find('followed')?.parentElement)?.style.translate;
+      if (!now.places.includes(place)) now.places.push(place);
+      now.text = find('animation').innerText;
+    }
+    requestAnimationFrame(look);
+  };
+  look();
+}"""
+
+
+def watch(stage, factor):
+    stage.open()
+    stage.go("overview")
+    stage.control(action="factor", factor=factor)
+    stage.part("animation").wait_for(state="attached")
+    stage.page.evaluate(WATCH)
+
+
+@pytest.mark.parametrize("motion", ["no-preference", pytest.param("reduce", marks=pytest.mark.long)])
+def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
+    stage.page.emulate_media(reduced_motion=motion)
+    watch(stage, 3)
+    stage.apply(POD % ("web", 1))
+    stage.part("show-again").wait_for()
+    stage.wait("all was played", lambda: "Running" in stage.page.evaluate("played.at(-1).text"))
+    played = stage.page.evaluate("played")
+    last = {each["moment"]: each for each in played}
+    assert list(last) == [
+        "message", "stored", "asks", "fits", "score", "lot", "choice", "bound", "sandbox", "image", "container"
+    ]
+    assert "needs 1 CPU" in last["asks"]["text"] and "CPU free" in last["asks"]["text"]
+    assert "same for all" in last["score"]["text"] and "drawn by lot" in last["choice"]["text"]
+    assert "10.244." in last["sandbox"]["text"]
+    if motion == "reduce":
+        assert stage.part("message-dot").count() == 0 and len(played[0]["places"]) <= 2
+    else:
+        assert sum(len(each["places"]) > 2 for each in played) >= 4
+    stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("animation"))
+    stage.expect(lambda: stage.violations() == [])
+
+
+def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
+    watch(stage, 1)
+    stage.apply(POD % ("huge", 9))
+    stage.part("behind").wait_for()
+    assert "huge" not in stage.shown("overview").partition("No node yet")[2]
+    stage.part("play-pause").click()
+    at = stage.at_rest(lambda: stage.part("clock").get_attribute("data-ns"))
+    stage.keeps(lambda: stage.part("clock").get_attribute("data-ns") == at and stage.shown("behind"), "it is paused")
+    stage.page.keyboard.press("End")
+    stage.expect(lambda: "too little CPU" in stage.shown("verdict-worker-1") and stage.part("behind").count() == 0)
+    stage.part("show-again").click()
+    stage.part("followed").wait_for()
+    stage.part("catch-up").click()
+    stage.part("play-pause").click()
+    stage.server.post("/api/delete", {"resource": "pods", "namespace": "default", "name": "huge"})
+    stage.expect(lambda: "delete Pod" in stage.narration())
