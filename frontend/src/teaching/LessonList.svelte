@@ -34,7 +34,8 @@
   <button class="button" data-need="present" data-testid="lesson-record" onclick={() => teaching.record()}><Icon name="plus" size={1.1} />{t('teach.record')}</button>
   <input type="file" accept=".yaml,.yml,.json" hidden bind:this={picker} onchange={picked} data-testid="lesson-file" />
 </div>
-{#if loader.failed}<p class="notice red" role="alert">{loader.failed}</p>{/if}
+{#if loader.failed}<p class="notice red" role="alert">{loader.failed}</p>
+{:else if !loader.value}<p class="aligned gap-12 muted pad-4-0" role="status" data-testid="lessons-loading"><progress aria-hidden="true"></progress>{t('teach.loading')}</p>{/if}
 <ul class="grid gap-16 tiles" data-testid="lessons">
   {#each loader.value?.lessons ?? [] as lesson (lesson.id)}
     <li class="card column gap-8" data-testid="lesson-{lesson.id}">

@@ -1,5 +1,6 @@
 export const teaching = {
   'teach.lessons': 'Lessons',
+  'teach.loading': 'Loading the lessons …',
   'teach.teach': 'Teach',
   'teach.alone': 'Study alone',
   'teach.handout': 'Handout',

@@ -1,5 +1,6 @@
 export const teaching = {
   'teach.lessons': '수업',
+  'teach.loading': '수업 목록을 불러오는 중…',
   'teach.teach': '수업 시작',
   'teach.alone': '혼자 학습',
   'teach.handout': '유인물',
