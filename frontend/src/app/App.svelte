@@ -9,7 +9,7 @@
   import { faultPanel } from '../state/panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { player } from '../player/player.svelte';
-  import { hasClosingLine, hasLanes } from './availability/shown.svelte';
+  import { hasClosingLine, hasLanes, mayHaveStepLanes } from './availability/shown.svelte';
   import BottomBar from './BottomBar.svelte';
   import BudgetNotice from './BudgetNotice.svelte';
   import BlankScreen from './BlankScreen.svelte';
@@ -165,6 +165,7 @@
     </div>
     {#if !notesInHead}<div class="notes flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
     {#if presentation.on && hasLanes()}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}{/if}
+    {#if mayHaveStepLanes()}{#await import('./availability/StepLanes.svelte') then { default: StepLanes }}<StepLanes />{/await}{/if}
     {#if hasClosingLine() && !crowded}{#await import('./availability/ClosingLine.svelte') then { default: ClosingLine }}<ClosingLine />{/await}{/if}
     {#if hasDrawer}
       {#await import('../views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { instantAt, shareOf } from '../../model/timebar';
+  import { instantAt, shareOf, type Window } from '../../model/timebar';
   import { widthOf } from '../../parts/ends';
   import { toneOf, troubleText } from '../../pictures/services/services';
   import { settings } from '../../settings/settings.svelte';
@@ -8,18 +8,18 @@
   import { secondsText } from '../../text/format';
   import { t } from '../../text/index.svelte';
   import type { DowntimeRecord } from '../../wire';
-  import { timeZoom } from '../timezoom.svelte';
   import { earlier } from './earlier.svelte';
   import { downtimeAt, type Lane } from './lanes';
 
-  const { lane }: { lane: Lane } = $props();
+  /** `isStill`: it cannot be clicked. */
+  const { lane, window, isStill = false }: { lane: Lane; window: Window; isStill?: boolean } = $props();
   /** The share of the lane by which a click may miss a short outage. */
   const NEAR = 0.02;
   const LETTER_REM = 0.58;
   let track = $state<HTMLElement>();
   let width = $state(0);
   const name = $derived(lane.isEarlier ? t('service.earlier', { name: lane.name }) : lane.name);
-  const pixelOf = (ns: number) => Math.round(Math.min(1, Math.max(0, shareOf(timeZoom.window, ns))) * width);
+  const pixelOf = (ns: number) => Math.round(Math.min(1, Math.max(0, shareOf(window, ns))) * width);
 
   /** The longest of its texts that fits. */
   function wordsOf(downtime: DowntimeRecord, pixels = Infinity): string {
@@ -30,7 +30,7 @@
 
   /** A key opens the latest outage. */
   function open(event: MouseEvent): void {
-    const [{ x, width }, { window }] = [track!.getBoundingClientRect(), timeZoom];
+    const { x, width } = track!.getBoundingClientRect();
     const isPointed = event.detail > 0 && event.clientX >= x;
     const downtime = isPointed ? downtimeAt(lane, instantAt(window, (event.clientX - x) / width), NEAR * (window.toNs - window.fromNs)) : lane.downtimes.at(-1);
     if (lane.isEarlier) store.goTo(earlier.parent);
@@ -39,7 +39,7 @@
   }
 </script>
 
-<button class="lane grid items-center" class:earlier={lane.isEarlier} aria-label={[name, ...lane.downtimes.slice(-1).map((each) => wordsOf(each))].join(': ')} data-testid="lane-{lane.isEarlier ? 'earlier-' : ''}{lane.service}" onclick={open}>
+<svelte:element this={isStill ? 'div' : 'button'} role={isStill ? 'img' : undefined} class="lane grid items-center" class:earlier={lane.isEarlier} aria-label={[name, ...lane.downtimes.slice(-1).map((each) => wordsOf(each))].join(': ')} data-testid="lane-{lane.isEarlier ? 'earlier-' : ''}{lane.service}" onclick={isStill ? undefined : open}>
   <span class="name clip weight-600">{name}</span>
   <span class="track relative rounded-small on-card" bind:this={track} bind:clientWidth={width}>
     <i class="up absolute rounded-small" style:left="{pixelOf(lane.fromNs)}px" style:width="{pixelOf(lane.toNs) - pixelOf(lane.fromNs)}px"></i>
@@ -58,7 +58,7 @@
     {/each}
     {#if !store.live}<i class="head absolute" style:left="{pixelOf(store.ns)}px"></i>{/if}
   </span>
-</button>
+</svelte:element>
 
 <style>
   .lane {
@@ -70,7 +70,7 @@
     text-align: right;
   }
 
-  .lane:hover .name {
+  button:hover .name {
     color: var(--brass);
   }
 

@@ -24,7 +24,7 @@
 
 {#if own.length > 0}
   <section class="lanes grid" style:--rows={own.length > room && !isCramped ? rows + 0.4 : rows} aria-label={t('service.lanes')} data-testid="service-lanes">
-    {#each [...before, ...own] as lane (`${lane.isEarlier} ${lane.service}`)}<ServiceLane {lane} />{/each}
+    {#each [...before, ...own] as lane (`${lane.isEarlier} ${lane.service}`)}<ServiceLane {lane} window={timeZoom.window} />{/each}
   </section>
 {/if}
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
-import { downtimeAt, lanesOf } from './lanes';
+import { downtimeAt, lanesOf, outagesOfStep } from './lanes';
 
 const service = (key: string, ...needs: string[]) => ({ service: key, needs, because: '', created_ns: 0, state: 'up' }) as unknown as AvailabilityRecord;
 const downtime = (key: string, from_ns: number, until_ns: number | null, fields = {}) => ({ service: key, from_ns, until_ns, because: '', is_starting: false, ...fields }) as DowntimeRecord;
@@ -29,4 +29,10 @@ it('begins a lane when its Service is first up', () => {
 it('finds the outage under a click, or a short one near it', () => {
   const [lane] = lanes([downtime('shop/web', 20, 21), downtime('shop/web', 60, null)]);
   expect([23, 40, 99].map((ns) => downtimeAt(lane!, ns, 3)?.from_ns)).toEqual([20, undefined, 60]);
+});
+
+it('gives a step the lanes of its own outages, but not of earlier ones, very short ones or those of add-ons', () => {
+  const inStep = (...downtimes: DowntimeRecord[]) => outagesOfStep({ services, downtimes, endNs: 100e9 }, 50e9, 3);
+  expect(inStep(downtime('shop/api', 2e9, 9e9), downtime('shop/web', 60e9, 60.5e9), downtime('kube-system/kube-dns', 60e9, null))).toBeNull();
+  expect(inStep(downtime('shop/cart', 40e9, null))).toMatchObject({ lanes: [{ name: 'cart' }], window: { fromNs: 34e9, toNs: 100e9 } });
 });

@@ -22,6 +22,9 @@ export interface Lane {
 }
 
 export const MOST_LANES = 60;
+const SHORTEST_IN_STEP_NS = 1e9;
+/** The share of a step's length that its lanes show of the time before it. */
+const BEFORE_OUTAGE = 0.1;
 
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
 const urgency = (lane: Lane) => Number(hasTrouble(lane)) + Number(lane.downtimes.at(-1)?.until_ns === null);
@@ -37,6 +40,16 @@ export function lanesOf({ services, downtimes, endNs }: RunAvailability, window:
     { service, name: nameAmong(service, own), fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)), toNs: endNs, downtimes: byService.get(service) ?? [], isEarlier }
   ));
   return (lanes.length > room ? lanes.sort((a, b) => urgency(b) - urgency(a)) : lanes).slice(0, MOST_LANES);
+}
+
+/** The lanes of the users' Services that had an outage from `fromNs` on, and a window that has all of these outages. Null: there was none. */
+export function outagesOfStep(run: RunAvailability, fromNs: number, most: number): { lanes: Lane[]; window: Window } | null {
+  const counts = ({ service, is_starting, from_ns, until_ns }: DowntimeRecord) => isOwn(service) && !is_starting && (until_ns === null || until_ns > fromNs) && (until_ns ?? run.endNs) - from_ns >= SHORTEST_IN_STEP_NS;
+  const downtimes = run.downtimes.filter(counts);
+  const beginNs = Math.min(fromNs, ...downtimes.map(({ from_ns }) => from_ns));
+  const window = { fromNs: beginNs - (run.endNs - beginNs) * BEFORE_OUTAGE, toNs: run.endNs };
+  const lanes = lanesOf({ ...run, downtimes }, window, most).filter(hasTrouble).slice(0, most);
+  return lanes.length > 0 ? { lanes, window } : null;
 }
 
 /** The downtime at an instant, or else the nearest one within `nearNs`. */

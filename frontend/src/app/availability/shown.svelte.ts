@@ -1,4 +1,4 @@
-/** When the lanes and the closing line are on the screen. A lesson or a scene has a caption instead. */
+/** When the lanes and the closing line are on the screen. A lesson or a scene has a caption instead of the line. */
 import { isOwn } from '../../pictures/services/services';
 import { player } from '../../player/player.svelte';
 import { access } from '../../state/access.svelte';
@@ -16,5 +16,6 @@ function lineKey(): string {
 const isFree = () => route.isCluster && !player.on && !store.prepared && access.may('why');
 
 export const hasLanes = (): boolean => isFree() && present.all('availability').some(({ service }) => isOwn(service));
+export const mayHaveStepLanes = (): boolean => !!store.prepared && !!player.focus && (store.stepTables.at(-1)?.table('downtime').size ?? 0) > 0;
 export const hasClosingLine = (): boolean => isFree() && ![dismissed, ''].includes(lineKey());
 export const dismissClosingLine = (): void => void (dismissed = lineKey());
