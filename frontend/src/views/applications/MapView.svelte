@@ -19,15 +19,16 @@
   const placesText = $derived(JSON.stringify(map.places));
   const ends = $derived(JSON.parse(endsText) as Ends[]);
   const joined = $derived([...new Set(ends.flat())].sort());
-  const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends));
-  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }));
+  const isLow = $derived(!fit.upright && fit.tightness > 0);
+  const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends, undefined, isLow));
+  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }, isLow));
   const ways = $derived(layout.ways.map((way) => way.map(({ x, y }) => ({ x: x * fit.em, y: y * fit.em }))));
   const bend = $derived(fit.upright ? undefined : 'x');
   const places = $derived(JSON.parse(placesText) as ApplicationMap['places']);
 </script>
 
-<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit}>
-  <div class="room relative" style:min-width="{least.w}em" style:min-height="{least.h}em" data-testid="application-map" bind:clientWidth={width} bind:clientHeight={height}>
+<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit} tightens={(room) => !fit.upright && room.scrollHeight > room.clientHeight} tightest={1} load={places.length}>
+  <div class="room relative" class:low={isLow} style:min-width="{least.w}em" style:min-height="{least.h}em" data-testid="application-map" bind:clientWidth={width} bind:clientHeight={height}>
     <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
       <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
         {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
@@ -81,6 +82,7 @@
   }
 
   .place :global(.fig-line) {
+    min-width: 0;
     max-width: 100%;
   }
 
@@ -90,6 +92,15 @@
     white-space: nowrap;
   }
 
+  /* The state keeps its sign and its colour; its words are left to the panel. */
+  .low :global(.fig-box) {
+    flex-direction: row-reverse;
+    gap: 0.3em;
+    padding-block: 0;
+  }
+
+  .low :global(.fig-box > :is(.muted, .fig-line) > span),
+  .low :global(.fig-box > .muted),
   .place :global(.countdown) {
     display: none;
   }

@@ -10,6 +10,7 @@ const halved = (way: Point[]) => way.flatMap((point, at) => [{ x: (point.x + (wa
 it.each([
   ['in layers', layered(ids, lines)],
   ['in a large room', layered(ids, lines, { w: 200, h: 60 })],
+  ['with low boxes', layered(ids, lines, undefined, true)],
   ['in one column', inOneColumn(ids, lines)],
 ])('lets no line cross a box, also in a circle of calls: %s', (_, { rects, ways, w, h }) => {
   const points = ways.flatMap((way) => halved(alongPath(way, 'x')));

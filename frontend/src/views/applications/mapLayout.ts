@@ -13,6 +13,8 @@ export interface MapLayout {
 }
 
 export const PLACE = { w: 13.4, h: 3.3 };
+/** For a map that is too high: boxes of one line, and the gap between them. */
+const LOW = { h: 1.6, gap: 0.2 };
 const GAP = { x: 2.6, y: 0.5 };
 /** The straight end of a line, for its head. */
 const HEAD = 0.8;
@@ -20,9 +22,10 @@ const RAIL = 0.8;
 const MOST_RAILS = 7;
 
 /** From the entrances on the left to what needs nothing on the right. `room`: if it is larger, the gaps grow. */
-export function layered(ids: readonly string[], lines: readonly Ends[], room = { w: 0, h: 0 }): MapLayout {
-  const graph = new dagre.graphlib.Graph().setGraph({ rankdir: 'LR', nodesep: 10 * GAP.y, edgesep: 10 * GAP.y, ranksep: 10 * GAP.x });
-  for (const id of ids) graph.setNode(id, { width: 10 * PLACE.w, height: 10 * PLACE.h });
+export function layered(ids: readonly string[], lines: readonly Ends[], room = { w: 0, h: 0 }, isLow = false): MapLayout {
+  const [place, gap] = isLow ? [{ ...PLACE, h: LOW.h }, LOW.gap] : [PLACE, GAP.y];
+  const graph = new dagre.graphlib.Graph().setGraph({ rankdir: 'LR', nodesep: 10 * gap, edgesep: 10 * gap, ranksep: 10 * GAP.x });
+  for (const id of ids) graph.setNode(id, { width: 10 * PLACE.w, height: 10 * place.h });
   for (const [source, target] of lines) graph.setEdge(source, target, {});
   dagre.layout(graph);
   const centres = ids.map((id) => graph.node(id) as Point);
@@ -30,18 +33,18 @@ export function layered(ids: readonly string[], lines: readonly Ends[], room = {
   const passes = lines.map(([source, target]) => (graph.edge(source, target) as { points: Point[] }).points.slice(1, -1).filter(({ x }) => columns.includes(x)));
   const all = [...centres, ...passes.flat()].map(({ y }) => y / 10);
   const [top, span] = [Math.min(...all), Math.max(...all) - Math.min(...all)];
-  const stretch = Math.min(2, Math.max(1, (room.h - PLACE.h) / (span || 1)));
+  const stretch = Math.min(2, Math.max(1, (room.h - place.h) / (span || 1)));
   const pitch = Math.min(2 * PLACE.w, Math.max(PLACE.w + GAP.x, (room.w - PLACE.w) / (columns.length - 1 || 1)));
-  const rectAt = ({ x, y }: Point): Rect => ({ x: columns.indexOf(x) * pitch, y: (y / 10 - top) * stretch, ...PLACE });
+  const rectAt = ({ x, y }: Point): Rect => ({ x: columns.indexOf(x) * pitch, y: (y / 10 - top) * stretch, ...place });
   const rects = new Map(ids.map((id, at) => [id, rectAt(centres[at]!)]));
   const ways = lines.map(([source, target], at) => {
     const stops = [rects.get(source)!, ...passes[at]!.map(rectAt), rects.get(target)!];
     const isBack = stops.at(-1)!.x < stops[0]!.x;
-    const sides = stops.flatMap(({ x, y, w, h }, stop) => (isBack ? [x + w, x] : [x, x + w]).map((side) => ({ x: side, y: y + h / 2 + (isBack && stop % (stops.length - 1) === 0 ? 0.6 : 0) })));
+    const sides = stops.flatMap(({ x, y, w, h }, stop) => (isBack ? [x + w, x] : [x, x + w]).map((side) => ({ x: side, y: y + h / 2 + (isBack && stop % (stops.length - 1) === 0 ? h / 5.5 : 0) })));
     const end = sides.at(-2)!;
     return [...sides.slice(1, -2), { x: end.x + (isBack ? HEAD : -HEAD), y: end.y }, end];
   });
-  return { w: (columns.length - 1) * pitch + PLACE.w, h: span * stretch + PLACE.h, rects, ways };
+  return { w: (columns.length - 1) * pitch + PLACE.w, h: span * stretch + place.h, rects, ways };
 }
 
 /** For a phone: one box below the other, and on their left a rail for each that has lines. */
