@@ -42,8 +42,9 @@ def test_rules_work_without_kube_proxy_until_they_are_outdated() -> None:
     _, _, down, stale, renewed = shown_by("traffic")
     assert sum(int(label[1:]) for label in labels(down, tone="ok")) == 12
     assert [text_of(box.title) for box in parts_of(down, Box) if box.tone == "bad"] == ["kube-proxy"]
-    assert sum(box.missing for box in parts_of(stale, Box)) == 3 and labels(stale, refused=True) == ["×1"]
-    assert labels(renewed, tone="ok") == ["×1"] and not any(box.tone == "bad" for box in parts_of(renewed, Box))
+    assert sum(box.removed for box in parts_of(stale, Box)) == 3 and labels(stale, refused=True) == ["×1"]
+    assert labels(renewed, tone="ok") == ["×1"]
+    assert [text_of(box.state) for box in parts_of(renewed, Box) if box.tone == "bad"] == ["removed"] * 3
 
 
 @pytest.mark.long

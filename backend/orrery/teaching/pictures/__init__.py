@@ -8,6 +8,7 @@ the folder of a topic, and add its name to TOPICS. The topics are `cluster/`, `a
 
 picture        what a picture is
 things         boxes for Pods, nodes and components, so that they look the same in all pictures
+ghosts         keeps what a step has removed in its place, crossed out
 shared_words   labels that several pictures have
 api_calls      what people have asked the API
 """

@@ -50,12 +50,14 @@ class NothingToDraw(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Picture:
-    """`subjects` gives what people can choose in a live cluster: subjects with their titles."""
+    """`subjects` gives what people can choose in a live cluster: subjects with their titles. `is_removed`: whether the
+    rule that a box with this id stood for is gone; for Pods and objects, `ghosts` finds that out itself."""
 
     title: LocalizedText
     text: LocalizedText
     draw: Callable[[PictureRun, Asked], Figure]
     subjects: Callable[[PictureRun], Iterable[tuple[str, str]]] = lambda run: ()
+    is_removed: Callable[[PictureRun, str], bool] = lambda run, box_id: False
 
 
 def figure(*bodies: Form | Panel, across: bool = False) -> Figure:

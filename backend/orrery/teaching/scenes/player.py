@@ -21,6 +21,8 @@ from orrery.records.texts import words
 from orrery.records.time import PlaybackSegment
 from orrery.run.pace.controller import WAITING_RATE, PaceController
 from orrery.run.simulation import CLIENT
+from orrery.teaching.pictures import PICTURES
+from orrery.teaching.pictures.ghosts import with_ghosts
 from orrery.teaching.scenes import failure_reasons
 from orrery.teaching.scenes.cleanup import CLEANUP
 from orrery.teaching.scenes.interruption import Interruption
@@ -274,9 +276,17 @@ class ScenePlayer:
         if self._caption_step == len(self._steps) or is_fast or self._clock() < self._redraw_s:
             return
         with suppress(Exception):  # an error that remains at the end of the steps fails the scene
-            self._focus = self.picture = caption.show(self.run)
+            self._draw(caption)
             self._touch()
         self._redraw_s = self._clock() + REDRAW_S
+
+    def _draw(self, caption: Say) -> None:
+        before, now = self._focus, caption.show(self.run) if caption.show is not None else None
+        picture = PICTURES.get(now.view.removeprefix("pictures/")) if now else None
+        if picture and now and now.figure and before and before.figure and before.view == now.view:
+            figure = with_ghosts(self.run, picture, before.figure, now.figure, is_same_step=self.picture is not None)
+            now = now.model_copy(update={"figure": figure})
+        self._focus = self.picture = now
 
     def _is_read(self, caption: Say) -> bool:
         """The steps of a caption are over: its picture stays."""
@@ -288,7 +298,7 @@ class ScenePlayer:
                 return True
             self._inputs = len(kernel.inbox.inputs)
             self._at_caption = Interruption(self.run, self._user_actions) if self._presented else None
-            self._focus = self.picture = caption.show(self.run) if caption.show is not None else None
+            self._draw(caption)
             self._waits_for_presenter, self._hurries = self._presented, False
             if not self._presented:
                 self._read_s = max(self._read_s, self._clock() + LOOK_AT_LEAST_S)

@@ -39,7 +39,7 @@
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
   const sinceNs = $derived(player.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
-  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, namespace, opened, cardsInRow });
+  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow });
   const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
   const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });

@@ -42,7 +42,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
   // How a request for a virtual host reached its proxy is left out: the proxy's choice is the subject.
   const isDirect = (way: TrafficRecord) => way.protocol === 'traffic' && way.asked !== '' && !marks.includes(serviceAddress(way.service));
   const used = traffic.filter((way) => !isDirect(way)).map(({ service }) => serviceAddress(service));
-  const isWanted = (other: AppRecord) => traffic.length === 0 || marks.length === 0 || marks.includes(other.address);
+  const isWanted = (other: AppRecord) => traffic.length === 0 || marks.length === 0 || other.gone_ns !== null || marks.includes(other.address);
   const services = deployed.others.filter((other) => other.role === 'service' && (used.includes(other.address) || (selection.others.includes(other) && isWanted(other))));
   const ingresses = selection.others.filter((other) => other.role === 'ingress' && isWanted(other));
 
@@ -81,6 +81,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
     ],
     [
       ...serverColumn,
+      ...selection.others.filter(({ role, gone_ns }) => role === 'policy' && gone_ns !== null).map((policy) => objectBox(policy)),
       ...strangers(traffic.map(({ server }) => server)).filter(({ id }) => !outsiders.some((each) => each.id === id)),
       ...unselected.map((policy) => policyBorder(idOf(policy), [policy], [box(`${policy.id} none`, t('apps.noPods'), { missing: true, tone: 'unknown' })])),
     ],

@@ -13,15 +13,14 @@ const MOST_CLAIMS = 6;
 
 export const groupId = ({ owner, pods, gone }: Group): string => `pods of ${owner?.id ?? pods[0]?.uid ?? gone[0]?.id}`;
 
-/** The boxes of the groups' Pods. Deleted ones are left out in a rollout, or if there are more than `most`; then each group is one box. */
+/** The boxes of the groups' Pods. Deleted ones fill the room up to `most`; with more Pods than that, each group is one box. */
 export function podBoxesOf(groups: readonly Group[], most: number, withNodes: boolean): Map<Group, Box[]> {
   let room = most - groups.reduce((sum, group) => sum + group.pods.length + missingBoxes(group).length, 0);
   const isCrowded = room < 0;
   return new Map(groups.map((group) => {
     const { owner, pods } = group;
     if (isCrowded && pods.length > 1) return [group, [box(groupId(group), `Pod ×${pods.length}`, { chips: chipsOf(pods, MOST_CHIPS, pods.length <= MOST_NAMED_CHIPS) })]];
-    const isShrinking = owner?.kind === 'ReplicaSet' && groups.some((other) => other !== group && other.owner?.owner && other.owner.owner === owner.owner);
-    const gone = room > 0 && !isShrinking ? group.gone.slice(-room) : [];
+    const gone = room > 0 ? group.gone.slice(-room) : [];
     room -= gone.length;
     const boxes = [...pods.map((pod) => ({ of: pod, box: livePodBox(pod, withNodes || owner?.kind === 'DaemonSet') })), ...gone.map((pod) => ({ of: pod, box: gonePodBox(pod) }))];
     boxes.sort((a, b) => (owner?.kind === 'StatefulSet' ? 0 : a.of.created_ns - b.of.created_ns) || a.of.name.localeCompare(b.of.name, 'en', { numeric: true }));

@@ -68,3 +68,10 @@ test('a step with a rollout has each ReplicaSet around its Pods from its beginni
   const next = app('owner', 'ReplicaSet', 'db-2', { owner: 'Deployment/db', desired: 1 });
   expect([draw(db.records, db.pods).rollsOut, draw([...db.records, next], db.pods).rollsOut]).toEqual([false, true]);
 });
+
+test('a step crosses out the Service and the policy that it has deleted, also if it names no subjects', () => {
+  const gone = [app('service', 'Service', 'db', { gone_ns: 10 }), app('policy', 'NetworkPolicy', 'deny', { gone_ns: 10 })];
+  const removed = (wanted: Partial<Wanted>) => boxes(draw([...db.records, ...gone], db.pods, [], wanted).graph).filter((each) => each.removed).map(({ title }) => title);
+  expect([removed({ marks: ['pod:db-1-0'] }), removed({ isStep: true })]).toEqual([['db', 'deny'], ['db', 'deny']]);
+  expect([removed({}), removed({ isStep: true, sinceNs: 11 })]).toEqual([[], []]);
+});

@@ -23,8 +23,10 @@ export interface Tables {
 export interface Wanted {
   /** The subjects of a scene's step. */
   marks: readonly string[];
-  /** Earlier requests are left out. In a scene, what has been deleted since then is drawn as an outline. */
+  /** Earlier requests are left out. In a step, what has been deleted since then is drawn as a crossed-out outline. */
   sinceNs: number;
+  /** It is a step of a scene or lesson, also if it has no subjects. */
+  isStep?: boolean;
   /** A name, OWN or EVERY. */
   namespace: string;
   /** The address of something in the application that the user has opened. */
@@ -46,11 +48,11 @@ export interface Drawn {
 const isEmpty = ({ applications, others }: Selection) => applications.length + others.length === 0;
 const fits = ({ applications, others }: Selection, most: number) => applications.length <= most && others.length <= MOST_OTHERS;
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
-  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || (isScene && gone.gone_ns! >= sinceNs));
+  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || (isStep && gone.gone_ns! >= sinceNs));
   // Live, the requests of Pods that are gone would crowd out the present ones.
   const isThere = (party: string) => isScene || !party.startsWith('pod:') || deployed.applicationAt.has(party);
   const ways = recent.filter(({ client, server }) => isThere(client) && isThere(server));
@@ -64,7 +66,10 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
     return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection));
   }
 
-  const marked = selectionOf(deployed, marks);
+  const subjects = selectionOf(deployed, marks);
+  // Of a deleted Service or policy it is not known any more which Pods it selected.
+  const removed = deployed.others.filter((other) => other.gone_ns !== null && other.gone_ns >= sinceNs && !subjects.others.includes(other) && subjects.applications.some((each) => each.namespace === other.namespace));
+  const marked = { ...subjects, others: [...subjects.others, ...removed] };
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
   if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);

@@ -67,7 +67,7 @@ def _running(run: PictureRun, name: str) -> EtcdMember | None:
 def _process(name: str, member: EtcdMember | None, *, votes: bool, learns: bool) -> Box:
     fields: dict[str, Any] = {"id": f"component:{name}", "address": f"component:{name}", "round": True}
     if not votes and not learns:
-        return Box(**fields, title=localized("removed", "제거됨"), missing=True, faint=True)
+        return Box(**fields, title=shared_words.REMOVED, missing=True, removed=True, faint=True)
     if member is None:
         return Box(**fields, title="etcd", state=shared_words.DOWN, tone="bad")
     if learns:

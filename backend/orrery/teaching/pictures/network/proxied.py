@@ -51,5 +51,6 @@ def box_at(run: PictureRun, ip: str, **fields: Any) -> Box:
     pods = run.projections.objects.all_of(PODS) if kind == "pod" else []
     pod = next((each.document for each in pods if each.document["metadata"]["uid"] == name), None)
     if pod is None:
-        return Box(id=f"nothing at {ip}", title=ip, state=localized("no Pod", "Pod 없음"), tone="bad", missing=True)
+        return Box(id=fields.get("id", f"nothing at {ip}"), title=ip, state=localized("no Pod", "Pod 없음"), tone="bad",
+                   missing=True, removed=kind == "pod")
     return pod_box(pod, **fields)

@@ -124,10 +124,11 @@ def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow
         kept, left = sum(event.kept for event in went), round(1 / jump.probability)
         chance = localized("with chance 1/{left}", "확률 1/{left}", left=left)
         title = chance if left > 1 else localized("all the rest", "나머지 전부")
-        rules.append(Box(id=jump.chain, title=title, tone="pink", share=jump.probability))
+        rule = f"rule:{node.name}/{jump.chain}"
+        rules.append(Box(id=rule, title=title, tone="pink", share=jump.probability))
         drawn = len(went) - kept
         share = "" if node.routed else f"{100 / len(node.rules.jumps):.0f} %"
-        arrows.append(_to_pod(jump.chain, pod, f"×{drawn}" if drawn else share, drawn))
+        arrows.append(_to_pod(rule, pod, f"×{drawn}" if drawn else share, drawn))
         if kept:
             arrows.append(Arrow(source="recent", target=pod.id, label=f"×{kept}", tone="violet"))
     return [Border(id="chain", title=f"iptables {node.address}", tone="pink", items=tuple(rules))], arrows
@@ -158,9 +159,18 @@ def _one_step(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Ar
     return inside, arrows
 
 
+def _is_removed(run: PictureRun, box_id: str) -> bool:
+    kind, _, rule = box_id.partition(":")
+    name, _, chain = rule.partition("/")
+    if kind != "rule" or name not in run.cluster.pods.nodes:
+        return False
+    tables = run.cluster.pods.nodes[name].netfilter.table.services.values()
+    return all(jump.chain != chain for rules in tables for jump in rules.jumps)
+
+
 PICTURE = Picture(
     localized("Rules of a Service", "서비스의 규칙"),
     localized("How the rules that kube-proxy has written on a node choose a Pod for each connection.",
               "kube-proxy가 노드에 쓴 규칙이 연결마다 Pod를 어떻게 고르는지 보여 줍니다."),
-    _draw, services,
+    _draw, services, _is_removed,
 )

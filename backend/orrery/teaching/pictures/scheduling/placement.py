@@ -151,10 +151,10 @@ class _Placement:
         if dig(node, "spec", "unschedulable"):
             yield Box(id=f"cordon:{name}", title=CORDONED, symbol="lock", tone="orange",
                       round=True)
-        for index, taint in enumerate(dig(node, "spec", "taints") or ()):
+        for taint in dig(node, "spec", "taints") or ():
             if taint["key"] != f"{BUILT_IN_TAINTS}unschedulable":
                 yield Box(
-                    id=f"taint:{name}/{index}", title=placing.label_words(taint["key"], taint.get("value", "")),
+                    id=_taint_id(name, taint), title=placing.label_words(taint["key"], taint.get("value", "")),
                     state=taint.get("effect", ""), symbol="shield", tone="orange", round=True,
                 )
         for key, value in labels_of(node).items():
@@ -256,9 +256,27 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
         yield f"namespace:{name}", localized("Namespace {name}", "네임스페이스 {name}", name=name)
 
 
+def _taint_id(node: str, taint: Object) -> str:
+    return f"taint:{node}/{taint['key']}:{taint.get('effect', '')}"
+
+
+def _is_removed(run: PictureRun, box_id: str) -> bool:
+    """Whether a node's cordon, taint or label is gone."""
+    kind, _, rest = box_id.partition(":")
+    name, _, key = rest.partition("/")
+    stored = run.projections.objects.get(NODES, "", name)
+    if stored is None:
+        return False
+    if kind == "taint":
+        return all(_taint_id(name, each) != box_id for each in dig(stored.document, "spec", "taints") or ())
+    if kind == "label":
+        return key not in labels_of(stored.document)
+    return kind == "cordon" and not dig(stored.document, "spec", "unschedulable")
+
+
 PICTURE = Picture(
     localized("Placement", "Pod 배치"),
     localized("Zones and nodes with their Pods, and why a waiting Pod fits on none.",
               "존과 노드에 배치된 Pod, 그리고 대기 중인 Pod가 배치되지 못한 이유를 보여 줍니다."),
-    _draw, _subjects,
+    _draw, _subjects, _is_removed,
 )
