@@ -40,7 +40,7 @@
     <div class="name relative" class:raised class:muted={row?.faint} data-thing={row && `bar ${index}`}>
       {#if row}<Opener address={row.address} name={localize(row.title)} />{/if}
       <Reserved now={row} versions={all.map((each) => each && { kind: each.kind, title: each.title, faint: each.faint })}>
-        {#snippet children({ kind, title, faint })}<div>{#if kind}<span class="fig-line muted">{localize(kind)}</span>{/if}<span class="title fig-line" class:weight-650={!faint}>{localize(title)}</span></div>{/snippet}
+        {#snippet children({ kind, title, faint })}<div class="words">{#if kind}<span class="fig-line muted">{localize(kind)}</span>{/if}<span class="title fig-line" class:weight-650={!faint}>{localize(title)}</span></div>{/snippet}
       </Reserved>
     </div>
     <div class="lane relative column middle">
@@ -148,12 +148,32 @@
   }
 
   .upright {
+    --label-width: 21em;
     grid-template-columns: minmax(0, 1fr) auto;
     grid-auto-flow: dense;
   }
 
   .upright > :is(.axis, .lane) {
     grid-column: 1 / -1;
+  }
+
+  .upright > .lane {
+    padding-block: 0.1em;
+  }
+
+  .upright .track {
+    height: 1.4em;
+  }
+
+  .upright .pin {
+    top: 0.15em;
+  }
+
+  .upright .words {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    column-gap: 0.5em;
   }
 
   .upright > .result {

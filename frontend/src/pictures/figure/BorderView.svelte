@@ -6,6 +6,7 @@
   import type { Border } from '../../wire';
   import { attributeOf } from './addresses';
   import { useFit } from './fit.svelte';
+  import { idsOf, useJoins } from './joins';
   import LineView from './LineView.svelte';
   import { line } from './make';
   import Opener from './Opener.svelte';
@@ -21,6 +22,9 @@
   const [items, allItems] = $derived([isAbsent ? [] : border.items, versions.map((each) => each?.items)]);
   const narrow = $derived(last.items.some((item) => item.type === 'border' && item.items.length > 1) ? 1 : (last.items.length === 3 && last.per_row === 1 ? 3 : 2) - fit.tightness);
   const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
+  const joins = useJoins();
+  const inside = $derived([border, ...versions].flatMap((each) => each?.items.flatMap(idsOf) ?? []));
+  const [fromAbove, fromBelow, isJoined] = $derived((['before', 'after', 'within'] as const).map((side) => inside.some((id) => joins?.()[side].has(id))));
   const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
 
   /** Its empty room is a target too: a presenter's buttons may cover its title. */
@@ -30,7 +34,7 @@
   }
 </script>
 
-<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} style:--hue={hueOf(border.tone)} {...names} {@attach openOnClick}>
+<div class="fig-border {border.tone}" class:dashed={border.dashed} class:faint={border.faint} class:unseen={isAbsent} class:from-above={fromAbove} class:from-below={fromBelow} class:has-arrows={fromAbove || fromBelow} class:joined-items={isJoined} style:--hue={hueOf(border.tone)} {...names} {@attach openOnClick}>
   {@render children?.()}
   <div class="top grid">
     <Reserved now={border} versions={versions.map((each) => each && { ...each, items: [] })}>

@@ -41,7 +41,7 @@
 >
   <Opener address={box.address} name={[box.kind, box.title, box.state].map(localize).join(' ').trim()} />
   {#if box.kind}<span class="muted nowrap">{localize(box.kind)}</span>{/if}
-  <span class="fig-title"><Sign name={box.symbol} symbol />{localize(box.title)}</span>
+  <span class="fig-title" class:has-spaces={localize(box.title).includes(' ')}><Sign name={box.symbol} symbol />{localize(box.title)}</span>
   {#if box.state}<LineView line={line(box.state, { tone: box.faint ? 'plain' : box.tone })} />{/if}
   {#if !box.faint}<Countdown address={box.address} />{/if}
   {#each box.lines as each, index (index)}<LineView line={each} />{/each}

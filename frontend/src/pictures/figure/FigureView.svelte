@@ -16,8 +16,11 @@
 
   /** `versions`: all that it will have within the step. */
   const { figure, versions = [], label, most }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number } = $props();
+  /** The largest type of graphs on a projector, in rem. */
+  const MOST_PRESENTED = 2.3;
   const fit = new Fit();
   const across = $derived((versions.at(-1) ?? figure).across && !fit.upright);
+  const fillsFrame = $derived(presentation.on && !fit.upright && (versions.at(-1) ?? figure).panels.every(({ body }) => body.form === 'graph'));
   const shape = $derived(presentation.on ? undefined : (versions.at(-1) ?? figure).panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
   /** A panel is known by its form, and its place among those of that form. */
   const named = ({ panels }: Figure) => panels.map((panel, at) => ({ ...panel, id: `${panel.body.form} ${panels.slice(0, at).filter(({ body }) => body.form === panel.body.form).length}` }));
@@ -34,7 +37,7 @@
   {:else}<ListingView listing={body} versions={like(body, all)} />{/if}
 {/snippet}
 
-<Fitted content={figure} {label} {most} {shape} {fit} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
+<Fitted content={figure} {label} most={most ?? (fillsFrame ? MOST_PRESENTED : undefined)} {shape} {fit} mayBeTall={presentation.on} tightest={1} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
   <div class="panels flex middle" class:across>
     {#each places as { id, now, versions: all } (id)}
       {@const { body } = now ?? all.findLast(Boolean)!}

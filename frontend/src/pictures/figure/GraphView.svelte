@@ -1,11 +1,12 @@
 <script lang="ts">
   /** The browser lays out the columns; then they are measured, and the arrows are drawn between them. */
   import { untrack } from 'svelte';
-  import type { Arrow, Border, Box, Graph } from '../../wire';
+  import type { Arrow, Graph } from '../../wire';
   import ArrowLabel from './ArrowLabel.svelte';
   import ArrowLine from './ArrowLine.svelte';
   import { useFit } from './fit.svelte';
   import { middle, type Point, type Rect, rectIn } from './geometry';
+  import { idsOf, provideJoins } from './joins';
   import { placesOf } from './places';
   import Reserved from './Reserved.svelte';
   import { gapOf, routeArrows } from './routes';
@@ -14,10 +15,10 @@
 
   const { graph, versions }: { graph: Graph; versions: readonly (Graph | undefined)[] } = $props();
   const [fit, isSeen] = [useFit(), !isUnseen()];
+  const OBSTACLES = '.fig-box, .fig-border > .top :is(.fig-title, .fig-line, .countdown), .fig-border > .fig-line, .fig-border > .fig-versions > .fig-line';
   let root = $state<HTMLElement>();
   let ways = $state.raw(new Map<string, Point[]>());
 
-  const idsOf = (item: Box | Border): string[] => [item.id, ...(item.type === 'border' ? item.items.flatMap(idsOf) : [])];
   /** A column is known by a thing that it has in the last version. */
   function columnsOf(each: Graph | undefined) {
     const last = (versions.findLast(Boolean) ?? graph).columns.map((column) => column.flatMap(idsOf));
@@ -43,6 +44,10 @@
     return { arrow, from, to, gap: gapOf(from, to), key: place.id, isShown: !!place.now, all: place.versions.map((each) => each?.arrow) };
   }));
 
+  const endsWith = (side: number) => new Set(arrows.flatMap(({ arrow, from, to }) => [...(Math.sign(to - from) === side ? [arrow.source] : []), ...(Math.sign(from - to) === side ? [arrow.target] : [])]));
+  const joins = $derived({ before: endsWith(-1), after: endsWith(1), within: endsWith(0) });
+  provideJoins(() => joins);
+
   /** Routes go from left to right; on a phone the graph is turned. */
   const turned = <T extends Point>(value: T): T => (fit.upright ? { ...value, x: value.y, y: value.x } : value);
   const turnedRect = (rect: Rect): Rect => (fit.upright ? { x: rect.y, y: rect.x, w: rect.h, h: rect.w } : rect);
@@ -58,7 +63,7 @@
       return { from: { id: arrow.source, rect: things.get(arrow.source)!, column: from }, to: { id: arrow.target, rect: things.get(arrow.target)!, column: to }, w, h };
     });
     const measured = all('[data-column]').map((column) => ({ rect: rectOf(column), items: all(':scope > *', column).map(rectOf) }));
-    const found = routeArrows(wanted, measured, all('.fig-box').map(rectOf), fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, fit.em);
+    const found = routeArrows(wanted, measured, all(OBSTACLES).map(rectOf), fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, fit.em);
     const moves = arrows.map(({ key }, index) => ({ label: labels.get(key)!, to: turned(found[index]!.label), from: middle(rectIn(labels.get(key)!, graphElement)) }));
     // A label beside an arrow in the last column goes to its other side if there is no room.
     for (const { label, to } of moves) if (to.x + label.offsetWidth / 2 > graphElement.offsetWidth + fit.em) to.x -= label.offsetWidth + fit.em;
@@ -76,7 +81,7 @@
   <Reserved now={isShown ? arrow : null} versions={all}>{#snippet children(arrow)}<div class="grid"><ArrowLabel {arrow} /></div>{/snippet}</Reserved>
 {/snippet}
 
-<div class="graph relative flex middle" class:upright={fit.upright} bind:this={root}>
+<div class="graph relative flex middle" class:upright={fit.upright} class:in-rows={fit.upright && fit.tightness === 0} bind:this={root}>
   {#each columns as column, index (column.id)}
     {#if index > 0}
       {@const here = arrows.filter(({ gap }) => gap === index - 1)}
@@ -84,7 +89,7 @@
         {#each here as each (each.key)}<div class="label relative" data-label={each.key}>{@render label(each)}</div>{/each}
       </div>
     {/if}
-    <div class="things flex middle" class:joined-items={arrows.some(({ from, to }) => from === index && to === index)} data-column>
+    <div class="things flex middle" class:joined-items={arrows.some(({ from, to }) => from === index && to === index)} class:has-arrows={arrows.some(({ from, to }) => (from === index) !== (to === index))} data-column>
       <Things now={column.now?.items ?? []} versions={column.versions.map((each) => each?.items)} />
     </div>
   {/each}
@@ -143,10 +148,77 @@
     max-width: none;
   }
 
+  .upright > .things:not(.joined-items) {
+    column-gap: 0.6em;
+  }
+
+  /* Where they do not, arrows need a way past them. */
+  .upright:not(.in-rows) > .things.has-arrows:has(> :global(:nth-child(2))) {
+    padding-inline: 1em;
+  }
+
+  /* As long as there is room, things with arrows stand side by side: then no arrow has to pass another's box. */
+  .in-rows > .things.has-arrows,
+  .in-rows :global(.fig-border.has-arrows > .items:not(:has(.fig-border))) {
+    flex-wrap: nowrap;
+  }
+
+  .upright :global(.fig-border > .items) {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0.55em 0.3em;
+  }
+
+  .upright :global(.fig-border.joined-items > .items) {
+    gap: 1.5em;
+  }
+
+  /* A border whose arrows go down stands below its other neighbours, so that no arrow seems to come from them. */
+  .upright :global(.items > :is(.from-below, :has(.from-below))) {
+    order: 1;
+  }
+
+  /* Titles leave the way to the arrows: they stand at the bottom, or leave a lane on their left. */
+  .upright :global(.fig-border.from-above:not(.from-below) > .top) {
+    order: 1;
+  }
+
+  .upright :global(.fig-border.from-above.from-below > .top) {
+    margin: 0 0 0.4em 1.2em;
+  }
+
+  .upright :global(.fig-border.from-above.from-below:has(.fig-border) > .top) {
+    margin: 0 0 0 1.8em;
+  }
+
+  .upright :global(:is(.fig-box:not(.round), .fig-border)) {
+    padding-inline: 0.4em;
+  }
+
+  .upright :global(.fig-box > .fig-title) {
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0 0.3em;
+    font-size: 1em;
+  }
+
+  .upright :global(.fig-box > .fig-title.has-spaces) {
+    white-space: normal;
+  }
+
+  .upright :global(.fig-box > :is(.fig-line:not(.mono), .fig-chips)) {
+    width: auto;
+  }
+
   .upright > .gap:not(.empty-gap) {
     --label-width: clamp(5em, 90vw / var(--labels) - 0.5em, 9em);
     max-height: 9em;
-    padding: 1.4em 0;
+    padding: 0.8em 0;
+  }
+
+  .upright > .gap:has(:global(.fig-label)) {
+    padding: 1.2em 0;
   }
 
   .upright > .empty-gap {

@@ -15,7 +15,7 @@
 </script>
 
 <div class="grid content-start table-room">
-  <table class:narrow-table={fit.upright} class:long-meters={hasFewColumns}>
+  <table class:narrow-table={fit.upright} class:turned-heads={fit.upright && fit.tightness > 0} class:long-meters={hasFewColumns}>
     {#if [grid, ...versions].some((each) => each?.heads.some(Boolean))}
       <thead>
         <tr>{#each byIndex(({ heads }) => heads) as head, index (index)}<svelte:element this={head.now ? 'th' : 'td'} class="muted weight-500"><Reserved now={head.now} versions={head.versions}>{#snippet children(text)}<span>{localize(text)}</span>{/snippet}</Reserved></svelte:element>{/each}</tr>
@@ -56,8 +56,22 @@
     padding-inline: 0.2em;
   }
 
-  .narrow-table th {
-    overflow-wrap: anywhere;
+  .narrow-table td:not(.first) :global(.fig-line) {
+    width: auto;
+  }
+
+  .turned-heads {
+    border-spacing: 0.12em 0.3em;
+  }
+
+  .turned-heads th {
+    vertical-align: bottom;
+  }
+
+  .turned-heads th span {
+    writing-mode: vertical-rl;
+    max-height: 11em;
+    text-align: end;
   }
 
   .long-meters .fig-meter {

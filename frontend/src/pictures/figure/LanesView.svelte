@@ -71,10 +71,10 @@
   .upright .head :global(:is(.fig-title, .fig-line)) {
     flex-wrap: wrap;
     justify-content: center;
+    min-width: min-content;
     max-width: 6.6em;
     font-size: 1em;
     white-space: normal;
-    overflow-wrap: anywhere;
   }
 
   .crowded .head :global(.fig-box) {
@@ -125,7 +125,6 @@
   .message > :global(.fig-label) {
     width: auto;
     padding-block: 0;
-    overflow-wrap: normal;
   }
 
   .dashed {

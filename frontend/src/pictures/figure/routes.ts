@@ -3,6 +3,7 @@
  * its label stands, so that no line crosses a word. Pure functions.
  */
 import { clamp, middle, type Point, type Rect, spread, straight } from './geometry';
+import { wayOut } from './wayOut';
 
 export interface End {
   id: string;
@@ -31,10 +32,15 @@ export interface Column {
 /** The gap with an arrow's label, by the column at its left; -1 for an arrow within a column. */
 export const gapOf = (from: number, to: number): number => (from === to ? -1 : from < to ? from : from - 1);
 
-/** `boxes`: all of them, also those inside borders. */
-export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], boxes: readonly Rect[], height: number, em: number): Way[] {
+/** `obstacles`: all boxes, also those inside borders, and the words of borders. */
+export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], obstacles: readonly Rect[], height: number, em: number): Way[] {
   const levels = labelLevels(arrows, columns.length, height, em);
   const port = ports(arrows, levels, em);
+  const taken: Point[][] = [];
+  const out = (box: Rect, start: Point, edge: number) => {
+    taken.push(wayOut(box, start, edge, { obstacles, taken, height, em }));
+    return [...taken.at(-1)!];
+  };
   return arrows.map((arrow, index) => {
     const { from, to } = arrow;
     if (from.column === to.column) return withinColumn(arrow, arrows, em);
@@ -44,26 +50,16 @@ export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[
     const [start, end, y] = [port.get(`${index} from`)!, port.get(`${index} to`)!, levels[index]!];
     const leaves = far(columns[from.column]!.rect);
     const x = (leaves + near(columns[from.column + way]!.rect)) / 2;
-    const points = wayOut({ x: far(from.rect), y: start }, leaves, boxes, em);
+    const points = out(from.rect, { x: far(from.rect), y: start }, leaves);
     if (arrow.w > 0) points.push({ x: x - (way * arrow.w) / 2, y }, { x: x + (way * arrow.w) / 2, y });
     for (let column = from.column + way; column !== to.column; column += way) {
       const { rect, items } = columns[column]!;
       const free = freeLevel(items, y, em);
       points.push({ x: near(rect), y: free }, { x: far(rect), y: free });
     }
-    points.push(...wayOut({ x: near(to.rect), y: end }, near(columns[to.column]!.rect) - way * em * 0.7, boxes, em).reverse());
+    points.push(...out(to.rect, { x: near(to.rect), y: end }, near(columns[to.column]!.rect) - way * em * 0.7).reverse());
     return { points, label: { x, y } };
   });
-}
-
-/** From the side of a box to the edge of its column, around the boxes in between. */
-function wayOut(start: Point, edge: number, boxes: readonly Rect[], em: number): Point[] {
-  const [left, right] = [Math.min(start.x, edge), Math.max(start.x, edge)];
-  const between = boxes.filter(({ x, w }) => x + w > left + 1 && x < right - 1 && (x >= start.x - 1 || x + w <= start.x + 1));
-  if (!between.some(({ y, h }) => y < start.y && start.y < y + h)) return [start, { x: edge, y: start.y }];
-  const gap = Math.min(...between.map(({ x, w }) => (edge > start.x ? x - start.x : start.x - x - w)));
-  const [x, y] = [start.x + Math.sign(edge - start.x) * Math.min(gap * 0.7, em), freeLevel(between, start.y, em * 0.6)];
-  return [start, { x, y: start.y }, { x, y }, { x: edge, y }];
 }
 
 function withinColumn({ from, to, w, h }: Wanted, arrows: readonly Wanted[], em: number): Way {
