@@ -70,3 +70,36 @@ def test_the_measures_find_small_covered_and_cut_off_words(chromium: Browser) ->
     problems = ["cut off: truncated", "covered: twice by twice"]
     assert page.evaluate(MEASURES) == {"words": 6, "small": 2, "controls": 1, "problems": problems}
     page.close()
+
+
+def test_the_measures_find_broken_words_and_lines_through_boxes(chromium: Browser) -> None:
+    page = open_page(chromium)
+    page.set_content(
+        '<div class="figure" style="font-size: 20px"><p style="width: 40px; overflow-wrap: anywhere">containerd</p>'
+        '<div class="fig-box" data-thing="proxy" style="position: absolute; inset: 300px"></div>'
+        '<svg style="position: absolute; inset: 0; overflow: visible">'
+        '<g data-arrow="rule>pod"><path d="M400 0V700"/></g></svg></div>'
+    )
+    assert page.evaluate(MEASURES)["problems"] == ["broken: containerd", "a line crosses: proxy"]
+    page.close()
+
+
+@pytest.mark.long
+def test_on_a_phone_traffic_passes_no_box_and_no_title(chromium: Browser, shared_server: PageApi) -> None:
+    page = open_page(chromium, (390, 844))
+    connect(page, shared_server)
+    problems = [page.evaluate(MEASURES, ".figure")["problems"] for _ in present(page, shared_server, "traffic", ["en"])]
+    page.close()
+    assert problems == [[]] * 5
+
+
+@pytest.mark.long
+def test_a_step_with_an_outage_has_the_lane_of_its_service(chromium: Browser, shared_server: PageApi) -> None:
+    page = open_page(chromium)
+    connect(page, shared_server)
+    steps = present(page, shared_server, "probes", ["en"])
+    next(steps)
+    assert page.get_by_test_id("step-lanes").count() == 0
+    next(steps)
+    assert page.get_by_test_id("step-lanes").get_by_test_id("downtime").get_attribute("data-state") == "down"
+    page.close()

@@ -14,7 +14,7 @@ export interface MapLayout {
 
 export const PLACE = { w: 13.4, h: 3.3 };
 /** For a map that is too high: boxes of one line, and the gap between them. */
-const LOW = { h: 1.6, gap: 0.2 };
+const LOW = { place: { w: 14.8, h: 1.6 }, gap: 0.2 };
 const GAP = { x: 2.6, y: 0.5 };
 /** The straight end of a line, for its head. */
 const HEAD = 0.8;
@@ -23,9 +23,9 @@ const MOST_RAILS = 7;
 
 /** From the entrances on the left to what needs nothing on the right. `room`: if it is larger, the gaps grow. */
 export function layered(ids: readonly string[], lines: readonly Ends[], room = { w: 0, h: 0 }, isLow = false): MapLayout {
-  const [place, gap] = isLow ? [{ ...PLACE, h: LOW.h }, LOW.gap] : [PLACE, GAP.y];
+  const [place, gap] = isLow ? [LOW.place, LOW.gap] : [PLACE, GAP.y];
   const graph = new dagre.graphlib.Graph().setGraph({ rankdir: 'LR', nodesep: 10 * gap, edgesep: 10 * gap, ranksep: 10 * GAP.x });
-  for (const id of ids) graph.setNode(id, { width: 10 * PLACE.w, height: 10 * place.h });
+  for (const id of ids) graph.setNode(id, { width: 10 * place.w, height: 10 * place.h });
   for (const [source, target] of lines) graph.setEdge(source, target, {});
   dagre.layout(graph);
   const centres = ids.map((id) => graph.node(id) as Point);
@@ -34,7 +34,7 @@ export function layered(ids: readonly string[], lines: readonly Ends[], room = {
   const all = [...centres, ...passes.flat()].map(({ y }) => y / 10);
   const [top, span] = [Math.min(...all), Math.max(...all) - Math.min(...all)];
   const stretch = Math.min(2, Math.max(1, (room.h - place.h) / (span || 1)));
-  const pitch = Math.min(2 * PLACE.w, Math.max(PLACE.w + GAP.x, (room.w - PLACE.w) / (columns.length - 1 || 1)));
+  const pitch = Math.min(2 * place.w, Math.max(place.w + GAP.x, (room.w - place.w) / (columns.length - 1 || 1)));
   const rectAt = ({ x, y }: Point): Rect => ({ x: columns.indexOf(x) * pitch, y: (y / 10 - top) * stretch, ...place });
   const rects = new Map(ids.map((id, at) => [id, rectAt(centres[at]!)]));
   const ways = lines.map(([source, target], at) => {
@@ -44,7 +44,7 @@ export function layered(ids: readonly string[], lines: readonly Ends[], room = {
     const end = sides.at(-2)!;
     return [...sides.slice(1, -2), { x: end.x + (isBack ? HEAD : -HEAD), y: end.y }, end];
   });
-  return { w: (columns.length - 1) * pitch + PLACE.w, h: span * stretch + place.h, rects, ways };
+  return { w: (columns.length - 1) * pitch + place.w, h: span * stretch + place.h, rects, ways };
 }
 
 /** For a phone: one box below the other, and on their left a rail for each that has lines. */
