@@ -3,7 +3,7 @@
 import pytest
 from browser_stage import connect
 from live_server import PageApi
-from playwright.sync_api import Browser
+from playwright.sync_api import Browser, expect
 from scene_frames import MEASURES, faults_of, open_page, present
 
 # The size of every text and its contrast with the background, which is computed from all layers behind the text.
@@ -99,7 +99,7 @@ def test_a_step_with_an_outage_has_the_lane_of_its_service(chromium: Browser, sh
     connect(page, shared_server)
     steps = present(page, shared_server, "probes", ["en"])
     next(steps)
-    assert page.get_by_test_id("step-lanes").count() == 0
+    expect(page.get_by_test_id("step-lanes")).to_have_count(0)
     next(steps)
-    assert page.get_by_test_id("step-lanes").get_by_test_id("downtime").get_attribute("data-state") == "down"
+    expect(page.get_by_test_id("step-lanes").get_by_test_id("downtime")).to_have_attribute("data-state", "down")
     page.close()

@@ -13,6 +13,7 @@ from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Picture, PictureRun
 
 MOST_GHOSTS = 6
+DELETED, REMOVED = localize(shared_words.DELETED), localize(shared_words.REMOVED)
 
 Things = tuple[Box | Border, ...]
 
@@ -73,13 +74,13 @@ class _Ghosts:
         if box.title in self._crossed_out:
             return None
         if box.missing:
-            return box if box.removed and self._is_same_step else None
+            return box if self._is_same_step and box.state in (DELETED, REMOVED) else None
         is_deleted = self._is_deleted(box)
         if not is_deleted and not self._picture.is_removed(self._run, box.id):
             return None
         return Box(
             id=box.id, title=box.title, kind=box.kind, symbol=box.symbol, round=box.round, tone="bad", missing=True,
-            removed=True, state=localize(shared_words.DELETED if is_deleted else shared_words.REMOVED),
+            removed=True, state=DELETED if is_deleted else REMOVED,
         )
 
     def _is_deleted(self, box: Box) -> bool:

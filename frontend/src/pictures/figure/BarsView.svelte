@@ -14,7 +14,7 @@
   /** `halved`: another panel stands beside it. */
   const { bars, versions, halved }: { bars: Bars; versions: readonly (Bars | undefined)[]; halved: boolean } = $props();
   const fit = useFit();
-  const room = $derived(fit.upright ? 21 : halved ? 15 : 30);
+  const room = $derived(fit.upright ? 19 : halved ? 15 : 30);
   const axis = $derived(widest(bars, versions, ({ low, high }) => [low, high]));
   /** Rows with one name are told apart by their order. */
   const named = (each: Bars | undefined) => (each?.rows ?? []).map((row, at, all) => ({ ...row, id: `${localize(row.title)} ${all.slice(0, at).filter(({ title }) => localize(title) === localize(row.title)).length}` }));
@@ -148,13 +148,18 @@
   }
 
   .upright {
-    --label-width: 21em;
+    --label-width: 19em;
+    min-width: var(--room);
     grid-template-columns: minmax(0, 1fr) auto;
     grid-auto-flow: dense;
   }
 
   .upright > :is(.axis, .lane) {
     grid-column: 1 / -1;
+  }
+
+  .upright > .name {
+    padding-block: 0;
   }
 
   .upright > .lane {

@@ -221,6 +221,11 @@
     padding: 1.2em 0;
   }
 
+  /* Labels are drawn side by side, so the type must be small enough for that. */
+  .upright > .gap:not(:has(> :nth-child(5))) {
+    flex-wrap: nowrap;
+  }
+
   .upright > .empty-gap {
     padding: 0.3em;
   }
