@@ -71,9 +71,14 @@ def strip_of(pictures: Sequence[Image.Image]) -> Image.Image:
 def film_steps(page: Page, server: LiveServer, name: str, wanted: Sequence[int], folder: Path) -> list[str]:
     """Writes the strips, without captions. Returns the steps that stand still."""
     still, lesson = [], name if name in LESSONS else f"scene-{name}"
-    parts = [each["part"] for each in server.get(f"/api/lesson/script?id={lesson}")[1]["steps"]]
-    for step in wanted or range(1, len(parts) + 1):
-        place = {"number": parts[step - 1], "step": step - 1 - parts.index(parts[step - 1])}
+    places = {
+        link["at"] + 1: {"number": part, "step": number}
+        for part, links in enumerate(server.get(f"/api/lesson/script?id={lesson}")[1]["links"])
+        for number, link in enumerate(links) if link["section"] is None
+    }  # a part's opening and summary have no link, and nothing that moves
+    for step, place in places.items():
+        if wanted and step not in wanted:
+            continue
         assert server.post("/api/lesson", {"action": "start", "id": lesson, **place})[0] == 200
         if page.url == "about:blank":
             page.goto(f"{server.address}/?lang=en&theme=dark")

@@ -8,7 +8,7 @@ from orrery.teaching.scenes.atlas import ATLAS
 from orrery.teaching.scenes.atlas.keywords import KEYWORDS
 
 IDS = ("CLASS-01", "CLASS-02", "CLASS-03", "CLASS-04")
-TIMETABLE = [5, 20, 14, 9, 3, 9]  # the lecture's 5 + 20 + 15 + 10 + 7 + 3, with the detours' minutes in the discussion
+TIMETABLE = [5, 20, 15, 10, 7, 3]
 TEXT_KEYS = ("title", "text", "say", "notes", "ask", "why", "summary", "detour")
 
 

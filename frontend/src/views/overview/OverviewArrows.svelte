@@ -54,7 +54,7 @@
 {#each exchanges as each (keyOf(each))}
   {@const course = courses.get(keyOf(each))}
   {#if course}
-    <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={isFlat || each.arrow.source.endsWith('manager')} data-testid="hop-{keyOf(each)}">
+    <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={isFlat || /manager|workers/.test(keyOf(each))} data-testid="hop-{keyOf(each)}">
       <ArrowLabel arrow={{ ...each.arrow, label: labelOf(each, course) }} />
       <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
     </div>
@@ -68,6 +68,6 @@
   }
 
   .wide {
-    --label-width: 20em;
+    --label-width: 21em;
   }
 </style>

@@ -3,6 +3,7 @@ import { middle, type Point, type Rect, straight } from '../../pictures/figure/g
 import { arrow } from '../../pictures/figure/make';
 import type { Tone } from '../../pictures/figure/tones';
 import { groupBy } from '../../model/groupBy';
+import { widthOf } from '../../parts/ends';
 import { PROTOCOLS } from '../../parts/protocols';
 import { localize } from '../../text/index.svelte';
 import type { Arrow, HopRecord } from '../../wire';
@@ -37,6 +38,7 @@ export interface Course {
 export const API = 'kube-apiserver';
 const WORKERS = 'workers';
 const MOST_LABELS = 2;
+const MOST_LETTERS = 33;
 const sideOf = (role: string, other: string) => (!role.includes('/') ? role : other.includes('/') ? role.replace(/^.*\/(?!kubelet$).*$/, 'runtime').replace(/^.*\//, '') : WORKERS);
 export const sidesOf = (source: string, target: string): Pick<Arrow, 'source' | 'target'> => ({ source: sideOf(source, target), target: sideOf(target, source) });
 
@@ -55,6 +57,12 @@ function byCauses(hops: readonly HopRecord[], atEnd: readonly HopRecord[]): HopR
   return others;
 }
 
+/** The last two labels. `isLow`: there is room for only one line, which may be too short for both. */
+function labelOf(labels: readonly string[], isLow: boolean): string {
+  const both = labels.slice(-MOST_LABELS).join(isLow ? ', ' : '\n');
+  return isLow && widthOf(both) > MOST_LETTERS ? labels.at(-1)! : both;
+}
+
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {
   const ordered = byCauses(hops, atEnd);
   const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
@@ -67,7 +75,7 @@ export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecor
     const [source = '', target = ''] = key.split('>');
     const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
     const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
-    return { arrow: arrow(source, target, { number: index + 1, label: labels.slice(-MOST_LABELS).join(source.endsWith('manager') ? ', ' : '\n'), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, latest: labels.at(-1) ?? '' };
+    return { arrow: arrow(source, target, { number: index + 1, label: labelOf(labels, [source, target].some((side) => side === WORKERS || side.endsWith('manager'))), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, latest: labels.at(-1) ?? '' };
   });
 }
 

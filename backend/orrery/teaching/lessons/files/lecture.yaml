@@ -512,7 +512,7 @@ parts:
     ko: 죽은 노드의 Pod는 기본 설정에서 약 6분 뒤에 교체됩니다.
 
 - title: {en: How components communicate, ko: 컴포넌트 간 통신}
-  minutes: 14
+  minutes: 15
   detours: [relist, identity-providers, roles, authorizers, kubelet-certificate, admission-webhook, quota]
   opening:
     subjects: [kubectl, kube-apiserver]
@@ -760,7 +760,7 @@ parts:
     ko: 쓰기 요청은 인증, 권한 부여, 승인 제어를 모두 통과해야 합니다.
 
 - title: {en: etcd and state, ko: etcd와 상태 관리}
-  minutes: 9
+  minutes: 10
   detours: [five-members, etcd-members, etcd-compaction, lease-expiry, etcd-disaster]
   opening:
     subjects: [etcd]
@@ -935,7 +935,7 @@ parts:
     ko: 오래된 버전으로 보낸 업데이트는 거부되므로 다시 읽고 재시도합니다.
 
 - title: {en: A real configuration, ko: 아키텍처 구성 분석}
-  minutes: 3
+  minutes: 7
   detours: [cluster-settings, mutual-tls]
   opening:
     start: {cluster: lecture}
@@ -1107,7 +1107,7 @@ parts:
     ko: Pod와 서비스는 서로 다른 주소 대역을 씁니다.
 
 - title: {en: Discussion, ko: 토론 및 정리}
-  minutes: 9
+  minutes: 3
   detours: [scheduler-failover, quorum-loss]
   opening:
     subjects: [kube-apiserver, etcd, kube-scheduler, kube-controller-manager, "worker-*/kubelet"]

@@ -30,7 +30,8 @@
   const travelled = $derived((1 - Math.cos(Math.PI * Math.min(1, progress / TRAVELS))) / 2);
   const hasArrived = $derived(travelled >= 1);
   const layout = $derived<Layout>({ rectOf: (id) => rects.get(id), em: fit.em, upright: fit.upright, isFlat, size, room });
-  const card = $derived(isOn ? cardOf(moments) : null);
+  const ofPod = $derived(moments.findLast(({ pod, subject, kind }) => pod || (subject && kind === 'message')));
+  const card = $derived(isOn && (!ofPod?.is_last || ofPod === moment) ? cardOf(moments) : null);
   const movesCard = $derived(!!moment && card?.moved === moment);
   const way = $derived(card ? cardWay(card, layout) : []);
   const cardAt = $derived(card?.place === 'etcd' && (!movesCard || hasArrived) ? undefined : pointAlong(way, movesCard ? travelled : 1));

@@ -34,7 +34,10 @@ export class Played {
     return goesOn && !!last.pod && store.timeline.moments.some(({ pod, from_ns }) => pod === last.pod && from_ns > last.from_ns);
   });
   /** The uid of the Pod that is drawn as a card. */
-  readonly pod = $derived((this.isOn && this.moments.findLast(({ pod }) => pod)?.pod) || '');
+  readonly pod = $derived.by(() => {
+    const last = this.moments.findLast(({ pod }) => pod);
+    return this.isOn && last && (!last.is_last || last === store.moment) ? last.pod : '';
+  });
   /** The kubelet of the node that gets the Pod, which therefore needs a frame. */
   readonly busy = $derived(this.own.filter(({ kind }) => kind === 'choice').map(({ node }) => `${node}/kubelet`));
 
