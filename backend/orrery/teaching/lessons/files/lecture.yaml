@@ -38,15 +38,15 @@ parts:
     - scale: {name: web, replicas: 4}
     - wait: apps.web.ready == 4
     say:
-      en: "Goal 2: how they talk. For one more Pod, all these messages pass through the API server."
-      ko: "목표 2: 컴포넌트 간 통신을 분석합니다. Pod 하나를 늘리는 메시지가 모두 API 서버를 지납니다."
+      en: "Goal 2: how they talk. For one more Pod, nearly all messages pass through the API server."
+      ko: "목표 2: 컴포넌트 간 통신을 분석합니다. Pod 하나를 늘리는 메시지는 거의 모두 API 서버를 지납니다."
     subjects: [kubectl, etcd, kube-scheduler, kube-controller-manager, "worker-*", app=web]
     notes:
       en: >-
-        Do not explain the arrows yet. Ask only which box all of them touch. Collect guesses about what would happen if
-        two of these boxes talked directly, and leave them on the board for the third part.
+        Do not explain the arrows yet. Ask only which box nearly all of them touch. Collect guesses about what would happen
+        if two of these boxes talked directly, and leave them on the board for the third part.
       ko: >-
-        화살표는 아직 설명하지 않습니다. 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다. 두 상자가 직접 통신하면 어떻게 될지
+        화살표는 아직 설명하지 않습니다. 거의 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다. 두 상자가 직접 통신하면 어떻게 될지
         학생들의 생각을 받아 칠판에 적어 두고, 세 번째 부분에서 다시 봅니다.
   - do: [run: kubectl create configmap goal --from-literal=number=3]
     say:
@@ -416,11 +416,11 @@ parts:
     notes:
     - en: >-
         The scheduler works in steps. First it filters: by free resources, taints, affinity and the spread over zones.
-        Let the class read from the table why each node was refused. If no node is left, the Pod stays Pending, unless
+        Let the class read at each node why it was refused. If no node is left, the Pod stays Pending, unless
         its priority lets it preempt another Pod.
       ko: >-
         스케줄러는 단계적으로 일합니다. 먼저 여유 리소스, 테인트, 어피니티, 토폴로지 분산으로 노드를 필터링합니다. 각 노드가 왜
-        탈락했는지 학생들이 표에서 읽게 합니다. 남는 노드가 없으면 Pod는 Pending으로 남고, 우선순위가 높으면 다른 Pod를
+        탈락했는지 학생들이 노드에서 읽게 합니다. 남는 노드가 없으면 Pod는 Pending으로 남고, 우선순위가 높으면 다른 Pod를
         선점합니다.
     - en: >-
         Then it scores the nodes that are left, picks the best, and sends a binding to the API server. A required rule
@@ -496,10 +496,10 @@ parts:
         마지막 컴포넌트는 클라우드에만 있습니다. 노드, 라우트, 로드 밸런서를 다루는 공급자별 코드는 클라우드 컨트롤러 매니저에,
         디스크를 다루는 코드는 CSI 드라이버에 있습니다. 그래서 나머지는 어디서나 같습니다.
     - en: >-
-        It is the same control loop, acting on the cloud. Ask what happens to such a Service on a laptop: its address
+        It is the same control loop, acting on the cloud. Ask what happens to such a Service on plain kubeadm: its address
         stays pending for ever.
       ko: >-
-        같은 제어 루프가 클라우드를 조정할 뿐입니다. 노트북에서 이런 서비스를 만들면 어떻게 될지 물어봅니다. 주소가 계속
+        같은 제어 루프가 클라우드를 조정할 뿐입니다. kubeadm만으로 만든 클러스터에서는 어떻게 될지 물어봅니다. 주소가 계속
         pending으로 남습니다.
   summary:
   - en: Controllers keep moving the actual state to the desired one.
@@ -568,7 +568,7 @@ parts:
         why: {en: The scheduler learns about nodes from the API server., ko: 스케줄러는 노드 정보를 API 서버에서 받습니다.}
         instead:
           do: [{fault: crash-process, component: "*/kube-scheduler"}, run: kubectl run new --image=nginx:1.27, wait: 10s]
-          say: {en: Only without any scheduler does the Pod get no node., ko: 스케줄러가 하나도 없을 때에만 노드를 배정받지 못합니다.}
+          say: {en: "With no scheduler running, the Pod gets no node.", ko: 실행 중인 스케줄러가 없으면 노드를 배정받지 못합니다.}
       - text: {en: "No, the kubelet is never told", ko: kubelet이 통보받지 못한다}
         right: apps.new.pending == 0 && apps.new.running == 0
         why: {en: The scheduler never calls a kubelet., ko: 스케줄러는 kubelet을 호출하지 않습니다.}
@@ -874,10 +874,11 @@ parts:
     notes:
     - en: >-
         Replication is no backup: a deletion by mistake is copied to all members at once. Since etcd has all state, this
-        one file is the whole cluster, Secrets included. The data in the applications' volumes is not in it.
+        one file holds every object, Secrets included. The keys in /etc/kubernetes/pki and the volumes' data need their
+        own backup.
       ko: >-
-        복제는 백업이 아닙니다. 실수로 한 삭제도 즉시 모든 멤버에 복제됩니다. 모든 상태가 etcd에 있으므로 이 파일 하나가
-        Secret을 포함한 클러스터 전체입니다. 애플리케이션 볼륨의 데이터는 들어 있지 않습니다.
+        복제는 백업이 아닙니다. 실수로 한 삭제도 즉시 모든 멤버에 복제됩니다. 모든 상태가 etcd에 있으므로 이 파일 하나에
+        Secret을 포함한 모든 오브젝트가 있습니다. /etc/kubernetes/pki의 키와 볼륨의 데이터는 따로 백업해야 합니다.
     - en: >-
         A restore goes back to this revision, and all later writes are lost. Ask how often they would take a snapshot,
         and where they would keep it. Another detour shows a whole recovery.
@@ -956,13 +957,13 @@ parts:
       en: >-
         kubeadm creates no load balancer: you set one up first, and the file only names it. Here Orrery has done that.
         Click any line to see what it stands for, or a box to see its lines. Ask
-        what would happen if the endpoint named one API server instead: losing that machine would cut off every kubelet,
-        although two servers still run.
+        what would happen if the endpoint named one API server instead: losing that machine would cut off kubectl and
+        every worker, although two servers still run.
       ko: >-
         kubeadm은 로드 밸런서를 만들지 않습니다. 미리 준비한 것의 주소를 파일에 적을 뿐이고, 여기서는 Orrery가 준비했습니다.
         줄을 클릭하면 해당하는 상자가, 상자를 클릭하면 해당하는 줄이 표시됩니다.
-        엔드포인트가 API 서버 한 대를 직접 가리키면 어떻게 될지 물어봅니다. 나머지 두 대가 살아 있어도 그 머신이 죽으면 모든
-        kubelet의 연결이 끊깁니다.
+        엔드포인트가 API 서버 한 대를 직접 가리키면 어떻게 될지 물어봅니다. 나머지 두 대가 살아 있어도 그 머신이 죽으면
+        kubectl과 모든 워커의 연결이 끊깁니다.
   - say:
       en: Three endpoints name an external etcd of three members, on machines of their own.
       ko: 엔드포인트 세 개는 전용 머신에서 실행되는 외부 etcd 멤버 셋을 가리킵니다.
@@ -1081,10 +1082,12 @@ parts:
         API 서버가 없을 때 API 서버의 Pod는 누가 시작할지 물어봅니다. kubelet이 자기 머신의 파일을 읽어 시작합니다.
         스태틱 Pod입니다.
     - en: >-
-        When kubectl fails, check from the bottom up: etcd first, then the API server. The lecture calls this Pod
+        Both checks need kubectl. If it fails, use crictl on the machine: etcd first, then the API server.
+        The lecture calls this Pod
         etcd-master1: a static Pod is named after its node. /healthz still answers, but /livez and /readyz have replaced it.
       ko: >-
-        kubectl이 실패하면 아래에서부터 확인합니다. etcd가 먼저이고 그다음이 API 서버입니다. 스태틱 Pod에는 노드 이름이
+        두 검사 모두 kubectl이 필요합니다. kubectl이 안 되면 머신에서 crictl로 etcd, API 서버 순으로 확인합니다.
+        스태틱 Pod에는 노드 이름이
         붙으므로 강의 자료에서는 etcd-master1입니다. /healthz도 아직 응답하지만 /livez와 /readyz로 대체되었습니다.
     - en: >-
         Older material looks for the leader in Endpoints. The holder renews this Lease every two seconds; if it stops,
@@ -1206,7 +1209,7 @@ parts:
     ko: 컴포넌트가 죽으면 일부 변경이 막히지만 Pod는 계속 실행됩니다.
   - en: API servers keep no state, so more of them share the load.
     ko: API 서버는 무상태이므로 늘리면 부하가 분산됩니다.
-  - en: More etcd members survive more failures, but write no faster.
-    ko: etcd 멤버를 늘리면 장애에는 강해지지만 쓰기는 빨라지지 않습니다.
+  - en: Five etcd members survive more than three, but write no faster.
+    ko: etcd 멤버는 셋보다 다섯이 장애에 강하지만 쓰기는 빨라지지 않습니다.
   - en: One scheduler and one controller manager work. The rest stand by.
     ko: 스케줄러와 컨트롤러 매니저는 리더만 일하고 나머지는 대기합니다.

@@ -96,8 +96,8 @@ SCENE = Scene(
         Expect("it is the node of the decision", lambda run: (
             (found := _preemption(run)) is not None and _nominated(run) == found.node)),
         Wait("the victim is terminating", lambda run: _is_marked(run) or not _victim(run)),
-        say("A Pod of high priority finds no room. The scheduler evicts a Pod for it, but not the protected one.",
-            "우선순위가 높은 Pod의 자리가 없습니다. 스케줄러는 보호받지 않는 Pod 하나를 축출합니다.",
+        say("A Pod of high priority finds no room. The scheduler evicts one that no disruption budget protects.",
+            "우선순위가 높은 Pod의 자리가 없습니다. 스케줄러는 PDB가 보호하지 않는 Pod를 축출합니다.",
             focus.picture("placement", "namespace:default")),
         Wait("an Event says so", lambda run: (found := _preemption(run)) and state.events_about(
             run, found.victims[0].pod.partition("/")[2], "Preempted")),
