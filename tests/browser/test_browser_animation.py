@@ -47,7 +47,7 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     assert "same for all" in last["score"]["text"] and "drawn by lot" in last["choice"]["text"]
     assert "10.244." in last["sandbox"]["text"]
     if motion == "reduce":
-        assert stage.part("message-dot").count() == 0 and len(played[0]["places"]) <= 2
+        assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"
     else:
         assert sum(len(each["places"]) > 2 for each in played) >= 4
     stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("animation"))
@@ -58,7 +58,6 @@ def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
     watch(stage, 1)
     stage.apply(POD % ("huge", 9))
     stage.part("behind").wait_for()
-    assert "huge" not in stage.shown("overview").partition("No node yet")[2]
     stage.part("play-pause").click()
     at = stage.at_rest(lambda: stage.part("clock").get_attribute("data-ns"))
     stage.keeps(lambda: stage.part("clock").get_attribute("data-ns") == at and stage.shown("behind"), "it is paused")

@@ -71,6 +71,7 @@ from orrery.records.texts import localize
 from orrery.run.events.addon_titles import ADDON_TITLES
 from orrery.run.events.cloud_titles import CLOUD_TITLES
 from orrery.run.events.etcd_titles import ETCD_TITLES, Parts, some, watch_title
+from orrery.run.events.state_words import CREATED
 from orrery.scheduler.events import (
     BindingEnded,
     BindingPhase,
@@ -95,7 +96,7 @@ _WORDS: dict[str, str] = {
         localized("failed", "처리 실패"),
         localized("ready", "준비됨"),
         localized("stopped", "정지됨"),
-        localized("created", "생성됨"),
+        CREATED,
         localized("running", "실행 중"),
         EXITED,
         localized("removed", "제거됨"),

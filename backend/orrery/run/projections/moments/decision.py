@@ -15,13 +15,13 @@ from orrery.scheduler.node_verdict import NodeVerdict
 MOST_VICTIMS = 2  # that are named
 
 
-class Part(NamedTuple):
+class DecisionPart(NamedTuple):
     kind: MomentKind
     sentence: str
     fields: dict[str, Any]
 
 
-def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> Iterator[Part]:
+def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> Iterator[DecisionPart]:
     name = pod_name(decision.pod)
     yield _requests(decision, name)
     yield from _filters(decision, is_worker)
@@ -31,7 +31,7 @@ def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
     passed = [each for each in decision.nodes if each.passed]
     workers = decision.evaluated - sum(not (each.passed or is_worker(each.node)) for each in decision.nodes)
     if workers > 1:
-        yield Part("fits", localized(
+        yield DecisionPart("fits", localized(
             "Workers that pass all filters: {count} of {workers}.",
             "모든 필터를 통과한 워커는 {workers}개 중 {count}개입니다.", count=decision.feasible, workers=workers,
         ), {"nodes": tuple(NodeResult(node=each.node) for each in passed)})
@@ -40,7 +40,7 @@ def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
     yield from _choice(decision, decision.selected, is_scored=bool(scored))
 
 
-def _requests(decision: SchedulingDecision, name: str) -> Part:
+def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
     asked = dict(decision.requests)
     cpu_milli, memory = milli(asked.pop("cpu", "0")), asked.pop("memory", "0")
     amounts = [f"{cpu_milli / 1000:g} CPU"] * bool(cpu_milli) + [memory] * bool(units(memory))
@@ -49,17 +49,17 @@ def _requests(decision: SchedulingDecision, name: str) -> Part:
     needs = cut(", ".join((*amounts, *rules)), 40)
     fields = {"cpu_milli": cpu_milli, "memory_bytes": units(memory)}
     if not needs:
-        return Part("asks", localized(
+        return DecisionPart("asks", localized(
             "Pod {name} waits for a node. It requests no resources.",
             "Pod {name}(이/가) 노드를 기다립니다. 요청한 리소스는 없습니다.", name=name,
         ), {**fields, "label": localized("no requests", "요청량 없음")})
-    return Part("asks", localized(
+    return DecisionPart("asks", localized(
         "Pod {name} waits for a node. It needs {needs}.", "Pod {name}(이/가) 노드를 기다립니다. 요청: {needs}.",
         name=name, needs=needs,
     ), {**fields, "label": localized("needs {needs}", "요청: {needs}", needs=needs)})
 
 
-def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> Iterator[Part]:
+def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> Iterator[DecisionPart]:
     """One for each filter that has refused a worker. A filter that comes later has more verdicts before it."""
     refused = [each for each in decision.nodes if not each.passed and is_worker(each.node)]
     refused.sort(key=lambda each: len(each.filters))
@@ -68,15 +68,15 @@ def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
         first = min(own, key=lambda each: each.node)
         nodes = cut(first.node, 24) if len(own) == 1 else localized("{count} workers", "워커 {count}개", count=len(own))
         results = (NodeResult(node=each.node, text=localize(refusal_words(each.filters[-1]))) for each in own)
-        yield Part("filter", localized(
+        yield DecisionPart("filter", localized(
             "The filter {plugin} refuses {nodes}: {reason}.", "{plugin} 필터가 {nodes}(을/를) 제외합니다: {reason}.",
             plugin=plugin, nodes=nodes, reason=refusal_words(first.filters[-1]),
         ), {"label": plugin, "nodes": tuple(results)})
 
 
-def _without_node(decision: SchedulingDecision, name: str) -> Part:
+def _without_node(decision: SchedulingDecision, name: str) -> DecisionPart:
     if decision.preemption is None:
-        return Part(
+        return DecisionPart(
             "refused",
             localized(
                 "No node fits, so Pod {name} keeps waiting.",
@@ -88,7 +88,7 @@ def _without_node(decision: SchedulingDecision, name: str) -> Part:
     node, victims = decision.preemption.node, [pod_name(each.pod) for each in decision.preemption.victims]
     named = ", ".join(victims[:MOST_VICTIMS]) + f" +{len(victims) - MOST_VICTIMS}" * (len(victims) > MOST_VICTIMS)
     evicts = localized("evicts {victims}", "{victims} 축출", victims=named)
-    return Part(
+    return DecisionPart(
         "preemption",
         localized(
             "No node fits. Pod {name} has a higher priority, so {victims} must leave {node}.",
@@ -104,13 +104,13 @@ def _without_node(decision: SchedulingDecision, name: str) -> Part:
     )
 
 
-def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[Part]:
+def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     """First what every node gets, then each plugin's points above that."""
     points = {each.node: {score.plugin: score.weighted for score in each.scores} for each in nodes}
     plugins = dict.fromkeys(plugin for own in points.values() for plugin in own)
     least = {plugin: min(own.get(plugin, 0) for own in points.values()) for plugin in plugins}
     if nodes:
-        yield Part("score", localized(
+        yield DecisionPart("score", localized(
             "The plugins give scores. {points} points are the same on all nodes.",
             "플러그인이 점수를 매깁니다. {points}점은 모든 노드에서 같습니다.", points=sum(least.values()),
         ), {"label": localized("same for all", "공통"), "nodes": tuple(
@@ -120,17 +120,17 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[Part]:
         more = [NodeResult(node=node, points=own.get(plugin, 0) - least[plugin]) for node, own in points.items()]
         if most := max(each.points for each in more):
             label, tone = scorer_words(plugin, place)
-            yield Part("score", localized(
+            yield DecisionPart("score", localized(
                 "{plugin} gives some nodes more: up to {points} points.",
                 "{plugin}(이/가) 일부 노드에 최대 {points}점을 더 줍니다.", plugin=plugin, points=most,
             ), {"label": label, "tone": tone, "nodes": tuple(more)})
 
 
-def _choice(decision: SchedulingDecision, node: str, *, is_scored: bool) -> Iterator[Part]:
+def _choice(decision: SchedulingDecision, node: str, *, is_scored: bool) -> Iterator[DecisionPart]:
     name = cut(node, 24)
     if decision.ties > 1:
         tied = tuple(NodeResult(node=each) for each in sorted({*decision.tied, node}))
-        yield Part("lot", localized(
+        yield DecisionPart("lot", localized(
             "{count} nodes have the highest score. One is drawn by lot.",
             "노드 {count}개가 최고점으로 같아 하나를 무작위로 뽑습니다.", count=decision.ties,
         ), {"nodes": tied, "node": node})
@@ -142,4 +142,4 @@ def _choice(decision: SchedulingDecision, node: str, *, is_scored: bool) -> Iter
     else:
         sentence = localized("The Pod gets {node}, without scores.", "점수 없이 {node}(으로/로) 정해집니다.", node=name)
         label = localized("only choice", "유일한 후보")
-    yield Part("choice", sentence, {"label": label, "node": node})
+    yield DecisionPart("choice", sentence, {"label": label, "node": node})

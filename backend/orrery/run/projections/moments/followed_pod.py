@@ -10,6 +10,7 @@ from orrery.machinery.kinds.pods import pod_status
 from orrery.machinery.objects import node_name_of, uid_of
 from orrery.node.events import ContainerChanged, SandboxChanged
 from orrery.records.moments import MomentKind
+from orrery.run.events.state_words import NO_NODE
 from orrery.run.projections.hops import API, ETCD
 from orrery.run.projections.moments.decision import parts_of
 from orrery.run.projections.moments.log import MomentLog
@@ -53,16 +54,9 @@ class FollowedPod:
     def stored(self, event: EtcdApplied, before: Stored | None, after: Stored) -> None:
         uid, key, node = uid_of(after.document), f"{after.namespace}/{after.name}", node_name_of(after.document)
         if before is None and (pod := self._take(event, uid, key, node)):
-            self._store(
-                pod,
-                event,
-                localized("node: {node}", "노드: {node}", node=cut(node, 20))
-                if node
-                else localized("no node", "노드 없음"),
-                localized(
-                    "etcd stores the new {subject}.", "etcd에 새 {subject}(이/가) 저장됩니다.", subject=pod.subject
-                ),
-            )
+            self._store(pod, event, _node_words(node), localized(
+                "etcd stores the new {subject}.", "etcd에 새 {subject}(이/가) 저장됩니다.", subject=pod.subject
+            ))
         elif before is not None and (pod := self.pod) and pod.uid == uid:
             if node and not node_name_of(before.document):
                 self._bound(pod, event, node)
@@ -115,7 +109,7 @@ class FollowedPod:
 
     def _bound(self, pod: _Pod, event: EtcdApplied, node: str) -> None:
         pod.node, name = node, cut(node, 20)
-        self._store(pod, event, localized("node: {node}", "노드: {node}", node=name), localized(
+        self._store(pod, event, _node_words(node), localized(
             "etcd stores the Pod's node: {node}.", "etcd에 Pod의 노드가 저장됩니다: {node}.", node=name
         ))
         self._add(
@@ -175,3 +169,7 @@ class FollowedPod:
 
     def _is_worker(self, node: str) -> bool:
         return node in self._kernel.hosts and self._kernel.hosts[node].role == "worker"
+
+
+def _node_words(node: str) -> str:
+    return localized("node: {node}", "노드: {node}", node=cut(node, 20)) if node else NO_NODE

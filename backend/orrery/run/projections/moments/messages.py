@@ -7,6 +7,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig, is_deleting
 from orrery.machinery.resources import PODS, by_name
+from orrery.run.events.state_words import CREATED, DELETED
 from orrery.run.projections.hops import API, CLIENT, ETCD, UPKEEP, Hop
 from orrery.run.projections.moments.followed_pod import LONGEST_NAME, FollowedPod
 from orrery.run.projections.moments.log import MomentLog
@@ -61,11 +62,11 @@ class MessageMoments:
         subject = f"{either.resource.kind} {cut(pod_name(either.name), LONGEST_NAME)}"
         label: str
         if before is None:
-            label = localized("created", "생성됨")
+            label = CREATED
         elif after is not None and is_deleting(after.document):
             label = "Terminating"
         else:
-            label = localized("deleted", "삭제됨") if after is None else localized("changed", "수정됨")
+            label = DELETED if after is None else localized("changed", "수정됨")
         sentence = localized(
             "etcd records the write: {subject}, {label}.",
             "etcd에 쓰기가 기록됩니다: {subject}, {label}.",

@@ -7,6 +7,7 @@ from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import dig, node_name_of
 from orrery.machinery.resources import LEASES, PODS
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.run.events.state_words import NO_NODE
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.api_calls import api_calls
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure
@@ -83,7 +84,7 @@ def _with_lease(run: PictureRun, role: str, replicas: list[str], asked: Asked) -
         if role == SCHEDULER and (f"pod:{dig(each.document, 'metadata', 'uid')}" in asked.subjects
                                   or not node_name_of(each.document))
     ][:MOST_PODS]
-    placed = [pod_box(pod, kind=node_name_of(pod) or localized("no node", "노드 없음")) for pod in pods]
+    placed = [pod_box(pod, kind=node_name_of(pod) or NO_NODE) for pod in pods]
     arrows += [
         Arrow(source=f"component:{holder}/{role}", target=box.id, label=shared_words.BOUND, tone="blue")
         for pod, box in zip(pods, placed, strict=True) if node_name_of(pod)

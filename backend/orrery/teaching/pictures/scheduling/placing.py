@@ -93,7 +93,7 @@ def around(middle: Column, groups: Sequence[Box | Border]) -> tuple[Column, ...]
 
 def gone_box(key: str, uid: str, state: str, tone: Tone = "bad") -> Box:
     """The outline of a Pod that no longer exists."""
-    return Box(id=f"pod:{uid}", title=pod_title(key), state=state, tone=tone, missing=True)
+    return Box(id=f"pod:{uid}", title=pod_title(key), state=state, tone=tone, missing=True, removed=True)
 
 
 def removed_pods(run: PictureRun, since_ns: int) -> list[tuple[SchedulingDecision, Box]]:

@@ -115,7 +115,7 @@
 
   .bar i {
     border-radius: 0.2em;
-    box-shadow: 0 1px var(--ground) inset;
+    box-shadow: 0 0.06em var(--ground) inset;
   }
 
   .words {

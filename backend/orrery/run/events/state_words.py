@@ -1,0 +1,7 @@
+"""Words for the state of an object, which events, animations and pictures share."""
+
+from orrery.kernel import localized
+
+CREATED = localized("created", "생성됨")
+DELETED = localized("deleted", "삭제됨")
+NO_NODE = localized("no node", "노드 없음")
