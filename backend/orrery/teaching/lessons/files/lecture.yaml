@@ -135,7 +135,7 @@ parts:
       - {fault: hang-process, component: "*/kube-controller-manager"}
       - {fault: hang-process, component: "*/kube-scheduler"}
       - {fault: hang-process, component: "worker-*/kubelet"}
-    do: [run: kubectl create namespace shop]
+    do: [run: kubectl create configmap shop]
     say:
       en: kubectl sends its request to the API server, which answers it.
       ko: kubectl이 API 서버에 요청을 보내고, API 서버가 응답합니다.

@@ -13,7 +13,7 @@
   import Decision from './Decision.svelte';
   import { cardOf, decisionOf } from './drawn';
   import ObjectCard from './ObjectCard.svelte';
-  import { cardWay, type Layout, pointAlong, wayOf } from './ways';
+  import { cardWay, type Layout, pointAlong, type Title, wayOf } from './ways';
 
   /** `root`: has the boxes. `moments`: those that have begun, `coming`: the others of this instant. `isOn`: it has not ended. */
   const { root, moments, coming, isOn, isFlat }: { root: HTMLElement; moments: readonly MomentRecord[]; coming: readonly MomentRecord[]; isOn: boolean; isFlat: boolean } = $props();
@@ -21,8 +21,7 @@
   const TRAVELS = 0.75;
   const fit = useFit();
   let rects = $state.raw(new Map<string, Rect>());
-  /** By node: the room beside its name, in em. */
-  let spare = $state.raw(new Map<string, number>());
+  let titles = $state.raw(new Map<string, Title>());
   let room = $state.raw({ w: 0, h: 0 });
   const size = $state({ w: 0, h: 0 });
   const { moment } = $derived(store);
@@ -42,11 +41,17 @@
   const decision = $derived(decisionOf(moments));
   const isDeciding = $derived(isOn && !decision.some(({ kind }) => kind === 'bound') && (decision.some(({ kind }) => kind === 'choice') || decision[0]?.time_ns === moment?.time_ns));
 
+  function titleOf(frame: HTMLElement): Title {
+    const head = frame.querySelector<HTMLElement>('.top .head')!;
+    const taken = [...head.querySelectorAll<HTMLElement>(':scope > :not(button)')].reduce((sum, each) => sum + each.offsetWidth + fit.em, fit.em);
+    const { y, h } = rectIn(head, root);
+    return { y: y - rectIn(frame, root).y, h, spareEm: (frame.offsetWidth - taken) / fit.em };
+  }
+
   function measure(): void {
     const things = [...root.querySelectorAll<HTMLElement>('[data-thing]')].filter((thing) => !thing.closest('.unseen'));
     rects = new Map(things.map((thing) => [thing.dataset['thing']!, rectIn(thing, root)]));
-    const widthOf = (head: Element | null) => [...(head?.querySelectorAll<HTMLElement>(':scope > :not(button)') ?? [])].reduce((sum, each) => sum + each.offsetWidth + fit.em, fit.em);
-    spare = new Map(things.filter((thing) => thing.dataset['host']).map((frame) => [frame.dataset['host']!, (frame.offsetWidth - widthOf(frame.querySelector('.top .head'))) / fit.em]));
+    titles = new Map(things.filter((thing) => thing.dataset['host']).map((frame) => [frame.dataset['host']!, titleOf(frame)]));
     room = { w: root.offsetWidth, h: root.offsetHeight };
   }
 
@@ -64,9 +69,9 @@
 </script>
 
 <div class="animation cover no-pointer" data-testid="animation" data-moment={moment?.kind ?? ''} data-at={moment?.from_ns} aria-hidden={isOn}>
-  {#if decision.length > 0}<Decision {decision} {coming} {rects} {spare} {progress} isOpen={isDeciding} />{/if}
+  {#if decision.length > 0}<Decision {decision} {coming} {rects} {titles} {progress} isOpen={isDeciding} />{/if}
   {#if entry && etcd && (isOn || !fit.upright)}
-    <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h - 2}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
+    <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h + (isFlat ? 0 : fit.em * 0.4)}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
       <b>{entry.subject}</b>{localize(entry.label)}
     </div>
   {/if}
@@ -96,7 +101,7 @@
   .entry {
     padding: 0.05em 0.5em;
     border: max(2px, 0.1em) solid var(--green);
-    border-radius: 0 0 0.5em 0.5em;
+    border-radius: 0.5em;
     background: color-mix(in srgb, var(--green) 10%, var(--card));
     line-height: 1.1;
   }

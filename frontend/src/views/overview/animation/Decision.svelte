@@ -8,9 +8,10 @@
   import type { MomentRecord } from '../../../wire';
   import { decisionOf, drawnAt, totalOf, type Verdict, verdictsOf } from './drawn';
   import FreeRoom from './FreeRoom.svelte';
+  import type { Title } from './ways';
 
   /** `decision`: its moments so far. `coming`: the others, so that the scores have one scale from the start. */
-  const { decision, coming, rects, spare, progress, isOpen }: { decision: readonly MomentRecord[]; coming: readonly MomentRecord[]; rects: ReadonlyMap<string, Rect>; spare: ReadonlyMap<string, number>; progress: number; isOpen: boolean } = $props();
+  const { decision, coming, rects, titles, progress, isOpen }: { decision: readonly MomentRecord[]; coming: readonly MomentRecord[]; rects: ReadonlyMap<string, Rect>; titles: ReadonlyMap<string, Title>; progress: number; isOpen: boolean } = $props();
   /** Shares of a bar's height, in per cent. */
   const [SAME, ONLY_SAME, ABOVE] = [22, 70, 78];
   const [SIGN_EM, LETTER_EM] = [1.3, 0.53];
@@ -34,10 +35,11 @@
 </script>
 
 {#each frames as { node, rect } (node)}
+  {@const title = titles.get(node)}
   {@const verdict = verdicts.get(node)}
   {@const { refusal = null, evicts = null, wins = null, scores = [] } = verdict ?? {}}
   {@const hue = evicts ? 'amber' : refusal ? 'red-ink' : wins || drawn === node ? 'ok' : 'line-strong'}
-  <div class="frame fig-loose" class:open={isOpen} class:marked={hue !== 'line-strong'} style:translate="{rect.x}px {rect.y}px" style:width="{rect.w}px" style:height="{rect.h}px" style:--hue="var(--{hue})" data-testid="verdict-{node}">
+  <div class="frame fig-loose" class:open={isOpen} class:marked={hue !== 'line-strong'} style:translate="{rect.x}px {rect.y}px" style:width="{rect.w}px" style:height="{rect.h}px" style:--hue="var(--{hue})" style:--title-y="{title?.y ?? 0}px" style:--title-h="{title?.h ?? 0}px" data-testid="verdict-{node}">
     {#if isOpen}
       <div class="panel column" class:dim={isChosen && !wins}>
         <FreeRoom {node} asks={decision[0]!} isShown={scores.length === 0} />
@@ -60,7 +62,7 @@
         {/if}
       </div>
     {:else if verdict && (refusal || wins || scores.length > 0)}
-      {@const words = traceOf(verdict, spare.get(node) ?? 0)}
+      {@const words = traceOf(verdict, title?.spareEm ?? 0)}
       {#if words !== undefined}<span class="trace aligned nowrap weight-600" class:hue={refusal || wins} class:muted={!refusal && !wins}><Sign name={evicts ? 'minus' : refusal ? 'cross' : wins ? 'tick' : ''} />{words}</span>{/if}
     {/if}
   </div>
@@ -72,10 +74,6 @@
     container-type: size;
   }
 
-  :global(.upright) .trace {
-    bottom: 0.45em;
-  }
-
   .open.marked {
     outline: 0.2em solid var(--hue);
     outline-offset: -0.15em;
@@ -83,7 +81,8 @@
 
   .panel {
     position: absolute;
-    inset: 0.2em 0.2em 2.1em;
+    inset: 0.2em 0.2em auto;
+    height: calc(var(--title-y) - 0.2em);
     gap: 0.25em;
     padding: 0.35em 0.55em 0.1em;
     border-radius: 0.7em 0.7em 0 0;
@@ -134,7 +133,8 @@
   .trace {
     position: absolute;
     right: 0.7em;
-    bottom: 0.6em;
+    top: var(--title-y);
+    height: var(--title-h);
     gap: 0.25em;
   }
 

@@ -10,6 +10,11 @@ export interface Layout extends Plan {
   room: Pick<Rect, 'w' | 'h'>;
 }
 
+/** The row with a worker's name, within its frame, and the room that is left in it. */
+export interface Title extends Pick<Rect, 'y' | 'h'> {
+  spareEm: number;
+}
+
 export const wayOf = ({ source, target }: MomentRecord, plan: Plan): Point[] => courseOf(sidesOf(source, target), [[source, target]], plan)?.lines[0] ?? [];
 
 /** The centre of the card. */
