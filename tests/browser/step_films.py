@@ -22,6 +22,7 @@ from orrery.bench.chromium import chromium
 
 FRAME_S = 0.1
 MOST_STILL_S = 2.0
+SETTLING_FRAMES = 6  # after a step has ended, its last arrow is still being drawn
 STRIP_FRAMES, STRIP_COLUMNS, STRIP_WIDTH = 8, 4, 640
 LESSONS = ("lecture", "raft", "scheduling")
 
@@ -89,11 +90,12 @@ def film_steps(page: Page, server: LiveServer, name: str, wanted: Sequence[int],
         page.wait_for_timeout(100)
         box = page.locator("main .place").first.bounding_box()
         area = tuple(map(round, (box["x"], box["y"], box["x"] + box["width"], box["y"] + box["height"])))
-        frames = film(page, page.locator(f"[data-testid=scene][data-step='{step - 1}'][data-waits=true]").wait_for)
+        end = page.locator(f"[data-testid=scene][data-step='{step - 1}'][data-waits=true]")
+        frames = film(page, lambda end=end: (end.wait_for(), page.wait_for_timeout(SETTLING_FRAMES * FRAME_S * 1000)))
         decoded = {frame: picture_of(frame, area) for frame in dict.fromkeys(frames)}
         pictures = [decoded[frame] for frame in frames]
         strip_of(pictures).save(folder / f"{name}-{step:02}.png")
-        if (still_s := longest_stillness_s(pictures)) > MOST_STILL_S:
+        if (still_s := longest_stillness_s(pictures[: 1 - SETTLING_FRAMES])) > MOST_STILL_S:
             still.append(f"{name}, step {step}: still for {still_s:.1f} of {len(frames) * FRAME_S:.1f} s")
     page.goto("about:blank")
     server.post("/api/lesson", {"action": "end"})

@@ -1,7 +1,10 @@
 """A recorded step gives each of its moments its time, and can stop within one."""
 
+from orrery.records.figures import Bar, Bars, Panel, Stretch
 from orrery.records.scenes import SceneFocus
 from orrery.runner.step_times import StepTimes
+from orrery.runner.still_figures import shortened
+from orrery.teaching.pictures.picture import figure
 
 
 def moment(kind, from_ns, source="", target=""):
@@ -46,3 +49,17 @@ def test_the_next_step_plays_what_a_step_has_left():
     assert times.to_ns == 5999
     _, ends_ms = times.of_step([batch(5000, 5001, 50)], SceneFocus(view="overview"), 5000, 5001)
     assert (times.from_ns, times.to_ns, ends_ms[-1]) == (5999, 7000, 900)
+
+
+def test_a_figure_that_does_not_change_is_shown_only_briefly():
+    def bar(end):
+        row = Bar(title="web", stretches=(Stretch(start=0, end=end),))
+        return SceneFocus(view="pictures/a", figure=figure(Panel(body=Bars(rows=(row,), high=9))))
+
+    def times(batches, figures, has_countdown=False):
+        return [each["stretch"]["wall_ms"] for each in shortened(batches, figures, has_countdown=has_countdown)]
+
+    slow, real_time = [batch(0, 1000, 2000)] * 2, [batch(0, 2_000_000_000, 2000)] * 2
+    assert times(slow, [(0, bar(1.0)), (1, bar(1.001))]) == times(real_time, [(0, bar(1.0))]) == [600, 600]
+    assert times(real_time, [(0, bar(1.0)), (1, bar(3.0))]) == [1200, 1200]
+    assert times(real_time, [(0, bar(1.0))], has_countdown=True) == [2000, 2000]

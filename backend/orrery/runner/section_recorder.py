@@ -25,6 +25,7 @@ from orrery.run.frames import to_json
 from orrery.runner.api.details import DetailCollector, Json
 from orrery.runner.live_run import LiveRun
 from orrery.runner.step_times import StepTimes
+from orrery.runner.still_figures import shortened
 from orrery.teaching.lessons.outline import Section
 from orrery.teaching.lessons.playing import scene_of
 from orrery.teaching.scenes import ScenePlayer
@@ -145,6 +146,10 @@ class _SectionRecorder:
         self._figures = list(dropwhile(lambda each: _lacks_subject(each[1], last), self._figures))
         is_only_picture = last.view.startswith("pictures") and last.figure is not None
         batches = _for_the_page(self._batches, start, self._figures[0][0] if is_only_picture else 0)
+        if is_only_picture:
+            records = (*start["records"], *(change for batch in batches for change in batch["changes"]))
+            has_countdown = any(each["id"].startswith("wait/") for each in records)
+            batches = shortened(batches, self._figures, has_countdown=has_countdown)
         batches, ends_ms = self._times.of_step(batches, last, start["now_ns"], run.kernel.now_ns)
         gone = [
             mark for _, each in self._figures for mark in each.marks
