@@ -57,7 +57,7 @@ class Hops:
         self.added: list[Hop] = []
         self._hops: dict[_Key, Hop] = {}
         self._calls: dict[int, tuple[int, Hop]] = {}  # unanswered requests: by call, the last message and the hop
-        self._news: dict[tuple[int, str], Hop | None] = {}  # a manager's first watch event of a flow; None: drawn
+        self._news: dict[tuple[int, str], Hop | None] = {}  # by flow and manager; None: drawn
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent, MessageDropped: self._dropped}
@@ -146,8 +146,10 @@ class Hops:
         if not role or not isinstance(document, Mapping) or change.get("type") == "BOOKMARK":
             return
         hop = _hop(event, API, role, f"watch: {document.get('kind', '')}")
-        if role in MANAGERS:  # they watch everything: it is drawn if they act
-            self._news.setdefault((event.flow, role), hop)
+        if role in MANAGERS:  # they watch everything: if they act, the latest event of the first kind is drawn
+            first = self._news.setdefault((event.flow, role), hop)
+            if first is not None and first.key == hop.key:
+                self._news[event.flow, role] = hop
             if len(self._news) > CALLS_KEPT:
                 del self._news[next(iter(self._news))]
         elif _gives_work(role, str(change.get("type")), document) and self._is_active(event.target):
