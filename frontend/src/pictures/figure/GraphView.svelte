@@ -121,6 +121,10 @@
     padding: 0 1.3em;
   }
 
+  .graph:not(.upright) > .gap:not(.empty-gap) {
+    min-width: min-content;
+  }
+
   .gap:has(:global(.fig-label)) {
     padding: 0 2.1em;
   }

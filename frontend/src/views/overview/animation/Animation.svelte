@@ -43,9 +43,9 @@
 
   function titleOf(frame: HTMLElement): Title {
     const head = frame.querySelector<HTMLElement>('.top .head')!;
-    const taken = [...head.querySelectorAll<HTMLElement>(':scope > :not(button)')].reduce((sum, each) => sum + each.offsetWidth + fit.em, fit.em);
+    const [name, state] = head.querySelectorAll<HTMLElement>(':scope > :not(button)');
     const { y, h } = rectIn(head, root);
-    return { y: y - rectIn(frame, root).y, h, spareEm: (frame.offsetWidth - taken) / fit.em };
+    return { y: y - rectIn(frame, root).y, h, spareEm: state ? 0 : (frame.offsetWidth - name!.offsetWidth) / fit.em - 2 };
   }
 
   function measure(): void {
