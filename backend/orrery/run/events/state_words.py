@@ -5,3 +5,4 @@ from orrery.kernel import localized
 CREATED = localized("created", "생성됨")
 DELETED = localized("deleted", "삭제됨")
 NO_NODE = localized("no node", "노드 없음")
+STORED = localized("stored", "저장됨")

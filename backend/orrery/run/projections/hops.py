@@ -15,6 +15,7 @@ from orrery.machinery.resources import by_name
 from orrery.records.base import ProtocolName
 from orrery.records.hops import HopRecord
 from orrery.records.texts import localize
+from orrery.run.events.state_words import STORED
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
 
@@ -128,7 +129,9 @@ class Hops:
         if asked.is_answered if event.part == "response" else not is_final:
             return
         failed = event.part == "error" or getattr(event.body, "code", 200) >= 400
-        label = localized("error", "오류") if event.part == "error" else event.kind if event.protocol == "api" else ""
+        label = (
+            localized("error", "오류") if event.part == "error" else event.kind if event.protocol == "api" else STORED
+        )
         if asked.key.source == CLIENT or asked.key.target == ETCD:
             answer = _hop(event, asked.key.target, asked.key.source, label)
             key = answer.key._replace(flow=asked.key.flow)
@@ -156,8 +159,9 @@ class Hops:
             self._add(hop)
 
     def _is_active(self, component: str) -> bool:
-        """Schedulers that stand by watch too."""
-        return getattr(self._store.records.get(component), "leader", None) is not False
+        """Schedulers that stand by watch too, and a dead watcher's connection stays open for a while."""
+        record = self._store.records.get(component)
+        return getattr(record, "leader", None) is not False and getattr(record, "state", "") in ("running", "hung")
 
     def _add(self, hop: Hop) -> Hop:
         self.added.append(hop)

@@ -9,6 +9,7 @@ from orrery.machinery.objects import uid_of
 from orrery.machinery.resources import PODS
 from orrery.records.figures import Arrow, Box, Figure, Lanes, Tone
 from orrery.run.events.pod_creation import PodCreations, component
+from orrery.run.events.state_words import STORED
 from orrery.run.projections.objects import Stored
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
@@ -22,7 +23,7 @@ MESSAGES: dict[int, tuple[str, str, Tone, str]] = {
     1: (CLIENT, API, "blue", localized("create Pod", "Pod 생성")),
     2: (API, API, "blue", localized("user allowed", "인증, 권한 확인")),
     3: (API, ETCD, "green", STORE),
-    4: (ETCD, API, "green", localized("stored", "저장됨")),
+    4: (ETCD, API, "green", STORED),
     5: (API, CLIENT, "blue", "201 Created"),
     6: (SCHEDULER, API, "teal", shared_words.OPEN_WATCH),
     7: (API, SCHEDULER, "teal", localized("new Pod", "새 Pod")),

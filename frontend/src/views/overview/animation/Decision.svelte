@@ -47,7 +47,7 @@
           <div class="result column grow hue weight-650 text-center"><span class="sign"><Sign name={evicts ? 'minus' : 'cross'} /></span>{localize(evicts ?? refusal)}</div>
         {:else if verdict && scores.length > 0}
           <div class="scores flex grow">
-            <div class="bar flex">{#each scores as score, at (at)}<i style:height="{heightOf(score, at)}%" style:background={hueOf(score.tone)}></i>{/each}</div>
+            <div class="bar flex">{#each scores as score, at (at)}<i class:cut={at === 0 && most > 0} style:height="{heightOf(score, at)}%" style:background={hueOf(score.tone)}></i>{/each}</div>
             <div class="words flex nowrap">
               {#each scores as { label, tone, points }, at (at)}
                 {#if points > 0}<span class="plugin" class:muted={at === 0} class:weight-600={at > 0} style:color={at > 0 ? hueOf(tone) : undefined}>{at > 0 ? '+' : ''}{points} {localize(label)}</span>{/if}
@@ -115,6 +115,11 @@
   .bar i {
     border-radius: 0.2em;
     box-shadow: 0 0.06em var(--ground) inset;
+  }
+
+  /* What all nodes get is not drawn to scale. */
+  .cut {
+    mask: linear-gradient(170deg, var(--ink) 42%, transparent 44% 56%, var(--ink) 58%);
   }
 
   .words {
