@@ -115,6 +115,9 @@ def test_a_wrong_target_port_is_down():
     cluster.run(f"{LONE}; sleep 10")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'; sleep 1""")
     assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 81."
+    cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'; sleep 1""")
+    cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": "w"}]}}'; sleep 1""")
+    assert cluster.closing_line().endswith("has a port with the name in its targetPort.")
 
 
 def test_needs_follow_config_maps_and_may_form_a_circle():

@@ -41,7 +41,7 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
 def test_a_crash_without_pods_harms_nobody():
     cluster = WatchedCluster()
     cluster.fault("crash-host", 1, host="worker-2")
-    assert cluster.closing_line() == "No application is harmed: none of your Pods ran on worker-2."
+    assert cluster.closing_line().startswith("No Service is down: worker-2 ran only the Pods that belong to it")
     cluster.fault("restart-host", 30, host="worker-2")
     assert cluster.closing_line() == "worker-2 is back."
 

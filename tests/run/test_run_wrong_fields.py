@@ -49,6 +49,12 @@ def deployment(name: str, container: str = "", spec: str = "", namespace: str = 
     return made
 
 
+def daemon_set(name: str, spec: str) -> Document:
+    made = deployment(name, spec=spec)
+    del made["spec"]["replicas"]
+    return made | {"kind": "DaemonSet"}
+
+
 def service(name: str, app: str, target: int | str = 80) -> Document:
     return other("Service", name, f"spec: {{selector: {{app: {app}}}, ports: [{{port: 80, targetPort: {target}}}]}}")
 
@@ -87,6 +93,9 @@ SURROUNDINGS = [
     deployment("healthy", count=1),
 ]
 MISTAKES = [
+    Mistake(pod("awaited", spec="readinessGates: [{conditionType: example.com/lb}]"),
+            "spec.readinessGates[0].conditionType=example.com/lb", "until a controller sets its condition"),
+    Mistake(daemon_set("agent", "nodeSelector: {disk: sdd}"), "spec.template.spec.nodeSelector.disk=sdd", "is none"),
     Mistake(pod("port", DEAF), f"{FIRST}.readinessProbe.httpGet.port=8080",
             "port 8080 refuses the connection; the program listens on 80"),
     Mistake(pod("named", "ports: [{name: http, containerPort: 80}], readinessProbe: {httpGet: {port: web}}"),

@@ -100,7 +100,9 @@ class Availability:
             key = f"{either.namespace}/{labels_of(either.document).get(SERVICE_LABEL, '')}"
             slices = self._slices.setdefault(key, {})
             if after is not None:
-                slices[either.name] = tuple(endpoints_in(after.document))
+                service = self._objects.get(SERVICES, either.namespace, key.partition("/")[2])
+                needs_port = service is not None and bool(dig(service.document, "spec", "ports"))
+                slices[either.name] = tuple(endpoints_in(after.document, needs_port=needs_port))
             else:
                 slices.pop(either.name, None)
             if not slices:

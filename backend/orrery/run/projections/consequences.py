@@ -194,8 +194,8 @@ def _is_users(pod: Stored, host: str) -> bool:
 def _harmless(crash: _Crash) -> str:
     if not crash.count:
         return localized(
-            "No application is harmed: none of your Pods ran on {host}.",
-            "{host}에는 사용자의 Pod가 없어 애플리케이션에 피해가 없습니다.", host=crash.host,
+            "No Service is down: {host} ran only the Pods that belong to it, such as those of DaemonSets.",
+            "중단된 서비스는 없습니다. {host}에는 DaemonSet의 Pod처럼 노드에 속한 Pod만 있었습니다.", host=crash.host,
         )
     if crash.waits:
         return localized(

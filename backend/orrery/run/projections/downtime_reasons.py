@@ -33,6 +33,15 @@ def span_text(span_ns: int) -> str:
 def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
     """From the objects as they are when the downtime begins."""
     namespace, _, name = downtime.service.partition("/")
+    if downtime.is_closed and downtime.lost[0].lacks_port:
+        return DowntimeReason(
+            localized(
+                "no Pod of {name} has a port with the name in its targetPort",
+                "{name}의 Pod에 targetPort와 같은 이름의 포트가 없기",
+                name=name,
+            ),
+            "targetPort",
+        )
     if downtime.is_closed:
         port = downtime.lost[0].ports[0]
         text = localized(

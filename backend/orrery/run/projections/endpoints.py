@@ -16,7 +16,8 @@ LONG_AFTER_START_NS = 1 << 60
 
 
 class ListedEndpoint(NamedTuple):
-    """One that terminates but still serves gets requests if no other is ready."""
+    """One that terminates but still serves gets requests if no other is ready. `lacks_port`: its Pod has none of the
+    ports that the Service names."""
 
     uid: str
     pod: str
@@ -25,9 +26,10 @@ class ListedEndpoint(NamedTuple):
     is_ready: bool
     is_terminating: bool
     is_serving: bool
+    lacks_port: bool
 
 
-def endpoints_in(endpoint_slice: Object) -> Iterator[ListedEndpoint]:
+def endpoints_in(endpoint_slice: Object, *, needs_port: bool) -> Iterator[ListedEndpoint]:
     listed = endpoint_slice.get("ports") or ()
     ports = tuple(each["port"] for each in listed if each.get("port") and each.get("protocol", "TCP") == "TCP")
     for each in endpoint_slice.get("endpoints") or ():
@@ -35,7 +37,7 @@ def endpoints_in(endpoint_slice: Object) -> Iterator[ListedEndpoint]:
         yield ListedEndpoint(
             pod.get("uid") or dig(each, "addresses", 0, default=""), pod.get("name", ""), each.get("nodeName", ""),
             ports, conditions.get("ready") is not False,
-            bool(conditions.get("terminating")), bool(conditions.get("serving")),
+            bool(conditions.get("terminating")), bool(conditions.get("serving")), needs_port and not listed,
         )
 
 
@@ -67,6 +69,8 @@ class EndpointHealth:
 
     def is_closed(self, endpoint: ListedEndpoint) -> bool:
         """Whether its containers run, and will never listen at any of its ports."""
+        if endpoint.lacks_port:
+            return True
         node = self._nodes.get(endpoint.node)
         containers = node.machine.containers_of(endpoint.uid) if node is not None and endpoint.ports else []
         return bool(containers) and not any(_may_listen(each, port) for each in containers for port in endpoint.ports)

@@ -17,7 +17,7 @@ from orrery.machinery.selectors import of_workload
 from orrery.run.stories import names
 from orrery.run.stories.instant import RunAtInstant
 from orrery.run.stories.steps import StoryStep
-from orrery.run.stories.wrong_fields import claims, services, workloads
+from orrery.run.stories.wrong_fields import claims, placement, services, workloads
 from orrery.run.stories.wrong_fields.field import WrongField
 from orrery.run.stories.wrong_fields.pods import of_pod
 
@@ -48,6 +48,8 @@ class StoryEndings(RunAtInstant):
             )
             found = workloads.of_refusal(self._evidence, document, message)
             return [], [self._running(names.API_SERVER, text, None), *self._told(found)]
+        if document["kind"] == "DaemonSet" and (unwanted := placement.of_daemon_set(self._evidence, document)):
+            return [], self._told(unwanted)
         selector = of_workload(document)
         newest = reversed(self._evidence.all_of(PODS, namespace_of(document)))
         pod, found = self._first_wrong([pod for pod in newest if owners_of(pod) and selector.matches(labels_of(pod))])

@@ -54,6 +54,14 @@ def of_refusal(evidence: RunEvidence, pod: Object, message: str) -> WrongField |
     return _requests(pod, tolerated, message) or _neighbours(evidence, pod, tolerated, message)
 
 
+def of_daemon_set(evidence: RunEvidence, daemon_set: Object) -> WrongField | None:
+    """For one whose template admits no node, so that it has no Pod."""
+    template = {**dig(daemon_set, "spec", "template", default={}), "kind": "Pod"}
+    nodes = evidence.all_of(NODES)
+    found = _labels(template, nodes) if nodes else None
+    return found and WrongField(daemon_set, ("spec", "template", *found.path), found.text)
+
+
 def _labels(pod: Object, nodes: list[Object]) -> WrongField | None:
     left = nodes
     for path, requirement in _requirements(pod):

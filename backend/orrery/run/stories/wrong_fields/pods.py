@@ -2,10 +2,11 @@
 
 from collections.abc import Iterator
 
-from orrery.kernel import MINUTE
-from orrery.machinery.objects import Object, is_deleting, node_name_of, pod_phase
+from orrery.kernel import MINUTE, localized
+from orrery.machinery.objects import Object, condition_is_true, dig, is_deleting, node_name_of, pod_phase
 from orrery.run.stories import settings
 from orrery.run.stories.evidence import RunEvidence
+from orrery.run.stories.names import cut
 from orrery.run.stories.wrong_fields import claims, containers, placement, probes, references
 from orrery.run.stories.wrong_fields.field import WrongField, containers_of
 
@@ -42,3 +43,15 @@ def _placed(evidence: RunEvidence, pod: Object) -> Iterator[WrongField | None]:
             yield containers.memory(evidence, container)
             yield probes.of_kill(evidence, container) or containers.command(container)
         yield probes.of_running(evidence, container)
+    yield _readiness_gate(pod)
+
+
+def _readiness_gate(pod: Object) -> WrongField | None:
+    for index, gate in enumerate(dig(pod, "spec", "readinessGates", default=())):
+        if condition_is_true(pod, "ContainersReady") and not condition_is_true(pod, gate["conditionType"]):
+            text = localized(
+                "is not ready until a controller sets its condition {name} to True",
+                "컨트롤러가 {name} 컨디션을 True로 설정해야 준비 상태가 됩니다", name=cut(gate["conditionType"]),
+            )
+            return WrongField(pod, ("spec", "readinessGates", index, "conditionType"), text)
+    return None
