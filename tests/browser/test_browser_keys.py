@@ -42,7 +42,8 @@ def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(st
     bar = stage.part("time-bar")
     box = bar.bounding_box()
     before_ns = stage.now_ns()
-    stage.page.mouse.click(box["x"] + box["width"] * 0.6, box["y"] + box["height"] / 2)
+    head_x = bar.locator(".head").bounding_box()["x"]  # a short run does not fill the bar
+    stage.page.mouse.click(box["x"] + (head_x - box["x"]) * 0.6, box["y"] + box["height"] / 2)
     stage.wait("the past is shown", lambda: stage.now_ns() < before_ns)
     check_clicker_keys(stage)
 

@@ -78,7 +78,7 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     stage.part("first-crash").click()
     stage.part("try-again").click()
     stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"), 90)
-    stage.expect(lambda: states_in(stage, "earlier-shop/frontend") == ["failing"])
+    stage.expect(lambda: states_in(stage, "earlier-shop/cart") == ["down"])
     stage.expect(lambda: states_in(stage, "shop/cart") == ["partly"])
 
 

@@ -202,9 +202,13 @@ def _lacks_subject(early: SceneFocus, last: SceneFocus) -> bool:
     def pods_in(focus: SceneFocus) -> set[str]:
         return set(re.findall(r'"(pod:[\w-]+)"', focus.figure.model_dump_json())) if focus.figure else set()
 
+    def borders_in(focus: SceneFocus) -> set[str]:
+        return set(re.findall(r'"border","id":"(.*?)"', focus.figure.model_dump_json())) if focus.figure else set()
+
     subjects, drawn = of("pod:", early) | of("pod:", last), pods_in(early)
     is_of_other_pods = bool(drawn and subjects & pods_in(last)) and not drawn & (subjects | pods_in(last))
-    return is_of_other_pods or of("request:", last) != of("request:", early)
+    is_placeholder = bool(of("pod:", last)) and not of("pod:", early) and not borders_in(early) <= borders_in(last)
+    return is_of_other_pods or is_placeholder or of("request:", last) != of("request:", early)
 
 
 def _for_the_page(batches: list[Json], start: Json, unseen: int) -> list[Json]:

@@ -73,6 +73,8 @@
   const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
   const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone ? !hasClosingLine() : toasts.items.length === 0));
 
+  $effect(() => store.setShowsNoMessages(['terminal', 'objects'].includes(route.view) && !side.two));
+
   onMount(() => {
     void attempt(access.start());
     const stopHandIns = exercise.watchAddress();
@@ -172,7 +174,7 @@
     {/if}
     {#if teaching.recording}{#await import('../teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
     {#if hasStrip}{#await import('../teaching/CaptionStrip.svelte') then { default: CaptionStrip }}<CaptionStrip />{/await}{/if}
-    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded && !hasClosingLine()))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
+    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded && (!hasClosingLine() || store.replayable !== null)))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
     {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}

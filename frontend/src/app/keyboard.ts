@@ -75,6 +75,7 @@ const TYPED: Record<string, string> = { Enter: '\r', Backspace: '\x7f' };
 
 /** For the capture phase. Keys are kept for a terminal that is on its way, and a clicker works wherever the focus is. */
 export function firstKeys(event: KeyboardEvent): void {
+  if (event.key === 'End' && store.isBehind) store.backToLive(); // also in the terminal, which keeps the key
   const text = event.key.length === 1 && event.key !== '`' && !event.ctrlKey && !event.metaKey ? event.key : TYPED[event.key];
   const isOnItsWay = drawer.open && access.actsHere && !route.isExercises && !document.querySelector('.xterm');
   if (!text || !isOnItsWay || keepsKey(event.target as Element, event.key)) return clicker(event);

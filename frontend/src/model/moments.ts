@@ -2,7 +2,7 @@
 import type { MomentRecord } from '../wire';
 
 /** Flows that begin so near to each other come from one command. */
-const TOGETHER_NS = 2e9;
+const TOGETHER_NS = 0.5e9;
 /** A shorter gap between two moments takes no time. */
 const NEAR_NS = 50e6;
 /** In a gap the recording plays twice as fast after this time; sooner if no moment follows. */

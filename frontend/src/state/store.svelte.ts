@@ -5,6 +5,7 @@
  * tables. Live view, pause, scrubbing and replay use the same code. While a past instant is being fetched, the screen does
  * not change.
  */
+import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
 import { leadingFlow, momentAt, walkMoments } from '../model/moments';
@@ -123,12 +124,13 @@ export class Store {
   isPausedHere = false;
   /** The picture on the screen can play moments. */
   private playsMoments = $state(false);
+  private showsNoMessages = false;
   private readonly animates = $derived(this.playsMoments && !this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
   /** The beginning of the latest animation, if it can be shown again. */
   readonly replayable = $derived.by(() => {
     const moments = this.animates && this.live ? [...this.table('moment').values()] : [];
     const flow = leadingFlow(moments);
-    const first = moments.find((each) => each.flow === flow && each.ms > 0 && each.kind !== 'vote');
+    const first = moments.find((each) => each.flow === flow && each.ms > 0);
     return first && first.from_ns > this.recording.live.horizonNs ? first.from_ns : null;
   });
   private readonly tables = new SvelteMap<RecordType, Records<AnyRecord>>(TYPES.map((type) => [type, new Records()]));
@@ -210,7 +212,7 @@ export class Store {
     this.tellSeen();
   }
 
-  private readonly tellSeen = (): void => this.socket?.show({ seen: !document.hidden, animates: this.playsMoments });
+  private readonly tellSeen = (): void => this.socket?.show({ seen: !document.hidden, animates: this.playsMoments || this.showsNoMessages });
 
   /** For a picture that plays moments. Returns a function to call when it does so no more. */
   playMoments(): () => void {
@@ -220,6 +222,13 @@ export class Store {
     };
     set(true);
     return () => set(false);
+  }
+
+  /** A view in which no message travels needs no slow motion either. */
+  setShowsNoMessages(is: boolean): void {
+    if (is === this.showsNoMessages) return;
+    this.showsNoMessages = is;
+    untrack(this.tellSeen);
   }
 
   showAgain(): void {

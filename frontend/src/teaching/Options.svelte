@@ -67,9 +67,9 @@
     grid-auto-flow: row;
   }
 
-  li {
-    justify-content: center;
-    min-height: 3rem;
+  /* Not centred: only wrong options keep room for a reason. */
+  li > p:first-child {
+    min-height: calc(3rem - 2 * var(--space-6));
   }
 
   .own {

@@ -16,7 +16,7 @@
   const room = $derived(isCramped ? 1 : 4);
   const all = $derived(lanesOf({ services: present.all('availability'), downtimes: present.all('downtime'), endNs: store.endNs }, timeZoom.window, room));
   const own = $derived(isCramped && !earlier.run ? all.filter(hasTrouble) : all);
-  const before = $derived(earlier.run ? lanesOf(earlier.run, timeZoom.window, room, true).filter(hasTrouble).slice(0, 1) : []);
+  const before = $derived(earlier.run ? lanesOf(earlier.run, timeZoom.window, room, true).filter(({ downtimes }) => downtimes.some(({ state }) => state === 'down')).slice(0, 1) : []);
   const rows = $derived(room + before.length);
 
   $effect(() => earlier.follow());

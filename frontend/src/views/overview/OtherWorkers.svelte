@@ -3,11 +3,13 @@
   import Chips from '../../pictures/figure/Chips.svelte';
   import type { Line } from '../../wire';
 
-  const { groups }: { groups: readonly (readonly Line[])[] } = $props();
+  /** `tones`: by address, what a scheduling decision says of a worker. */
+  const { groups, tones }: { groups: readonly (readonly Line[])[]; tones: ReadonlyMap<string, Line['tone']> } = $props();
+  const marked = (chip: Line): Line => ({ ...chip, tone: tones.get(chip.address) ?? chip.tone, struck: tones.get(chip.address) === 'bad' });
 </script>
 
 <div class="others flex wrapping" data-testid="other-workers">
-  {#each groups as chips, at (at)}<div class="group" class:framed={chips.length > 1}><Chips {chips} /></div>{/each}
+  {#each groups as chips, at (at)}<div class="group" class:framed={chips.length > 1}><Chips chips={chips.map(marked)} /></div>{/each}
 </div>
 
 <style>

@@ -23,9 +23,9 @@
   /** A renewed Lease is a kubelet's heartbeat. */
   const beatOf = (role: string) => store.table('node').get(`node/${role.split('/')[0]}`)?.lease_renewed_ns ?? 0;
 
-  function labelOf({ arrow, latest }: Exchange, { room = Infinity }: Course): Arrow['label'] {
+  function labelOf({ arrow, brief }: Exchange, { room = Infinity }: Course): Arrow['label'] {
     if (fit.upright || !isFlat) return fit.upright ? '' : arrow.label;
-    return (NUMBER_EM + widthOf(latest) * LETTER_EM) * fit.em < room ? latest : '';
+    return (NUMBER_EM + widthOf(brief) * LETTER_EM) * fit.em < room ? brief : '';
   }
 
   function measure(): void {

@@ -126,7 +126,7 @@
         {/each}
       </div>
       <div class="below column">
-        <Reserved now={now.others.length > 0 ? now.others : null} versions={versions.map(({ others }) => (others.length > 0 ? others : null))}>{#snippet children(groups)}<OtherWorkers {groups} />{/snippet}</Reserved>
+        <Reserved now={now.others.length > 0 ? now.others : null} versions={versions.map(({ others }) => (others.length > 0 ? others : null))}>{#snippet children(groups)}<OtherWorkers {groups} tones={played.tones} />{/snippet}</Reserved>
         {#if chainText}<ServiceRow chain={JSON.parse(chainText) as Chain} />{:else if isEmpty}<div class="flex middle"><AddShop /></div>{/if}
         {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       </div>
@@ -157,7 +157,7 @@
   }
 
   .tight:not(.upright, .flat) {
-    grid-template-rows: 0.7em auto minmax(2.6em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
+    grid-template-rows: 0.7em auto minmax(3.4em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
   }
 
   .tight:not(.upright, .flat) .parts {
@@ -358,8 +358,8 @@
       '. . api . cloud' auto
       '. . . . .' 1.9em
       'workers workers workers workers workers' minmax(min-content, 1fr)
-      'below below below below below' auto
       'waiting waiting waiting waiting waiting' auto
+      'below below below below below' auto
       'addons addons addons addons addons' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);
     padding: 0;
   }

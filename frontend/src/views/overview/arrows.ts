@@ -14,8 +14,8 @@ export interface Exchange {
   ends: [source: string, target: string][];
   /** Its first message. */
   event: number;
-  /** The last of its labels, for where there is room for only one. */
-  latest: string;
+  /** For where there is room for only one label. */
+  brief: string;
 }
 
 /** `rectOf` finds boxes by their roles, and the frames of workers by "host:NAME". `upright`: the workers stand in two columns. */
@@ -57,14 +57,25 @@ function byCauses(hops: readonly HopRecord[], atEnd: readonly HopRecord[]): HopR
   return others;
 }
 
-/** The last two labels. `isLow`: there is room for only one line, which may be too short for both. */
-function labelOf(labels: readonly string[], isLow: boolean): string {
-  const both = labels.slice(-MOST_LABELS).join(isLow ? ', ' : '\n');
-  return isLow && widthOf(both) > MOST_LETTERS ? labels.at(-1)! : both;
+/**
+ * Up to two labels, and the one for where there is less room. `isLow`: they share a line. An arrow has the number of its first
+ * message, so one that tells of Pods keeps its first labels; any other has the last ones.
+ */
+function wordsOf(labels: readonly string[], isLow: boolean): { label: string; brief: string } {
+  const ofPod = isLow ? (labels.slice(1).find((each) => each.includes('Pod')) ?? labels.find((each) => each.includes('Pod'))) : undefined;
+  const two = ofPod ? [...new Set([labels[0]!, ofPod])] : labels.slice(-MOST_LABELS);
+  const [both, brief] = [two.join(isLow ? ', ' : '\n'), two.at(-1) ?? ''];
+  return { label: isLow && widthOf(both) > MOST_LETTERS ? brief : both, brief };
+}
+
+/** Endpoints change before and after a Pod is placed. On the same arrows, they would confuse the order of its messages. */
+function withoutEndpoints(hops: readonly HopRecord[]): readonly HopRecord[] {
+  const isPlaced = hops.some(({ source, target, label }) => source === 'kube-scheduler' || target === 'kube-scheduler' || (source.endsWith('manager') && localize(label).includes('Pod')));
+  return isPlaced ? hops.filter(({ label }) => !localize(label).includes('Endpoint')) : hops;
 }
 
 export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecord[] = hops): Exchange[] {
-  const ordered = byCauses(hops, atEnd);
+  const ordered = byCauses(withoutEndpoints(hops), atEnd);
   const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
   return [...groups].map(([key, group], index) => {
     const last = group.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));
@@ -73,9 +84,10 @@ export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecor
       return count > 1 && last.protocol !== 'etcd' ? `${label}\u00a0×${count}` : label;
     });
     const [source = '', target = ''] = key.split('>');
+    const { label, brief } = wordsOf(labels, [source, target].some((side) => side === WORKERS || side.endsWith('manager')));
     const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
     const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
-    return { arrow: arrow(source, target, { number: index + 1, label: labelOf(labels, [source, target].some((side) => side === WORKERS || side.endsWith('manager'))), tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, latest: labels.at(-1) ?? '' };
+    return { arrow: arrow(source, target, { number: index + 1, label, tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, brief };
   });
 }
 

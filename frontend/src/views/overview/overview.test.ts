@@ -45,6 +45,20 @@ it('numbers what etcd stores after the request, and not before there is one', ()
   expect([exchangesOf(stored, all).length, exchangesOf(stored).length]).toEqual([0, 2]);
 });
 
+it('keeps the order of a replaced Pod free of the endpoints that change meanwhile', () => {
+  const [api, manager] = ['kube-apiserver', 'kube-controller-manager'];
+  const hops = [
+    hop(manager, api, 'delete Pod', 1), hop(manager, api, 'create Pod', 2), hop(api, 'worker-1/kube-proxy', 'watch: EndpointSlice', 3),
+    hop('kube-scheduler', api, 'bind Pod', 4), hop(api, 'worker-2/kubelet', 'watch: Pod', 5), hop(manager, api, 'change ReplicaSet', 6),
+  ];
+  expect(exchangesOf(hops).map(({ arrow, ends }) => [arrow.label, ends.length])).toEqual([['delete Pod, create Pod', 1], ['bind Pod', 1], ['watch: Pod', 1]]);
+});
+
+it('gives the node of the followed Pod a frame', () => {
+  const busy = new Set([...workers(20).map(({ name }) => `${name}/kubelet`), 'host:worker-18']);
+  expect(overviewOf(cluster({ hosts: workers(20) }), new Subjects([]), busy).workers.map(({ frame }) => frame.title)).toContain('worker-18');
+});
+
 it('counts healthy Pods when room is short, and keeps a chip for each of the others', () => {
   const pods = Array.from({ length: 10 }, (_, at) => ({ ...pod(`web-${at}`, 'worker-1'), ready: at > 1 }));
   const chipsAt = (density: number) => overviewOf(cluster({ pods }), new Subjects([]), new Set(), density).workers[0]!.chips.map(({ text }) => text);

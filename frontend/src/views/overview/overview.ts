@@ -78,7 +78,7 @@ export class Subjects {
   }
 }
 
-/** `busy`: the roles that have an arrow. `density`: one of DENSITY. */
+/** `busy`: the roles that have an arrow, and as "host:NAME" the node of the Pod that is followed. `density`: one of DENSITY. */
 export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlySet<string>, density: number = DENSITY.full): Overview {
   const isAddon = (pod: PodRecord) => ADDON_NAMESPACES.test(pod.namespace) && !subjects.marks.includes(`pod:${pod.uid}`);
   const own = cluster.pods.filter((pod) => !isAddon(pod)).sort(byAge);
@@ -89,7 +89,7 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   const isMarked = (pod: PodRecord) => subjects.marks.includes(`pod:${pod.uid}`);
   const matters = (pod: PodRecord) => isMarked(pod) || !isHealthy(pod);
   const weight = (host: HostRecord) =>
-    4 * Number(subjects.marks.includes(`host:${host.name}`) || podsOf(host).some(isMarked)) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
+    8 * Number(busy.has(`host:${host.name}`)) + 4 * Number(subjects.marks.includes(`host:${host.name}`) || podsOf(host).some(isMarked)) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
   const shown = new Set(hosts.length <= MOST_WORKERS ? hosts : [...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_WORKERS - 1));
   const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
   const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;

@@ -46,6 +46,8 @@ class Moments:
             self.log.add("fault", event.id, "", flow=event.flow)
 
     def _sent(self, event: MessageSent) -> None:
+        if not event.flow:
+            return
         for hop in self._hops.added:
             if self._is_animated(hop.key.flow):
                 self._messages.sent(hop, event)

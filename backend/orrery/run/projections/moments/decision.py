@@ -1,5 +1,6 @@
 """A scheduling decision as moments, in the order of its cycle."""
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
@@ -13,6 +14,7 @@ from orrery.scheduler.events import SchedulingDecision
 from orrery.scheduler.node_verdict import NodeVerdict
 
 MOST_VICTIMS = 2  # that are named
+_DOMAIN = re.compile(r"[\w.-]+\.[a-z]+/")  # of a label's key
 
 
 class DecisionPart(NamedTuple):
@@ -45,8 +47,8 @@ def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
     cpu_milli, memory = milli(asked.pop("cpu", "0")), asked.pop("memory", "0")
     amounts = [f"{cpu_milli / 1000:g} CPU"] * bool(cpu_milli) + [memory] * bool(units(memory))
     amounts += [f"{amount} {resource.rpartition('/')[2]}" for resource, amount in asked.items()]
-    rules = [text for field, text in decision.constraints if field != "toleration"]
-    needs = cut(", ".join((*amounts, *rules)), 40)
+    rules = [_DOMAIN.sub("", text) for field, text in decision.constraints if field != "toleration"]
+    needs, brief = cut(", ".join((*amounts, *rules)), 60), cut(", ".join(amounts[:2]) or ", ".join(rules), 20)
     fields = {"cpu_milli": cpu_milli, "memory_bytes": units(memory)}
     if not needs:
         return DecisionPart("asks", localized(
@@ -56,7 +58,7 @@ def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
     return DecisionPart("asks", localized(
         "Pod {name} waits for a node. It needs {needs}.", "Pod {name}(이/가) 노드를 기다립니다. 요청: {needs}.",
         name=name, needs=needs,
-    ), {**fields, "label": localized("needs {needs}", "요청: {needs}", needs=needs)})
+    ), {**fields, "label": localized("needs {needs}", "요청: {needs}", needs=brief)})
 
 
 def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> Iterator[DecisionPart]:

@@ -18,7 +18,7 @@ from orrery.run.projections.objects import Stored
 from orrery.run.stories.names import cut, pod_name
 from orrery.scheduler.events import SchedulingDecision
 
-UNDER_WAY_NS = 2 * SECOND  # for so long after its latest moment, no other Pod takes its place
+UNDER_WAY_NS = SECOND // 2  # for so long after its latest moment, no other Pod takes its place
 FLOWS_KEPT = 50
 LONGEST_NAME = 24
 ON_ITS_WAY = ("Pending", "ContainerCreating", "PodInitializing")

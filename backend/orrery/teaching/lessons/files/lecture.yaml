@@ -184,8 +184,8 @@ parts:
         만들었습니다. Pod는 아직 오브젝트일 뿐입니다.
   - question:
       ask:
-        en: The scheduler is still stopped, and three Pods have no node. What will it do with them?
-        ko: 스케줄러는 아직 멈춰 있고 Pod 셋은 노드가 없습니다. 스케줄러를 켜면 무엇을 할까요?
+        en: Three Pods have no node. What does the scheduler do with them once we start it?
+        ko: Pod 셋은 노드가 없습니다. 스케줄러를 켜면 무엇을 할까요?
       subjects: [etcd, kube-controller-manager, kube-scheduler]
       only: true
       options:

@@ -51,7 +51,8 @@
   }
 
   .label {
-    max-width: 11em;
+    min-width: min-content;
+    max-width: 12em;
     min-height: 1.22em;
     white-space: normal;
   }

@@ -4,6 +4,7 @@ import { player } from '../../../player/player.svelte';
 import { route } from '../../../state/route.svelte';
 import { store } from '../../../state/store.svelte';
 import type { HopRecord } from '../../../wire';
+import { tonesOf } from './tones';
 
 /** After so long a wait, what a flow does next is drawn anew. */
 const LONG_WAIT_NS = 40e9;
@@ -38,8 +39,9 @@ export class Played {
     const last = this.moments.findLast(({ pod }) => pod);
     return this.isOn && last && (!last.is_last || last === store.moment) ? last.pod : '';
   });
-  /** The kubelet of the node that gets the Pod, which therefore needs a frame. */
-  readonly busy = $derived(this.own.filter(({ kind }) => kind === 'choice').map(({ node }) => `${node}/kubelet`));
+  /** The node that gets the Pod, which therefore needs a frame. */
+  readonly busy = $derived(this.own.filter(({ node }) => node).slice(-1).map(({ node }) => `host:${node}`));
+  readonly tones = $derived(tonesOf(this.isOn ? this.moments : [], store.moment));
 
   isComing({ event }: HopRecord): boolean {
     return this.coming.some((each) => each.kind === 'message' && each.event === event);
