@@ -15,6 +15,10 @@ WATCH = """() => {
       const now = played.at(-1);
       const place = (find('message-dot') ?? find('followed')?.parentElement)?.style.translate;
       if (!now.places.includes(place)) now.places.push(place);
+      const card = find('followed')?.getBoundingClientRect();
+      const meets = (a) => a.left < card.right && card.left < a.right && a.top < card.bottom && card.top < a.bottom;
+      const boxes = [...document.querySelectorAll('[data-host] :is(.fig-box, .head)')];
+      now.covers = card ? boxes.filter((box) => meets(box.getBoundingClientRect())).length : null;
       now.text = find('animation').innerText;
     }
     requestAnimationFrame(look);
@@ -45,7 +49,7 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     ]
     assert "needs 1 CPU" in last["asks"]["text"] and "CPU free" in last["asks"]["text"]
     assert "same for all" in last["score"]["text"] and "drawn by lot" in last["choice"]["text"]
-    assert "10.244." in last["sandbox"]["text"]
+    assert "10.244." in last["sandbox"]["text"] and last["container"]["covers"] == 0
     if motion == "reduce":
         assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"
     else:
@@ -66,6 +70,10 @@ def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
     stage.part("show-again").click()
     stage.part("followed").wait_for()
     stage.part("catch-up").click()
+    stage.page.reload()
+    stage.part("show-again").click()
+    stage.part("followed").wait_for()
+    stage.page.keyboard.press("End")
     stage.part("play-pause").click()
     stage.server.post("/api/delete", {"resource": "pods", "namespace": "default", "name": "huge"})
     stage.expect(lambda: "delete Pod" in stage.narration())

@@ -11,10 +11,13 @@ def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
       new MutationObserver(look).observe(document.body, {subtree: true, childList: true, characterData: true});
     }""")
     assert stage.server.post("/api/fault", {"fault": "crash-process", "component": leader})[0] == 200
-    stage.part("election-again").wait_for()
+    stage.wait("there is a leader", lambda: "is the leader" in stage.shown("election"))
     seen = "\n".join(stage.page.evaluate("[...seen]"))
     told = ("the election timers run out", "asks for votes: 1 of 2", "is the leader, with 2 votes")
     stage.expect(lambda: 0 <= seen.find(told[0]) < seen.find(told[1]) < seen.find(told[2]))
     stage.part("election").wait_for(state="detached")
+    stage.part("show-again").click()
+    stage.expect(lambda: told[0] in stage.shown("election"), "it begins before the votes")
+    stage.page.keyboard.press("End")
     stage.part("mark-no-leader").last.dispatch_event("click")
     stage.expect(lambda: told[0] in stage.shown("election"), "the past shows it too")

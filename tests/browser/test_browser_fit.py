@@ -73,7 +73,7 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         stage.page.set_viewport_size({"width": 1280, "height": 720})
         hosts.last.click()
         stage.part("inspector").wait_for()
-        check_all_sizes(stage, SIZES[:3], lambda: (dead.count(), hosts.count()) == (count, workers))
+        check_all_sizes(stage, more=lambda: (dead.count(), hosts.count()) == (count, workers))
         stage.expect(lambda: stage.errors == [])
 
 

@@ -46,6 +46,18 @@ def test_a_crash_without_pods_harms_nobody():
     assert cluster.closing_line() == "worker-2 is back."
 
 
+def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
+    cluster = WatchedCluster()
+    cluster.run(WEB)
+    cluster.fault("crash-host", 1, host="worker-2")
+    cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
+    assert "go to dead Pods" in cluster.closing_line()
+    cluster.fault("restart-host", 30, host="worker-2")
+    assert "worker-2 is back" in cluster.closing_line()
+    cluster.fault("crash-process", 1, component="worker-3/kube-proxy")
+    assert cluster.closing_line() == ""
+
+
 def test_with_replicas_only_some_requests_fail():
     cluster = WatchedCluster()
     cluster.run(WEB)

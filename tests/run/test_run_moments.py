@@ -8,6 +8,7 @@ from orrery.kernel import SECOND
 from orrery.records.moments import MomentRecord
 from orrery.records.texts import all_text
 from orrery.run.projections.moments.log import MOMENTS_KEPT
+from orrery.run.projections.moments.messages import MessageMoments
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import manifests
 
@@ -86,3 +87,25 @@ def test_a_pod_that_cannot_start_ends_with_its_reason_and_reads_have_no_moments(
     assert "container" not in [each.kind for each in moments]
     terminal.run("for each in $(seq 30); do kubectl create configmap c$each; done")
     assert len(moments_of(run)) == MOMENTS_KEPT
+
+
+def test_the_votes_of_an_election_follow_its_fault():
+    run = fresh().simulation
+    run.store.settle()
+    records = run.store.records.values()
+    leader = next(each.id for each in records if each.type == "component" and each.name == "etcd" and each.leader)
+    run.actions.fault("crash-process", component=leader)
+    run.kernel.run_for(5 * SECOND)
+    fault, *votes = moments_of(run)
+    assert fault.kind == "fault" and {(each.kind, each.flow) for each in votes} == {("vote", votes[0].flow)}
+    assert len(votes) >= 4, "the question and its answer, for the pre-vote and for the vote"
+
+
+def test_an_error_in_making_moments_is_told_and_does_not_stop_the_pod(monkeypatch):
+    run = fresh().simulation
+    monkeypatch.setattr(MessageMoments, "sent", lambda *_: 1 / 0)
+    after(run, manifests.pod("web"))
+    assert [mark.subject for mark in run.store.marks if mark.kind == "display-error"] == ["Moments"]
+    assert [each.status for each in run.store.records.values() if each.type == "pod" and each.name == "web"] == [
+        "Running"
+    ]

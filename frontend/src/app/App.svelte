@@ -63,8 +63,8 @@
   /** A phone that follows the presenter shows the picture and its caption, and little else. */
   const following = $derived(phone && access.follows && !presentation.on);
   const hasBars = $derived(!presentation.on && !following);
-  /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
-  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (upright || !phone));
+  /** The row above the view. Notes go there if they fit, so that they do not move the picture. A phone's sheet needs its room. */
+  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (!phone || (upright && !(route.isCluster && (faultPanel.open || side.panel)))));
   const notesInHead = $derived(hasHead && !phone);
   const hasDrawer = $derived(drawer.open && !store.prepared && route.view !== 'terminal' && !route.isExercises && access.actsHere);
   const hasFaults = $derived(faultPanel.open && access.may('faults'));

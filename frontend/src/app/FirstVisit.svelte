@@ -7,21 +7,16 @@
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
   import { playScene } from '../teaching/scenes/playing';
-  import { apply, fault } from '../actions/actions';
+  import { fault } from '../actions/actions';
   import { ADDON_NAMESPACES } from '../parts/namespaces';
   import { kubectl } from '../actions/nodes';
-  import { freshPod, samplePod } from '../views/sequence/sixteenMessages.svelte';
+  import { startPod } from './commands';
 
   /** Where the crash shows most: at the only Pod of a Service. Without one, a scene brings its own application. */
   function crash(): unknown {
     const lone = [...store.table('app').values()].find(({ role, namespace, endpoints }) => role === 'service' && endpoints.length === 1 && !ADDON_NAMESPACES.test(namespace) && store.table('pod').has(`pod/${endpoints[0]}`));
     const host = store.table('pod').get(`pod/${lone?.endpoints[0]}`)?.node;
     return host ? fault({ fault: 'crash-host', host }) : playScene('worker-crash', t('first.crash'), false);
-  }
-
-  function startPod(): unknown {
-    route.go('overview');
-    return apply(samplePod(freshPod(new Set([...store.table('pod').values()].map(({ name }) => name)))));
   }
 
   const OFFERS = [

@@ -10,7 +10,6 @@
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import CreatePod from '../views/sequence/CreatePod.svelte';
   import Branches from './Branches.svelte';
   import { type CommandId, COMMANDS } from './commands';
   import { dialogs } from '../state/dialogs.svelte';
@@ -25,10 +24,11 @@
   const { phone } = $derived(settings);
   const narrow = $derived(settings.units < 1320);
 
-  function deploy(): void {
+  /** A double click creates one. */
+  function create(id: CommandId): void {
     busy = true;
     setTimeout(() => (busy = false), 1500);
-    COMMANDS['run-deployment'].run();
+    COMMANDS[id].run();
   }
 </script>
 
@@ -44,8 +44,8 @@
   <div class="tools flex" data-keeps-following>
     <AccessTools {narrow} />
     {#if access.may('faults') && !phone && !route.isExercises}
-      <CreatePod />
-      <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={deploy}>
+      <button class="button create nowrap weight-650" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} />{t('lesson.start')}</button>
+      <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={() => create('run-deployment')}>
         <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
       </button>
     {/if}
@@ -91,6 +91,10 @@
   .tools > :global(.button) {
     min-width: 2.5rem;
     padding: 0 var(--space-8);
+  }
+
+  .create {
+    border-color: var(--brass);
   }
 
   a {

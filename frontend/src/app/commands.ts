@@ -8,7 +8,7 @@ import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../actions/teaching.svelte';
 import type { TextKey } from '../text/index.svelte';
-import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+import { freshPod, samplePod, sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
 import { drawer } from '../state/drawer.svelte';
 import { addShop, apply, attempt, freshName, heal, sampleDeployment, undo } from '../actions/actions';
 import { dialogs } from '../state/dialogs.svelte';
@@ -28,8 +28,15 @@ export interface Command {
 
 const savePicture = (format: 'svg' | 'png') => attempt(import('../pictures/picture').then((module) => module.savePicture(format)));
 
+/** The Overview plays its creation. */
+export function startPod(): unknown {
+  route.go('overview');
+  if (store.live && store.pace.paused) playOrPause();
+  return apply(samplePod(freshPod(new Set([...store.table('pod').values()].map(({ name }) => name)))));
+}
+
 const commands = {
-  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => sixteenMessages.begin() },
+  'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => (['stage', 'sequence'].includes(route.view) ? sixteenMessages.begin() : startPod()) },
   'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
   'add-shop': { word: 'shop.add', icon: 'applications', need: 'faults', run: addShop },
   'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },

@@ -38,7 +38,7 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['n'], word: 'key.skip', act: skip, needsClock: true },
   { keys: ['r'], word: 'key.backward', act: () => store.playPast(-1), needsClock: true },
   { keys: ['[', ']'], word: 'key.timeZoom', act: (event) => timeZoom.by(pressed(event) === '[' ? 1 : -1) },
-  { keys: ['End'], word: 'key.live', act: () => store.backToLive() },
+  { keys: ['End'], word: 'key.live', act: catchUp },
   { keys: ['b', '.'], word: 'key.blank', act: () => (presentation.blank = true) },
   { keys: ['v'], word: 'key.picture', act: () => route.nextPicture() },
   { keys: ['s'], word: 'key.beside', act: toggleStage },
@@ -51,6 +51,12 @@ export const SHORTCUTS: readonly Shortcut[] = [
   { keys: ['?'], word: 'key.help', act: () => (presentation.help = true) },
   { keys: ['Escape'], word: 'key.leave', act: leave },
 ];
+
+/** A step that is being played shows its end. */
+function catchUp(): unknown {
+  const endsStep = store.prepared && teaching.leads && player.step?.state === 'playing' && !player.step.waits;
+  return endsStep ? attempt(player.move(1)) : store.backToLive();
+}
 
 /** Text fields and selects receive all keys. */
 const WRITING = 'textarea, dialog, [role=menu], input:not([type=range], [type=checkbox], [type=radio])';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MomentRecord } from '../wire';
-import { Delay, leadingFlow, momentAt } from './moments';
+import { beginningOf, Delay, leadingFlow, momentAt } from './moments';
 import { moment } from './moments.fixture';
 
 const S = 1e9;
@@ -24,8 +24,8 @@ test('each moment gets its time, in order, and then the screen catches up', () =
   expect(shown.slice(0, 30)).toEqual(moments.flatMap(({ from_ns }) => Array<number>(10).fill(from_ns)));
   expect(shown.length).toBeLessThan(42);
   expect(play(delay, moments, 10 * S)).toEqual([]);
-  delay.restart(S);
-  expect(play(delay, moments, 600 * S).filter(Boolean)).toHaveLength(30);
+  delay.replay(moments[0]!);
+  expect(new Set(play(delay, moments, 600 * S).filter(Boolean))).toEqual(new Set(moments.map(({ from_ns }) => from_ns)));
 });
 
 test('catching up skips the rest of the flow, but not the next action', () => {
@@ -44,4 +44,10 @@ test('a later action ends the animation, unless it belongs to the command whose 
   expect(leadingFlow([...withPod, moment(1.5 * S, { flow: 3 })])).toBe(3);
   const crashed = [...withPod, moment(1.3 * S, { flow: 3, kind: 'fault', ms: 0 })];
   expect(play(new Delay(), crashed, S)).toHaveLength(2);
+});
+
+test('an election is shown again from its fault, an eviction from its first message', () => {
+  const fault = moment(S, { kind: 'fault', ms: 0 });
+  const [vote, message] = [moment(2 * S, { kind: 'vote', flow: 2 }), moment(300 * S)];
+  expect([[fault], [fault, vote], [fault, message]].map(beginningOf)).toEqual([null, { flow: 2, from_ns: S }, { flow: 1, from_ns: 300 * S }]);
 });

@@ -7,9 +7,11 @@ const TOGETHER_NS = 0.5e9;
 const NEAR_NS = 50e6;
 /** In a gap the recording plays twice as fast after this time; sooner if no moment follows. */
 const [DOUBLES_MS, DOUBLES_AT_END_MS] = [700, 200];
+const ELECTS_WITHIN_NS = 10e9;
 /** After so long without a frame the tab was hidden. */
 const HIDDEN_MS = 3000;
 
+type Beginning = Pick<MomentRecord, 'flow' | 'from_ns'>;
 type Walk = (ns: number, wallMs: number) => number;
 
 /** The flow to show: the one that began last. Of those that began together, the one whose Pod is still on its way. */
@@ -20,6 +22,16 @@ export function leadingFlow(moments: readonly MomentRecord[]): number | null {
   const isCommand = (flow: number | null) => moments.find((each) => each.flow === flow)?.kind !== 'fault';
   const withPod = moments.findLast(({ flow, pod, time_ns }) => pod && time_ns >= lastNs && lastNs - begins.get(flow)! < TOGETHER_NS);
   return withPod && isCommand(last) ? withPod.flow : last;
+}
+
+/** Where the latest animation begins, if there is one. An election begins with the fault right before it. */
+export function beginningOf(moments: readonly MomentRecord[]): Beginning | null {
+  const flow = leadingFlow(moments);
+  const at = moments.findIndex((each) => each.flow === flow && each.ms > 0);
+  const [before, first] = [moments[at - 1], moments[at]];
+  if (!first) return null;
+  const isCause = first.kind === 'vote' && before?.kind === 'fault' && first.time_ns - before.time_ns < ELECTS_WITHIN_NS;
+  return { flow: first.flow, from_ns: (isCause ? before : first).from_ns };
 }
 
 /** The moment whose span contains an instant. At the very beginning of a row of moments nothing is played yet. */
@@ -74,9 +86,15 @@ export class Delay {
     this.goOnAt(liveNs);
   }
 
-  /** Plays the moments from an instant on, again if they are over. */
-  restart(fromNs: number): void {
+  /** Only what happens from this instant on will be played. */
+  reset(fromNs: number): void {
     [this.ns, this.doneNs, this.skippedFlow] = [null, fromNs, null];
+  }
+
+  /** Plays a flow again. */
+  replay({ from_ns, flow }: Beginning): void {
+    this.reset(from_ns);
+    [this.ns, this.flow, this.gapMs] = [from_ns + 1, flow, 0];
   }
 
   private goOnAt(ns: number): void {

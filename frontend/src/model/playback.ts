@@ -57,7 +57,7 @@ export class Playback {
     this.spentMs = 0;
     this.queuedMs = 0;
     this.liveNs = nowNs;
-    this.delay.restart(nowNs + 1);
+    this.delay.reset(nowNs + 1);
     this.scrubbedNs = null;
     this.direction = 0;
   }

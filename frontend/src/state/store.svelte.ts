@@ -8,7 +8,7 @@
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { type Band, bandsOf, type FirstLeader, firstLeaderOf } from '../model/bands';
-import { leadingFlow, momentAt, walkMoments } from '../model/moments';
+import { beginningOf, momentAt, walkMoments } from '../model/moments';
 import { Playback } from '../model/playback';
 import { Recording, ShownMessages } from '../model/recording';
 import { type ConnectionState, FrameSocket } from '../model/socket';
@@ -128,10 +128,8 @@ export class Store {
   private readonly animates = $derived(this.playsMoments && !this.prepared && this.pace.mode === 'cinematic' && !this.pace.every_message);
   /** The beginning of the latest animation, if it can be shown again. */
   readonly replayable = $derived.by(() => {
-    const moments = this.animates && this.live ? [...this.table('moment').values()] : [];
-    const flow = leadingFlow(moments);
-    const first = moments.find((each) => each.flow === flow && each.ms > 0);
-    return first && first.from_ns > this.recording.live.horizonNs ? first.from_ns : null;
+    const first = this.animates && this.live ? beginningOf([...this.table('moment').values()]) : null;
+    return first && first.from_ns > this.horizonNs ? first : null;
   });
   private readonly tables = new SvelteMap<RecordType, Records<AnyRecord>>(TYPES.map((type) => [type, new Records()]));
   private present: Pace = NO_PACE;
@@ -231,9 +229,16 @@ export class Store {
     untrack(this.tellSeen);
   }
 
+  /** What happened before the page was loaded is played as the past. */
   showAgain(): void {
-    if (this.replayable !== null) this.playback.delay.restart(this.replayable);
+    const first = this.replayable;
+    if (!first) return;
     this.isPausedHere = false;
+    if (first.from_ns > this.recording.live.horizonNs) this.playback.delay.replay(first);
+    else {
+      this.scrubTo(first.from_ns);
+      this.playPast(1);
+    }
     this.jumped();
   }
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
-from orrery.kernel import HostCrashed, HostStarted, localized
+from orrery.kernel import FlowStarted, HostCrashed, HostStarted, localized
 from orrery.machinery.objects import (
     controller_of,
     find_condition,
@@ -55,6 +55,7 @@ class _Incident:
     began_ns: int
     hosts: dict[str, None] = field(default_factory=dict)
     downtimes: dict[int, Downtime] = field(default_factory=dict)
+    is_outdated: bool = False  # it was over when another fault began
 
 
 class Consequences:
@@ -73,7 +74,7 @@ class Consequences:
         availability.on_downtime = self._downtime_changed
 
     def handlers(self) -> Handlers:
-        return {HostCrashed: self._crashed, HostStarted: self._started}
+        return {FlowStarted: self._flow_started, HostCrashed: self._crashed, HostStarted: self._started}
 
     def _current(self, t_ns: int, *, is_crash: bool = False) -> _Incident:
         """The incident that something at this instant belongs to. A new one takes over the downtimes that last."""
@@ -86,6 +87,14 @@ class Consequences:
             return before
         self._incident, self._latest = _Incident(t_ns, downtimes=lasting), None
         return self._incident
+
+    def _flow_started(self, event: FlowStarted) -> None:
+        incident, crash = self._incident, self._latest
+        if event.kind != "fault" or incident is None:
+            return
+        lasts = any(each.until_ns is None for each in incident.downtimes.values())
+        incident.is_outdated = not lasts and (crash is None or not (crash.waits or any(self._stuck(crash))))
+        self._touch(event.time_ns)
 
     def _crashed(self, event: HostCrashed) -> None:
         host = event.source
@@ -100,6 +109,8 @@ class Consequences:
     def _started(self, event: HostStarted) -> None:
         if (crash := self._crashes.get(event.source)) is not None and not crash.is_back:
             crash.is_back, self._latest = True, crash
+            if self._incident is not None:
+                self._incident.is_outdated = False
             self._touch(event.time_ns)
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
@@ -139,7 +150,7 @@ class Consequences:
 
     def _record(self) -> ConsequenceRecord | None:
         incident, crash = self._incident, self._latest
-        if incident is None:
+        if incident is None or incident.is_outdated:
             return None
         downtimes = [
             each for each in incident.downtimes.values()

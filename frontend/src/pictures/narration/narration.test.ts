@@ -74,13 +74,13 @@ it('reports a lost message at once, not as received', () => {
   expect(narration()).toBe('The load balancer forwards a watch event to kubelet: web-1 was modified.');
   const lost: MessageOutcome = { message: 1, state: 'dropped', where: 'target', reason: 'the process is down', t_ns: now + 50 * MS, arrives_ns: null };
   tell(300, { outcomes: [lost] });
-  expect([narration(), narrator.current.tone]).toEqual(['MODIFIED web-1 does not reach kubelet: the process is down.', 'bad']);
+  expect([narration(), narrator.current.tone]).toEqual(['A watch event about web-1 does not reach kubelet: the process is down.', 'bad']);
 });
 
 it('says why a message is delayed until it arrives', () => {
   tell(200, { messages: [message(2, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'ADDED web-1')] });
   tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: null }] });
-  expect(narration()).toBe('ADDED web-1 is delayed on its way to kubelet: the receiver hangs.');
+  expect(narration()).toBe('A watch event about web-1 is delayed on its way to kubelet: the receiver hangs.');
   tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
   expect(narration()).not.toContain('held up');
 });

@@ -74,7 +74,8 @@ function capital(text: string, sender: string): string {
 export function hopSentence(message: MessageView, outcome: MessageOutcome | null = null): string {
   const target = endName(message.target);
   if (outcome) {
-    return t(outcome.state === 'dropped' ? 'hop.lost' : 'hop.held', { object: shortLabel(message.label), target, reason: localize(outcome.reason) });
+    const object = message.protocol === 'watch' ? t('hop.watchEvent', { name: shortLabel(message.label.replace(/^\S+ /, '')) }) : shortLabel(message.label);
+    return t(outcome.state === 'dropped' ? 'hop.lost' : 'hop.held', { object, target, reason: localize(outcome.reason) });
   }
   const found = hopOf(message, { source: role(message.source), target: role(message.target) });
   return capital(

@@ -123,6 +123,7 @@ export const hops = {
   'hop.name.api': 'the API server on {host}',
   'hop.kind.all': '{kind} objects',
   'hop.kind.one': '{kind} {name}',
+  'hop.watchEvent': 'A watch event about {name}',
   'hop.lost': '{object} does not reach {target}: {reason}.',
   'hop.held': '{object} is delayed on its way to {target}: {reason}.',
   'hop.other': '{source} to {target}: {label}',

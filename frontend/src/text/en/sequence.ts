@@ -46,7 +46,7 @@ export const sequence = {
   'sequence.step.15': 'Update Pod status',
   'sequence.step.16': 'Store Pod status',
   'lesson.start': 'Create one Pod',
-  'lesson.hint': 'Creates one Pod and shows the 16 main messages as they happen',
+  'lesson.hint': 'Creates one Pod and shows its way. In Machines, it lists the 16 main messages',
   'lesson.title': 'One Pod, 16 messages: {pod}',
   'lesson.replay': 'Replay from here',
   'lesson.again': 'Replay',

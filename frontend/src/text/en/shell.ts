@@ -47,7 +47,7 @@ export const shell = {
   'key.skip': 'skip to the next milestone',
   'key.backward': 'play backward',
   'key.timeZoom': 'timeline: zoom out, zoom in',
-  'key.live': 'back to the present',
+  'key.live': 'back to the present; ends an animation',
   'key.blank': 'blank the screen; any key brings it back',
   'key.lift': 'The screen is blank. Press any key.',
   'key.beside': 'cluster next to the view',

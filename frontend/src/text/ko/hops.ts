@@ -123,6 +123,7 @@ export const hops = {
   'hop.name.api': '{host}의 API 서버',
   'hop.kind.all': '{kind}',
   'hop.kind.one': '{kind} {name}',
+  'hop.watchEvent': '{name}의 watch 이벤트',
   'hop.lost': '{object}(이/가) {target}에 닿지 못했습니다 — {reason}',
   'hop.held': '{object}(이/가) {target}(으로/로) 가다 지연됩니다 — {reason}',
   'hop.other': '{source}에서 {target}(으로/로) — {label}',

@@ -46,7 +46,7 @@ export const sequence = {
   'sequence.step.15': 'Pod 상태 보고',
   'sequence.step.16': 'Pod 상태 저장',
   'lesson.start': 'Pod 하나 만들기',
-  'lesson.hint': 'Pod 하나를 만들고, 주요 메시지 16개를 일어나는 대로 보여 줍니다',
+  'lesson.hint': 'Pod 하나를 만들고 그 과정을 보여 줍니다. 머신 화면에서는 주요 메시지 16개를 나열합니다',
   'lesson.title': 'Pod 하나, 메시지 16개: {pod}',
   'lesson.replay': '여기부터 기록 보기',
   'lesson.again': '다시 보기',

@@ -1,6 +1,5 @@
 <!-- While etcd elects a leader, its box opens into the picture of its members. It closes a little after the election. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { scale } from 'svelte/transition';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
@@ -15,11 +14,9 @@
   /** `root`: has etcd's box. */
   const { root, isElecting }: { root: HTMLElement; isElecting: boolean } = $props();
   const STAYS_MS = 4000;
-  const BEFORE_NS = 0.2e9;
   /** Without and with a leader; without and with waiting writes. Those that went to the old leader wait for their timeout. */
   const WRITES = [['election.noWrites', 'election.waiting'], ['election.writes', 'election.newWrites']] as const;
   let isOpen = $state(false);
-  let beganNs = 0;
   const members = $derived(membersOf(store.table('raft').values(), store.table('component'), store.table('host')));
   const leader = $derived(isElecting ? undefined : leaderOf(members));
   const votes = $derived(members.filter(({ up, raft }) => up && raft.counting).map(({ raft }) => raft).sort((a, b) => b.counting!.term - a.counting!.term)[0]);
@@ -31,7 +28,7 @@
   });
 
   $effect(() => {
-    if (isElecting) return void ([isOpen, beganNs] = [true, untrack(() => store.ns)]);
+    if (isElecting) return void (isOpen = true);
     const timer = setTimeout(() => (isOpen = false), STAYS_MS);
     return () => clearTimeout(timer);
   });
@@ -41,11 +38,6 @@
     const [from, own] = [middle(rectIn(etcd ?? element, root)), rectIn(element, root)];
     element.style.transformOrigin = `${from.x - own.x}px ${from.y - own.y}px`;
     return scale(element, { start: 0.15, duration: reducedMotion() ? 0 : 300 });
-  }
-
-  function showAgain(): void {
-    store.scrubTo(beganNs - BEFORE_NS);
-    store.playPast(1);
   }
 </script>
 
@@ -57,12 +49,9 @@
       <IconButton icon="cross" label={t('toast.close')} onclick={() => (isOpen = false)} />
     </div>
     <MemberRing {members} />
-    <div class="foot aligned between gap-8">
-      <b class="aligned gap-4 text-{leader ? 'ok' : 'amber'} leading-tight" data-testid="waiting-writes">
-        <Icon name={leader ? 'tick' : 'hang'} />{t(WRITES[Number(!!leader)]![Number(waiting > 0)]!, { count: waiting })}
-      </b>
-      {#if leader}<button class="button small rigid" data-testid="election-again" onclick={showAgain}><Icon name="again" size={1} />{t('animation.again')}</button>{/if}
-    </div>
+    <b class="foot aligned gap-4 text-{leader ? 'ok' : 'amber'} leading-tight" data-testid="waiting-writes">
+      <Icon name={leader ? 'tick' : 'hang'} />{t(WRITES[Number(!!leader)]![Number(waiting > 0)]!, { count: waiting })}
+    </b>
   </section>
 {/if}
 

@@ -2,14 +2,24 @@
 <script lang="ts">
   import Chips from '../../pictures/figure/Chips.svelte';
   import type { Line } from '../../wire';
+  import type { Mark } from './animation/marks';
 
-  /** `tones`: by address, what a scheduling decision says of a worker. */
-  const { groups, tones }: { groups: readonly (readonly Line[])[]; tones: ReadonlyMap<string, Line['tone']> } = $props();
-  const marked = (chip: Line): Line => ({ ...chip, tone: tones.get(chip.address) ?? chip.tone, struck: tones.get(chip.address) === 'bad' });
+  /** `marks`: by address, what a scheduling decision says of a worker. */
+  const { groups, marks }: { groups: readonly (readonly Line[])[]; marks: ReadonlyMap<string, Mark> } = $props();
+  function marked(chip: Line): Line {
+    const tone = marks.get(chip.address)?.tone;
+    return { ...chip, tone: tone ?? chip.tone, struck: tone === 'bad' };
+  }
 </script>
 
 <div class="others flex wrapping" data-testid="other-workers">
-  {#each groups as chips, at (at)}<div class="group" class:framed={chips.length > 1}><Chips chips={chips.map(marked)} /></div>{/each}
+  {#each groups as chips, at (at)}
+    {@const points = marks.get(chips[0]!.address)?.points}
+    <div class="group relative" class:framed={chips.length > 1}>
+      <Chips chips={chips.map(marked)} />
+      {#if points !== undefined}<b class="points absolute on-card no-pointer" data-testid="points">{points}</b>{/if}
+    </div>
+  {/each}
 </div>
 
 <style>
@@ -21,6 +31,13 @@
     justify-content: start;
     width: auto;
     max-width: none;
+  }
+
+  /* In the place of the sign, so that nothing moves. */
+  .points {
+    inset: 0.1em auto auto 0.1em;
+    padding: 0 0.1em;
+    border-radius: 0.25em;
   }
 
   .framed {

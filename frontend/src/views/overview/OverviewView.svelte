@@ -24,7 +24,7 @@
   import { type Chain, chainOf, clientsOf } from './chain';
   import { DENSITY } from './density';
   import OtherWorkers from './OtherWorkers.svelte';
-  import { type Overview, overviewOf, type Role, Subjects } from './overview';
+  import { type Overview, overviewOf, planeChips, type Role, Subjects } from './overview';
   import OverviewArrows from './OverviewArrows.svelte';
   import { isHealthy } from './podChips';
   import ServiceRow from './ServiceRow.svelte';
@@ -38,6 +38,7 @@
   const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
   const density = $derived(Math.max(fit.tightness, fit.upright ? DENSITY.brief : DENSITY.full));
   const isFlat = $derived(density >= DENSITY.flat);
+  const isRow = $derived(density >= DENSITY.row);
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
@@ -60,8 +61,10 @@
   const beganNs = $derived(store.table('flow').get(`flow/${flow}`)?.started_ns);
   /** At the beginning of the step, or of what the arrows show. */
   const podsBefore = $derived(all((player.focus ? stepTables[0] : beganNs === undefined ? undefined : store.tablesAt(beganNs))?.table('pod') ?? new Map<string, PodRecord>()));
+  const slotNode = $derived(played.slot?.node ?? '');
+  const isCard = ({ uid, node }: PodRecord, tables: Tables) => (tables === store ? uid === played.pod && (!node || node === slotNode) : uid === played.slot?.pod);
   const overviewIn = (tables: Tables) => overviewOf(
-    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter(({ uid, node }) => node || uid !== played.pod || tables !== store), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
+    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter((pod) => !isCard(pod, tables)), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
     subjects,
     busyIn(tables),
     density,
@@ -75,7 +78,7 @@
   const roleOf = (role: Role) => (each: Overview) => each.roles[role];
 
   const chainText = $derived.by(() => {
-    const services = player.on || density >= DENSITY.least || !access.may('why') ? [] : inCallOrder(store.table('availability').values());
+    const services = player.on || density >= DENSITY.noServices || !access.may('why') ? [] : inCallOrder(store.table('availability').values());
     return services[0] ? JSON.stringify(chainOf(services, clientsOf(services[0].service, store.table('traffic').values(), store.table('pod')), fit.upright)) : '';
   });
   /** A dead watcher's connection stays open for a while. */
@@ -86,7 +89,8 @@
   const isElecting = $derived((!player.on || (!!player.focus && subjects.hasRole('etcd'))) && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
   let hasElected = $state(false);
   $effect(() => void (hasElected ||= isElecting));
-  const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), all(store.table('host')).filter(({ up }) => !up).length + store.table('availability').size));
+  const extras = $derived(store.table('availability').size + store.table('outage').size + store.table('wait').size + Number(store.isBehind) + Number(!!slotNode));
+  const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), all(store.table('host')).filter(({ up }) => !up).length + extras));
   /** A worker with many Pods in trouble gets the room that the others' counts leave. */
   const columns = $derived(density >= DENSITY.counts && !fit.upright && !store.prepared ? now.workers.map(({ chips }) => (chips.length > 4 ? '2.4fr' : '1fr')).join(' ') : undefined);
   const outages = $derived(all(store.table('outage')).map(({ what }) => localize(what)).join(' '));
@@ -101,18 +105,22 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + reservedText + chainText + outages + isEmpty} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
-    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
-      <div class="plane fig-border plain dashed"></div>
-      <span class="plane-name muted">{t('caption.controlPlane')}</span>
-      {@render place('addons', ({ addons }) => (isFlat && fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
-      {@render place('client grid', ({ client }) => client)}
-      <div class="deciders flex">
-        {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place(`${role} grid middle`, roleOf(role), isLeftOut(role))}{/each}
-      </div>
+  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={subjects.all ? DENSITY.least : DENSITY.startingCounted}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:row={isRow} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
+      {#if isRow}
+        <div class="plane-row"><Chips chips={planeChips(now)} /></div>
+      {:else}
+        <div class="plane fig-border plain dashed"></div>
+        <span class="plane-name muted">{t('caption.controlPlane')}</span>
+        {@render place('addons', ({ addons }) => (isFlat && fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
+        {@render place('client grid', ({ client }) => client)}
+        <div class="deciders flex">
+          {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place(`${role} grid middle`, roleOf(role), isLeftOut(role))}{/each}
+        </div>
+        {@render place('api grid', roleOf('kube-apiserver'))}
+        {@render place('etcd grid', roleOf('etcd'), isLeftOut('etcd'))}
+      {/if}
       {@render place('waiting', ({ waiting }) => waiting)}
-      {@render place('api grid', roleOf('kube-apiserver'))}
-      {@render place('etcd grid', roleOf('etcd'), isLeftOut('etcd'))}
       <div class="workers grid" class:live={!player.on} style:grid-template-columns={columns} class:unseen={builds && !/(host|pod):|\/kubelet/.test(marks)}>
         {#each placesOf(now.workers, versions.map(({ workers }) => workers), ({ frame }) => frame.id) as { id, now: worker, versions: each } (id)}
           <BorderView border={(worker ?? each.findLast(Boolean)!).frame} versions={each.map((one) => one?.frame)} isAbsent={!worker}>
@@ -120,17 +128,18 @@
             <div class="pods flex wrapping content-start grow">
               <Things now={worker?.pods ?? []} versions={each.map((one) => one?.pods)} />
               <Reserved now={worker?.chips} versions={each.map((one) => (one?.chips.length ? one.chips : null))}>{#snippet children(chips)}<Chips {chips} />{/snippet}</Reserved>
+              {#if id === `host:${slotNode}`}<div class="slot w-full" data-thing="slot"></div>{/if}
             </div>
             {#if !player.on}<WorkerWait host={id.replace('host:', '')} />{/if}
           </BorderView>
         {/each}
       </div>
       <div class="below column">
-        <Reserved now={now.others.length > 0 ? now.others : null} versions={versions.map(({ others }) => (others.length > 0 ? others : null))}>{#snippet children(groups)}<OtherWorkers {groups} tones={played.tones} />{/snippet}</Reserved>
+        <Reserved now={now.others.length > 0 ? now.others : null} versions={versions.map(({ others }) => (others.length > 0 ? others : null))}>{#snippet children(groups)}<OtherWorkers {groups} marks={played.marks} />{/snippet}</Reserved>
         {#if chainText}<ServiceRow chain={JSON.parse(chainText) as Chain} />{:else if isEmpty}<div class="flex middle"><AddShop /></div>{/if}
         {#if outages && subjects.all}<p class="text-amber weight-600 text-center" data-testid="outages-brief">{outages}</p>{/if}
       </div>
-      {#if root}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
+      {#if root && !isRow}<OverviewArrows {root} {exchanges} watchers={watchers ? watchers.split(' ') : []} {isFlat} />{/if}
       {#if root && (isIdle || store.table('moment').size > 0)}
         {#await import('./animation/Animation.svelte') then { default: Animation }}<Animation {root} moments={played.moments} coming={played.coming} isOn={played.isOn} {isFlat} />{/await}
       {/if}
@@ -250,6 +259,10 @@
     padding-top: 0.2em;
   }
 
+  .slot {
+    height: 3.2em;
+  }
+
   .pods :global(.fig-chips) {
     justify-content: start;
     width: auto;
@@ -352,11 +365,11 @@
 
   .flat.upright {
     grid-template:
-      'scheduler . api . manager' minmax(3.9em, auto)
+      'client . api . manager' minmax(3.9em, auto)
       '. . api . .' 0.3em
-      'client . api . etcd' minmax(3.9em, auto)
+      'scheduler . api . etcd' minmax(3.9em, auto)
       '. . api . cloud' auto
-      '. . . . .' 1.9em
+      '. . . . .' 2.7em
       'workers workers workers workers workers' minmax(min-content, 1fr)
       'waiting waiting waiting waiting waiting' auto
       'below below below below below' auto
@@ -424,5 +437,29 @@
 
   .flat .addons {
     grid-area: addons;
+  }
+
+  .overview.flat.row {
+    grid-template: 'plane' auto 'workers' minmax(min-content, 1fr) 'waiting' auto 'below' auto / minmax(0, 1fr);
+  }
+
+  .plane-row :global(.fig-chips) {
+    justify-content: start;
+    max-width: none;
+  }
+
+  .row .workers {
+    grid-template-columns: repeat(auto-fit, minmax(9em, 1fr));
+    gap: 0.3em;
+    margin-top: 0.3em;
+  }
+
+  .overview.row .waiting {
+    margin: 0.3em 0 0;
+  }
+
+  .row .waiting :global(.fig-box) {
+    flex-flow: row wrap;
+    column-gap: 0.5em;
   }
 </style>

@@ -11,8 +11,16 @@ export const DENSITY = {
   chips: 4,
   /** Healthy Pods are counted, and only the broken parts of a worker are drawn. */
   counts: 5,
-  /** The others have no names. */
+  /** The other Pods have no names, and workers without a frame only the part in which theirs differ. */
   signs: 6,
   /** The row of Services is left out: the timeline has their lanes. */
-  least: 7,
+  noServices: 7,
+  /** Pods that are starting are counted too. */
+  startingCounted: 8,
+  /** The control plane is a row of chips, without arrows. */
+  row: 9,
+  /** Only one worker has a frame. */
+  oneFrame: 10,
+  /** All Pods are counted by their state, and workers without a frame have no names. */
+  least: 11,
 } as const;

@@ -3,7 +3,7 @@ import { settings } from '../../settings/settings.svelte';
 import type { ComponentRecord, HopRecord, HostRecord, PodRecord } from '../../wire';
 import { exchangesOf } from './arrows';
 import { DENSITY } from './density';
-import { type Cluster, overviewOf, Subjects } from './overview';
+import { type Cluster, overviewOf, planeChips, Subjects } from './overview';
 
 const host = (name: string, role: string, order = 0, up = true) => ({ name, role, order, up }) as HostRecord;
 const component = (at: string, name: string, fields = {}) => ({ id: `${at}/${name}`, host: at, name, state: 'running', leader: null, ...fields }) as ComponentRecord;
@@ -68,4 +68,26 @@ it('counts healthy Pods when room is short, and keeps a chip for each of the oth
 it('shortens the names of workers only as far as they still differ', () => {
   const hosts = ['100', '101'].map((part, at) => host(`ip-10-0-${part}-217.eu-central-1.compute.internal`, 'worker', at));
   expect(overviewOf(cluster({ hosts }), new Subjects([]), new Set(), DENSITY.counts).workers.map(({ frame }) => frame.title)).toEqual(['ip-10-0-100-217', 'ip-10-0-101-217']);
+});
+
+it('names workers without a frame by the part in which they differ, when room is short', () => {
+  const hosts = Array.from({ length: 6 }, (_, at) => host(`ip-10-0-10${at}-217.compute.internal`, 'worker', at));
+  const namesAt = (density: number) => overviewOf(cluster({ hosts }), new Subjects([]), new Set(), density).others.map(([chip]) => chip!.text);
+  expect([namesAt(DENSITY.signs), namesAt(DENSITY.oneFrame).length, namesAt(DENSITY.least)[0]]).toEqual([['104', '105'], 5, '']);
+});
+
+it('counts starting Pods before failed ones, and those last of all', () => {
+  const pods = ['ContainerCreating', 'ContainerCreating', 'ErrImagePull', 'ErrImagePull'].map((status, at) => ({ ...pod(`web-${at}`, 'worker-1'), phase: 'Pending', status }) as PodRecord);
+  const chipsAt = (density: number) => overviewOf(cluster({ pods }), new Subjects([]), new Set(), density).workers[0]!.chips.map(({ tone, text }) => `${tone}${text}`);
+  expect([DENSITY.noServices, DENSITY.startingCounted, DENSITY.least].map(chipsAt)).toEqual([['wait', 'wait', 'bad', 'bad'], ['bad', 'bad', 'wait×2'], ['wait×2', 'bad×2']]);
+});
+
+it('as one row, the control plane names only what is in trouble', () => {
+  const components = [component('cp-1', 'etcd', { leader: true }), component('cp-1', 'kube-scheduler', { state: 'crashed' })];
+  expect([components.slice(0, 1), components].map((each) => planeChips(drawn({ components: each })).map(({ text, tone }) => `${text} ${tone}`))).toEqual([['Control plane ok'], ['Scheduler bad']]);
+});
+
+it('leaves a crossed-out ghost in the place of a removed Pod, unless many were removed', () => {
+  const ghostsOf = (count: number) => drawn({ removed: Array.from({ length: count }, (_, at) => pod(`old-${at}`, 'worker-1')) }).workers[0]!.pods.map(({ title, removed }) => [title, removed]);
+  expect([ghostsOf(1), ghostsOf(5)]).toEqual([[['old-0', true]], []]);
 });

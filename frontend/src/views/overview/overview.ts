@@ -10,6 +10,7 @@ import { t } from '../../text/index.svelte';
 import type { Border, Box, ComponentRecord, HostRecord, Line, LinkRecord, NodeRecord, PodRecord, QuorumRecord } from '../../wire';
 import { DENSITY } from './density';
 import { isHealthy, listed, podChips } from './podChips';
+import { distinctParts, MOST_LETTERS, titlesOf } from './workerTitles';
 
 export interface Cluster {
   hosts: readonly HostRecord[];
@@ -49,7 +50,6 @@ const MOST_GHOSTS = 4;
 const MOST_NAMES = 8;
 /** Of the workers without a frame: with more, healthy ones have no names, and then are only counted. */
 const [MOST_NAMED_OTHERS, MOST_OTHERS] = [40, 100];
-const MOST_LETTERS = 20;
 
 const byAge = (a: PodRecord, b: PodRecord) => a.created_ns - b.created_ns || a.name.localeCompare(b.name);
 
@@ -90,12 +90,13 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   const matters = (pod: PodRecord) => isMarked(pod) || !isHealthy(pod);
   const weight = (host: HostRecord) =>
     8 * Number(busy.has(`host:${host.name}`)) + 4 * Number(subjects.marks.includes(`host:${host.name}`) || podsOf(host).some(isMarked)) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
-  const shown = new Set(hosts.length <= MOST_WORKERS ? hosts : [...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, MOST_WORKERS - 1));
+  const shown = new Set([...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, density >= DENSITY.oneFrame ? 1 : hosts.length > MOST_WORKERS ? MOST_WORKERS - 1 : MOST_WORKERS));
   const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
   const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;
   const removed = (cluster.removed ?? []).filter((pod) => pod.node && !isAddon(pod));
   const ghostsOf = (host: HostRecord) => (removed.length <= MOST_GHOSTS ? removed.filter(({ node }) => node === host.name) : []);
   const titles = titlesOf(hosts, density < DENSITY.chips && hosts.length <= MOST_WORKERS ? MOST_LETTERS : 12);
+  const chipTitles = density < DENSITY.signs ? titles : distinctParts(titles);
   const client = cluster.components.find(({ name }) => name === CLIENT);
   return {
     client: box(CLIENT, CLIENT, { symbol: 'kubectl', faint: !subjects.hasRole(CLIENT), address: client ? `component:${client.id}` : '' }),
@@ -105,27 +106,25 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
       pods: hasBoxes ? podBoxes(podsOf(host), ghostsOf(host), subjects) : [],
       chips: hasBoxes ? [] : [...podChips(podsOf(host), matters, density), ...(density < DENSITY.signs ? ghostsOf(host).map((pod) => line(middled(podTitle(pod), MOST_LETTERS), { tone: 'unknown', struck: true })) : [])],
     })),
-    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: titles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
+    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: chipTitles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
     waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.flat ? 2 : 1, density < DENSITY.flat ? 12 : 4) }) : null,
   };
 }
 
-/** Without their domains, and as short as they still differ. */
-function titlesOf(hosts: readonly HostRecord[], most: number): Map<string, string> {
-  const bare = hosts.map(({ name }) => (/^\d+\./.test(name) ? name : name.split('.')[0]!));
-  const tries = [most, 16, MOST_LETTERS, 28].filter((each) => each >= most).map((length) => bare.map((name) => middled(name, length)));
-  const titles = tries.find((each) => new Set(each).size === each.length) ?? tries.at(-1)!;
-  return new Map(hosts.map(({ name }, at) => [name, titles[at]!]));
+/** The control plane in one row: its roles and add-ons that are in trouble, or else one chip for all. */
+export function planeChips({ roles, addons }: Overview): Line[] {
+  const troubled = Object.values(roles).filter(({ tone }) => tone === 'bad' || tone === 'wait').map(({ title, tone, address }) => line(title, { tone, address }));
+  return [...(troubled.length > 0 ? troubled : [line(t('caption.controlPlane'), { tone: 'ok' })]), ...(addons?.chips.filter(({ tone }) => tone !== 'ok') ?? [])];
 }
 
 function othersOf(workers: readonly { name: string; title: string; tone: Tone; pods: PodRecord[] }[], density: number): Line[][] {
   const isQuiet = ({ tone, pods }: (typeof workers)[number]) => tone === 'plain' && pods.length === 0;
   const shown = workers.length <= MOST_OTHERS ? workers : workers.filter((each) => !isQuiet(each)).slice(0, MOST_OTHERS);
-  const isNamed = (each: (typeof workers)[number]) => density < DENSITY.signs && (workers.length <= MOST_NAMED_OTHERS || !isQuiet(each));
+  const isNamed = (each: (typeof workers)[number]) => density < DENSITY.least && (workers.length <= MOST_NAMED_OTHERS || !isQuiet(each));
   const groups = shown.map((each) => [
     line(isNamed(each) ? each.title : '', { tone: each.tone === 'plain' ? 'ok' : each.tone, address: `host:${each.name}` }),
-    ...podChips(each.pods, () => true, DENSITY.signs),
+    ...podChips(each.pods, () => true, Math.max(density, DENSITY.signs)),
   ]);
   return shown.length < workers.length ? [...groups, [line(t('overview.others', { count: workers.length - shown.length }))]] : groups;
 }
@@ -192,7 +191,8 @@ function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonl
     if (!component) return [];
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
-    if (!isBroken && density >= DENSITY.counts && !subjects.marks.includes(`component:${component.id}`)) return [];
+    const worksOnFollowed = density < DENSITY.signs && busy.has(address) && busy.has(component.id);
+    if (!isBroken && density >= DENSITY.counts && !worksOnFollowed && !subjects.marks.includes(`component:${component.id}`)) return [];
     if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];

@@ -1,4 +1,5 @@
 /** Many Pods in little room. Pure functions. */
+import { groupBy } from '../../model/groupBy';
 import { line, podChip, podTitle } from '../../pictures/figure/make';
 import { podLook } from '../../pictures/stage/pods';
 import { middled } from '../../parts/ends';
@@ -20,11 +21,17 @@ export function listed(pods: readonly PodRecord[], named: number, most: number):
   return pods.length > most ? [...chips, line(`+${pods.length - most}`)] : chips;
 }
 
-/** The Pods of a node. Those that `matter` always have a chip of their own. */
+/** One chip for each look; a single Pod can still be opened. */
+function counted(pods: readonly PodRecord[]): Line[] {
+  return [...groupBy(pods, (pod) => chipOf(pod, false).tone)].map(([tone, all]) => (all.length > 1 ? line(`×${all.length}`, { tone }) : chipOf(all[0]!, false)));
+}
+
+/** The Pods of a node. Those that `matter` have a chip of their own as long as there is room. */
 export function podChips(pods: readonly PodRecord[], matter: (pod: PodRecord) => boolean, density: number): Line[] {
   const own = pods.filter(matter);
   const rest = pods.length - own.length;
   const named = density < DENSITY.signs && own.length <= 2 * MOST_NAMES;
   if (density < DENSITY.counts && pods.length <= MOST_SIGNS) return pods.map((pod) => chipOf(pod, own.includes(pod) ? named : pods.length <= MOST_NAMES));
-  return [...listed(own, named ? Infinity : 0, MOST_SHOWN), ...(rest > 0 ? [line(`×${rest}`, { tone: 'ok' })] : [])];
+  const isCounted = (pod: PodRecord) => density >= DENSITY.least || (density >= DENSITY.startingCounted && ['starting', 'pending'].includes(podLook(pod)));
+  return [...listed(own.filter((pod) => !isCounted(pod)), named ? Infinity : 0, MOST_SHOWN), ...counted(own.filter(isCounted)), ...(rest > 0 ? [line(`×${rest}`, { tone: 'ok' })] : [])];
 }

@@ -30,6 +30,7 @@ class Moments:
         self.log = MomentLog(store, kernel)
         self._followed = FollowedPod(self.log, kernel, self._is_animated)
         self._messages = MessageMoments(self.log, self._followed)
+        self._voted_ns = -1  # votes that leave together share a moment
         objects.watch(self._changed)
 
     def handlers(self) -> Handlers:
@@ -52,7 +53,8 @@ class Moments:
             if self._is_animated(hop.key.flow):
                 self._messages.sent(hop, event)
         is_vote = event.protocol == "raft" and "Vote" in event.kind and event.flow in self._flows.by_number
-        if is_vote and self.log.end_ns <= event.time_ns:  # votes that travel together share a moment
+        if is_vote and event.time_ns > self._voted_ns and event.arrives_ns > self.log.end_ns:
+            self._voted_ns = event.time_ns
             self.log.add("vote", event.id, "", flow=event.flow, until_ns=event.arrives_ns)
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:

@@ -70,7 +70,7 @@
 
 <div class="animation cover no-pointer" data-testid="animation" data-moment={moment?.kind ?? ''} data-at={moment?.from_ns} aria-hidden={isOn}>
   {#if decision.length > 0}<Decision {decision} {coming} {rects} {titles} {progress} isOpen={isDeciding} />{/if}
-  {#if entry && etcd && (isOn || !fit.upright)}
+  {#if entry && etcd && (isOn || !(fit.upright || isFlat))}
     <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h + (isFlat ? 0 : fit.em * 0.4)}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
       <b>{entry.subject}</b>{localize(entry.label)}
     </div>
@@ -80,7 +80,7 @@
   {/if}
   {#if card}
     <div class="followed fig-loose" class:unseen={!cardAt} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
-      <ObjectCard {card} filled={travelled} isOnNode={card.place === 'node' && (!movesCard || hasArrived)} />
+      <ObjectCard {card} roomEm={(rects.get('slot')?.w ?? (rects.get(`host:${card.node}`)?.w ?? room.w) - fit.em) / fit.em} filled={travelled} isOnNode={card.place === 'node' && (!movesCard || hasArrived)} />
     </div>
   {/if}
   {#if player.on && moment && isDeciding && !moment.source && !fit.upright}

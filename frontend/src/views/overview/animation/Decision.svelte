@@ -18,6 +18,8 @@
   const verdicts = $derived(verdictsOf(decision));
   const most = $derived(Math.max(0, ...[...verdictsOf(decisionOf([...decision, ...coming])).values()].map((each) => totalOf(each) - (each.scores[0]?.points ?? 0))));
   const frames = $derived([...rects].flatMap(([id, rect]) => (id.startsWith('host:') ? [{ node: id.slice('host:'.length), rect }] : [])));
+  /** Equal scores have equal bars, also in rows of different heights. */
+  const lowest = $derived(Math.min(...[...titles.values()].map(({ y }) => y)));
   const lot = $derived(store.moment?.kind === 'lot' ? store.moment : null);
   const drawn = $derived(lot && drawnAt(lot, progress));
   const grown = $derived(Math.min(1, progress * 1.6));
@@ -47,7 +49,7 @@
           <div class="result column grow hue weight-650 text-center"><span class="sign"><Sign name={evicts ? 'minus' : 'cross'} /></span>{localize(evicts ?? refusal)}</div>
         {:else if verdict && scores.length > 0}
           <div class="scores flex grow">
-            <div class="bar flex">{#each scores as score, at (at)}<i class:cut={at === 0 && most > 0} style:height="{heightOf(score, at)}%" style:background={hueOf(score.tone)}></i>{/each}</div>
+            <div class="bar flex" style:--most="{lowest}px">{#each scores as score, at (at)}<i class:cut={at === 0 && most > 0} style:height="{heightOf(score, at)}%" style:background={hueOf(score.tone)}></i>{/each}</div>
             <div class="words flex nowrap">
               {#each scores as { label, tone, points }, at (at)}
                 {#if points > 0}<span class="plugin" class:muted={at === 0} class:weight-600={at > 0} style:color={at > 0 ? hueOf(tone) : undefined}>{at > 0 ? '+' : ''}{points} {localize(label)}</span>{/if}
@@ -110,6 +112,8 @@
   .bar {
     flex: 0 0 min(2.6em, 15cqw);
     flex-direction: column-reverse;
+    align-self: end;
+    height: min(100%, var(--most) - 0.65em);
   }
 
   .bar i {

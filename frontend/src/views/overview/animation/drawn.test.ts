@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { moment } from '../../../model/moments.fixture';
 import { cardOf, decisionOf, drawnAt, totalOf, verdictsOf } from './drawn';
+import { marksOf } from './marks';
 import { pointAlong } from './ways';
 
 const pod = { pod: 'a', subject: 'Pod web' };
@@ -30,6 +31,12 @@ test('the Pod is one card from its request to its node', () => {
 test('each node has its result', () => {
   const verdicts = verdictsOf(decisionOf(WAY));
   expect([...verdicts].map(([node, each]) => [node, each.refusal, totalOf(each), each.wins])).toEqual([['w2', 'taint', 0, null], ['w0', null, 400, null], ['w1', null, 414, 'highest score']]);
+});
+
+test('workers that are chips are crossed out or get their scores, as long as the decision is played', () => {
+  const decision = WAY.slice(3, 7).map((each) => ({ ...each, time_ns: 4 }));
+  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({ 'host:w0': { points: 400 }, 'host:w1': { points: 414 }, 'host:w2': { tone: 'bad' } });
+  expect(marksOf(decision, WAY[9]!).size).toBe(0);
 });
 
 test('a lot passes all tied nodes and ends at the winner', () => {

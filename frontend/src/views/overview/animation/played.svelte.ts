@@ -4,7 +4,7 @@ import { player } from '../../../player/player.svelte';
 import { route } from '../../../state/route.svelte';
 import { store } from '../../../state/store.svelte';
 import type { HopRecord } from '../../../wire';
-import { tonesOf } from './tones';
+import { marksOf } from './marks';
 
 /** After so long a wait, what a flow does next is drawn anew. */
 const LONG_WAIT_NS = 40e9;
@@ -39,9 +39,14 @@ export class Played {
     const last = this.moments.findLast(({ pod }) => pod);
     return this.isOn && last && (!last.is_last || last === store.moment) ? last.pod : '';
   });
+  /** Outside lessons, the followed Pod's card has a row of its own on its node, from the beginning of the animation. */
+  readonly slot = $derived.by(() => {
+    if (player.on || !(store.isBehind || this.isOn) || this.moments.some((each) => each.is_last && each !== store.moment)) return null;
+    return [...(store.endTables[0] ?? store).table('moment').values()].findLast(({ flow, pod, node }) => flow === this.flow && pod && node) ?? null;
+  });
   /** The node that gets the Pod, which therefore needs a frame. */
-  readonly busy = $derived(this.own.filter(({ node }) => node).slice(-1).map(({ node }) => `host:${node}`));
-  readonly tones = $derived(tonesOf(this.isOn ? this.moments : [], store.moment));
+  readonly busy = $derived([this.slot ?? this.own.findLast(({ node }) => node)].flatMap((each) => (each ? [`host:${each.node}`] : [])));
+  readonly marks = $derived(marksOf(this.isOn ? this.moments : [], store.moment));
 
   isComing({ event }: HopRecord): boolean {
     return this.coming.some((each) => each.kind === 'message' && each.event === event);

@@ -21,11 +21,13 @@ export const wayOf = ({ source, target }: MomentRecord, plan: Plan): Point[] => 
 function pointOf(place: Place, card: Card, layout: Layout): Point | undefined {
   const { rectOf, em, size, upright } = layout;
   if (typeof place === 'object') return wayOf(place, layout).at(-1);
+  const slot = place === 'node' ? rectOf('slot') : undefined;
+  if (slot) return { x: slot.x + size.w / 2, y: middle(slot).y };
   const rect = place === 'node' ? (rectOf(`pod:${card.pod}`) ?? rectOf(`host:${card.node}`)) : rectOf(place === 'etcd' ? 'etcd' : 'kube-scheduler');
   if (!rect) return undefined;
   const { x, y } = middle(rect);
   if (place === 'etcd') return { x, y: rect.y + rect.h + size.h / 2 };
-  if (place === 'waiting') return upright ? { x, y: rect.y + rect.h + size.h / 2 - em * 0.3 } : { x: rect.x - size.w / 2 - em * 0.5, y: Math.min(y, rect.y + rect.h - size.h / 2 - em * 0.6) };
+  if (place === 'waiting') return upright ? { x, y: rect.y + rect.h + size.h / 2 - em * 0.1 } : { x: rect.x - size.w / 2 - em * 0.5, y: Math.min(y, rect.y + rect.h - size.h / 2 - em * 0.6) };
   const frame = rectOf(`host:${card.node}`) ?? rect;
   return { x: within(x, size.w + em, frame.x, frame.w), y: Math.min(Math.max(y, rect.y + size.h / 2), frame.y + frame.h - em * 2 - size.h / 2) };
 }

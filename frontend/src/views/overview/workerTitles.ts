@@ -1,0 +1,22 @@
+/** Short titles for workers with long names. Pure functions. */
+import { middled } from '../../parts/ends';
+import type { HostRecord } from '../../wire';
+
+export const MOST_LETTERS = 20;
+
+/** Without their domains, and as short as they still differ. */
+export function titlesOf(hosts: readonly HostRecord[], most: number): Map<string, string> {
+  const bare = hosts.map(({ name }) => (/^\d+\./.test(name) ? name : name.split('.')[0]!));
+  const tries = [most, 16, MOST_LETTERS, 28].filter((each) => each >= most).map((length) => bare.map((name) => middled(name, length)));
+  const titles = tries.find((each) => new Set(each).size === each.length) ?? tries.at(-1)!;
+  return new Map(hosts.map(({ name }, at) => [name, titles[at]!]));
+}
+
+/** Without the words that all have at their beginning and end: "103" of "ip-10-0-103-217". */
+export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, string> {
+  let all = [...titles.values()].map((title) => title.split('-'));
+  const isShared = (at: number) => all.length > 1 && all.every((words) => words.length > 1 && words.at(at) === all[0]!.at(at));
+  while (isShared(0)) all = all.map((words) => words.slice(1));
+  while (isShared(-1)) all = all.map((words) => words.slice(0, -1));
+  return new Map([...titles.keys()].map((name, at) => [name, all[at]!.join('-')]));
+}
