@@ -56,7 +56,8 @@
     for (const other of boxes.slice(index + 1)) if (overlap(one.rect, other.rect).every((length) => length > 2)) problems.push(`covered: ${one.name} by ${other.name}`);
   });
   for (const { rect, text, element } of texts) {
-    const own = element.closest('.fig-box')?.getBoundingClientRect();
+    // A badge sits on the edge of its box.
+    const own = element.closest('.fig-badge, .fig-box')?.getBoundingClientRect();
     if (own && (overlap(rect, own)[0] < rect.width - 2 || overlap(rect, own)[1] < rect.height * 0.8)) problems.push(`leaves its box: ${text}`);
     const below = element.closest('.fig-label') && boxes.find((box) => overlap(rect, box.rect).every((length) => length > 2));
     if (below) problems.push(`covered: ${below.name} by ${text}`);

@@ -51,6 +51,7 @@ class Box(Model):
     faint: bool = False             # it is not the subject
     missing: bool = False           # only its outline: it should be here and is not
     removed: bool = False           # a missing one is crossed out: it was here, and has been deleted or evicted
+    added: bool = False             # it has a badge: it was not here before the step
     address: str = ""               # what a click selects, as in `SceneFocus.marks`: "pod:UID"
 
 
@@ -79,6 +80,7 @@ class Arrow(Model):
     tone: Tone = "plain"
     refused: bool = False           # it ends with a cross; the label is the reason
     dashed: bool = False
+    thick: bool = False             # it carries much: a whole object, a list, a database
     head: bool = True
     faint: bool = False
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 1b299d7c1f717ccecc341976efee0e327e1c39c47f0f00b3cf518f9591c92f72
+// schema sha256 b5d1d96bd6db5a98d10cf43997e1cd42055a7fc26dbc82e271d1e541949eee0b
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -248,6 +248,7 @@ export interface Arrow {
   refused: boolean;
   source: string;
   target: string;
+  thick: boolean;
   tone:
     "plain" | "ok" | "wait" | "bad" | "unknown" | "leader" | "blue" | "teal" | "green" | "violet" | "orange" | "pink";
 }
@@ -1358,6 +1359,7 @@ export interface Graph {
  * via the `definition` "Box".
  */
 export interface Box {
+  added: boolean;
   address: string;
   chips: Line[];
   faint: boolean;

@@ -31,7 +31,7 @@
   }
 </script>
 
-<div class="bars grid" class:upright={fit.upright} style:--room="{room}em">
+<div class="bars grid" class:upright={fit.upright} style:--room="{room}em" style:--rows={Math.max(bars.rows.length, ...versions.map((each) => each?.rows.length ?? 0))}>
   <div class="axis"><AxisLabels pins={placed(bars.rules)} versions={versions.map((each) => each?.rules)} /></div>
   {#each placesOf(named(bars), versions.map(named), ({ id }) => id) as { now: row, versions: all }, index (index)}
     {@const { stretches, pins, labels } = drawn(row)}
@@ -99,6 +99,10 @@
     background: linear-gradient(var(--line), var(--line)) center / 100% 0.1em no-repeat;
   }
 
+  :global([data-tall] .panel:only-child) .track {
+    height: clamp(1.8em, 11em / var(--rows), 4.5em);
+  }
+
   .stretch {
     top: 0;
     bottom: 0;
@@ -133,7 +137,7 @@
   }
 
   .pin {
-    top: 0.35em;
+    top: calc(50% - 0.55em);
     width: 1.1em;
     height: 1.1em;
     margin-left: -0.55em;
@@ -168,10 +172,6 @@
 
   .upright .track {
     height: 1.4em;
-  }
-
-  .upright .pin {
-    top: 0.15em;
   }
 
   .upright .words {

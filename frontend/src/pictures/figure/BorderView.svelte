@@ -24,7 +24,8 @@
   const perRow = $derived(Math.max(1, Math.min(placesOf(items, allItems, ({ id }) => id).length, fit.upright ? narrow : last.per_row)));
   const joins = useJoins();
   const inside = $derived([border, ...versions].flatMap((each) => each?.items.flatMap(idsOf) ?? []));
-  const [fromAbove, fromBelow, isJoined] = $derived((['before', 'after', 'within'] as const).map((side) => inside.some((id) => joins?.()[side].has(id))));
+  const [fromAbove, fromBelow] = $derived((['before', 'after'] as const).map((side) => inside.some((id) => joins?.()[side].has(id))));
+  const isJoined = $derived([border, ...versions].some((each) => (each?.items ?? []).filter((item) => idsOf(item).some((id) => joins?.().within.has(id))).length > 1));
   const names = $derived(isAbsent ? {} : { 'data-thing': border.id, 'data-tone': border.tone, ...attributeOf(border.address) });
 
   /** Its empty room is a target too: a presenter's buttons may cover its title. */
@@ -42,7 +43,7 @@
         <div class="lines column">
           <div class="head relative flex wrapping between items-center">
             <Opener {address} name={localize(title)} />
-            <span class="fig-title" class:hue={tone !== 'plain'}>{localize(title)}</span>
+            <span class="fig-title" class:hue={tone !== 'plain'}><span>{#each localize(title).split(' ') as word, at (at)}{at > 0 ? ' ' : ''}<span class="nowrap">{word}</span>{/each}</span></span>
             {#if state}<LineView line={line(state, { tone })} />{/if}
           </div>
           {#if !faint}<Countdown {address} />{/if}
@@ -68,6 +69,10 @@
   .items {
     flex: 1;
     align-content: start;
-    gap: var(--item-gap, 0.55em);
+    gap: 0.55em;
+  }
+
+  .joined-items > .items {
+    gap: var(--item-gap);
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Countdown from '../../parts/Countdown.svelte';
-  import { localize } from '../../text/index.svelte';
+  import { localize, t } from '../../text/index.svelte';
   import type { Box } from '../../wire';
   import { attributeOf } from './addresses';
   import { changes } from './changes.svelte';
@@ -32,6 +32,7 @@
   class:faint={box.faint}
   class:missing={box.missing}
   class:removed={box.removed}
+  class:added={box.added}
   class:stacked-boxes={box.stack > 1}
   class:changed={changes.has(box)}
   style:--hue={hueOf(box.tone)}
@@ -40,6 +41,7 @@
   {...attributeOf(box.address)}
 >
   <Opener address={box.address} name={[box.kind, box.title, box.state].map(localize).join(' ').trim()} />
+  {#if box.added}<b class="fig-badge">{t('apps.new')}</b>{/if}
   {#if box.kind}<span class="muted nowrap">{localize(box.kind)}</span>{/if}
   <span class="fig-title" class:has-spaces={localize(box.title).includes(' ')}><Sign name={box.symbol} symbol />{localize(box.title)}</span>
   {#if box.state}<LineView line={line(box.state, { tone: box.faint ? 'plain' : box.tone })} />{/if}

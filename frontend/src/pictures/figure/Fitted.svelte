@@ -11,7 +11,7 @@
   /** `content`: changes when the content does. `most`: the largest type, in rem. `shape`: if there is one, content
    * that is too wide is turned upright, until its shape or the room changes. `tightens`: whether content that scrolls should give something up,
    * up to `tightest` times. `load`: grows with what needs room; when it has shrunk, the content takes back what it gave up.
-   * `mayBeTall`: a graph gets narrower and taller boxes, if its type is then no smaller. */
+   * `mayBeTall`: a graph gets narrower and taller boxes, and bars get thicker, if the type is then no smaller. */
   const { content, label, most = 1.7, shape, tightens, tightest = 2, load = 0, mayBeTall = false, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; tightest?: number; load?: number; mayBeTall?: boolean; fit?: Fit; children: Snippet } = $props();
   untrack(() => provideFit(fit));
   let room = $state<HTMLElement>();
@@ -87,7 +87,7 @@
   function largestOfAnyShape(room: HTMLElement): number {
     room.toggleAttribute('data-tall', false);
     const flat = largest(room);
-    if (!mayBeTall || fit.upright || !room.querySelector('.graph')) return flat;
+    if (!mayBeTall || fit.upright || !room.querySelector('.graph, .bars')) return flat;
     room.toggleAttribute('data-tall', true);
     return room.toggleAttribute('data-tall', fits(room, flat)) ? largest(room) : flat;
   }

@@ -7,7 +7,7 @@ import type { Tone } from './tones';
 export const line = (text: DisplayText, fields: Partial<Line> = {}): Line => ({ text, tone: 'plain', mono: false, struck: false, address: '', ...fields });
 
 export const box = (id: string, title: DisplayText, fields: Partial<Box> = {}): Box => ({
-  type: 'box', id, title, kind: '', state: '', tone: 'plain', symbol: '', lines: [], chips: [], share: null, round: false, stack: 1, faint: false, missing: false, removed: false, address: '', ...fields,
+  type: 'box', id, title, kind: '', state: '', tone: 'plain', symbol: '', lines: [], chips: [], share: null, round: false, stack: 1, faint: false, missing: false, removed: false, added: false, address: '', ...fields,
 });
 
 /** What has been deleted or evicted stays in its place, dashed and crossed out. */
@@ -18,7 +18,7 @@ export const border = (id: string, title: DisplayText, items: Border['items'], f
 });
 
 export const arrow = (source: string, target: string, fields: Partial<Arrow> = {}): Arrow => ({
-  source, target, label: '', number: 0, count: 1, tone: 'plain', refused: false, dashed: false, head: true, faint: false, ...fields,
+  source, target, label: '', number: 0, count: 1, tone: 'plain', refused: false, dashed: false, thick: false, head: true, faint: false, ...fields,
 });
 
 const POD_TONES: Record<PodLook, Tone> = {

@@ -3,6 +3,8 @@ export const applications = {
   'apps.surplus': '{actual} ready, {desired} wanted',
   'apps.done': '{actual} of {desired} done',
   'apps.deleted': 'deleted',
+  'apps.new': 'new',
+  'apps.controller': 'Ingress controller',
   'apps.missing': 'missing',
   'apps.restarts': '{count} {count|restart|restarts}',
   'apps.noEndpoints': 'no ready Pod',

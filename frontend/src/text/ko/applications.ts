@@ -3,6 +3,8 @@ export const applications = {
   'apps.surplus': '준비 {actual}개, 목표 {desired}개',
   'apps.done': '{desired}개 중 {actual}개 완료',
   'apps.deleted': '삭제됨',
+  'apps.new': '신규',
+  'apps.controller': '인그레스 컨트롤러',
   'apps.missing': '부족',
   'apps.restarts': '재시작 {count}회',
   'apps.noEndpoints': '준비된 Pod 없음',

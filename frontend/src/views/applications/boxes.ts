@@ -9,6 +9,7 @@ import type { Group } from './applications';
 const MOST_LETTERS = 24;
 const MOST_MISSING = 3;
 const MOST_RULES = 3;
+const MOST_COMPLETIONS = 8;
 
 /** The end of a name tells a Pod from its siblings, so the middle is left out. */
 export const shortened = (name: string, most = MOST_LETTERS): string => (name.length <= most ? name : `${name.slice(0, most - 7)}…${name.slice(-6)}`);
@@ -34,8 +35,10 @@ export function objectBox(record: AppRecord, fields: Partial<Box> = {}): Box {
 
 export function ownerBox(owner: AppRecord): Box {
   const isCounted = owner.gone_ns === null && Boolean(owner.desired);
+  const completions = isCounted && owner.kind === 'Job' && owner.desired! <= MOST_COMPLETIONS ? owner.desired! : 0;
   return objectBox(owner, {
-    share: isCounted ? Math.min(1, owner.actual / owner.desired!) : null,
+    chips: Array.from({ length: completions }, (_, index) => line('', { tone: index < owner.actual ? 'ok' : 'plain' })),
+    share: isCounted && completions === 0 ? Math.min(1, owner.actual / owner.desired!) : null,
     lines: owner.kind === 'CronJob' && owner.detail ? [line(owner.detail, { mono: true })] : [],
   });
 }

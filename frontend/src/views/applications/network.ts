@@ -11,6 +11,7 @@ import { requestArrows } from './requests';
 
 const MOST_IN_COLUMN = 5;
 const MOST_STRANGERS = 4;
+const NO_CONTROLLER = 'no controller';
 
 interface Drawing {
   marks: readonly string[];
@@ -64,6 +65,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
   const absent = ingresses.flatMap(({ namespace, routes }) => routes.map(({ service }) => namedOnly('service', namespace, 'Service', service, serviceAddress(`${namespace}/${service}`))))
     .filter(({ address }, index, all) => !deployed.others.some((other) => other.address === address) && all.findIndex((each) => each.address === address) === index);
   const hasArrows = (ingress: AppRecord) => [...services, ...absent].some((service) => leadsTo(ingress, service));
+  const unserved = ingresses.filter((each) => marks.includes(each.address) && hasArrows(each) && !each.outside && each.gone_ns === null);
   const balanced = services.filter(({ outside }) => outside);
   const entered = traffic.filter((way) => !isDirect(way));
   const storage = storageOf(selection.others, applications.flatMap(podsOf), drawing.places);
@@ -74,7 +76,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
     unique(entered.map(({ node }) => node)).filter(Boolean).sort().slice(0, MOST_IN_COLUMN).map(nodeBox),
     services.filter(isInFront).map(serviceBox),
     [...ingresses.filter((each) => !hasArrows(each)).map((each) => ingressBox(each, true)), ...proxyColumn],
-    ingresses.filter(hasArrows).map((each) => ingressBox(each, false)),
+    [...(unserved.length > 0 ? [box(NO_CONTROLLER, t('apps.controller'), { symbol: 'gear', missing: true, tone: 'unknown' })] : []), ...ingresses.filter(hasArrows).map((each) => ingressBox(each, false))],
     [
       ...services.filter((each) => !isInFront(each)).sort((a, b) => rank(a) - rank(b)).map(serviceBox),
       ...absent.map((each) => objectBox(each, { round: true, missing: true, tone: 'bad', state: t('apps.noService'), address: '' })),
@@ -98,6 +100,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
     ...services.flatMap((service) => unique(service.endpoints.map((uid) => placeOf(`pod:${uid}`))).filter((pod) => !isBusy(idOf(service), pod) && !isBusy(idOf(service), drawing.fences.get(pod) ?? ''))
       .map((pod) => arrow(idOf(service), pod, isBusy(idOf(service)) ? { faint: true, head: false } : { tone: 'pink' }))),
     ...balanced.filter((service) => !isBusy(`balancer:${service.outside}`)).map((service) => arrow(`balancer:${service.outside}`, idOf(service), { tone: 'blue' })),
+    ...unserved.slice(0, 1).map((ingress) => arrow(NO_CONTROLLER, idOf(ingress), { tone: 'wait', refused: true })),
     ...ingresses.flatMap((ingress) => ingress.routes.map(({ service, rule }) => arrow(idOf(ingress), serviceAddress(`${ingress.namespace}/${service}`), { label: rule, tone: 'blue', dashed: !ingress.outside }))),
   ];
   // A request that a policy keeps in never leaves its Pod.

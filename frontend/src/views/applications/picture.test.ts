@@ -75,3 +75,9 @@ test('a step crosses out the Service and the policy that it has deleted, also if
   expect([removed({ marks: ['pod:db-1-0'] }), removed({ isStep: true })]).toEqual([['db', 'deny'], ['db', 'deny']]);
   expect([removed({}), removed({ isStep: true, sinceNs: 11 })]).toEqual([[], []]);
 });
+
+test('a step marks the Pods that an older owner has got in it', () => {
+  const pods = [db.pods[0]!, { ...db.pods[1]!, created_ns: 10 }];
+  const added = (wanted: Partial<Wanted>) => boxes(draw(db.records, pods, [], wanted).graph).filter((each) => each.added).map(({ id }) => id);
+  expect([added({ isStep: true, sinceNs: 5 }), added({ isStep: true }), added({ sinceNs: 5 })]).toEqual([['pod:db-1-1'], [], []]);
+});

@@ -1,7 +1,7 @@
 /** Chooses what the Applications draw, and in which way. Pure functions. */
-import type { AppRecord, AvailabilityRecord, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
+import type { AppRecord, AvailabilityRecord, Border, Box, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
 import { ADDON_NAMESPACES } from '../../parts/namespaces';
-import { deployedOf, isRefused, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
+import { deployedOf, isRefused, podAddress, podsOf, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
 import { type ApplicationMap, mapOf } from './map';
 import { networkGraph } from './network';
@@ -48,6 +48,13 @@ export interface Drawn {
 const isEmpty = ({ applications, others }: Selection) => applications.length + others.length === 0;
 const fits = ({ applications, others }: Selection, most: number) => applications.length <= most && others.length <= MOST_OTHERS;
 
+/** Marks the Pods that an older owner has got since an instant. */
+function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number): Graph {
+  const added = new Set(applications.filter(({ top }) => top && top.created_ns < sinceNs).flatMap(podsOf).filter(({ created_ns }) => created_ns >= sinceNs).map(podAddress));
+  const marked = (item: Box | Border): Box | Border => (item.type === 'border' ? { ...item, items: item.items.map(marked) } : { ...item, added: added.has(item.id) });
+  return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
+}
+
 export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
@@ -71,7 +78,7 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
   const removed = deployed.others.filter((other) => other.gone_ns !== null && other.gone_ns >= sinceNs && !subjects.others.includes(other) && subjects.applications.some((each) => each.namespace === other.namespace));
   const marked = { ...subjects, others: [...subjects.others, ...removed] };
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
-  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
+  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: isStep ? withNewPods(detail(all), all, sinceNs) : detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
   const map = isEmpty(one) && !isScene ? mapOf(deployed, all, { needs, services, traffic: ways }) : null;
