@@ -5,7 +5,7 @@ from scene_figures import parts_of, shown_by, text_of
 from terminal_client import default_run
 
 from orrery.kernel import SECOND
-from orrery.records.figures import Arrow, Box, Lanes, Line
+from orrery.records.figures import Arrow, Border, Box, Lanes
 from orrery.teaching.scenes import manifests
 
 
@@ -14,7 +14,7 @@ def arrows(focus):
 
 
 def box(focus, box_id):
-    return next(each for each in parts_of(focus.figure, Box) if each.id == box_id)
+    return next(each for each in parts_of(focus.figure, Box | Border) if each.id == box_id)
 
 
 @pytest.mark.long
@@ -29,17 +29,28 @@ def test_a_writer_with_an_old_version_is_refused():
     read, written, conflict, *_ = shown_by("two-writers")
     version = text_of(box(read, "object").state)
     assert text_of(box(written, "object").state) != version
-    assert f"{version}, outdated" in text_of(box(written, "user:writer-B"))
-    assert arrows(conflict) == [(f"PUT {version}", 1, True), ("409 Conflict", 1, False)]
+    copy = box(written, "copy:writer-B")
+    assert (copy.title, text_of(copy.state)) == (version, "outdated")
+    assert arrows(conflict) == [(f"PUT\n{version}\n409\xa0Conflict", 1, True)]
 
 
-@pytest.mark.long
+def test_put_replaces_the_object_and_patch_one_field():
+    _, put, patch, deleted = shown_by("rest-api")
+    assert box(put, "replaced").removed and "soup: doenjang" in text_of(box(put, "replaced"))
+    assert [(field.title, field.added) for field in box(patch, "object").items] == [
+        ("soup: kimchi", False), ("rice: white", True)]
+    assert [arrow.target for focus in (put, patch) for arrow in parts_of(focus.figure, Arrow)] == [
+        "object", "field:rice"]
+    assert box(deleted, "object").removed
+
+
 def test_a_pollers_cache_is_behind_that_of_a_watcher():
     _, added, polled, deleted = shown_by("watch")
-    news = [[chip.tone for chip in box(added, f"user:{user}").chips if chip.text] for user in ("poller", "watcher")]
-    assert news == [["bad"], ["green"]]
-    assert [count for label, count, _ in arrows(polled)] == [5]
-    assert [line.text for line in parts_of(deleted.figure, Line) if line.struck] == ["news"]
+    assert [box(added, f"user:{user}/news").missing for user in ("poller", "watcher")] == [True, False]
+    assert [(arrow.count, arrow.thick, arrow.head) for arrow in parts_of(polled.figure, Arrow)] == [
+        (5, True, True), (1, False, False)]
+    assert [box(deleted, f"{holder}/news").removed for holder in ("user:poller", "server", "user:watcher")] == [
+        False, True, True]
 
 
 @pytest.mark.long

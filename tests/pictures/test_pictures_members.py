@@ -1,6 +1,5 @@
 """The picture of etcd's members and their disks."""
 
-import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.records.figures import Arrow, Border, Box
@@ -14,7 +13,6 @@ def cluster(focus) -> Border:
     return next(border for border in parts_of(focus.figure, Border) if border.id == "etcd")
 
 
-@pytest.mark.long
 def test_lost_disks_and_a_forced_new_cluster_are_drawn() -> None:
     lost, forced, joined, _ = shown_by("etcd-force-new")
     assert [disk.missing for disk in boxes(lost, "disk:")] == [False, True, True]
@@ -23,6 +21,8 @@ def test_lost_disks_and_a_forced_new_cluster_are_drawn() -> None:
     assert [text_of(box.title) for box in boxes(forced, "component:")] == ["etcd", "removed", "removed"]
     assert (cluster(forced).tone, boxes(forced, "write")[0].tone) == ("ok", "ok")
     assert [disk.missing for disk in boxes(joined, "disk:")] == [False, False, True]
+    assert [(arrow.source, arrow.target) for arrow in parts_of(joined.figure, Arrow) if arrow.thick] == [
+        ("disk:cp-1/etcd", "disk:cp-2/etcd")]
 
 
 def test_the_checksum_of_a_damaged_member_differs_until_it_is_replaced() -> None:

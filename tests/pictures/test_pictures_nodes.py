@@ -24,15 +24,19 @@ def labels(scene: str, frame: int) -> list[str]:
     return [text_of(arrow.label) for arrow in parts(scene, frame, Arrow)]
 
 
-@pytest.mark.long
-def test_calls_to_the_runtime_are_in_order_and_counted() -> None:
-    arrows = parts("pod-life", 0, Arrow)
-    asked, answer = arrows[1], arrows.pop(2)
-    assert (answer.source, answer.target) == ("cni", asked.source) and text_of(answer.label).startswith("10.244.")
-    started = [(text_of(arrow.label), arrow.count) for arrow in arrows]
-    assert started == [
-        ("RunPodSandbox", 1), ("ADD", 1), ("PullImage", 3), ("CreateContainer", 3), ("StartContainer", 3)]
-    assert labels("pod-life", 3) == ["StopContainer", "StopPodSandbox", "DEL", "RemovePodSandbox"]
+def test_calls_to_the_runtime_lead_to_what_they_made_or_removed() -> None:
+    assert [(text_of(arrow.label), arrow.count, arrow.target) for arrow in parts("pod-life", 0, Arrow)] == [
+        ("RunPodSandbox", 1, "sandbox"), ("ADD", 1, "address"), ("PullImage", 3, "images"),
+        ("StartContainer", 3, "containers"),
+    ]
+    assert labels("pod-life", 3) == ["StopContainer", "DEL", "RemovePodSandbox"]
+    assert [box.id for box in parts("pod-life", 3, Box) if box.removed] == ["address", "containers"]
+
+
+def test_the_time_line_has_the_kubelets_waits() -> None:
+    assert len(parts("crash-loop", 0, Bar)) == 1
+    assert [[text_of(wait.label) for wait in parts("crash-loop", frame, Bar)[1].stretches] for frame in (1, 2)] == [
+        ["CrashLoopBackOff"], ["10 s", "20 s", "40 s"]]
 
 
 def test_the_time_line_has_init_containers_before_the_others() -> None:
@@ -86,10 +90,13 @@ def test_an_image_is_refused_pulled_or_already_there() -> None:
     assert labels("image-pull", 2) == ["uses", "uses"]
 
 
-@pytest.mark.long
-def test_a_container_has_its_rights_and_its_kernel() -> None:
+def test_a_container_has_its_rights() -> None:
     assert [arrow.refused for arrow in parts("security-context", 1, Arrow)] == [True, False, False]
-    assert [chip.text for chip in parts("security-context", 2, Box)[-1].chips if chip.struck] == ["MKNOD", "NET_RAW"]
+    assert [box.title for box in parts("security-context", 2, Box) if box.removed] == ["MKNOD", "NET_RAW"]
+
+
+@pytest.mark.long
+def test_a_sandboxed_container_has_its_own_kernel() -> None:
     assert ["gVisor" in text_of(tuple(parts("sandboxed-runtime", frame, Box))) for frame in (1, 2)] == [False, True]
 
 

@@ -69,10 +69,18 @@ def test_admission_names_the_refuser_and_what_was_added() -> None:
     port, priority, good = figures("admission")
     assert titles(port, id="refuser") == ["containerPort"] and titles(priority, id="refuser") == ["Priority"]
     assert "+ account: default" in text_of(good) and "+ tolerations ×2" in text_of(good)
+
+
+def test_a_webhook_refuses_changes_fails_or_is_removed() -> None:
     denied, labelled, down, removed = figures("admission-webhook")
     assert titles(denied, id="refuser", missing=False) == titles(down, id="refuser", missing=True) == ["checker"]
     assert "+ checked=yes" in text_of(labelled) and titles(labelled).count("checker") == 2
-    assert not list(parts_of(removed, Border))
+    assert titles(removed, removed=True) == ["checker", "checker"]
+
+
+def test_a_policy_holds_only_where_it_is_bound() -> None:
+    boxes = [box for box in parts_of(figures("admission-policy")[-1], Box) if box.title == "no-latest"]
+    assert [text_of(box.state) for box in boxes] == ["passed", "not bound here"]
 
 
 @pytest.mark.long

@@ -65,7 +65,6 @@ def test_the_cloud_gives_the_service_its_address_and_takes_the_node_with_the_mac
     assert [each.target for each in parts_of(asked, Arrow) if each.source.startswith("from ")] == ["balancer"]
 
 
-@pytest.mark.long
 def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
     run, _ = played("self-healing")
     since_ns, gone = run.kernel.now_ns, state.pods(run, "phoenix")[0]
@@ -75,7 +74,7 @@ def test_the_control_loop_shows_the_deleted_pod_and_the_new_one() -> None:
     drawn = PICTURES["control-loop"].draw(run, Asked(("controller:replicaset", *marks), since_ns))
     pods = [box for box in parts_of(drawn, Box) if box.id.startswith("pod:")]
     assert [box.id for box in pods if box.removed] == [f"pod:{gone['metadata']['uid']}"]
-    assert [text_of(box.kind) for box in pods] == ["", "", "", "new"]
+    assert [box.added for box in pods] == [False, False, False, True]
 
 
 @pytest.mark.long

@@ -50,6 +50,7 @@ class EtcdMember(LocalMember):
         super().__init__(process, options or MemberOptions(), startup or MemberStartup())
         self.storage.on_deleted = lambda: process.call_later(PURGE_NS, self._fail_to_purge)
         self.hosts = tuple(hosts)
+        self.joined_ns: int | None = None  # when it joined a cluster with an empty disk
         self.peers = Peers(self)
         self.server = EtcdServer(self, self.peers)
         self.applier = Applier(self, self.server)
@@ -141,6 +142,7 @@ class EtcdMember(LocalMember):
 
     def _join(self, own: int, cluster: int) -> Recovered:
         self.process.data_origin = ""  # it continues the history of the others
+        self.joined_ns = self._kernel.now_ns
         return self.storage.begin(own, cluster)
 
     async def _begin_as_told(self) -> Recovered:

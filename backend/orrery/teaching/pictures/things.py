@@ -1,7 +1,7 @@
 """Boxes for the things that many pictures have, so that they look the same in all."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, cast, get_args
 
 from orrery.kernel import localized
@@ -14,6 +14,7 @@ from orrery.run.stories import names
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import PictureRun
 
+_MOST_HOSTS = 9
 _FAILING = re.compile("BackOff|Err|Failed|OOM|Invalid|Evicted")
 
 
@@ -56,6 +57,19 @@ def component_box(run: PictureRun, component: str, **fields: Any) -> Box:
         "symbol": cast(Symbol, name if name in get_args(Symbol) else ""), **fields,
         **({"tone": "bad", "state": shared_words.DOWN} if is_down else {}),
     })
+
+
+def program_on_hosts(name: str, hosts: Sequence[str]) -> Border:
+    """A program that has received a watch's event, around the machines on which it did."""
+    boxes = tuple(
+        Box(id=f"{host}/{name}", title=shortened(host, 16), symbol="node", tone="teal")
+        for host in sorted(hosts)[:_MOST_HOSTS]
+    )
+    more = len(hosts) - len(boxes)
+    return Border(
+        id=f"watcher:{name}", title=shortened(role_name(short_name(name)), 28), items=boxes, tone="teal", per_row=3,
+        note=shared_words.AND_COUNT_MORE.filled({"count": more}) if more else "",
+    )
 
 
 def node_border(run: PictureRun, name: str, *items: Box | Border, **fields: Any) -> Border:

@@ -1,5 +1,6 @@
 """Clients that watch a collection or poll it, each with the copy that it has."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -7,14 +8,15 @@ import orjson
 
 from orrery.kernel import MessageSent, ProcessStarted, localized
 from orrery.machinery.objects import dig, name_of
-from orrery.records.figures import Arrow, Box, Figure, Lanes, Line
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph
+from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.api_calls import ApiCall, api_calls, document_of
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 from orrery.teaching.pictures.things import role_name, short_name, shortened
 
-MOST_CHIPS, MOST_ARROWS = 12, 7
+MOST_NAMED, MOST_ARROWS = 3, 5
 SERVER = "server"
-Message = tuple[MessageSent | ProcessStarted, Arrow]
+Message = tuple[MessageSent, Arrow]
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -34,19 +36,25 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         each.name for each in run.projections.objects.by_key.values()
         if path in (each.resource.path(each.namespace), each.resource.path())
     ]
-    messages = [message for user, own in by_user.items() for message in _messages(f"user:{user}", own)]
-    messages = sorted([*messages, *_restarts(run, asked.since_ns)], key=lambda message: message[0].id)
-    arrows = _counted([arrow for event, arrow in messages if event.time_ns >= asked.since_ns])
-    server = Box(
-        id=SERVER, title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue",
-        chips=_chips(stored, first, stored),
-    )
+    deleted = {user: _deleted(own, asked.since_ns) for user, own in by_user.items()}
+    on_server = _objects(SERVER, stored, first, stored, [name for names in deleted.values() for name in names])
+    server = Border(
+        id=SERVER, title=role_name("kube-apiserver"), tone="blue", items=(*on_server, *_lost(run, asked.since_ns)))
     clients = [
-        Box(id=f"user:{user}", title=shortened(user, 20), symbol="person", kind=localized("cache", "캐시"),
-            chips=_chips(_cache(own), first, stored))
+        Border(id=f"user:{user}", title=shortened(user, 20), state=localized("cache", "캐시"),
+               items=_objects(f"user:{user}", _cache(own), first, stored, deleted[user]))
         for user, own in by_user.items()
     ]
-    return figure(Lanes(lanes=(clients[0], server, *clients[1:]), arrows=arrows))
+    messages = [message for user, own in by_user.items() for message in _messages(f"user:{user}", own)]
+    messages.sort(key=lambda message: message[0].id)
+    arrows = _counted([arrow for event, arrow in messages if event.time_ns >= asked.since_ns])
+    arrows += tuple(
+        Arrow(source=SERVER, target=client.id, label=localized("watch: silent", "watch: 조용함"), tone="teal",
+              dashed=True, head=False)
+        for client, own in zip(clients, by_user.values(), strict=True)
+        if own and _is_open(own[-1]) and all(client.id not in (arrow.source, arrow.target) for arrow in arrows)
+    )
+    return figure(Graph(columns=((clients[0],), (server,), tuple(clients[1:])), arrows=arrows))
 
 
 def _reads(run: PictureRun) -> list[ApiCall]:
@@ -67,19 +75,19 @@ def _name_in(change: Mapping[str, Any]) -> str:
 
 
 def _size(document: Any) -> str:
-    return f"{len(orjson.dumps(document)) / 1000:.1f} kB"
+    return f"{len(orjson.dumps(document)) / 1000:.1f}\u00a0kB"
 
 
 def _messages(client: str, calls: list[ApiCall]) -> Iterator[Message]:
     for call in calls:
         if not call.is_watch:
             assert call.answer is not None
-            label: str = localized("whole list, {size}", "전체 목록, {size}", size=_size(call.result))
-            yield call.answer, Arrow(source=SERVER, target=client, label=label, tone="blue")
+            label: str = localized("whole list\n{size}", "전체 목록\n{size}", size=_size(call.result))
+            yield call.answer, Arrow(source=SERVER, target=client, label=label, tone="blue", thick=True)
             continue
         version = shortened(call.request.query.get("resourceVersion", ""), 12)
-        label = localized("watch from rv {version}", "rv {version}부터 watch", version=version) if version else "watch"
-        yield call.sent, Arrow(source=client, target=SERVER, label=label, tone="teal")
+        label = localized("watch from\nrv\u00a0{version}", "rv\u00a0{version}부터\nwatch", version=version)
+        yield call.sent, Arrow(source=client, target=SERVER, label=label if version else "watch", tone="teal")
         if call.answer is not None and call.code >= 400:
             yield call.answer, Arrow(source=SERVER, target=client, label=call.status, tone="bad", refused=True)
         for event in call.events:
@@ -88,25 +96,40 @@ def _messages(client: str, calls: list[ApiCall]) -> Iterator[Message]:
                 label = "410 Gone" if dig(change, "object", "code") == 410 else str(dig(change, "object", "code"))
                 yield event, Arrow(source=SERVER, target=client, label=label, tone="bad", refused=True)
             elif change.get("type") in ("ADDED", "MODIFIED", "DELETED"):
-                label = f"{change['type']}, {_size(change)}"
+                label = f"{change['type']}\n{_size(change)}"
                 yield event, Arrow(source=SERVER, target=client, label=label, tone="teal")
 
 
-def _restarts(run: PictureRun, since_ns: int) -> list[Message]:
+def _is_open(call: ApiCall) -> bool:
+    """Whether it is a watch that has not been refused."""
+    is_refused = call.code >= 400 or any(document_of(event.body).get("type") == "ERROR" for event in call.events)
+    return call.is_watch and not is_refused
+
+
+def _lost(run: PictureRun, since_ns: int) -> tuple[Box, ...]:
     """An API server keeps past events only in its memory."""
-    label = localized("restart: past events lost", "재시작: 지난 이벤트 소실")
     starts = run.projections.recent.of(ProcessStarted, since_ns)
-    restarts = [event for event in starts if event.source.endswith("/kube-apiserver") and event.incarnation > 1]
-    return [(event, Arrow(source=SERVER, target=SERVER, label=label, tone="bad")) for event in restarts[-1:]]
+    if not any(event.source.endswith("/kube-apiserver") and event.incarnation > 1 for event in starts):
+        return ()
+    return (Box(
+        id="past", title=localized("Past events", "지난 이벤트"), symbol="clock", tone="bad", missing=True,
+        removed=True, state=localized("lost in a restart", "재시작으로 소실"),
+    ),)
 
 
 def _counted(arrows: list[Arrow]) -> tuple[Arrow, ...]:
     """Equal messages are one arrow with a count."""
-    counts: dict[Arrow, int] = {}
-    for arrow in arrows:
-        counts[arrow] = counts.get(arrow, 0) + 1
-    last = list(counts.items())[-MOST_ARROWS:]
-    return tuple(arrow.model_copy(update={"count": count}) for arrow, count in last)
+    last = list(Counter(arrows).items())[-MOST_ARROWS:]
+    return tuple(
+        arrow.model_copy(update={"count": count, "number": number if len(last) > 1 else 0})
+        for number, (arrow, count) in enumerate(last, 1)
+    )
+
+
+def _deleted(calls: list[ApiCall], since_ns: int) -> list[str]:
+    """The names whose deletion a client has heard of."""
+    changes = (document_of(event.body) for call in calls for event in call.events if event.time_ns >= since_ns)
+    return [_name_in(change) for change in changes if change.get("type") == "DELETED"]
 
 
 def _cache(calls: list[ApiCall]) -> list[str]:
@@ -124,21 +147,22 @@ def _cache(calls: list[ApiCall]) -> list[str]:
     return list(names)
 
 
-def _label(name: str) -> str:
-    return shortened(short_name(name), 20)
+def _objects(holder: str, names: list[str], first: set[str], stored: list[str], deleted: list[str]) -> tuple[Box, ...]:
+    """What a server or a cache holds. Objects that are new, missing or deleted have boxes; the others share one."""
+    def named(name: str, **fields: Any) -> Box:
+        return Box(id=f"{holder}/{name}", title=shortened(short_name(name), 20), symbol="file", **fields)
 
-
-def _chips(names: list[str], first: set[str], stored: list[str]) -> tuple[Line, ...]:
-    """One for each object. Those that are new, missing or deleted have their names."""
-    usual = [Line(text="", tone="blue") for name in names if name in first and name in stored]
-    others = [
-        *(Line(text=_label(name), tone="green") for name in names if name not in first and name in stored),
-        *(Line(text=_label(name), tone="wait", struck=True) for name in names if name not in stored),
-        *(Line(text=_label(name), tone="bad") for name in stored if name not in names),
-    ]
-    chips = [*usual[: MOST_CHIPS - 3], *others[:3]]
-    hidden = len(usual) + len(others) - len(chips)
-    return (*chips, *([Line(text=f"+{hidden}")] if hidden else []))
+    own = [
+        *(named(name, tone="green") for name in names if name not in first and name in stored),
+        *(named(name, tone="wait", state=localized("still here", "남아 있음")) for name in names if name not in stored),
+        *(named(name, tone="bad", state=shared_words.MISSING, missing=True) for name in stored if name not in names),
+        *(named(name, tone="bad", state=shared_words.DELETED, missing=True, removed=True)
+          for name in dict.fromkeys(deleted) if name not in stored and name not in names),
+    ][:MOST_NAMED]
+    count = len(names) - sum(not box.missing for box in own)
+    title = localized("Objects: {count}", "오브젝트 {count}개", count=count)
+    rest = Box(id=f"{holder} objects", title=title, symbol="layers", tone="blue", stack=count)
+    return rest, *own
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:

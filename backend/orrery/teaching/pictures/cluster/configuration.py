@@ -28,7 +28,8 @@ def _etcd(run: PictureRun) -> Effect:
 def _version(run: PictureRun) -> Effect:
     """It chooses the images of the control plane. A kubelet has the version of the package on its machine."""
     return run.cluster.config.kubernetes_version, [
-        component_box(run, found[0], stack=len(found)) for name in VERSIONED if (found := _components(run, name))
+        component_box(run, found[0], stack=len(found), tone="violet")
+        for name in VERSIONED if (found := _components(run, name))
     ]
 
 
@@ -75,8 +76,12 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         for name, (value, _) in effects.items()
     )
     made = [(name, box) for name, (_, boxes) in effects.items() if name in wanted for box in boxes[:MOST]]
+    things = [box for _, box in made]
+    if "kubernetesVersion" in wanted and (kubelets := _components(run, "kubelet")):
+        things.append(Box(id="kubelets", title="kubelet", symbol="kubelet", stack=len(kubelets), tone="orange",
+                          state=localized("installed separately", "따로 설치")))
     return figure(Graph(
-        columns=((Border(id="file", title="ClusterConfiguration", items=lines),), tuple(box for _, box in made)),
+        columns=((Border(id="file", title="ClusterConfiguration", items=lines),), tuple(things)),
         arrows=tuple(Arrow(source=name, target=box.id, tone="violet") for name, box in made),
     ))
 

@@ -64,7 +64,7 @@ def _pods(run: PictureRun, asked: Asked) -> tuple[Box, ...]:
         if uid not in now and controller_of(pod) in owners:
             boxes.append(pod_box(pod, state=shared_words.DELETED, tone="bad", missing=True, removed=True, address=""))
         elif uid in now and uid in uids:
-            boxes.append(pod_box(pod, faint=True) if uid in then else pod_box(pod, kind=shared_words.NEW))
+            boxes.append(pod_box(pod, faint=uid in then, added=uid not in then))
     return tuple(boxes[-MOST_PODS:])
 
 

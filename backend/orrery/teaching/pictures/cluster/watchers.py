@@ -7,12 +7,12 @@ from orrery.apiserver.identity import User
 from orrery.kernel import MessageSent, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import by_name
-from orrery.records.figures import Arrow, Box, Figure, Graph, Line
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph
+from orrery.run.events.state_words import STORED
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.teaching.pictures.things import component_box, role_name, shortened
+from orrery.teaching.pictures.things import program_on_hosts, role_name, shortened
 
 MOST_PROGRAMS = 4
-MOST_HOSTS = 8
 
 
 def _writes(run: PictureRun) -> list[RequestAuthorized]:
@@ -24,7 +24,7 @@ def _writes(run: PictureRun) -> list[RequestAuthorized]:
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "request:EVENT". Without one, the last write of a person."""
+    """Subjects: "request:EVENT". Without one, the last write of a person. "watcher:NAME" for only these programs."""
     writes = _writes(run)
     request = next((each for each in writes if str(each.id) == asked.one("request")), writes[-1] if writes else None)
     if request is None:
@@ -34,15 +34,23 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         ))
     resource = by_name(request.resource)
     kind = resource.kind if resource is not None else request.resource
-    programs: dict[str, dict[str, None]] = {}
-    for target in _notified(run, request, kind):
-        programs.setdefault(target.partition("/")[2], {})[target] = None
-    boxes = [_program(run, name, [*targets]) for name, targets in sorted(programs.items())[:MOST_PROGRAMS]]
+    hosts: dict[str, list[str]] = {}
+    for host, _, name in (target.partition("/") for target in dict.fromkeys(_notified(run, request, kind))):
+        hosts.setdefault(name, []).append(host)
+    names = [name for name in sorted(hosts) if name in (asked.all("watcher") or hosts)][:MOST_PROGRAMS]
+    programs = tuple(program_on_hosts(name, hosts[name]) for name in names)
     user = Box(id="user", title=shortened(request.user, 20), symbol="person")
     api = Box(id="api", title=role_name("kube-apiserver"), symbol="kube-apiserver", tone="blue")
-    return figure(Graph(columns=((user,), (api,), tuple(boxes)), arrows=(
-        Arrow(source=user.id, target=api.id, label=f"{request.verb}\n{shortened(kind, 24)}", number=1, tone="blue"),
-        *(Arrow(source=api.id, target=box.id, label="watch", number=2, count=box.stack, tone="teal") for box in boxes),
+    written = Box(id="written", title=shortened(kind, 24), symbol="file", tone="green")
+    etcd = Border(id="etcd", title="etcd", tone="green", items=(written,))
+    if not programs:
+        return figure(Graph(columns=((user,), (api,)), arrows=(
+            Arrow(source=user.id, target=api.id, label=f"{request.verb} {shortened(kind, 24)}", tone="blue"),)))
+    return figure(Graph(columns=((user, api, etcd), programs), arrows=(
+        Arrow(source=user.id, target=api.id, label=request.verb, number=1, tone="blue"),
+        Arrow(source=api.id, target=etcd.id, label=STORED, number=2, tone="green"),
+        *(Arrow(source=api.id, target=each.id, label="watch", number=3, count=len(hosts[name]), tone="teal")
+          for name, each in zip(names, programs, strict=True)),
     )))
 
 
@@ -53,14 +61,6 @@ def _notified(run: PictureRun, request: RequestAuthorized, kind: str) -> Iterato
         is_about_it = event.id > request.id and dig(event.body, "object", "kind") == kind
         if is_about_it and not event.target.endswith("/load-balancer"):
             yield event.target
-
-
-def _program(run: PictureRun, name: str, components: list[str]) -> Box:
-    hosts = sorted(each.partition("/")[0] for each in components)
-    chips = [Line(text=shortened(host, 16), tone="teal") for host in hosts[:MOST_HOSTS]]
-    if len(hosts) > MOST_HOSTS:
-        chips.append(Line(text=f"+{len(hosts) - MOST_HOSTS}"))
-    return component_box(run, components[0], id=name, tone="teal", stack=len(hosts), chips=tuple(chips))
 
 
 def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:

@@ -143,7 +143,7 @@ def _side(member: EtcdMember, title: str, key: str) -> Border:
         items.append(Box(id=f"copy:{title}", title=name, symbol="file", lines=lines,
                          tone=etcd_state.version_tone(kv.version)))
     elif key:
-        items.append(Box(id=f"copy:{title}", title=name, tone="bad", missing=True,
+        items.append(Box(id=f"copy:{title}", title=name, tone="bad", missing=True, symbol="file",
                          state=etcd_words.ABSENT))
     return Border(id=f"side:{title}", title=title, items=tuple(items))
 

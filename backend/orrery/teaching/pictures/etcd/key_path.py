@@ -11,7 +11,7 @@ from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
 from orrery.run.projections.objects import Stored
 from orrery.teaching.pictures.etcd import etcd_state, etcd_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
-from orrery.teaching.pictures.things import role_name, short_name, shortened
+from orrery.teaching.pictures.things import program_on_hosts, role_name, shortened
 
 MOST_KEYS, MOST_WATCHERS = 2, 4
 
@@ -37,9 +37,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             "chips": (Line(text=localized("encryption key", "암호화 키"), tone="violet"),)})
     if asked.all("watcher") or not any(requests.values()):
         watchers = _watchers(run, by_key[keys[0]], asked.all("watcher"))
-        arrows = [Arrow(source=stored[0].id, target=server.id, tone="green")]
+        arrows = [Arrow(source=etcd.id, target=server.id, tone="green")]
         arrows += [Arrow(source=server.id, target=box.id, tone="teal", label="watch") for box in watchers]
-        return figure(Graph(columns=((etcd,), (server,), watchers), arrows=tuple(arrows)))
+        return figure(Graph(columns=((etcd, server), watchers), arrows=tuple(arrows)))
     people: dict[str, Box] = {}
     arrows = []
     for box, (key, request) in zip(stored, requests.items(), strict=True):
@@ -78,7 +78,7 @@ def _stored(key: str, stored: Stored, *, sealed: bool, plain: bool) -> Box:
     )
 
 
-def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Box, ...]:
+def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Border, ...]:
     """The components whose watch saw the object's creation, by name."""
     hosts: dict[str, list[str]] = {}
     uid = dig(stored.document, "metadata", "uid")
@@ -92,11 +92,7 @@ def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Box, .
         is_wanted = name in names if names else name != "load-balancer"
         if is_wanted and host not in hosts.setdefault(name, []):
             hosts[name].append(host)
-    return tuple(
-        Box(id=f"watcher:{name}", title=shortened(role_name(short_name(name)), 28), tone="teal", stack=len(where),
-            chips=tuple(Line(text=shortened(host, 16), tone="ok") for host in sorted(where)[:6]))
-        for name, where in list(hosts.items())[:MOST_WATCHERS]
-    )
+    return tuple(program_on_hosts(name, where) for name, where in list(hosts.items())[:MOST_WATCHERS])
 
 
 PICTURE = Picture(

@@ -12,6 +12,7 @@ from orrery.kernel import localized
 from orrery.machinery.portable import http_phrase
 from orrery.raft.quorum import majority
 from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.records.texts import localize
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
 
@@ -56,7 +57,28 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         tone="ok" if have >= needed and not alarms else "bad",
         state=localized("alarm {alarms}", "{alarms} 알람", alarms=alarms) if alarms else state,
     )
-    return figure(_with_last_write(run, cluster, asked.since_ns))
+    leader = newest.raft.leader if newest else ""
+    joined = next((
+        name for name, member in running.items()
+        if 0 < asked.since_ns <= (member.joined_ns or 0) and name != leader and member.state.applied_index
+    ), "")
+    if not joined or leader not in running:
+        return figure(_with_last_write(run, cluster, asked.since_ns))
+    cluster = cluster.model_copy(update={"items": _beside_leader(dict(zip(names, hosts, strict=True)), leader, joined)})
+    graph = _with_last_write(run, cluster, asked.since_ns)
+    data = Arrow(source=f"disk:{leader}", target=f"disk:{joined}", tone="violet", thick=True)
+    return figure(graph.model_copy(update={"arrows": (*graph.arrows, data)}))
+
+
+def _beside_leader(hosts: dict[str, Border], leader: str, joined: str) -> tuple[Border, ...]:
+    """A member that has joined with an empty disk stands next to the leader, whose data it gets."""
+    process, disk = hosts[joined].items
+    new = hosts[joined].model_copy(update={"items": (
+        process.model_copy(update={"added": True}),
+        disk.model_copy(update={"kind": localize(localized("was empty", "비어 있었음"))}),
+    )})
+    others = [host for name, host in hosts.items() if name not in (leader, joined)]
+    return hosts[leader], new, *others
 
 
 def _running(run: PictureRun, name: str) -> EtcdMember | None:

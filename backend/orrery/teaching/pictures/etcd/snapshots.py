@@ -29,12 +29,12 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         item = Border(id=f"disk of {box.id}", title=file.host, items=(box,)) if is_spread else box
         (first if original is box else second).append(item)
         if original is not box:
-            copy = Arrow(source=original.id, target=box.id, label=localized("copy", "복사"), tone="violet")
-            arrows.append(copy)
+            label = localized("copy", "복사")
+            arrows.append(Arrow(source=original.id, target=box.id, label=label, tone="violet", thick=True))
     if asked.all("part"):
         return figure(Graph(columns=(tuple(first), tuple(second)), arrows=tuple(arrows)))
     etcd = component_box(run, etcd_state.newest_member(run).name, tone="green", stack=len(etcd_state.members(run)))
-    arrows += [Arrow(source=etcd.id, target=box.id, label=localized("save", "저장"), tone="green")
+    arrows += [Arrow(source=etcd.id, target=box.id, label=localized("save", "저장"), tone="green", thick=True)
                for box in originals.values()]
     return figure(Graph(columns=((etcd,), tuple(first), tuple(second)), arrows=tuple(arrows)))
 

@@ -5,7 +5,7 @@ from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.node.proxy.config import KERNELSPACE
 from orrery.node.proxy.rules import EXTERNAL_IP, SERVICE_LABEL
-from orrery.records.figures import Arrow, Box, Figure, Graph, Line
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.network.proxied import box_at, chosen_service, rules_on, services
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure
@@ -36,36 +36,53 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         lines=(*(Line(text=ip, mono=True) for ip in shown), *more),
         address=f"object:{slices[0].id}" if slices else "",
     )
-    with_modes = "modes" in asked.all("show")
-    pods = [] if with_modes else [box_at(run, ip, state="") for ip in shown]
+    pods = [box_at(run, ip, state="") for ip in shown]
     names = [each for each in asked.all("host") if each in run.cluster.pods.nodes] or [*run.cluster.pods.nodes]
-    nodes = [
-        _node(run, each, service, ready, with_modes=with_modes, with_kind=len(names) < MOST_NODES) for each in names
-    ]
+    if "modes" in asked.all("show"):
+        modes = _modes(run, names, service, ready)
+        watches = (Arrow(source=listing.id, target=each.id, label="watch", tone="teal") for each in modes)
+        return figure(Graph(columns=((listing,), modes), arrows=tuple(watches)))
+    nodes = [_node(run, each, service, ready, with_kind=len(names) < MOST_NODES) for each in names]
     kept = [each.id for each in sorted(nodes, key=lambda box: box.tone == "pink")[:MOST_NODES]]
     nodes = [each for each in nodes if each.id in kept]
+    doors = [node for node in nodes if any(chip.tone == "orange" for chip in node.chips)]
     arrows = [Arrow(source=pod.id, target=listing.id, tone="blue") for pod in pods]
     arrows += [
         Arrow(source=listing.id, target=node.id, label="watch" if node is nodes[0] else "",
               tone="bad" if node.tone == "bad" else "teal", refused=node.tone == "bad")
         for node in nodes
     ]
+    outside = Box(id="outside", title=localized("Outside", "클러스터 밖"), symbol="globe", tone="orange")
+    arrows += [Arrow(source=outside.id, target=node.id, tone="orange") for node in doors]
     if asked.one("host") == "" and len(names) > len(nodes):
         nodes.append(Box(id="more", title=f"+{len(names) - len(nodes)}", faint=True))
-    return figure(Graph(columns=(tuple(pods), (listing,), tuple(nodes)), arrows=tuple(arrows)))
+    columns = (tuple(pods), (listing,), tuple(nodes), (outside,) if doors else ())
+    return figure(Graph(columns=columns, arrows=tuple(arrows)))
 
 
-def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_modes: bool, with_kind: bool) -> Box:
+def _modes(run: PictureRun, names: list[str], service: str, ready: list[str]) -> tuple[Border, ...]:
+    """A border for each mode of kube-proxy, around the nodes that use it."""
+    nodes: dict[str, list[Box]] = {}
+    for name in names:
+        box = _node(run, name, service, ready, with_kind=False)
+        endpoints = tuple(chip for chip in box.chips if not chip.text)
+        mode = run.cluster.pods.nodes[name].netfilter.config.mode
+        nodes.setdefault(mode, []).append(box.model_copy(update={"chips": endpoints}))
+    return tuple(
+        Border(id=f"mode:{mode}", title=f"{'Windows' if mode == KERNELSPACE else 'Linux'}: {mode}", per_row=3,
+               items=tuple(boxes[:MOST_NODES]), tone="blue" if mode == KERNELSPACE else "orange")
+        for mode, boxes in nodes.items()
+    )
+
+
+def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_kind: bool) -> Box:
     """A node's kube-proxy, with a chip for each endpoint in its rules: red if the EndpointSlices no longer have it."""
-    rules, mode = rules_on(run, name, service), run.cluster.pods.nodes[name].netfilter.config.mode
+    rules = rules_on(run, name, service)
     fields: dict[str, object] = {"title": shortened(name, 24), "tone": "pink"}
     if with_kind:
         fields["kind"] = "kube-proxy"
     if rules is None:
         fields |= {"tone": "wait", "state": localized("no rules", "규칙 없음")}
-    elif with_modes:
-        fields |= {"kind": "Windows", "tone": "blue"} if mode == KERNELSPACE else {"kind": "Linux"}
-        fields["state"] = mode
     else:
         outside = [to.ip for to, kind in rules.destinations if kind == EXTERNAL_IP][:1]
         ports = [f"NodePort {rules.node_port}"] if rules.node_port else []

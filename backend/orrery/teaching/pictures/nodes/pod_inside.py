@@ -24,7 +24,7 @@ from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, Pict
 from orrery.teaching.pictures.things import pod_box, shortened
 from orrery.userland.system.kernel import kernel_of
 
-MOST_CONTAINERS, MOST_PATHS, MOST_PODS = 4, 4, 3
+MOST_CONTAINERS, MOST_PATHS, MOST_PODS, MOST_CAPABILITIES = 4, 4, 3, 2
 _TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount"  # nearly every container has it
 _READ_ONLY = localized("read-only", "읽기 전용")
 
@@ -96,18 +96,27 @@ def _files(run: PictureRun, pods: list[Pod]) -> Graph:
 def _rights(run: PictureRun, pods: list[Pod]) -> Graph:
     pod = pods[0]
     name, setup = _setup(run, pod)
-    lines = [Line(text=localized("user {user}", "사용자 {user}", user=setup["uid"]))]
-    lines += [Line(text=localized("group {group}", "그룹 {group}", group=group)) for group in setup["groups"][:2]]
+    groups = (Line(text=localized("group {group}", "그룹 {group}", group=group)) for group in setup["groups"][:2])
+    user = localized("user {user}", "사용자 {user}", user=setup["uid"])
+    rights = [Box(id="user", title=user, symbol="person", tone="blue", lines=tuple(groups))]
     if setup["read_only"]:
-        lines.append(Line(text=localized("read-only root", "루트 읽기 전용")))
+        rights.append(Box(id="root", title="/", state=_READ_ONLY, symbol="lock", tone="blue"))
     if setup["privileged"]:
-        lines.append(Line(text="privileged", tone="bad"))
-    chips = [Line(text=each, tone="bad", struck=True, mono=True) for each in setup["dropped"][:3]]
-    chips += [Line(text=each, tone="ok", mono=True) for each in setup["added"][:3]]
-    if more := len(setup["dropped"]) + len(setup["added"]) - len(chips):
-        chips.append(Line(text=f"+{more}"))
+        rights.append(Box(id="privileged", title="privileged", symbol="key", tone="bad"))
+    rights += [
+        Box(id=f"dropped:{each}", title=each, symbol="key", tone="bad", missing=True, removed=True)
+        for each in setup["dropped"][:MOST_CAPABILITIES]
+    ]
+    rights += [
+        Box(id=f"added:{each}", title=each, symbol="key", tone="ok") for each in setup["added"][:MOST_CAPABILITIES]
+    ]
+    more = sum(len(each[MOST_CAPABILITIES:]) for each in (setup["dropped"], setup["added"]))
     kubelet, runtime = kubelet_box(run, node_of(pod)), runtime_box(run, node_of(pod))
-    container = _container_box(run, pod, name, lines=tuple(lines), chips=tuple(chips), symbol="shield")
+    box = _container_box(run, pod, name)
+    container = Border(
+        id=box.id, title=box.title, state=box.state, tone=box.tone, items=tuple(rights), per_row=2,
+        note=shared_words.AND_COUNT_MORE.filled({"count": more}) if more else "",
+    )
     return Graph(columns=((kubelet, runtime), (container,)), arrows=(
         Arrow(source=kubelet.id, target=runtime.id, label="securityContext", number=1, tone="orange"),
         Arrow(source=runtime.id, target=container.id, label=localized("starts", "시작"), number=2, tone="orange"),

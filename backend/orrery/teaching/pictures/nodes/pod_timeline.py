@@ -1,6 +1,7 @@
 """A Pod's life on a time line: its sandbox, containers, probes and restarts, and when its Services use it."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any
 
 from orrery.kernel import MINUTE, localized
@@ -14,6 +15,7 @@ from orrery.teaching.pictures.nodes.pods_on_nodes import (
     Pod,
     chosen_pods,
     container_changes,
+    duration_text,
     machine_of,
     node_of,
     offered_pods,
@@ -26,6 +28,8 @@ from orrery.teaching.pictures.things import shortened
 
 LONGEST_NS = 15 * MINUTE
 MOST_ROWS, MOST_RUNS = 7, 6
+BACK_OFF = "CrashLoopBackOff"
+SHORTEST_WAIT_S = 5  # shorter gaps are the time that a restart takes
 PROBES = {
     "startup": localized("Startup probe", "스타트업 프로브"),
     "readiness": localized("Readiness probe", "준비성 프로브"),
@@ -35,7 +39,8 @@ Life = tuple[float, float, ContainerChanged | None]  # of one container: start, 
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "pod:UID"; "probe:NAME" to leave out what that probe does not decide."""
+    """Subjects: "pod:UID"; "probe:NAME" to leave out what that probe does not decide; "part:containers" to leave
+    out the sandbox."""
     pod = chosen_pods(run, asked.all("pod"), 1)[0]
     uid, recent, now = uid_of(pod), run.projections.recent, seconds(run.kernel.now_ns)
     changes = container_changes(run, uid)
@@ -48,13 +53,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     low = max(seconds(min(event.time_ns for event in (*sandboxes, *changes))), now - seconds(LONGEST_NS))
     host = machine_of(run, node_of(pod)).host
     probes = [name for name in PROBES if name in asked.all("probe")]
-    rows = [] if probes else [_sandbox_row(sandboxes, now)]
+    rows = [] if probes or "containers" in asked.all("part") else [_sandbox_row(sandboxes, now)]
     results = [event for event in recent.of(ProbeResult) if event.uid == uid]
     for field in ("initContainers", "containers"):
         for container in dig(pod, "spec", field, default=()):
             lives = _lives([each for each in changes if each.container == container["name"]], now)
             lives = [life for life in lives if life[1] >= low]
-            rows.append(_container_row(container["name"], lives, is_init=field == "initContainers", is_up=host.up))
+            row = _container_row(container["name"], lives, is_init=field == "initContainers", is_up=host.up)
+            rows += [row, *_back_off_rows(pod, container["name"], lives, now)]
             own = [each for each in results if each.container == container["name"]]
             rows += [
                 _probe_row(name, container[f"{name}Probe"], lives, own)
@@ -72,7 +78,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _sandbox_row(events: list[SandboxChanged], now: float) -> Bar:
     ends = [*(seconds(event.time_ns) for event in events[1:]), now]
-    return Bar(title=localized("Sandbox", "샌드박스"), stretches=tuple(
+    return Bar(title=shared_words.SANDBOX, stretches=tuple(
         Stretch(start=seconds(event.time_ns), end=end, label=event.ip, tone="orange")
         for event, end in zip(events, ends, strict=False) if event.state == "ready"
     )[-MOST_RUNS:])
@@ -99,6 +105,20 @@ def _container_row(name: str, lives: list[Life], *, is_init: bool, is_up: bool) 
     kind = localized("Init container", "초기화 컨테이너") if is_init else shared_words.CONTAINER
     result = None if is_up else Line(text=localized("node is off", "노드 꺼짐"), tone="bad")
     return Bar(title=shortened(name, 24), kind=kind, stretches=tuple(stretches), pins=tuple(pins), result=result)
+
+
+def _back_off_rows(pod: Pod, name: str, lives: list[Life], now: float) -> Iterator[Bar]:
+    """The kubelet's waits between a container's runs."""
+    statuses = dig(pod, "status", "containerStatuses", default=())
+    is_waiting = any((each["name"], dig(each, "state", "waiting", "reason")) == (name, BACK_OFF) for each in statuses)
+    waits = [
+        Stretch(start=end, end=start, label=duration_text(start - end), tone="wait")
+        for (_, end, _), (start, _, _) in pairwise(lives) if start - end >= SHORTEST_WAIT_S
+    ]
+    if is_waiting and lives and lives[-1][2] is not None:
+        waits.append(Stretch(start=lives[-1][1], end=now, label=BACK_OFF, tone="wait", hollow=True))
+    if waits:
+        yield Bar(title=localized("Waits", "대기"), kind="kubelet", stretches=tuple(waits))
 
 
 def _ending(ended: ContainerChanged) -> str:

@@ -127,7 +127,7 @@ def _pod_row(run: PictureRun, use: _Use, resource: str) -> Bar:
     if limit:
         label = shared_words.LIMIT_AMOUNT.filled({"amount": amount_text(resource, limit)})
         pins.append(Pin(at=limit, label=label, tone="pink"))
-    used = Stretch(start=0, end=use.amount, tone=tone, label=_uses(resource, use.amount).text if trouble else "")
+    used = Stretch(start=0, end=use.amount, tone=tone, label=_uses(resource, use.amount).text if tone == "bad" else "")
     return Bar(
         title=title_of(use.pod), kind="Pod", address=f"pod:{uid_of(use.pod)}", pins=tuple(pins),
         stretches=(*([Stretch(start=0, end=limit, hollow=True)] if limit else ()), used),

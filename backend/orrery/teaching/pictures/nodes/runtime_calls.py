@@ -1,12 +1,12 @@
-"""The kubelet's calls to the container runtime for one Pod, and the runtime's to the network plugin."""
+"""The kubelet's calls to the container runtime for one Pod, with the things that they made or removed."""
 
-from collections import Counter
 from itertools import islice
 
 from orrery.kernel import MessageSent, TraceEvent, localized
 from orrery.node.cri import PROTOCOL
-from orrery.node.events import ImagePulled, NetworkPluginCalled, SandboxChanged
-from orrery.records.figures import Arrow, Box, Figure, Lanes
+from orrery.node.events import ContainerChanged, ImagePulled, NetworkPluginCalled, SandboxChanged
+from orrery.records.figures import Arrow, Border, Box, Figure, Graph, Line
+from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.nodes.pods_on_nodes import (
     chosen_pods,
     container_changes,
@@ -15,13 +15,15 @@ from orrery.teaching.pictures.nodes.pods_on_nodes import (
     runtime_box,
 )
 from orrery.teaching.pictures.picture import Asked, NothingToDraw, Picture, PictureRun, figure
+from orrery.teaching.pictures.things import shortened
 
-MOST_EVENTS = 40
+MOST_EVENTS, MOST_CONTAINERS = 40, 4
+SANDBOX, ADDRESS, IMAGES, CONTAINERS, CNI = "sandbox", "address", "images", "containers", "cni"
 NEAR_CAUSES = 12  # a call is among the first causes of its effect
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
-    """Subjects: "pod:UID", also of a Pod that is gone. Calls of one kind are one arrow."""
+    """Subjects: "pod:UID", also of a Pod that is gone. The last call for each thing is an arrow."""
     uid = asked.one("pod") or chosen_pods(run, (), 1)[0]["metadata"]["uid"]
     recent, changes = run.projections.recent, container_changes(run, uid)
     network = [event for event in recent.of(NetworkPluginCalled, asked.since_ns) if event.uid == uid]
@@ -43,23 +45,57 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             "최근 kubelet이 이 Pod 때문에 호출한 것이 없습니다. Deployment를 실행하고 그 Pod를 고르세요.",
         ))
     node = effects[0].source.partition("/")[0]
-    lanes = [kubelet_box(run, node), runtime_box(run, node)]
-    kubelet, runtime = (lane.id for lane in lanes)
+    kubelet, runtime = kubelet_box(run, node), runtime_box(run, node)
     ordered = [calls[number] for number in sorted(calls)]
+    last = {_subject_of(call.kind): call for call in ordered}
     rows = [
-        (next(call.id for call in ordered if call.kind == kind), kubelet, runtime, kind, count)
-        for kind, count in Counter(call.kind for call in ordered).items()
+        (call.id, Arrow(source=kubelet.id, target=thing, label=call.kind, tone="orange",
+                        count=sum(each.kind == call.kind for each in ordered)))
+        for thing, call in last.items()
     ]
-    for command, event in {event.command: event for event in network if not event.error}.items():
-        rows.append((event.id, runtime, "cni", command, 1))
-        if command == "ADD":  # the plugin chooses the address, and returns it
-            rows.append((event.id, "cni", runtime, event.ip, 1))
-    if network:
-        lanes.append(Box(id="cni", title=localized("CNI plugin", "CNI 플러그인"), symbol="globe"))
-    return figure(Lanes(lanes=tuple(lanes), arrows=tuple(
-        Arrow(source=source, target=to, label=label, count=count, number=number, tone="orange", dashed=source == "cni")
-        for number, (_, source, to, label, count) in enumerate(sorted(rows, key=lambda row: row[0]), 1)
-    )))
+    given = [event for event in network if not event.error][-1:]
+    rows += [
+        (event.id, Arrow(source=CNI, target=ADDRESS, label="ADD", tone="pink") if event.command == "ADD" else
+         Arrow(source=ADDRESS, target=CNI, label=event.command, tone="pink"))
+        for event in given
+    ]
+    images = Box(id=IMAGES, title=shared_words.IMAGES, symbol="layers", tone="blue", stack=len(pulls))
+    things = (_sandbox(sandboxes, changes), *([images] if IMAGES in last else []))
+    inside = Border(id=runtime.id, title=runtime.title, items=things, address=runtime.address)
+    plugin = Box(id=CNI, title=localized("CNI plugin", "CNI 플러그인"), symbol="globe")
+    return figure(Graph(
+        columns=((plugin, kubelet) if given else (kubelet,), (inside,)),
+        arrows=tuple(arrow.model_copy(update={"number": number})
+                     for number, (_, arrow) in enumerate(sorted(rows, key=lambda row: row[0]), 1)),
+    ))
+
+
+def _subject_of(call: str) -> str:
+    return SANDBOX if "Sandbox" in call else IMAGES if "Image" in call else CONTAINERS
+
+
+def _sandbox(sandboxes: list[SandboxChanged], changes: list[ContainerChanged]) -> Border:
+    """With its address and containers, which are crossed out when they are gone."""
+    state = sandboxes[-1].state if sandboxes else "ready"
+    ip = next((each.ip for each in reversed(sandboxes) if each.ip), "")
+    address = Box(id=ADDRESS, title=ip, symbol="globe", tone="pink")
+    if state != "ready":
+        released = localized("released", "반납됨")
+        address = Box(id=ADDRESS, title=ip, state=released, tone="bad", missing=True, removed=True)
+    states = {each.container: each.state for each in changes}
+    title = localized("Containers", "컨테이너")
+    containers = Box(id=CONTAINERS, title=title, tone="ok" if "running" in states.values() else "wait", chips=tuple(
+        Line(text=shortened(name, 16), tone="ok" if now == "running" else "unknown") for name, now in states.items()
+    )[:MOST_CONTAINERS])
+    if not {"created", "running"} & {*states.values()} and state != "ready":
+        containers = Box(id=CONTAINERS, title=title, state=shared_words.STOPPED, tone="bad", missing=True,
+                         removed=True)
+    is_removed = state == "removed"
+    return Border(
+        id=SANDBOX, title=shared_words.SANDBOX, tone="bad" if is_removed else "orange", dashed=is_removed,
+        state=shared_words.REMOVED if is_removed else "",
+        items=(*([address] if ip else []), *([containers] if states else [])),
+    )
 
 
 def _call_behind(run: PictureRun, effect: TraceEvent) -> MessageSent | None:

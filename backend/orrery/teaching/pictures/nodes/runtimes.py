@@ -3,6 +3,7 @@
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, uid_of
 from orrery.records.figures import Arrow, Box, Figure, Graph, Line
+from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.nodes.pods_on_nodes import (
     Pod,
     chosen_pods,
@@ -49,7 +50,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 def _pod_box(run: PictureRun, pod: Pod, detail: str) -> Box:
     statuses = dig(pod, "status", "containerStatuses", default=())
     if any(dig(each, "state", "running") for each in statuses) and not running_of(run, pod):
-        return pod_box(pod, state=localized("stopped", "중지됨"), tone="bad")
+        return pod_box(pod, state=shared_words.STOPPED, tone="bad")
     if detail != "restarts":
         return pod_box(pod)
     count = sum(each.get("restartCount", 0) for each in statuses)

@@ -140,10 +140,10 @@ class _Placement:
             everything = (each.document for each in self.run.projections.objects.all_of(PODS))
             taken = sum(_cpu(pod) for pod in everything if node_name_of(pod) == name and not pod_is_terminal(pod))
             state = localized("{cores} CPU free", "CPU {cores} 남음", cores=_cores(room - taken))
-        has_middle = bool(self.waiting or self.moved)
+        is_narrow = bool(self.waiting or self.moved) and len(things) < 3 and len(badges) < 2
         return node_border(
             self.run, name, *badges, *things, state=state, note=placing.more(len(here) - MOST_PODS), dashed=is_cordoned,
-            tone="orange" if is_cordoned else "plain", per_row=1 if has_middle and len(things) < 3 else 2,
+            tone="orange" if is_cordoned else "plain", per_row=1 if is_narrow else 2,
         )
 
     def _badges(self, node: Object) -> Iterator[Box]:
@@ -180,9 +180,11 @@ class _Placement:
             return pod_box(pod, lines=tuple(lines), tone="bad", state=shared_words.PREEMPTED)
         if pod is self.filtered:
             return pod_box(pod, lines=tuple(lines), tone="plain", state="")
-        if any(box.tone == "bad" for _, box in self.removed) and self._is_new(pod):
-            lines.append(Line(text=shared_words.NEW, tone="blue"))
-        return box.model_copy(update={"lines": tuple(lines)})
+        if "queue" in self.shows and self.has_priorities:
+            share = max(0, _priority(pod)) / max(1, *map(_priority, self.pods))
+            box = box.model_copy(update={"faint": True} if room else {"share": share})
+        is_replacement = any(box.tone == "bad" for _, box in self.removed) and self._is_new(pod)
+        return box.model_copy(update={"lines": tuple(lines), "added": is_replacement})
 
     def _is_new(self, pod: Object) -> bool:
         stored = self.run.projections.objects.get(PODS, namespace_of(pod), name_of(pod))

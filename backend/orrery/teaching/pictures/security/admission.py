@@ -48,9 +48,14 @@ _PLUGINS = {
     "violates PodSecurity": ("PodSecurity", ""),
     "usage per (Container|Pod)": ("LimitRanger", ""),
     "error looking up service account": ("ServiceAccount", localized("no such account", "없는 어카운트")),
-    "because it is being terminated|^namespaces .* not found": ("NamespaceLifecycle", ""),
+    "because it is being terminated": (
+        "NamespaceLifecycle",
+        localized("namespace is being deleted", "네임스페이스 삭제 중"),
+    ),
+    "^namespaces .* not found": ("NamespaceLifecycle", ""),
     "attempting to grant RBAC permissions": ("RBAC", localized("escalation", "권한 상승")),
 }
+_CONFIGURATIONS = {MUTATING: MUTATINGWEBHOOKCONFIGURATIONS, VALIDATING: VALIDATINGWEBHOOKCONFIGURATIONS}
 MOST_SHOWN = 3
 LONGEST, LONGEST_REASON = 24, 60
 
@@ -96,13 +101,14 @@ def _was_admitted(event: RequestAuthorized) -> bool:
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
     """Subjects: "request:EVENT" for each row, and "policy:NAME" for a ValidatingAdmissionPolicy above them."""
-    rows = [_row(request) for request in judged_requests(run, asked, _was_admitted)]
+    rows = [_row(request, asked.since_ns) for request in judged_requests(run, asked, _was_admitted)]
     policy = run.projections.objects.get(VALIDATINGADMISSIONPOLICIES, "", asked.one("policy"))
     return figure(*([_policy(run, policy.name, policy.document)] if policy else []), *rows[: 2 if policy else None])
 
 
-def _row(request: JudgedRequest) -> Graph:
-    return in_a_row(_sent(request), *(_stage(request, stage) for stage in _TITLES), answer_box(request.code))
+def _row(request: JudgedRequest, since_ns: int) -> Graph:
+    stages = (_stage(request, stage, since_ns) for stage in _TITLES)
+    return in_a_row(_sent(request), *stages, answer_box(request.code))
 
 
 def _listed(value: object) -> list[Any]:
@@ -128,7 +134,7 @@ def _sent(request: JudgedRequest) -> Box:
     )
 
 
-def _stage(request: JudgedRequest, stage: str) -> Box | Border:
+def _stage(request: JudgedRequest, stage: str, since_ns: int) -> Box | Border:
     verdict, title = request.verdict(stage), _TITLES[stage]
     kind = "" if stage == VALIDATION else _ADMISSION
     whole = localized("{title} admission", "{title} 승인", title=title) if kind else title
@@ -155,6 +161,9 @@ def _stage(request: JudgedRequest, stage: str) -> Box | Border:
             )
             for name in _webhooks(request, VALIDATINGWEBHOOKCONFIGURATIONS)
         ]
+        items += _policies(request)
+    if stage in _CONFIGURATIONS:
+        items += _removed_webhooks(request, stage, since_ns)
     if items:
         return Border(id=stage, title=whole, tone="ok", items=tuple(items[:MOST_SHOWN]))
     state = shared_words.CHANGED if verdict.verdict == "changed" else shared_words.PASSED
@@ -208,6 +217,36 @@ def _webhooks(request: JudgedRequest, kind: Resource) -> list[str]:
         and any(all({value, "*"} & {*rule.get(field, ())} for field, value in wanted.items())
                 for rule in webhook.get("rules") or ())
     ))
+
+
+def _removed_webhooks(request: JudgedRequest, stage: str, since_ns: int) -> Iterator[Box]:
+    """Those whose configuration was deleted between an instant and the request."""
+    versions = request.run.projections.object_versions
+    for past, version in versions.at(since_ns) if since_ns else ():
+        if past.resource is _CONFIGURATIONS[stage] and past.at(request.event.time_ns) is None:
+            for name in (webhook["name"] for webhook in versions.document(past, version).get("webhooks") or ()):
+                yield Box(id=f"{past.id} {name}", kind=_WEBHOOK, title=_webhook_name(name), symbol="globe",
+                          state=shared_words.REMOVED, tone="bad", missing=True, removed=True)
+
+
+def _policies(request: JudgedRequest) -> Iterator[Box]:
+    """The bound policies for this resource, of a request that has passed: whether they hold in its namespace."""
+    objects, event = request.run.projections.objects, request.event
+    namespace = objects.get(NAMESPACES, "", event.namespace)
+    for binding in objects.all_of(VALIDATINGADMISSIONPOLICYBINDINGS):
+        spec = binding.document.get("spec") or {}
+        policy = objects.get(VALIDATINGADMISSIONPOLICIES, "", spec.get("policyName", ""))
+        if namespace is None or policy is None or binding.changed_ns > event.time_ns:
+            continue
+        rules = dig(policy.document, "spec", "matchConstraints", "resourceRules") or ()
+        if "Deny" in spec.get("validationActions", ()) and any(event.resource in r.get("resources", ()) for r in rules):
+            selector = from_object(dig(spec, "matchResources", "namespaceSelector") or {})
+            holds = selector.matches(labels_of(namespace.document))
+            yield Box(
+                id=binding.id, title=shortened(policy.name, LONGEST), symbol="shield", missing=not holds,
+                tone="ok" if holds else "unknown",
+                state=shared_words.PASSED if holds else localized("not bound here", "적용 대상 아님"),
+            )
 
 
 def _expression(text: str) -> tuple[Line, ...]:

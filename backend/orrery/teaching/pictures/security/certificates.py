@@ -145,7 +145,7 @@ def _of_kubelets(run: PictureRun, nodes: list[str]) -> Bars:
                         start=event.time_ns / SECOND,
                         end=min(event.expires_ns, high_ns) / SECOND,
                         hollow=replaced,
-                        label=localized("replaced", "교체됨") if replaced else label,
+                        label=shared_words.REPLACED if replaced else label,
                         tone="unknown" if replaced else "ok" if event.renewed else "blue",
                     ),
                 ),

@@ -190,7 +190,8 @@ def answer_box(code: int) -> Box:
 
 
 def in_a_row(*things: Box | Border) -> Graph:
-    """A request passes these from left to right, up to the first that is red. It does not reach faint ones."""
+    """A request passes these from left to right, up to the first that is red. It does not reach faint ones,
+    which share a column."""
     reached = [thing for thing in things if not thing.faint]
     arrows = []
     for before, thing in pairwise(reached):
@@ -198,4 +199,8 @@ def in_a_row(*things: Box | Border) -> Graph:
         arrows.append(Arrow(source=before.id, target=thing.id, tone="bad" if refused else "blue", refused=refused))
         if refused:
             break
-    return Graph(columns=tuple((thing,) for thing in things), arrows=tuple(arrows))
+    columns: list[tuple[Box | Border, ...]] = []
+    for thing in things:
+        shares_column = bool(columns) and thing.faint and columns[-1][-1].faint
+        columns.append((*columns.pop(), thing) if shares_column else (thing,))
+    return Graph(columns=tuple(columns), arrows=tuple(arrows))

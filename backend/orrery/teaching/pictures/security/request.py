@@ -1,7 +1,7 @@
 """A request on its way through the checks of an API server."""
 
 from orrery.kernel import localized
-from orrery.records.figures import Box, Figure, Graph, Line
+from orrery.records.figures import Box, Figure, Graph, Line, Symbol
 from orrery.teaching.pictures import shared_words
 from orrery.teaching.pictures.picture import Asked, Picture, PictureRun, figure
 from orrery.teaching.pictures.security.admission import refuser
@@ -18,6 +18,7 @@ from orrery.teaching.pictures.security.judged import (
 from orrery.teaching.pictures.things import shortened
 
 _WRITING = ("decoding", "mutating admission", "validation", "validating admission")
+_SYMBOLS: dict[str, Symbol] = {"authentication": "key", "authorization": "shield", "priority and fairness": "clock"}
 
 
 def _draw(run: PictureRun, asked: Asked) -> Figure:
@@ -32,10 +33,11 @@ def _row(request: JudgedRequest) -> Graph:
 
 def _check(request: JudgedRequest, stages: tuple[str, ...], title: str, state: str, *lines: str) -> Box:
     verdicts = [each.verdict for each in request.event.stages if each.stage in stages]
+    symbol = _SYMBOLS.get(stages[0], "gear")
     if not verdicts:
-        return Box(id=stages[0], title=title, faint=True)
+        return Box(id=stages[0], title=title, symbol=symbol, faint=True)
     return Box(
-        id=stages[0], title=title, state=state, tone="bad" if "deny" in verdicts else "ok",
+        id=stages[0], title=title, symbol=symbol, state=state, tone="bad" if "deny" in verdicts else "ok",
         lines=tuple(Line(text=line) for line in lines if line),
     )
 

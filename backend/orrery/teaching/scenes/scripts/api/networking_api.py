@@ -4,14 +4,15 @@ from typing import Any
 
 from orrery.apiserver import RequestAuthorized
 from orrery.kernel import localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import dig, name_of
 from orrery.machinery.resources import INGRESSES, NETWORKPOLICIES
-from orrery.teaching.scenes import api, focus, manifests, state, terminal, trace
+from orrery.teaching.scenes import api, callers, focus, manifests, state, terminal, trace
 from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 from orrery.teaching.scenes.terminal import output
 
 VERSION = "networking.k8s.io/v1"
 LINES = {"ingress": "kubectl describe ingress shop", "policy": "kubectl describe networkpolicy database"}
+CALLERS = ("cart", "guest")
 _type = terminal.typed(LINES)
 
 
@@ -35,13 +36,25 @@ def _policy() -> dict[str, Any]:
         "apiVersion": VERSION, "kind": "NetworkPolicy", "metadata": {"name": "database", "namespace": "default"},
         "spec": {
             "podSelector": {"matchLabels": {"app": "database"}},
-            "ingress": [{"from": [source], "ports": [{"port": 5432}]}],
+            "ingress": [{"from": [source], "ports": [{"port": 8080}]}],
         },
     }
 
 
 def _cart_is_ready(run: SceneRun) -> bool:
     return len(state.ready_pods(run, "cart")) == 2 and state.is_reachable(run, "cart")
+
+
+def _is_enforced(run: SceneRun) -> bool:
+    plugins = [node.plugin for node in run.cluster.pods.nodes.values()]
+    return all(plugin is not None and plugin.decides and plugin.policies for plugin in plugins)
+
+
+def _call_database(run: SceneRun) -> None:
+    address = dig(state.pods(run, "database")[0], "status", "podIP")
+    for app in CALLERS:
+        caller = name_of(state.pods(run, app)[0])
+        terminal.type_line(run, app, f"kubectl exec {caller} -- curl -sS -m 3 http://{address}:8080")
 
 
 def _send_wrong(run: SceneRun) -> None:
@@ -60,8 +73,10 @@ SCENE = Scene(
     steps=(
         Do("listen", lambda run: trace.listen(run, RequestAuthorized)),
         Do("run the shop", lambda run: run.actions.apply([
-            manifests.deployment("cart", replicas=2), manifests.service("cart"), manifests.pod("database")])),
-        Wait("the Service has its Pods", lambda run: _cart_is_ready(run) and state.ready_pods(run, "database")),
+            manifests.deployment("cart", replicas=2), manifests.service("cart"), manifests.pod("guest"),
+            manifests.pod("database", image=callers.IMAGE)])),
+        Wait("the Service has its Pods", lambda run: (
+            _cart_is_ready(run) and state.ready_pods(run, "database") and state.ready_pods(run, "guest"))),
         START,
         Do("create the Ingress", lambda run: run.actions.apply([_ingress_class(), _ingress()])),
         Wait("it is stored", lambda run: state.stored(run, INGRESSES, "shop")),
@@ -80,13 +95,18 @@ SCENE = Scene(
         Wait("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "database")),
         *_type("policy"),
         Expect("it allows one source", lambda run: "PodSelector: app=cart" in output(run, "policy")),
+        Wait("it is enforced", _is_enforced),
+        Do("call the database", _call_database),
+        Wait("both calls have ended", lambda run: all(terminal.finished(run, app) for app in CALLERS)),
+        Expect("only cart gets an answer", lambda run: (
+            "Hello" in output(run, "cart") and "curl: (28)" in output(run, "guest"))),
         say("A NetworkPolicy draws a border around the database, and admits only Pods labelled cart.",
             "네트워크 정책은 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
             focus.applications(focus.object_(NETWORKPOLICIES, "database"))),
         say("The API server only stores the policy. A watch sends it to the network plugin on every node.",
             "API 서버는 정책을 저장만 합니다. watch가 이를 모든 노드의 네트워크 플러그인에 전달합니다.",
             focus.picture("watchers", focus.last_request(resource="networkpolicies", verb="create"),
-                          focus.step("watch"))),
-        Do("close the terminals", lambda run: terminal.close(run, *LINES)),
+                          focus.step("watch"), "watcher:kindnetd")),
+        Do("close the terminals", lambda run: terminal.close(run, *LINES, *CALLERS)),
     ),
 )

@@ -4,8 +4,8 @@ import re
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import dig
-from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS
+from orrery.machinery.objects import dig, name_of
+from orrery.machinery.resources import CONFIGMAPS, DEPLOYMENTS, PODS
 from orrery.teaching.pictures import Asked
 from orrery.teaching.pictures.etcd.etcd_files import backup_files
 from orrery.teaching.pictures.etcd.etcd_state import newest_member
@@ -53,6 +53,12 @@ def _config() -> ClusterConfig:
     return default_config()
 
 
+def _has_new_pods(run: SceneRun) -> bool:
+    """The restored Pods count as Ready until their kubelets report that they have stopped."""
+    ready = [run.projections.objects.get(PODS, "default", name_of(pod)) for pod in state.ready_pods(run, "shop")]
+    return len([pod for pod in ready if pod is not None and pod.created_ns >= run.notes["restored_ns"]]) == 2
+
+
 SCENE = Scene(
     id="etcd-point-in-time",
     title=localized("Back to just before the mistake", "실수하기 직전으로 돌아가기"),
@@ -90,13 +96,13 @@ SCENE = Scene(
         say("Snapshot and archive give a new snapshot that ends just before the mistake.",
             "스냅샷과 변경 기록으로, 실수 직전에서 끝나는 새 스냅샷을 만듭니다.",
             focus.picture("revisions", BACKUP, BUILT, SHOP)),
+        Do("note the time", lambda run: run.notes.update(restored_ns=run.kernel.now_ns)),
         *etcd_shell.restore_cluster(FILE, "before-the-mistake"),
         Wait("all members run, and one leads", etcd_shell.has_formed, MINUTE),
         say("etcd is restored from it. All later revisions are dropped, and with them the deletion.",
             "그 스냅샷으로 etcd를 복원합니다. 이후의 리비전이 사라지면서 삭제도 취소됩니다.",
             focus.picture("revisions", BUILT, SHOP)),
-        Wait("the Deployment is back, and its Pods", lambda run: len(state.ready_pods(run, "shop")) == 2,
-             5 * MINUTE),
+        Wait("the Deployment is back, and has new Pods", _has_new_pods, 5 * MINUTE),
         Wait("the Deployment has counted them",
              lambda run: dig(state.deployment(run, "shop"), "status", "readyReplicas") == 2),
         Expect("the earlier change is there", lambda run: state.stored(run, CONFIGMAPS, "good") is not None),

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import dig
+from orrery.machinery.objects import dig, uid_of
 from orrery.machinery.resources import SERVICES
 from orrery.teaching.scenes import callers, focus, manifests, state, terminal
 from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
@@ -38,6 +38,10 @@ def _nodes(run: SceneRun, app: str) -> set[str]:
     return {state.node_of(pod) for pod in state.pods(run, app)}
 
 
+def _one_of_each(run: SceneRun) -> list[str]:
+    return [f"pod:{uid_of(state.pods(run, app)[0])}" for app in ("web", "site")]
+
+
 SCENE = Scene(
     id="windows-node",
     title=localized("A Windows node", "윈도우 노드"),
@@ -52,7 +56,7 @@ SCENE = Scene(
         Expect("each on its system", lambda run: _nodes(run, "site") == {"windows-1"} != _nodes(run, "web")),
         say("The Pods of site select the Windows node. Its taint keeps the Linux Pods of web away.",
             "site의 Pod는 윈도우 노드를 선택합니다. 테인트가 있어 web의 리눅스 Pod는 그 노드에 가지 않습니다.",
-            focus.picture("placement", "namespace:default", "label:kubernetes.io/os")),
+            focus.picture("placement", _one_of_each, "show:filters")),
         say("Every node gets the same endpoints. kube-proxy uses iptables on Linux, and kernelspace on Windows.",
             "엔드포인트는 같지만 kube-proxy의 모드는 리눅스에서 iptables, 윈도우에서 kernelspace입니다.",
             focus.picture("endpoints", SITE, focus.workers, "show:modes")),

@@ -7,8 +7,10 @@ from orrery.machinery.resources import PODS
 from orrery.node.events import ContainerChanged
 from orrery.teaching.scenes import focus, manifests, state, trace
 from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
+from orrery.teaching.scenes.waiting import seconds_pass
 
 CRASHES = {"command": ["sh", "-c", "sleep 2; exit 1"]}
+RUNS = focus.picture("pod-timeline", focus.pod("unlucky"), focus.part("containers"))
 
 
 def _apply(run: SceneRun) -> None:
@@ -53,13 +55,15 @@ SCENE = Scene(
         START,
         Do("apply it", _apply),
         Wait("it was restarted once", lambda run: _restarts(run) >= 1, MINUTE),
+        *seconds_pass(1),
         say("A container exits after two seconds with code 1. The kubelet restarts it at once.",
             "컨테이너가 2초 뒤 종료 코드 1로 끝납니다. kubelet이 곧바로 다시 시작합니다.",
-            focus.picture("story", focus.pod("unlucky"))),
+            RUNS),
         Wait("CrashLoopBackOff", lambda run: _status(run) == "CrashLoopBackOff", MINUTE),
+        *seconds_pass(5),
         say("It crashes again, so the kubelet waits before the next restart: CrashLoopBackOff.",
             "또 죽었으므로 kubelet은 다음 재시작 전에 기다립니다. 이것이 CrashLoopBackOff입니다.",
-            focus.overview(focus.pod("unlucky"), focus.beside("unlucky", "kubelet"))),
+            RUNS),
         Wait("four restarts", lambda run: _restarts(run) >= 4, 4 * MINUTE),
         Expect("each pause is about twice the one before", lambda run: all(
             1.5 < later / earlier < 2.6 for earlier, later in
@@ -68,6 +72,6 @@ SCENE = Scene(
         Expect("the Pod stayed where it was", lambda run: state.node_of(state.pods(run, "unlucky")[0])),
         say("The wait doubles each time: 10, 20, 40 seconds, and so on up to five minutes.",
             "기다리는 시간은 10초, 20초, 40초로 매번 두 배가 되어 최대 5분까지 늘어납니다.",
-            focus.picture("story", focus.pod("unlucky"))),
+            RUNS),
     ),
 )

@@ -55,7 +55,7 @@ SCENE = Scene(
                lambda run: "is being terminated" in api.answer(run, "late").body["message"]),
         say("Once the namespace is being deleted, new objects in it are refused.",
             "네임스페이스 삭제가 시작되면 그 안에 새 오브젝트를 만들 수 없습니다.",
-            focus.picture("request", focus.last_request(resource="configmaps", verb="create", user=ADMIN))),
+            focus.picture("admission", focus.last_request(resource="configmaps", verb="create", user=ADMIN))),
         Wait("its Pod is gone", lambda run: state.stored(run, PODS, "lathe", SPACE) is None, 2 * MINUTE),
         Expect("the namespace is still there", lambda run: _phase(run) == "Terminating"),
         say("The namespace stays Terminating while a controller deletes what is in it.",

@@ -66,7 +66,7 @@ SCENE = Scene(
         Expect("the ordinary one still waits", lambda run: not state.node_of(state.pods(run, "plain")[0])),
         say("A Pod that tolerates the taint runs on a tainted node. The ordinary Pod still waits.",
             "톨러레이션이 있는 Pod는 테인트가 있는 노드에서도 실행됩니다. 보통 Pod는 계속 기다립니다.",
-            focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"), "show:queue")),
+            focus.picture("placement", focus.pod("plain"), focus.pod("tolerant"))),
         Do("remove the taints", lambda run: _taint_all(run, False)),
         Wait("they are gone", lambda run: _are_tainted(run, False)),
         Wait("the ordinary Pod is Ready", lambda run: state.ready_pods(run, "plain")),

@@ -73,7 +73,7 @@ SCENE = Scene(
         Expect("it said what it saw, what was missing, what it did", _whole),
         say("A Pod is deleted, and a watch wakes the controller. It sees two Pods, needs three, and creates one.",
             "Pod 하나를 지우면 watch가 컨트롤러를 깨웁니다. Pod가 둘뿐이므로 하나를 만듭니다.",
-            focus.picture("control-loop", "controller:replicaset")),
+            focus.picture("control-loop", "controller:replicaset", focus.pods("phoenix"))),
         Wait("three are Ready again", _healed, 2 * MINUTE),
         say("The deleted Pod does not come back. A new one, with a new name, has taken its place.",
             "지운 Pod는 돌아오지 않습니다. 새 이름의 Pod가 그 자리를 채웁니다.",
