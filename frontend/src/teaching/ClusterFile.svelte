@@ -45,7 +45,7 @@
     const [first, last] = [lines[0], lines.at(-1)].map((index) => listing.children[index ?? 0] as HTMLElement);
     last?.scrollIntoView({ block: 'nearest' });
     first?.scrollIntoView({ block: 'nearest' });
-    const height = first?.offsetHeight ?? 1;
+    const height = parseFloat(getComputedStyle(listing).lineHeight) || 1;
     listing.scrollTop = Math.ceil(listing.scrollTop / height) * height;
   });
 
@@ -104,6 +104,12 @@
     white-space: pre;
   }
 
+  :global([data-upright]) .listing p {
+    padding-left: 2.4em;
+    text-indent: -2em;
+    white-space: pre-wrap;
+  }
+
   .chosen {
     background: color-mix(in srgb, var(--violet) 30%, transparent);
     font-weight: 650;
@@ -124,6 +130,10 @@
 
   .things :global([data-thing='control-plane'] > .items.grid) {
     column-gap: 1.8em;
+  }
+
+  :global([data-upright]) .things :global([data-thing='control-plane'] > .items > :first-child) {
+    margin-bottom: 1.2em;
   }
 
   .things :global(.fig-title) {

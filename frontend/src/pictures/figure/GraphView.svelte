@@ -63,7 +63,7 @@
       return { from: { id: arrow.source, rect: things.get(arrow.source)!, column: from }, to: { id: arrow.target, rect: things.get(arrow.target)!, column: to }, w, h };
     });
     const measured = all('[data-column]').map((column) => ({ rect: rectOf(column), items: all(':scope > *', column).map(rectOf) }));
-    const found = routeArrows(wanted, measured, all(OBSTACLES).map(rectOf), fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, fit.em);
+    const found = routeArrows(wanted, measured, { obstacles: all(OBSTACLES).map(rectOf), frames: all('.fig-border').map(rectOf), height: fit.upright ? graphElement.offsetWidth : graphElement.offsetHeight, em: fit.em });
     const moves = arrows.map(({ key }, index) => ({ label: labels.get(key)!, to: turned(found[index]!.label), from: middle(rectIn(labels.get(key)!, graphElement)) }));
     // A label beside an arrow in the last column goes to its other side if there is no room.
     for (const { label, to } of moves) if (to.x + label.offsetWidth / 2 > graphElement.offsetWidth + fit.em) to.x -= label.offsetWidth + fit.em;

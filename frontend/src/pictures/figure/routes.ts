@@ -3,7 +3,7 @@
  * its label stands, so that no line crosses a word. Pure functions.
  */
 import { clamp, middle, type Point, type Rect, spread, straight } from './geometry';
-import { wayOut } from './wayOut';
+import { type Surroundings, wayOut } from './wayOut';
 
 export interface End {
   id: string;
@@ -33,12 +33,12 @@ export interface Column {
 export const gapOf = (from: number, to: number): number => (from === to ? -1 : from < to ? from : from - 1);
 
 /** `obstacles`: all boxes, also those inside borders, and the words of borders. */
-export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], obstacles: readonly Rect[], height: number, em: number): Way[] {
+export function routeArrows(arrows: readonly Wanted[], columns: readonly Column[], { obstacles, frames, height, em }: Omit<Surroundings, 'taken'>): Way[] {
   const levels = labelLevels(arrows, columns.length, height, em);
   const port = ports(arrows, levels, em);
   const taken: Point[][] = [];
   const out = (box: Rect, start: Point, edge: number) => {
-    taken.push(wayOut(box, start, edge, { obstacles, taken, height, em }));
+    taken.push(wayOut(box, start, edge, { obstacles, frames, taken, height, em }));
     return [...taken.at(-1)!];
   };
   return arrows.map((arrow, index) => {

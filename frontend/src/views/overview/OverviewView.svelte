@@ -36,7 +36,7 @@
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
   const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
-  const density = $derived(Math.max(fit.tightness, fit.upright ? DENSITY.brief : DENSITY.full));
+  const density = $derived(Math.max(fit.tightness, fit.upright ? DENSITY.flat : DENSITY.full));
   const isFlat = $derived(density >= DENSITY.flat);
   const isRow = $derived(density >= DENSITY.row);
   /** A lesson builds the picture up. What is left out keeps its place. */
@@ -84,7 +84,7 @@
   /** A dead watcher's connection stays open for a while. */
   const isRunning = (role: string) => all(store.table('component')).some(({ id, name, state }) => (id === role || name === role) && state === 'running');
   const watchers = $derived(player.on ? '' : all(store.table('watches')).map(({ role }) => role).filter((role) => role in now.roles || now.workers.some(({ frame }) => `${frame.id}/kubelet` === `host:${role}`)).filter(isRunning).join(' '));
-  const isEmpty = $derived(density < DENSITY.bare && !player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
+  const isEmpty = $derived(fit.tightness < DENSITY.bare && !player.on && !presentation.on && !exercise.record && !now.waiting && [...now.workers.flatMap(({ pods, chips }) => [...pods, ...chips]), ...now.others.flatMap((chips) => chips.slice(1))].length === 0);
   const quorum = $derived(store.table('quorum').get('quorum'));
   const isElecting = $derived((!player.on || (!!player.focus && subjects.hasRole('etcd'))) && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
   let hasElected = $state(false);
@@ -105,14 +105,14 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode} label={t('view.overview')} most={isFlat && fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={subjects.all ? DENSITY.least : DENSITY.startingCounted}>
+  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode} label={t('view.overview')} most={fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={subjects.all ? DENSITY.least : DENSITY.startingCounted}>
     <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:row={isRow} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
       {#if isRow}
         <div class="plane-row"><Chips chips={planeChips(now)} /></div>
       {:else}
         <div class="plane fig-border plain dashed"></div>
         <span class="plane-name muted">{t('caption.controlPlane')}</span>
-        {@render place('addons', ({ addons }) => (isFlat && fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
+        {@render place('addons', ({ addons }) => (fit.upright && addons?.chips.every(({ tone }) => tone === 'ok') ? null : addons))}
         {@render place('client grid', ({ client }) => client)}
         <div class="deciders flex">
           {#each ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager'] as const as role (role)}{@render place(`${role} grid middle`, roleOf(role), isLeftOut(role))}{/each}
@@ -165,11 +165,11 @@
       'below below below below below below below' auto / max-content 1em minmax(var(--narrow), 11.5em) minmax(min-content, 1fr) minmax(min(var(--narrow) - 3em, 6em), 6em) max-content 1.2em;
   }
 
-  .tight:not(.upright, .flat) {
+  .tight:not(.flat) {
     grid-template-rows: 0.7em auto minmax(3.4em, 0.3fr) auto 0.4em minmax(1.9em, 0.3fr) minmax(min-content, 1fr) auto;
   }
 
-  .tight:not(.upright, .flat) .parts {
+  .tight:not(.flat) .parts {
     gap: 0.4em;
   }
 
@@ -293,26 +293,6 @@
     margin-top: 0.5em;
   }
 
-  .upright {
-    grid-template:
-      'deciders deciders deciders' auto
-      '. . .' 2.6em
-      'api api api' auto
-      '. . .' 2.8em
-      'client . etcd' auto
-      '. . .' 0.8em
-      'workers workers workers' minmax(min-content, 1fr)
-      'below below below' auto
-      'waiting waiting waiting' auto
-      'addons addons addons' auto / 1fr 2.2em 1fr;
-    align-content: start;
-    padding: 0.5em 0.5em 0 0;
-  }
-
-  .upright :is(.plane, .plane-name) {
-    display: none;
-  }
-
   .upright :global(.fig-title) {
     white-space: normal;
   }
@@ -348,7 +328,6 @@
 
   .upright .addons {
     --line-width: 22em;
-    grid-area: addons;
     margin-top: 0.6em;
   }
 
@@ -365,16 +344,26 @@
 
   .flat.upright {
     grid-template:
-      'client . api . manager' minmax(3.9em, auto)
+      'client . api . manager' minmax(var(--row, 3.9em), auto)
       '. . api . .' 0.3em
-      'scheduler . api . etcd' minmax(3.9em, auto)
+      'scheduler . api . etcd' minmax(var(--row, 3.9em), auto)
       '. . api . cloud' auto
       '. . . . .' 2.7em
       'workers workers workers workers workers' minmax(min-content, 1fr)
       'waiting waiting waiting waiting waiting' auto
       'below below below below below' auto
       'addons addons addons addons addons' auto / minmax(0, 1fr) 2.7em minmax(0, 1fr) 2.7em minmax(0, 1fr);
-    padding: 0;
+  }
+
+  /* Until a lesson comes to the workers, a phone has their room for the control plane. */
+  .flat.upright:has(.workers.unseen) {
+    --row: 7em;
+    flex: none;
+    margin-block: auto;
+  }
+
+  .upright .workers.unseen {
+    display: none;
   }
 
   .flat :is(.plane, .plane-name) {

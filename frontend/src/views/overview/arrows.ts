@@ -105,11 +105,11 @@ export function courseOf({ source, target }: Pick<Arrow, 'source' | 'target'>, e
       return down ? way : way.reverse();
     });
     const api = rectOf(API)!;
-    const y = api.y + api.h + em * (isFlat ? 0.95 : upright ? 1.3 : 1.5);
+    const y = api.y + api.h + em * (isFlat ? 0.95 : 1.5);
     return { lines, label: { x: middle(api).x + (down ? -1 : 1) * em * (upright ? 0.2 : 1), y }, align: { x: down ? 1 : 0, y: 0.5 } };
   }
   const side = source === 'kubelet' ? 0 : target === 'etcd' || (source !== API && source !== 'etcd') ? -1 : 1;
-  const lines = pairs.map(({ from, to }) => straight(rectOf(from)!, rectOf(to)!, side * em * (isFlat ? 0.85 : upright ? 1 : 0.65)));
+  const lines = pairs.map(({ from, to }) => straight(rectOf(from)!, rectOf(to)!, side * em * (isFlat ? 0.85 : 0.65)));
   const [start, end] = lines[0]!;
   const at = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const shift = em * 0.35;
@@ -117,7 +117,7 @@ export function courseOf({ source, target }: Pick<Arrow, 'source' | 'target'>, e
   if (start.y === end.y) return { lines, label: { x: at.x, y: at.y + (side || -1) * shift }, align: { x: 0.5, y: side > 0 ? 0 : 1 } };
   // Between a component and the API server below it, both labels stand on its outer side, one above the other.
   const outer = source === 'kube-scheduler' || target === 'kube-scheduler' ? -1 : 1;
-  if (!upright && side !== 0) return { lines, label: { x: at.x - side * em * 0.65 + outer * em, y: at.y - em * 0.35 }, align: { x: outer < 0 ? 1 : 0, y: side > 0 ? 1 : 0 } };
+  if (side !== 0) return { lines, label: { x: at.x - side * em * 0.65 + outer * em, y: at.y - em * 0.35 }, align: { x: outer < 0 ? 1 : 0, y: side > 0 ? 1 : 0 } };
   return { lines, label: { x: at.x + (side || 1) * shift, y: at.y }, align: { x: side < 0 ? 1 : 0, y: 0.5 } };
 }
 

@@ -157,7 +157,7 @@
     >
       <span class="sr">{memberName(raft.member)}</span>
       <span class="name weight-650" aria-hidden="true">{memberHost(raft.member)}</span>
-      <span class="hue inline-aligned nowrap weight-650 gap-4">
+      <span class="hue inline-aligned wrapping justify-center nowrap weight-650 gap-4">
         {#if !member.up && !outside}<Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1} />{t(member.component.state === 'running' ? 'state.down' : `state.${member.component.state}`)}
         {:else if raft.standing !== 'voter'}{t(`raft.${raft.standing}`)}
         {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && (large || ring.radius < 58) ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}

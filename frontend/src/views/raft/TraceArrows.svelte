@@ -9,6 +9,7 @@
   const { traces, path, w, h }: { traces: readonly Trace[]; path: (source: string, target: string) => [Point, Point] | null; w: number; h: number } = $props();
   /** With more arrows, only the longest of each kind has words. */
   const MOST_WORDED = 3;
+  const [WORDS, BEYOND_REPLY] = [100, 56];
   const HUES = { ask: 'violet', granted: 'ok', refused: 'red-ink', append: 'violet', snapshot: 'violet' };
 
   const arrows = $derived(
@@ -20,8 +21,10 @@
         const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
         const reach = trace.lost ? length * 0.72 : length;
         const words = trace.lost ? t('raft.trace.lost') : t(`raft.trace.${trace.look}`);
-        // The words stand on the outer side of the arrow, clear of the one that comes back.
-        const label = { x: from.x + (ux * reach) / 2 - uy * 9, y: from.y + (uy * reach) / 2 + ux * 9, shift: `${-50 - 50 * Math.sign(Math.round(uy * 2))}% ${-50 + 50 * Math.sign(Math.round(ux * 2))}%` };
+        // The words stand on the outer side of the arrow, clear of the one that comes back; at the picture's edge, above that one's words.
+        const [x, y, side] = [from.x + (ux * reach) / 2, from.y + (uy * reach) / 2, -Math.sign(Math.round(uy * 2))];
+        const isAtEdge = side !== 0 && (side < 0 ? x : w - x) < WORDS;
+        const label = isAtEdge ? { x: x - side * BEYOND_REPLY, y, shift: `${-50 - 50 * side}% -150%` } : { x: x - uy * 9, y: y + ux * 9, shift: `${-50 + 50 * side}% ${-50 + 50 * Math.sign(Math.round(ux * 2))}%` };
         return [{ ...trace, from, reach, words, label, degrees: (Math.atan2(uy, ux) * 180) / Math.PI, hue: `var(--${trace.lost ? 'red-ink' : HUES[trace.look]})` }];
       })
       .sort((a, b) => b.reach - a.reach),

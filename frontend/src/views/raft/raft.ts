@@ -96,15 +96,13 @@ export function ringOf(count: number, width: number, height: number, largest = L
   }
 }
 
-/** Points at equal distances along an ellipse. */
+/** Points at equal distances along an ellipse; four are the corners of a rectangle. */
 function spread(count: number, centre: Point, rx: number, ry: number): Point[] {
   const at = (angle: number) => ({ x: centre.x + rx * Math.cos(angle), y: centre.y + ry * Math.sin(angle) });
   const STEPS = 1440;
-  const from = count === 2 ? Math.PI : count === 4 ? -Math.PI + Math.atan2(rx, ry) * 0.7 : -Math.PI / 2;
-  if (count <= 4) {
-    const angles = count === 4 ? [from, -Math.PI - from, Math.PI + from, -from] : Array.from({ length: count }, (_, i) => from + (2 * Math.PI * i) / count);
-    return angles.map(at);
-  }
+  const from = count === 2 ? Math.PI : -Math.PI / 2;
+  if (count === 4) return ([[-1, -1], [1, -1], [1, 1], [-1, 1]] as const).map(([x, y]) => ({ x: centre.x + x * Math.min(rx, 1.8 * ry), y: centre.y + y * ry }));
+  if (count < 4) return Array.from({ length: count }, (_, i) => at(from + (2 * Math.PI * i) / count));
   const points = Array.from({ length: STEPS + 1 }, (_, i) => at(from + (2 * Math.PI * i) / STEPS));
   const run = [0];
   points.slice(1).forEach((point, i) => run.push(run[i]! + Math.hypot(point.x - points[i]!.x, point.y - points[i]!.y)));

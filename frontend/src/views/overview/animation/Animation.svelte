@@ -70,7 +70,7 @@
 
 <div class="animation cover no-pointer" data-testid="animation" data-moment={moment?.kind ?? ''} data-at={moment?.from_ns} aria-hidden={isOn}>
   {#if decision.length > 0}<Decision {decision} {coming} {rects} {titles} {progress} isOpen={isDeciding} />{/if}
-  {#if entry && etcd && (isOn || !(fit.upright || isFlat))}
+  {#if entry && etcd && (isOn || !isFlat)}
     <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h + (isFlat ? 0 : fit.em * 0.4)}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
       <b>{entry.subject}</b>{localize(entry.label)}
     </div>
