@@ -1,5 +1,7 @@
 """A Pod's creation and scheduling play on the Overview, behind the run."""
 
+import json
+
 import pytest
 
 POD = """{apiVersion: v1, kind: Pod, metadata: {name: %s},
@@ -77,3 +79,13 @@ def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
     stage.part("play-pause").click()
     stage.server.post("/api/delete", {"resource": "pods", "namespace": "default", "name": "huge"})
     stage.expect(lambda: "delete Pod" in stage.narration())
+
+
+@pytest.mark.needs_server("it reads what the page sends")
+def test_only_views_with_travelling_messages_slow_commands_down(stage):
+    told = []
+    stage.page.on("websocket", lambda socket: socket.on("framesent", lambda frame: told.append(json.loads(frame))))
+    stage.open()
+    for view, animates in (("terminal", True), ("stage", False), ("overview", True)):
+        stage.go(view)
+        stage.wait(view, lambda wanted=animates: [each["animates"] for each in told if "seen" in each][-1] is wanted)

@@ -33,6 +33,10 @@ def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
     stage.keeps(lambda: slider.input_value() == "0", "the step stands where it was put")
     stage.part("step-repeat").click()
     stage.expect(lambda: slider.input_value() != "0")
+    slider.fill("0")
+    stage.part("scene-say").click()
+    page.keyboard.press("End")
+    expect(scene).to_have_attribute("data-waits", "true")
 
     slider.focus()
     for cancel in ("q", "PageDown"):
