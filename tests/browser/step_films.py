@@ -72,9 +72,12 @@ def strip_of(pictures: Sequence[Image.Image]) -> Image.Image:
 def film_steps(page: Page, server: LiveServer, name: str, wanted: Sequence[int], folder: Path) -> list[str]:
     """Writes the strips, without captions. Returns the steps that stand still."""
     still, lesson = [], name if name in LESSONS else f"scene-{name}"
+    status, script = server.get(f"/api/lesson/script?id={lesson}")
+    if status != 200:
+        raise SystemExit(f"There is no built-in lesson or scene {name}; docs/reference/scenes.md lists the scenes.")
     places = {
         link["at"] + 1: {"number": part, "step": number}
-        for part, links in enumerate(server.get(f"/api/lesson/script?id={lesson}")[1]["links"])
+        for part, links in enumerate(script["links"])
         for number, link in enumerate(links) if link["section"] is None
     }  # a part's opening and summary have no link, and nothing that moves
     for step, place in places.items():

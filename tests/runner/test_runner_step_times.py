@@ -44,6 +44,14 @@ def test_only_the_subjects_of_the_overview_get_time():
     assert times_of(view="raft")[2][-1] == times_of(is_animated=False)[2][-1] == 1500
 
 
+def test_a_vote_gets_its_time_where_etcd_is_a_subject_and_the_timers_before_it_keep_theirs():
+    def total_ms(*marks):
+        batches = [batch(0, 5000, 3000, moment("vote", 5000))]
+        return StepTimes(is_animated=True).of_step(batches, SceneFocus(view="overview", marks=marks), 0, 5000)[1][-1]
+
+    assert total_ms("component:cp-1/etcd") > 3000 == total_ms("component:client/kubectl")
+
+
 def test_the_next_step_plays_what_a_step_has_left():
     times, _, _ = times_of("component:cp-1/kube-scheduler", "until:fits")
     assert times.to_ns == 5999

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from orrery.kernel import SECOND
 from orrery.records.scenes import SceneFocus
-from orrery.run.projections.hops import API, SCHEDULER
+from orrery.run.projections.hops import API, ETCD, SCHEDULER
 from orrery.runner.api.details import Json
 
 NEAR_NS = 2 * SECOND  # so near to a moment, the pace's own slow motion is left out
@@ -44,7 +44,7 @@ class StepTimes:
 
 
 def _shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
-    """The moments between the subjects of a step on the Overview. The pace itself slows down for an election."""
+    """The moments between the subjects of a step on the Overview."""
     def is_subject(role: str) -> bool:
         host = role.partition("/")[0]
         return not focus.marks or role == API or any(
@@ -53,18 +53,21 @@ def _shown_by(focus: SceneFocus, moments: Sequence[Json]) -> list[Json]:
         )
 
     def is_shown(moment: Json) -> bool:
+        if moment["kind"] == "vote":
+            return is_subject(ETCD)
         if moment["protocol"] == "cri" and moment["pod"]:
             return is_subject(moment["source"]) or f"pod:{moment['pod']}" in focus.marks
         return all(map(is_subject, (moment["source"], moment["target"]) if moment["source"] else (SCHEDULER,)))
 
-    found = [each for each in moments if each["kind"] not in ("fault", "vote") and is_shown(each)]
+    found = [each for each in moments if each["kind"] != "fault" and is_shown(each)]
     return found[:MOST_MOMENTS] if focus.view == "overview" else []
 
 
 def _timed(batch: Json, moments: Sequence[Json], from_ns: int, to_ns: int) -> Iterator[Json]:
     """A batch that plays from one instant to another, in pieces that each have one pace. The first has its content."""
     stretch = batch["stretch"]
-    is_near = any(each["from_ns"] - NEAR_NS < to_ns and from_ns < each["to_ns"] + NEAR_NS for each in moments)
+    near = (each for each in moments if each["from_ns"] - NEAR_NS < to_ns and from_ns < each["to_ns"] + NEAR_NS)
+    is_near = any(each["kind"] != "vote" for each in near)  # the timers before a vote run out at the slow pace
     wall_ms = min(stretch["wall_ms"], (to_ns - from_ns) / 1e6) if is_near else stretch["wall_ms"]
     inner = {each[end] for each in moments for end in ("from_ns", "to_ns") if from_ns < each[end] < to_ns}
     for begin_ns, end_ns in pairwise((from_ns, *sorted(inner), to_ns)):
