@@ -102,13 +102,13 @@ parts:
     - en: >-
         More than a minute has passed.
         The control plane decides and the workers run. Without it nothing new happens, but nothing old stops. Ask what
-        an operator would notice first: kubectl no longer answers, and nothing can be deployed or scaled, while the
-        customers notice nothing. At the end of the hour the class fills in the same answer for every component.
+        an operator would notice first: kubectl no longer answers, and nothing can be deployed or scaled. Customers notice
+        nothing, if cluster DNS runs on a worker. At the end the class fills in the same answer for every component.
       ko: >-
         1분이 넘게 지났습니다.
         컨트롤 플레인은 결정하고 워커는 실행합니다. 컨트롤 플레인이 없으면 새 일은 없지만 하던 일도 멈추지 않습니다. 운영자가
-        무엇을 가장 먼저 알아챌지 물어봅니다. kubectl이 응답하지 않고 배포도 확장도 안 되지만 고객은 아무것도 느끼지
-        못합니다. 수업 끝에는 모든 컴포넌트에 대해 같은 질문에 답해 봅니다.
+        무엇을 가장 먼저 알아챌지 물어봅니다. kubectl이 응답하지 않고 배포도 확장도 안 되지만, 클러스터 DNS가 워커에
+        있으면 고객은 모릅니다. 수업 끝에는 모든 컴포넌트에 대해 같은 질문에 답해 봅니다.
   summary:
   - en: The control plane decides, and the workers run the Pods.
     ko: 컨트롤 플레인은 결정하고, 워커는 Pod를 실행합니다.
@@ -170,7 +170,7 @@ parts:
   - do: [{fault: resume-process, component: "*/kube-controller-manager"}, wait: apps.web.pending == 3]
     say:
       en: The controller manager sees the Deployment, and creates three Pods. They have no node yet.
-      ko: 컨트롤러 매니저가 Deployment를 보고 Pod 세 개를 만듭니다. 아직 노드는 없습니다.
+      ko: 컨트롤러 매니저가 Deployment를 보고 Pod 세 개를 만듭니다. 노드는 아직 미정입니다.
     subjects: [etcd, kube-controller-manager]
     only: true
     notes:
@@ -374,7 +374,7 @@ parts:
       - wait: 10s
     question:
       ask:
-        en: The readiness probe passes. What does the kubelet do with the container if it fails?
+        en: The readiness probe is about to fail. What does the kubelet do with the container?
         ko: 지금은 준비성 프로브가 성공합니다. 실패하기 시작하면 kubelet은 컨테이너를 어떻게 할까요?
       show: pod-timeline
       subjects: &readiness [app=shop, "probe:readiness"]
@@ -450,8 +450,8 @@ parts:
   - start: *web
     question:
       ask:
-        en: A worker loses power. How long until its Pod runs on another node?
-        ko: 워커 하나의 전원이 꺼집니다. 그 Pod가 다른 노드에서 실행되기까지 얼마나 걸릴까요?
+        en: A worker loses power. How long until its Pod is replaced?
+        ko: 워커 하나의 전원이 꺼집니다. 대체 Pod가 실행되기까지 얼마나 걸릴까요?
       do: [save: {node: "apps.web.nodes[0]", old: apps.web.pods}, {fault: crash-host, host: "${{ saved.node }}"}, wait: 1s]
       subjects: [kube-controller-manager, app=web]
       options:
@@ -632,8 +632,8 @@ parts:
         만료되며 흔한 장애 원인입니다. TLS 다음에는 인증, 권한 부여, 승인 제어의 세 검사가 있습니다.
   - question:
       ask:
-        en: A binding lets lee list Pods. No rule names jane. May she list them too?
-        ko: lee는 바인딩이 있어 Pod를 조회합니다. 아무 규칙도 없는 사용자 jane도 조회할 수 있을까요?
+        en: A binding lets lee list Pods. None names jane. May she list them too?
+        ko: lee는 바인딩이 있어 Pod를 조회합니다. 바인딩이 없는 사용자 jane도 조회할 수 있을까요?
       do: [run: kubectl create rolebinding lee --clusterrole=view --user=lee, wait: 1s, run: kubectl get pods --as lee]
       show: access
       subjects: [request]
@@ -728,7 +728,7 @@ parts:
       - text: {en: kubectl gets an error, ko: kubectl이 오류를 받는다}
         right: "!last.ok"
         why: {en: "kubectl changes a number; it creates no Pods.", ko: kubectl은 숫자를 바꿀 뿐 Pod를 만들지 않습니다.}
-      - text: {en: Only two Pods exist, ko: Pod가 둘만 생긴다}
+      - text: {en: Only two Pods exist, ko: Pod는 둘뿐이다}
         right: last.ok && size(apps.web.pods) == 2
       - text: {en: "Two Pods run, two are Pending", ko: 둘은 실행되고 둘은 Pending}
         right: last.ok && size(apps.web.pods) == 4
@@ -803,10 +803,10 @@ parts:
         안전성: 멤버는 임기마다 한 번만, 자기보다 로그가 뒤처지지 않은 후보에게만 투표합니다. 한 임기에 리더가 둘일 수 없는
         이유를 물어봅니다. 두 과반에는 반드시 겹치는 멤버가 있습니다.
     - en: >-
-        For the same reason the winner has every confirmed write. Nobody had to intervene, and the client only waited a
-        moment.
+        For the same reason the winner has every confirmed write. Nobody had to intervene, and a client only waits or
+        retries.
       ko: >-
-        같은 이유로 당선자는 확정된 쓰기를 모두 갖고 있습니다. 사람이 개입하지 않았고 클라이언트는 잠깐 기다렸을 뿐입니다.
+        같은 이유로 당선자는 확정된 쓰기를 모두 갖고 있습니다. 사람이 개입하지 않았고 클라이언트는 기다리거나 재시도할 뿐입니다.
   - scene: partition
     captions: [1, 3, 4]
     notes:
