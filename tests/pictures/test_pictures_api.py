@@ -53,11 +53,10 @@ def test_a_pollers_cache_is_behind_that_of_a_watcher():
         False, True, True]
 
 
-@pytest.mark.long
 def test_a_definition_adds_a_kind_and_refuses_what_breaks_its_rules():
     unknown, defined, stored, refused = shown_by("custom-resource")
     assert box(unknown, "shop.example.com").missing and not box(defined, "shop.example.com").missing
-    assert "keep: 7" in text_of(stored.figure)
+    assert "+ keep: 7" in text_of(stored.figure)
     assert [line.text for line in box(refused, "shop.example.com").lines if line.tone == "bad"] == [
         "keep ≥ 1 (default 7)"
     ]

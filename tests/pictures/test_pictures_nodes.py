@@ -21,15 +21,16 @@ def parts(scene: str, frame: int, kind: type) -> list:
 
 
 def labels(scene: str, frame: int) -> list[str]:
-    return [text_of(arrow.label) for arrow in parts(scene, frame, Arrow)]
+    return [text_of(arrow.label).replace("\u200b", "") for arrow in parts(scene, frame, Arrow)]
 
 
 def test_calls_to_the_runtime_lead_to_what_they_made_or_removed() -> None:
-    assert [(text_of(arrow.label), arrow.count, arrow.target) for arrow in parts("pod-life", 0, Arrow)] == [
-        ("RunPodSandbox", 1, "sandbox"), ("ADD", 1, "address"), ("PullImage", 3, "images"),
+    calls = zip(labels("pod-life", 0), parts("pod-life", 0, Arrow), strict=True)
+    assert [(label, arrow.count, arrow.target) for label, arrow in calls] == [
+        ("RunPodSandbox", 1, "sandbox"), ("IP", 1, "address"), ("PullImage", 3, "images"),
         ("StartContainer", 3, "containers"),
     ]
-    assert labels("pod-life", 3) == ["StopContainer", "DEL", "RemovePodSandbox"]
+    assert labels("pod-life", 3) == ["StopContainer", "IP", "RemovePodSandbox"]
     assert [box.id for box in parts("pod-life", 3, Box) if box.removed] == ["address", "containers"]
 
 

@@ -45,7 +45,7 @@
     </div>
     <div class="lane relative column middle">
       {#each placed(bars.rules) as rule, at (at)}<i class="rule absolute" style:left="{rule.at * 100}%" style:--hue={hueOf(rule.tone)}></i>{/each}
-      <div class="track relative" class:unseen={!row}>
+      <div class="track relative" class:unseen={!row} class:has-stretches={[row, ...all].some((each) => each?.stretches.length)}>
         {#each stretches as { start, end, text, tone, hollow, place }, at (at)}
           <span class="stretch absolute flex items-center middle" class:hollow style:left="{start * 100}%" style:width="{(end - start) * 100}%" style:--hue={hueOf(row?.faint ? 'plain' : tone)}>
             {#if text && place !== 'below'}<span class="nowrap weight-650 {place}">{text}</span>{/if}
@@ -99,7 +99,7 @@
     background: linear-gradient(var(--line), var(--line)) center / 100% 0.1em no-repeat;
   }
 
-  :global([data-tall] .panel:only-child) .track {
+  :global([data-tall] .panel:only-child) .has-stretches {
     height: clamp(1.8em, 11em / var(--rows), 4.5em);
   }
 

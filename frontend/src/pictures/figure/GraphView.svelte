@@ -230,6 +230,13 @@
     flex-wrap: nowrap;
   }
 
+  /* Three or more have their numbers above their words. */
+  .upright > .gap:has(> :nth-child(3)) :global(.fig-label) {
+    flex-direction: column;
+    gap: 0;
+    text-align: center;
+  }
+
   .upright > .empty-gap {
     padding: 0.3em;
   }

@@ -24,7 +24,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     definitions = objects.all_of(CUSTOMRESOURCEDEFINITIONS)[-MOST:]
     services = [each for each in objects.all_of(APISERVICES) if dig(each.document, "spec", "service")][-MOST:]
     handlers = {BUILT_IN: Box(id=BUILT_IN, title=localized("Built-in kinds", "내장 종류"), faint=BUILT_IN not in calls)}
-    handlers |= {_group_of(each): _definition(each, calls.get(_group_of(each))) for each in definitions}
+    handlers |= {_group_of(each): _definition(each, calls.get(_group_of(each)), asked) for each in definitions}
     handlers |= {_group_of(each): _api_service(each) for each in services}
     for group in [group for group, call in calls.items() if group not in handlers and call.code == 404][-1:]:
         unknown = localized("unknown", "알 수 없음")
@@ -39,7 +39,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     return figure(Graph(arrows=tuple(arrows), columns=(
         (Box(id=CLIENT, title=CLIENT, symbol="kubectl", faint=not calls),),
         (Border(id="server", title=role_name("kube-apiserver"), tone="blue", items=tuple(handlers.values())),),
-        (_etcd(run, definitions), *(server for _, server in servers)),
+        (_etcd(run, definitions, calls, asked), *(server for _, server in servers)),
     )))
 
 
@@ -88,7 +88,7 @@ def _scalars(values: Any) -> list[tuple[str, Any]]:
     return [(name, value) for name, value in items if isinstance(value, str | int)]
 
 
-def _definition(stored: Stored, call: ApiCall | None) -> Box:
+def _definition(stored: Stored, call: ApiCall | None, asked: Asked) -> Box:
     """With its fields and their rules. A field that a request has violated is red."""
     version = (dig(stored.document, "spec", "versions") or [{}])[0]
     fields = dig(version, "schema", "openAPIV3Schema", "properties", "spec", "properties") or {}
@@ -102,6 +102,7 @@ def _definition(stored: Stored, call: ApiCall | None) -> Box:
     return Box(
         id=_group_of(stored), kind="CustomResourceDefinition", symbol="file", tone="violet", lines=tuple(lines),
         title=shortened(str(dig(stored.document, "spec", "names", "kind")), 30), address=f"object:{stored.id}",
+        added=0 < asked.since_ns <= stored.created_ns,
     )
 
 
@@ -124,12 +125,24 @@ def _server(run: PictureRun, stored: Stored) -> Box:
     )
 
 
-def _etcd(run: PictureRun, definitions: list[Stored]) -> Box | Border:
+def _kept(stored: Stored, call: ApiCall | None, asked: Asked) -> Box:
+    """Fields that the request for its creation did not have are marked: they are defaults."""
+    sent = None
+    if call is not None and call.code == 201 and dig(call.body, "metadata", "name") == stored.name:
+        sent = dict(_scalars(call.body.get("spec")))
+    lines = tuple(
+        Line(text=shortened(f"{name}: {value}", 20), mono=True) if sent is None or name in sent else
+        Line(text=shortened(f"+ {name}: {value}", 22), mono=True, tone="orange")
+        for name, value in _scalars(stored.document.get("spec"))[:MOST]
+    )
+    return Box(id=stored.id, kind=stored.resource.kind, title=shortened(stored.name, 24), tone="green", symbol="file",
+               lines=lines, added=0 < asked.since_ns <= stored.created_ns)
+
+
+def _etcd(run: PictureRun, definitions: list[Stored], calls: Mapping[str, ApiCall], asked: Asked) -> Box | Border:
     groups = {_group_of(each) for each in definitions}
     kept = [
-        Box(id=each.id, kind=each.resource.kind, title=shortened(each.name, 24), tone="green",
-            lines=tuple(Line(text=shortened(f"{name}: {value}", 20), mono=True)
-                        for name, value in _scalars(each.document.get("spec"))[:MOST]))
+        _kept(each, calls.get(each.resource.group), asked)
         for each in run.projections.objects.by_key.values() if each.resource.group in groups
     ]
     if kept:

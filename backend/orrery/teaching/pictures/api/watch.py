@@ -49,8 +49,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     messages.sort(key=lambda message: message[0].id)
     arrows = _counted([arrow for event, arrow in messages if event.time_ns >= asked.since_ns])
     arrows += tuple(
-        Arrow(source=SERVER, target=client.id, label=localized("watch: silent", "watch: 조용함"), tone="teal",
-              dashed=True, head=False)
+        Arrow(source=SERVER, target=client.id, label=localized("watch\nno events", "watch\n이벤트 없음"),
+              tone="teal", dashed=True, head=False)
         for client, own in zip(clients, by_user.values(), strict=True)
         if own and _is_open(own[-1]) and all(client.id not in (arrow.source, arrow.target) for arrow in arrows)
     )
@@ -161,6 +161,8 @@ def _objects(holder: str, names: list[str], first: set[str], stored: list[str], 
     ][:MOST_NAMED]
     count = len(names) - sum(not box.missing for box in own)
     title = localized("Objects: {count}", "오브젝트 {count}개", count=count)
+    if own:
+        title = localized("Others: {count}", "그 외 {count}개", count=count)
     rest = Box(id=f"{holder} objects", title=title, symbol="layers", tone="blue", stack=count)
     return rest, *own
 

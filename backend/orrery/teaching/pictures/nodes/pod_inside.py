@@ -112,13 +112,14 @@ def _rights(run: PictureRun, pods: list[Pod]) -> Graph:
     ]
     more = sum(len(each[MOST_CAPABILITIES:]) for each in (setup["dropped"], setup["added"]))
     kubelet, runtime = kubelet_box(run, node_of(pod)), runtime_box(run, node_of(pod))
+    kubelet = kubelet.model_copy(update={"chips": (Line(text="securityContext", tone="orange"),)})
     box = _container_box(run, pod, name)
     container = Border(
         id=box.id, title=box.title, state=box.state, tone=box.tone, items=tuple(rights), per_row=2,
         note=shared_words.AND_COUNT_MORE.filled({"count": more}) if more else "",
     )
     return Graph(columns=((kubelet, runtime), (container,)), arrows=(
-        Arrow(source=kubelet.id, target=runtime.id, label="securityContext", number=1, tone="orange"),
+        Arrow(source=kubelet.id, target=runtime.id, number=1, tone="orange"),
         Arrow(source=runtime.id, target=container.id, label=localized("starts", "시작"), number=2, tone="orange"),
     ))
 

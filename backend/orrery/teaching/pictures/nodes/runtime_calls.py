@@ -1,5 +1,6 @@
 """The kubelet's calls to the container runtime for one Pod, with the things that they made or removed."""
 
+import re
 from itertools import islice
 
 from orrery.kernel import MessageSent, TraceEvent, localized
@@ -49,14 +50,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     ordered = [calls[number] for number in sorted(calls)]
     last = {_subject_of(call.kind): call for call in ordered}
     rows = [
-        (call.id, Arrow(source=kubelet.id, target=thing, label=call.kind, tone="orange",
+        (call.id, Arrow(source=kubelet.id, target=thing, label=_breakable(call.kind), tone="orange",
                         count=sum(each.kind == call.kind for each in ordered)))
         for thing, call in last.items()
     ]
     given = [event for event in network if not event.error][-1:]
     rows += [
-        (event.id, Arrow(source=CNI, target=ADDRESS, label="ADD", tone="pink") if event.command == "ADD" else
-         Arrow(source=ADDRESS, target=CNI, label=event.command, tone="pink"))
+        (event.id, Arrow(source=CNI, target=ADDRESS, label="IP", tone="pink") if event.command == "ADD" else
+         Arrow(source=ADDRESS, target=CNI, label="IP", tone="pink"))
         for event in given
     ]
     images = Box(id=IMAGES, title=shared_words.IMAGES, symbol="layers", tone="blue", stack=len(pulls))
@@ -68,6 +69,11 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         arrows=tuple(arrow.model_copy(update={"number": number})
                      for number, (_, arrow) in enumerate(sorted(rows, key=lambda row: row[0]), 1)),
     ))
+
+
+def _breakable(call: str) -> str:
+    """A phone has room for only one of its words in a line."""
+    return re.sub("(?<=[a-z])(?=[A-Z])", "\u200b", call)
 
 
 def _subject_of(call: str) -> str:

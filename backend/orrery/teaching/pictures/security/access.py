@@ -96,7 +96,8 @@ def _add_path(paths: _Paths, request: JudgedRequest) -> None:
     result = paths.add(3, _result(request, action))
     if binding is None:
         gap = Box(
-            id=f"gap {event.namespace}", title=_binding_kind(event.namespace), state=_MISSING, tone="bad", missing=True
+            id=f"gap {event.namespace}", title=_binding_kind(event.namespace), state=_MISSING, tone="bad", missing=True,
+            symbol="key",
         )
         paths.add(1, _scope(event.namespace, gap))
         paths.join(user, gap.id, holds=False)
@@ -130,7 +131,7 @@ def _add_escalation(paths: _Paths, request: JudgedRequest) -> None:
     wanted = Box(
         id="wanted", kind=shortened(str(sent.get("kind", event.resource)), LONGEST), tone="bad", missing=True,
         title=shortened(str(dig(sent, "metadata", "name") or event.name), LONGEST),
-        state=localized("not created", "생성 거부"),
+        state=localized("not created", "생성 거부"), symbol="key",
     )
     paths.add(1, _scope(event.namespace, wanted))
     paths.join(user, wanted.id, holds=False)
@@ -185,7 +186,7 @@ def _binding_kind(namespace: str) -> str:
 def _binding_box(binding: _Binding) -> Box:
     return Box(
         id=f"binding {binding.namespace}/{binding.name}", kind=_binding_kind(binding.namespace),
-        title=shortened(binding.name, LONGEST), tone="blue",
+        title=shortened(binding.name, LONGEST), tone="blue", symbol="key",
     )
 
 
