@@ -5,6 +5,7 @@ from orrery.cluster.config import CloudConfig
 from orrery.kernel import MINUTE, localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import NODES, SERVICES
+from orrery.teaching.pictures.network.proxied import connections
 from orrery.teaching.scenes import callers, focus, manifests, state, terminal
 from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wait, say
 
@@ -45,6 +46,11 @@ def _ask(run: SceneRun) -> None:
     terminal.type_line(run, "ask", f"curl -sS http://{_address(run)}", host=run.cluster.config.client.name)
 
 
+def _entered_node(run: SceneRun) -> str:
+    """Where the load balancer has sent the request."""
+    return f"host:{connections(run, 'default/hello', run.step_ns)[-1].source}"
+
+
 SCENE = Scene(
     id="load-balancer",
     title=localized("Load balancers of a cloud", "클라우드의 로드 밸런서"),
@@ -71,7 +77,7 @@ SCENE = Scene(
         Expect("by a Pod", lambda run: "Hello" in terminal.output(run, "ask")),
         say("The load balancer passes a request to a node, whose rules send it straight to a Pod.",
             "로드 밸런서가 요청을 노드로 넘기면, 노드의 규칙이 곧바로 Pod로 보냅니다.",
-            focus.picture("service-rules", callers.SERVICE)),
+            focus.picture("service-rules", callers.SERVICE, _entered_node)),
         Do("delete a machine", lambda run: terminal.type_line(run, "delete", "cloud delete worker-4")),
         Wait("its Node is gone", lambda run: state.stored(run, NODES, "worker-4", "") is None, 3 * MINUTE),
         say("The machine worker-4 is deleted in the cloud, so the controller deletes its Node too.",
