@@ -193,6 +193,11 @@
     visibility: hidden;
   }
 
+  /* A scheduling decision takes the place of what is on the workers. */
+  .overview:has(:global([data-deciding])) .workers :global(:is(.parts, .pods, [data-testid='worker-wait'])) {
+    opacity: 0;
+  }
+
   .addons {
     --line-width: 8em;
     grid-area: 1 / 1 / 4 / 2;

@@ -41,7 +41,7 @@
   {@const verdict = verdicts.get(node)}
   {@const { refusal = null, evicts = null, wins = null, scores = [] } = verdict ?? {}}
   {@const hue = evicts ? 'amber' : refusal ? 'red-ink' : wins || drawn === node ? 'ok' : 'line-strong'}
-  <div class="frame fig-loose" class:open={isOpen} class:marked={hue !== 'line-strong'} style:translate="{rect.x}px {rect.y}px" style:width="{rect.w}px" style:height="{rect.h}px" style:--hue="var(--{hue})" style:--title-y="{title?.y ?? 0}px" style:--title-h="{title?.h ?? 0}px" data-testid="verdict-{node}">
+  <div class="frame fig-loose" class:open={isOpen} data-deciding={isOpen || undefined} class:marked={hue !== 'line-strong'} style:translate="{rect.x}px {rect.y}px" style:width="{rect.w}px" style:height="{rect.h}px" style:--hue="var(--{hue})" style:--title-y="{title?.y ?? 0}px" style:--title-h="{title?.h ?? 0}px" data-testid="verdict-{node}">
     {#if isOpen}
       <div class="panel column" class:dim={isChosen && !wins}>
         <FreeRoom {node} asks={decision[0]!} isShown={scores.length === 0} />
@@ -87,8 +87,6 @@
     height: calc(var(--title-y) - 0.2em);
     gap: 0.25em;
     padding: 0.35em 0.55em 0.1em;
-    border-radius: 0.7em 0.7em 0 0;
-    background: color-mix(in srgb, var(--ground) 95%, transparent);
   }
 
   .dim > :global(*) {
