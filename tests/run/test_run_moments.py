@@ -67,7 +67,8 @@ def test_filters_and_scores_are_those_of_the_decision():
     decision = list(run.projections.recent.of(SchedulingDecision))[-1]
     totals = {each.node: each.total for each in decision.nodes if each.passed}
     assert {node: sum(each[node] for each in (same, *others)) for node in same} == totals
-    assert next(each for each in moments if each.kind == "choice").node == decision.selected
+    choice = next(each for each in moments if each.kind == "choice")
+    assert (choice.node, choice.label.en) == (decision.selected, "best: free resources")
 
     refused = after(run, sized("huge", "5"))[-1]
     assert (refused.kind, refused.is_last) == ("refused", True)

@@ -429,6 +429,11 @@
     margin: 0 0.6em 0 0;
   }
 
+  /* The followed Pod waits in this place. */
+  .flat:not(.upright):has(:global([data-waits])) .waiting {
+    opacity: 0;
+  }
+
   .flat .addons {
     grid-area: addons;
   }

@@ -39,7 +39,7 @@ def parts_of(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
         ), {"nodes": tuple(NodeResult(node=each.node) for each in passed)})
     scored = [each for each in passed if each.total is not None]
     yield from _scores(scored)
-    yield from _choice(decision, decision.selected, is_scored=bool(scored))
+    yield from _choice(decision, decision.selected, scored)
 
 
 def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
@@ -128,7 +128,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
             ), {"label": label, "tone": tone, "nodes": tuple(more)})
 
 
-def _choice(decision: SchedulingDecision, node: str, *, is_scored: bool) -> Iterator[DecisionPart]:
+def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     name = cut(node, 24)
     if decision.ties > 1:
         tied = tuple(NodeResult(node=each) for each in sorted({*decision.tied, node}))
@@ -138,10 +138,28 @@ def _choice(decision: SchedulingDecision, node: str, *, is_scored: bool) -> Iter
         ), {"nodes": tied, "node": node})
         sentence = localized("The lot falls on {node}.", "{node}(이/가) 뽑혔습니다.", node=name)
         label = localized("drawn by lot", "무작위 선택")
-    elif is_scored:
+    elif lead := _lead(node, scored):
+        plugin, what = lead
+        sentence = localized(
+            "{node} has the highest score, mostly through {plugin}.",
+            "{node}의 점수가 가장 높습니다. {plugin}의 몫이 가장 큽니다.", node=name, plugin=plugin,
+        )
+        label = localized("best: {what}", "최고: {what}", what=what)
+    elif scored:
         sentence = localized("{node} has the highest score.", "{node}의 점수가 가장 높습니다.", node=name)
         label = localized("highest score", "최고점")
     else:
         sentence = localized("The Pod gets {node}, without scores.", "점수 없이 {node}(으로/로) 정해집니다.", node=name)
         label = localized("only choice", "유일한 후보")
     yield DecisionPart("choice", sentence, {"label": label, "node": node})
+
+
+def _lead(node: str, scored: Sequence[NodeVerdict]) -> tuple[str, str] | None:
+    """The plugin that puts the winner furthest ahead of the second best, and what it rewards."""
+    winner = next((each for each in scored if each.node == node), None)
+    second = max((each for each in scored if each.node != node), key=lambda each: each.total or 0, default=None)
+    if winner is None or second is None or not winner.scores:
+        return None
+    theirs = {score.plugin: score.weighted for score in second.scores}
+    best = max(winner.scores, key=lambda score: score.weighted - theirs.get(score.plugin, 0))
+    return best.plugin, scorer_words(best.plugin, 0)[0]

@@ -79,7 +79,7 @@
     <i class="dot fig-loose circle" style:translate="{dotAt.x}px {dotAt.y}px" style:--hue={hueOf(moment.tone === 'bad' ? 'bad' : (PROTOCOLS[moment.protocol].colour.slice(2) as Tone))} data-testid="message-dot"></i>
   {/if}
   {#if card}
-    <div class="followed fig-loose" class:unseen={!cardAt} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
+    <div class="followed fig-loose" class:unseen={!cardAt} data-waits={card.place === 'waiting' || (movesCard && !hasArrived && card.last === 'waiting') || undefined} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
       <ObjectCard {card} roomEm={(rects.get('slot')?.w ?? (rects.get(`host:${card.node}`)?.w ?? room.w) - fit.em) / fit.em} filled={travelled} isOnNode={card.place === 'node' && (!movesCard || hasArrived)} />
     </div>
   {/if}
