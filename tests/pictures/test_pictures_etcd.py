@@ -125,3 +125,9 @@ def test_a_restore_keeps_exactly_what_the_snapshot_has() -> None:
     assert restored.end == rows["before.db"].stretches[0].end == lost.start
     (undone,) = parts_of(rows["shop"], Pin)
     assert lost.start <= undone.at < lost.end and undone.tone == "ok"
+
+
+def test_a_damaged_copy_is_red_only_where_it_differs():
+    files = titled("etcd-backup", 2, Box)
+    assert {chip.tone for chip in files["etcd.db"].chips} == {"ok"}
+    assert sorted(chip.tone for chip in files["damaged.db"].chips) == ["bad", *["ok"] * 5]

@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from scene_figures import parts_of, text_of
+from scene_figures import parts_of, shown_by, text_of
 
 from orrery.cluster import default_config
 from orrery.records.figures import Border, Box, Figure, Graph
@@ -48,7 +48,12 @@ def test_what_still_exists_leaves_no_ghost() -> None:
 
 
 def test_rules_that_are_gone_are_crossed_out() -> None:
-    ids = ["cordon:worker-1", "taint:worker-1/gpu:NoSchedule", "label:worker-1/disk"]
+    ids = ["taint:worker-1/gpu:NoSchedule", "label:worker-1/disk"]
     assert removed(drawn(node(*(Box(id=each, title=each) for each in ids)), node())) == [(id, "removed") for id in ids]
     rule = Box(id="rule:worker-1/KUBE-SEP-OLD", title="all the rest")
     assert removed(drawn(node(rule), node(), "service-rules")) == [(rule.id, "removed")]
+
+
+def test_a_lifted_cordon_is_no_ghost_but_an_open_node() -> None:
+    boxes = list(parts_of(shown_by("drain")[2].figure, Box))
+    assert [text_of(box.title) for box in boxes if not box.id.startswith("pod:")] == ["open again", "has no Pods"]

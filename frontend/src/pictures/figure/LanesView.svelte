@@ -38,7 +38,7 @@
 <div class="lanes grid" class:upright={fit.upright} class:crowded={fit.upright && heads.length > 3} style:grid-template="auto repeat({rows.length * perRow}, auto) 0.4em / repeat({2 * heads.length}, minmax(min-content, 1fr))" style:--air="{Math.max(0, Math.min(1.1, (11 - rows.length) * 0.16))}em">
   {#each heads as head, index (head.id)}
     <div class="head grid" style:grid-column="{2 * index + 1} / span 2"><Reserved now={head.now} versions={head.versions}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved></div>
-    <i class="lifeline" class:unseen={!head.now} style:grid-column={2 * index + 2}></i>
+    <i class="lifeline" class:unseen={!head.now} class:hub={head.now && head.now.tone !== 'plain' && heads.filter(({ now }) => now?.tone !== 'plain').length === 1} style:--hue={hueOf(head.now?.tone ?? 'plain')} style:grid-column={2 * index + 2}></i>
   {/each}
   {#each rows as { now, versions: all }, index (index)}
     {#each distinct(all) as [key, arrow] (key)}{@render message(arrow, index, true)}{/each}
@@ -102,6 +102,15 @@
   .lifeline {
     grid-row: 2 / -1;
     border-left: 0.1em solid var(--line-strong);
+  }
+
+  /* The only lane with a colour is the one that all is about. */
+  .hub {
+    width: 1.1em;
+    margin-left: -0.55em;
+    border: 0;
+    border-radius: 0.3em;
+    background: color-mix(in srgb, var(--hue) 45%, transparent);
   }
 
   .note {

@@ -42,6 +42,12 @@ test('requests add up on their arrows, and earlier ones are left out', () => {
   expect(arrows.map(({ target, label, count }) => [target, label, count])).toEqual([[service.address, '200 OK', 20], ['pod:db-1-0', '×11', 1], ['pod:db-1-1', '×9', 1]]);
 });
 
+test('requests for different paths have different colours, and their paths', () => {
+  const traffic = ['/', '/cart'].map((path, at) => way('pod:proxy', { asked: `shop.example.com${path}`, server: `pod:db-1-${at}` }));
+  const { arrows } = draw(db.records, [...db.pods, pod('proxy')], traffic).graph;
+  expect(arrows.map(({ label, tone }) => [label, tone])).toEqual([['/\n200 OK', 'pink'], ['/cart\n200 OK', 'blue']]);
+});
+
 test('a dropped request ends at the border, which looks different once a rule admits something', () => {
   const drawn = (...policies: AppRecord[]) => draw([...db.records, service, ...policies], [...db.pods, pod('guest')], [way('pod:guest', { ended: 'ingress', result: 'dropped' })]).graph;
   const fence = (graph: Graph) => things(graph).find(({ id }) => id === graph.arrows.find(({ refused }) => refused)?.target);

@@ -6,12 +6,14 @@ import type { Arrow, TrafficRecord } from '../../wire';
 import { isRefused } from './applications';
 
 const MOST_BETWEEN_TWO = 4;
+const ROUTE_TONES = ['pink', 'blue', 'orange', 'violet'] as const;
 
 /** `stopsOf`: the boxes that a request passed, from its client to where it ended. */
 export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: TrafficRecord) => string[]): Arrow[] {
+  const routes = [...new Set(traffic.filter(({ protocol, asked, ended }) => protocol === 'traffic' && asked && ended === 'ok').map(({ asked }) => asked))].sort();
   const legs = traffic.flatMap((way) => {
     const stops = stopsOf(way).filter((stop, index, all) => stop !== all[index - 1]);
-    return stops.slice(1).map((target, index) => legOf(way, stops[index]!, target, index === 0, index === stops.length - 2));
+    return stops.slice(1).map((target, index) => legOf(way, stops[index]!, target, index === 0, index === stops.length - 2, routes.length > 1 && way.ended === 'ok' ? ROUTE_TONES[routes.indexOf(way.asked)] : undefined));
   });
   const merged = [...groupBy(legs, ({ source, target, label, tone }) => JSON.stringify([source, target, label, tone])).values()].map((same) => {
     const count = same.reduce((sum, leg) => sum + leg.count, 0);
@@ -28,11 +30,11 @@ export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: 
   });
 }
 
-/** The answer stands at the client, a reason where the request was refused. */
-function legOf(way: TrafficRecord, source: string, target: string, isFirst: boolean, isLast: boolean): Arrow & { isFirst: boolean; isLast: boolean } {
+/** The answer stands at the client, a reason where the request was refused. `routeTone`: tells it from requests for other hosts or paths. */
+function legOf(way: TrafficRecord, source: string, target: string, isFirst: boolean, isLast: boolean, routeTone?: Arrow['tone']): Arrow & { isFirst: boolean; isLast: boolean } {
   const [refused, result] = [isRefused(way), localize(way.result).replace(': ', ':\n')];
-  const question = isFirst && (way.protocol === 'dns' || !way.client.startsWith('pod:')) ? way.asked : '';
+  const question = isFirst && (way.protocol === 'dns' || !way.client.startsWith('pod:')) ? way.asked : isFirst && routeTone ? way.asked.replace(/^[^/]*/, '') : '';
   const label = [question, (refused ? isLast : isFirst) ? result : ''].filter(Boolean).join('\n');
   const isBad = refused || (way.ended === 'error' && isFirst);
-  return { ...arrow(source, target, { label, count: way.count, tone: isBad ? 'bad' : way.protocol === 'dns' ? 'teal' : 'ok', refused: refused && isLast, dashed: refused }), isFirst, isLast };
+  return { ...arrow(source, target, { label, count: way.count, tone: isBad ? 'bad' : way.protocol === 'dns' ? 'teal' : (routeTone ?? 'ok'), refused: refused && isLast, dashed: refused }), isFirst, isLast };
 }

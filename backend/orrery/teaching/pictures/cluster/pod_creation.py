@@ -62,7 +62,10 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         RUNTIME: component(steps[13].target) if 13 in steps else localized("Runtime", "런타임"),
     }
     used = {end for arrow in arrows for end in (arrow.source, arrow.target)}
-    lanes = tuple(Box(id=lane, title=title, faint=lane not in used) for lane, title in titles.items())
+    lanes = tuple(
+        Box(id=lane, title=title, faint=lane not in used, tone="blue" if lane == API else "plain")
+        for lane, title in titles.items()
+    )
     return figure(Lanes(lanes=lanes, arrows=arrows))
 
 

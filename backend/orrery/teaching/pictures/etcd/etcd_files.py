@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from functools import lru_cache
 from hashlib import sha256
+from zlib import crc32
 
 from orrery.etcd.backup import archive, snapshot_file
 from orrery.etcd.backup.archive import ArchiveError
@@ -10,7 +11,7 @@ from orrery.etcd.backup.snapshot_file import SUM_BYTES, SnapshotError
 from orrery.teaching.pictures.etcd import etcd_state
 from orrery.teaching.pictures.picture import Asked, PictureRun
 
-MOST_FILES = 4
+MOST_FILES, PARTS = 4, 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,7 @@ class BackupContents:
     last: int = 0
     stored_sum: str = ""
     actual_sum: str = ""
+    part_sums: tuple[int, ...] = ()  # of equal parts of a snapshot's bytes, to find where a copy differs
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,4 +83,5 @@ def _contents(data: bytes, is_archive: bool) -> BackupContents | None:
     except SnapshotError:
         revision = 0
     sums = data[-SUM_BYTES:].hex()[:8], sha256(data[:-SUM_BYTES]).hexdigest()[:8]
-    return BackupContents(False, len(data), 0, revision, *sums)
+    parts = (data[len(data) * at // PARTS : len(data) * (at + 1) // PARTS] for at in range(PARTS))
+    return BackupContents(False, len(data), 0, revision, *sums, tuple(map(crc32, parts)))

@@ -49,10 +49,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         name = shortened(branch.removeprefix(path[-2]) if len(path) > 1 else branch, 26) or branch
         if branch in opened:
             box = _opened(run, member, branch, name, asked.all("field"))
+        elif (known := run.projections.objects.by_key.get(branch)) is not None:
+            box = Box(id=f"key:{branch}", title=name, kind=known.resource.kind, tone="green",
+                      added=0 < asked.since_ns <= known.created_ns)
         else:
             is_counted = (not opened or branch in others) and branch.endswith(("/", "…"))
             count = etcd_words.keys(counts[branch])
-            box = Box(id=f"key:{branch}", title=name, state=count if is_counted else "", faint=branch in others)
+            box = Box(id=f"key:{branch}", title=name, state=count if is_counted else "", faint=branch in others,
+                      symbol="etcd" if len(path) == 1 else "")
         columns[len(path) - 1].append(box)
         if len(path) > 1:
             arrows.append(Arrow(

@@ -25,6 +25,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     arrows = []
     for file in files:
         box = file_box(file, sums=sums)
+        if sums:
+            box = box.model_copy(update={"chips": _parts(file, files)})
         original = originals.setdefault(file.contents.stored_sum, box)
         item = Border(id=f"disk of {box.id}", title=file.host, items=(box,)) if is_spread else box
         (first if original is box else second).append(item)
@@ -37,6 +39,14 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     arrows += [Arrow(source=etcd.id, target=box.id, label=localized("save", "저장"), tone="green", thick=True)
                for box in originals.values()]
     return figure(Graph(columns=((etcd,), tuple(first), tuple(second)), arrows=tuple(arrows)))
+
+
+def _parts(file: BackupFile, files: list[BackupFile]) -> tuple[Line, ...]:
+    """A cell for each part of its bytes, red where it differs from an intact file with the same checksum."""
+    own = file.contents
+    whole = next((each.contents for each in files if each.contents.actual_sum == own.stored_sum), None)
+    pairs = zip(own.part_sums, whole.part_sums, strict=True) if whole is not None else ()
+    return tuple(Line(text="", tone="ok" if mine == theirs else "bad") for mine, theirs in pairs)
 
 
 def file_box(file: BackupFile, *, sums: bool = False) -> Box:

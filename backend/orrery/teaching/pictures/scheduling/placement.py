@@ -151,6 +151,10 @@ class _Placement:
         if dig(node, "spec", "unschedulable"):
             yield Box(id=f"cordon:{name}", title=CORDONED, symbol="lock", tone="orange",
                       round=True)
+        elif self._was_cordoned(name):
+            yield Box(id=f"cordon:{name}", title=localized("open again", "다시 열림"), tone="ok", round=True)
+            if all(node_name_of(pod) != name for pod in self.pods):
+                yield Box(id=f"empty:{name}", title=localized("has no Pods", "Pod가 없음"), missing=True)
         for taint in dig(node, "spec", "taints") or ():
             if taint["key"] != f"{BUILT_IN_TAINTS}unschedulable":
                 yield Box(
@@ -159,7 +163,18 @@ class _Placement:
                 )
         for key, value in labels_of(node).items():
             if key in self.keys and key not in (ZONE, HOSTNAME):
-                yield Box(id=f"label:{name}/{key}", title=placing.label_words(key, value), tone="violet", round=True)
+                selected = {dig(pod, "spec", "nodeSelector", key) for pod in self.pods} - {None}
+                yield Box(id=f"label:{name}/{key}", title=placing.label_words(key, value), tone="violet", round=True,
+                          faint=bool(selected) and value not in selected)
+
+    def _was_cordoned(self, name: str) -> bool:
+        """At the picture's instant."""
+        versions = self.run.projections.object_versions
+        past = versions.past(NODES, "", name)
+        earlier = past.at(self.asked.since_ns) if past is not None else None
+        if past is None or earlier is None:
+            return False
+        return bool(dig(versions.document(past, earlier), "spec", "unschedulable"))
 
     # -- Pods
 
@@ -263,7 +278,7 @@ def _taint_id(node: str, taint: Object) -> str:
 
 
 def _is_removed(run: PictureRun, box_id: str) -> bool:
-    """Whether a node's cordon, taint or label is gone."""
+    """Whether a node's taint or label is gone."""
     kind, _, rest = box_id.partition(":")
     name, _, key = rest.partition("/")
     stored = run.projections.objects.get(NODES, "", name)
@@ -271,9 +286,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
         return False
     if kind == "taint":
         return all(_taint_id(name, each) != box_id for each in dig(stored.document, "spec", "taints") or ())
-    if kind == "label":
-        return key not in labels_of(stored.document)
-    return kind == "cordon" and not dig(stored.document, "spec", "unschedulable")
+    return kind == "label" and key not in labels_of(stored.document)
 
 
 PICTURE = Picture(

@@ -84,7 +84,8 @@ SCENE = Scene(
         Wait("it answers", lambda run: finished(run, "refused")),
         say("One bit flips in a copy, and its checksum no longer matches. etcdutl refuses to restore it.",
             "복사본의 비트 하나가 뒤집히자 체크섬이 맞지 않습니다. etcdutl이 복원을 거부합니다.",
-            focus.picture("snapshots", SAVED, f"file:cp-1:{DAMAGED}", focus.part("sums"))),
+            focus.together(focus.picture("snapshots", SAVED, f"file:cp-1:{DAMAGED}", focus.part("sums")),
+                           focus.output("refused", "Error", only="^Error", width=44))),
         Expect("it is refused", lambda run: "Error: expected sha256 [" in output(run, "refused")),
         Expect("nothing was made", lambda run: not run.kernel.hosts["cp-1"].disk.list("/tmp/restored/member/wal")),
         Do("ask for the hashes", lambda run: terminal.type_line(

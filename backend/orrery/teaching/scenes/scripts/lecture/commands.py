@@ -1,5 +1,7 @@
 """The lecture's commands in terminals: some answer at once, others stream while a Deployment starts."""
 
+from collections.abc import Sequence
+
 from orrery.cluster import ClusterConfig, default_config
 from orrery.kernel import localized
 from orrery.machinery.objects import uid_of
@@ -67,8 +69,8 @@ def _leader_is_told(run: SceneRun) -> bool:
     )
 
 
-def _static_pods(run: SceneRun) -> list[str]:
-    return [f"pod:{uid_of(pod)}" for name in CONTROL_PLANE
+def _static_pods(run: SceneRun, names: Sequence[str] = CONTROL_PLANE) -> list[str]:
+    return [f"pod:{uid_of(pod)}" for name in names
             if (pod := state.stored(run, PODS, f"{name}-cp-1", "kube-system"))]
 
 
@@ -103,7 +105,8 @@ SCENE = Scene(
         Expect("the control plane's Pods", _system_is_told),
         say("etcd and the API server answer their health checks.",
             "etcd와 API 서버가 헬스 체크에 정상으로 응답합니다.",
-            focus.together(focus.picture("members"), focus.output("health", "is healthy", last=1, width=70),
+            focus.together(focus.picture("node-list", "host:cp-1", lambda run: _static_pods(run, CONTROL_PLANE[:2])),
+                           focus.output("health", "is healthy", last=1, width=70),
                            focus.output("healthz", "ok"))),
         Expect("etcd is well, asked inside its Pod", lambda run: (
             "https://127.0.0.1:2379 is healthy: successfully committed proposal: took = " in output(run, "health"))),
