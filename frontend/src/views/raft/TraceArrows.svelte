@@ -9,7 +9,7 @@
   const { traces, path, w, h }: { traces: readonly Trace[]; path: (source: string, target: string) => [Point, Point] | null; w: number; h: number } = $props();
   /** With more arrows, only the longest of each kind has words. */
   const MOST_WORDED = 3;
-  const [WORDS, BEYOND_REPLY] = [100, 56];
+  const [WORDS, BEYOND_REPLY] = [125, 56];
   const HUES = { ask: 'violet', granted: 'ok', refused: 'red-ink', append: 'violet', snapshot: 'violet' };
 
   const arrows = $derived(

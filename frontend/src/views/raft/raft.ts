@@ -101,7 +101,7 @@ function spread(count: number, centre: Point, rx: number, ry: number): Point[] {
   const at = (angle: number) => ({ x: centre.x + rx * Math.cos(angle), y: centre.y + ry * Math.sin(angle) });
   const STEPS = 1440;
   const from = count === 2 ? Math.PI : -Math.PI / 2;
-  if (count === 4) return ([[-1, -1], [1, -1], [1, 1], [-1, 1]] as const).map(([x, y]) => ({ x: centre.x + x * Math.min(rx, 1.8 * ry), y: centre.y + y * ry }));
+  if (count === 4) return ([[-1, -1], [1, -1], [1, 1], [-1, 1]] as const).map(([x, y]) => ({ x: centre.x + x * Math.min(rx, 1.4 * ry), y: centre.y + y * ry }));
   if (count < 4) return Array.from({ length: count }, (_, i) => at(from + (2 * Math.PI * i) / count));
   const points = Array.from({ length: STEPS + 1 }, (_, i) => at(from + (2 * Math.PI * i) / STEPS));
   const run = [0];
