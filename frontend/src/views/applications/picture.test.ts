@@ -45,7 +45,7 @@ test('requests add up on their arrows, and earlier ones are left out', () => {
 test('requests for different paths have different colours, and their paths', () => {
   const traffic = ['/', '/cart'].map((path, at) => way('pod:proxy', { asked: `shop.example.com${path}`, server: `pod:db-1-${at}` }));
   const { arrows } = draw(db.records, [...db.pods, pod('proxy')], traffic).graph;
-  expect(arrows.map(({ label, tone }) => [label, tone])).toEqual([['/\n200 OK', 'pink'], ['/cart\n200 OK', 'blue']]);
+  expect(arrows.map(({ label, tone }) => [label, tone])).toEqual([['/\n200 OK', 'blue'], ['/cart\n200 OK', 'violet']]);
 });
 
 test('a dropped request ends at the border, which looks different once a rule admits something', () => {

@@ -6,7 +6,7 @@ import type { Arrow, TrafficRecord } from '../../wire';
 import { isRefused } from './applications';
 
 const MOST_BETWEEN_TWO = 4;
-const ROUTE_TONES = ['pink', 'blue', 'orange', 'violet'] as const;
+const ROUTE_TONES = ['blue', 'violet', 'orange', 'teal'] as const;
 
 /** `stopsOf`: the boxes that a request passed, from its client to where it ended. */
 export function requestArrows(traffic: readonly TrafficRecord[], stopsOf: (way: TrafficRecord) => string[]): Arrow[] {
