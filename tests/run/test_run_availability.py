@@ -142,3 +142,19 @@ def test_each_role_has_standing_watches_until_its_api_server_ends():
     assert roles >= {"kube-scheduler", "kube-controller-manager", "worker-1/kubelet", "worker-3/kubelet"}
     cluster.fault("crash-process", 1, component="cp-1/kube-apiserver")
     assert cluster.records("watches") == []
+
+
+def test_requests_that_fail_while_all_pods_work_are_counted():
+    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},
+        spec: {podSelector: {matchLabels: {app: cart}}, policyTypes: [Ingress]}}""")
+    cluster.wait(15)
+    (erring,) = cluster.downtimes("frontend")
+    assert cluster.states() == ALL_UP and erring.is_erring and erring.failed > 3 and seconds(erring) > 5
+    assert cluster.why(erring.id)[0].startswith("frontend: requests failed for ")
+
+
+def test_a_service_with_ready_pods_at_another_port_is_down_from_the_beginning():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE} --target-port=8080; sleep 10")
+    assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 8080."

@@ -41,7 +41,7 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
 def test_a_crash_without_pods_harms_nobody():
     cluster = WatchedCluster()
     cluster.fault("crash-host", 1, host="worker-2")
-    assert cluster.closing_line().startswith("No Service is down: worker-2 ran only the Pods that belong to it")
+    assert cluster.closing_line().startswith("No Service went down: worker-2 ran only the Pods that belong to it")
     cluster.fault("restart-host", 30, host="worker-2")
     assert cluster.closing_line() == "worker-2 is back."
 
@@ -62,9 +62,9 @@ def test_with_replicas_only_some_requests_fail():
     cluster = WatchedCluster()
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
-    assert cluster.closing_line() == "No Service is down, but some requests to web go to dead Pods."
+    assert cluster.closing_line() == "No Service went down, but some requests to web go to dead Pods."
     cluster.wait(70)
-    assert cluster.closing_line().startswith("No Service was down. For ")
+    assert cluster.closing_line().startswith("No Service went down. For ")
     cluster.fault("restart-host", 40, host="worker-2")
     assert cluster.closing_line().endswith("worker-2 is back before any eviction, so it keeps its Pods.")
     assert cluster.records("consequence")[0].improvement is None
@@ -113,3 +113,13 @@ def test_a_crash_is_told_apart_from_an_older_outage_and_a_deleted_application_ha
     assert cluster.closing_line() == "The shop application is down, because cart has no Pods."
     cluster.run("kubectl delete namespace shop", limit_s=90)
     assert cluster.closing_line() == "" and cluster.states() == {}
+
+
+def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
+    cluster = WatchedCluster()
+    cluster.apply(
+        DATABASE.replace("spec: {containers", "spec: {nodeSelector: {kubernetes.io/hostname: worker-3}, containers")
+    )
+    cluster.fault("crash-host", 1, host="worker-3")
+    assert cluster.closing_line() == "db is down, because the Pods of db may run only on worker-3."
+    assert cluster.records("consequence")[0].improvement is None

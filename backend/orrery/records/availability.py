@@ -42,6 +42,7 @@ class DowntimeRecord(Model):
     from_ns: int
     until_ns: int | None = None
     failed: int = 0             # requests
+    is_erring: bool = False     # its endpoints work, but requests fail; `until_ns` is the latest of them
 
 
 class Improvement(Model):

@@ -73,7 +73,7 @@
   const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
   const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone ? !hasClosingLine() : toasts.items.length === 0));
 
-  $effect(() => store.setShowsNoMessages(['terminal', 'objects'].includes(route.view) && !side.two));
+  $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications'].includes(route.view) && !side.two));
 
   onMount(() => {
     void attempt(access.start());

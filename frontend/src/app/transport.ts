@@ -18,6 +18,7 @@ export function playOrPause(): void {
 }
 
 export function goOn(step: Step): void {
+  if (store.isBehind && step !== 'milestone' && store.playback.delay.step(store.recording.live.moments)) return;
   store.isPausedHere = false;
   if (store.isBehind) store.backToLive();
   else if (!store.live) void stepForward(step);

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 b5d1d96bd6db5a98d10cf43997e1cd42055a7fc26dbc82e271d1e541949eee0b
+// schema sha256 f51579e36fe9b551913e2ecbc42be8a5b4eb59fc67aab648fe5025dfbb0f5c55
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -768,6 +768,7 @@ export interface DowntimeRecord {
   failed: number;
   from_ns: number;
   id: string;
+  is_erring: boolean;
   is_starting: boolean;
   service: string;
   state: "up" | "partly" | "down" | "failing";

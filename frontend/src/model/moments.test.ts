@@ -30,7 +30,7 @@ test('each moment gets its time, in order, and then the screen catches up', () =
 
 test('catching up skips the rest of the flow, but not the next action', () => {
   const delay = new Delay();
-  const moments = [moment(S), moment(2 * S), moment(9 * S, { flow: 2 })];
+  const moments = [moment(S), moment(2 * S), moment(9 * S, { flow: 2, source: 'kubectl' })];
   play(delay, moments, S, 3);
   delay.catchUp(1.5 * S);
   expect(play(delay, moments, 2 * S)).toEqual([]);
@@ -50,4 +50,11 @@ test('an election is shown again from its fault, an eviction from its first mess
   const fault = moment(S, { kind: 'fault', ms: 0 });
   const [vote, message] = [moment(2 * S, { kind: 'vote', flow: 2 }), moment(300 * S)];
   expect([[fault], [fault, vote], [fault, message]].map(beginningOf)).toEqual([null, { flow: 2, from_ns: S }, { flow: 1, from_ns: 300 * S }]);
+});
+
+test('a step goes to the end of one moment after the other, and what the cluster does by itself does not interrupt', () => {
+  const [delay, moments] = [new Delay(), [moment(S, { source: 'kubectl' }), moment(2 * S)]];
+  play(delay, moments, 3 * S, 2);
+  play(delay, [...moments, moment(4 * S, { flow: 2 })], 5 * S, 1);
+  expect([1, 2, 3].map(() => delay.step(moments) && delay.ns)).toEqual([...moments.map(({ to_ns }) => to_ns - 1), false]);
 });

@@ -24,6 +24,12 @@ export function leadingFlow(moments: readonly MomentRecord[]): number | null {
   return withPod && isCommand(last) ? withPod.flow : last;
 }
 
+/** Whether a person has begun the flow. Only such a one interrupts an animation. */
+function isAction(moments: readonly MomentRecord[], flow: number | null): boolean {
+  const first = moments.find((each) => each.flow === flow);
+  return first?.kind === 'fault' || first?.source === 'kubectl';
+}
+
 /** Where the latest animation begins, if there is one. An election begins with the fault right before it. */
 export function beginningOf(moments: readonly MomentRecord[]): Beginning | null {
   const flow = leadingFlow(moments);
@@ -66,7 +72,8 @@ export class Delay {
   advance(all: readonly MomentRecord[], liveNs: number, wallMs: number, recorded: Walk): void {
     if (this.ns === null && (all.at(-1)?.from_ns ?? -1) < this.doneNs) return this.goOnAt(liveNs);
     const happened = all.filter(({ time_ns }) => time_ns <= liveNs);
-    const flow = leadingFlow(happened);
+    const leading = leadingFlow(happened);
+    const flow = this.ns === null || isAction(happened, leading) ? leading : this.flow;
     const moments = flow === this.skippedFlow || wallMs > HIDDEN_MS ? [] : happened.filter((each) => each.flow === flow && each.ms > 0 && each.from_ns >= this.doneNs);
     const last = moments.at(-1);
     if (this.ns === null || flow !== this.flow || !last) {
@@ -78,6 +85,13 @@ export class Delay {
     const before = this.ns;
     this.ns = walkMoments(moments, before, wallMs, (ns, ms) => recorded(ns, ms * speed));
     if (this.ns >= last.to_ns && (this.ns >= liveNs || (this.ns === before && wallMs > 0))) this.goOnAt(Math.max(liveNs, last.to_ns));
+  }
+
+  /** Goes to the end of the moment that is being played, or else of the next. Returns false if there is none. */
+  step(all: readonly MomentRecord[]): boolean {
+    const next = all.find(({ flow, ms, to_ns }) => flow === this.flow && ms > 0 && to_ns - 1 > (this.ns ?? Infinity));
+    if (next) this.ns = next.to_ns - 1;
+    return next !== undefined;
   }
 
   /** Shows the present, and no more of the flow that was being played. */

@@ -91,7 +91,9 @@
       {/if}
       {#if question}<Options {question} {isAnswered} {alone} />{/if}
       {#if question && !teaching.leads}<p class="muted" class:unseen={isAnswered} role="status">{t(`teach.phone.${question.phase === 'voting' ? (question.round > 1 ? 'again' : 'voting') : 'closed'}`)}</p>{/if}
-      {#if notes && !(settings.upright && question && !isAnswered)}<p class="notes scroll leading-wide" class:unseen={question && !isAnswered} data-testid="lesson-notes">{notes}</p>{/if}
+      {#if notes && settings.upright && question}
+        {#if isAnswered}<details><summary class="muted pad-6-8">{t('teach.explanation')}</summary><p class="notes scroll leading-wide" data-testid="lesson-notes">{notes}</p></details>{/if}
+      {:else if notes}<p class="notes scroll leading-wide" class:unseen={question && !isAnswered} data-testid="lesson-notes">{notes}</p>{/if}
       {#if !isScene && teaching.leads && (presentation.hasControls || alone || settings.phone) && !teaching.collecting}<LessonTools {playing} />{/if}
     {/if}
     <div class="parts absolute flex gap-4" aria-hidden="true">
@@ -131,6 +133,10 @@
 
   .notes {
     max-height: 22dvh;
+  }
+
+  :global([data-phone]) .notes {
+    max-height: 14dvh;
   }
 
   .parts {

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
-from orrery.kernel import HostCrashed, HostStarted, LinkChanged, ProcessHung, ProcessResumed, TraceEvent
+from orrery.kernel import SECOND, HostCrashed, HostStarted, LinkChanged, ProcessHung, ProcessResumed, TraceEvent
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import ENDPOINTSLICES, PODS, SERVICES
 from orrery.node.events import ContainerChanged
@@ -24,12 +24,16 @@ from orrery.run.projections.traffic import Traffic
 from orrery.run.record_store import RecordStore
 
 DOWNTIMES_KEPT = 400  # of those that are over
+ERRORS_APART_NS = 10 * SECOND  # failed requests that are nearer to each other share a stretch of the lane
+TIMEOUT_NS = 35 * SECOND  # so long after a downtime, its requests may still fail
+INSTALLS_NS = 60 * SECOND  # so long after its creation, a Service that waits for a new one has not failed
 DNS = "kube-system/kube-dns"  # a Pod that needs a Service by its name needs this one too
 
 
 @dataclass(slots=True)
 class Downtime:
-    """`lost`: the endpoints that worked before it, or else the dead ones. `is_closed`: these run, at other ports."""
+    """`lost`: the endpoints that worked before it, or else the dead ones. `is_closed`: these run, at other ports.
+    `is_erring`: its endpoints work, but requests have failed; it ends with the latest of them."""
 
     number: int
     service: str
@@ -41,6 +45,7 @@ class Downtime:
     is_closed: bool = False
     until_ns: int | None = None
     failed: int = 0
+    is_erring: bool = False
 
 
 @dataclass(slots=True)
@@ -57,6 +62,7 @@ class _Service:
     own: ServiceState = "down"
     was_up: bool = False
     downtime: Downtime | None = None
+    last: Downtime | None = None  # that is over
 
 
 class Availability:
@@ -171,9 +177,23 @@ class Availability:
 
     def _request_failed(self, t_ns: int, key: str) -> None:
         service = self._services.get(key)
-        if service is not None and service.downtime is not None:
-            service.downtime.failed += 1
-            self._show(t_ns, service.downtime)
+        if service is None:
+            return
+        downtime = service.downtime or self._after_downtime(t_ns, service)
+        downtime.failed += 1
+        self._show(t_ns, downtime)
+
+    def _after_downtime(self, t_ns: int, service: _Service) -> Downtime:
+        """What a request that fails while the Service is up belongs to."""
+        last = service.last
+        if last is None or t_ns - (last.until_ns or 0) > (ERRORS_APART_NS if last.is_erring else TIMEOUT_NS):
+            self._count += 1
+            last = service.last = Downtime(self._count, service.key, "partly", "", False, t_ns, is_erring=True)
+            self.downtimes[last.number] = last
+            self._keep(t_ns, last)
+        if last.is_erring:
+            last.until_ns = t_ns
+        return last
 
     # -- states
 
@@ -186,6 +206,9 @@ class Availability:
         working = tuple(each for each in used if service.works[each.uid])
         before, service.own = service.own, "down" if not working else "partly" if len(working) < len(used) else "up"
         service.last_working = working or service.last_working
+        if not service.was_up and used and not working and all(map(self._health.is_closed, used)):
+            service.was_up = spreads = True  # its Pods have started, at other ports
+            self._end(t_ns, service)
         self._touch(t_ns, service.key)
         if spreads or service.own != before:
             self._spread(t_ns, service)
@@ -223,8 +246,10 @@ class Availability:
         self._count += 1
         dead = tuple(service.endpoints[uid] for uid, works in service.works.items() if not works)
         is_closed = bool(dead) and all(map(self._health.is_closed, dead))
+        needed = self._services.get(because)
+        waits = needed is not None and not needed.was_up and t_ns - service.created_ns < INSTALLS_NS
         service.downtime = self.downtimes[self._count] = Downtime(
-            self._count, service.key, state, because, not service.was_up, t_ns,
+            self._count, service.key, state, because, waits or not service.was_up, t_ns,
             (service.last_working or dead) if state == "down" and not is_closed else dead, is_closed,
         )
         self._show(t_ns, service.downtime)
@@ -239,10 +264,14 @@ class Availability:
         if t_ns == downtime.from_ns:  # a state between two changes of one instant
             del self.downtimes[downtime.number]
         else:
-            self._over[downtime.number] = None
+            service.last = None if downtime.is_starting else downtime
+            self._keep(t_ns, downtime)
+        self.on_downtime(downtime)
+
+    def _keep(self, t_ns: int, downtime: Downtime) -> None:
+        self._over[downtime.number] = None
         if len(self._over) > DOWNTIMES_KEPT:
             self._show(t_ns, self.downtimes.pop(self._over.popitem(last=False)[0]))
-        self.on_downtime(downtime)
 
     # -- records
 
@@ -251,7 +280,7 @@ class Availability:
         self._store.touch(t_ns, record_id, lambda: DowntimeRecord(
             id=record_id, service=downtime.service, state=downtime.state, because=downtime.because,
             is_starting=downtime.is_starting, from_ns=downtime.from_ns, until_ns=downtime.until_ns,
-            failed=downtime.failed,
+            failed=downtime.failed, is_erring=downtime.is_erring,
         ) if downtime.number in self.downtimes else None)
 
     def _touch(self, t_ns: int, key: str) -> None:

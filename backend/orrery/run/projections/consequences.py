@@ -205,16 +205,16 @@ def _is_users(pod: Stored, host: str) -> bool:
 def _harmless(crash: _Crash) -> str:
     if not crash.count:
         return localized(
-            "No Service is down: {host} ran only the Pods that belong to it, such as those of DaemonSets.",
+            "No Service went down: {host} ran only the Pods that belong to it, such as those of DaemonSets.",
             "중단된 서비스는 없습니다. {host}에는 DaemonSet의 Pod처럼 노드에 속한 Pod만 있었습니다.", host=crash.host,
         )
     if crash.waits:
         return localized(
-            "No Service is down. The Pods of {host} are dead, but not evicted yet.",
+            "No Service went down. The Pods of {host} are dead, but not evicted yet.",
             "중단된 서비스는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
         )
     return localized(
-        "No Service was down. The Pods of {host} were evicted after {time}.",
+        "No Service went down. The Pods of {host} were evicted after {time}.",
         "중단된 서비스는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
         host=crash.host, time=span_text(crash.evicted_ns - crash.time_ns),
     )

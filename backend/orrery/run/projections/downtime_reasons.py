@@ -3,8 +3,8 @@
 from typing import Any, NamedTuple
 
 from orrery.kernel import SECOND, localized
-from orrery.machinery.objects import controller_of, dig, is_deleting
-from orrery.machinery.resources import DEPLOYMENTS, PODS, STATEFULSETS, by_kind
+from orrery.machinery.objects import controller_of, dig, is_deleting, labels_of
+from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS, by_kind
 from orrery.records.availability import Improvement
 from orrery.records.texts import localize
 from orrery.run.projections.availability import Downtime
@@ -26,7 +26,7 @@ def span_text(span_ns: int) -> str:
     if seconds >= 100:
         return localized("{count} minutes", "{count}분", count=round(seconds / 60))
     return localized(
-        "{count:g} s", "{count:g}초", count=round(seconds) if seconds >= 1 else max(0.01, round(seconds, 2))
+        "{count:g} s", "{count:g}초", count=int(seconds) if seconds >= 1 else max(0.01, round(seconds, 2))
     )
 
 
@@ -53,6 +53,12 @@ def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
     replicas = dig(top.document, "spec", "replicas") if top is not None else None
     if top is not None and (replicas == 0 or (top.resource is PODS and is_deleting(top.document))):
         return DowntimeReason(localized("{name} has no Pods", "{name}에 Pod가 없기", name=name))
+    if len(allowed := _nodes_for(top, objects)) == 1:
+        text = localized(
+            "the Pods of {name} may run only on {node}", "{name}의 Pod가 {node}에서만 실행될 수 있기",
+            name=name, node=allowed[0],
+        )
+        return DowntimeReason(text, "nodeSelector")
     if top is not None and len(downtime.lost) == 1 and (replicas == 1 or top.resource is PODS):
         if top.resource is PODS:
             return DowntimeReason(localized("{name} has only one Pod", "{name}의 Pod가 하나뿐이기", name=name))
@@ -73,6 +79,13 @@ def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
         spec = {"template": {"spec": {"topologySpreadConstraints": [rule]}}}
         return DowntimeReason(text, improvement=_improvement(top, label, spec) if _may_move(top) else None)
     return DowntimeReason(localized("{name} had no working Pod", "{name}에 동작하는 Pod가 없었기", name=name))
+
+
+def _nodes_for(workload: Stored | None, objects: Objects) -> list[str]:
+    """Those that its nodeSelector allows; none if it has none."""
+    selector = dig(workload.document, "spec", "template", "spec", "nodeSelector") if workload is not None else None
+    nodes = objects.all_of(NODES) if selector else ()
+    return [node.name for node in nodes if labels_of(node.document).items() >= dict(selector or {}).items()]
 
 
 def _may_move(workload: Stored) -> bool:

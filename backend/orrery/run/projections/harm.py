@@ -64,12 +64,12 @@ def _partial(downtimes: Sequence[Downtime]) -> Harm:
     names = _names(dict.fromkeys(each.because or each.service for each in lasting or downtimes))
     if lasting:
         return Harm(localized(
-            "No Service is down, but some requests to {names} go to dead Pods.",
+            "No Service went down, but some requests to {names} go to dead Pods.",
             "중단된 서비스는 없지만 {names}(으로/로) 가는 요청 일부가 멈춘 Pod로 전달됩니다.", names=names,
         ), "wait")
     span_ns = max(each.until_ns or 0 for each in downtimes) - min(each.from_ns for each in downtimes)
     return Harm(localized(
-        "No Service was down. For {time}, some requests to {names} went to dead Pods.",
+        "No Service went down. For {time}, some requests to {names} went to dead Pods.",
         "중단된 서비스는 없었습니다. {time} 동안 {names}(으로/로) 가는 요청 일부가 멈춘 Pod로 전달되었습니다.",
         time=span_text(span_ns), names=names,
     ), "ok")

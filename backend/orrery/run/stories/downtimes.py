@@ -20,6 +20,11 @@ class DowntimeStories(RunAtInstant):
         if downtime is None or downtime.from_ns > self._at_ns:
             return None
         name, time = _name(downtime.service), span_text(self._end_ns(downtime) - downtime.from_ns)
+        if downtime.is_erring:
+            title = localized(
+                "{name}: requests failed for {time}", "{name}: {time} 동안 요청 실패", name=name, time=time
+            )
+            return story_of(title, [self._line_of(downtime)])
         if downtime.state == "partly":
             title = localized(
                 "{name}: partly down for {time}", "{name}: {time} 동안 일부 중단", name=name, time=time
@@ -89,6 +94,11 @@ class DowntimeStories(RunAtInstant):
             text = localized(
                 "needs {other}, and failed with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다",
                 other=_name(downtime.because), time=time,
+            )
+        elif downtime.is_erring:
+            text = localized(
+                "had working Pods, but requests failed. Applications shows where they ended",
+                "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
         elif downtime.state == "partly":
             text = localized(

@@ -14,6 +14,9 @@
   const record = $derived(store.table('consequence').get('consequence'));
   let isTrying = $state(false);
 
+  // The animation of the user's next action needs the room.
+  $effect(() => void (store.moment?.source === 'kubectl' && record && record.tone !== 'bad' && record.began_ns < store.moment.time_ns && dismissClosingLine()));
+
   async function again(crash: ConsequenceRecord, improvement: Improvement): Promise<void> {
     isTrying = true;
     await attempt(tryAgain(crash, improvement));

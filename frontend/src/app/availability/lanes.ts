@@ -27,9 +27,9 @@ const SHORTEST_IN_STEP_NS = 1e9;
 const BEFORE_OUTAGE = 0.1;
 
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
-const urgency = (lane: Lane) => Number(hasTrouble(lane)) + Number(lane.downtimes.at(-1)?.until_ns === null);
+const urgency = (lane: Lane) => Number(hasTrouble(lane)) + (lane.downtimes.at(-1)?.until_ns === null ? 1 + Number(!lane.downtimes.at(-1)!.because) : 0);
 
-/** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first. */
+/** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first, and its cause before all. */
 export function lanesOf({ services, downtimes, endNs }: RunAvailability, window: Window, room: number, isEarlier = false): Lane[] {
   const seen = downtimes.filter(({ until_ns, is_starting }) => until_ns === null || (!is_starting && until_ns >= window.fromNs)).sort((a, b) => a.from_ns - b.from_ns);
   const byService = groupBy(seen, ({ service }) => service);
@@ -44,7 +44,7 @@ export function lanesOf({ services, downtimes, endNs }: RunAvailability, window:
 
 /** The lanes of the users' Services that had an outage from `fromNs` on, and a window that has all of these outages. Null: there was none. */
 export function outagesOfStep(run: RunAvailability, fromNs: number, most: number): { lanes: Lane[]; window: Window } | null {
-  const counts = ({ service, is_starting, from_ns, until_ns }: DowntimeRecord) => isOwn(service) && !is_starting && (until_ns === null || until_ns > fromNs) && (until_ns ?? run.endNs) - from_ns >= SHORTEST_IN_STEP_NS;
+  const counts = ({ service, is_starting, is_erring, from_ns, until_ns }: DowntimeRecord) => isOwn(service) && !is_starting && !is_erring && (until_ns === null || until_ns > fromNs) && (until_ns ?? run.endNs) - from_ns >= SHORTEST_IN_STEP_NS;
   const downtimes = run.downtimes.filter(counts);
   const beginNs = Math.min(fromNs, ...downtimes.map(({ from_ns }) => from_ns));
   const window = { fromNs: beginNs - (run.endNs - beginNs) * BEFORE_OUTAGE, toNs: run.endNs };

@@ -5,7 +5,7 @@ import { t } from '../../text/index.svelte';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
 import type { Tone } from '../figure/tones';
 
-type Standing = Pick<DowntimeRecord, 'state' | 'because' | 'is_starting'>;
+type Standing = Pick<DowntimeRecord, 'state' | 'because' | 'is_starting'> & { is_erring?: boolean };
 
 const MOST_LETTERS = 22;
 
@@ -42,7 +42,8 @@ export function toneOf({ state, is_starting }: Standing): Tone {
 }
 
 /** "down", "fails because of cart". */
-export function troubleText({ state, because, is_starting }: Standing): string {
+export function troubleText({ state, because, is_starting, is_erring }: Standing): string {
+  if (is_erring) return t('service.erring');
   if (because) return t(state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing', { name: serviceName(because) });
   return t(state === 'partly' ? 'service.partly' : is_starting ? 'service.starting' : 'service.down');
 }

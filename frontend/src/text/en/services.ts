@@ -5,6 +5,7 @@ export const services = {
   'service.lanes': 'When each Service was up',
   'service.down': 'down',
   'service.partly': 'partly down',
+  'service.erring': 'requests fail',
   'service.partlyBecause': 'partly, because of {name}',
   'service.failing': 'fails because of {name}',
   'service.starting': 'no ready Pod yet',

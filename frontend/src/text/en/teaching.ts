@@ -50,6 +50,7 @@ export const teaching = {
   'teach.csv': 'Save the votes (CSV)',
   'teach.right': 'right',
   'teach.wrong': 'wrong',
+  'teach.explanation': 'Explanation',
   'teach.instead': 'When is this right?',
   'teach.phase.voting': 'open',
   'teach.phase.closed': 'closed',

@@ -5,6 +5,7 @@ export const services = {
   'service.lanes': '서비스별 가용 시간',
   'service.down': '중단',
   'service.partly': '일부 중단',
+  'service.erring': '요청 실패',
   'service.partlyBecause': '{name} 때문에 일부 실패',
   'service.failing': '{name} 때문에 실패',
   'service.starting': '아직 준비된 Pod 없음',

@@ -50,6 +50,7 @@ export const teaching = {
   'teach.csv': '투표 결과 저장(CSV)',
   'teach.right': '정답',
   'teach.wrong': '오답',
+  'teach.explanation': '설명',
   'teach.instead': '이게 맞는 경우는?',
   'teach.phase.voting': '투표 중',
   'teach.phase.closed': '마감',

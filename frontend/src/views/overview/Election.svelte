@@ -68,6 +68,14 @@
     font-size: var(--text-18);
   }
 
+  /* A sheet or a note may leave the picture too low for it. */
+  :global([data-phone]) .election {
+    position: fixed;
+    z-index: 20;
+    inset: 3.3rem 0 auto auto;
+    height: min(27rem, 100dvh - 3.3rem);
+  }
+
   .foot {
     min-height: 2.4rem;
   }

@@ -17,7 +17,7 @@
     {@const points = marks.get(chips[0]!.address)?.points}
     <div class="group relative" class:framed={chips.length > 1}>
       <Chips chips={chips.map(marked)} />
-      {#if points !== undefined}<b class="points absolute on-card no-pointer" data-testid="points">{points}</b>{/if}
+      {#if points !== undefined}<b class="points absolute centered on-card no-pointer" data-testid="points">{points}</b>{/if}
     </div>
   {/each}
 </div>
@@ -33,14 +33,15 @@
     max-width: none;
   }
 
-  /* In the place of the sign, so that nothing moves. */
+  /* In the place of the name, so that nothing moves. */
   .points {
-    inset: 0.1em auto auto 0.1em;
-    padding: 0 0.1em;
+    inset: 0.12em;
     border-radius: 0.25em;
   }
 
   .framed {
+    margin-inline: 0.2em;
+    outline: 0.12em solid var(--line-strong);
     border-radius: 0.35em;
     background: var(--line);
   }

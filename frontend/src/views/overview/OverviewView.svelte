@@ -38,11 +38,12 @@
   const subjects = $derived(new Subjects(marks ? marks.split(' ') : []));
   const density = $derived(Math.max(fit.tightness, fit.upright ? DENSITY.flat : DENSITY.full));
   const isFlat = $derived(density >= DENSITY.flat);
-  const isRow = $derived(density >= DENSITY.row);
   /** A lesson builds the picture up. What is left out keeps its place. */
   const builds = $derived(subjects.marks.includes('part:only'));
   const isLeftOut = (role: string) => builds && !subjects.hasRole(role);
   const played = new Played();
+  /** Not while the control plane is the subject. */
+  const isRow = $derived(density >= DENSITY.row && subjects.all && !store.isBehind);
   $effect(() => (player.on ? undefined : untrack(() => store.playMoments())));
   /** The first screen is there: the animation's code can be loaded, before it is needed. */
   let isIdle = $state(false);
@@ -61,7 +62,7 @@
   const beganNs = $derived(store.table('flow').get(`flow/${flow}`)?.started_ns);
   /** At the beginning of the step, or of what the arrows show. */
   const podsBefore = $derived(all((player.focus ? stepTables[0] : beganNs === undefined ? undefined : store.tablesAt(beganNs))?.table('pod') ?? new Map<string, PodRecord>()));
-  const slotNode = $derived(played.slot?.node ?? '');
+  const slotNode = $derived((density < DENSITY.noServices && played.slot?.node) || '');
   const isCard = ({ uid, node }: PodRecord, tables: Tables) => (tables === store ? uid === played.pod && (!node || node === slotNode) : uid === played.slot?.pod);
   const overviewIn = (tables: Tables) => overviewOf(
     { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter((pod) => !isCard(pod, tables)), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
@@ -89,7 +90,7 @@
   const isElecting = $derived((!player.on || (!!player.focus && subjects.hasRole('etcd'))) && store.pace.mode === 'cinematic' && quorum?.state === 'open' && quorum.voters.length > 1);
   let hasElected = $state(false);
   $effect(() => void (hasElected ||= isElecting));
-  const extras = $derived(store.table('availability').size + store.table('outage').size + store.table('wait').size + Number(store.isBehind) + Number(!!slotNode));
+  const extras = $derived(store.table('availability').size + store.table('outage').size + store.table('wait').size + Number(store.isBehind) + Number(!!played.slot));
   const load = $derived(all(store.table('pod')).reduce((sum, pod) => sum + (isHealthy(pod) ? 1 : 3), all(store.table('host')).filter(({ up }) => !up).length + extras));
   /** A worker with many Pods in trouble gets the room that the others' counts leave. */
   const columns = $derived(density >= DENSITY.counts && !fit.upright && !store.prepared ? now.workers.map(({ chips }) => (chips.length > 4 ? '2.4fr' : '1fr')).join(' ') : undefined);
@@ -105,8 +106,8 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode} label={t('view.overview')} most={fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={subjects.all ? DENSITY.least : DENSITY.startingCounted}>
-    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:row={isRow} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
+  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode + isRow} label={t('view.overview')} most={fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:row={isRow} class:follows={!!played.slot} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
       {#if isRow}
         <div class="plane-row"><Chips chips={planeChips(now)} /></div>
       {:else}
@@ -170,7 +171,7 @@
   }
 
   .tight:not(.flat) .parts {
-    gap: 0.4em;
+    gap: 1.4em 0.4em;
   }
 
   .parts:not(:has(:global(.fig-box))) {
@@ -344,7 +345,11 @@
       '. . . api . cloud' auto
       '. . . . . .' 3em
       'workers workers workers workers workers workers' minmax(min-content, 1fr)
-      'below below below below below below' auto / minmax(min(13em, 14%), max-content) max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
+      'below below below below below below' auto / minmax(min(13em, var(--waiting, 14%)), max-content) max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
+  }
+
+  .follows {
+    --waiting: 24%;
   }
 
   .flat.upright {

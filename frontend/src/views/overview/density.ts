@@ -21,6 +21,8 @@ export const DENSITY = {
   row: 9,
   /** Only one worker has a frame. */
   oneFrame: 10,
-  /** All Pods are counted by their state, and workers without a frame have no names. */
-  least: 11,
+  /** All Pods are counted by their state, and of many workers those without a frame have no names. */
+  allCounted: 11,
+  /** All workers are chips. */
+  least: 12,
 } as const;

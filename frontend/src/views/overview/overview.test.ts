@@ -73,13 +73,13 @@ it('shortens the names of workers only as far as they still differ', () => {
 it('names workers without a frame by the part in which they differ, when room is short', () => {
   const hosts = Array.from({ length: 6 }, (_, at) => host(`ip-10-0-10${at}-217.compute.internal`, 'worker', at));
   const namesAt = (density: number) => overviewOf(cluster({ hosts }), new Subjects([]), new Set(), density).others.map(([chip]) => chip!.text);
-  expect([namesAt(DENSITY.signs), namesAt(DENSITY.oneFrame).length, namesAt(DENSITY.least)[0]]).toEqual([['104', '105'], 5, '']);
+  expect([namesAt(DENSITY.signs), namesAt(DENSITY.oneFrame).length, namesAt(DENSITY.least).length]).toEqual([['104', '105'], 5, 6]);
 });
 
 it('counts starting Pods before failed ones, and those last of all', () => {
   const pods = ['ContainerCreating', 'ContainerCreating', 'ErrImagePull', 'ErrImagePull'].map((status, at) => ({ ...pod(`web-${at}`, 'worker-1'), phase: 'Pending', status }) as PodRecord);
   const chipsAt = (density: number) => overviewOf(cluster({ pods }), new Subjects([]), new Set(), density).workers[0]!.chips.map(({ tone, text }) => `${tone}${text}`);
-  expect([DENSITY.noServices, DENSITY.startingCounted, DENSITY.least].map(chipsAt)).toEqual([['wait', 'wait', 'bad', 'bad'], ['bad', 'bad', 'wait×2'], ['wait×2', 'bad×2']]);
+  expect([DENSITY.noServices, DENSITY.startingCounted, DENSITY.allCounted].map(chipsAt)).toEqual([['wait', 'wait', 'bad', 'bad'], ['bad', 'bad', 'wait×2'], ['wait×2', 'bad×2']]);
 });
 
 it('as one row, the control plane names only what is in trouble', () => {

@@ -90,13 +90,13 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
   const matters = (pod: PodRecord) => isMarked(pod) || !isHealthy(pod);
   const weight = (host: HostRecord) =>
     8 * Number(busy.has(`host:${host.name}`)) + 4 * Number(subjects.marks.includes(`host:${host.name}`) || podsOf(host).some(isMarked)) + 2 * Number(states.get(host)!.tone !== 'plain') + Number(busy.has(`${host.name}/kubelet`));
-  const shown = new Set([...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, density >= DENSITY.oneFrame ? 1 : hosts.length > MOST_WORKERS ? MOST_WORKERS - 1 : MOST_WORKERS));
+  const shown = new Set([...hosts].sort((a, b) => weight(b) - weight(a)).slice(0, density >= DENSITY.oneFrame ? Number(density < DENSITY.least) : hosts.length > MOST_WORKERS ? MOST_WORKERS - 1 : MOST_WORKERS));
   const fullest = Math.max(0, ...[...shown].map((host) => podsOf(host).length));
   const hasBoxes = fullest <= MOST_BOXES && density < DENSITY.chips;
   const removed = (cluster.removed ?? []).filter((pod) => pod.node && !isAddon(pod));
   const ghostsOf = (host: HostRecord) => (removed.length <= MOST_GHOSTS ? removed.filter(({ node }) => node === host.name) : []);
   const titles = titlesOf(hosts, density < DENSITY.chips && hosts.length <= MOST_WORKERS ? MOST_LETTERS : 12);
-  const chipTitles = density < DENSITY.signs ? titles : distinctParts(titles);
+  const chipTitles = density < DENSITY.signs || hosts.length <= MOST_WORKERS ? titles : distinctParts(titles);
   const client = cluster.components.find(({ name }) => name === CLIENT);
   return {
     client: box(CLIENT, CLIENT, { symbol: 'kubectl', faint: !subjects.hasRole(CLIENT), address: client ? `component:${client.id}` : '' }),
@@ -121,7 +121,7 @@ export function planeChips({ roles, addons }: Overview): Line[] {
 function othersOf(workers: readonly { name: string; title: string; tone: Tone; pods: PodRecord[] }[], density: number): Line[][] {
   const isQuiet = ({ tone, pods }: (typeof workers)[number]) => tone === 'plain' && pods.length === 0;
   const shown = workers.length <= MOST_OTHERS ? workers : workers.filter((each) => !isQuiet(each)).slice(0, MOST_OTHERS);
-  const isNamed = (each: (typeof workers)[number]) => density < DENSITY.least && (workers.length <= MOST_NAMED_OTHERS || !isQuiet(each));
+  const isNamed = (each: (typeof workers)[number]) => (density < DENSITY.allCounted ? workers.length <= MOST_NAMED_OTHERS || !isQuiet(each) : workers.length <= MOST_NAMES || each.tone !== 'plain');
   const groups = shown.map((each) => [
     line(isNamed(each) ? each.title : '', { tone: each.tone === 'plain' ? 'ok' : each.tone, address: `host:${each.name}` }),
     ...podChips(each.pods, () => true, Math.max(density, DENSITY.signs)),
@@ -192,7 +192,7 @@ function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonl
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
     const worksOnFollowed = density < DENSITY.signs && busy.has(address) && busy.has(component.id);
-    if (!isBroken && density >= DENSITY.counts && !worksOnFollowed && !subjects.marks.includes(`component:${component.id}`)) return [];
+    if (!isBroken && density >= DENSITY.counts && !worksOnFollowed && (density >= DENSITY.signs || !subjects.marks.includes(`component:${component.id}`))) return [];
     if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];

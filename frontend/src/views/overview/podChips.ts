@@ -32,6 +32,6 @@ export function podChips(pods: readonly PodRecord[], matter: (pod: PodRecord) =>
   const rest = pods.length - own.length;
   const named = density < DENSITY.signs && own.length <= 2 * MOST_NAMES;
   if (density < DENSITY.counts && pods.length <= MOST_SIGNS) return pods.map((pod) => chipOf(pod, own.includes(pod) ? named : pods.length <= MOST_NAMES));
-  const isCounted = (pod: PodRecord) => density >= DENSITY.least || (density >= DENSITY.startingCounted && ['starting', 'pending'].includes(podLook(pod)));
+  const isCounted = (pod: PodRecord) => density >= DENSITY.allCounted || (density >= DENSITY.startingCounted && ['starting', 'pending'].includes(podLook(pod)));
   return [...listed(own.filter((pod) => !isCounted(pod)), named ? Infinity : 0, MOST_SHOWN), ...counted(own.filter(isCounted)), ...(rest > 0 ? [line(`×${rest}`, { tone: 'ok' })] : [])];
 }

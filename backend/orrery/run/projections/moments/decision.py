@@ -48,7 +48,7 @@ def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
     amounts = [f"{cpu_milli / 1000:g} CPU"] * bool(cpu_milli) + [memory] * bool(units(memory))
     amounts += [f"{amount} {resource.rpartition('/')[2]}" for resource, amount in asked.items()]
     rules = [_DOMAIN.sub("", text) for field, text in decision.constraints if field != "toleration"]
-    needs, brief = cut(", ".join((*amounts, *rules)), 60), cut(", ".join(amounts[:2]) or ", ".join(rules), 20)
+    needs, brief = cut(", ".join((*amounts, *rules)), 60), cut(", ".join((*amounts[: 2 - bool(rules)], *rules)), 20)
     fields = {"cpu_milli": cpu_milli, "memory_bytes": units(memory)}
     if not needs:
         return DecisionPart("asks", localized(

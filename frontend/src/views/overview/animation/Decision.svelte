@@ -87,6 +87,8 @@
     height: calc(var(--title-y) - 0.2em);
     gap: 0.25em;
     padding: 0.35em 0.55em 0.1em;
+    border-radius: 0.7em 0.7em 0 0;
+    background: var(--ground);
   }
 
   .dim > :global(*) {
