@@ -72,6 +72,21 @@
     min-height: calc(3rem - 2 * var(--space-6));
   }
 
+  /* The picture with the answer needs the room. */
+  :global([data-upright]) ol:is([data-phase='playing'], [data-phase='answered']) {
+    gap: var(--space-4);
+
+    & li {
+      gap: 0;
+      padding-block: var(--space-4);
+    }
+
+    & li > p:first-child {
+      min-height: 0;
+      font-size: var(--text-16);
+    }
+  }
+
   .own {
     outline: var(--stroke-strong) solid var(--brass);
   }

@@ -106,8 +106,8 @@
 {#if store.table('host').size === 0}
   <p class="empty muted">{t('app.loading')}</p>
 {:else}
-  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode + isRow} label={t('view.overview')} most={fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
-    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:row={isRow} class:follows={!!played.slot} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
+  <Fitted content={text + reservedText + chainText + outages + isEmpty + slotNode + isRow + played.isOn} label={t('view.overview')} most={fit.upright ? 1 : 1.4} {fit} {load} tightens={() => true} tightest={DENSITY.least}>
+    <div class="overview relative grid" class:upright={fit.upright} class:tight={density >= DENSITY.bare} class:flat={isFlat} class:low={density >= DENSITY.startingCounted && !played.isOn} class:row={isRow} class:follows={!!played.slot} class:playing={played.isOn} data-testid="overview" data-density={density} bind:this={root}>
       {#if isRow}
         <div class="plane-row"><Chips chips={planeChips(now)} /></div>
       {:else}
@@ -348,6 +348,14 @@
       'below below below below below below' auto / minmax(min(13em, var(--waiting, 14%)), max-content) max-content minmax(3em, 1fr) minmax(9em, 0.6fr) minmax(3em, 1fr) max-content;
   }
 
+  .low {
+    --card-room: 1.6em;
+  }
+
+  .upright .workers > :global(:only-child) {
+    grid-column: 1 / -1;
+  }
+
   .follows {
     --waiting: 24%;
   }
@@ -358,7 +366,7 @@
       '. . api . .' 0.3em
       'scheduler . api . etcd' minmax(var(--row, 3.9em), auto)
       '. . api . cloud' auto
-      '. . . . .' 2.7em
+      '. . . . .' var(--card-room, 2.7em)
       'workers workers workers workers workers' minmax(min-content, 1fr)
       'waiting waiting waiting waiting waiting' auto
       'below below below below below' auto

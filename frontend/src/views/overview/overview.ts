@@ -106,7 +106,7 @@ export function overviewOf(cluster: Cluster, subjects: Subjects, busy: ReadonlyS
       pods: hasBoxes ? podBoxes(podsOf(host), ghostsOf(host), subjects) : [],
       chips: hasBoxes ? [] : [...podChips(podsOf(host), matters, density), ...(density < DENSITY.signs ? ghostsOf(host).map((pod) => line(middled(podTitle(pod), MOST_LETTERS), { tone: 'unknown', struck: true })) : [])],
     })),
-    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: chipTitles.get(host.name)!, tone: states.get(host)!.tone, pods: podsOf(host).filter(matters) })), density),
+    others: othersOf(hosts.filter((host) => !shown.has(host)).map((host) => ({ name: host.name, title: chipTitles.get(host.name)!, tone: chipToneOf(cluster, host, states.get(host)!.tone), pods: podsOf(host).filter(matters) })), density),
     addons: subjects.all ? addonsBox(cluster.pods.filter(isAddon)) : null,
     waiting: podsOn.has(null) ? box('waiting', t('overview.waiting'), { tone: 'wait', chips: listed(podsOn.get(null)!, density < DENSITY.flat ? 2 : 1, density < DENSITY.flat ? 12 : 4) }) : null,
   };
@@ -182,6 +182,12 @@ function workerState(cluster: Cluster, host: HostRecord): { tone: Tone; state: s
   const words = [!host.up && t('overview.off'), host.up && isCut(cluster, host.name, entryOf(cluster)) && t('overview.cut'), node && node.ready !== 'True' && 'NotReady'].filter(Boolean);
   if (words.length > 0) return { tone: 'bad', state: words.join(', ') };
   return node?.unschedulable ? { tone: 'wait', state: t('overview.cordoned') } : { tone: 'plain', state: '' };
+}
+
+/** A chip has no kubelet of its own. */
+function chipToneOf(cluster: Cluster, { name }: HostRecord, tone: Tone): Tone {
+  const kubelet = cluster.components.find(({ id }) => id === `${name}/kubelet`);
+  return tone === 'plain' && kubelet && toneOf(cluster, kubelet) !== 'ok' ? 'wait' : tone;
 }
 
 function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonly PodRecord[], subjects: Subjects, busy: ReadonlySet<string>, density: number): Pick<Worker, 'frame' | 'parts'> {

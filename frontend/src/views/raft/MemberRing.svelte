@@ -162,7 +162,7 @@
         {:else if raft.standing !== 'voter'}{t(`raft.${raft.standing}`)}
         {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && (large || ring.radius < 58) ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}
       </span>
-      {#if !large || (member.up && !outside)}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
+      {#if (!large && ring.radius >= 58) || (member.up && !outside)}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
     </svelte:element>
     <svg class="timer absolute no-pointer" style:left={rem(place.x - halo - 6)} style:top={rem(place.y - halo - 6)} style:width={rem(2 * halo + 12)} style:height={rem(2 * halo + 12)} viewBox="{-halo - 6} {-halo - 6} {2 * halo + 12} {2 * halo + 12}" aria-hidden="true">
       {#if left}
