@@ -92,7 +92,7 @@ def test_an_outage_spreads_along_the_map(stage):
     )
     left = {name: boxes.filter(has_text=name).first.bounding_box()["x"] for name in CALLS}
     stage.expect(lambda: all(left[name] < left[other] for name, calls in CALLS.items() for other in calls.split()))
-    check_all_sizes(stage, SIZES[1:3])
+    check_all_sizes(stage, SIZES[:3])
     assert stage.server.post("/api/scale", {"namespace": "default", "name": "redis", "replicas": 0})[0] == 200
     broken = boxes.and_(stage.page.locator("[data-tone=bad]")).locator(".fig-title")
     stage.expect(lambda: {*broken.all_inner_texts()} == {"redis", "cart", "checkout", "frontend", "loadgenerator"})

@@ -75,6 +75,9 @@
 
   $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications'].includes(route.view) && !side.two));
 
+  // For the first click, but not on a whole class's phones; `tellMissingPart` tells of a failure.
+  $effect(() => void (access.isKnown && !following && loadPanel().catch(() => undefined)));
+
   onMount(() => {
     void attempt(access.start());
     const stopHandIns = exercise.watchAddress();
@@ -88,7 +91,6 @@
     player.loadView = loadView;
     const stopPresenting = playByAddress();
     store.connect();
-    loadPanel().catch(() => undefined); // for the first click; `tellMissingPart` tells of a failure
     const stopProjecting = projector.listen(() => access.may('present'));
     const stopFrames = eachFrame((wallMs) => store.frame(Math.min(SLOWEST_FRAME_MS, wallMs)));
     return () => {

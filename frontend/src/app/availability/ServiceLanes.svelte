@@ -11,7 +11,7 @@
   import { hasTrouble, lanesOf } from './lanes';
   import ServiceLane from './ServiceLane.svelte';
 
-  const LOW_REM = 40;
+  const LOW_REM = 50;
   const isCramped = $derived(settings.phone || drawer.open || settings.height < LOW_REM * settings.rem || side.under);
   const room = $derived(isCramped ? 1 : 4);
   const all = $derived(lanesOf({ services: present.all('availability'), downtimes: present.all('downtime'), endNs: store.endNs }, timeZoom.window, room));

@@ -27,7 +27,7 @@ const SHORTEST_IN_STEP_NS = 1e9;
 const BEFORE_OUTAGE = 0.1;
 
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
-const urgency = (lane: Lane) => Number(hasTrouble(lane)) + (lane.downtimes.at(-1)?.until_ns === null ? 1 + Number(!lane.downtimes.at(-1)!.because) : 0);
+const urgency = (lane: Lane) => Number(hasTrouble(lane)) + (lane.downtimes.at(-1)?.until_ns === null ? 1 + Number(lane.downtimes.at(-1)!.state === 'down' && !lane.downtimes.at(-1)!.is_starting) : 0);
 
 /** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first, and its cause before all. */
 export function lanesOf({ services, downtimes, endNs }: RunAvailability, window: Window, room: number, isEarlier = false): Lane[] {

@@ -13,7 +13,7 @@
   import { type PodLook, podLook, type Tile } from './pods';
   import { rem } from './units';
 
-  const { box, record, tile, hidden }: { box: HostBox; record: HostRecord; tile: Tile | undefined; hidden: number } = $props();
+  const { box, record, title, tile, hidden }: { box: HostBox; record: HostRecord; title: string; tile: Tile | undefined; hidden: number } = $props();
 
   const node = $derived(store.table('node').get(`node/${record.name}`));
   const ready = $derived(node?.ready === 'True');
@@ -68,7 +68,7 @@
   oncontextmenu={menu}
 >
   <span class="title aligned between gap-2 leading-wide absolute">
-    <span class="name clip weight-650 tight">{record.name}</span>
+    <span class="name clip weight-650 tight">{title}</span>
     {#if bad}<span class="inline-aligned nowrap text-red weight-600 gap-4"><Icon name="cross" size={1} />{#if box.w >= 190}{word}{/if}</span>
     {:else if problem}<span class="inline-aligned text-{problem === 'hung' ? 'amber' : 'red'}"><Icon name={problem === 'hung' ? 'hang' : 'cross'} size={1} /></span>
     {:else if disk}<span class="inline-aligned text-{disk === 'slow' ? 'amber' : 'red'}"><Icon name="disk" size={1} /></span>

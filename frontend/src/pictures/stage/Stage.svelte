@@ -19,6 +19,7 @@
   import { DeepZoom } from './deepzoom';
   import FoldedComponent from './FoldedComponent.svelte';
   import HostCard from './HostCard.svelte';
+  import { distinctParts, titlesOf } from '../../parts/workerTitles';
   import HostTile from './HostTile.svelte';
   import Legend from './Legend.svelte';
   import { type Box, fitStage, type HostBox, MOST_NAMED, UPRIGHT_WIDTH } from './layout';
@@ -94,6 +95,9 @@
   const sees = (box: HostBox) => !box.away && (seen === null || box.look !== 'worker' || seen.has(box.name));
   const boxes = $derived([...layout.components.values()].filter((box) => !box.inTile && (seen === null || box.k === 1 || seen.has(box.host))));
   const chips = $derived(seen ? pods.places.filter((place) => place.pod.node === null || seen.has(place.pod.node)) : pods.places);
+  /** A longer name is shortened to the part in which the workers' names differ. */
+  const TILE_LETTERS = 12;
+  const tileTitles = $derived(distinctParts(titlesOf([...hosts.values()].filter(({ role }) => role === 'worker'), 28)));
   const lookOf = $derived(new Map(layout.hosts.map((host) => [host.name, host.look])));
   // Lines get thicker more slowly than cards get larger.
   const thin = $derived((1 / Math.max(1, camera.scale) ** 0.8).toFixed(2));
@@ -254,7 +258,7 @@
       {#each layout.hosts as box (box.name)}
         {@const record = hosts.get(`host/${box.name}`)}
         {#if record && box.look === 'tile' && !box.away}
-          <HostTile {box} {record} tile={pods.tiles.get(box.name)} hidden={pods.hidden.get(box.name) ?? 0} />
+          <HostTile {box} {record} title={box.name.length > TILE_LETTERS ? (tileTitles.get(box.name) ?? box.name) : box.name} tile={pods.tiles.get(box.name)} hidden={pods.hidden.get(box.name) ?? 0} />
         {:else if record && !bare(box.look) && sees(box)}
           <HostCard {box} {record} hidden={pods.hidden.get(box.name) ?? 0} />
         {/if}

@@ -20,14 +20,14 @@
   const ends = $derived(JSON.parse(endsText) as Ends[]);
   const joined = $derived([...new Set(ends.flat())].sort());
   const isLow = $derived(!fit.upright && fit.tightness > 0);
-  const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends, undefined, isLow));
-  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }, isLow));
+  const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends, undefined, fit.tightness));
+  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }, fit.tightness));
   const ways = $derived(layout.ways.map((way) => way.map(({ x, y }) => ({ x: x * fit.em, y: y * fit.em }))));
   const bend = $derived(fit.upright ? undefined : 'x');
   const places = $derived(JSON.parse(placesText) as ApplicationMap['places']);
 </script>
 
-<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit} tightens={(room) => !fit.upright && room.scrollHeight > room.clientHeight} tightest={1} load={places.length}>
+<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit} tightens={(room) => !fit.upright && (fit.tightness === 0 || room.scrollWidth > room.clientWidth)} tightest={2} load={places.length}>
   <div class="room relative" class:low={isLow} style:min-width="{least.w}em" style:min-height="{least.h}em" data-testid="application-map" bind:clientWidth={width} bind:clientHeight={height}>
     <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
       <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
@@ -97,6 +97,18 @@
     flex-direction: row-reverse;
     gap: 0.3em;
     padding-block: 0;
+  }
+
+  .low :global(.fig-line) {
+    flex: none;
+  }
+
+  .low :global(.fig-title) {
+    display: block;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
   .low :global(.fig-box > :is(.muted, .fig-line) > span),

@@ -10,7 +10,8 @@ const halved = (way: Point[]) => way.flatMap((point, at) => [{ x: (point.x + (wa
 it.each([
   ['in layers', layered(ids, lines)],
   ['in a large room', layered(ids, lines, { w: 200, h: 60 })],
-  ['with low boxes', layered(ids, lines, undefined, true)],
+  ['with low boxes', layered(ids, lines, undefined, 1)],
+  ['with narrow boxes', layered(ids, lines, undefined, 2)],
   ['in one column', inOneColumn(ids, lines)],
 ])('lets no line cross a box, also in a circle of calls: %s', (_, { rects, ways, w, h }) => {
   const points = ways.flatMap((way) => halved(alongPath(way, 'x')));

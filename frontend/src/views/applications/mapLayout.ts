@@ -1,6 +1,6 @@
 /** Places for the boxes of a map, and ways for its lines that cross none of them. Lengths are in em. Pure functions. */
 import dagre from '@dagrejs/dagre';
-import type { Point, Rect } from '../../pictures/figure/geometry';
+import { clamp, type Point, type Rect } from '../../pictures/figure/geometry';
 
 export type Ends = readonly [source: string, target: string];
 
@@ -15,26 +15,31 @@ export interface MapLayout {
 export const PLACE = { w: 13.4, h: 3.3 };
 /** For a map that is too high: boxes of one line, and the gap between them. */
 const LOW = { place: { w: 14.8, h: 1.6 }, gap: 0.2 };
+/** For a map that is too wide: the least width of a box, and of the gap between columns. */
+const NARROW = { w: 7, gap: 1.6 };
 const GAP = { x: 2.6, y: 0.5 };
 /** The straight end of a line, for its head. */
 const HEAD = 0.8;
 const RAIL = 0.8;
 const MOST_RAILS = 7;
 
-/** From the entrances on the left to what needs nothing on the right. `room`: if it is larger, the gaps grow. */
-export function layered(ids: readonly string[], lines: readonly Ends[], room = { w: 0, h: 0 }, isLow = false): MapLayout {
-  const [place, gap] = isLow ? [LOW.place, LOW.gap] : [PLACE, GAP.y];
+/** From the entrances on the left to what needs nothing on the right. `room`: if it is larger, the gaps grow.
+ * `tightness`: with 1 the boxes are low, with 2 also as narrow as the room demands. */
+export function layered(ids: readonly string[], lines: readonly Ends[], room = { w: 0, h: 0 }, tightness = 0): MapLayout {
+  const [whole, gap] = tightness > 0 ? [LOW.place, LOW.gap] : [PLACE, GAP.y];
   const graph = new dagre.graphlib.Graph().setGraph({ rankdir: 'LR', nodesep: 10 * gap, edgesep: 10 * gap, ranksep: 10 * GAP.x });
-  for (const id of ids) graph.setNode(id, { width: 10 * place.w, height: 10 * place.h });
+  for (const id of ids) graph.setNode(id, { width: 10 * whole.w, height: 10 * whole.h });
   for (const [source, target] of lines) graph.setEdge(source, target, {});
   dagre.layout(graph);
   const centres = ids.map((id) => graph.node(id) as Point);
   const columns = [...new Set(centres.map(({ x }) => x))].sort((a, b) => a - b);
+  const gapX = tightness > 1 ? NARROW.gap : GAP.x;
+  const place = tightness > 1 ? { ...whole, w: clamp((room.w + gapX) / columns.length - gapX, NARROW.w, whole.w) } : whole;
   const passes = lines.map(([source, target]) => (graph.edge(source, target) as { points: Point[] }).points.slice(1, -1).filter(({ x }) => columns.includes(x)));
   const all = [...centres, ...passes.flat()].map(({ y }) => y / 10);
   const [top, span] = [Math.min(...all), Math.max(...all) - Math.min(...all)];
   const stretch = Math.min(2, Math.max(1, (room.h - place.h) / (span || 1)));
-  const pitch = Math.min(2 * place.w, Math.max(place.w + GAP.x, (room.w - place.w) / (columns.length - 1 || 1)));
+  const pitch = Math.min(2 * place.w, Math.max(place.w + gapX, (room.w - place.w) / (columns.length - 1 || 1)));
   const rectAt = ({ x, y }: Point): Rect => ({ x: columns.indexOf(x) * pitch, y: (y / 10 - top) * stretch, ...place });
   const rects = new Map(ids.map((id, at) => [id, rectAt(centres[at]!)]));
   const ways = lines.map(([source, target], at) => {

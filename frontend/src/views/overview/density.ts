@@ -7,9 +7,9 @@ export const DENSITY = {
   bare: 2,
   /** The control plane takes two low rows. */
   flat: 3,
-  /** Pods are chips. */
+  /** Pods are chips, and only the parts of a worker are drawn that are broken or a subject. */
   chips: 4,
-  /** Healthy Pods are counted, and only the broken parts of a worker are drawn. */
+  /** Healthy Pods are counted. */
   counts: 5,
   /** The other Pods have no names, and workers without a frame only the part in which theirs differ. */
   signs: 6,

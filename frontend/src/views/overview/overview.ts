@@ -5,12 +5,12 @@ import { groupBy } from '../../model/groupBy';
 import { middled } from '../../parts/ends';
 import { ADDON_NAMESPACES } from '../../parts/namespaces';
 import { RUNTIMES } from '../../parts/runtimes';
+import { distinctParts, MOST_LETTERS, titlesOf } from '../../parts/workerTitles';
 import { isProxyPod, shortPodName } from '../../pictures/stage/pods';
 import { t } from '../../text/index.svelte';
 import type { Border, Box, ComponentRecord, HostRecord, Line, LinkRecord, NodeRecord, PodRecord, QuorumRecord } from '../../wire';
 import { DENSITY } from './density';
 import { isHealthy, listed, podChips } from './podChips';
-import { distinctParts, MOST_LETTERS, titlesOf } from './workerTitles';
 
 export interface Cluster {
   hosts: readonly HostRecord[];
@@ -198,7 +198,7 @@ function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonl
     const [tone, isSubject] = [toneOf(cluster, component), subjects.hasRole(component.id)];
     const isBroken = host.up && tone !== 'ok';
     const worksOnFollowed = density < DENSITY.signs && busy.has(address) && busy.has(component.id);
-    if (!isBroken && density >= DENSITY.counts && !worksOnFollowed && (density >= DENSITY.signs || !subjects.marks.includes(`component:${component.id}`))) return [];
+    if (!isBroken && density >= DENSITY.chips && !worksOnFollowed && (density >= DENSITY.signs || !subjects.marks.includes(`component:${component.id}`))) return [];
     if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
     return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];

@@ -103,7 +103,7 @@ parts:
         More than a minute has passed.
         The control plane decides and the workers run. Without it nothing new happens, but nothing old stops. Ask what
         an operator would notice first: kubectl no longer answers, and nothing can be deployed or scaled. Customers notice
-        nothing, if cluster DNS runs on a worker. At the end the class fills in the same answer for every component.
+        nothing, if cluster DNS runs on a worker. At the end the class answers this question for every component.
       ko: >-
         1분이 넘게 지났습니다.
         컨트롤 플레인은 결정하고 워커는 실행합니다. 컨트롤 플레인이 없으면 새 일은 없지만 하던 일도 멈추지 않습니다. 운영자가
@@ -432,7 +432,7 @@ parts:
     captions: [1, 2, 3]
     notes:
     - en: >-
-        So far we drew one API server. There are three, and kubectl and the workers know only the load balancer's address.
+        We spoke of one API server. There are three, and kubectl and the workers know only the load balancer's address.
       ko: >-
         지금까지 API 서버를 하나처럼 말했지만 실제로는 셋입니다. kubectl과 워커는 로드 밸런서의 주소만 압니다.
     - en: >-

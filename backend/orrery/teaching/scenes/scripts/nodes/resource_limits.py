@@ -90,7 +90,7 @@ SCENE = Scene(
             "컨테이너는 제한을 넘지 않는 한 요청한 것보다 많은 메모리를 쓸 수 있습니다.",
             focus.picture("resources", focus.pod(HUNGRY), "resource:memory")),
         Wait("the kernel kills it", _killed, MINUTE, aside=True),
-        *seconds_pass(20),
+        *seconds_pass(10),
         say("When its memory reaches the limit, the kernel kills it: OOMKilled. Then it starts again.",
             "메모리가 제한에 닿으면 커널이 컨테이너를 종료합니다(OOMKilled). 그다음 다시 시작됩니다.",
             focus.picture("metrics", focus.pod(HUNGRY), "resource:memory", whole=True)),

@@ -1,6 +1,6 @@
 /** Short titles for workers with long names. Pure functions. */
-import { middled } from '../../parts/ends';
-import type { HostRecord } from '../../wire';
+import { middled } from './ends';
+import type { HostRecord } from '../wire';
 
 export const MOST_LETTERS = 20;
 
