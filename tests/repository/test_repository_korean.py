@@ -32,8 +32,9 @@ def sentences() -> tuple[Sentence, ...]:
     found = [Sentence("raft/checkers.py", *pair) for pair in SENTENCES.values()]
     for path in sorted(PACKAGE.rglob("*.py")):
         tree = ast.parse(path.read_text())
-        for node in ast.walk(tree) if path != SAY else ():
-            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in imported(tree):
+        names = imported(tree)
+        for node in ast.walk(tree) if names and path != SAY else ():
+            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in names:
                 place = f"{path.relative_to(PACKAGE)}:{node.lineno}"
                 texts = [text.value for text in node.args[:2] if isinstance(text, ast.Constant)]
                 assert texts and len(texts) == len(node.args[:2]), f"{place}: both texts must be literals"

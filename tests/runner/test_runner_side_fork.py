@@ -2,6 +2,7 @@
 
 import os
 import signal
+import time
 from collections.abc import Callable
 from typing import Any
 from unittest.mock import Mock
@@ -38,6 +39,24 @@ def test_work_without_a_result_is_given_up(work: Callable[[Any], str], monkeypat
     fork, take = begin(work)
     until(fork.is_over)
     take.assert_called_once_with("given up", 0)
+
+
+@pytest.mark.parametrize(("growth", "result"), [(0, ("tried", 1)), (40 << 20, ("given up", 0))])
+def test_only_what_the_work_adds_to_the_runs_memory_is_limited(
+    growth: int, result: tuple[str, int], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(side_fork, "MOST_BYTES", 20 << 20)  # less than this process has
+    monkeypatch.setattr(side_fork, "LOOK_S", 0.01)
+
+    def work(run: Any) -> str:
+        if held := b"x" * growth:
+            return forever(held)
+        time.sleep(0.2)
+        return '["tried", 1]'
+
+    fork, take = begin(work)
+    until(fork.is_over)
+    take.assert_called_once_with(*result)
 
 
 def test_the_work_and_its_copies_end_with_the_run() -> None:

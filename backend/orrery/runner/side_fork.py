@@ -20,7 +20,7 @@ from orrery.teaching.exercises.forks import fork
 from orrery.teaching.exercises.side_work import DueWork, take_result
 
 LONGEST_S = 180.0  # of wall time
-MOST_BYTES = 1 << 30  # of each of its processes
+MOST_BYTES = 1 << 30  # that each of its processes may grow by: a fork begins with the run's size
 LOOK_S = 0.5
 NICENESS = 5
 PIECE = 256 << 10
@@ -66,9 +66,9 @@ class SideFork:
             worker_has_ended, held_by_worker = os.pipe()
             fork(lambda: self._do_work(to_run))
             os.close(held_by_worker)
-            end_s = monotonic() + LONGEST_S
+            end_s, most_bytes = monotonic() + LONGEST_S, psutil.Process().memory_info().rss + MOST_BYTES
             while not select.select([to_run.fileno(), worker_has_ended], [], [], LOOK_S)[0]:
-                if monotonic() > end_s or _is_too_large():
+                if monotonic() > end_s or _is_larger_than(most_bytes):
                     break
         finally:
             if os.getpgrp() == os.getpid():
@@ -81,8 +81,8 @@ class SideFork:
             to_run.sendall(f"{self._work(self._run.exercise)}\n".encode())
 
 
-def _is_too_large() -> bool:
+def _is_larger_than(most_bytes: int) -> bool:
     try:
-        return any(each.memory_info().rss > MOST_BYTES for each in psutil.Process().children(recursive=True))
+        return any(each.memory_info().rss > most_bytes for each in psutil.Process().children(recursive=True))
     except psutil.Error:  # one has just ended
         return False
