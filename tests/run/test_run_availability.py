@@ -158,3 +158,14 @@ def test_a_service_with_ready_pods_at_another_port_is_down_from_the_beginning():
     cluster = WatchedCluster()
     cluster.run(f"{LONE} --target-port=8080; sleep 10")
     assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 8080."
+
+
+def test_a_new_service_that_waits_for_another_new_one_is_only_starting():
+    cluster = WatchedCluster()
+    slow_b = SLOW_START.replace("lone", "b")
+    cluster.run(
+        f"kubectl create deployment b --image=nginx:1.27 --replicas=0; {slow_b}; kubectl scale deploy b --replicas=1; "
+        f"kubectl expose deployment b --port=80; {LONE}; sleep 5; kubectl set env deploy/lone PEER_HOST=b; sleep 10"
+    )
+    assert cluster.states() == {"lone": "failing b", "b": "down"}
+    assert cluster.downtimes("lone") == [] and cluster.closing_line() == ""

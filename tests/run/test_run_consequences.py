@@ -27,6 +27,8 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
     cluster.fault("crash-host", 1, host=node)
     assert cluster.closing_line() == "The shop application is down, because cart has one replica."
     cluster.wait(380)
+    followed = {each.subject[:8] for each in cluster.records("moment") if each.subject and each.time_ns > 300e9}
+    assert followed == {"Pod cart"}, "not the front end's Pod, which is replaced first"
     (record,) = cluster.records("consequence")
     assert record.text.en == "The shop application was down for 6 minutes, because cart has one replica."
     assert record.text.ko == "cart의 레플리카가 하나뿐이기 때문에 shop 애플리케이션(이/가) 6분 동안 중단되었습니다."
@@ -120,6 +122,11 @@ def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
     cluster.apply(
         DATABASE.replace("spec: {containers", "spec: {nodeSelector: {kubernetes.io/hostname: worker-3}, containers")
     )
+    cluster.run("kubectl delete pod db-0; sleep 10")
+    assert cluster.closing_line().endswith("because db has one replica."), "its node is not the reason"
+    cluster.run("kubectl drain worker-3 --ignore-daemonsets")
+    assert cluster.closing_line() == "db is down, because the Pods of db may run only on worker-3."
+    cluster.run("kubectl uncordon worker-3; sleep 20")
     cluster.fault("crash-host", 1, host="worker-3")
     assert cluster.closing_line() == "db is down, because the Pods of db may run only on worker-3."
     assert cluster.records("consequence")[0].improvement is None

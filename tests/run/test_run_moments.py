@@ -76,6 +76,9 @@ def test_filters_and_scores_are_those_of_the_decision():
     terminal.run("kubectl cordon worker-3 worker-4; kubectl create priorityclass urgent --value=10")
     kinds = {each.kind: each for each in after(run, sized("urgent", "3", priorityClassName="urgent"), seconds=40)}
     assert results(kinds["preemption"]) == {"worker-2": "evicts big big 축출"} and kinds["bound"].node == "worker-2"
+    hops = [each for each in run.store.records.values() if each.type == "hop" and each.flow == kinds["bound"].flow]
+    assert [each.label.en for each in hops if each.source == "kube-scheduler"] == ["bind Pod"]
+    assert min(hops, key=lambda each: each.event).source == "kube-scheduler", "the arrows begin anew"
 
 
 def test_a_pod_that_cannot_start_ends_with_its_reason_and_reads_have_no_moments():

@@ -103,7 +103,7 @@ class Projections:
         self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
-        self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops).log
+        self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log
         self._add(StandingWatches, store)
         self.recent = self._add(RecentEvents)
         self.etcd_activity = self._add(EtcdActivity)

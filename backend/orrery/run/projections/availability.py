@@ -74,7 +74,7 @@ class Availability:
         self._store = store
         self._objects = objects
         self._dependencies = dependencies
-        self._health = EndpointHealth(cluster, objects)
+        self.health = EndpointHealth(cluster, objects)
         self._slices: dict[str, dict[str, tuple[ListedEndpoint, ...]]] = {}  # by Service and name
         self._services: dict[str, _Service] = {}
         self._needing: dict[str, _Service] = {}  # those that need others
@@ -94,6 +94,11 @@ class Availability:
 
     def services_in(self, namespace: str) -> list[str]:
         return [key for key in self._services if key.startswith(f"{namespace}/")]
+
+    def is_missed(self, uid: str) -> bool:
+        """Whether a Service is down since it has lost this Pod."""
+        lasting = (service.downtime for service in self._services.values())
+        return any(pod.uid == uid for each in lasting if each and each.state == "down" for pod in each.lost)
 
     # -- what changes it
 
@@ -165,7 +170,7 @@ class Availability:
         self._check_hosts(event.time_ns, event.source.partition("/")[0])
 
     def _link_changed(self, event: LinkChanged) -> None:
-        self._health.note_link(event)
+        self.health.note_link(event)
         self._check_hosts(event.time_ns, event.a, event.b)
 
     def _check_hosts(self, t_ns: int, *hosts: str) -> None:
@@ -201,12 +206,12 @@ class Availability:
         endpoints, known, namespace = service.endpoints.values(), service.works, service.key.partition("/")[0]
         used = [each for each in endpoints if each.is_ready] or [each for each in endpoints if each.is_serving]
         service.works = {
-            each.uid: known[each.uid] if each.uid in known else self._health.works(namespace, each) for each in used
+            each.uid: known[each.uid] if each.uid in known else self.health.works(namespace, each) for each in used
         }
         working = tuple(each for each in used if service.works[each.uid])
         before, service.own = service.own, "down" if not working else "partly" if len(working) < len(used) else "up"
         service.last_working = working or service.last_working
-        if not service.was_up and used and not working and all(map(self._health.is_closed, used)):
+        if not service.was_up and used and not working and all(map(self.health.is_closed, used)):
             service.was_up = spreads = True  # its Pods have started, at other ports
             self._end(t_ns, service)
         self._touch(t_ns, service.key)
@@ -245,7 +250,7 @@ class Availability:
     def _begin(self, t_ns: int, service: _Service, state: ServiceState, because: str) -> None:
         self._count += 1
         dead = tuple(service.endpoints[uid] for uid, works in service.works.items() if not works)
-        is_closed = bool(dead) and all(map(self._health.is_closed, dead))
+        is_closed = bool(dead) and all(map(self.health.is_closed, dead))
         needed = self._services.get(because)
         waits = needed is not None and not needed.was_up and t_ns - service.created_ns < INSTALLS_NS
         service.downtime = self.downtimes[self._count] = Downtime(

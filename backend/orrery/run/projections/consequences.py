@@ -136,7 +136,7 @@ class Consequences:
             kept = self._availability.downtimes
             if len(self.reasons) > 2 * len(kept):
                 self.reasons = {number: reason for number, reason in self.reasons.items() if number in kept}
-            self.reasons[downtime.number] = reason_of(downtime, self._objects)
+            self.reasons[downtime.number] = reason_of(downtime, self._objects, self._availability.health.is_lost)
         if downtime.is_starting or downtime.service.startswith(f"{SYSTEM}/"):
             return
         if downtime.until_ns is None and len((incident := self._current(downtime.from_ns)).downtimes) < MOST_DOWNTIMES:

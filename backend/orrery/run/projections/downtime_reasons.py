@@ -1,9 +1,10 @@
 """Why a Service had no working Pod, and which one change might have prevented it."""
 
+from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from orrery.kernel import SECOND, localized
-from orrery.machinery.objects import controller_of, dig, is_deleting, labels_of
+from orrery.machinery.objects import controller_of, dig, find_condition, is_deleting, labels_of
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS, by_kind
 from orrery.records.availability import Improvement
 from orrery.records.texts import localize
@@ -30,8 +31,8 @@ def span_text(span_ns: int) -> str:
     )
 
 
-def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
-    """From the objects as they are when the downtime begins."""
+def reason_of(downtime: Downtime, objects: Objects, is_lost: Callable[[str], bool]) -> DowntimeReason:
+    """From the objects as they are when the downtime begins. `is_lost`: whether a node is off, or cut off."""
     namespace, _, name = downtime.service.partition("/")
     if downtime.is_closed and downtime.lost[0].lacks_port:
         return DowntimeReason(
@@ -53,10 +54,11 @@ def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
     replicas = dig(top.document, "spec", "replicas") if top is not None else None
     if top is not None and (replicas == 0 or (top.resource is PODS and is_deleting(top.document))):
         return DowntimeReason(localized("{name} has no Pods", "{name}에 Pod가 없기", name=name))
-    if len(allowed := _nodes_for(top, objects)) == 1:
+    allowed = _nodes_for(top, objects)
+    if len(allowed) == 1 and (is_lost(allowed[0].name) or _is_given_up(allowed[0])):
         text = localized(
             "the Pods of {name} may run only on {node}", "{name}의 Pod가 {node}에서만 실행될 수 있기",
-            name=name, node=allowed[0],
+            name=name, node=allowed[0].name,
         )
         return DowntimeReason(text, "nodeSelector")
     if top is not None and len(downtime.lost) == 1 and (replicas == 1 or top.resource is PODS):
@@ -81,11 +83,17 @@ def reason_of(downtime: Downtime, objects: Objects) -> DowntimeReason:
     return DowntimeReason(localized("{name} had no working Pod", "{name}에 동작하는 Pod가 없었기", name=name))
 
 
-def _nodes_for(workload: Stored | None, objects: Objects) -> list[str]:
+def _nodes_for(workload: Stored | None, objects: Objects) -> list[Stored]:
     """Those that its nodeSelector allows; none if it has none."""
     selector = dig(workload.document, "spec", "template", "spec", "nodeSelector") if workload is not None else None
     nodes = objects.all_of(NODES) if selector else ()
-    return [node.name for node in nodes if labels_of(node.document).items() >= dict(selector or {}).items()]
+    return [node for node in nodes if labels_of(node.document).items() >= dict(selector or {}).items()]
+
+
+def _is_given_up(node: Stored) -> bool:
+    """It is drained, or not ready."""
+    is_ready = (find_condition(node.document, "Ready") or {}).get("status") == "True"
+    return not is_ready or bool(dig(node.document, "spec", "unschedulable"))
 
 
 def _may_move(workload: Stored) -> bool:

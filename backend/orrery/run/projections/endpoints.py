@@ -46,6 +46,7 @@ class EndpointHealth:
 
     def __init__(self, cluster: Cluster, objects: Objects) -> None:
         self._nodes = cluster.pods.nodes
+        self._hosts = cluster.kernel.hosts
         self._objects = objects
         self._processes = PodProcesses(cluster)
         self._cut: dict[str, dict[str, None]] = {}  # by host: those that it cannot talk to
@@ -74,6 +75,9 @@ class EndpointHealth:
         node = self._nodes.get(endpoint.node)
         containers = node.machine.containers_of(endpoint.uid) if node is not None and endpoint.ports else []
         return bool(containers) and not any(_may_listen(each, port) for each in containers for port in endpoint.ports)
+
+    def is_lost(self, node: str) -> bool:
+        return node in self._hosts and (not self._hosts[node].up or self._is_isolated(node))
 
     def _is_isolated(self, node: str) -> bool:
         peers = self._cut.get(node)

@@ -63,8 +63,8 @@ class Hops:
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent, MessageDropped: self._dropped}
 
-    def forget(self) -> None:
-        for key in list(self._hops):
+    def forget(self, flow: int | None = None) -> None:
+        for key in [key for key in self._hops if flow in (None, key.flow)]:
             self._remove(key)
 
     def _sent(self, event: MessageSent) -> None:

@@ -8,6 +8,7 @@ from orrery.etcd.events import EtcdApplied
 from orrery.kernel import FlowStarted, Kernel, MessageSent
 from orrery.machinery.resources import PODS
 from orrery.node.events import ContainerChanged, SandboxChanged
+from orrery.run.projections.availability import Availability
 from orrery.run.projections.flows import Flows
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.hops import Hops
@@ -24,11 +25,13 @@ ANIMATED_FLOWS = ("request", "fault", "eviction")
 class Moments:
     """Passes events on to the parts that make moments."""
 
-    def __init__(self, store: RecordStore, kernel: Kernel, objects: Objects, flows: Flows, hops: Hops) -> None:
+    def __init__(
+        self, store: RecordStore, kernel: Kernel, objects: Objects, flows: Flows, hops: Hops, availability: Availability
+    ) -> None:
         self._hops = hops
         self._flows = flows
         self.log = MomentLog(store, kernel)
-        self._followed = FollowedPod(self.log, kernel, self._is_animated)
+        self._followed = FollowedPod(self.log, kernel, self._is_animated, availability.is_missed)
         self._messages = MessageMoments(self.log, self._followed)
         self._voted_ns = -1  # votes that leave together share a moment
         objects.watch(self._changed)
@@ -64,6 +67,8 @@ class Moments:
             self._messages.stored(event, before, after)
 
     def _decided(self, event: SchedulingDecision) -> None:
+        if self._followed.ends_preemption(event):  # the binding would share its arrow with the victim's deletion
+            self._hops.forget(event.flow)
         self._followed.decided(event)
 
     def _sandbox_changed(self, event: SandboxChanged) -> None:

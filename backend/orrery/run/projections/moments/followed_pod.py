@@ -1,13 +1,13 @@
-"""The one Pod that an animation follows: the first that gets further in a flow."""
+"""The one Pod that an animation follows: the first that gets further in a flow, or the one that ends an outage."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, Kernel, TraceEvent, localized
 from orrery.machinery.kinds.pods import pod_status
-from orrery.machinery.objects import node_name_of, uid_of
+from orrery.machinery.objects import Object, controller_of, find_condition, node_name_of, uid_of
 from orrery.node.events import ContainerChanged, SandboxChanged
 from orrery.records.moments import MomentKind
 from orrery.run.events.state_words import NO_NODE
@@ -31,6 +31,7 @@ class _Pod:
     flow: int
     last_ns: int
     node: str = ""
+    has_preempted: bool = False
     told: dict[str, None] = field(default_factory=dict)  # its stages on the node, and the results of its decisions
 
     @property
@@ -38,22 +39,48 @@ class _Pod:
         return f"Pod {cut(pod_name(self.key), LONGEST_NAME)}"
 
 
-class FollowedPod:
-    """`is_animated`: whether a flow has moments."""
+class _Missed(NamedTuple):
+    """An evicted Pod whose Service is down. `owner`: the uid of its ReplicaSet."""
 
-    def __init__(self, log: MomentLog, kernel: Kernel, is_animated: Callable[[int], bool]) -> None:
+    flow: int
+    owner: str
+    time_ns: int
+
+
+class FollowedPod:
+    """`is_animated`: whether a flow has moments. `is_missed`: whether a Service is down without the Pod of a uid."""
+
+    def __init__(
+        self, log: MomentLog, kernel: Kernel, is_animated: Callable[[int], bool], is_missed: Callable[[str], bool]
+    ) -> None:
         self._log = log
         self._kernel = kernel
         self._is_animated = is_animated
+        self._is_missed = is_missed
+        self._missed: _Missed | None = None
         self._flows: dict[int, None] = {}  # that have had their Pod
         self.pod: _Pod | None = None
 
     def has_had_one(self, flow: int) -> bool:
         return flow in self._flows
 
+    def passes_over(self, event: TraceEvent, pod: Object) -> bool:
+        """Whether another Pod is about to be created that matters more."""
+        missed = self._missed
+        if missed is None or missed.flow != event.flow or event.time_ns - missed.time_ns >= UNDER_WAY_NS:
+            return False
+        return (controller_of(pod) or {}).get("uid") != missed.owner
+
+    def ends_preemption(self, event: SchedulingDecision) -> bool:
+        return self.pod is not None and self.pod.uid == event.uid and bool(event.selected) and self.pod.has_preempted
+
     def stored(self, event: EtcdApplied, before: Stored | None, after: Stored) -> None:
         uid, key, node = uid_of(after.document), f"{after.namespace}/{after.name}", node_name_of(after.document)
-        if before is None and (pod := self._take(event, uid, key, node)):
+        owner = controller_of(after.document) or {}
+        is_evicted = owner.get("kind") == "ReplicaSet" and find_condition(after.document, "DisruptionTarget")
+        if is_evicted and self._is_missed(uid):
+            self._missed = _Missed(event.flow, owner["uid"], event.time_ns)
+        if before is None and (pod := self._take(event, uid, key, node, after.document)):
             self._store(pod, event, _node_words(node), localized(
                 "etcd stores the new {subject}.", "etcd에 새 {subject}(이/가) 저장됩니다.", subject=pod.subject
             ))
@@ -68,7 +95,7 @@ class FollowedPod:
         result = event.selected or "no node"
         if pod is None or result in pod.told:
             return
-        pod.told[result] = None
+        pod.told[result], pod.has_preempted = None, event.preemption is not None
         for kind, sentence, fields in parts_of(event, self._is_worker):
             self._add(pod, kind, event, sentence, **fields)
 
@@ -93,13 +120,15 @@ class FollowedPod:
                 "The runtime starts the container {name}.", "런타임이 컨테이너 {name}(을/를) 시작합니다.", name=name
             ))
 
-    def _take(self, event: TraceEvent, uid: str, key: str, node: str = "") -> _Pod | None:
+    def _take(self, event: TraceEvent, uid: str, key: str, node: str = "", new: Object | None = None) -> _Pod | None:
         """The followed Pod, if it is this one or this one takes its place."""
         if self.pod is not None and self.pod.uid == uid:
             if self._is_animated(event.flow) and event.flow > self.pod.flow:
                 self.pod.flow, self._flows[event.flow] = event.flow, None
             return self.pod
         if event.flow in self._flows or not self._is_animated(event.flow) or key.startswith("kube-system/"):
+            return None
+        if self.passes_over(event, new or {}):
             return None
         self._flows = dict.fromkeys([*self._flows, event.flow][-FLOWS_KEPT:])
         if self.pod is not None and event.time_ns - self.pod.last_ns < UNDER_WAY_NS:

@@ -5,7 +5,7 @@ from typing import Any
 
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import MessageSent, localized
-from orrery.machinery.objects import dig, is_deleting
+from orrery.machinery.objects import Object, dig, is_deleting
 from orrery.machinery.resources import PODS, by_name
 from orrery.run.events.state_words import CREATED, DELETED
 from orrery.run.projections.hops import API, CLIENT, ETCD, UPKEEP, Hop
@@ -31,7 +31,8 @@ class MessageMoments:
         pod = self._followed.pod
         is_own = hop.event == event.id  # otherwise it is the watch event that has led to this request
         is_about_pod = is_own and pod is not None and _is_about(event, pod.uid, pod.key)
-        if not is_about_pod and self._followed.has_had_one(flow) and _brings_pod_further(event):
+        is_other = self._followed.has_had_one(flow) or self._followed.passes_over(event, _document_in(event))
+        if not is_about_pod and is_other and _brings_pod_further(event):
             return
         if pod is not None and pod.flow == flow and "Endpoint" in label:  # they change again when it is ready
             return
@@ -101,13 +102,17 @@ def _brings_pod_further(event: MessageSent) -> bool:
     return "/pods" in path and path.endswith(("/binding", "/status", "/pods"))
 
 
+def _document_in(request: MessageSent) -> Object:
+    document = getattr(request.body, "body", None)
+    return document if isinstance(document, Mapping) else {}
+
+
 def _created(event: MessageSent) -> str:
     """The object in a request: "Pod web". A controller's Pod has no name yet, and a real client may send bytes."""
     resource = by_name(event.kind.partition("?")[0].rpartition("/")[2])
     if resource is None:
         return ""
-    document = getattr(event.body, "body", None)
-    metadata = dig(document, "metadata") if isinstance(document, Mapping) else None
+    metadata = _document_in(event).get("metadata")
     if not isinstance(metadata, Mapping):
         return resource.kind
     name = metadata.get("name") or pod_name(f"{metadata.get('generateName', '')}xxxxx").removesuffix("-xxxxx")
