@@ -39,7 +39,7 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     type_line(stage, "etcdctl watch --prefix /registry/pods/")
     stage.control(action="mode", mode="real-time")
     stage.part("run-deployment").click()
-    stage.wait("etcdctl prints written Pods", lambda: '"hostIP":"10.0.0.2' in printed(stage).replace("\n", ""))
+    stage.wait("etcdctl prints written Pods", lambda: '"podIP":"10.244.' in printed(stage).replace("\n", ""))
     stage.save_screenshots("terminal-drawer")
     stage.page.locator(".xterm-helper-textarea").focus()
     stage.page.keyboard.press("Control+c")

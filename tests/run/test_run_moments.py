@@ -77,7 +77,7 @@ def test_filters_and_scores_are_those_of_the_decision():
     kinds = {each.kind: each for each in after(run, sized("urgent", "3", priorityClassName="urgent"), seconds=40)}
     assert results(kinds["preemption"]) == {"worker-2": "evicts big big 축출"} and kinds["bound"].node == "worker-2"
     hops = [each for each in run.store.records.values() if each.type == "hop" and each.flow == kinds["bound"].flow]
-    assert [each.label.en for each in hops if each.source == "kube-scheduler"] == ["bind Pod"]
+    assert {each.label.en for each in hops if each.protocol == "api"} == {"bind Pod", "Pod status"}
     assert min(hops, key=lambda each: each.event).source == "kube-scheduler", "the arrows begin anew"
 
 

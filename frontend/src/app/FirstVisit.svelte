@@ -76,7 +76,7 @@
     }
   }
 
-  @container (max-width: 34rem) {
+  @container (max-width: 38rem) {
     section:not(.upright) b {
       display: none;
     }

@@ -58,13 +58,20 @@ class Hops:
         self.added: list[Hop] = []
         self._hops: dict[_Key, Hop] = {}
         self._calls: dict[int, tuple[int, Hop]] = {}  # unanswered requests: by call, the last message and the hop
+        self._begun_anew = 0  # a flow
         self._news: dict[tuple[int, str], Hop | None] = {}  # by flow and manager; None: drawn
 
     def handlers(self) -> Handlers:
         return {MessageSent: self._sent, MessageDropped: self._dropped}
 
-    def forget(self, flow: int | None = None) -> None:
-        for key in [key for key in self._hops if flow in (None, key.flow)]:
+    def forget(self) -> None:
+        for key in list(self._hops):
+            self._remove(key)
+
+    def begin_anew(self, flow: int) -> None:
+        """After a preemption: what concerns the victims would share its arrows with the Pod that takes their place."""
+        self._begun_anew = flow
+        for key in [key for key in self._hops if key.flow == flow]:
             self._remove(key)
 
     def _sent(self, event: MessageSent) -> None:
@@ -102,6 +109,8 @@ class Hops:
         is_read = method in ("GET", "WATCH")
         is_report = subresource == "status" and not role.endswith("kubelet") and plural != "nodes"
         if role.endswith("kubelet") and subresource == "status" and not _is_news(event):
+            return
+        if role.endswith("kubelet") and method == "DELETE" and event.flow == self._begun_anew:
             return
         if role != CLIENT and (is_read or is_report or plural in UPKEEP or subresource == "token"):
             return

@@ -67,8 +67,8 @@ class Moments:
             self._messages.stored(event, before, after)
 
     def _decided(self, event: SchedulingDecision) -> None:
-        if self._followed.ends_preemption(event):  # the binding would share its arrow with the victim's deletion
-            self._hops.forget(event.flow)
+        if self._followed.ends_preemption(event):
+            self._hops.begin_anew(event.flow)
         self._followed.decided(event)
 
     def _sandbox_changed(self, event: SandboxChanged) -> None:

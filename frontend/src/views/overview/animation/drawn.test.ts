@@ -35,7 +35,7 @@ test('each node has its result', () => {
 
 test('workers that are chips are crossed out or get their scores, as long as the decision is played', () => {
   const decision = WAY.slice(3, 7).map((each) => ({ ...each, time_ns: 4 }));
-  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({ 'host:w0': { points: 400 }, 'host:w1': { points: 414 }, 'host:w2': { tone: 'bad' } });
+  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({ 'host:w0': { points: 400 }, 'host:w1': { points: 414 }, 'host:w2': { tone: 'bad', refusal: 'taint' } });
   expect(marksOf(decision, WAY[9]!).size).toBe(0);
 });
 

@@ -29,7 +29,8 @@ function pointOf(place: Place, card: Card, layout: Layout): Point | undefined {
   if (place === 'etcd') return { x, y: rect.y + rect.h + size.h / 2 };
   if (place === 'waiting') return upright ? { x, y: rect.y + rect.h + size.h / 2 - em * 0.1 } : { x: rect.x - size.w / 2 - em * 0.5, y: Math.min(y, rect.y + rect.h - size.h / 2 - em * 0.6) };
   const frame = rectOf(`host:${card.node}`) ?? rect;
-  return { x: within(x, size.w + em, frame.x, frame.w), y: Math.min(Math.max(y, rect.y + size.h / 2), frame.y + frame.h - em * 2 - size.h / 2) };
+  // A Pod without a box keeps clear of the counts on the left.
+  return { x: within(rect === frame ? Infinity : x, size.w + em / 2, frame.x, frame.w), y: Math.min(Math.max(y, rect.y + size.h / 2), frame.y + frame.h - em * 2 - size.h / 2) };
 }
 
 const within = (centre: number, size: number, from: number, room: number) => (size > room ? from + room / 2 : clamp(centre, from + size / 2, from + room - size / 2));
