@@ -96,7 +96,9 @@ parts:
     subjects: [entries]
     notes: {en: "There is at most one majority, so there is no split brain.", ko: 과반은 하나뿐이므로 스플릿 브레인이 생기지 않습니다.}
   - question:
-      ask: {en: "A client reads from the member that is cut off. What does it get?", ko: "고립된 멤버에서 값을 읽습니다. 어떤 결과가 나올까요?"}
+      ask:
+        en: A client sends a default (linearizable) read to the member that is cut off. What does it get?
+        ko: 고립된 멤버에서 기본 설정(linearizable)으로 값을 읽습니다. 어떤 결과가 나올까요?
       show: raft
       options:
       - text: {en: Outdated data, ko: 낡은 데이터}
