@@ -7,6 +7,7 @@
   import { runCaptions } from '../player/runCaptions.svelte';
   import { attempt } from '../actions/actions';
   import { presentation } from '../settings/presentation.svelte';
+  import { settings } from '../settings/settings.svelte';
   import { readingMs } from '../model/reading';
   import { api } from '../state/api';
   import { route } from '../state/route.svelte';
@@ -48,9 +49,9 @@
   });
 </script>
 
-{#if presentation.hasControls || !playing}
+{#if presentation.hasControls || settings.phone || !playing}
   <div class="tools flex wrapping items-center gap-8 on-bar" class:floating={presentation.on && playing} data-stays>
-    {#if playing && !isLive && lessonSource.playback}<Scrubber playback={lessonSource.playback} />{/if}
+    {#if playing && !isLive && lessonSource.playback && presentation.hasControls}<div class="scrubber"><Scrubber playback={lessonSource.playback} /></div>{/if}
     <button class="button" data-need={need} disabled={step.number === 0} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => attempt(player.move(-1))}><Icon name="back" fill size={1} /></button>
     {#if playing || (isLive && !store.live)}
       <button class="button" data-need={need} class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => attempt(player.move(1))}>{t(next)}<Icon name="step" fill size={1} /></button>
@@ -67,6 +68,23 @@
   .button {
     min-width: 2.75rem;
     min-height: 2.75rem;
+  }
+
+  .scrubber {
+    display: contents;
+  }
+
+  /* The buttons keep their places when the scrubber comes and goes. */
+  :global([data-upright]) .tools {
+    flex: 1;
+    justify-content: end;
+  }
+
+  :global([data-upright]) .scrubber {
+    display: flex;
+    justify-content: end;
+    gap: inherit;
+    width: 100%;
   }
 
   .floating:not(:global([data-phone]) *) {
