@@ -1,5 +1,5 @@
 /** Things move to their new places, also from one picture to another. */
-import { reducedMotion } from '../../settings/settings.svelte';
+import { reducedMotion, settings } from '../../settings/settings.svelte';
 
 const THINGS = '[data-thing], [data-pod], [data-component], [data-host]';
 const MOVE_MS = 300;
@@ -24,7 +24,7 @@ export function remember(root: Element): void {
   places = new Map(thingsIn(root).flatMap((thing) => [keyOf(thing), ownKeyOf(thing)].map((key) => [key, thing.getBoundingClientRect()])));
 }
 
-/** Lets the things come from where they were noted. */
+/** Lets the things come from where they were noted. On a phone they would cross each other: there, those from far away fade in. */
 export function glide(root: Element): void {
   if (places.size === 0) return;
   const things = thingsIn(root).filter((thing) => !thing.querySelector(THINGS));
@@ -36,9 +36,10 @@ export function glide(root: Element): void {
     const now = thing.getBoundingClientRect();
     const scale = now.width / thing.offsetWidth || 1;
     const [x, y] = [(before.x + before.width / 2 - now.x - now.width / 2) / scale, (before.y + before.height / 2 - now.y - now.height / 2) / scale];
-    return Math.hypot(x, y) < 2 ? [] : [{ thing, translate: [`${x}px ${y}px`, '0 0'] }];
+    if (Math.hypot(x, y) < (settings.phone ? thing.offsetHeight / 2 : 2)) return [];
+    return [{ thing, from: settings.phone ? { opacity: 0 } : { translate: `${x}px ${y}px` } }];
   });
   places = new Map();
   if (reducedMotion()) return;
-  for (const { thing, translate } of moves) thing.animate({ translate }, { id: 'glide', duration: MOVE_MS, easing: 'ease-in-out' });
+  for (const { thing, from } of moves) thing.animate([{ ...from, offset: 0 }], { id: 'glide', duration: MOVE_MS, easing: 'ease-in-out' });
 }
