@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The number, words and count of an arrow. The number's shape is that of the protocol. */
+  import LongName from '../../parts/LongName.svelte';
   import { localize } from '../../text/index.svelte';
   import type { Arrow } from '../../wire';
   import { hueOf } from './tones';
@@ -11,11 +12,16 @@
 {#if text || arrow.number > 0}
   <span class="fig-label" class:bare={!text} class:weight-400={arrow.faint} style:--hue={hueOf(arrow.faint ? 'plain' : arrow.tone)}>
     {#if arrow.number > 0}<b class="number rigid text-center {arrow.tone}" class:long={arrow.number > 9}>{arrow.number}</b>{/if}
-    {#if text}<span>{text}</span>{/if}
+    {#if text}<span><LongName {text} /></span>{/if}
   </span>
 {/if}
 
 <style>
+  /* Names wrap only where a graph asks for it. */
+  span :global(wbr) {
+    display: var(--name-breaks, none);
+  }
+
   .number {
     min-width: 1.55em;
     border-radius: 1em;

@@ -217,6 +217,7 @@
 
   .upright > .gap:not(.empty-gap) {
     --label-width: clamp(5em, 90vw / var(--labels) - 0.5em, 9em);
+    min-height: min-content;
     max-height: 9em;
     padding: 0.8em 0;
   }
@@ -230,10 +231,12 @@
     flex-wrap: nowrap;
   }
 
-  /* Three or more have their numbers above their words. */
+  /* Three or more have their numbers above their words, and long names wrap. */
   .upright > .gap:has(> :nth-child(3)) :global(.fig-label) {
+    --name-breaks: inline;
     flex-direction: column;
     gap: 0;
+    padding-inline: 0;
     text-align: center;
   }
 
