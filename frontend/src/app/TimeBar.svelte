@@ -12,7 +12,7 @@
   import type { Mark } from '../wire';
   import { branchName } from '../actions/branches';
   import { markSentence } from '../pictures/narration/sentences';
-  import { instantAt, placeMarks, shareOf } from '../model/timebar';
+  import { instantAt, longestFree, placeMarks, shareOf } from '../model/timebar';
   import { timeZoom } from './timezoom.svelte';
 
   let width = $state(1000);
@@ -21,6 +21,7 @@
   let resting: ReturnType<typeof setTimeout> | undefined;
   const REST_MS = 60;
   const WORDS_REM = 9.9; // width of the longest label of a mark, with a margin
+  const FORK_REM = 1.4;
 
   const end = $derived(Math.max(store.endNs, store.ns));
   const span = $derived(timeZoom.window);
@@ -30,6 +31,7 @@
   const percent = (share: number) => `${((100 * Math.round(Math.min(1, Math.max(0, share)) * width)) / Math.max(1, width)).toFixed(3)}%`;
   const periods = $derived(faultPeriodsOf(store.marks, Infinity));
   const forks = $derived(store.branches.filter((branch) => branch.forked_ns !== null && (branch.parent === currentBranch.id || branch.id === currentBranch.id)));
+  const forkShares = $derived(forks.map((fork) => shareOf(span, fork.forked_ns ?? 0)));
 
   const TONE: Partial<Record<Mark['kind'], string>> = {
     fault: 'bad', 'no-leader': 'bad', 'node-not-ready': 'bad', unschedulable: 'bad', 'component-crash': 'bad', budget: 'bad', eviction: 'bad',
@@ -100,7 +102,8 @@
       {@const from = shareOf(span, band.fromNs)}
       {@const to = shareOf(span, Math.min(end, Math.max(band.toNs, band.fromNs)))}
       {#if to > 0 && from < 1}
-        <div class="band centered weight-600 leading-tight overflow-hidden absolute no-pointer rounded" class:none={band.term === null} style:left={percent(from)} style:width="calc({percent(to - Math.max(0, from))})" style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)} data-testid="band">
+        {@const [left, right] = longestFree(Math.max(0, from), to, forkShares, (FORK_REM * settings.rem) / 2 / Math.max(1, width))}
+        <div class="band centered weight-600 leading-tight overflow-hidden absolute no-pointer rounded" class:none={band.term === null} style:left={percent(from)} style:width="calc({percent(to - Math.max(0, from))})" style:padding-inline="{percent(left - Math.max(0, from))} {percent(to - right)}" style:--shade={termShade(band.term ?? 0)} style:--ink-on={termInk(band.term ?? 0)} data-testid="band">
           <span class="clip max-w-full">{band.term === null ? t('time.noLeader') : t('time.term', { term: band.term })}</span>
         </div>
       {/if}
@@ -112,10 +115,10 @@
         <div class="period {period.kind} absolute no-pointer" style:left={percent(from)} style:width="calc({percent(Math.min(1, to) - Math.max(0, from))})" style:--row={period.row} title={subjectName(period.subject)} data-testid="period"></div>
       {/if}
     {/each}
-    {#each forks as fork (fork.id)}
-      {@const share = shareOf(span, fork.forked_ns ?? 0)}
+    {#each forks as fork, i (fork.id)}
+      {@const share = forkShares[i]!}
       {#if share >= 0 && share <= 1}
-        <div class="fork centered text-brass on-bar absolute no-pointer circle" style:left={percent(share)} title={t('time.fork', { name: branchName(fork) })} data-testid="fork-mark"><Icon name="branch" size={1} /></div>
+        <div class="fork centered text-brass on-bar absolute no-pointer circle" style:left={percent(share)} style:width="{FORK_REM}rem" title={t('time.fork', { name: branchName(fork) })} data-testid="fork-mark"><Icon name="branch" size={1} /></div>
       {/if}
     {/each}
     <div class="head absolute no-pointer" class:past={!store.live} style:left={percent(head)}></div>
@@ -179,8 +182,7 @@
   .fork {
     z-index: 2;
     top: 50%;
-    width: 1.4rem;
-    height: 1.4rem;
+    aspect-ratio: 1;
     translate: -50% -50%;
   }
 

@@ -27,6 +27,13 @@ export function instantAt(window: Window, share: number): number {
   return window.fromNs + share * (window.toNs - window.fromNs);
 }
 
+/** The longest part of a span that has none of the points in it, each of which takes `half` on both sides. */
+export function longestFree(from: number, to: number, points: readonly number[], half: number): [from: number, to: number] {
+  const inside = points.filter((point) => point > from - half && point < to + half).sort((a, b) => a - b);
+  const parts = [from, ...inside.map((point) => point + half)].map((start, at): [number, number] => [start, at < inside.length ? inside[at]! - half : to]);
+  return parts.reduce((best, part) => (part[1] - part[0] > best[1] - best[0] ? part : best), [from, from]);
+}
+
 export interface PlacedMark {
   mark: Mark;
   share: number;
