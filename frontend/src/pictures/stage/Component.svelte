@@ -9,7 +9,7 @@
   import HostProblems from './HostProblems.svelte';
   import { justRepaired } from './justRepaired.svelte';
   import { rem } from './units';
-  import { CLOUD_MANAGER, type ComponentBox, type HostLook } from './layout';
+  import { CLOUD_MANAGER, type ComponentBox, hasRoomForAddress, type HostLook } from './layout';
   import LogStrip from './LogStrip.svelte';
 
   const { box, look, record }: { box: ComponentBox; look: HostLook; record: ComponentRecord } = $props();
@@ -90,7 +90,7 @@
       {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class:sr={tiny}>{role}</span></span>
       {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count flex nowrap muted" class:two-lines={box.w < 320}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
     </span>
-    {#if (look === 'client' && !box.slim) || (look === 'outside' && box.w >= 136 && box.h >= 48)}<span class="clip mono muted">{address}</span>{/if}
+    {#if (look === 'client' || look === 'outside') && hasRoomForAddress(box, look)}<span class="clip mono muted">{address}</span>{/if}
   {/if}
   {#if host}<HostProblems {host} />{/if}
 </button>

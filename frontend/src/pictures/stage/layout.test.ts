@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PodRecord } from '../../wire';
-import { type Box, CLOUD_MANAGER, fitStage, layoutStage } from './layout';
+import { type Box, CLOUD_MANAGER, fitStage, hasRoomForAddress, layoutStage } from './layout';
 import { placeAt, routeOf } from './path';
 import { hasWorkloadPods, placePods, podMismatch, podLook, shortPodName } from './pods';
 import { Router } from './routes';
@@ -279,4 +279,9 @@ it('positions on a route with rounded corners are evenly spaced', () => {
   expect(route.length).toBeLessThan(200);
   expect(placeAt(route, 0.25).y).toBe(0);
   expect(placeAt(route, 0.9)).toMatchObject({ x: 100, angle: 90 });
+});
+
+it.each(['full', 'low', 'folded'] as const)("has room for kubectl's address in a %s layout", (density) => {
+  const { hosts, components } = topology(3, 4);
+  expect(hasRoomForAddress(layoutStage(hosts, components, LOW_ROOM, 'near', density).components.get('client/kubectl')!, 'client')).toBe(true);
 });

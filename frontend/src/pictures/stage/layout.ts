@@ -112,6 +112,8 @@ export const CLOUD_MANAGER = 'cloud-controller-manager';
 /** Its row, above scheduler and controllers. */
 const CLOUD_ROW = 32;
 
+/** Whether the card of a client or of a host outside the cluster has room for its address below its name. */
+export const hasRoomForAddress = ({ w, h }: Box, look: HostLook) => w >= 136 && h >= (look === 'client' ? 52 : 48);
 /** Maximum width of a card: very wide cards are hard to read. */
 export const widest = (n: number) => (n <= 1 ? 640 : n === 2 ? 540 : 420);
 export const between = (low: number, value: number, high: number) => Math.min(high, Math.max(low, value));
@@ -290,7 +292,7 @@ function placeLeft(
   // The workers' caption is below it.
   const bottom = at.trunkY + Math.min(balancerH / 2, at.band - CAPTION - 3);
   const room = bottom - balancerH - 24 - TOP;
-  const h = between(44, room / Math.max(1, clients.length) - 10, 60);
+  const h = between(44, (room + 10) / Math.max(1, clients.length) - 10, 60);
   clients.forEach((host, i) => onlyComponent(result, host, components, 'client', { x: PAD, y: TOP + i * (h + 10), w: at.leftW, h }));
   const below = TOP + clients.length * (h + 10) + 14;
   const free = bottom - balancers.length * (balancerH + 12) - 14 - below;
