@@ -74,6 +74,11 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         hosts.last.click()
         stage.part("inspector").wait_for()
         check_all_sizes(stage, more=lambda: (dead.count(), hosts.count()) == (count, workers))
+        stage.page.keyboard.press("Escape")
+        stage.page.set_viewport_size({"width": 1024, "height": 600})
+        stage.go("stage")
+        name = stage.part(f"host-{host_name(1)}").locator(".name")
+        stage.expect(lambda: name.inner_text() == "101", "Machines has short names")
         stage.expect(lambda: stage.errors == [])
 
 

@@ -20,3 +20,10 @@ export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, 
   while (isShared(-1)) all = all.map((words) => words.slice(0, -1));
   return new Map([...titles.keys()].map((name, at) => [name, all[at]!.join('-')]));
 }
+
+/** Gives a host the longest title that has at most `most` letters: its name, that without its domain, or else the part in which it differs. */
+export function titlerOf(hosts: readonly HostRecord[]): (name: string, most: number) => string {
+  const bare = titlesOf(hosts, 28);
+  const parts = distinctParts(bare);
+  return (name, most) => [name, bare.get(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
+}

@@ -15,7 +15,7 @@
   import type { HostBox } from './layout';
   import { hasRoomForLoad } from './workers';
 
-  const { box, record, hidden = 0 }: { box: HostBox; record: HostRecord; hidden?: number } = $props();
+  const { box, record, title, hidden = 0 }: { box: HostBox; record: HostRecord; title: string; hidden?: number } = $props();
 
   const worker = $derived(box.look.startsWith('worker'));
   const node = $derived(worker ? store.table('node').get(`node/${record.name}`) : undefined);
@@ -53,7 +53,7 @@
     onclick={() => route.choose({ kind: 'host', id: record.name })}
     oncontextmenu={(event) => openMenu(event, { kind: 'host', id: record.name })}
   >
-    <span class="name clip weight-650 text-18">{record.name}</span>
+    <span class="name clip weight-650 text-18">{title}</span>
     {#if word}
       <span class="inline-aligned nowrap weight-650 gap-4 text-{unready || !record.up ? 'red' : node?.unschedulable ? 'amber' : 'ok'}" data-testid="host-state-{record.name}">
         <Icon name={unready || !record.up ? 'cross' : node?.unschedulable ? 'hang' : 'tick'} size={0.95} />{word}

@@ -19,7 +19,7 @@
   import { DeepZoom } from './deepzoom';
   import FoldedComponent from './FoldedComponent.svelte';
   import HostCard from './HostCard.svelte';
-  import { distinctParts, titlesOf } from '../../parts/workerTitles';
+  import { titlerOf } from '../../parts/workerTitles';
   import HostTile from './HostTile.svelte';
   import Legend from './Legend.svelte';
   import { type Box, fitStage, type HostBox, MOST_NAMED, UPRIGHT_WIDTH } from './layout';
@@ -95,9 +95,9 @@
   const sees = (box: HostBox) => !box.away && (seen === null || box.look !== 'worker' || seen.has(box.name));
   const boxes = $derived([...layout.components.values()].filter((box) => !box.inTile && (seen === null || box.k === 1 || seen.has(box.host))));
   const chips = $derived(seen ? pods.places.filter((place) => place.pod.node === null || seen.has(place.pod.node)) : pods.places);
-  /** A longer name is shortened to the part in which the workers' names differ. */
-  const TILE_LETTERS = 12;
-  const tileTitles = $derived(distinctParts(titlesOf([...hosts.values()].filter(({ role }) => role === 'worker'), 28)));
+  /** The letters of a name on a tile. A card has more if they fit beside its state. */
+  const [TILE_LETTERS, STATE_WIDTH, LETTER_WIDTH] = [12, 135, 10.5];
+  const titleOf = $derived(titlerOf([...hosts.values()].filter(({ role }) => role === 'worker')));
   const lookOf = $derived(new Map(layout.hosts.map((host) => [host.name, host.look])));
   // Lines get thicker more slowly than cards get larger.
   const thin = $derived((1 / Math.max(1, camera.scale) ** 0.8).toFixed(2));
@@ -258,9 +258,9 @@
       {#each layout.hosts as box (box.name)}
         {@const record = hosts.get(`host/${box.name}`)}
         {#if record && box.look === 'tile' && !box.away}
-          <HostTile {box} {record} title={box.name.length > TILE_LETTERS ? (tileTitles.get(box.name) ?? box.name) : box.name} tile={pods.tiles.get(box.name)} hidden={pods.hidden.get(box.name) ?? 0} />
+          <HostTile {box} {record} title={titleOf(box.name, TILE_LETTERS)} tile={pods.tiles.get(box.name)} hidden={pods.hidden.get(box.name) ?? 0} />
         {:else if record && !bare(box.look) && sees(box)}
-          <HostCard {box} {record} hidden={pods.hidden.get(box.name) ?? 0} />
+          <HostCard {box} {record} title={titleOf(box.name, Math.max(TILE_LETTERS, (box.w / box.k - STATE_WIDTH) / LETTER_WIDTH))} hidden={pods.hidden.get(box.name) ?? 0} />
         {/if}
       {/each}
       <svg class="wires cover h-full w-full no-pointer" style:--thin={thin} viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">

@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import type { HostRecord } from '../wire';
+import { titlerOf } from './workerTitles';
+
+it('shortens the name of a worker only as far as its card demands', () => {
+  const names = [100, 101].map((number) => `ip-10-0-${number}-217.eu-central-1.compute.internal`);
+  const titleOf = titlerOf(names.map((name) => ({ name }) as HostRecord));
+  expect([60, 20, 12].map((most) => titleOf(names[1]!, most))).toEqual([names[1], 'ip-10-0-101-217', '101']);
+  expect(titleOf('a-control-plane-host', 12)).toBe('a-control-plane-host');
+});
