@@ -93,6 +93,13 @@ def steps_of(page: Page, server: PageApi, address: str) -> Iterator[int]:
     server.post("/api/lesson", {"action": "end"})
 
 
+def arrive(page: Page, step: int) -> None:
+    """Skips to a step's finished picture."""
+    page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
+    page.evaluate(FINISH)
+    page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
+
+
 def page_through(page: Page, plays_ms: int = 0) -> Iterator[int]:
     """Goes through a lesson or scene with Page Down, and stops at the end of each step, which plays for some time."""
     steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)

@@ -89,3 +89,5 @@ def test_only_views_with_travelling_messages_slow_commands_down(stage):
     for view, animates in (("terminal", True), ("stage", False), ("overview", True)):
         stage.go(view)
         stage.wait(view, lambda wanted=animates: [each["animates"] for each in told if "seen" in each][-1] is wanted)
+    stage.part("create-pod").click()
+    stage.expect(lambda: "nginx" in stage.shown("followed") and stage.part("lesson").count() == 0, "it plays here")

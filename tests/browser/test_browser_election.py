@@ -21,3 +21,6 @@ def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     stage.page.keyboard.press("End")
     stage.part("mark-no-leader").last.dispatch_event("click")
     stage.expect(lambda: told[0] in stage.shown("election"), "the past shows it too")
+    stage.page.set_viewport_size({"width": 390, "height": 500})
+    box = stage.part("election").bounding_box
+    stage.expect(lambda: box()["width"] == 390 and 400 < box()["height"] <= 500 - box()["y"], "a phone has all of it")

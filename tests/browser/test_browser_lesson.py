@@ -4,20 +4,13 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from browser_stage import Stage
-from playwright.sync_api import Browser, Page, expect
-from scene_frames import FINISH
+from playwright.sync_api import Browser, expect
+from scene_frames import arrive
 
 import classroom
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000
-
-
-def arrive(page: Page, step: int) -> None:
-    """Skips to a step's finished picture."""
-    page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
-    page.evaluate(FINISH)
-    page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
 def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Path) -> None:

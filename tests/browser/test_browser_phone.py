@@ -9,6 +9,7 @@ import pytest
 from browser_stage import VIEWS, Stage
 from live_server import LiveServer, PageApi
 from playwright.sync_api import Browser
+from scene_frames import arrive
 
 MEASURES = (Path(__file__).parent / "phone_measures.js").read_text()
 RESTRICTED = """
@@ -17,6 +18,14 @@ delete Crypto.prototype.randomUUID;
 for (const name of ['localStorage', 'sessionStorage'])
   Object.defineProperty(window, name, {get() { throw new DOMException('denied', 'SecurityError'); }});
 """
+NOTE_GLIDES = """() => {
+  window.glides = [];
+  const { animate } = Element.prototype;
+  Element.prototype.animate = function (frames, options) {
+    if (options?.id === 'glide') glides.push(...Object.keys(frames[0]).filter((key) => key !== 'offset'));
+    return animate.call(this, frames, options);
+  };
+}"""
 
 
 @contextmanager
@@ -58,6 +67,28 @@ def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: Pa
         phone.page.get_by_role("button", name="Copy").tap()
         phone.page.get_by_text("Link copied").wait_for()
     assert wrong == [], "\n".join(wrong)
+
+
+def test_a_scene_has_its_buttons_fades_and_fits_and_an_answer_folds_its_notes(stage: Stage) -> None:
+    stage.page.set_viewport_size({"width": 390, "height": 844})
+    stage.page.goto(f"{stage.server.address}/?lang=en#/present/cluster-dns")
+    arrive(stage.page, 0)
+    stage.page.evaluate(NOTE_GLIDES)
+    for step in (1, 2):
+        stage.part("scene-next").dispatch_event("click")  # a pointer would bring the buttons
+        arrive(stage.page, step)
+    labels = stage.page.locator("main .fig-label:visible", has_text="NXDOMAIN")
+    stage.expect(lambda: labels.count() == 4 and stage.part("figure").get_attribute("data-fits") == "true")
+    assert {*stage.page.evaluate("glides")} == {"opacity"}
+
+    stage.page.evaluate("location.hash = '#/study/raft/1/2'")
+    stage.part("vote-0").click()
+    arrive(stage.page, 2)
+    summary = stage.part("scene").locator("summary")
+    summary.wait_for()
+    stage.expect(stage.part("lesson-notes").is_hidden)
+    summary.click()
+    stage.part("lesson-notes").wait_for()
 
 
 @pytest.mark.long
