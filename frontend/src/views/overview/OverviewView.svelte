@@ -64,8 +64,10 @@
   const podsBefore = $derived(all((player.focus ? stepTables[0] : beganNs === undefined ? undefined : store.tablesAt(beganNs))?.table('pod') ?? new Map<string, PodRecord>()));
   const slotNode = $derived((density < DENSITY.noServices && played.slot?.node) || '');
   const isCard = ({ uid, node }: PodRecord, tables: Tables) => (tables === store ? uid === played.pod && (!node || node === played.slot?.node) : uid === played.slot?.pod);
+  const firstChoice = $derived(sinceNs === undefined ? undefined : all((stepTables.at(-1) ?? store).table('moment')).find(({ kind, time_ns }) => kind === 'choice' && time_ns >= sinceNs));
+  const isUndecided = $derived(!!firstChoice && !played.moments.some(({ kind }) => kind === 'choice'));
   const overviewIn = (tables: Tables) => overviewOf(
-    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter((pod) => !isCard(pod, tables)), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
+    { hosts: all(tables.table('host')), components: all(tables.table('component')), nodes: all(tables.table('node')), pods: all(tables.table('pod')).filter((pod) => !isCard(pod, tables)), links: all(tables.table('link')), quorum: tables.table('quorum').get('quorum'), isUndecided: isUndecided && tables === store, removed: podsBefore.filter(({ id }) => !tables.table('pod').has(id)) },
     subjects,
     busyIn(tables),
     density,

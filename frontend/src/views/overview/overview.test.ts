@@ -91,3 +91,8 @@ it('leaves a crossed-out ghost in the place of a removed Pod, unless many were r
   const ghostsOf = (count: number) => drawn({ removed: Array.from({ length: count }, (_, at) => pod(`old-${at}`, 'worker-1')) }).workers[0]!.pods.map(({ title, removed }) => [title, removed]);
   expect([ghostsOf(1), ghostsOf(5)]).toEqual([[['old-0', true]], []]);
 });
+
+it('leaves no worker faint while the choice of the scheduler is still to come', () => {
+  const faint = (isUndecided: boolean) => drawn({ isUndecided }, 'host:worker-2').workers.map(({ frame }) => frame.faint);
+  expect([faint(true), faint(false)]).toEqual([[false, false], [true, false]]);
+});

@@ -21,6 +21,8 @@ export interface Cluster {
   removed?: readonly PodRecord[];
   links: readonly LinkRecord[];
   quorum: QuorumRecord | undefined;
+  /** The scheduler's choice is still to come: no worker is faint, or the winner would stand out. */
+  isUndecided?: boolean;
 }
 
 export interface Worker {
@@ -201,10 +203,10 @@ function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonl
     if (!isBroken && density >= DENSITY.chips && !worksOnFollowed && (density >= DENSITY.signs || !subjects.marks.includes(`component:${component.id}`))) return [];
     if (name !== 'kubelet' && !isBroken && (!isSubject || (density >= DENSITY.bare && subjects.all && !busy.has(component.id)))) return [];
     const hue = RUNTIMES.includes(name) ? 'orange' : name === 'kubelet' ? 'teal' : 'pink';
-    return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' })];
+    return [box(component.id, name, { address: `component:${component.id}`, tone: tone === 'ok' ? hue : tone, state: isBroken ? t(`state.${component.state}`) : '', faint: !isSubject && tone === 'ok' && !cluster.isUndecided })];
   });
   const state = workerState(cluster, host);
-  const faint = state.tone === 'plain' && !subjects.hasRole(`${host.name}/kubelet`) && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
+  const faint = state.tone === 'plain' && !cluster.isUndecided && !subjects.hasRole(`${host.name}/kubelet`) && parts.every((part) => part.faint) && !pods.some((pod) => subjects.has(`pod:${pod.uid}`));
   return { frame: border(address, title, [], { address, faint, ...state }), parts };
 }
 
