@@ -1,8 +1,10 @@
 """Settings for all tests: Hypothesis uses the same examples every time, and prints how to reproduce a failure."""
 
+import gc
 import signal
 import sys
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -19,6 +21,7 @@ from orrery.machinery.workloads import pod_specs
 from orrery.runner.collector import collect_rarely
 
 pytest_plugins = ["pytester"]
+CACHED = type(cache(len))
 
 settings.register_profile(
     "orrery",
@@ -38,6 +41,19 @@ if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
     for plugin in (apart, selection):
         pluginmanager.register(plugin)
+
+
+def pytest_collection_finish() -> None:
+    """Modules and tests stay until the end. Looking at them takes a second of each full garbage collection."""
+    gc.freeze()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _cached_clusters_end_with_their_file(request: pytest.FixtureRequest) -> Iterator[None]:
+    yield
+    for each in list(vars(request.module).values()):
+        if isinstance(each, CACHED) and each.__module__ == request.module.__name__:
+            each.cache_clear()
 
 
 @pytest.fixture(scope="module", autouse=True)

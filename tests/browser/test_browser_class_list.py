@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 
+import pytest
 from browser_stage import Stage
 from live_server import ROOT
 from playwright.sync_api import Browser, expect
@@ -78,6 +79,7 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
         server.close()
 
 
+@pytest.mark.long
 def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, tmp_path: Path):
     (tmp_path / "list.csv").write_text("id,name\n0071,김하나\n", encoding="utf-8")
     server = classroom.start(tmp_path, "--lesson", str(ROOT / "tests" / "compat" / "94ab0748" / "week.yaml"))
@@ -126,6 +128,7 @@ def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, 
         server.close()
 
 
+@pytest.mark.long
 def test_a_student_gets_back_to_their_task_after_a_new_code_and_sees_it_solved(chromium: Browser, tmp_path: Path):
     (tmp_path / "held.yaml").write_text(HELD)
     server = classroom.start(tmp_path, "--lesson", str(tmp_path / "held.yaml"))

@@ -57,7 +57,12 @@ def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, s
 def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/1/2")
     stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
-    stage.page.evaluate("location.hash = '#/study/lecture/6'")
+    assert stage.errors == []
+
+
+@pytest.mark.long
+def test_links_open_a_part_of_a_lesson_and_a_step_of_a_detour(chromium, site_address):
+    stage = follow(chromium, site_address, "#/study/lecture/6")
     first = str(ask_from(stage.page, "GET", "/api/lessons")["lessons"][0]["parts"][5]["first"])
     stage.wait("another part is shown", lambda: stage.part("scene").get_attribute("data-step") == first, START_S)
     stage.page.evaluate("location.hash = '#/study/lecture/5/9'")
