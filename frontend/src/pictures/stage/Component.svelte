@@ -27,8 +27,8 @@
     return '';
   });
   const hue = $derived(record.name === 'etcd' ? 'var(--violet)' : small ? 'transparent' : 'var(--blue)');
-  // So narrow that only the role's icon is shown.
-  const tiny = $derived(box.slim && box.w < (record.leader === null || record.name === 'etcd' ? 132 : record.name === CLOUD_MANAGER ? 240 : 176));
+  // Only the role's icon is shown: the card is narrow, or its host says that it is down.
+  const tiny = $derived((state === 'down' && look === 'control-plane') || (box.slim && box.w < (record.leader === null || record.name === 'etcd' ? 132 : record.name === CLOUD_MANAGER ? 240 : 176)));
   // So low that the role's icon is in the corner.
   const flat = $derived(record.leader !== null && !box.slim && box.h / box.k < 40);
   const name = $derived.by(() => {
