@@ -15,7 +15,10 @@ from orrery.userland.shell.editing import EditorMessage
 
 
 class TerminalClient:
-    def __init__(self, simulation: Simulation, *, host: str = "", language: str = "en", page: bool = False) -> None:
+    def __init__(
+        self, simulation: Simulation, *, host: str = "", language: str = "en", page: bool = False,
+        downloads: bool = False,
+    ) -> None:
         self.simulation = simulation
         self.language = language
         self.kind: PromptKind = "ready"
@@ -23,7 +26,8 @@ class TerminalClient:
         self.printed = ""
         self.editor: list[EditorMessage] = []
         self.session = simulation.terminal.open(
-            self, language=language, host=host, shares_home=page, editor=self.editor.append if page else None
+            self, language=language, host=host, shares_home=page, editor=self.editor.append if page else None,
+            downloads=downloads,
         )
 
     def on_output(self, text: str) -> None:

@@ -30,7 +30,7 @@ def test_a_snapshot_survives_cp_mv_tar_and_scp(terminal: TerminalClient) -> None
 
 
 @pytest.mark.parametrize("line", [
-    "echo x >> /etc/hosts", "rm /etc/kubernetes/pki/ca.key",
+    "echo x >> /etc/hostname", "rm /etc/kubernetes/pki/ca.key",
     "touch /var/lib/containerd/x",
 ])
 def test_a_change_that_would_have_no_effect_fails(terminal: TerminalClient, line: str) -> None:

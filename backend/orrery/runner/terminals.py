@@ -7,6 +7,9 @@ The page sends {"type": "line", "text", "columns"}, {"type": "interrupt"}, {"typ
 It also gets the messages of `orrery.userland.shell.editing`. To save, it sends the text in frames {"type": "part",
 "text"}, then {"type": "save", "name"}; {"type": "quit", "failed"} ends the editor.
 
+A page that has connected with `?downloads` gets those of `orrery.terminal.downloads` too. It answers with the text in
+parts, then {"type": "download", "id", "status"}.
+
 If a page is too slow, its oldest output is dropped, and "[…]" takes its place.
 
 Commands that write are shown on the stage at the page's pace. Commands that only read, while something else is shown,
@@ -27,7 +30,8 @@ from orrery.runner.live_run import LiveRun
 from orrery.runner.promises import WallTimer
 from orrery.runner.refusals import PAUSED_FOR_VOTE
 from orrery.terminal import MAX_LINE, Completion, PromptKind
-from orrery.userland.shell.editing import MAX_EDITED, SAVED
+from orrery.terminal.downloads import MAX_DOWNLOAD
+from orrery.userland.shell.editing import SAVED
 
 MAX_WAITING = 256 << 10  # characters
 MAX_FRAME = 64 << 10
@@ -124,7 +128,7 @@ class _Session:
         self._run = run
         self._call = call
         self._client = TerminalClient()
-        self._unsaved = ""  # the parts of the next save
+        self._unsaved = ""  # the parts of the next save or download
 
     def open(self) -> None:
         asked, call, client = self._call.arguments, self._call, self._client
@@ -132,6 +136,7 @@ class _Session:
         try:
             self._session = self._run.terminal.open(
                 client, language=self._language, host=asked["host"], shares_home=True,
+                downloads=bool(asked.get("downloads")),
                 editor=lambda message: client.on_editor(dict(message)),
             )
         except (LookupError, ValueError) as error:
@@ -181,14 +186,19 @@ class _Session:
                 text = str(frame["text"])[:MAX_LINE]
                 terminal.complete(session, text, lambda found: client.on_completion(number, found))
             case "part":
-                self._unsaved = (self._unsaved + str(frame["text"]))[:MAX_EDITED + 1]
+                self._unsaved = (self._unsaved + str(frame["text"]))[:MAX_DOWNLOAD + 1]
             case "save":
                 self._save(str(frame["name"]))
+            case "download":
+                text, self._unsaved = self._unsaved, ""
+                client.expect_output(self._run, "")
+                outside_clock.note_content(self._run, text)
+                terminal.give_download(session, int(frame["id"]), int(frame["status"]), text)
             case "quit":
                 client.expect_output(self._run, "")
                 terminal.quit_editor(session, failed=bool(frame.get("failed")))
             case _:
-                raise ValueError("type: line, interrupt, end, complete, part, save or quit")
+                raise ValueError("type: line, interrupt, end, complete, part, save, quit or download")
         self._run.poke()
 
     def _save(self, name: str) -> None:

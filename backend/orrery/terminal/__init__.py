@@ -12,6 +12,7 @@ tools       the commands of a host: journalctl, systemctl, crictl …
 etcdctl     etcd's client, its tools for files, and backups; `kubectl/` the API server's client
 kinds       how each kind of object is described, and shown on the page
 journal     each host's journal; `files` the files of a session, and those on its host's disk
+downloads   files on the internet, which the page fetches; `public_files` their addresses
 completion  Tab completion
 programs    what `kubectl exec` can run in the control plane's Pods
 """

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from orrery.kernel import Host, Process
+from orrery.terminal.downloads import DownloadLink
 from orrery.userland.shell.editing import EditorLink
 
 
@@ -29,6 +30,9 @@ class Keyboard(Protocol):
 
     editor: EditorLink | None
     """None without a page."""
+
+    downloads: DownloadLink | None
+    """None without a page that can fetch files."""
 
     async def next_typed(self) -> str | None:
         """The next line; None for each Ctrl-D."""

@@ -35,6 +35,7 @@ from orrery.userland.files.folders import MAX_ENTRIES, MAX_FILE, Folder, Mounted
 from orrery.userland.files.identity import CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.interface import IS_FOLDER, MISSING, NO_SPACE, NOT_PERMITTED, READ_ONLY
 from orrery.userland.files.layout import FileRules
+from orrery.userland.resolver import HOSTS
 
 HOME = "/root"
 KUBECONFIG = f"{HOME}/.kube/config"
@@ -50,7 +51,7 @@ _STATE = ("/var/lib/kubelet/", "/var/lib/cni/")
 _OF_THE_KUBELET = (SETTINGS, KUBEADM_FLAGS)
 _NOT_READ = ("/etc/systemd/", "/usr/lib/systemd/", "/etc/containerd/", "/etc/crio/", "/etc/docker/")  # but for:
 _READ_UNITS = (f"{OWN_UNITS}/kubelet.service", f"{PACKAGE_UNITS}/kubelet.service")
-_PUBLIC = ("/etc/apt/", "/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", *_OF_THE_KUBELET)
+_PUBLIC = ("/etc/apt/", "/etc/systemd/", "/usr/", "/etc/cni/", "/etc/default/", HOSTS, *_OF_THE_KUBELET)
 _READ_FROM_DISK = ("/var/lib/etcd/", "/etc/default/", "/var/lib/kubelet/pki/", *STATE_FILES.values())
 _OF_ETCD = re.compile(r"/member/(snap/|wal/|made-from-snapshot$)")  # in any data directory
 _FOLDERS = (MANIFESTS, "/etc/default", "/var/backups")
@@ -108,7 +109,7 @@ class MachineFiles(ContainerFiles):
 
     def _computed(self) -> list[str]:
         layers = [_LAYERS] if self._machine else []
-        return ["/etc/hostname", "/etc/hosts", *_GIVEN, *layers, *pki_files.paths(self._config, self.host)]
+        return ["/etc/hostname", HOSTS, *_GIVEN, *layers, *pki_files.paths(self._config, self.host)]
 
     def _text(self, path: str) -> str | None:
         host = self.host
@@ -117,7 +118,7 @@ class MachineFiles(ContainerFiles):
             return text_of(data)
         if self.is_borrowed(path):
             return text_of(self._client.disk.read(path) or b"")
-        if path == "/etc/hosts":
+        if path == HOSTS:
             names = host.kernel.network.names()
             lines = [f"{each.ip}\t{' '.join(names[each.name])}\n" for each in host.kernel.hosts.values()]
             return "127.0.0.1\tlocalhost\n" + "".join(lines)
@@ -213,7 +214,7 @@ class MachineFiles(ContainerFiles):
             return not path.startswith(_READ_UNITS)
         if path.startswith(_STATE) and not self._is_setting(path) and self.host.disk.exists(path):
             return True
-        is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group")
+        is_given = path in self._computed() and path not in ("/etc/passwd", "/etc/group", HOSTS)
         return is_given or (path.startswith(_FIXED) and not self._is_private(path))
 
     def _is_setting(self, path: str) -> bool:
@@ -224,7 +225,7 @@ class MachineFiles(ContainerFiles):
     def _belongs_on_disk(self, path: str, text: str) -> bool:
         if self.host.disk.exists(path) or self._is_setting(path) or path.startswith(_READ_FROM_DISK):
             return True
-        if _OF_ETCD.search(path):
+        if _OF_ETCD.search(path) or path == HOSTS:
             return True
         is_binary = bool("\0" in text and text.strip("\0")) or bytes_of(text) != text.encode()
         has_no_folder = self._machine is None and not self._is_private(path)

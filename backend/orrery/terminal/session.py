@@ -14,6 +14,7 @@ from typing import Literal, Protocol
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired, localized
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, TerminalServices, Tool
+from orrery.terminal.downloads import DownloadLink
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.surroundings import HostSurroundings, TypedInput
 from orrery.userland.shell.conversation import is_complete
@@ -71,11 +72,13 @@ class TerminalSession:
     def __init__(
         self, number: int, services: TerminalServices, tools: dict[str, Tool], host: str,
         home: Mapping[str, str | None], show_editor: Callable[[EditorMessage], object] | None = None,
+        downloads: DownloadLink | None = None,
     ) -> None:
         self.number = number
         self.observer: SessionObserver | None = None
         self._kernel: Kernel = services.kernel
         self.editor = EditorLink(self._kernel, show_editor) if show_editor is not None else None
+        self.downloads = downloads
         self._reads_bashrc = show_editor is not None  # before its first line, so that a paused run has a prompt
         files = SessionFiles(services.config, services.kernel.hosts[host], home, services.pods)
         self.settings = ShellState(services, files, {}, [], commands=tools)

@@ -13,6 +13,7 @@ from functools import partial
 from orrery.kernel import Address, Cancelled, ConnectionRefused, Host, Process, RpcError, Task, Unreachable, localized
 from orrery.node.containerd.contents import PATH
 from orrery.node.containerd.host_root import root_of
+from orrery.node.traffic.names import written_address
 from orrery.terminal.absent_programs import ABSENT_PROGRAMS
 from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
@@ -97,7 +98,8 @@ class HostSurroundings:
             host.kernel, host.name, host.ip, self._files(host, HOME).system,
             _IMAGE, host.wall_ns, _no_client, tools=tools,
             commands={**own, "ssh": ssh}, jobs=self._jobs_by_pid,
-            directory=HOME, tasks=self.jobs, memory=self.memory, network=host_network(self._state, host), is_typed=True,
+            directory=HOME, tasks=self.jobs, memory=self.memory, is_typed=True,
+            network=host_network(self._state, host, self._keyboard.downloads if self._keyboard is not None else None),
         )
         describe_host(context, self._services, host)
         return context
@@ -207,8 +209,9 @@ class HostSurroundings:
         if not options.rest:
             raise UsageError("usage: ssh [user@]destination [command]")
         name, timeout_ns = destination_of(options.rest[0], options, port_option="p")
+        kernel = self._services.kernel
         try:
-            host = self._services.kernel.network.resolve(name)
+            host = kernel.network.resolve(written_address(kernel.hosts[shell.context.hostname], name) or name)
         except Unreachable:
             raise UsageError(f"Could not resolve hostname {name}: Name or service not known") from None
 

@@ -17,6 +17,7 @@ from orrery.terminal import programs
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.completion import MAX_ITEMS, Completion, complete, words_to_ask
 from orrery.terminal.context import SHELL, ShellState, TerminalServices
+from orrery.terminal.downloads import MAX_DOWNLOAD, OK, DownloadLink
 from orrery.terminal.examples import HOME_FILES
 from orrery.terminal.files import SessionFiles
 from orrery.terminal.journal import HostJournals
@@ -61,6 +62,7 @@ class Terminal:
             "terminal-end-of-input": self._end_of_input,
             "terminal-save": self._to_editor,
             "terminal-quit-editor": self._to_editor,
+            "terminal-download": self._downloaded,
             "terminal-close": self._close,
             "terminal-complete": self._complete,
         }.items():
@@ -70,19 +72,21 @@ class Terminal:
 
     def open(
         self, observer: SessionObserver, *, language: str = "en", host: str = "", shares_home: bool = False,
-        editor: Callable[[EditorMessage], object] | None = None, keeps_others: bool = False,
+        editor: Callable[[EditorMessage], object] | None = None, keeps_others: bool = False, downloads: bool = False,
     ) -> int:
         """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist.
 
         `host`: by default the first control plane that is up, or else the client.
         `shares_home`: it has the run's home folder and the alias k, not a new folder that ends with it. `editor`: a
-        page's, which gets the messages of `orrery.userland.shell.editing`.
+        page's, which gets the messages of `orrery.userland.shell.editing`; with `downloads` also those of
+        `orrery.terminal.downloads`, which it must answer.
         `keeps_others`: sessions that a replay has opened go on with their commands, while there is room."""
         if not keeps_others or len(self._sessions) >= MAX_SESSIONS:
             for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
                 self.close(orphan)
         number = self._count + 1
-        has = {name: True for name, given in (("shares_home", shares_home), ("editor", editor)) if given}
+        features = {"shares_home": shares_home, "editor": editor, "downloads": downloads}
+        has = {name: True for name, given in features.items() if given}
         self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, **has})
         if editor is not None:
             self._editors[number] = editor
@@ -106,6 +110,13 @@ class Terminal:
 
     def quit_editor(self, session: int, *, failed: bool = False) -> None:
         self._kernel.inbox.take("terminal-quit-editor", {"session": session, "code": int(failed)})
+
+    def give_download(self, session: int, number: int, status: int, text: str) -> None:
+        """Takes the page's answer to the request for a file. Raises ValueError."""
+        if len(text.encode(errors="replace")) > MAX_DOWNLOAD or not (status in (0, OK) or 400 <= status < 600):
+            raise ValueError(f"a file has at most {MAX_DOWNLOAD >> 10} KiB, and the status 200, that of an error, or 0")
+        payload = {"session": session, "id": number, "status": status, "downloaded": text}
+        self._kernel.inbox.take("terminal-download", payload)
 
     def edited_text(self, session: int) -> str:
         """What the session's editor has opened; "" if it is closed."""
@@ -168,7 +179,8 @@ class Terminal:
         find_host(self._kernel, host)
         home = self._home if payload.get("shares_home") else home_folder(HOME_FILES)
         show = partial(self._show_editor, number) if payload.get("editor") else None
-        session = TerminalSession(number, self._services, COMMANDS, host, home, show)
+        downloads = DownloadLink(self._kernel, show) if show is not None and payload.get("downloads") else None
+        session = TerminalSession(number, self._services, COMMANDS, host, home, show, downloads)
         if home is self._home:
             session.shell.aliases["k"] = "kubectl"
         session.settings.language = "ko" if payload["language"] == "ko" else "en"
@@ -195,6 +207,11 @@ class Terminal:
         session = self._sessions.get(payload["session"])
         if session is not None and session.editor is not None:
             session.editor.take(payload)
+
+    def _downloaded(self, payload: Mapping[str, Any]) -> None:
+        session = self._sessions.get(payload["session"])
+        if session is not None and session.downloads is not None:
+            session.downloads.take(payload)
 
     def _show_editor(self, session: int, message: EditorMessage) -> None:
         if message["type"] == SAVED and not message["problem"]:

@@ -10,6 +10,7 @@ from orrery.kernel import SECOND, ConnectionRefused, RpcError
 from orrery.machinery.ip_families import IPV4, IPV6, canonical, family_of
 from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsQuery
 
+HOSTS = "/etc/hosts"
 MAX_SERVERS = 3
 MAX_NDOTS, MAX_TIMEOUT_S, MAX_ATTEMPTS = 15, 30, 5
 CONNECTION_REFUSED = "connection refused"
@@ -127,13 +128,21 @@ class Resolver:
         raise Unresolved(name, answered=not has_failed)
 
     def hosts_file(self) -> list[list[str]]:
-        """The entries of /etc/hosts: an address and its names."""
-        lines = (line.partition("#")[0].split() for line in (self._read("/etc/hosts") or "").splitlines())
-        return [words for words in lines if words[1:] and is_address(words[0])]
+        return hosts_entries(self._read(HOSTS) or "")
 
     def in_hosts_file(self, name: str, family: str = "") -> str:
-        """The address of a name in /etc/hosts; "" if it is not there."""
-        return preferred_address([ip for ip, *names in self.hosts_file() if name in names], family)
+        return address_in_hosts(self._read(HOSTS) or "", name, family)
+
+
+def hosts_entries(text: str) -> list[list[str]]:
+    """The entries of /etc/hosts: an address and its names."""
+    lines = (line.partition("#")[0].split() for line in text.splitlines())
+    return [words for words in lines if words[1:] and is_address(words[0])]
+
+
+def address_in_hosts(text: str, name: str, family: str = "") -> str:
+    """The address of a name in /etc/hosts; "" if it is not there."""
+    return preferred_address([ip for ip, *names in hosts_entries(text) if name in names], family)
 
 
 def is_loopback(name: str) -> bool:

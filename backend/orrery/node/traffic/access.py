@@ -15,7 +15,7 @@ from orrery.node.traffic.fetch import connect, fetch
 from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import ETHERNET_MTU, PodNetwork
 from orrery.node.traffic.outcomes import reported
-from orrery.node.traffic.websites import NO_SUCH_PAGE
+from orrery.node.traffic.websites import ANY_SITE, NO_SUCH_PAGE, addresses_of_site
 from orrery.node.traffic.wire import port_of
 from orrery.userland.dns import DnsAnswer, DnsQuery
 from orrery.userland.http import HttpPage, Request
@@ -26,12 +26,15 @@ from orrery.userland.program import Execution
 
 _ECHO_PORT = 7  # nothing listens there
 _Notify = Callable[[str], object]
+FromInternet = Callable[[Execution, HttpTarget], Awaitable[HttpAnswer | None]]
+"""The answer of a real server; None if the request is for the simulated network."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Sockets:
     network: PodNetwork
     execution: Execution
+    from_internet: FromInternet | None = None
 
     @property
     def process(self) -> Process:
@@ -45,6 +48,10 @@ class _Sockets:
         return await ask_name_server(self.network, self.process, self.execution.ip, server, query, limit_ns, port)
 
     async def fetch(self, wanted: HttpTarget, trying: _Notify = len, connected: _Notify = len) -> HttpAnswer:
+        if self.from_internet is not None and (real := await self.from_internet(self.execution, wanted)) is not None:
+            trying(ip := next(iter(addresses_of_site(wanted.host)), ANY_SITE))
+            connected(ip)
+            return real
         with reported(self.execution, wanted) as attempt:
             answer = await fetch(self.network, self.execution, wanted, trying=trying, connected=connected)
             attempt.code = answer.code
@@ -83,9 +90,12 @@ class NetworkAccess:
     start: StartCommand
     listening: Callable[[], list[TcpSocket]] = list
     pid: Callable[[str], int] | None = None
+    from_internet: FromInternet | None = None
 
     async def run(self, words: Sequence[str], err: _Notify, work: Callable[[ClientSockets], Awaitable[int]]) -> int:
-        return await self.start(words, err, lambda execution: work(_Sockets(self.network, execution)))
+        return await self.start(
+            words, err, lambda execution: work(_Sockets(self.network, execution, self.from_internet))
+        )
 
     @property
     def _ip6(self) -> str:

@@ -4,13 +4,23 @@ from __future__ import annotations
 
 from functools import partial
 
-from orrery.kernel import Unreachable
+from orrery.kernel import Host, Unreachable
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.ip_families import IPV6
 from orrery.node.traffic.datagram import ask_name_server
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
 from orrery.userland.program import Execution
-from orrery.userland.resolver import RECORD_TYPES, Resolver, Unresolved, is_address, is_loopback, preferred_address
+from orrery.userland.resolver import (
+    HOSTS,
+    RECORD_TYPES,
+    Resolver,
+    Unresolved,
+    address_in_hosts,
+    is_address,
+    is_loopback,
+    preferred_address,
+)
 
 
 async def look_up(network: PodNetwork, execution: Execution, name: str, family: str = "") -> str:
@@ -20,10 +30,7 @@ async def look_up(network: PodNetwork, execution: Execution, name: str, family: 
     elif is_loopback(name) or is_address(name):
         ip = preferred_address([name], family)
     elif not execution.pod:
-        try:
-            ip = preferred_address(execution.process.kernel.network.resolve(name).ips, family)
-        except Unreachable:
-            ip = preferred_address(addresses_of_site(name), family)
+        ip = written_address(execution.process.host, name, family) or _outside(execution.process.host, name, family)
     else:
         resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip), execution.read)
         if not (ip := resolver.in_hosts_file(name, family)):
@@ -32,6 +39,19 @@ async def look_up(network: PodNetwork, execution: Execution, name: str, family: 
     if not ip:
         raise Unresolved(name)
     return ip
+
+
+def written_address(host: Host, name: str, family: str = "") -> str:
+    """That of a name in a machine's /etc/hosts, if somebody has changed this file; otherwise ""."""
+    return address_in_hosts(text_of(host.disk.read(HOSTS) or b""), name, family)
+
+
+def _outside(host: Host, name: str, family: str) -> str:
+    """What the name server of the machines answers."""
+    try:
+        return preferred_address(host.kernel.network.resolve(name).ips, family)
+    except Unreachable:
+        return preferred_address(addresses_of_site(name), family)
 
 
 def routable(network: PodNetwork, execution: Execution, ip: str) -> str:

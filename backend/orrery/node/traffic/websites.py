@@ -8,6 +8,7 @@ from orrery.userland.http import HttpPage
 
 ANSWER_NS = 40 * MILLISECOND
 NO_SUCH_PAGE = "orrery"  # the server of an answer that is not simulated
+ANY_SITE = "203.0.113.99"  # what tools show for the others
 
 _NAMES = (
     "info.cern.ch", "example.com", "www.example.com", "example.org", "example.net", "google.com", "www.google.com",

@@ -11,7 +11,7 @@ from orrery.run.generated.index import HASH, SHORTEST_ID, SUFFIX
 _IPV4, _IPV6 = r"\d{1,3}(?:\.\d{1,3}){3}(?!\d)", r"(?:[0-9a-f]{1,4}:){1,7}:(?:[0-9a-f]{1,4}:){0,6}[0-9a-f]{1,4}"
 _WORD = re.compile(rf"%[0-9A-F]{{2}}|{_IPV4}|{_IPV6}|[a-z0-9]+(?:-+[a-z0-9]+)*")
 _MAY_BE_GENERATED = re.compile(rf".*(?:{SUFFIX}|{HASH}|[0-9a-f]{{{SHORTEST_ID}}})|[\d.-]{{5,}}|.*::.*")
-_NOT_TYPED = ("certificate", "headers", "language")
+_NOT_TYPED = ("certificate", "downloaded", "headers", "language")
 
 
 def generated_words(payload: Mapping[str, Any]) -> list[str]:

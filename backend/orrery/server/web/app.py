@@ -50,7 +50,7 @@ MAX_VIEWERS = 500
 
 POLICY = (
     "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; "
-    "connect-src 'self' ws: wss:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
+    "connect-src 'self' https: ws: wss:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
 )
 WORKER = "/static/build/assets/worker-"  # it runs a student's cluster, in WebAssembly
 WORKER_POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'"

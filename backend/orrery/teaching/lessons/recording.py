@@ -47,6 +47,8 @@ class _Recorder:
             yield {"run": line, **({"host": host} if host else {}), "background": True}
         elif item.kind == "terminal-save":
             self.left_out[f"saving {payload['name']} in the editor"] = None
+        elif item.kind == "terminal-download":
+            self.left_out["a file from the internet: put its text into the lesson"] = None
         elif item.kind == "fault":
             yield {"fault": payload["name"], **self._arguments(payload)}
         elif item.kind == "apply":

@@ -1,4 +1,4 @@
-"""Reads ``-f``: files and directories, standard input, and manifests of add-ons by their public address. All
+"""Reads ``-f``: files and directories, standard input, and files at public addresses. All
 are YAML or JSON, with several documents or lists."""
 
 from __future__ import annotations
@@ -6,14 +6,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from orrery.images.addons import published
 from orrery.images.apps.defined import IMAGE_TYPE
 from orrery.machinery.encoding.documents import DocumentError, read_documents
 from orrery.machinery.objects import Document, labels_of
+from orrery.machinery.portable import http_phrase
 from orrery.machinery.resources import Resource, by_kind
 from orrery.machinery.selectors import parse_label_selector
 from orrery.machinery.serving.served import ServedKinds
 from orrery.terminal.command import Invocation
+from orrery.terminal.downloads import OK, download
 from orrery.terminal.files import ReadableFiles
 from orrery.terminal.kubectl.errors import ErrorList, Failure, error
 from orrery.terminal.kubectl.flags import Flag
@@ -27,7 +28,6 @@ FILENAME = Flag(
 RECURSIVE = Flag("recursive", False, "Process the directory used in -f, --filename recursively.", "bool", "R")
 KUSTOMIZE = Flag("kustomize", "", "Process a kustomization directory.", short="k")
 FILES = (FILENAME, RECURSIVE, KUSTOMIZE)
-_NOTE = "# Note: "  # how a manifest says that it differs from the one at its address
 _EXTENSIONS = (".json", ".yaml", ".yml")
 
 
@@ -125,14 +125,7 @@ async def read_text(invocation: Invocation, name: str) -> str:
                 lines.append(line)
         return "\n".join(lines) + "\n" if lines else ""
     if name.startswith(("http://", "https://")):
-        text = published(name)
-        if text is not None:
-            for note in (line.removeprefix(_NOTE) for line in text.splitlines() if line.startswith(_NOTE)):
-                invocation.stderr(f"-- {note} --\n")
-            return text
-        host = name.partition("://")[2].partition("/")[0]
-        raise error(f'unable to read URL "{name}", dial tcp: lookup {host}: no such host\n'
-                    "(the internet is not simulated: paste the file into vi or a <<EOF document)")
+        return await _at_address(invocation, name)
     text = invocation.files.get(name.removeprefix("./"))
     if text is None:
         data = invocation.process.disk.read(name)
@@ -140,6 +133,19 @@ async def read_text(invocation: Invocation, name: str) -> str:
             raise error(f'the path "{name}" does not exist')
         text = data.decode(errors="replace")
     return text
+
+
+async def _at_address(invocation: Invocation, url: str) -> str:
+    link = invocation.keyboard.downloads if invocation.keyboard is not None else None
+    status, text = await download(link, url, invocation.stderr)
+    if status == OK:
+        return text
+    if status:
+        reported = f"{status} {http_phrase(status)}"
+        raise error(f'unable to read URL "{url}", server reported {reported}, status code={status}')
+    host = url.partition("://")[2].partition("/")[0]
+    raise error(f'unable to read URL "{url}", dial tcp: lookup {host}: no such host\n'
+                "(the file was not fetched; only the page's terminal fetches, and only from public addresses)")
 
 
 def documents_of(text: str, source: str) -> list[Document]:

@@ -40,6 +40,10 @@ _CLUSTER = {
         "the cloud's own command: cloud instances, load-balancers, routes, delete worker-2",
         "클라우드의 명령: cloud instances, load-balancers, routes, delete worker-2",
     ),
+    "minikube": localized(
+        "for tutorials: minikube ip, minikube service NAME --url",
+        "튜토리얼용: minikube ip, minikube service 이름 --url",
+    ),
 }
 _HOST = {
     "ssh": localized(

@@ -6,21 +6,41 @@ from collections.abc import Sequence
 from datetime import UTC, datetime
 from functools import partial
 
+from orrery.images.addons import published
 from orrery.kernel import SECOND, Host, localized
 from orrery.node.policies.explaining import explain
 from orrery.node.proxy.rules import is_in
 from orrery.node.traffic.access import NetworkAccess
+from orrery.node.traffic.names import written_address
+from orrery.node.traffic.websites import addresses_of_site
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
-from orrery.userland.http_client import parse
+from orrery.terminal.downloads import DownloadLink, download
+from orrery.terminal.public_files import is_public, redirect_of
+from orrery.userland.http_client import HttpAnswer, HttpTarget, parse
 from orrery.userland.options import OptionSyntax
 from orrery.userland.program import Command, Execution
+from orrery.userland.resolver import Unresolved
 from orrery.userland.shell.context import Write
 
 
-def host_network(shell: ShellState, host: Host) -> NetworkAccess:
+def host_network(shell: ShellState, host: Host, downloads: DownloadLink | None) -> NetworkAccess:
     """Each request of curl or wget begins a flow."""
     services = shell.services
+
+    async def from_internet(execution: Execution, wanted: HttpTarget) -> HttpAnswer | None:
+        """A file, as opposed to a front page, or to a name that the person means to be in the cluster."""
+        url, is_known = wanted.shown, bool(addresses_of_site(wanted.host))
+        is_file = wanted.method == "GET" and wanted.path != "/" and (is_known or wanted.url.scheme == "https")
+        is_local = wanted.address or written_address(host, wanted.host) or _is_host(host, wanted.host)
+        if not is_file or is_local or not is_public(url) or (downloads is None and published(url) is None):
+            return None
+        if published(url) is None and (moved := redirect_of(url)):
+            return HttpAnswer(301 if wanted.host == "k8s.io" else 302, f"Redirecting to {moved}\n", location=moved)
+        status, text = await download(downloads, url, execution.stderr)
+        if not status:
+            raise Unresolved(wanted.host)
+        return HttpAnswer(status, text)
 
     async def start(words: Sequence[str], err: Write, command: Command) -> int:
         process = services.shell_on(host.name)
@@ -34,7 +54,12 @@ def host_network(shell: ShellState, host: Host) -> NetworkAccess:
             process.start_flow(kind="request", title=" ".join(words)[:120], subject=words[-1].rpartition(" ")[2][:80])
         return await command(Execution(process, (), len, err, host.ip))
 
-    return NetworkAccess(services.pods, host, host.ip, start, pid=partial(services.journal.pid, host.name))
+    pid = partial(services.journal.pid, host.name)
+    return NetworkAccess(services.pods, host, host.ip, start, pid=pid, from_internet=from_internet)
+
+
+def _is_host(host: Host, name: str) -> bool:
+    return any(name in names for names in host.kernel.network.names().values())
 
 
 async def dropped(shell: ShellState, invocation: Invocation) -> int:

@@ -9,6 +9,7 @@
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import DownloadDialog from './downloads/DownloadDialog.svelte';
   import ExtraKeys from './ExtraKeys.svelte';
   import { shells } from './shells.svelte';
 
@@ -103,6 +104,9 @@
       {/await}
     {/if}
   </div>
+  {#each shell?.wanted ? [{ asker: shell, wanted: shell.wanted }] : [] as { asker, wanted } (wanted)}
+    <DownloadDialog {wanted} answer={(...given) => asker.answer(wanted, ...given)} />
+  {/each}
   {#if settings.phone && !editing}<ExtraKeys />{/if}
 </div>
 

@@ -11,9 +11,11 @@ import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import { placeAfter, width } from './cells';
 import { CloseNotice } from './closeNotice';
+import type { Wanted } from './downloads/fetching';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
 import { Editing, type Opened, type Saved } from './files/editing.svelte';
 import { type KeyAction, keysOf } from './keys';
+import { partsOf } from './parts';
 import { terminalTheme } from './theme';
 
 export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost';
@@ -21,7 +23,7 @@ export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost'
 interface Output { type: 'output'; text: string }
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
-type Frame = Output | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | { type: 'moved' };
+type Frame = Output | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
 
 const KEY = 'orrery-terminal';
 const AGAIN_MS = 1500;
@@ -35,6 +37,8 @@ export class Shell {
   host = $state('');
   /** The file that vi or nano shows in the place of the terminal's text. */
   editing = $state.raw<Editing | null>(null);
+  /** The file on the internet that a command waits for. */
+  wanted = $state.raw<Wanted | null>(null);
   /** The terminal's element. `show` moves it into the view that displays the terminal. */
   readonly element = document.createElement('div');
   private readonly term: Terminal;
@@ -140,13 +144,14 @@ export class Shell {
   private connect(): void {
     this.branch = currentBranch.id;
     if (this.branch === PREPARED) return;
-    const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id });
+    const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id, downloads: '' });
     const socket = backend.socket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
     socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
     socket.onclose = (event) => {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
+      this.wanted = null;
       this.editing?.cutOff();
       if (this.branch !== currentBranch.id) return void (this.branch = ''); // `follow` connects when the terminal is shown again
       if (event.reason) this.notice.sayReason(event.reason);
@@ -168,6 +173,8 @@ export class Shell {
     else if (frame.type === 'editor') this.edit(frame);
     else if (frame.type === 'saved') this.editing?.saved(frame);
     else if (frame.type === 'editor-closed') this.editing?.cutOff();
+    else if (frame.type === 'download') this.wanted = frame;
+    else if (frame.type === 'download-closed') this.wanted = null;
     else {
       this.forget();
       this.announceMove();
@@ -187,6 +194,15 @@ export class Shell {
     });
   }
 
+  /** Lets the command go on that waits for a file. `status`: 200, that of a server's error, or 0. */
+  answer(wanted: Wanted, status: number, text: string, note: string): void {
+    if (this.wanted !== wanted) return;
+    this.wanted = null;
+    this.write(`${this.atLineStart ? '' : '\r\n'}\x1b[2m${note}\x1b[0m\r\n`);
+    for (const frame of [...partsOf(text), { type: 'download', id: wanted.id, status }]) this.send(frame);
+    void tick().then(() => this.focus());
+  }
+
   /** Says that a new session has begun: once until the next command. */
   private announceMove(): void {
     if (!this.moved) this.write(`\r\n\x1b[2m${t('terminal.moved')}\x1b[0m\r\n`);
@@ -194,6 +210,7 @@ export class Shell {
   }
 
   private forget(): void {
+    this.wanted = null;
     this.editing?.cutOff();
     this.editor.reset();
     this.waiting = [];

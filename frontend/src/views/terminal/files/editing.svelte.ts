@@ -1,6 +1,7 @@
 /** A file that is open in a terminal's editor, and the saves that are sent to its program in the simulation. */
 import type { EditorView } from '@codemirror/view';
 import { t } from '../../../text/index.svelte';
+import { partsOf } from '../parts';
 import { draftOf, keepDraft } from './drafts';
 
 export interface Opened {
@@ -21,9 +22,6 @@ export interface Saved { type: 'saved'; name: string; problem: string }
 
 /** What the line below the text asks: whether to save before quitting, a file's name, or what to find. */
 export interface Question { kind: 'save' | 'name' | 'search'; quits: boolean }
-
-/** Characters that fit into a frame of the websocket, however they are escaped. */
-const PART = 8000;
 
 export class Editing {
   name = $state('');
@@ -83,8 +81,7 @@ export class Editing {
       return this.say(file.keys === 'vi' ? "E45: 'readonly' option is set (add ! to override)" : `[ File '${name}' is unwritable ]`, true);
     }
     if (bytes.length > file.most_bytes) return this.say(t('editor.tooLarge', { size: file.most_bytes >> 10 }), true);
-    const characters = [...new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)];
-    for (let at = 0; at < characters.length; at += PART) this.send({ type: 'part', text: characters.slice(at, at + PART).join('') });
+    for (const part of partsOf(this.content(text))) this.send(part);
     this.send({ type: 'save', name });
     this.saves.push({ text, quits });
     this.say(t('editor.saving'));

@@ -1,0 +1,131 @@
+"""minikube: the commands with which tutorials find their cluster. They answer for this one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+import orjson
+
+from orrery.kernel import LocalizedText, localized
+from orrery.machinery.objects import dig
+from orrery.terminal.command import Invocation
+from orrery.terminal.context import ShellState
+from orrery.terminal.kubectl import kubectl
+from orrery.terminal.kubectl.tabwriter import table_writer
+from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
+
+_SYNTAX = OptionSyntax("--url --https --all -n|--namespace=", harmless="-p|--profile=")
+_ADDONS = {
+    "metrics-server": "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
+    "ingress": "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
+}
+_RUNNING = localized(
+    "this cluster runs already; kubectl get nodes shows it",
+    "이 클러스터는 이미 실행 중입니다. kubectl get nodes로 확인하세요",
+)
+_INSTEAD: dict[str, LocalizedText] = {
+    "start": _RUNNING, "status": _RUNNING,
+    "ssh": localized("use ssh with a node's name", "ssh에 노드 이름을 주세요"),
+    "tunnel": localized(
+        "use minikube service NAME, or add cloud: {} to the cluster's configuration",
+        "minikube service 이름을 쓰거나 클러스터 설정에 cloud: {}를 더하세요",
+    ),
+}
+_KNOWN = localized(
+    "here it has: ip, service NAME, service list, addons enable metrics-server, addons enable ingress",
+    "사용할 수 있는 명령: ip, service 이름, service list, addons enable metrics-server, addons enable ingress",
+)
+
+
+async def minikube(shell: ShellState, invocation: Invocation) -> int:
+    words = invocation.arguments
+    if words[:1] in (("ip",), ("service",)):
+        given = _SYNTAX.read(("minikube", *words[1:]))
+        if words[0] == "service":
+            return await _service(shell, invocation, given)
+        given.at_most(0)
+        invocation.stdout(f"{_ip(shell)}\n")
+        return 0
+    if words[:2] == ("addons", "enable") and len(words) == 3 and words[2] in _ADDONS:
+        return await _enable(shell, invocation, words[2])
+    invocation.stderr(shell.translated(localized(
+        "{command} is not simulated: {instead}\n", "{command} 명령은 시뮬레이션하지 않습니다. {instead}\n",
+        command=" ".join(("minikube", *words[:3])), instead=_INSTEAD.get("".join(words[:1]), _KNOWN),
+    )))
+    return 1
+
+
+def _node(shell: ShellState) -> str:
+    """The one that stands for minikube's only node."""
+    nodes = shell.services.pods.nodes
+    if not nodes:
+        raise UsageError("this cluster has no nodes")
+    return next((name for name, node in nodes.items() if node.host.role == "worker"), next(iter(nodes)))
+
+
+def _ip(shell: ShellState) -> str:
+    return shell.services.kernel.hosts[_node(shell)].ip
+
+
+async def _service(shell: ShellState, invocation: Invocation, given: ParsedOptions) -> int:
+    is_list = given.rest == ["list"]
+    if not given.rest and "all" not in given:
+        raise UsageError("You must specify service name(s) or --all")
+    scope = ["-A"] if is_list and "namespace" not in given else ["-n", given.last("namespace", "default")]
+    printed = list[str]()
+    arguments = ("get", "services", *scope, "-o", "json", *(() if is_list else given.rest))
+    if code := await kubectl(replace(invocation, arguments=arguments, stdout=printed.append)):
+        return code
+    found = orjson.loads("".join(printed))
+    services = found.get("items", [found])
+    begin = f"{'https' if 'https' in given else 'http'}://{_ip(shell)}"
+    rows = [row for each in services for row in _rows(each, begin)]
+    if "url" in given and not is_list:
+        invocation.stdout("".join(f"{url}\n" for *_, url in rows if url))
+    else:
+        shown = [("NAMESPACE", "NAME", "TARGET PORT", "URL"), *((*row, url or "No node port") for *row, url in rows)]
+        table = table_writer()
+        table.write("".join("\t".join(row) + "\n" for row in shown))
+        invocation.stdout(table.flush())
+    if is_list:
+        return 0
+    without = [f"{namespace}/{name}" for namespace, name, _, url in rows if not url]
+    invocation.stderr("".join(f"service {name} has no node port\n" for name in without))
+    if "url" not in given and (url := next((url for *_, url in rows if url), "")):
+        invocation.stderr(shell.translated(localized(
+            "-- your browser cannot reach the simulated cluster: curl {url} --\n",
+            "-- 브라우저는 시뮬레이션된 클러스터에 접속할 수 없습니다: curl {url} --\n", url=url,
+        )))
+    return 0
+
+
+def _rows(service: Any, begin: str) -> list[tuple[str, str, str, str]]:
+    namespace, name = service["metadata"]["namespace"], service["metadata"]["name"]
+    ports = [each for each in dig(service, "spec", "ports", default=()) if each.get("nodePort")]
+    return [
+        (namespace, name, f"{each.get('name', '')}/{each['port']}".lstrip("/"), f"{begin}:{each['nodePort']}")
+        for each in ports
+    ] or [(namespace, name, "", "")]
+
+
+async def _enable(shell: ShellState, invocation: Invocation, addon: str) -> int:
+    """As in minikube, the ingress controller is the default, and answers at the ports 80 and 443 of `minikube ip`."""
+    commands = [("apply", "-f", _ADDONS[addon])]
+    if addon == "ingress":
+        ports = [{"containerPort": port, "hostPort": port} for port in (80, 443)]
+        pod = {
+            "nodeSelector": {"kubernetes.io/hostname": _node(shell)},
+            "containers": [{"name": "controller", "ports": ports}],
+        }
+        patch = orjson.dumps({"spec": {"template": {"spec": pod}}}).decode()
+        controller = ("-n", "ingress-nginx", "deployment/ingress-nginx-controller")
+        commands += [
+            ("annotate", "--overwrite", "ingressclass/nginx", "ingressclass.kubernetes.io/is-default-class=true"),
+            ("patch", *controller, "-p", patch), ("rollout", "status", *controller, "--timeout=6m"),
+        ]
+    for arguments in commands:
+        if code := await kubectl(replace(invocation, arguments=arguments, stdout=len)):
+            return code
+    invocation.stdout(f"The '{addon}' addon is enabled\n")
+    return 0
