@@ -69,10 +69,15 @@ def bundle() -> None:
 
 
 @pytest.fixture(scope="session")
-def chromium(bundle: None) -> Iterator[Browser]:
-    installed = next((path for name in (HEADLESS, *BROWSERS) if (path := shutil.which(name))), None)
+def headless() -> str | None:
+    """The installed browser; None: Playwright's own."""
+    return next((path for name in (HEADLESS, *BROWSERS) if (path := shutil.which(name))), None)
+
+
+@pytest.fixture(scope="session")
+def chromium(bundle: None, headless: str | None) -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=installed, args=ARGUMENTS)
+        browser = playwright.chromium.launch(executable_path=headless, args=ARGUMENTS)
         yield browser
         browser.close()
 

@@ -7,7 +7,7 @@ from functools import cache
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import rsa
-from cryptography.hazmat.primitives.serialization import Encoding
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from cryptography.x509.oid import NameOID
 
 BEGIN = datetime.datetime(2025, 12, 31, tzinfo=datetime.UTC)
@@ -16,6 +16,10 @@ BEGIN = datetime.datetime(2025, 12, 31, tzinfo=datetime.UTC)
 @cache
 def _key(name: str) -> rsa.RSAPrivateKey:
     return rsa.generate_private_key(65537, 2048)
+
+
+def private_key(name: str) -> bytes:
+    return _key(name).private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
 
 
 def certificate(authority: str, host: str = "", *, begin: datetime.datetime = BEGIN, days: int = 365) -> str:

@@ -63,7 +63,8 @@ class ComponentServer:
 
     def listen(self, port: int, address: str = LOCAL) -> None:
         """Serves a port of the machine at this address (--bind-address)."""
-        self._process.serve(port, self._serve, protocol="api", admit=admission(self._process, address))
+        admit = admission(self._process, address)
+        self._process.serve(port, self._serve, protocol="api", admit=admit, addresses=(address,))
 
     async def _serve(self, call: Call) -> object:
         if isinstance(call.body, ClientHello):

@@ -30,7 +30,7 @@ from orrery.etcd.server.peers import REMOVED, Peers, on_removed
 from orrery.etcd.server.raft_driver import RaftDriver
 from orrery.etcd.server.service import EtcdServer
 from orrery.etcd.server.tls import CertificateVerifier
-from orrery.etcd.startup import MemberStartup, is_open_to_others, ports_of, refusal
+from orrery.etcd.startup import MemberStartup, hosts_of, is_open_to_others, ports_of, refusal
 from orrery.etcd.version import VERSION
 from orrery.kernel import SECOND, End, Fatal, Message, Process
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
@@ -71,7 +71,7 @@ class EtcdMember(LocalMember):
         self._start_raft()
         for port in ports_of(urls := self.startup.listen_client_urls, CLIENT_PORT):
             admit = self._verifier.admit if is_open_to_others(urls, port) else partial(self._admit_own_host, port)
-            self.process.serve(port, self.server.answer, protocol="etcd", admit=admit)
+            self.process.serve(port, self.server.answer, protocol="etcd", admit=admit, addresses=hosts_of(urls, port))
         EtcdMetricsServer(self.server).start()
         self.process.spawn(self.server.cluster_service.publish(), name="publish")
         if self.options.corrupt_check_ns:
@@ -124,7 +124,10 @@ class EtcdMember(LocalMember):
         for port in ports_of(urls := self.startup.listen_peer_urls, PEER_PORT):
             if is_open_to_others(urls, port):
                 self.process.listen(port, self._on_peer)
-                self.process.serve(port, self.server.answer_peer, protocol="etcd", admit=self._verifier.admit_peer)
+                self.process.serve(
+                    port, self.server.answer_peer, protocol="etcd", admit=self._verifier.admit_peer,
+                    addresses=hosts_of(urls, port),
+                )
         self._started = True
         self.arm()
 

@@ -30,6 +30,10 @@ def ports_of(urls: tuple[str, ...], usual: int) -> list[int]:
     return [*dict.fromkeys(address_of(url).port for url in urls)] or [usual]
 
 
+def hosts_of(urls: tuple[str, ...], port: int) -> tuple[str, ...]:
+    return tuple(each.host for each in map(address_of, urls) if each.port == port)
+
+
 def is_open_to_others(urls: tuple[str, ...], port: int) -> bool:
     """Whether other hosts reach the port."""
     addresses = map(address_of, urls)

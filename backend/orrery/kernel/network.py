@@ -59,11 +59,13 @@ class Address(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class PortListener:
-    """The process at a port, with its handler for datagrams or connections."""
+    """The process at a port, with its handler for datagrams or connections. `addresses`: those that it has bound, for
+    listings; none: all."""
 
     process: "Process"
     handler: Callable[[Message], object] | None
     acceptor: Callable[[End], object] | None
+    addresses: tuple[str, ...] = ()
 
 
 class Network:

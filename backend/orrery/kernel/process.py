@@ -8,6 +8,7 @@ import traceback
 import types
 from collections import deque
 from collections.abc import Awaitable, Callable, Generator, Iterable
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
@@ -190,12 +191,13 @@ class Process:
 
     def serve(
         self, port: int, handler: "Callable[[Call], Awaitable[object]]", *, protocol: str,
-        admit: "Callable[[End], str] | None" = None,
+        admit: "Callable[[End], str] | None" = None, addresses: tuple[str, ...] = (),
     ) -> None:
-        """Answers remote calls at a port; see `orrery.kernel.rpc`."""
+        """Answers remote calls at a port; see `orrery.kernel.rpc`. `addresses` are only for listings."""
         from orrery.kernel.rpc import serve
 
         serve(self, port, handler, protocol, admit)
+        self.host.listeners[port] = replace(self.host.listeners[port], addresses=addresses)
 
     def dial(
         self, to: "Address", *, protocol: str, keepalive_ns: int = 30 * SECOND,

@@ -22,4 +22,4 @@ def serve_locally(
         page = pages.get(call.body.path if isinstance(call.body, ApiRequest) else "")
         return NOT_FOUND if page is None else ApiResponse(200, page[0](), {"Content-Type": page[1]})
 
-    process.serve(port, answer, protocol="api", admit=admission(process, address))
+    process.serve(port, answer, protocol="api", admit=admission(process, address), addresses=(address,))

@@ -34,6 +34,9 @@ class Keyboard(Protocol):
     downloads: DownloadLink | None
     """None without a page that can fetch files."""
 
+    def show(self, text: str) -> None:
+        """Prints on the screen, wherever the command's output goes."""
+
     async def next_typed(self) -> str | None:
         """The next line; None for each Ctrl-D."""
 

@@ -315,6 +315,9 @@ class TerminalSession:
 
     # -- output
 
+    def show(self, text: str) -> None:
+        self._print(text)
+
     def _print(self, text: str) -> None:
         begun = (self._begun + text).rpartition("\n")[2]
         self._begun = begun[len(begun) - len(begun) % self._screen.columns :]  # its last row on the screen

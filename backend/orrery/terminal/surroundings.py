@@ -101,6 +101,8 @@ class HostSurroundings:
             directory=HOME, tasks=self.jobs, memory=self.memory, is_typed=True,
             network=host_network(self._state, host, self._keyboard.downloads if self._keyboard is not None else None),
         )
+        if self._keyboard is not None:
+            context.on_note = self._keyboard.show
         describe_host(context, self._services, host)
         return context
 

@@ -15,7 +15,7 @@ from orrery.userland.files.container import ContainerFiles
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.image import ImageProfile, Reference
 from orrery.userland.program import Behaviour, Command, Launch, Program
-from orrery.userland.shell.context import Ask, Io
+from orrery.userland.shell.context import Ask
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
 from orrery.userland.tools.tool import Tool
@@ -53,6 +53,8 @@ class ServerContainer(Protocol):
 
 Answer = Callable[[ServerContainer, int, Request], HttpPage | None]
 """Answers a request at a port; None closes the connection."""
+Load = Callable[[ServerContainer, Shell], Awaitable[Sequence[str]]]
+"""Reads the configuration into ``state``, and returns what it ignores. Raises UsageError with the last words."""
 Wire = Callable[[ServerContainer, Callable[[bytes], object]], Callable[[bytes], bool]]
 """Opens a connection that sends with this function. The result takes bytes, and says whether it stays open."""
 
@@ -85,8 +87,11 @@ class Imitation:
     grpc: Callable[[str], bool] | None = None  # whether its health check knows a service
     is_tool: Callable[[tuple[str, ...]], bool] | None = None  # whether a command line only does something and ends
     configure: Callable[[Behaviour, ContainerFiles], Behaviour] | None = None  # by its arguments and files
-    check: Callable[[Shell, Sequence[str], Io], Awaitable[int]] | None = None  # at its start; it ends unless that is 0
-    options: tuple[str, ...] = ()  # that it follows; if there are any, its log names the others
+    load: Load | None = None  # at its start
+    reloads: bool = False  # it loads again on SIGHUP, and then keeps what it has if that fails
+    options: tuple[str, ...] = ()  # that it follows; if there are any, it names the others
+    unread_variables: str = ""  # a pattern for those that only the real one follows
+    unread_files: tuple[str, ...] = ()  # files and folders that only the real one reads
     on_start: Callable[[ServerContainer, Ask], None] | None = None  # begins what it does without a request
     usage: ServerUsage | None = None  # None: derived from the image's name
     titles: tuple[tuple[str, str], ...] = ()  # command lines, and what ``ps`` shows for them

@@ -55,7 +55,8 @@ def further_headers(headers: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
 class HttpPage(Segment):
     """An answer. ``certificate``: the name in the server's certificate; "" if it does not speak TLS. ``asks``: the
     server first passes the request on, with this command of its machine, and answers with the output. ``tells``:
-    further commands, which run after the answer. ``delay_ns``: how long the server waits with it."""
+    further commands, which run after the answer. ``delay_ns``: how long the server waits with it.
+    ``note``: what the server should have done, but is not simulated."""
 
     code: int
     text: str
@@ -66,6 +67,7 @@ class HttpPage(Segment):
     tells: tuple[tuple[str, ...], ...] = ()
     delay_ns: int = 0
     headers: tuple[tuple[str, str], ...] = ()  # further ones
+    note: str = ""
 
     @property
     def reason(self) -> str:

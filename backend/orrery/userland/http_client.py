@@ -94,6 +94,7 @@ class HttpAnswer:
     location: str = ""
     certificate: str = ""
     headers: Mapping[str, str] = field(default_factory=dict)  # further ones
+    note: str = ""  # of `HttpPage`
 
     @property
     def reason(self) -> str:

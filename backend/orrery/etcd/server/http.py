@@ -31,7 +31,8 @@ class EtcdMetricsServer:
         for port in dict.fromkeys(address.port for address in addresses):
             local = all(address.host in LOOPBACK for address in addresses if address.port == port)
             self._member.process.serve(
-                port, self._answer, protocol="api", admit=self._admit_local if local else lambda end: ""
+                port, self._answer, protocol="api", admit=self._admit_local if local else lambda end: "",
+                addresses=tuple(address.host for address in addresses if address.port == port),
             )
 
     def _admit_local(self, end: End) -> str:

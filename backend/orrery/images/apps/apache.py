@@ -42,7 +42,8 @@ IMAGES = (
         "httpd", 58, "httpd-foreground", (80,), 400, logs_to_stderr=True, tools=("ab",), tags="2.2.29-34 2.4.10-72",
         root=_ROOT, own_files={f"{_ROOT}/index.html": "<html><body><h1>It works!</h1></body></html>\n"},
         imitation=Imitation(  # its configuration has "Options Indexes"
-            answer=_serving(WebServer("httpd", _error, _listing), _ROOT), usage=ServerUsage(12, 5, 1, 250)
+            answer=_serving(WebServer("httpd", _error, _listing), _ROOT), usage=ServerUsage(12, 5, 1, 250),
+            options=("-DFOREGROUND", "-D"), unread_files=("/usr/local/apache2/conf",),
         ),
         conditions=StartConditions(
             (NeededFolder(("/usr/local/apache2/logs",), False,

@@ -51,6 +51,11 @@ def _echoserver(container: ServerContainer, request: Request) -> str:
     )
 
 
+_BOOTCAMP_SOURCE = """\
+// [orrery] This is not the image's real file. Like the real server, the imitation listens at port 8080,
+// and answers each request with the name of its Pod and its version.
+"""
+
 IMAGES = (
     *(server_image(
         f"{where}/hello-app", 12, "hello-app", (8080,), 100, base="busybox", logs_to_stderr=True, tags=tags,
@@ -59,6 +64,7 @@ IMAGES = (
     *(server_image(
         f"{where}/kubernetes-bootcamp", 75, "node server.js", (8080,), 700, tags="v1 v2",
         log=("Kubernetes Bootcamp App Started At: {time} | Running On:  {pod}",), imitation=text_page(_bootcamp),
+        own_files={"/server.js": _BOOTCAMP_SOURCE},
     ) for where in ("gcr.io/google-samples", "gcr.io/k8s-minikube", "docker.io/jocatalin")),
     server_image(
         "gcr.io/google-samples/node-hello", 180, "node server.js", (8080,), 600,

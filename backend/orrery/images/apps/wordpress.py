@@ -64,6 +64,10 @@ IMAGES = (
     server_image(
         "wordpress", 240, "apache2-foreground", (80,), 1500,
         tags="3.9.1-3 4.0-9.0-29 5.0-9.0-12 6.0-9.0-9 7.0-4+.0-9",
-        imitation=Imitation(answer=_begin, finish=_finish, usage=ServerUsage(60, 25, 1, 40_000)),
+        imitation=Imitation(
+            answer=_begin, finish=_finish, usage=ServerUsage(60, 25, 1, 40_000),
+            unread_files=("/var/www/html/wp-config.php", "/etc/apache2", "/usr/local/etc/php"),
+            unread_variables=r"WORDPRESS_(DB_\w+_FILE|CONFIG_EXTRA)",
+        ),
     ),
 )

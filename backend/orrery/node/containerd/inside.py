@@ -15,8 +15,10 @@ from orrery.kernel import Event, Process, Task, sleep
 from orrery.node.behaviour import server
 from orrery.node.containerd.process_list import title_of, visible_processes
 from orrery.node.containerd.propagation import update_mount_table
+from orrery.node.containerd.serving import ChildServer, ignored_by, tell_ignored
 from orrery.node.proxy.rule_tools import RULE_TOOLS, RuleCall
 from orrery.node.usage import load_of
+from orrery.userland.container_image import Load
 from orrery.userland.files.file_servers import FileServer
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
@@ -59,11 +61,7 @@ class _Controls:
 
     def _listeners(self) -> list[tuple[int, Running]]:
         """Containers of a Pod share its network."""
-        return [
-            (port, each) for each in self._machine.answering(self._running.pod_uid)
-            for port in dict.fromkeys((*(each.behaviour.ports or ()), *each.handlers, *each.sites))
-            if each.accepts(port)
-        ]
+        return [(port, each) for each in self._machine.answering(self._running.pod_uid) for port in each.ports]
 
     def open_ports(self) -> list[tuple[int, str]]:
         return sorted((port, (each.behaviour.argv or ("",))[0].rpartition("/")[2]) for port, each in self._listeners())
@@ -77,19 +75,31 @@ class _Controls:
             found.append(TcpSocket(f"0.0.0.0:{port}", program, pids.get(each.id, 0)))
         return found
 
-    def become(self, argv: tuple[str, ...]) -> tuple[int | None, int]:
-        """The main program turns into the image's server. Returns how long it runs (None: forever), and its status."""
+    async def become(self, argv: tuple[str, ...]) -> int:
+        """The main program runs the image's server: as process 1, or else as the child of a shell."""
         running, interior, now_ns = self._running, self._running.interior, self._kernel.now_ns
         running.explain()
-        served = server(interior.image, argv, interior.ports, interior.files)
-        running.behaviour = replace(served, ready_ns=now_ns - running.started_ns + served.ready_ns)
+        served, child = server(interior.image, argv, interior.ports, interior.files), ChildServer(running)
+        is_child = running.shell is not None and running.shell.runs_script
+        if is_child:
+            child.parent, running.child = running.child.parent if running.child else child.parent, child
+        ready_ns = now_ns - running.started_ns + served.ready_ns
+        running.behaviour = replace(served, ready_ns=ready_ns, handles_sigterm=served.handles_sigterm and not is_child)
         running.meter.replace(now_ns, load_of(interior.image, interior.memory_bytes))
-        is_defined = interior.image.is_defined
+        is_defined, before = interior.image.is_defined, len(running.tasks)
         for line in served.log if is_defined else ():
             running.log.write(f"{line}\n")
         begin_serving(self._machine, running)
+        child.tasks = running.tasks[before:]
         self._machine.memory.check()
-        return (served.run_ns, served.exit_code) if is_defined else (None, 0)
+        if is_defined and served.run_ns is not None:
+            child.code = served.exit_code
+            self._kernel.call_at(now_ns + served.run_ns, child.ended.set)
+        try:
+            await child.ended.wait()
+        finally:
+            child.leave()
+        return child.code
 
     # -- load
 
@@ -125,8 +135,11 @@ class _Controls:
         return count
 
     def signal(self, name: str, number: int) -> None:
-        seen = {process.pid: process.container for process in self.processes()} if number else {}
-        self._machine.signal(seen.get(number, self.first.id), name, is_first=number <= 1)
+        found = next((each for each in self.processes() if each.pid == number), None) if number else None
+        to_server = not number or bool(found and found.parent)
+        self._machine.signal(
+            found.container if found else self.first.id, name, is_first=number <= 1, to_server=to_server
+        )
 
     def connect_files(self) -> None:
         """Lets the container's files see its processes and their roots, use its memory, and fill the node's disk."""
@@ -203,24 +216,40 @@ def _change_mount(machine: Machine, running: Running, path: str, folder: Folder 
 
 def begin_serving(machine: Machine, running: Running) -> None:
     """A container's imitated server has started: begins what it does without a request."""
-    imitation, given = running.image.imitation, (word.partition("=")[0] for word in running.behaviour.argv)
-    known = (*imitation.options, *running.image.cmd)
-    if imitation.options and (ignored := [name for name in given if name[:1] == "-" and name not in known]):
-        running.log.write_error(f"[orrery] The server ignores options that are not simulated: {' '.join(ignored)}\n")
+    imitation = running.image.imitation
+    if ignored := [*ignored_by(running)]:
+        tell_ignored(running, ignored)
     if imitation.on_start is not None:
         imitation.on_start(running, partial(execute, machine, running))
+    if running.behaviour.run_ns is None:
+        load_configuration(machine, running, is_first=True)
 
 
-async def check_server(machine: Machine, running: Running) -> None:
-    """Lets an imitated server check its configuration, and ends it if that is wrong."""
-    check, said, behaviour = running.image.imitation.check, list[str](), running.behaviour
-    shell, io = Shell(context(machine, running), {}), Io(len, said.append, LineInput())
-    if code := check and await check(shell, behaviour.argv, io):
-        running.behaviour = replace(behaviour, ports=())
-        await sleep(behaviour.ready_ns)  # after the lines of its entry point
-    running.log.write_error("".join(said))
-    if code:
-        machine.end(running, code)
+def load_configuration(machine: Machine, running: Running, *, is_first: bool) -> None:
+    """Lets an imitated server read its configuration. A wrong one ends it, but only at its start."""
+
+    async def work(load: Load) -> None:
+        behaviour, imitation = running.behaviour, running.image.imitation
+        try:
+            ignored = await load(running, Shell(context(machine, running), {}))
+        except UsageError as error:
+            if is_first:
+                running.behaviour = replace(behaviour, ports=())
+                await sleep(running.image.ready_ns)  # after the lines of its entry point
+            running.log.write_error(f"{error}\n")
+            if is_first and running.child is not None:
+                running.child.code = 1
+                running.child.ended.set()
+            elif is_first:
+                machine.end(running, 1)
+            return
+        if not is_first and imitation.configure is not None:
+            running.behaviour = imitation.configure(running.behaviour, running.files)
+        if ignored or not is_first:
+            tell_ignored(running, [*ignored_by(running), *ignored])
+
+    if (load := running.image.imitation.load) is not None:
+        running.tasks.append(machine.host.kernel.spawn(work(load), name=f"{running.launch.pod} configuration"))
 
 
 def _node_tools(machine: Machine, running: Running) -> tuple[FileSystem | None, Mapping[str, Tool]]:
@@ -277,7 +306,18 @@ async def reach(machine: Machine, running: Running, path: str) -> bool:
 async def run_main(machine: Machine, running: Running) -> int:
     """Runs the container's main program if it is a shell command."""
     shell = running.shell = Shell(context(machine, running, main=True), running.interior.variables())
-    shell.replaced_by = [*running.behaviour.argv]
+    shell.replaced_by, shell.context.on_note = [*running.behaviour.argv], running.console.io.err
+    task = machine.host.kernel.current
+
+    def interrupt() -> None:
+        """Ctrl-C ends what a script is waiting for, and the script with it. Other programs need a handler."""
+        if shell.runs_script and task is not None and not shell.take("INT"):
+            task.interrupt(Interrupted())
+        elif not shell.runs_script:
+            machine.signal(running.id, "INT")
+
+    if running.console.input is not None:
+        running.console.input.on_interrupt = interrupt
     try:
         return await shell.execute([*running.behaviour.argv], running.console.io)
     except NotFound:
@@ -296,6 +336,7 @@ async def run_in(
     shell = Shell(context(machine, running, assumes=assumes), {**running.interior.variables(), **terminal})
     shell.context.is_typed = is_typed
     if not assumes:
+        shell.context.on_note = io.err
         shell.context.on_assumed = lambda name: io.err(f"[orrery] {name} is not simulated; it is assumed to succeed\n")
     if not shell.has(command[0], alone=True):
         raise NotFound(command[0])

@@ -19,7 +19,7 @@ from orrery.node.containerd.container_files import container_files
 from orrery.node.containerd.contents import ContainerContents, use_of
 from orrery.node.containerd.cpu_shares import CpuSharing
 from orrery.node.containerd.host_root import HOST, MANIFESTS, HostRoot, root_of
-from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, check_server, run_main
+from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, load_configuration, run_main
 from orrery.node.containerd.log import go_log_time, is_klog
 from orrery.node.containerd.machine_files import machine_files
 from orrery.node.containerd.machine_state import ContainerExit, MachineState
@@ -134,8 +134,6 @@ class Machine(MachineState):
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
         else:
             begin_serving(self, running)
-            if running.image.imitation.check is not None and behaviour.run_ns is None:
-                running.tasks.append(kernel.spawn(check_server(self, running), name=f"{launch.pod} configuration"))
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
         self.cpu.containers_changed(running)
@@ -202,12 +200,19 @@ class Machine(MachineState):
         for running in self.every():
             self.kill(running.id)
 
-    def signal(self, container_id: str, signal: str, *, is_first: bool = True) -> None:
-        """A signal from inside a container to a main program. Process 1 ignores signals without a handler."""
+    def signal(self, container_id: str, signal: str, *, is_first: bool = True, to_server: bool = False) -> None:
+        """A signal from inside a container to a main program. Process 1 ignores signals without a handler.
+        ``to_server``: if a shell has started a server, this gets it."""
         running = self.running(container_id)
-        if running is not None and signal == "HUP":
+        child = running.child if running is not None and to_server else None
+        if running is not None and signal == "HUP" and child is running.child and not running.behaviour.runs:
             replace_worker(self, running)
-        if running is not None and not is_first and (signal == "KILL" or not running.behaviour.handles_sigterm):
+            if running.image.imitation.reloads:
+                load_configuration(self, running, is_first=False)
+        if child is not None:
+            if signal in ("TERM", "QUIT", "INT", "KILL"):
+                child.stop(signal)
+        elif running is not None and not is_first and (signal == "KILL" or not running.behaviour.handles_sigterm):
             if signal == "KILL" or running.shell is None or not running.shell.take(signal):
                 self._end(running, _SIGNAL_CODES.get(signal, SIGKILL_CODE), self._boots)
         elif running is not None and signal in ("TERM", "QUIT", "INT"):

@@ -64,7 +64,7 @@ def replace_worker(machine: MachineState, running: Running) -> None:
 
 
 def _of(running: Running, number: int, *, on_node: bool = False) -> list[VisibleProcess]:
-    """A container's main program, and its worker."""
+    """A container's main program, the server that this has started, and its worker."""
     if not running.launch.container:
         return [VisibleProcess(number, int(running.image.user or 0), 0, " ".join(running.behaviour.argv))]
     now_ns = running.host.kernel.now_ns
@@ -73,10 +73,13 @@ def _of(running: Running, number: int, *, on_node: bool = False) -> list[Visible
         running.meter.cpu_ns(now_ns) // SECOND, title_of(running, running.behaviour.argv), running.memory_bytes(),
         running.host.wall_ns() - now_ns + running.started_ns, running.id,
     )
-    imitation = running.image.imitation
+    found, imitation = [main], running.image.imitation
+    if running.child is not None:
+        found = [main._replace(command=" ".join(running.child.parent.argv), cpu_s=0, memory_bytes=0)]
+        found.append(main := main._replace(pid=number + 1, parent=number))
     if imitation.worker is None or main.command not in dict(imitation.titles).values():
-        return [main]
+        return found
     title, user = imitation.worker
     uid = main.uid + (0 if running.interior.files.user.uid else user)
     worker = number + (running.worker_after or _STEP - 1)
-    return [main, main._replace(pid=worker, uid=uid, cpu_s=0, command=title)]
+    return [*found, main._replace(pid=worker, uid=uid, cpu_s=0, command=title, parent=main.pid)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from orrery.kernel import Event, Host, Process, Task, Timer
 from orrery.node.containerd.confinement import FOR_REQUEST
@@ -18,6 +19,9 @@ from orrery.userland.shell.execution import ShellJob
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
 
+if TYPE_CHECKING:
+    from orrery.node.containerd.serving import ChildServer
+
 
 class Running:
     """One running container."""
@@ -26,7 +30,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
-        "neighbours", "jobs", "_note",
+        "neighbours", "jobs", "_note", "ignores", "child",
     )
 
     def __init__(
@@ -62,6 +66,8 @@ class Running:
         self.sites: dict[int, Callable[[Request], HttpPage]] = {}  # by port: the web servers of its shell
         self.neighbours: Callable[[], list[Running]] = list  # the containers at its address
         self._note = interior.image.note
+        self.ignores = self._note if self.image.described and not self.image.shell else ""  # for its clients
+        self.child: ChildServer | None = None
         self.state: object = None  # of its imitated server
         self.worker_after = 0  # after a reload: how much higher its worker's number is than its own
 
@@ -73,6 +79,12 @@ class Running:
 
     def memory_bytes(self) -> int:
         return self.meter.memory_bytes(self.host.kernel.now_ns)
+
+    @property
+    def ports(self) -> list[int]:
+        """Those that it has opened by their number."""
+        named = dict.fromkeys((*(self.behaviour.ports or ()), *self.handlers, *self.sites))
+        return [port for port in named if self.accepts(port)]
 
     def accepts(self, port: int) -> bool:
         """Whether a connection to the port is accepted now."""

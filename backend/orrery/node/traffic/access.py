@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from ipaddress import IPv4Interface, IPv4Network, IPv6Network
 
+from orrery.client.component_server import ANYWHERE
 from orrery.kernel import ConnectionRefused, Host, Process, Unreachable
 from orrery.machinery.ip_families import as_block
 from orrery.node.proxy.config import IPVS
@@ -163,8 +164,8 @@ class NetworkAccess:
         found = self.listening()
         if self.ip != host.ip:
             return found
-        found += [TcpSocket(f"*:{port}", one.process.name, pid(one.process.name))
-                  for port, one in sorted(host.listeners.items())]
+        found += [TcpSocket(f"{'*' if ip in ANYWHERE else ip}:{port}", one.process.name, pid(one.process.name))
+                  for port, one in sorted(host.listeners.items()) for ip in one.addresses or ("*",)]
         for process in host.processes.values():
             for peer in (end.peer.process for end in process.ends.values()):
                 ours, theirs = f"{host.ip}:{port_of(process, peer)}", f"{peer.host.ip}:{port_of(peer, process)}"

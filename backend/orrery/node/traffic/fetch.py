@@ -70,7 +70,9 @@ async def fetch(
         raise NoReply(wanted.host)
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
-    return HttpAnswer(page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers))
+    return HttpAnswer(
+        page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers), page.note
+    )
 
 
 async def connect(

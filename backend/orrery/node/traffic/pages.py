@@ -14,7 +14,10 @@ _TLS_FLAGS = ("--tls-cert-file", "--auto-generate-certificates")
 
 def page(running: Running, port: int, request: Request) -> HttpPage | None:
     """The answer of a container; None: it closes the connection without one."""
-    return encrypted(running, port, request, _answer(running, port, request))
+    answer = _answer(running, port, request)
+    if answer is not None and running.ignores:
+        answer = replace(answer, note=f"[orrery] {running.launch.pod}: {running.ignores}\n")
+    return encrypted(running, port, request, answer)
 
 
 def speaks_tls(running: Running, port: int) -> bool | None:
@@ -44,7 +47,7 @@ def passed_on(running: Running, request: Request, first: HttpPage, output: str |
         return replace(first, asks=()) if output == "" else replace(first, code=500, text=output or "", asks=())
     finish = running.image.imitation.finish
     if finish is not None and first.asks[0] != SCRIPT:
-        return replace(finish(request, first, output), asks=())
+        return replace(finish(request, first, output), asks=(), note=first.note)
     code, text = (first.code, output) if output is not None else (502, "502 Bad Gateway\n")
     return replace(first, code=code, text=text, asks=())
 

@@ -31,6 +31,8 @@ def query(network: PodNetwork) -> Command:
             return _TOO_LATE
         if page is None or page.code != 200:
             return _NO_ANSWER
+        if page.note:
+            execution.stderr(page.note)
         execution.stdout(page.text)
         return 0
 

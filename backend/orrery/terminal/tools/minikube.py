@@ -111,7 +111,7 @@ def _rows(service: Any, begin: str) -> list[tuple[str, str, str, str]]:
 
 async def _enable(shell: ShellState, invocation: Invocation, addon: str) -> int:
     """As in minikube, the ingress controller is the default, and answers at the ports 80 and 443 of `minikube ip`."""
-    commands = [("apply", "-f", _ADDONS[addon])]
+    commands: list[tuple[str, ...]] = [("apply", "-f", _ADDONS[addon])]
     if addon == "ingress":
         ports = [{"containerPort": port, "hostPort": port} for port in (80, 443)]
         pod = {

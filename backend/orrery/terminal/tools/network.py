@@ -16,6 +16,7 @@ from orrery.node.traffic.websites import addresses_of_site
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState
 from orrery.terminal.downloads import DownloadLink, download
+from orrery.terminal.host_processes import container_sockets
 from orrery.terminal.public_files import is_public, redirect_of
 from orrery.userland.http_client import HttpAnswer, HttpTarget, parse
 from orrery.userland.options import OptionSyntax
@@ -55,7 +56,9 @@ def host_network(shell: ShellState, host: Host, downloads: DownloadLink | None) 
         return await command(Execution(process, (), len, err, host.ip))
 
     pid = partial(services.journal.pid, host.name)
-    return NetworkAccess(services.pods, host, host.ip, start, pid=pid, from_internet=from_internet)
+    return NetworkAccess(
+        services.pods, host, host.ip, start, partial(container_sockets, services, host), pid, from_internet
+    )
 
 
 def _is_host(host: Host, name: str) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
-from orrery.kernel import Kernel, Task
+from orrery.kernel import MINUTE, Kernel, Task
 from orrery.userland.files.folders import Folder
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.files.profiles import Profile
@@ -72,13 +72,14 @@ class VisibleProcess(NamedTuple):
     started_ns: int = 0  # on the machine's clock
     container: str = ""
     is_stopped: bool = False
+    parent: int = 0
 
 
 @dataclass(slots=True)
 class Context:
     """The container. ``ask`` runs one of ``clients``, the commands that images add.
 
-    Only for the main program: ``listen`` opens ports, ``become`` turns it into the image's server, ``offer``
+    Only for the main program: ``listen`` opens ports, ``become`` runs the image's server to its end, ``offer``
     answers connections to a port with the output of a script. ``signal`` sends one a signal, by its number (0: the
     main program). ``hold`` takes CPU (thousandths of a core), memory, and memory that grows each second, or
     returns them (negative); ``spend`` uses CPU time once. ``assumes``: unknown programs belong to the image and
@@ -99,7 +100,7 @@ class Context:
     clients: Collection[str] = ()
     network: NetworkStack | None = None
     listen: Callable[[tuple[int, ...]], object] | None = None
-    become: Callable[[tuple[str, ...]], tuple[int | None, int]] | None = None
+    become: Callable[[tuple[str, ...]], Awaitable[int]] | None = None
     offer: Callable[[int, str], object] | None = None
     sites: dict[int, Callable[[Request], HttpPage]] = field(default_factory=dict)  # web servers, by port
     on_exec: Callable[[tuple[str, ...]], object] = _nothing  # the main program has become this command
@@ -109,6 +110,8 @@ class Context:
     assumes: bool = False
     is_typed: bool = False  # by a person; a script that is not simulated fails then, but not in probes and Jobs
     on_assumed: Callable[[str], object] = _nothing  # a program that is not simulated has done nothing, and succeeded
+    on_note: Write = _nothing  # shows a line to the person, past pipes and redirections
+    last_note: tuple[str, int] = ("", 0)  # and when
     tasks: list[Task] = field(default_factory=list)  # background jobs
     jobs: dict[int, ShellJob] = field(default_factory=dict)  # of all its shells, by process id
     ip6: str = ""
@@ -136,6 +139,13 @@ class Context:
 
     def __post_init__(self) -> None:
         self.files.clock = self.wall_ns
+
+    def tell(self, note: str) -> None:
+        """Passes a server's note on, but not for each request of a loop."""
+        last, at_ns = self.last_note
+        if note and (note != last or (self.is_typed and self.kernel.now_ns - at_ns >= MINUTE)):
+            self.last_note = note, self.kernel.now_ns
+            self.on_note(note)
 
 
 async def read_line(io: Io, prompt: str) -> str | None:

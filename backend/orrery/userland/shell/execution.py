@@ -245,7 +245,8 @@ async def _prepare(
     shell.title = shell.title or " ".join(words)[:_MAX_TITLE]
 
     async def run(io: Io) -> None:
-        if last and words and shell.execs_last and not shell.traps and shell.has(words[0], alone=True):
+        execs = last and shell.execs_last and shell.dialect != "dash" and not shell.traps  # Debian's dash never does
+        if execs and words and shell.has(words[0], alone=True):
             shell.replace_with(words)
         try:
             shell.status = await shell.dispatch(words, io, last=last) if words else expansion.status

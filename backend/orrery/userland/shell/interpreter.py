@@ -103,6 +103,12 @@ class Shell(ShellScope):
             self.replaced_by = words
             self.context.on_exec(tuple(words))
 
+    @property
+    def runs_script(self) -> bool:
+        """For the shell of a container's command: whether process 1 is a shell now, and not what that has become."""
+        inner = self._inner
+        return inner.runs_script if inner is not None and inner.is_main else not self.replaced_by
+
     # -- memory
 
     def _account(self) -> None:
@@ -193,9 +199,7 @@ class Shell(ShellScope):
         """Runs the image's own program: a server if it is the container's main program, otherwise a short command."""
         if self.context.become is not None:
             await self.settle()
-            run_ns, status = self.context.become(tuple(words))
-            await self.pause(run_ns)
-            return status
+            return await self.context.become(tuple(words))
         self.context.on_assumed(words[0])
         await self.pause(20 * MILLISECOND)
         return 0

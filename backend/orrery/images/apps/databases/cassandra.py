@@ -22,6 +22,7 @@ case $1 in
   drain)
     note() { echo "INFO  $(date +%Y-%m-%dT%H:%M:%SZ) $1" > /proc/1/fd/1; }
     note "DRAINING: starting drain process"; sleep 1; note DRAINED ;;
+  *) echo "nodetool: only status and drain are simulated" >&2; exit 1 ;;
 esac
 """
 

@@ -8,7 +8,15 @@ import struct
 from collections.abc import Callable
 from typing import Any
 
-from orrery.images.apps.databases.protocol import MAX_MESSAGE, UNRESOLVED, DatabaseReply, database, send, switches_to
+from orrery.images.apps.databases.protocol import (
+    FIRST_SCRIPTS,
+    MAX_MESSAGE,
+    UNRESOLVED,
+    DatabaseReply,
+    database,
+    send,
+    switches_to,
+)
 from orrery.images.building import server_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import NeededFolder, ServerContainer, ServerUsage, StartConditions
@@ -105,7 +113,10 @@ IMAGES = (
         account="mongodb 999 999 /data/db /bin/sh", leaves_root=True,
         own_tools={"mongo": _mongo, "mongosh": _mongo},
         tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
-        imitation=database(_query, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000)),
+        imitation=database(
+            _query, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000),
+            unread_files=(FIRST_SCRIPTS,), unread_variables=r"MONGO_INITDB_\w+",
+        ),
         conditions=StartConditions(
             (NeededFolder(("/tmp",), True, 'Failed to unlink socket file "/tmp/mongodb-27017.sock": {problem}'),),
             switches_to("mongodb"),

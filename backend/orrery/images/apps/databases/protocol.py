@@ -13,6 +13,7 @@ from orrery.userland.shell.flow import AssumedToWork
 from orrery.userland.shell.interpreter import Shell
 
 COMMAND = "query database"  # the name of the machines' command that sends a query
+FIRST_SCRIPTS = "/docker-entrypoint-initdb.d"  # the real images run these in a new database
 LOCAL = ("localhost", "127.0.0.1", "")
 UNRESOLVED, _OTHER_PROTOCOL = 6, 52
 MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
@@ -70,7 +71,9 @@ async def send(shell: Shell, host: str, port: str, summary: str, body: Mapping[s
     answers: list[str] = []
     await shell.settle()
     shown = " ".join(summary.split())[:80]
-    code = await shell.context.ask(COMMAND, (host, port, shown, orjson.dumps(body).decode()), answers.append, len)
+    code = await shell.context.ask(
+        COMMAND, (host, port, shown, orjson.dumps(body).decode()), answers.append, shell.context.tell
+    )
     if not shell.context.image.described and (code == _OTHER_PROTOCOL or (code and host in LOCAL)):
         raise AssumedToWork
     return code, orjson.loads("".join(answers)) if code == 0 else None

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from orrery.images.apps.nginx.config import Block, not_simulated, read_config
-from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer
+from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer, loaded_by
 from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, sites_of
 from orrery.images.building import server_image
 from orrery.userland.container_image import (
@@ -23,6 +23,7 @@ from orrery.userland.files.container import ContainerFiles
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.program import Behaviour
 from orrery.userland.shell.context import Io
+from orrery.userland.shell.inputs import LineInput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.network.lookups import getent
 from orrery.userland.tools.tool import tool
@@ -67,7 +68,7 @@ def _configure(behaviour: Behaviour, files: ContainerFiles) -> Behaviour:
 
 
 def _speaks_tls(container: ServerContainer, port: int) -> bool:
-    return any(site.ports.get(port) for site in sites_of(container.files, container.behaviour.argv))
+    return any(site.ports.get(port) for site in loaded_by(container).sites)
 
 
 def _upstream_hosts(block: Block, groups: tuple[str, ...] = ()) -> Iterator[tuple[str, str]]:
@@ -77,21 +78,57 @@ def _upstream_hosts(block: Block, groups: tuple[str, ...] = ()) -> Iterator[tupl
         yield from [(found[1], each.place)] if found and found[1] not in groups else _upstream_hosts(each.block, groups)
 
 
-async def _check(shell: Shell, argv: Sequence[str], io: Io) -> int:
-    """Says what is wrong with the configuration, or not simulated; returns the exit code."""
+async def _read(shell: Shell, argv: Sequence[str]) -> tuple[list[str], dict[str, str]]:
+    """What is not simulated in the configuration, and the addresses of its upstream hosts. Raises UsageError."""
+    config, is_known = read_config(shell.files, main_file(argv)), shell.context.image.described
+    ignored = [*not_simulated(config, is_known=is_known), *shell.files.entries("/etc/nginx/templates")]
+    if is_known and all(each.words != ("events",) for each in config):
+        raise UsageError('no "events" section in configuration')
+    addresses = dict[str, str]()
+    for host, place in dict(_upstream_hosts(config)).items():
+        printed = list[str]()
+        if await getent(shell, ["getent", "hosts", host], Io(printed.append, len, LineInput())):
+            raise UsageError(f'host not found in upstream "{host}" in {place}')
+        addresses[host] = "".join(printed).split()[0]
+    return ignored, addresses
+
+
+async def _load(container: ServerContainer, shell: Shell) -> list[str]:
+    sites = sites_of(container.files, container.behaviour.argv)
     try:
-        config, is_known = read_config(shell.files, main_file(argv)), shell.context.image.described
-        ignored = [*not_simulated(config, is_known=is_known), *shell.files.entries("/etc/nginx/templates")]
-        if is_known and all(each.words != ("events",) for each in config):
-            raise UsageError('no "events" section in configuration')
-        for host, place in dict(_upstream_hosts(config)).items():
-            if await getent(shell, ["getent", "hosts", host], io._replace(out=len)):
-                raise UsageError(f'host not found in upstream "{host}" in {place}')
+        ignored, addresses = await _read(shell, container.behaviour.argv)
+    except UsageError as error:
+        raise UsageError(f"nginx: [emerg] {error}") from None
+    loaded = loaded_by(container)
+    loaded.sites, loaded.addresses = sites, addresses
+    return ignored
+
+
+async def _check(shell: Shell, argv: Sequence[str], io: Io, *, tells: bool) -> int:
+    """Says what is wrong with the configuration, and perhaps what is not simulated; returns the exit code."""
+    try:
+        ignored, _ = await _read(shell, argv)
     except UsageError as error:
         io.err(f"nginx: [emerg] {error}\n")
         return 1
-    io.err(f"[orrery] nginx ignores what is not simulated: {', '.join(dict.fromkeys(ignored))}\n" if ignored else "")
+    if ignored and tells:
+        io.err(f"[orrery] nginx ignores what is not simulated: {', '.join(dict.fromkeys(ignored))}\n")
     return 0
+
+
+async def _start(shell: Shell, words: list[str]) -> int:
+    """Without `daemon off`, nginx goes into the background and its command ends. So does a container's."""
+    context = shell.context
+    written = any(each.words == ("daemon", "off") for each in read_config(shell.files, main_file(words)))
+    if written or _stays(words) or not context.image.described or context.become is None:
+        return await shell.serve(words)
+    context.tasks.append(context.kernel.spawn(shell.forked().serve(words), name="nginx"))
+    await shell.pause(context.image.ready_ns)
+    return 0
+
+
+def _stays(argv: Sequence[str]) -> bool:
+    return any(re.search(r"daemon[ _]+off", word) for word in argv)
 
 
 @tool("-v -V -t -T -s= -c= -g=", harmless="-e=")
@@ -100,7 +137,7 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
     path = main_file(words)
     if "v" in given or "V" in given:
         io.err("nginx version: nginx/1.29\n")
-    elif await _check(shell, words, io):
+    elif await _check(shell, words, io, tells=any(flag in given for flag in "tTs")):
         io.err(f"nginx: configuration file {path} test failed\n" * ("t" in given or "T" in given))
         return 1
     elif "t" in given or "T" in given:
@@ -109,7 +146,7 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
         if "T" in given:
             io.out(f"# configuration file {path}:\n{shell.context.files.read(path)}\n")
     elif "s" not in given:
-        return await shell.serve([*words, *given.rest])
+        return await _start(shell, [*words, *given.rest])
     elif given.last("s") not in ("quit", "stop", "reload", "reopen"):
         raise UsageError(f'invalid option: "-s {given.last("s")}"')
     elif given.last("s") != "reopen":
@@ -118,9 +155,13 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
 
 
 _NGINX = Imitation(
-    answer=answer, configure=_configure, speaks_tls=_speaks_tls, is_tool=lambda argv: bool(_ONLY_CHECKS & {*argv[1:]}),
-    usage=ServerUsage(6, 3, 0, 150), titles=(("nginx -g daemon_off", "nginx: master process nginx -g daemon off;"),),
-    worker=("nginx: worker process", 101), check=_check,
+    answer=answer, configure=_configure, speaks_tls=_speaks_tls,
+    is_tool=lambda argv: bool(_ONLY_CHECKS & {*argv[1:]}) or not _stays(argv),
+    usage=ServerUsage(6, 3, 0, 150), titles=tuple(
+        (given, f"nginx: master process {given.replace('daemon_off', 'daemon off;')}")
+        for given in ("nginx -g daemon_off", "nginx -g daemon off;", "nginx")
+    ),
+    worker=("nginx: worker process", 101), load=_load, reloads=True,
     finish=lambda _, first, text: replace(first, code=int(text[-3:]), text=text[:-3]) if text else BAD_GATEWAY,
 )
 

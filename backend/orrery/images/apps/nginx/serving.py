@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+import re
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from html import escape
 from http import HTTPStatus
@@ -45,16 +46,30 @@ _NGINX = WebServer("nginx", _error)
 BAD_GATEWAY = _NGINX.refusal(502)
 
 
+@dataclass(slots=True)
+class Loaded:
+    """What nginx has read at its start or its last reload. ``addresses``: of the upstream hosts, as they were then."""
+
+    sites: tuple[Site, ...]
+    addresses: dict[str, str] = field(default_factory=dict)
+    requests: int = 0
+
+
+def loaded_by(container: ServerContainer) -> Loaded:
+    if not isinstance(container.state, Loaded):
+        container.state = Loaded(sites_of(container.files, container.behaviour.argv))
+    return container.state
+
+
 def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     """Also writes the access log."""
     files, root, is_own = container.files, container.image.root, without_port(request.source) == container.ip
-    before, count = container.state if isinstance(container.state, tuple) else ((), 0)
-    sites = sites_of(files, container.behaviour.argv) or before  # a broken file is not loaded
-    container.state = sites, count + 1
-    site = site_at(sites, port, without_port(request.host).lower()) or Site({}, (Location("/", root=root),))
+    loaded = loaded_by(container)
+    loaded.requests += 1
+    site = site_at(loaded.sites, port, without_port(request.host).lower()) or Site({}, (Location("/", root=root),))
     place = site.location(path_of(request))
     worker = Identity(101, 101) if files.user.uid == 0 and place.user != "root" else files.user
-    page = _page(files.seen_by(worker), site, replace(request, source="127.0.0.1:0") if is_own else request, count + 1)
+    page = _page(files.seen_by(worker), site, replace(request, source="127.0.0.1:0") if is_own else request, loaded)
     page = replace(page, headers=tuple((one[0].lower(), one[1]) for one in place.headers if page.code < 400 or one[2:]))
     now = datetime.fromtimestamp(container.host.wall_ns() // SECOND, UTC)
     container.log.write(
@@ -64,7 +79,9 @@ def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     return page
 
 
-def _page(files: ContainerFiles, site: Site, request: Request, count: int, redirects: int = _MAX_REDIRECTS) -> HttpPage:
+def _page(
+    files: ContainerFiles, site: Site, request: Request, loaded: Loaded, redirects: int = _MAX_REDIRECTS
+) -> HttpPage:
     path = path_of(request)
     place = site.location(path)
     if place.answer and place.answer[0] in _CODES:
@@ -75,11 +92,14 @@ def _page(files: ContainerFiles, site: Site, request: Request, count: int, redir
     if next(fitting, "") == "deny":
         return _NGINX.refusal(403)
     if place.shows_status:
-        return HttpPage(code=200, text=_STATUS.format(count))
+        return HttpPage(code=200, text=_STATUS.format(loaded.requests))
     if place.passes_to:
         url = place.passes_to + request.path.removeprefix(place.path if place.passes_to.count("/") > 2 else "")
         further = [word for name, value in request.headers for word in ("-H", f"{name}: {value}")]
         further += ["-X", request.method, "--data-raw", request.body] * (request.method not in ("GET", "HEAD"))
+        host = re.split("[:/]", place.passes_to.partition("://")[2])[0]
+        if ip := loaded.addresses.get(host):
+            url = url.replace(f"//{host}", f"//[{ip}]" if ":" in ip else f"//{ip}", 1)
         asks = ("curl", "-s", "-g", "-k", "-w", "%{http_code}", "-H", f"Host: {request.host}", *further, url)
         return HttpPage(code=200, text="", server="nginx", asks=asks)
     if place.tries:
@@ -89,7 +109,7 @@ def _page(files: ContainerFiles, site: Site, request: Request, count: int, redir
             return _NGINX.refusal(int(last[1:]) if last[1:] in _CODES else 500)
         if not found:
             again = replace(request, path=quote(last, safe="/?"))
-            return _page(files, site, again, count, redirects - 1) if redirects else _NGINX.refusal(500)
+            return _page(files, site, again, loaded, redirects - 1) if redirects else _NGINX.refusal(500)
         path = path if found.rstrip("/") == path.rstrip("/") else found
     server = _NGINX._replace(no_index=_listing) if place.lists else _NGINX
     page = server.page(files, place.file(path), request, place.indexes)

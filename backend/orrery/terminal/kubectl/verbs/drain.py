@@ -127,7 +127,7 @@ async def _evict(kubectl: Kubectl, pod: Document) -> None:
             if problem.code == 404:
                 return
             if problem.code != 429:
-                raise
+                raise Failure(f'error when evicting pods/"{name}" -n "{namespace}": {problem}') from None
             kubectl.err(f"error when evicting pods/\"{name}\" -n \"{namespace}\" (will retry after 5s): {problem}\n")
             await sleep(5 * SECOND)
 

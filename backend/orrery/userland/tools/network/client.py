@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel import SECOND
 from orrery.machinery.ip_families import IPV4, IPV6
+from orrery.userland.http_client import HttpAnswer, HttpTarget
 from orrery.userland.network import ClientSockets, NetworkStack
 from orrery.userland.options import ParsedOptions, UsageError
-from orrery.userland.shell.context import Io
+from orrery.userland.shell.context import Io, Write
 from orrery.userland.tools.tool import Tool, tool
 
 if TYPE_CHECKING:
@@ -57,6 +58,11 @@ class NetCall:
     @property
     def now_ns(self) -> int:
         return self.sockets.process.now_ns
+
+    async def fetch(self, wanted: HttpTarget, trying: Write, connected: Write) -> HttpAnswer:
+        answer = await self.sockets.fetch(wanted, trying, connected)
+        self.shell.context.tell(answer.note)
+        return answer
 
     def read(self, path: str) -> str | None:
         return self.shell.context.files.read(self.shell.path(path))

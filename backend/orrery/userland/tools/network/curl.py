@@ -206,7 +206,7 @@ class _Transfer:
                 whole.enter_context(process.timeout(max(1, limit_ns - self._spent_ns)))
             if limit_ns := span_ns(self._given, "connect-timeout"):
                 connecting.enter_context(process.timeout(limit_ns))
-            self.answer = await self._call.sockets.fetch(wanted, trying, connected)
+            self.answer = await self._call.fetch(wanted, trying, connected)
         self._times["starttransfer"] = self._spent_ns
         self._heads.append("".join(f"{line}\r\n" for line in (*self.answer.head, "")))
         self._verbose("<", self._heads[-1].split("\n")[:-1])

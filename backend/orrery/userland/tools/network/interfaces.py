@@ -202,7 +202,7 @@ async def ss(shell: Shell, given: ParsedOptions, io: Io) -> int:
     for one in _sockets(shell, given):
         state, queue = ("ESTAB", "0") if one.peer else ("LISTEN", "4096")
         local, _, port = one.local.rpartition(":")
-        peer, _, peer_port = (one.peer or f"{local}:*").rpartition(":")
+        peer, _, peer_port = (one.peer or f"{'*' if local == '*' else '0.0.0.0'}:*").rpartition(":")
         name = re.split("[: ]", one.program)[0][:15]  # as the kernel keeps it
         owner = f' users:(("{name}",pid={one.pid},fd=3))' if "p" in given and one.pid else ""
         rows.append(("tcp", state, "0", queue, local, port, peer, peer_port, owner))

@@ -91,7 +91,7 @@ class _Busybox:
             self._trying(wanted)
 
         with ExitStack() as guards:
-            return await self._call.sockets.fetch(wanted, trying, self._connected)
+            return await self._call.fetch(wanted, trying, self._connected)
 
     def _keep(self, wanted: HttpTarget, name: str, text: str) -> int:
         given, files, size = self._given, self._call.shell.context.files, len(bytes_of(text))

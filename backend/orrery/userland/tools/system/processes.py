@@ -36,14 +36,31 @@ def _facts(context: Context, each: VisibleProcess) -> dict[str, str | float]:
     age_s, size = max(1, (context.wall_ns() - each.started_ns) // SECOND), each.memory_bytes >> 10 or 3840
     minutes, seconds = divmod(each.cpu_s, 60)
     return {
-        "pid": each.pid, "ppid": 0, "user": user_name(context.files, each.uid), "uid": each.uid, "etimes": age_s,
-        "%cpu": round(min(100.0, 100 * each.cpu_s / age_s), 1), "vsz": size * 3, "rss": size, "sz": size >> 2,
+        "pid": each.pid,
+        "ppid": each.parent,
+        "user": user_name(context.files, each.uid),
+        "uid": each.uid,
+        "etimes": age_s,
+        "%cpu": round(min(100.0, 100 * each.cpu_s / age_s), 1),
+        "vsz": size * 3,
+        "rss": size,
+        "sz": size >> 2,
         "%mem": round(100 * each.memory_bytes / max(1, context.hardware.memory_bytes), 1),
-        "stat": "T" if each.is_stopped else "Ss", "s": "T" if each.is_stopped else "S",
+        "stat": "T" if each.is_stopped else "Ss",
+        "s": "T" if each.is_stopped else "S",
         **dict.fromkeys(("start_time", "stime"), shown_time(each.started_ns, "%H:%M")),
-        "bsdtime": f"{minutes}:{seconds:02}", "time": f"{minutes // 60:02}:{minutes % 60:02}:{seconds:02}",
-        "tty": "?", "c": 0, "f": 4, "pri": 80, "ni": 0, "addr": "-", "wchan": "-",
-        "comm": _name(each), "args": each.command, "cmd": each.command,
+        "bsdtime": f"{minutes}:{seconds:02}",
+        "time": f"{minutes // 60:02}:{minutes % 60:02}:{seconds:02}",
+        "tty": "?",
+        "c": 0,
+        "f": 4,
+        "pri": 80,
+        "ni": 0,
+        "addr": "-",
+        "wchan": "-",
+        "comm": _name(each),
+        "args": each.command,
+        "cmd": each.command,
     }
 
 
@@ -60,7 +77,7 @@ def _without_dash(words: list[str]) -> list[str]:
 @operand_tool("-u -x -f -l -o|--format= -p|--pid= -C= --no-heading|--no-headers --sort=", harmless="-a -e -A -w",
               most=0, before=_without_dash)
 async def ps(call: ToolCall) -> None:
-    """Lists all that can be seen, and itself: no process has a terminal or a parent."""
+    """Lists all that can be seen, and itself: no process has a terminal."""
     context, seen = call.context, _processes(call)
     flags = "".join(name for name, _ in call.given.order if len(name) == 1)
     pid, line = max((each.pid for each in seen), default=0) + 6, f"ps {'-' * ('x' not in flags)}{flags}".rstrip(" -")

@@ -5,11 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from orrery.images.apps.databases.mysql.clients import TOOLS
-from orrery.images.apps.databases.mysql.server import answer
-from orrery.images.apps.databases.protocol import database, switches_to
+from orrery.images.apps.databases.mysql.server import answer, load
+from orrery.images.apps.databases.protocol import FIRST_SCRIPTS, database, switches_to
 from orrery.images.building import server_image, shell_image
 from orrery.kernel import MILLISECOND
-from orrery.userland.container_image import ContainerImage, NeededFolder, ServerUsage, StartConditions
+from orrery.userland.container_image import ContainerImage, Imitation, NeededFolder, ServerUsage, StartConditions
+
+
+def _server(usage: ServerUsage) -> Imitation:
+    unread = (FIRST_SCRIPTS, "/etc/my.cnf", "/etc/my.cnf.d", "/etc/mysql/my.cnf", "/etc/mysql/mysql.conf.d")
+    return database(answer, speaks_first=True, usage=usage, load=load, unread_files=unread)
 
 
 def _image(name: str, mib: int, cmd: str, ready_ms: int, prefix: str, **more: Any) -> ContainerImage:
@@ -35,7 +40,7 @@ IMAGES = (
     _image(
         "mysql", 237, "mysqld", 9000, "MYSQL", stop_ns=1800 * MILLISECOND, tools=("mysqladmin", "mysql", "gosu"),
         account="mysql 999 999 /var/lib/mysql /bin/bash", tags="5.5-7.6-62 8.0.0-50 8.1-4.0-12 9.0-7+.0-5",
-        imitation=database(answer, speaks_first=True, usage=ServerUsage(390, 180, 8, 2000)), own_tools=TOOLS,
+        imitation=_server(ServerUsage(390, 180, 8, 2000)), own_tools=TOOLS,
         packages=dict.fromkeys(("default-mysql-client", "mysql-client", "mariadb-client"), ("mysql", "mysqladmin")),
         conditions=StartConditions(
             (NeededFolder(("/var/run/mysqld", "/var/run", "/run"), True,
@@ -48,7 +53,7 @@ IMAGES = (
         "mariadb", 122, "mariadbd", 6000, "MARIADB", stop_ns=1200 * MILLISECOND,
         tools=("mariadb-admin", "mariadb", "mysql", "gosu"), account="mysql 999 999 /home/mysql /bin/sh",
         tags="5.5.40-70 10.0-11.0-60 11.0-8.0-20 12+.0-3+.0-10",
-        imitation=database(answer, speaks_first=True, usage=ServerUsage(110, 60, 4, 2000)),
+        imitation=_server(ServerUsage(110, 60, 4, 2000)),
         conditions=StartConditions(
             (NeededFolder(("/run/mysqld", "/run", "/var/run"), True,
                           "[ERROR] Can't start server : Bind on unix socket: {problem}"),),

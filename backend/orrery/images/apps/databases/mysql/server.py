@@ -14,9 +14,13 @@ from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ServerContainer
+from orrery.userland.shell.interpreter import Shell
 
 DATA = "/var/lib/mysql/ibdata1"
 PORT = "3306"
+_OPTIONS = "/etc/mysql/conf.d"
+_OPTION = re.compile(r"^[ \t]*([a-z][\w-]*)[ \t]*(?:=[ \t]*(\S+).*)?$", re.MULTILINE)
+_FOLLOWED = re.compile(r"(super-)?read-only|server-id|log-bin")
 _SOURCE = re.compile(r"change\s+(?:master|replication\s+source)\s+to\b.*?(?:master|source)_host\s*=\s*'([^']+)'.*",
                      re.IGNORECASE | re.DOTALL)
 _START = re.compile(r"start\s+(?:slave|replica)", re.IGNORECASE)
@@ -40,7 +44,7 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
         reply = _reply(tells=[_copy(stored, asked["ip"])])
     elif "position" in asked:
         reply = _reply(tells=_take_copy(running, stored, asked))
-    elif refusal := _refusal(running, asked):
+    elif refusal := _refusal(stored, asked):
         return _reply(error=refusal)
     else:
         reply = _run(running, stored, str(asked["text"]), str(asked.get("database") or ""))
@@ -96,11 +100,24 @@ def _take_copy(running: ServerContainer, stored: Stored, copy: Stored) -> list[T
     return [_copy(stored, ip) for ip in stored.get("replicas", {}).values()]
 
 
+async def load(running: ServerContainer, shell: Shell) -> list[str]:
+    """The variables count only for an empty data directory, and the options as they are now."""
+    if running.files.read(DATA) is None:
+        _keep(running, _at_first(running))
+    return [name for name in _options(running) if not _FOLLOWED.fullmatch(name)]
+
+
 def _at_first(running: ServerContainer) -> Stored:
-    """The data of a new server: the database that its variables name."""
+    """The data of a new server: the database and the accounts that its variables name."""
     around = running.launch.environment
-    name = around.get("MARIADB_DATABASE") or around.get("MYSQL_DATABASE")
-    return {"tables": {name: {}} if name else {}}
+
+    def value(name: str) -> str:
+        variables = [f"{kind}_{name}" for kind in ("MARIADB", "MYSQL")]
+        in_files = (running.files.read(around[f"{each}_FILE"]) for each in variables if f"{each}_FILE" in around)
+        return next((around[each] for each in variables if each in around), (next(in_files, "") or "").strip())
+
+    name, passwords = value("DATABASE"), {value("USER"): value("PASSWORD"), "root": value("ROOT_PASSWORD")}
+    return {"tables": {name: {}} if name else {}, "passwords": passwords}
 
 
 def _message(**fields: object) -> str:
@@ -124,40 +141,33 @@ def _keep(running: ServerContainer, stored: Stored) -> None:
         files.write(DATA, text)
 
 
-def _refusal(running: ServerContainer, asked: dict[str, Any]) -> str:
+def _refusal(stored: Stored, asked: dict[str, Any]) -> str:
     """Why the server does not let a client in; "" if it does."""
-    around, user = running.launch.environment, str(asked.get("user") or "root")
-    given = str(asked.get("password") or "")
-    names = {"root": "ROOT_PASSWORD", around.get("MYSQL_USER") or around.get("MARIADB_USER") or "": "PASSWORD"}
-    wanted = None
-    if user in names:
-        variables = [f"{kind}_{names[user]}" for kind in ("MARIADB", "MYSQL")]
-        in_files = (running.files.read(around[f"{each}_FILE"]) for each in variables if f"{each}_FILE" in around)
-        wanted = next((around[each] for each in variables if each in around), (next(in_files, "") or "").strip())
-    if wanted == given:
+    user, given = str(asked.get("user") or "root"), str(asked.get("password") or "")
+    if stored["passwords"].get(user) == given:
         return ""
     using = "YES" if given else "NO"
     return f"ERROR 1045 (28000): Access denied for user '{user}'@'{asked.get('client', '')}' (using password: {using})"
 
 
-def _option(running: ServerContainer, name: str) -> str | None:
-    """The value of an option in the configuration files; None if it is not there."""
-    files, folder = running.files, "/etc/mysql/conf.d"
-    for entry in files.entries(folder):
-        found = re.search(rf"^\s*{name}\s*(?:=\s*(\S+))?\s*$", files.read(f"{folder}/{entry}") or "", re.MULTILINE)
-        if found is not None:
-            return found[1] or "ON"
-    return None
+def _options(running: ServerContainer) -> dict[str, str]:
+    """Those of the configuration files, as they were at its start."""
+    if not isinstance(running.state, dict):
+        texts = (running.files.read(f"{_OPTIONS}/{entry}") or "" for entry in running.files.entries(_OPTIONS))
+        running.state = {
+            name.replace("_", "-"): value or "ON" for text in texts for name, value in _OPTION.findall(text)
+        }
+    return running.state
 
 
 def _is_read_only(running: ServerContainer) -> bool:
-    return (_option(running, "super-read-only") or _option(running, "read-only")) is not None
+    return any(_options(running).get(name, "0").upper() in ("ON", "1") for name in ("super-read-only", "read-only"))
 
 
 def _functions(running: ServerContainer) -> dict[str, Any]:
     version = running.launch.image.rpartition(":")[2]
     return {
         "now()": lambda: f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}",
-        "@@server_id": lambda: int(_option(running, "server-id") or 1), "@@hostname": lambda: running.hostname,
+        "@@server_id": lambda: int(_options(running).get("server-id", 1)), "@@hostname": lambda: running.hostname,
         "version()": lambda: version, "@@version": lambda: version, "database()": lambda: None,
     }

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from orrery.images.apps.databases.postgres.clients import TOOLS
-from orrery.images.apps.databases.postgres.server import answer
+from orrery.images.apps.databases.postgres.server import answer, initialize
 from orrery.images.apps.databases.postgres.wire import PostgresConnection
-from orrery.images.apps.databases.protocol import database, switches_to
+from orrery.images.apps.databases.protocol import FIRST_SCRIPTS, database, switches_to
 from orrery.images.building import server_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import NeededFolder, ServerUsage, StartConditions
@@ -25,7 +25,10 @@ IMAGES = (
         needs=("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), tags="8.4.0-22 9.0-6.0-25 10-19+.0-25",
         account="postgres 999 999 /var/lib/postgresql /bin/bash", leaves_root=True, own_tools=TOOLS,
         packages=dict.fromkeys(("postgresql-client", "postgresql"), (*TOOLS,)),
-        imitation=database(answer, PostgresConnection, hangs_up=(5432,), usage=ServerUsage(45, 20, 3, 2000)),
+        imitation=database(
+            answer, PostgresConnection, hangs_up=(5432,), usage=ServerUsage(45, 20, 3, 2000), on_start=initialize,
+            unread_files=(FIRST_SCRIPTS, "/etc/postgresql"), unread_variables=r"POSTGRES_(INITDB_\w+|\w+_FILE)",
+        ),
         conditions=StartConditions(
             (NeededFolder(("/var/run/postgresql", "/var/run", "/run"), True,
                           'FATAL:  could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": {problem}'),),

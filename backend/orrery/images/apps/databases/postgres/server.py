@@ -17,6 +17,7 @@ from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ServerContainer
+from orrery.userland.shell.context import Ask
 
 FOLDER = "/var/lib/postgresql/data"
 DESCRIBE = "\\describe"  # asks for what \l, \dt, \d and \du show
@@ -59,10 +60,21 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
     after = orjson.dumps(stored).decode()
     if is_too_much(after):
         return _reply([], POSTGRES.errors["full"].format(table="base"))
+    _keep(running, after)
+    return _reply(results, error)
+
+
+def initialize(running: ServerContainer, ask: Ask) -> None:
+    """The variables count only for an empty data directory."""
+    if running.files.read(_path(running)) is None:
+        _keep(running, orjson.dumps(_new(running)).decode())
+
+
+def _keep(running: ServerContainer, text: str) -> None:
+    path, files = _path(running), running.files
     files.make_folder(path.rpartition("/")[0])
     files.write(f"{path.partition('/base/')[0]}/PG_VERSION", f"{_version(running).partition('.')[0]}\n")
-    files.write(path, after)
-    return _reply(results, error)
+    files.write(path, text)
 
 
 def _path(running: ServerContainer) -> str:

@@ -1,4 +1,5 @@
-"""Redis: texts, numbers and lists in ``server``; ``replica`` follows a leader; ``wire`` is its own protocol."""
+"""Redis: texts, numbers and lists in ``server``; ``settings``; ``replica`` follows a leader;
+``wire`` is its own protocol."""
 
 from __future__ import annotations
 
@@ -6,6 +7,7 @@ from orrery.images.apps.databases.protocol import database, switches_to
 from orrery.images.apps.databases.redis.client import redis_cli
 from orrery.images.apps.databases.redis.replica import follow_leader
 from orrery.images.apps.databases.redis.server import PORT, answer
+from orrery.images.apps.databases.redis.settings import configure, load
 from orrery.images.apps.databases.redis.wire import RedisConnection
 from orrery.images.building import SAMPLES, anywhere, server_image
 from orrery.userland.container_image import ServerUsage, StartConditions
@@ -17,7 +19,7 @@ _LOG = (
 _ACCOUNT = "redis 999 999 /home/redis /bin/sh"
 _REDIS = database(
     answer, RedisConnection, hangs_up=(PORT,), on_start=follow_leader, usage=ServerUsage(8, 3, 2, 50),
-    titles=(("redis-server", f"redis-server *:{PORT}"),), options=("--port", "--replicaof", "--slaveof"),
+    titles=(("redis-server", f"redis-server *:{PORT}"),), options=(), configure=configure, load=load,
 )
 
 IMAGES = (

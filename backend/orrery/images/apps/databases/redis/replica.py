@@ -19,8 +19,6 @@ def follow_leader(running: ServerContainer, ask: Ask) -> None:
     """Starts the replication, if the container's server is a Redis with a leader."""
     is_redis = running.behaviour.argv and running.behaviour.argv[0].endswith(("redis-server", "valkey-server"))
     leader = redis.leader_of(running) if is_redis else None
-    if is_redis and "requirepass" in redis.settings_of(running):
-        running.log.write_error("[orrery] requirepass is not simulated: the server asks for no password\n")
     if leader is not None:
         work = _follow(running, ask, *leader)
         running.tasks.append(running.host.kernel.spawn(work, name=f"{running.launch.pod} replication"))
@@ -31,7 +29,7 @@ async def _follow(running: ServerContainer, ask: Ask, host: str, port: str) -> N
         running.log.write(f"1:S {format_time(running.host.wall_ns())} {text}\n")
 
     await sleep(running.image.ready_ns)
-    state, boots = redis.replication_of(running), running.host.boots
+    state, boots = redis.state_of(running), running.host.boots
     body = orjson.dumps({"replica": running.ip}).decode()
     while running.host.up and running.host.boots == boots:
         if not state.is_linked:

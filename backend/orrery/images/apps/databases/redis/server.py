@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from typing import Any
 
 import orjson
 
 from orrery.images.apps.databases.protocol import DatabaseReply
+from orrery.images.apps.databases.redis.settings import USUAL, given_settings
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ServerContainer
@@ -20,8 +22,12 @@ PORT = 6379
 REPORT_NS = 10 * SECOND  # how often a replica reports to its leader
 _SILENT_NS = 60 * SECOND  # after which the leader forgets it
 _WRITES = ("set", "del", "incr", "decr", "rpush", "lpush", "lpop", "rpop", "rpoplpush", "lrem", "flushall", "flushdb")
+_REAL = re.compile(  # the usual other commands
+    r"[hszx](add|set|get|getall|del|len|range|rem|members|score|card|keys|incrby|read|mset)|m[gs]et|set(ex|nx)|append|"
+    r"(in|de)crby|p?(expire|ttl)|auth|acl|cluster|sentinel|replicaof|slaveof|role|(bg)?save|publish|subscribe|scan|type|"
+    r"select|shutdown|client|monitor|multi|exec|eval|b[lr]pop"
+)
 _UNITS = {"": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 10**6, "mb": 1 << 20, "g": 10**9, "gb": 1 << 30}
-_USUAL = {"maxmemory": "0", "maxmemory-policy": "noeviction", "appendonly": "no", "port": "6379", "dir": "/data"}
 
 
 class RedisError(Exception):
@@ -29,29 +35,29 @@ class RedisError(Exception):
 
 
 @dataclass(slots=True)
-class Replication:
-    """What a server knows of its replicas and its leader. ``version``: the container that wrote the data, and how many
-    changes it had made."""
+class RedisState:
+    """``settings``: as they were at its start. ``version``: the container that wrote
+    the data, and how many changes it had made."""
 
+    settings: dict[str, str]
     version: tuple[str, int]
     replicas: dict[str, int] = field(default_factory=dict)  # by address: when it last reported
     is_linked: bool = False
 
 
-def replication_of(running: ServerContainer) -> Replication:
-    """The server's state, without replicas that have been silent for long."""
-    state = running.state = running.state if isinstance(running.state, Replication) else Replication((running.id, 0))
-    since_ns = running.host.kernel.now_ns - _SILENT_NS
+def state_of(running: ServerContainer) -> RedisState:
+    """Without replicas that have been silent for long."""
+    if not isinstance(running.state, RedisState):
+        running.state = RedisState(USUAL | given_settings(running.behaviour.argv, running.files), (running.id, 0))
+    state, since_ns = running.state, running.host.kernel.now_ns - _SILENT_NS
     state.replicas = {ip: at_ns for ip, at_ns in state.replicas.items() if at_ns >= since_ns}
     return state
 
 
 def leader_of(running: ServerContainer) -> tuple[str, str] | None:
-    """The host and port of the server that it replicates, by its arguments or its configuration file."""
-    given = re.search(r" --(?:replicaof|slaveof) (\S+ \S+)", " ".join(running.behaviour.argv))
-    written = settings_of(running)
-    found = re.fullmatch(r"(\S+)\s+([0-9]{1,5})", given[1] if given else written.get("replicaof") or
-                         written.get("slaveof", ""))
+    """The host and port of the server that it replicates."""
+    settings = state_of(running).settings
+    found = re.fullmatch(r"(\S+)\s+([0-9]{1,5})", settings.get("replicaof") or settings.get("slaveof", ""))
     return (found[1], found[2]) if found is not None else None
 
 
@@ -63,7 +69,7 @@ def take_copy(running: ServerContainer, text: str) -> bool:
         return False
     if not isinstance(sent, dict) or "copy" not in sent:
         return False
-    state, (writer, count) = replication_of(running), sent["version"]
+    state, (writer, count) = state_of(running), sent["version"]
     if writer != state.version[0] or count > state.version[1]:
         state.version = writer, count
         _save(running, sent["copy"])
@@ -77,7 +83,7 @@ def _save(running: ServerContainer, text: str) -> None:
 
 def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The answer to a command, to a replica's report, or to a leader's copy; ``error`` is the message of a failure."""
-    asked, state = orjson.loads(body), replication_of(running)
+    asked, state = orjson.loads(body), state_of(running)
     before = running.files.read(DATA) or "{}"
     if "replica" in asked:
         state.replicas[asked["replica"]] = running.host.kernel.now_ns
@@ -100,7 +106,7 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
     return DatabaseReply(text, tuple((ip, str(PORT), _copy(state, after)) for ip in state.replicas))
 
 
-def _copy(state: Replication, data: str) -> str:
+def _copy(state: RedisState, data: str) -> str:
     return orjson.dumps({"copy": data, "version": state.version}).decode()
 
 
@@ -111,6 +117,8 @@ def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> 
     if name == "info":
         return _info(running, len(stored), rest[0].lower() if rest else "")
     least, work = _COMMANDS.get(name, (0, None))
+    if work is None and _REAL.fullmatch(name):
+        raise RedisError(f"ERR the command '{name}' is not simulated; these are: {' '.join(_COMMANDS)}")
     if work is None:
         given = " ".join(f"'{word}'" for word in rest)
         raise RedisError(f"ERR unknown command '{words[0] if words else ''}', with args beginning with: {given}")
@@ -123,28 +131,23 @@ def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> 
     return work(stored, rest)
 
 
-def settings_of(running: ServerContainer) -> dict[str, str]:
-    """The values of the file that the server was started with."""
-    path = next((word for word in running.behaviour.argv if word.endswith(".conf")), "")
-    lines = (line.split(None, 1) for line in (running.files.read(path) or "").splitlines())
-    return _USUAL | {line[0].lower(): line[1].strip() for line in lines if len(line) == 2}
-
-
 def _config(running: ServerContainer, rest: list[str]) -> list[str]:
     """``CONFIG GET NAME``"""
-    values = settings_of(running)
+    if [word.lower() for word in rest[:1]] != ["get"]:
+        raise RedisError("ERR of CONFIG, only GET is simulated")
+    values = dict(state_of(running).settings)
     size = re.fullmatch(r"(\d{1,12})([a-z]*)", values["maxmemory"].lower())
     if size is not None and size[2] in _UNITS:
         values["maxmemory"] = str(int(size[1]) * _UNITS[size[2]])
-    wanted = rest[1].lower() if len(rest) > 1 and rest[0].lower() == "get" else ""
-    return [part for name in sorted(values) if wanted in ("*", name) for part in (name, values[name])]
+    wanted = rest[1].lower() if len(rest) > 1 else ""
+    return [part for name in sorted(values) if fnmatchcase(name, wanted) for part in (name, values[name])]
 
 
 def _info(running: ServerContainer, keys: int, wanted: str) -> str:
     """``INFO [SECTION]``"""
     now_ns, tag = running.host.kernel.now_ns, running.launch.image.rpartition(":")[2].partition("-")[0]
     memory = running.memory_bytes()
-    state, leader = replication_of(running), leader_of(running)
+    state, leader = state_of(running), leader_of(running)
     role = {"role": "master"} if leader is None else {
         "role": "slave", "master_host": leader[0], "master_port": leader[1],
         "master_link_status": "up" if state.is_linked else "down",

@@ -1,9 +1,8 @@
-"""ZooKeeper: a tree of small texts. A server passes each change on to the others of its configuration; the election of
-a leader is not simulated."""
+"""ZooKeeper: a tree of small texts. A server passes each change on to the others of its ``ensemble``, and serves
+clients only while it hears from a majority. The election of a leader is not simulated."""
 
 from __future__ import annotations
 
-import re
 from datetime import UTC, datetime
 from typing import Any
 
@@ -11,6 +10,15 @@ import orjson
 
 from orrery.images.apps.databases.protocol import DatabaseReply, database, send
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
+from orrery.images.apps.databases.zookeeper.ensemble import (
+    PORT,
+    ensemble_of,
+    greeted,
+    has_majority,
+    join,
+    keep,
+    stored_by,
+)
 from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, SECOND
 from orrery.userland.container_image import ServerContainer
@@ -20,9 +28,6 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.tool import tool
 
 MAX_NODES = 10_000
-_SERVER = re.compile(r"^server\.(\d+)=([^:\s]+)", re.MULTILINE)
-_FOLDER = re.compile(r"^dataDir=(\S+)", re.MULTILINE)
-_FIRST_CHANGE = 1 << 32  # a change's number begins with the epoch of the leader
 _CHANGES = ("create", "set", "delete")
 
 Node = dict[str, Any]
@@ -33,14 +38,16 @@ of its ``children``; how often the text (``version``) and the children (``child_
 def answer(running: ServerContainer, body: str) -> DatabaseReply:
     """The lines that ``zkCli.sh`` prints; ``code`` 1: the command has failed."""
     asked: dict[str, Any] = orjson.loads(body)
-    words, files = [str(word) for word in asked["words"]], running.files
-    configuration = files.read("/opt/zookeeper/conf/zoo.cfg") or ""
-    found = _FOLDER.search(configuration)
-    folder = found[1] if found is not None else "/data"
+    ensemble, files = ensemble_of(running), running.files
+    if "hello" in asked:
+        return DatabaseReply(greeted(running, asked))
+    words, folder = [str(word) for word in asked["words"]], ensemble.folder
     if words == ["ruok"]:
         _log_check(running, (files.read(f"{folder}/myid") or "1").strip())
         return DatabaseReply(orjson.dumps({"text": "imok", "code": 0}).decode())
-    last, tree = orjson.loads(files.read(f"{folder}/tree") or f"[{_FIRST_CHANGE}, {{}}]")
+    if "change" not in asked and not has_majority(running):
+        return DatabaseReply('{"lost": true}')
+    last, tree = stored_by(running)
     change = asked.get("change") or [last + 1, running.host.wall_ns() // SECOND]
     lines, code = _run(tree, [word for word in words if word != "-s"], change)
     always_describes = running.image.name.endswith("/kubernetes-zookeeper")  # as before version 3.5
@@ -52,12 +59,10 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
         if is_too_much(after):
             exhaust_memory(running)
             return DatabaseReply(orjson.dumps({"text": f"{TOO_MUCH}\n", "code": 1}).decode())
-        files.make_folder(folder)
-        files.write(f"{folder}/tree", after)
+        keep(running, after)
         if "change" not in asked:
             copy = orjson.dumps({"words": words, "change": change}).decode()
-            hosts = [host for _, host in _SERVER.findall(configuration)]
-            tells = tuple((host, "2181", copy) for host in hosts if not host.startswith(f"{running.launch.pod}."))
+            tells = tuple((host, PORT, copy) for host in ensemble.others)
     return DatabaseReply(orjson.dumps({"text": "".join(f"{line}\n" for line in lines), "code": code}).decode(), tells)
 
 
@@ -122,7 +127,7 @@ async def _zookeeper(shell: Shell, given: ParsedOptions, io: Io) -> int:
     name, _, port = host.partition(":")
     io.out(f"Connecting to {host}\n")
     code, answer = await send(shell, name, port or "2181", " ".join(rest), {"words": rest})
-    if answer is None:
+    if answer is None or "lost" in answer:
         io.err(f"KeeperErrorCode = ConnectionLoss for {rest[1] if len(rest) > 1 else '/'}\n")
         return 1
     io.out(f"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n{answer['text']}")
@@ -180,9 +185,18 @@ _FILES = {
 
 IMAGES = (
     server_image(
-        "registry.k8s.io/kubernetes-zookeeper", 95, "java QuorumPeerMain", (2181, 2888, 3888), 900, user="1000",
-        tools=("ps", "nc", "pkill", "java", "zkCli.sh"), account="zookeeper 1000 1000 /home/zookeeper /bin/sh",
-        own_files=_FILES, own_tools={"zkCli.sh": _zookeeper}, imitation=database(answer),
+        "registry.k8s.io/kubernetes-zookeeper",
+        95,
+        "java QuorumPeerMain",
+        (2181, 2888, 3888),
+        900,
+        user="1000",
+        stop_code=143,
+        tools=("ps", "nc", "pkill", "java", "zkCli.sh"),
+        account="zookeeper 1000 1000 /home/zookeeper /bin/sh",
+        own_files=_FILES,
+        own_tools={"zkCli.sh": _zookeeper},
+        imitation=database(answer, on_start=join),
     ),
-    anywhere("zookeeper", imitation=database(answer)),
+    anywhere("zookeeper", imitation=database(answer, on_start=join)),
 )
