@@ -58,7 +58,7 @@ def stage(chromium, headless, sites, own_address):
 
 def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     type_line(stage, "kubectl apply -f https://k8s.io/examples/note.yaml")
-    assert stage.text("download-source") == f"https://raw.githubusercontent.com{EXAMPLES}/note.yaml"
+    stage.expect(lambda: stage.text("download-source") == f"https://raw.githubusercontent.com{EXAMPLES}/note.yaml")
     assert sites.asked == [] and stage.violations("[data-testid=download]") == []
     stage.part("download-fetch").click()
     stage.wait("kubectl goes on", lambda: "configmap/fetched created" in printed(stage))
@@ -66,14 +66,14 @@ def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
 
     type_line(stage, "kubectl apply -f https://closed.org/note.yaml")
     stage.part("download-fetch").click()
-    assert "could not be fetched" in stage.text("download-problem")
+    stage.expect(lambda: "could not be fetched" in stage.text("download-problem"))
     stage.part("download-text").fill(NOTE % "pasted")
     stage.part("download-continue").click()
     stage.wait("kubectl goes on", lambda: "configmap/pasted created" in printed(stage))
 
     type_line(stage, "kubectl apply -f https://k8s.io/examples/large.yaml")
     stage.part("download-fetch").click()
-    assert "larger than 1024 KiB" in stage.text("download-problem")
+    stage.expect(lambda: "larger than 1024 KiB" in stage.text("download-problem"))
     stage.part("download-file").set_input_files({
         "name": "note.yaml", "mimeType": "text/plain", "buffer": (NOTE % "chosen").encode("utf-16"),
     })
@@ -81,6 +81,6 @@ def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
 
     type_line(stage, "kubectl apply -f https://k8s.io/examples/none.yaml")
     stage.part("download-fetch").click()
-    assert "404" in stage.text("download-problem")
+    stage.expect(lambda: "404" in stage.text("download-problem"))
     stage.page.keyboard.press("Escape")
     stage.wait("kubectl fails", lambda: "status code=404" in printed(stage).replace("\n", ""))

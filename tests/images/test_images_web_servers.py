@@ -119,7 +119,7 @@ def test_nginx_guards_its_files_and_says_what_it_ignores() -> None:
 
 
 @pytest.mark.parametrize(("image", "command", "said"), [
-    ("redis", ("redis-server", "--requirepass", "secret"), "not simulated: --requirepass\n"),
+    ("redis", ("redis-server", "--requirepass", "secret"), "not simulated: requirepass\n"),
     ("python", ("python", "-m", "http.server", "--bind", "127.0.0.1"), "only on 127.0.0.1 is not simulated"),
     ("python", ("python", "--bogus", "-V"), "unknown option --bogus"),
     ("a.io/shop", ("sh", "-c", "[ -f /opt/done ] || echo first"), "first"),

@@ -82,7 +82,7 @@ def test_mongodb_answers_a_greeting_and_a_ping() -> None:
 
 def test_a_redirection_says_where_it_leads() -> None:
     site = "server { listen 80; location / { return 301 http://example.com/new; } }"
-    start = f'echo "{site}" > /etc/nginx/conf.d/default.conf; exec nginx'
+    start = f'echo "{site}" > /etc/nginx/conf.d/default.conf; exec nginx -g "daemon off;"'
     terminal().run(f"kubectl run moved --image=nginx -- sh -c '{start}'; kubectl wait --for=condition=Ready pod/moved")
     terminal().wait(2)
     assert b"\r\nLocation: http://example.com/new\r\n" in exchange("moved", 80, GET)[STDIN]

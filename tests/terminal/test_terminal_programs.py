@@ -125,6 +125,13 @@ def test_a_database_keeps_the_password_of_its_first_start(image, variable, folde
             ("old", "new")] == [False, True]
 
 
+def test_an_overwritten_data_file_does_not_end_the_run():
+    terminal = fresh()
+    start(terminal, "redis:7")
+    terminal.run("kubectl exec app -- sh -c 'mkdir /data; echo REDIS0011 > /data/dump.rdb; redis-cli get a'")
+    assert "cannot read a query, or its data file" in terminal.run("kubectl logs app")
+
+
 def test_a_client_is_told_of_files_that_the_server_does_not_read():
     terminal = fresh()
     terminal.run("kubectl create configmap own --from-literal=httpd.conf='Listen 81'")

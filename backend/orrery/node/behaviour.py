@@ -40,12 +40,8 @@ def behaviour_of(
         )
     own = name in profile.programs
     needs_shell = official or (profile.shell and not profile.described)
-    is_tool = (
-        own
-        and bool(profile.described or command)
-        and profile.imitation.is_tool is not None
-        and profile.imitation.is_tool(argv)
-    )
+    is_given = bool(command or (args and profile.described))
+    is_tool = own and is_given and profile.imitation.is_tool is not None and profile.imitation.is_tool(argv)
     if name in SHELLS or is_tool or not argv or (needs_shell and not own) or (command and not (profile.server and own)):
         return Behaviour(argv, runs=True, handles_sigterm=False)
     if profile.server:

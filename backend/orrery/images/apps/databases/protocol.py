@@ -16,6 +16,7 @@ COMMAND = "query database"  # the name of the machines' command that sends a que
 FIRST_SCRIPTS = "/docker-entrypoint-initdb.d"  # the real images run these in a new database
 LOCAL = ("localhost", "127.0.0.1", "")
 UNRESOLVED, _OTHER_PROTOCOL = 6, 52
+_UNREADABLE = "The server cannot read a query, or its data file; real dumps are not simulated"
 MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
 
 Ask = Callable[[dict[str, Any]], dict[str, Any]]
@@ -42,8 +43,16 @@ def database(
 ) -> Imitation:
     """The server of a database. ``connect`` opens a connection in its own protocol."""
 
+    def answered(container: ServerContainer, body: str) -> DatabaseReply | None:
+        """None also for a data file that somebody has overwritten, and for a query of another database."""
+        try:
+            return answer(container, body)
+        except (ValueError, LookupError, TypeError, AttributeError):
+            container.log.write_error(f"[orrery] {_UNREADABLE}\n")
+            return None
+
     def query(container: ServerContainer, body: str) -> HttpPage | None:
-        reply = answer(container, body)
+        reply = answered(container, body)
         if reply is None:
             return None
         tells = tuple((COMMAND, host, port, "replicate", body) for host, port, body in reply.tells)
@@ -51,9 +60,8 @@ def database(
 
     def wire(container: ServerContainer, send: Callable[[bytes], object]) -> Callable[[bytes], bool]:
         def ask(query: dict[str, Any]) -> dict[str, Any]:
-            reply = answer(container, orjson.dumps(query).decode())
-            assert reply is not None
-            return dict(orjson.loads(reply.text))
+            reply = answered(container, orjson.dumps(query).decode())
+            return dict(orjson.loads(reply.text)) if reply is not None else {"error": _UNREADABLE, "fatal": True}
 
         assert connect is not None
         return connect(ask, send).take

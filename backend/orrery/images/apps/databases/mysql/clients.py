@@ -126,7 +126,7 @@ async def _xtrabackup(shell: Shell, given: ParsedOptions, io: Io) -> int:
         if text is None:
             io.err("[ERROR] [MY-011825] [Xtrabackup] Failed to connect to MySQL server\n")
             return 1
-        io.out(orjson.dumps({"tables": orjson.loads(text)["tables"]}).decode())
+        io.out(orjson.dumps({key: orjson.loads(text).get(key, {}) for key in ("tables", "passwords")}).decode())
         return 0
     folder = given.last("target-dir", "/var/lib/mysql")
     if files.read(f"{folder}/{_DATA}") is None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -49,8 +50,11 @@ def has_majority(running: ServerContainer) -> bool:
 
 def stored_by(running: ServerContainer) -> tuple[int, dict[str, Any]]:
     """The number of the last change, and the tree."""
-    last, tree = orjson.loads(running.files.read(f"{ensemble_of(running).folder}/tree") or f"[{_FIRST_CHANGE}, {{}}]")
-    return last, tree
+    with suppress(ValueError):  # a server without a readable file gets the others' tree
+        match orjson.loads(running.files.read(f"{ensemble_of(running).folder}/tree") or ""):
+            case [int(last), dict(tree)]:
+                return last, tree
+    return _FIRST_CHANGE, {}
 
 
 def keep(running: ServerContainer, text: str) -> None:
