@@ -41,7 +41,7 @@ export const terminal = {
   'download.fetch': '가져오기',
   'download.fetching': '가져오는 중 …',
   'download.byHand': '직접 붙여 넣기',
-  'download.continue': '이 내용으로 계속',
+  'download.continue': '계속',
   'download.fetched': '가져온 주소: {address}',
   'download.given': '직접 넣은 내용을 사용합니다: {address}',
   'download.declined': '가져오지 않았습니다: {address}',

@@ -15,6 +15,7 @@
   const { wanted, answer }: { wanted: Wanted; answer: (status: number, text: string, note: string) => void } = $props();
   const stop = new AbortController();
   const earlier = $derived(given.find(([url]) => url === wanted.url)?.[1]);
+  let picker = $state<HTMLInputElement>();
   let asked = $state(0);
   let isFetching = $state(false);
   let isByHand = $state(false);
@@ -67,9 +68,10 @@
     <p class="muted">{t(source ? 'download.hint' : 'download.closed')}</p>
   {/if}
   {#if takesText}
-    <p><a href={wanted.url} target="_blank" rel="noreferrer">{t('download.open')}</a> {t('download.paste')}</p>
+    <p><a class="text-ink" href={wanted.url} target="_blank" rel="noreferrer">{t('download.open')}</a> {t('download.paste')}</p>
     <textarea class="mono" bind:value={text} use:focused spellcheck="false" aria-label={t('download.text')} data-testid="download-text" onkeydown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && takeText()}></textarea>
-    <input class="max-w-full" type="file" aria-label={t('download.file')} data-testid="download-file" onchange={(event) => take(event.currentTarget.files?.[0])} />
+    <button class="button" onclick={() => picker?.click()}>{t('download.file')}</button>
+    <input type="file" hidden bind:this={picker} data-testid="download-file" onchange={(event) => take(event.currentTarget.files?.[0])} />
   {/if}
   {#snippet actions()}
     <button class="button" data-testid="download-cancel" onclick={cancel}>{t('deploy.cancel')}</button>
