@@ -36,6 +36,7 @@ def start(terminal, image, *, volume=None, at="", wait="sleep 8", pod=None, **co
     ("nginx:1.27", f"exec {SERVES}", 0),
     ("nginx:1.27", f"{SERVES} & trap 'kill $!' TERM; wait", 0),
     ("nginx:1.27-alpine", SERVES, 0),
+    ("nginx:1.27-alpine", f"{SERVES} & exec sleep 999", 30),
     ("redis:7-alpine", "redis-server; echo over", 30),
 ])
 def test_a_shell_as_process_1_passes_no_sigterm_on(image, script, seconds):

@@ -80,17 +80,18 @@ class _Controls:
         running, interior, now_ns = self._running, self._running.interior, self._kernel.now_ns
         running.explain()
         served, child = server(interior.image, argv, interior.ports, interior.files), ChildServer(running)
-        is_child = running.shell is not None and running.shell.runs_script
+        is_job = self._kernel.current is not running.tasks[0]
+        is_child = is_job or (running.shell is not None and running.shell.runs_script)
         if is_child:
             child.parent, running.child = running.child.parent if running.child else child.parent, child
         ready_ns = now_ns - running.started_ns + served.ready_ns
         running.behaviour = replace(served, ready_ns=ready_ns, handles_sigterm=served.handles_sigterm and not is_child)
         running.meter.replace(now_ns, load_of(interior.image, interior.memory_bytes))
-        is_defined, before = interior.image.is_defined, len(running.tasks)
+        is_defined, before = interior.image.is_defined, [*running.tasks]
         for line in served.log if is_defined else ():
             running.log.write(f"{line}\n")
         begin_serving(self._machine, running)
-        child.tasks = running.tasks[before:]
+        child.tasks = [task for task in running.tasks if task not in before]
         self._machine.memory.check()
         if is_defined and served.run_ns is not None:
             child.code = served.exit_code
@@ -118,7 +119,10 @@ class _Controls:
         return visible_processes(self._machine, self.first)
 
     def on_exec(self, argv: tuple[str, ...]) -> None:
-        self._running.behaviour = replace(self._running.behaviour, argv=argv)
+        if (child := self._running.child) is not None:
+            child.parent = replace(child.parent, argv=argv)
+        else:
+            self._running.behaviour = replace(self._running.behaviour, argv=argv)
 
     def free_pids(self) -> int:
         """How many more processes the Pod may have: its limit decides, and what the node has left."""
@@ -217,7 +221,7 @@ def _change_mount(machine: Machine, running: Running, path: str, folder: Folder 
 def begin_serving(machine: Machine, running: Running) -> None:
     """A container's imitated server has started: begins what it does without a request."""
     imitation = running.image.imitation
-    if ignored := [*ignored_by(running)]:
+    if imitation.load is None and (ignored := [*ignored_by(running)]):
         tell_ignored(running, ignored)
     if imitation.on_start is not None:
         imitation.on_start(running, partial(execute, machine, running))
@@ -245,10 +249,10 @@ def load_configuration(machine: Machine, running: Running, *, is_first: bool) ->
             return
         if not is_first and imitation.configure is not None:
             running.behaviour = imitation.configure(running.behaviour, running.files)
-        if ignored or not is_first:
-            tell_ignored(running, [*ignored_by(running), *ignored])
+        tell_ignored(running, [*ignored_by(running), *ignored])
 
     if (load := running.image.imitation.load) is not None:
+        running.tasks[1:] = [task for task in running.tasks[1:] if not task.done]
         running.tasks.append(machine.host.kernel.spawn(work(load), name=f"{running.launch.pod} configuration"))
 
 

@@ -1,5 +1,4 @@
-"""The life of an imitated server in its container: its start, what it ignores, a reload, and its end as the child of a
-shell."""
+"""An imitated server in its container: what it ignores, and its life as the child of a shell."""
 
 from __future__ import annotations
 
