@@ -172,3 +172,33 @@ def test_a_failed_eviction_names_its_pod():
         "kubectl drain $(kubectl get pod app -o jsonpath={.spec.nodeName}) --force --pod-selector=run"
     )
     assert 'error when evicting pods/"app" -n "default": This pod has more than one' in printed
+
+
+def test_a_container_is_not_ready_while_its_liveness_probe_has_it_stopped():
+    terminal = fresh()
+    probe = {"exec": {"command": ["cat", "/tmp/ok"]}, "periodSeconds": 1, "initialDelaySeconds": 1}
+    start(terminal, "busybox", command=["sh", "-c", "touch /tmp/ok; sleep 999"], livenessProbe=probe,
+          readinessProbe={**probe, "failureThreshold": 6})
+    assert terminal.run("kubectl exec app -- rm /tmp/ok; sleep 10; kubectl get pod app --no-headers").split()[1:4] == [
+        "0/1", "Running", "0",
+    ]
+
+
+@pytest.mark.parametrize(("image", "command", "said"), [
+    ("postgres:17", ["postgres"], '"root" execution of the PostgreSQL server is not permitted'),
+    ("postgres:17", ["sh", "-c", "exec docker-entrypoint.sh postgres"], "1/1"),
+    ("nginx:1.27", ["/docker-entrypoint.sh", "nginx", "-g", "daemon off;"], "1/1"),
+    ("mongo:7", ["mongod"], "ignores what is not simulated: listening only on 127.0.0.1"),
+])
+def test_a_command_replaces_the_entry_point(image, command, said):
+    terminal = fresh()
+    start(terminal, image, command=command, env=[{"name": "POSTGRES_PASSWORD", "value": "x"}], wait="sleep 15")
+    assert said in terminal.run("kubectl get pod app; kubectl logs app")
+
+
+def test_a_port_that_is_bound_to_loopback_refuses_other_machines():
+    terminal = fresh()
+    manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+    terminal.run(f"sed -i 's/- kube-apiserver$/&\\n    - --bind-address=127.0.0.1/' {manifest}; sleep 25")
+    assert "127.0.0.1:6443" in terminal.run("ss -ltn")
+    assert terminal.run("for port in 6443 10259 10250; do ssh worker-1 nc -z cp-1 $port; echo $?; done") == "1\n1\n0\n"

@@ -35,6 +35,7 @@ class ApiServerConfig:
 
     etcd_endpoints: tuple[Address, ...] = ()
     port: int = 6443
+    bind_address: str = "0.0.0.0"
     advertise_address: str = ""
     service_cidr: str = "10.96.0.0/12"  # with dual-stack also one for IPv6, after a comma
     node_port_first: int = 30000

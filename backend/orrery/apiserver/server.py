@@ -33,6 +33,7 @@ from orrery.apiserver.storage.store import Storage
 from orrery.apiserver.verbs.reviews import review_handlers
 from orrery.apiserver.verbs.watching import Watches
 from orrery.apiserver.verbs.writing import WritePath
+from orrery.client.component_server import ANYWHERE, admission
 from orrery.client.tls import TlsEndpoint
 from orrery.etcd.client import Client
 from orrery.kernel import MILLISECOND, Process
@@ -105,7 +106,8 @@ class ApiServer:
         """Serves until the process ends."""
         process, config = self.process, self.config
         self.static_manifests.start()
-        process.serve(config.port, self._chain.serve, protocol="api")
+        admit = None if config.bind_address in ANYWHERE else admission(process, config.bind_address)
+        process.serve(config.port, self._chain.serve, protocol="api", admit=admit, addresses=(config.bind_address,))
         process.log(f"Serving securely on [::]:{config.port}")
         async with process.task_group() as group:
             group.spawn(self.cacher.run(), name="watch cache")

@@ -66,10 +66,12 @@ def api_server(cluster: Cluster, process: Process, start: ComponentStart) -> Api
         raise StartFailure("specified --service-cluster-ip-range is too large; for 32-bit addresses, the mask must be "
                            f">= {32 - _MAX_SERVICE_BITS}")
     port, address = _port(start, API_PORT)
-    if address not in (*ANYWHERE, process.host.ip):
+    if address not in (*ANYWHERE, process.host.ip) and start.is_usual("bind-address"):  # the cluster must boot
         process.log(f"--bind-address={address} is accepted, but its effect is not simulated", "warning")
+        address = ANYWHERE[0]
     settings = ApiServerConfig(
-        port=port, advertise_address=start.value("advertise-address"), service_cidr=networks, version=start.tag,
+        port=port, bind_address=address,
+        advertise_address=start.value("advertise-address"), service_cidr=networks, version=start.tag,
         audit_log_path=_audit_log(start, read.audit.path), audit_log_bytes=read.audit.max_size_mib << 20,
         audit_log_backups=read.audit.max_backups, audit_log_days=read.audit.max_age_days,
         audit_policy=read.audit.policy, encryption=read.encryption, admission=read.admission, egress=read.egress,

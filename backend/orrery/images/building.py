@@ -25,6 +25,14 @@ def server_image(name: str, mib: int, cmd: str, ports: tuple[int, ...], ready_ms
     return ContainerImage(_full(name), mib * MIB, cmd=words, ports=ports, ready_ns=ready_ms * MILLISECOND, **more)
 
 
+def entry_point(server: str, path: str = "/usr/local/bin/docker-entrypoint.sh", option: str = "") -> dict[str, str]:
+    """The file of an official image's entry point, for scripts that end by calling it. It gives the server `option`."""
+    return {path: (
+        f'#!/bin/sh\ncase $1 in -*|*.conf) set -- {server} "$@" ;; esac\n'
+        f'[ "$1" != {server} ] || exec "$@" {option}\nexec "$@"\n'
+    )}
+
+
 def shell_image(name: str, mib: int, cmd: str, clients: str, **more: Any) -> ContainerImage:
     """One for commands and scripts."""
     return ContainerImage(

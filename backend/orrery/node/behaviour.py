@@ -63,9 +63,10 @@ def _is_another(profile: ContainerImage, found: Executable, declared_ports: tupl
 
 def failing(behaviour: Behaviour, last_words: str) -> Behaviour:
     """A program that ends soon after its start because it cannot do what it needs."""
-    log = (*behaviour.log[:4], last_words)
+    log = (*behaviour.log[: 4 if behaviour.ready_ns <= _DIES_NS else 1], last_words)
     errors = len(log) if behaviour.errors else 1
-    return replace(behaviour, run_ns=_DIES_NS, exit_code=1, ports=(), log=log, errors=errors)
+    ready_ns = min(behaviour.ready_ns, _DIES_NS)  # its lines are spread over this time
+    return replace(behaviour, ready_ns=ready_ns, run_ns=_DIES_NS, exit_code=1, ports=(), log=log, errors=errors)
 
 
 def server(

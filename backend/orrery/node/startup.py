@@ -13,8 +13,10 @@ from orrery.userland.program import Behaviour
 _ERRNO = {True: (30, READ_ONLY), False: (13, "Permission denied")}
 
 
-def startup_problem(image: ContainerImage, files: ContainerFiles) -> str:
+def startup_problem(image: ContainerImage, files: ContainerFiles, behaviour: Behaviour) -> str:
     """The last words of the image's server; "" if it can start."""
+    if image.conditions.as_root and files.user.uid == 0 and not behaviour.user and behaviour.run_ns is None:
+        return image.conditions.as_root
     for folder in image.conditions.folders:
         if any(_is_writable(files, path, folder) for path in folder.paths):
             continue

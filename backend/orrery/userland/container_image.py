@@ -112,6 +112,7 @@ class StartConditions(NamedTuple):
     folders: tuple[NeededFolder, ...] = ()
     capability: tuple[str, str] = ("", "")  # with which it leaves root
     port_in_use: str = ""  # with {port}; only for servers whose ports are known exactly
+    as_root: str = ""  # if it refuses to be root, and its entry point was replaced
 
 
 class Executable(NamedTuple):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from orrery.images.building import SAMPLES, anywhere, server_image, text_page
 from orrery.node.containerd.log import go_log_time
 from orrery.userland.container_image import ServerContainer, StartConditions
@@ -63,7 +65,8 @@ IMAGES = (
     ) for where, tags in zip(SAMPLES, ("1.0 2.0", ""), strict=True)),
     *(server_image(
         f"{where}/kubernetes-bootcamp", 75, "node server.js", (8080,), 700, tags="v1 v2",
-        log=("Kubernetes Bootcamp App Started At: {time} | Running On:  {pod}",), imitation=text_page(_bootcamp),
+        log=("Kubernetes Bootcamp App Started At: {time} | Running On:  {pod}",),
+        imitation=text_page(_bootcamp, configure=lambda behaviour, files: replace(behaviour, handles_sigterm=False)),
         own_files={"/server.js": _BOOTCAMP_SOURCE},
     ) for where in ("gcr.io/google-samples", "gcr.io/k8s-minikube", "docker.io/jocatalin")),
     server_image(

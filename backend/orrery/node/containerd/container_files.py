@@ -39,7 +39,8 @@ def container_files(running: Running, hardware: Hardware) -> Mapping[str, Callab
         return f"{user.process_status}Cpus_allowed_list:\t{cpus()}\nMems_allowed_list:\t{nodes()}\n"
 
     def argv() -> tuple[str, ...]:
-        return running.behaviour.argv or running.interior.image.programs[:1] or ("sh",)
+        first = running.child.parent if running.child is not None else running.behaviour
+        return first.argv or running.interior.image.programs[:1] or ("sh",)
 
     def name() -> str:
         return argv()[0].rpartition("/")[2][:15]

@@ -19,13 +19,13 @@ from orrery.userland.files.folders import Folder
 from orrery.userland.files.identity import CAPABILITIES, DEFAULT_CAPABILITIES, FilePermissions, Identity
 from orrery.userland.files.layout import FileRules
 from orrery.userland.files.users import accounts_in, groups_in, groups_of
+from orrery.userland.resolver import HOSTS
 from orrery.userland.shell.context import SharedMemory
 from orrery.userland.system.hardware import Hardware, HugePageUse, parse_list
 from orrery.userland.system.kernel import GVISOR
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 MESSAGE_PATH = "/dev/termination-log"
-_HOSTS = "/etc/hosts"
 
 
 class CpuSet(NamedTuple):
@@ -111,14 +111,14 @@ def contents_of(
     if sandbox.is_sandboxed:
         given["/proc/version"] = GVISOR.text
     kernel = {"/proc": system, "/proc/sys": namespaces.kernel, "/proc/sys/net": network.network, "/dev/shm": ipc.memory}
-    kernel[_HOSTS] = etc = namespaces.of(sandbox.id).etc
-    if _HOSTS not in files:  # the kubelet writes it anew for each container
-        etc[_HOSTS] = given.pop(_HOSTS)
+    kernel[HOSTS] = etc = namespaces.of(sandbox.id).etc
+    if HOSTS not in files:  # the kubelet writes it anew for each container
+        etc[HOSTS] = given.pop(HOSTS)
     masks = not security.get("privileged") and not security.get("unmasked")
     fixed = () if security.get("privileged") and not sandbox.first_id else ("/proc/sys", "/proc/sys/net")
     locked = frozenset((*(config.get("locked") or ()), "/proc", *fixed))
     permissions = {path: FilePermissions(*each) for path, *each in config.get("rights") or ()}
-    parts = {_HOSTS: _HOSTS} | {path: part for path, _, part in mounts}
+    parts = {HOSTS: HOSTS} | {path: part for path, _, part in mounts}
     rules = FileRules(
         user, identity_of({}, profile).uid, permissions, locked, message_path,
         parts, NAMESPACE_LINKS, confinement.profile, confinement.blocked,

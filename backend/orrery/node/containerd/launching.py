@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.workloads.runtimes import RuntimeKind
 from orrery.node.behaviour import behaviour_of, failing
 from orrery.node.commands import forbidden, missing
@@ -16,6 +17,7 @@ from orrery.node.cri import ContainerStatus, SandboxStatus
 from orrery.node.startup import port_problem, startup_problem
 from orrery.userland.container_image import ContainerImage
 from orrery.userland.program import Behaviour, Launch
+from orrery.userland.resolver import HOSTS
 from orrery.userland.shell.interpreter import Shell
 
 
@@ -38,13 +40,16 @@ def plan_launch(
         config, profile, sandbox, machine.folders, machine.hardware, machine.namespaces, confinement,
         machine.kernel_files,
     )
+    if sandbox.ip == machine.host.ip and (written := machine.host.disk.read(HOSTS)) is not None:
+        etc = machine.namespaces.of(sandbox.id).etc
+        etc[HOSTS] = f"{etc.get(HOSTS, '')}{text_of(written)}"
     if machine.system == "windows":
         interior.environment = {**_of_windows(config, profile, interior.hostname), **interior.environment}
     behaviour = behaviour_of(
         interior.image, tuple(config["command"]), tuple(config["args"]), interior.ports, interior.environment,
         interior.files, machine.images.executables,
     )
-    last_words = "" if behaviour.runs or behaviour.program else startup_problem(profile, interior.files)
+    last_words = "" if behaviour.runs or behaviour.program else startup_problem(profile, interior.files, behaviour)
     if not last_words and not behaviour.runs and not behaviour.program:
         others = [(each.interior.image, each.behaviour) for each in machine.every() if each.ip == sandbox.ip]
         last_words = port_problem(profile, behaviour.ports or (), others)

@@ -74,7 +74,7 @@ class Kubelet:
         self.statuses = StatusManager(process, api, self._current)
         checks = ProbeChecks(process, self.runtime, machine, config.version)
         self.prober = Prober(
-            process, self.runtime, checks, on_change=self._on_runtime_change, on_failure=self._probe_failed
+            process, self.runtime, checks, on_change=self._on_verdict, on_failure=self._probe_failed
         )
         self.devices = DeviceManager(process, self._on_devices_change)
         self.claims = ResourceClaims(api, config.node_name, self._on_runtime_change)
@@ -250,6 +250,10 @@ class Kubelet:
             worker.wake()
         elif self._pods.has_synced:
             self._end_orphan(uid)
+
+    def _on_verdict(self, uid: str) -> None:
+        if uid in self.workers:
+            self.workers[uid].probed()
 
     def _on_devices_change(self) -> None:
         self._agent.report_soon()

@@ -26,6 +26,7 @@ _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
 SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
 FORWARDER = "kubectl:"  # how the names of the processes of port-forward and proxy begin
+_UNCHECKED = "[orrery] The certificate of a server in a Pod is not checked: neither its authority nor its names\n"
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 
 
@@ -70,8 +71,9 @@ async def fetch(
         raise NoReply(wanted.host)
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
+    note = page.note + _UNCHECKED * bool(secure and wanted.trusted)
     return HttpAnswer(
-        page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers), page.note
+        page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers), note
     )
 
 
@@ -82,6 +84,9 @@ async def connect(
     connection = PodConnection(network, execution.process, execution.ip, routable(network, execution, ip), port)
     target = connection.aim(loopback=is_loopback(ip))
     if target and connection.ip in target.ips and listens(target, connection.port) and connection.leaves():
+        bound = target.listeners[connection.port].addresses
+        if bound and all(map(is_loopback, bound)) and target is not execution.process.host:
+            raise ConnectionRefused(f"dial tcp {ip}:{port}: connect: connection refused")
         (await execution.process.connect(Address(target.name, connection.port))).close()
     elif is_site(ip) and connection.leaves():
         await sleep(ANSWER_NS)

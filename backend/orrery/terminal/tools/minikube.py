@@ -15,7 +15,8 @@ from orrery.terminal.kubectl import kubectl
 from orrery.terminal.kubectl.tabwriter import table_writer
 from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 
-_SYNTAX = OptionSyntax("--url --https --all -n|--namespace=", harmless="-p|--profile=")
+_IP = OptionSyntax("-n|--node=", harmless="-p|--profile=")
+_SERVICE = OptionSyntax("--url --https --all -n|--namespace=", harmless="-p|--profile=")
 _ADDONS = {
     "metrics-server": "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
     "ingress": "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
@@ -40,12 +41,14 @@ _KNOWN = localized(
 
 async def minikube(shell: ShellState, invocation: Invocation) -> int:
     words = invocation.arguments
-    if words[:1] in (("ip",), ("service",)):
-        given = _SYNTAX.read(("minikube", *words[1:]))
-        if words[0] == "service":
-            return await _service(shell, invocation, given)
+    if words[:1] == ("service",):
+        return await _service(shell, invocation, _SERVICE.read(("minikube", *words[1:])))
+    if words[:1] == ("ip",):
+        given = _IP.read(("minikube", *words[1:]))
         given.at_most(0)
-        invocation.stdout(f"{_ip(shell)}\n")
+        if (node := given.last("node") or _node(shell)) not in shell.services.pods.nodes:
+            raise UsageError(f"Could not find node {node}")
+        invocation.stdout(f"{shell.services.kernel.hosts[node].ip}\n")
         return 0
     if words[:2] == ("addons", "enable") and len(words) == 3 and words[2] in _ADDONS:
         return await _enable(shell, invocation, words[2])
@@ -64,10 +67,6 @@ def _node(shell: ShellState) -> str:
     return next((name for name, node in nodes.items() if node.host.role == "worker"), next(iter(nodes)))
 
 
-def _ip(shell: ShellState) -> str:
-    return shell.services.kernel.hosts[_node(shell)].ip
-
-
 async def _service(shell: ShellState, invocation: Invocation, given: ParsedOptions) -> int:
     is_list = given.rest == ["list"]
     if not given.rest and "all" not in given:
@@ -79,7 +78,7 @@ async def _service(shell: ShellState, invocation: Invocation, given: ParsedOptio
         return code
     found = orjson.loads("".join(printed))
     services = found.get("items", [found])
-    begin = f"{'https' if 'https' in given else 'http'}://{_ip(shell)}"
+    begin = f"{'https' if 'https' in given else 'http'}://{shell.services.kernel.hosts[_node(shell)].ip}"
     rows = [row for each in services for row in _rows(each, begin)]
     if "url" in given and not is_list:
         invocation.stdout("".join(f"{url}\n" for *_, url in rows if url))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from html import escape
 from urllib.parse import quote
 
@@ -57,9 +58,12 @@ async def _serve(shell: Shell, server: WebServer, address: str, folder: str, io:
     await shell.settle()
     if int(port) in context.sites or int(port) in dict(context.open_ports()):
         raise UsageError("bind: Address already in use")
-    context.sites[int(port)] = lambda request: server.page(context.files, root + path_of(request), request)
-    if host not in ("", "0.0.0.0", "::", "[::]"):
-        io.err(f"[orrery] Listening only on {host} is not simulated: the server answers at every address\n")
+    note = f"[orrery] Listening only on {host} is not simulated: {context.hostname} answers at every address\n"
+    note = "" if host in ("", "0.0.0.0", "::", "[::]") else note
+    context.sites[int(port)] = lambda request: replace(
+        server.page(context.files, root + path_of(request), request), note=note
+    )
+    io.err(note)
     if waits:
         try:
             await shell.pause(None)

@@ -17,7 +17,7 @@ from orrery.images.apps.databases.protocol import (
     send,
     switches_to,
 )
-from orrery.images.building import server_image
+from orrery.images.building import entry_point, server_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import NeededFolder, ServerContainer, ServerUsage, StartConditions
 from orrery.userland.options import ParsedOptions
@@ -88,6 +88,14 @@ def _query(container: ServerContainer, body: str) -> DatabaseReply | None:
     return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None
 
 
+async def _load(container: ServerContainer, shell: Shell) -> list[str]:
+    """Only the image's entry point makes it listen at every address."""
+    behaviour = container.behaviour
+    says_where = any(word.startswith(("--bind_ip", "--config", "-f")) for word in behaviour.argv)
+    has_entry_point = behaviour.user or not container.image.described
+    return [] if says_where or has_entry_point else ["listening only on 127.0.0.1"]
+
+
 @tool("--host= --port= --eval=", harmless="--quiet --norc -u|--username= -p|--password= --authenticationDatabase=")
 async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """``mongosh [URL] [--host HOST] [--port PORT] --eval SCRIPT``. Of all scripts only ``ping`` is simulated."""
@@ -112,10 +120,12 @@ IMAGES = (
         log=('{"t":{"$date":"{time}"},"s":"I","c":"NETWORK","ctx":"listener","msg":"Waiting for connections"}',),
         account="mongodb 999 999 /data/db /bin/sh", leaves_root=True,
         own_tools={"mongo": _mongo, "mongosh": _mongo},
+        own_files=entry_point("mongod", option="--bind_ip_all"),
         tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
         imitation=database(
             _query, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000),
-            unread_files=(FIRST_SCRIPTS,), unread_variables=r"MONGO_INITDB_\w+",
+            unread_files=(FIRST_SCRIPTS,), unread_variables=r"MONGO_INITDB_\w+", load=_load,
+            options=("--port", "--bind_ip_all"),
         ),
         conditions=StartConditions(
             (NeededFolder(("/tmp",), True, 'Failed to unlink socket file "/tmp/mongodb-27017.sock": {problem}'),),

@@ -10,7 +10,7 @@ from typing import Any
 from orrery.images.apps.nginx.config import Block, not_simulated, read_config
 from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer, loaded_by
 from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, sites_of
-from orrery.images.building import server_image
+from orrery.images.building import entry_point, server_image
 from orrery.userland.container_image import (
     ContainerImage,
     Imitation,
@@ -161,7 +161,7 @@ _NGINX = Imitation(
         (given, f"nginx: master process {given.replace('daemon_off', 'daemon off;')}")
         for given in ("nginx -g daemon_off", "nginx -g daemon off;", "nginx")
     ),
-    worker=("nginx: worker process", 101), load=_load, reloads=True,
+    worker=("nginx: worker process", 101), load=_load, reloads=True, unread_files=("/docker-entrypoint.d",),
     finish=lambda _, first, text: replace(first, code=int(text[-3:]), text=text[:-3]) if text else BAD_GATEWAY,
 )
 
@@ -174,7 +174,8 @@ def _image(name: str, mib: int, port: int = 80, **more: Any) -> ContainerImage:
 
 IMAGES = (
     _image(
-        "nginx", 72, log=_LOG, own_tools={"nginx": _command}, tags=(
+        "nginx", 72, own_files=_files(80) | entry_point("nginx", "/docker-entrypoint.sh"),
+        log=_LOG, own_tools={"nginx": _command}, tags=(
             "1.7.1-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 "
             "1.17.0-10 1.18.0 1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 "
             "1.28-31+.0-12"

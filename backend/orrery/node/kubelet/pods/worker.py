@@ -70,6 +70,7 @@ class PodWorker(TrackedPod):
         self._kubelet = kubelet
         self._timer: Timer | None = None
         self._waiting: dict[str, tuple[str, str]] = {}
+        self._is_stopping = False  # it waits for containers that it restarts
         self._restarting = False  # all containers are being removed, to start them again
         status = pod.get("status") or {}
         self._start_time = str(status.get("startTime") or self._process.timestamp())
@@ -77,6 +78,12 @@ class PodWorker(TrackedPod):
         self.seen_wall_ns = self._process.wall_ns()
         self._process.emit(PodWorkerChanged(pod=key_of(pod), uid=self.uid, state=SYNC))
         self._task = self._process.spawn(self._run(), name=f"pod worker {key_of(pod)}")
+        self.wake()
+
+    def probed(self) -> None:
+        """A probe has a new verdict. Readiness does not wait for a container's grace period."""
+        if self._is_stopping:
+            self._report(self._kubelet.runtime.pod(self.uid))
         self.wake()
 
     # -- the loop
@@ -219,7 +226,11 @@ class PodWorker(TrackedPod):
             for sandbox in runtime.sandboxes:
                 await self._kubelet.runtime.call("StopPodSandbox", sandbox_id=sandbox.id)
         else:
-            await self._kubelet.stopper.stop(self.pod, actions.kill)
+            self._is_stopping = True
+            try:
+                await self._kubelet.stopper.stop(self.pod, actions.kill)
+            finally:
+                self._is_stopping = False
         if self.resize.given:
             await self._kubelet.resizer.apply(self)
         if actions.create_sandbox or actions.start:

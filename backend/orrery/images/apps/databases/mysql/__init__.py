@@ -7,7 +7,7 @@ from typing import Any
 from orrery.images.apps.databases.mysql.clients import TOOLS
 from orrery.images.apps.databases.mysql.server import answer, load
 from orrery.images.apps.databases.protocol import FIRST_SCRIPTS, database, switches_to
-from orrery.images.building import server_image, shell_image
+from orrery.images.building import entry_point, server_image, shell_image
 from orrery.kernel import MILLISECOND
 from orrery.userland.container_image import ContainerImage, Imitation, NeededFolder, ServerUsage, StartConditions
 
@@ -32,7 +32,7 @@ def _image(name: str, mib: int, cmd: str, ready_ms: int, prefix: str, **more: An
     )
     return server_image(
         name, mib, cmd, (3306,), ready_ms, needs=needs, complaint=complaint, log=log, logs_to_stderr=True,
-        leaves_root=True, **more,
+        leaves_root=True, own_files=entry_point(cmd), **more,
     )
 
 

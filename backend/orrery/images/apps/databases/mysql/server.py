@@ -9,6 +9,7 @@ from typing import Any
 
 import orjson
 
+from orrery.images.apps.databases.dialects import MYSQL
 from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
 from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
@@ -18,6 +19,7 @@ from orrery.userland.shell.interpreter import Shell
 
 DATA = "/var/lib/mysql/ibdata1"
 PORT = "3306"
+_OWN_DATABASES = ("mysql", "information_schema", "performance_schema", "sys")
 _OPTIONS = "/etc/mysql/conf.d"
 _OPTION = re.compile(r"^[ \t]*([a-z][\w-]*)[ \t]*(?:=[ \t]*(\S+).*)?$", re.MULTILINE)
 _FOLLOWED = re.compile(r"(super-)?read-only|server-id|log-bin")
@@ -58,6 +60,8 @@ def _run(running: ServerContainer, stored: Stored, text: str, database: str) -> 
     """Runs a client's statements until one fails."""
     engine, results, error = SqlEngine(stored["tables"], _functions(running)), list[Result](), ""
     position = stored.get("position", 0)
+    if database and database not in (*stored["tables"], *_OWN_DATABASES):
+        return _reply(error=MYSQL.errors["unknown database"].format(database=database))
     for statement in statements(text):
         if source := _SOURCE.fullmatch(statement):
             stored |= {"source": source[1], "replicas": {}, "copied": -1}

@@ -9,7 +9,7 @@ from orrery.images.apps.databases.redis.replica import follow_leader
 from orrery.images.apps.databases.redis.server import PORT, answer
 from orrery.images.apps.databases.redis.settings import configure, load
 from orrery.images.apps.databases.redis.wire import RedisConnection
-from orrery.images.building import SAMPLES, anywhere, server_image
+from orrery.images.building import SAMPLES, anywhere, entry_point, server_image
 from orrery.userland.container_image import ServerUsage, StartConditions
 
 _LOG = (
@@ -26,7 +26,7 @@ IMAGES = (
     server_image(
         "redis", 45, "redis-server", (PORT,), 300, tools=("redis-cli", "gosu"), log=_LOG, account=_ACCOUNT,
         own_tools={"redis-cli": redis_cli}, packages={"redis-tools": ("redis-cli",)},
-        leaves_root=True, imitation=_REDIS, tags=(
+        own_files=entry_point("redis-server"), leaves_root=True, imitation=_REDIS, tags=(
             "2.6-8.0-24 3.0.0-7 3.2.0-13 4.0.0-14 5.0.0-15 6.0.0-20 6.2.0-24 7.0.0-15 7.2.0-16 7.4.0-12 "
             "8.0-8+.0-12"
         ),

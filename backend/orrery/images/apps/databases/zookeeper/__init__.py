@@ -172,6 +172,7 @@ exec java QuorumPeerMain $conf/zoo.cfg
 """
 _FILES = {
     "/usr/bin/start-zookeeper": _START_ZOOKEEPER,
+    "/usr/bin/zkServer.sh": 'echo "zkServer.sh is not simulated; use start-zookeeper and zkCli.sh" >&2; exit 1\n',
     "/usr/bin/zookeeper-ready": '/opt/zookeeper/bin/zookeeper-ready "$@"\n',
     "/opt/zookeeper/bin/zookeeper-ready": '[ "$(echo ruok | nc 127.0.0.1 ${1:-2181})" = imok ]\n',
     "/usr/etc/zookeeper/log4j.properties": (
