@@ -59,9 +59,10 @@ def stage(chromium, headless, sites, own_address):
 def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     type_line(stage, "kubectl apply -f https://k8s.io/examples/note.yaml")
     stage.expect(lambda: stage.text("download-source") == f"https://raw.githubusercontent.com{EXAMPLES}/note.yaml")
+    type_line(stage, "echo typed ahead")
     assert sites.asked == [] and stage.violations("[data-testid=download]") == []
     stage.part("download-fetch").click()
-    stage.wait("kubectl goes on", lambda: "configmap/fetched created" in printed(stage))
+    stage.wait("kubectl goes on", lambda: "fetched created\nroot@cp-1:~# echo typed ahead\ntyped" in printed(stage))
     assert sites.asked == [("raw.githubusercontent.com", f"{EXAMPLES}/note.yaml", None)]
 
     type_line(stage, "kubectl apply -f https://closed.org/note.yaml")
@@ -84,3 +85,11 @@ def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     stage.expect(lambda: "404" in stage.text("download-problem"))
     stage.page.keyboard.press("Escape")
     stage.wait("kubectl fails", lambda: "status code=404" in printed(stage).replace("\n", ""))
+
+    type_line(stage, "clear; while true; do kubectl get -f https://k8s.io/examples/note.yaml; done")
+    stage.part("download-cancel").click()
+    stage.wait("the loop has ended", lambda: printed(stage).rstrip().endswith("^C\nroot@cp-1:~#"))
+    type_line(stage, "for verb in get delete; do kubectl $verb -f https://k8s.io/examples/note.yaml; done")
+    stage.part("download-more").check()
+    stage.part("download-fetch").click()
+    stage.wait("one click was enough", lambda: '"fetched" deleted' in printed(stage))

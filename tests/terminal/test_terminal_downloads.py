@@ -73,7 +73,7 @@ def test_an_error_a_refusal_and_ctrl_c_end_the_command():
     page.asked(f"kubectl create -f {EXAMPLE}")
     assert "server reported 404 Not Found, status code=404" in page.answer(status=404)
     page.asked(f"kubectl create -f {EXAMPLE}")
-    assert "the file was not fetched" in page.answer(status=0)
+    assert page.answer(status=0).endswith("lookup k8s.io: no such host\n")
     late = page.asked(f"kubectl create -f {EXAMPLE}")
     page.interrupt()
     assert (page.kind, page.editor[-1]["type"]) == ("ready", "download-closed")

@@ -21,6 +21,7 @@ from orrery.terminal.kubectl.flags import Flag
 from orrery.terminal.kubectl.kustomize import build
 from orrery.terminal.kubectl.recording import recorded
 from orrery.terminal.kubectl.verb import Kubectl
+from orrery.terminal.public_files import is_public
 
 FILENAME = Flag(
     "filename", (), "The files that contain the configurations to apply.", "strings", "f"
@@ -144,8 +145,12 @@ async def _at_address(invocation: Invocation, url: str) -> str:
         reported = f"{status} {http_phrase(status)}"
         raise error(f'unable to read URL "{url}", server reported {reported}, status code={status}')
     host = url.partition("://")[2].partition("/")[0]
-    raise error(f'unable to read URL "{url}", dial tcp: lookup {host}: no such host\n'
-                "(the file was not fetched; only the page's terminal fetches, and only from public addresses)")
+    hint = (
+        ""
+        if link is not None and is_public(url)
+        else "\n(only the page's terminal fetches files, from public addresses)"
+    )
+    raise error(f'unable to read URL "{url}", dial tcp: lookup {host}: no such host{hint}')
 
 
 def documents_of(text: str, source: str) -> list[Document]:

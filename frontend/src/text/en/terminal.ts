@@ -30,6 +30,8 @@ export const terminal = {
   'download.asked': 'Your browser will ask:',
   'download.hint': 'Your browser fetches it, not the server. The text becomes part of this run.',
   'download.closed': 'This site does not let other pages read its files.',
+  'download.page': 'This address is a web page that shows the file. Cancel, and use the address of its Raw button.',
+  'download.more': 'Do not ask again in this tab for files from {place}',
   'download.refused': 'The file could not be fetched: there is no connection, or the site does not let other pages read it.',
   'download.status': 'The site answered with the error {status}. Check the address.',
   'download.tooLarge': 'The file is larger than {size} KiB. Use only the part that you need.',

@@ -30,6 +30,8 @@ export const terminal = {
   'download.asked': '브라우저가 실제로 요청하는 주소:',
   'download.hint': '서버가 아니라 이 브라우저가 파일을 가져옵니다. 내용은 이 실행의 기록에 남습니다.',
   'download.closed': '이 사이트는 다른 페이지가 파일을 읽는 것을 허용하지 않습니다.',
+  'download.page': '이 주소는 파일을 보여 주는 웹 페이지입니다. 취소한 다음 Raw 버튼의 주소를 쓰세요.',
+  'download.more': '이 탭에서는 {place}의 파일을 다시 묻지 않고 가져오기',
   'download.refused': '파일을 가져오지 못했습니다. 인터넷 연결이 없거나, 사이트가 다른 페이지의 읽기를 허용하지 않습니다.',
   'download.status': '사이트가 {status} 오류로 응답했습니다. 주소를 확인하세요.',
   'download.tooLarge': '파일이 {size}KiB보다 큽니다. 필요한 부분만 쓰세요.',

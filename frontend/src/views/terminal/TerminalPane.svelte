@@ -105,7 +105,7 @@
     {/if}
   </div>
   {#each shell?.wanted ? [{ asker: shell, wanted: shell.wanted }] : [] as { asker, wanted } (wanted)}
-    <DownloadDialog {wanted} answer={(...given) => asker.answer(wanted, ...given)} />
+    <DownloadDialog {wanted} answer={(...given) => asker.answer(wanted, ...given)} type={(keys) => asker.feed(keys)} />
   {/each}
   {#if settings.phone && !editing}<ExtraKeys />{/if}
 </div>

@@ -197,10 +197,14 @@ export class Shell {
   /** Lets the command go on that waits for a file. `status`: 200, that of a server's error, or 0. */
   answer(wanted: Wanted, status: number, text: string, note: string): void {
     if (this.wanted !== wanted) return;
-    this.wanted = null;
+    this.stopAsking();
     this.write(`${this.atLineStart ? '' : '\r\n'}\x1b[2m${note}\x1b[0m\r\n`);
     for (const frame of [...partsOf(text), { type: 'download', id: wanted.id, status }]) this.send(frame);
-    void tick().then(() => this.focus());
+  }
+
+  private stopAsking(): void {
+    if (this.wanted) void tick().then(() => this.wanted ?? this.focus());
+    this.wanted = null;
   }
 
   /** Says that a new session has begun: once until the next command. */
@@ -344,6 +348,7 @@ export class Shell {
   }
 
   private interrupt(): void {
+    this.stopAsking();
     this.waiting = [];
     if (this.kind === 'ready' || this.kind === 'more') {
       this.editor.search = null;
