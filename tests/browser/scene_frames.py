@@ -87,6 +87,7 @@ def teach(
 
 def steps_of(page: Page, server: PageApi, address: str) -> Iterator[int]:
     page.goto("about:blank")
+    server.post("/api/lesson", {"action": "end"})  # or the page shows its steps first
     page.goto(f"{server.address}/{address}")
     yield from page_through(page)
     page.goto("about:blank")

@@ -29,3 +29,11 @@ def test_an_ingress_answers_at_a_name_in_the_hosts_file_of_one_node():
     assert terminal.run("ssh web.example hostname; grep -c worker-2 /etc/hosts") == "worker-1\n1\n"
     assert "Could not resolve host" in terminal.run("ssh worker-2 curl http://web.example")
     assert "Could not resolve host" in terminal.run("sed -i /web.example/d /etc/hosts; curl http://web.example")
+
+
+def test_a_new_pod_in_the_network_of_a_node_has_its_hosts_file():
+    terminal = fresh()
+    terminal.run("ssh worker-2 'echo 10.0.0.21 own.test >> /etc/hosts'")
+    spec = """'{"spec": {"hostNetwork": true, "nodeName": "worker-2"}}'"""
+    terminal.run(f"kubectl run near --image=busybox --overrides={spec} -- sleep 99; sleep 8")
+    assert terminal.run("kubectl exec near -- tail -n 1 /etc/hosts") == "10.0.0.21 own.test\n"

@@ -74,9 +74,7 @@
     .button :global(svg) {
       display: none;
     }
-  }
 
-  @container (max-width: 38rem) {
     section:not(.upright) b {
       display: none;
     }

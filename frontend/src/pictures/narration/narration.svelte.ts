@@ -89,6 +89,8 @@ class Narrator {
     const story = this.story();
     this.hear(from, ns, story);
     if (store.moment?.sentence) return this.sayMoment(store.moment);
+    // Between the moments of a followed Pod, the story would tell of other Pods.
+    if (store.isBehind && store.timeline.moments.findLast(({ from_ns }) => from_ns <= ns)?.pod) this.line = null;
     const stepped = this.steppedTo(ns);
     if (stepped) return this.sayHop(stepped, ns);
     const { hop } = this;

@@ -26,7 +26,8 @@
   let text = $derived(earlier ?? '');
   const source = $derived(wanted.sources[asked]);
   const takesText = $derived(isByHand || !source || earlier !== undefined);
-  const place = $derived(source?.split('/').slice(0, -1).slice(0, 5).join('/') ?? '');
+  /** Its repository or folder; none if `..` could lead out of that. */
+  const place = $derived(source && !/\/(\.|%2e){2}|\\/i.test(source) ? source.split('/').slice(0, -1).slice(0, 5).join('/') : '');
   let allowsMore = $state(false);
   onMount(() => {
     if (!allowed[place]) return;
@@ -97,7 +98,7 @@
     <textarea class="mono" bind:value={text} use:focused spellcheck="false" aria-label={t('download.text')} data-testid="download-text" onkeydown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && takeText()}></textarea>
     <button class="button" onclick={() => picker?.click()}>{t('download.file')}</button>
     <input type="file" hidden bind:this={picker} data-testid="download-file" onchange={(event) => take(event.currentTarget.files?.[0])} />
-  {:else}
+  {:else if place}
     <label class="check"><input type="checkbox" bind:checked={allowsMore} data-testid="download-more" /><span>{t('download.more', { place: place.replace('https://', '') })}</span></label>
   {/if}
   {#snippet actions()}

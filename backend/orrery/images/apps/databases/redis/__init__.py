@@ -1,5 +1,5 @@
-"""Redis: texts, numbers and lists in ``server``; ``settings``; ``replica`` follows a leader;
-``wire`` is its own protocol."""
+"""Redis: ``server`` keeps texts, numbers and lists, ``settings`` reads its configuration, ``replica`` follows a leader,
+and ``wire`` is its own protocol."""
 
 from __future__ import annotations
 
