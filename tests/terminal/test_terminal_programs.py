@@ -202,3 +202,15 @@ def test_a_port_that_is_bound_to_loopback_refuses_other_machines():
     terminal.run(f"sed -i 's/- kube-apiserver$/&\\n    - --bind-address=127.0.0.1/' {manifest}; sleep 25")
     assert "127.0.0.1:6443" in terminal.run("ss -ltn")
     assert terminal.run("for port in 6443 10259 10250; do ssh worker-1 nc -z cp-1 $port; echo $?; done") == "1\n1\n0\n"
+
+
+def test_rabbitmq_keeps_the_user_of_its_first_start():
+    terminal = fresh()
+    volume = {"hostPath": {"path": "/tmp/hostpath-provisioner/queue", "type": "DirectoryOrCreate"}}
+    for password in ("old", "new"):
+        terminal.run("kubectl delete pod app --ignore-not-found")
+        start(terminal, "rabbitmq:4", volume=volume, at="/var/lib/rabbitmq", pod={"nodeName": "worker-1"},
+              env=[{"name": "RABBITMQ_DEFAULT_PASS", "value": password}], wait="sleep 25")
+    terminal.run("kubectl exec app -- sh -c 'apt-get update; apt-get install -y amqp-tools'")
+    declare = "kubectl exec app -- amqp-declare-queue --url=amqp://guest:{}@localhost -q jobs"
+    assert terminal.run(declare.format("old")) == "jobs\n" and "ACCESS_REFUSED" in terminal.run(declare.format("new"))

@@ -10,6 +10,7 @@ import orjson
 from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import TOO_MUCH, exhaust_memory, is_too_much
 from orrery.userland.container_image import ServerContainer
+from orrery.userland.shell.interpreter import Shell
 
 FOLDER = "/var/lib/rabbitmq"
 DATA, STARTED = f"{FOLDER}/queues", "/run/rabbitmq.pid"
@@ -43,10 +44,20 @@ def answer(running: ServerContainer, body: str) -> DatabaseReply:
     return DatabaseReply(orjson.dumps({"value": value}).decode())
 
 
+async def load(running: ServerContainer, shell: Shell) -> list[str]:
+    """The variables for the user count only at the first start under a host name."""
+    path, around = f"{FOLDER}/rabbit@{running.hostname}.user", running.launch.environment
+    given = "\n".join(around.get(f"RABBITMQ_DEFAULT_{each}", "guest") for each in ("USER", "PASS"))
+    running.state = running.files.read(path)
+    if running.state is None:
+        running.state = given
+        running.files.make_folder(FOLDER)
+        running.files.write(path, given)
+    return []
+
+
 def _log_in(running: ServerContainer, asked: dict[str, Any]) -> None:
-    around = running.launch.environment
-    known = around.get("RABBITMQ_DEFAULT_USER", "guest"), around.get("RABBITMQ_DEFAULT_PASS", "guest")
-    if (asked["user"], asked["password"]) != known:
+    if f"{asked['user']}\n{asked['password']}" != running.state:
         raise RabbitError(
             "logging in to AMQP server: server connection error 403, message: ACCESS_REFUSED - Login was refused using "
             "authentication mechanism PLAIN. For details see the broker logfile."
