@@ -37,3 +37,10 @@ def test_a_new_pod_in_the_network_of_a_node_has_its_hosts_file():
     spec = """'{"spec": {"hostNetwork": true, "nodeName": "worker-2"}}'"""
     terminal.run(f"kubectl run near --image=busybox --overrides={spec} -- sleep 99; sleep 8")
     assert terminal.run("kubectl exec near -- tail -n 1 /etc/hosts") == "10.0.0.21 own.test\n"
+
+
+def test_an_add_on_is_listed_until_it_is_disabled():
+    terminal = fresh()
+    listed = terminal.run("minikube addons enable metrics-server > /dev/null; minikube addons list")
+    assert listed.split()[3:] == ["ingress", "disabled", "metrics-server", "enabled"]
+    assert "enabled" not in terminal.run("minikube addons disable metrics-server; minikube addons list", limit_s=60)

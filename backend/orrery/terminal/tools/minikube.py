@@ -34,8 +34,8 @@ _INSTEAD: dict[str, LocalizedText] = {
     ),
 }
 _KNOWN = localized(
-    "here it has: ip, service NAME, service list, addons enable metrics-server, addons enable ingress",
-    "사용할 수 있는 명령: ip, service 이름, service list, addons enable metrics-server, addons enable ingress",
+    "here it has: ip, service NAME, service list, addons list, and addons enable|disable metrics-server|ingress",
+    "사용할 수 있는 명령: ip, service 이름, service list, addons list, addons enable|disable metrics-server|ingress",
 )
 
 
@@ -50,8 +50,16 @@ async def minikube(shell: ShellState, invocation: Invocation) -> int:
             raise UsageError(f"Could not find node {node}")
         invocation.stdout(f"{shell.services.kernel.hosts[node].ip}\n")
         return 0
-    if words[:2] == ("addons", "enable") and len(words) == 3 and words[2] in _ADDONS:
-        return await _enable(shell, invocation, words[2])
+    match words:
+        case "addons", "list":
+            return await _list(invocation)
+        case "addons", "enable", addon if addon in _ADDONS:
+            return await _enable(shell, invocation, addon)
+        case "addons", "disable", addon if addon in _ADDONS:
+            arguments = ("delete", "--ignore-not-found", "-f", _ADDONS[addon])
+            if not (code := await kubectl(replace(invocation, arguments=arguments, stdout=len))):
+                invocation.stdout(f"The '{addon}' addon is disabled\n")
+            return code
     invocation.stderr(shell.translated(localized(
         "{command} is not simulated: {instead}\n", "{command} 명령은 시뮬레이션하지 않습니다. {instead}\n",
         command=" ".join(("minikube", *words[:3])), instead=_INSTEAD.get("".join(words[:1]), _KNOWN),
@@ -106,6 +114,19 @@ def _rows(service: Any, begin: str) -> list[tuple[str, str, str, str]]:
         (namespace, name, f"{each.get('name', '')}/{each['port']}".lstrip("/"), f"{begin}:{each['nodePort']}")
         for each in ports
     ] or [(namespace, name, "", "")]
+
+
+async def _list(invocation: Invocation) -> int:
+    printed, table = list[str](), table_writer()
+    arguments = ("get", "deployments", "-A", "-o", "name")
+    if code := await kubectl(replace(invocation, arguments=arguments, stdout=printed.append)):
+        return code
+    found = [each.partition("/")[2] for each in "".join(printed).split()]
+    table.write("ADDON NAME\tSTATUS\n")
+    for addon, deployment in (("ingress", "ingress-nginx-controller"), ("metrics-server", "metrics-server")):
+        table.write(f"{addon}\t{'enabled' if deployment in found else 'disabled'}\n")
+    invocation.stdout(table.flush())
+    return 0
 
 
 async def _enable(shell: ShellState, invocation: Invocation, addon: str) -> int:
