@@ -80,6 +80,11 @@ def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     })
     stage.wait("kubectl goes on", lambda: "configmap/chosen created" in printed(stage))
 
+    type_line(stage, "kubectl apply -f https://closed.org/other.yaml")
+    stage.part("download-by-hand").click()
+    drop(stage, NOTE % "dropped")
+    stage.wait("kubectl goes on", lambda: "configmap/dropped created" in printed(stage))
+
     type_line(stage, "kubectl apply -f https://k8s.io/examples/none.yaml")
     stage.part("download-fetch").click()
     stage.expect(lambda: "404" in stage.text("download-problem"))
@@ -93,3 +98,14 @@ def test_a_file_is_fetched_after_a_click_or_else_pasted(stage, sites):
     stage.part("download-more").check()
     stage.part("download-fetch").click()
     stage.wait("one click was enough", lambda: '"fetched" deleted' in printed(stage))
+
+    drop(stage, NOTE % "unasked")
+    stage.expect(lambda: stage.part("yaml-text").input_value() == NOTE % "unasked")
+
+
+def drop(stage, text):
+    stage.page.evaluate("""text => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([text], 'note.yaml'));
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    }""", text)

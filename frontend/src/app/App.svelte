@@ -118,7 +118,7 @@
   }
 
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
-  /** A file that no view has taken is a hand-in or a lesson. */
+  /** A file that no view has taken is a hand-in, a manifest or a lesson. */
   function drop(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;

@@ -114,6 +114,10 @@
     margin: var(--space-4) 0 var(--space-12);
   }
 
+  .toolbar {
+    margin-top: var(--space-12);
+  }
+
   .toolbar p {
     margin: 0;
   }

@@ -10,6 +10,7 @@ import { currentPlace } from '../actions/place';
 import { toasts } from '../state/toasts.svelte';
 import { api, apiOf } from '../state/api';
 import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
+import { dialogs } from '../state/dialogs.svelte';
 import { route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
 import { localize, t } from '../text/index.svelte';
@@ -24,6 +25,8 @@ import { KEPT_LESSON, teaching } from '../actions/teaching.svelte';
 
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
 const BEGINS_MS = 10_000;
+const MANIFEST = /^(apiVersion|\s*\{?\s*"apiVersion")\s*:/m;
+const OWN_FORMAT = /^(format|\s*\{?\s*"(format|orrery)")\s*:\s*["']?\w+\/\d/m;
 
 /** A page that was opened for a lesson has no run to fall back on. */
 async function orHome(work: () => Promise<unknown>): Promise<void> {
@@ -87,9 +90,13 @@ export async function addLesson(text: string, name: string): Promise<void> {
   route.go('scenes');
 }
 
+/** A manifest opens in the dialog that applies it. */
 export async function openDropped(file: File): Promise<void> {
-  if (await isHandIn(file)) await offerHandIn(file);
-  else await openLessonFile(file);
+  if (await isHandIn(file)) return offerHandIn(file);
+  const text = file.size > MOST_BYTES ? undefined : await readTextFile(file);
+  if (!text || !MANIFEST.test(text) || OWN_FORMAT.test(text)) return openLessonFile(file);
+  if (access.may('act')) [dialogs.draft, dialogs.yaml] = [text, true];
+  else toasts.say(t('teach.manifest', { name: file.name }), true);
 }
 
 export async function openLessonFile(file: File): Promise<void> {

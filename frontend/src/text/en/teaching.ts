@@ -9,6 +9,7 @@ export const teaching = {
   'teach.from': 'From {number}. {title}',
   'teach.openFile': 'Open a lesson file',
   'teach.added': 'The lesson “{title}” is at the top of the list.',
+  'teach.manifest': '{name} is a manifest, and you may not change this cluster. Make a branch, and drop it there.',
   'teach.unreadable': '{name} is not a lesson: it must be YAML in UTF-8, UTF-16 or CP949, of at most 1 MiB.',
   'teach.next': 'Next',
   'teach.previous': 'Back',

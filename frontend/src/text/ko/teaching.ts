@@ -9,6 +9,7 @@ export const teaching = {
   'teach.from': '{number}. {title}부터',
   'teach.openFile': '수업 파일 열기',
   'teach.added': '“{title}” 수업을 목록 맨 위에 추가했습니다.',
+  'teach.manifest': '{name}: 매니페스트이지만 이 클러스터는 변경할 수 없습니다. 브랜치를 만든 다음 그곳에 끌어다 놓으세요.',
   'teach.unreadable': '{name}: 수업 파일이 아닙니다. 1 MiB 이하의 YAML(UTF-8, UTF-16, CP949)이어야 합니다.',
   'teach.next': '다음',
   'teach.previous': '이전',
