@@ -68,3 +68,8 @@ def test_an_unknown_image_says_so_and_is_defined_from_its_pods_panel(stage: Stag
     stage.wait("another one runs", lambda: stage.run_all("after", 1))
     stage.part("pod-after").click()
     stage.wait("it has no stand-in", lambda: "after" in stage.text("inspector") and not stage.shown("pod-stand-in"))
+    tuned = pod.replace("'own/cart:v2'", "'redis:7', args: [--maxmemory, 1mb]") % "tuned"
+    assert stage.server.post("/api/apply", {"text": tuned})[0] == 200
+    stage.wait("Redis runs", lambda: stage.run_all("tuned", 1))
+    stage.part("pod-tuned").click()
+    stage.expect(lambda: stage.text("ignored-settings").endswith("have no effect: maxmemory"))

@@ -14,6 +14,7 @@ from orrery.kernel import SECOND, Process, sleep
 from orrery.machinery.time import format_micro_time
 from orrery.machinery.workloads.image_references import parse_reference
 from orrery.node.containerd.component_pods import ComponentPod, Spec, command_of
+from orrery.node.ignored import report_ignored
 from orrery.node.kubelet.manifests.static_pods import StaticPod
 
 _RETRY_PAUSES_S = (1, 2, 3, 5, 9)  # kube-apiserver waits 20 s for etcd
@@ -46,6 +47,7 @@ class ComponentStart:
         container: Spec = component.container if component else {"command": usual.command, "image": usual.image}
         self.process = process
         self.is_static = component is not None
+        self._ignored: list[str] = []
         self.files = MountedFiles(FilesOfHost(cluster.config, process.host, node.machine if node else None), component)
         self.words = tuple(command_of(container)[1:])
         self.environment = {each["name"]: each.get("value", "") for each in container.get("env") or ()}
@@ -62,7 +64,7 @@ class ComponentStart:
             return True
         if self._configured.get(flag) != path or self.files.host_path(path) is not None:
             raise StartFailure(self.files.why_not(path, "stat" if flag.endswith("kubeconfig") else "open"))
-        self.process.log(f"--{flag} has no effect: the cluster's configuration came without {path}", "warning")
+        self.ignore(f"--{flag}", f"--{flag} has no effect: the cluster's configuration came without {path}")
         return False
 
     def value(self, flag: str, default: str = "") -> str:
@@ -73,16 +75,22 @@ class ComponentStart:
         """Whether it is as kubeadm wrote it."""
         return self.flags.texts.get(flag) == self._usual.get(flag)
 
+    def ignore(self, setting: str, log_line: str = "") -> None:
+        """Notes a setting that has no effect."""
+        self._ignored.append(setting)
+        self.process.log(log_line or f"{setting} is accepted, but its effect is not simulated", "warning")
+
     def report_unused(self) -> None:
-        """Logs what has no effect, except for kubeadm's own flags."""
-        given, log = self.flags.texts, self.process.log
+        """Names what has no effect, except for kubeadm's own flags."""
+        given = self.flags.texts
         for flag in {**self._usual, **given}:
             if flag in self.flags.read or (self.is_usual(flag) and flag not in self._configured):
                 continue
             if flag in given:
-                log(f"--{flag}={given[flag][:200]} is accepted, but its effect is not simulated", "warning")
+                self.ignore(f"--{flag}={given[flag][:200]}")
             elif flag not in self._configured:
-                log(f"--{flag} is missing, but the effect of that is not simulated", "warning")
+                self.ignore(f"(no --{flag})", f"--{flag} is missing, but the effect of that is not simulated")
+        report_ignored(self.process, self._ignored)
 
 
 def add_component(

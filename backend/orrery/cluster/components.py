@@ -67,7 +67,7 @@ def api_server(cluster: Cluster, process: Process, start: ComponentStart) -> Api
                            f">= {32 - _MAX_SERVICE_BITS}")
     port, address = _port(start, API_PORT)
     if address not in (*ANYWHERE, process.host.ip) and start.is_usual("bind-address"):  # the cluster must boot
-        process.log(f"--bind-address={address} is accepted, but its effect is not simulated", "warning")
+        start.ignore(f"--bind-address={address}")
         address = ANYWHERE[0]
     settings = ApiServerConfig(
         port=port, bind_address=address,
@@ -146,7 +146,8 @@ def controller_manager(cluster: Cluster, process: Process, start: ComponentStart
 
 def _report_gates(start: ComponentStart) -> None:
     if gates := other_gates(start.flags):
-        start.process.log(f"These feature gates are unknown or not simulated: {', '.join(gates)[:1000]}", "warning")
+        listed = ",".join(gates)[:1000]
+        start.ignore(f"--feature-gates={listed}", f"These feature gates are unknown or not simulated: {listed}")
 
 
 def _networks(start: ComponentStart, flag: str) -> str:

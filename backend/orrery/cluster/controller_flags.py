@@ -33,7 +33,7 @@ def chosen_controllers(start: ComponentStart) -> list[type[Controller]]:
         if name in known:
             chosen.setdefault(name, not item.startswith("-"))
         elif name in _NOT_SIMULATED or start.is_usual("controllers"):
-            start.process.log(f'"{item}" in --controllers is accepted, but its effect is not simulated', "warning")
+            start.ignore(f"--controllers={item}")
         else:
             raise StartFailure(f'"{item.removeprefix("-")}" is not in the list of known controllers')
     return [kind for name, kind in known.items() if chosen.get(name, "*" in items and name not in _OFF_BY_DEFAULT)]

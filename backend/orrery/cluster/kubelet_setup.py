@@ -27,6 +27,7 @@ from orrery.machinery.pki.handshake import readable
 from orrery.machinery.workloads.runtimes import kind_on, runtime_of
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.machine_files import swap_table
+from orrery.node.ignored import report_ignored
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.registration.client_certificate import FILE as CERTIFICATE_FILE
 from orrery.node.kubelet.registration.client_certificate import KEY
@@ -87,11 +88,12 @@ class KubeletSetup:
         return pki_files.text(self._cluster, self._host, real_path(self._machine, path)) if text is None else text
 
     def _settings(self, process: Process, flags: Mapping[str, str]) -> KubeletConfig:
-        def warn(name: str) -> None:
-            process.log(f'"Ignoring a setting that is unknown or not simulated" setting="{name}"', "warning")
-
         path, settings = flags.get("config", ""), {name: flags[name] for name in flags if name in SETTING_FLAGS}
-        config = self._file.read(path, self._read(path) if path else None, settings, warn)
+        ignored = list[str]()
+        config = self._file.read(path, self._read(path) if path else None, settings, ignored.append)
+        for name in ignored:
+            process.log(f'"Ignoring a setting that is unknown or not simulated" setting="{name}"', "warning")
+        report_ignored(process, ignored)
         host = self._host
         for name, own in (("node-ip", (*host.ips, ",".join(host.ips))), ("hostname-override", (host.name,))):
             if flags.get(name) and flags[name] not in own:

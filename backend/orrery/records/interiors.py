@@ -301,6 +301,7 @@ class RuntimeContainer(Model):
     exit_code: int = 0
     reason: str = ""
     setup: SetupView | None = None      # None: it has not started
+    ignored: tuple[str, ...] = ()       # the settings of its program whose effect is not simulated
 
 
 class SandboxPart(Model):

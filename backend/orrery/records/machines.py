@@ -37,6 +37,7 @@ class ComponentRecord(Model):
     since_ns: int               # when this state began
     reason: DisplayText = ""           # why it is not running
     requests: int = 0           # API servers: requests answered so far
+    ignored: tuple[str, ...] = ()      # its settings whose effect is not simulated
 
 
 class LinkRecord(Model):

@@ -5,7 +5,7 @@ A journal is on the host's disk, so it survives crashes, and its size is limited
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
@@ -13,6 +13,7 @@ from orrery.kernel import Event, HostStarted, Kernel, LogLine, Process, ProcessE
 from orrery.kernel.packed_list import PackedList
 from orrery.machinery.workloads.runtimes import unit_of
 from orrery.node.containerd.component_pods import MANIFEST_REMOVED
+from orrery.node.ignored import SettingsIgnored
 from orrery.node.system.systemd import EXEC_FAILED, NO_ENVIRONMENT
 
 MAX_LINES = 4000
@@ -36,7 +37,7 @@ DESCRIPTIONS = {
     "registry": "OCI image registry",
 }
 
-_WRITTEN = dict.fromkeys((LogLine, ProcessStarted, ProcessExited, HostStarted))
+_WRITTEN = dict.fromkeys((LogLine, ProcessStarted, ProcessExited, HostStarted, SettingsIgnored))
 _KILLED = "killed"
 
 
@@ -74,6 +75,7 @@ class HostJournals:
         self._stopping = ""  # the process that systemd is stopping on request
         self._ends: dict[str, str] = {}  # by service: why it has last failed
         self._retries: dict[str, int] = {}  # by service: automatic restarts since it was started on request
+        self.on_ignored: Callable[[SettingsIgnored], object] = lambda event: None
         kernel.trace.subscribe(self._on_event)
 
     def entries(self, hosts: list[str]) -> list[JournalEntry]:
@@ -147,6 +149,8 @@ class HostJournals:
             self._systemd(event.source, "Started {unit}.service - {description}.")
         elif kind is ProcessExited:
             self._exited(event)  # type: ignore[arg-type]
+        elif isinstance(event, SettingsIgnored):
+            self.on_ignored(event)
         elif kind is HostStarted:
             for each in self._kernel.hosts[event.source].processes.values():
                 self._forget(each.id)

@@ -16,6 +16,7 @@ from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, TerminalServices, Tool
 from orrery.terminal.downloads import DownloadLink
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
+from orrery.terminal.notices import Notices
 from orrery.terminal.surroundings import HostSurroundings, TypedInput
 from orrery.userland.shell.conversation import is_complete
 from orrery.userland.shell.editing import EditorLink, EditorMessage
@@ -79,6 +80,7 @@ class TerminalSession:
         self._kernel: Kernel = services.kernel
         self.editor = EditorLink(self._kernel, show_editor) if show_editor is not None else None
         self.downloads = downloads
+        self.notices = Notices()
         self._reads_bashrc = show_editor is not None  # before its first line, so that a paused run has a prompt
         files = SessionFiles(services.config, services.kernel.hosts[host], home, services.pods)
         self.settings = ShellState(services, files, {}, [], commands=tools)
@@ -215,6 +217,8 @@ class TerminalSession:
             self._fail(2, f"-bash: {error}")
         elif error is not None:
             self._fail(BUG, f"-bash: unexpected error in the simulator: {type(error).__name__}: {error}")
+        for notice in self.notices.take():
+            self._print("\n" * bool(self._begun) + f"{self.settings.translated(notice)}\n")
         self._driver = None
         while len(self._typed) and self._driver is None:  # typed ahead
             if (line := self._typed.get_nowait()) is not None:
@@ -319,6 +323,7 @@ class TerminalSession:
         self._print(text)
 
     def _print(self, text: str) -> None:
+        self.notices.note_output(text)
         begun = (self._begun + text).rpartition("\n")[2]
         self._begun = begun[len(begun) - len(begun) % self._screen.columns :]  # its last row on the screen
         if self.observer is not None:

@@ -13,6 +13,7 @@ from typing import Any
 from orrery.cluster import Cluster
 from orrery.kernel import Host, Process, localized
 from orrery.kernel.faults import find_host
+from orrery.node.ignored import SettingsIgnored
 from orrery.terminal import programs
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.completion import MAX_ITEMS, Completion, complete, words_to_ask
@@ -67,6 +68,7 @@ class Terminal:
             "terminal-complete": self._complete,
         }.items():
             kernel.inbox.handle(kind, handler)
+        self._services.journal.on_ignored = self._notify
 
     # -- from outside
 
@@ -212,6 +214,12 @@ class Terminal:
         session = self._sessions.get(payload["session"])
         if session is not None and session.downloads is not None:
             session.downloads.take(payload)
+
+    def _notify(self, event: SettingsIgnored) -> None:
+        """Only people get notices: the output of other sessions is read by programs."""
+        for session in self._sessions.values():
+            if session.editor is not None:
+                session.notices.add(event)
 
     def _show_editor(self, session: int, message: EditorMessage) -> None:
         if message["type"] == SAVED and not message["problem"]:

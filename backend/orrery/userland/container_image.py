@@ -5,6 +5,7 @@ Kubelet, runtime and registry know images only through an ``ImageCatalogue``, wh
 
 from __future__ import annotations
 
+import re
 from collections.abc import Awaitable, Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
@@ -117,13 +118,19 @@ class StartConditions(NamedTuple):
 
 class Executable(NamedTuple):
     """A program that runs as a process of its host, in any image whose command has this name. Without
-    ``is_in_any_image``, other images with known contents do not have it."""
+    ``is_in_any_image``, other images with known contents do not have it. ``flags``: those that it follows, and those
+    of its usual manifest that change nothing in the simulation; None: it checks its flags itself."""
 
     name: str
     main: Program
     ports: tuple[int, ...] = ()  # at which its health can be asked
     tls_ports: Container[int] = ()
     is_in_any_image: bool = True
+    flags: str | None = ""
+
+    def other_flags(self, arguments: Sequence[str]) -> list[str]:
+        given = (word.partition("=")[0] for word in arguments if re.match("--?[a-z]", word))
+        return [] if self.flags is None else [name for name in given if name.lstrip("-") not in self.flags.split()]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Awaitable, Callable, Container, Mapping
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeVar
 
@@ -86,7 +86,8 @@ class Launch:
     """``arguments`` without the program's name; ``files``: the mounted files by path; ``account`` is the Pod's
     ServiceAccount; ``image`` is the reference in full. ``serve(port, handler)`` makes the program answer HTTP requests
     at the Pod's address, ``receive`` queries over UDP; ``close`` ends ``serve``. ``read`` gives the text of a file as
-    it is now."""
+    it is now, ``entries`` the names in a folder. ``ignore`` takes all settings, apart from flags, that have no effect;
+    ``on_hangup`` what the program does on SIGHUP."""
 
     arguments: tuple[str, ...]
     namespace: str
@@ -100,6 +101,9 @@ class Launch:
     close: Callable[[int], object] = lambda port: None
     receive: Callable[[int, QueryHandler], object] = lambda port, handler: None
     read: Callable[[str], str | None] = lambda path: None
+    entries: Callable[[str], list[str]] = lambda path: []
+    ignore: Callable[[Iterable[str]], object] = lambda names: None
+    on_hangup: Callable[[Callable[[], object]], object] = lambda handler: None
     ip: str = ""  # of the Pod
     environment: Mapping[str, str] = field(default_factory=dict)
     parts: Parts = field(default_factory=Parts)

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f51579e36fe9b551913e2ecbc42be8a5b4eb59fc67aab648fe5025dfbb0f5c55
+// schema sha256 dbcbb6aa38b9c30bd2ca7ed85d75eeb75974e3e5dafc7d511baab5b3c6bc4fca
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -546,6 +546,7 @@ export interface HostRecord {
 export interface ComponentRecord {
   host: string;
   id: string;
+  ignored: string[];
   leader: boolean | null;
   name: string;
   reason: Words | string;
@@ -1919,6 +1920,7 @@ export interface RuntimeContainer {
   attempt: number;
   exit_code: number;
   id: string;
+  ignored: string[];
   image: string;
   name: string;
   reason: string;

@@ -5,6 +5,7 @@
   import { secondsText } from '../text/format';
   import { localize, t } from '../text/index.svelte';
   import Actions from './Actions.svelte';
+  import IgnoredSettings from './IgnoredSettings.svelte';
   import Facts from '../parts/Facts.svelte';
 
   const { id }: { id: string } = $props();
@@ -21,6 +22,7 @@
     <p class="mono muted">{id}</p>
   </section>
   <Actions choice={{ kind: 'component', id }} />
+  <IgnoredSettings name={record.name} names={record.ignored} />
   <Facts>
     <dt>{t('inspect.state')}</dt>
     <dd data-testid="inspector-state" class:text-red={state !== 'running'}>

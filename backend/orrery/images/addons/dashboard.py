@@ -167,5 +167,8 @@ async def _main(process: Process, launch: Launch) -> int:
 
 
 IMAGES = (
-    program_image("docker.io/kubernetesui/dashboard", 72, Executable("dashboard", _main, (9090, 8443)), user="1001"),
+    program_image("docker.io/kubernetesui/dashboard", 72, Executable(
+        "dashboard", _main, (9090, 8443),
+        flags="auto-generate-certificates port insecure-port enable-skip-login namespace",
+    ), user="1001"),
 )

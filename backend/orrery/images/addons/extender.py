@@ -78,4 +78,5 @@ def _score(labels: dict[str, str], prefer: str) -> int:
     return min(int(text), HIGHEST) if text.isdecimal() else 0
 
 
-IMAGES = (anywhere(EXTENDER, executable=Executable(EXTENDER, scheduler_extender, (PORT,))),)
+_FLAGS = "port only prefer badly"
+IMAGES = (anywhere(EXTENDER, executable=Executable(EXTENDER, scheduler_extender, (PORT,), flags=_FLAGS)),)

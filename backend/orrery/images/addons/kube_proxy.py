@@ -15,6 +15,7 @@ from orrery.machinery.resources import CONFIGMAPS
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.inside import SIGKILL_CODE
 from orrery.node.containerd.machine import Machine
+from orrery.node.ignored import report_ignored
 from orrery.node.proxy import KubeProxy
 from orrery.node.proxy.command_line import CONFIG_MAP, FOLDER, ProxySettings, ProxyStartError, read_settings
 from orrery.node.proxy.health import METRICS_PORT
@@ -63,6 +64,9 @@ class ProxyProcess:
         config = self._settings.config
         process.log(f'"Version info" version="{config.version}"')
         process.log(f'"Using {config.mode} Proxier"')
+        if self._settings.ignored:
+            process.log(f"[orrery] {NAME} ignores what is not simulated: {', '.join(self._settings.ignored)[:1000]}")
+            report_ignored(process, self._settings.ignored)
         await self._make(process, self._client(), self._settings).run()
 
     def _client(self) -> ApiClient:
@@ -167,7 +171,7 @@ async def _main(process: Process, launch: Launch) -> int:
 
 IMAGES = (
     program_image(
-        REPOSITORY, 26, Executable(NAME, _main, is_in_any_image=False), tags="v1.0-35+.0-20", entrypoint=(),
-        cmd=(f"/usr/local/bin/{NAME}",),
+        REPOSITORY, 26, Executable(NAME, _main, is_in_any_image=False, flags=None), tags="v1.0-35+.0-20",
+        entrypoint=(), cmd=(f"/usr/local/bin/{NAME}",),
     ),
 )

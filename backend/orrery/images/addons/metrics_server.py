@@ -210,9 +210,7 @@ async def _main(process: Process, launch: Launch) -> int:
     return 0
 
 
-IMAGES = (
-    program_image(
-        "registry.k8s.io/metrics-server/metrics-server", 22, Executable("metrics-server", _main, (10250,), EVERY_PORT),
-        user="1000",
-    ),
-)
+_PROGRAM = Executable("metrics-server", _main, (10250,), EVERY_PORT, flags=(
+    "secure-port metric-resolution cert-dir kubelet-preferred-address-types kubelet-use-node-status-port"
+))
+IMAGES = (program_image("registry.k8s.io/metrics-server/metrics-server", 22, _PROGRAM, user="1000"),)

@@ -98,4 +98,5 @@ async def _main(process: Process, launch: Launch) -> int:
     return 0
 
 
-IMAGES = (program_image("orrery.dev/pod-certificate-signer", 12, Executable("pod-certificate-signer", _main)),)
+_PROGRAM = Executable("pod-certificate-signer", _main, flags="signer-name")
+IMAGES = (program_image("orrery.dev/pod-certificate-signer", 12, _PROGRAM),)

@@ -169,9 +169,10 @@ _KERNEL_MONITOR = r"""{
 }
 """
 
+_PROGRAM = Executable(NAME, problem_detector, (20256,), flags="config.system-log-monitor kernel-monitor logtostderr")
 IMAGES = (
     program_image(
-        f"registry.k8s.io/{NAME}/{NAME}", 58, Executable(NAME, problem_detector, (20256,)), base="debian",
+        f"registry.k8s.io/{NAME}/{NAME}", 58, _PROGRAM, base="debian",
         own_files={"/config/kernel-monitor.json": _KERNEL_MONITOR},
     ),
 )

@@ -116,4 +116,5 @@ async def _main(process: Process, launch: Launch) -> int:
     return 0
 
 
-IMAGES = (anywhere(_NAME, executable=Executable(_NAME, _main, (8080,))),)
+_FLAGS = "target namespace configmap default-params poll-period-seconds logtostderr v"
+IMAGES = (anywhere(_NAME, executable=Executable(_NAME, _main, (8080,), flags=_FLAGS)),)

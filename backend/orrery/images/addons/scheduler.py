@@ -23,7 +23,6 @@ from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
 
 Files = Sequence[PluginFile]
-_SIMULATED_FLAGS = ("config", "feature-gates", "leader-elect", "secure-port")
 
 
 class SchedulerBuild(NamedTuple):
@@ -39,8 +38,6 @@ class SchedulerBuild(NamedTuple):
 async def _main(process: Process, launch: Launch) -> int:
     version, files, gates_in, flags_in = launch.parts[SchedulerBuild]
     flags = flags_in(launch.arguments)
-    if unused := [f"--{name}" for name in flags if name not in _SIMULATED_FLAGS]:
-        process.log(f"[orrery] Not simulated for a scheduler in a Pod, and without effect: {' '.join(unused)}")
     config, written = SchedulerConfig(), flags.get("config")
     if written is not None:
         config = _mounted(launch, written, files)
@@ -81,4 +78,6 @@ def _mounted(launch: Launch, path: str, files: Files) -> SchedulerConfig:
         raise Fatal(f'"command failed" err="{path}: {" ".join(str(error).split())}"') from None
 
 
-IMAGES = (anywhere("kube-scheduler", executable=Executable("kube-scheduler", _main, (SCHEDULER_PORT,), EVERY_PORT)),)
+IMAGES = (anywhere("kube-scheduler", executable=Executable(
+    "kube-scheduler", _main, (SCHEDULER_PORT,), EVERY_PORT, flags="config feature-gates leader-elect secure-port",
+)),)

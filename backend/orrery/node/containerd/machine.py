@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from orrery.kernel import SECOND, Fatal, Host, Process, sleep
@@ -27,11 +28,12 @@ from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
 from orrery.node.containerd.process_list import replace_worker
 from orrery.node.containerd.running import Running
 from orrery.node.containerd.seccomp_log import log_calls
+from orrery.node.containerd.serving import tell_ignored
 from orrery.node.csi import Sockets
-from orrery.userland.container_image import ContainerImage, ImageCatalogue
+from orrery.userland.container_image import ContainerImage, Executable, ImageCatalogue
 from orrery.userland.image import parse_reference
 from orrery.userland.network import MakeStack
-from orrery.userland.program import Behaviour, Command, Launch, Parts, Program
+from orrery.userland.program import Behaviour, Command, Launch, Parts
 
 if TYPE_CHECKING:
     from orrery.node.traffic.network import PodNetwork
@@ -129,7 +131,7 @@ class Machine(MachineState):
             line = line.replace("{go}", go_log_time(at_ns))
             log.write(f"{line}\n", at_ns, is_error=number >= len(behaviour.log) - behaviour.errors or is_klog(line))
         if behaviour.program:
-            self._run(running, self.images.executables[behaviour.program[0]].main, launch)
+            self._run(running, self.images.executables[behaviour.program[0]], launch)
         elif behaviour.runs:
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
         else:
@@ -149,7 +151,7 @@ class Machine(MachineState):
             code = BUG_CODE
         self._end(running, code, boots)
 
-    def _run(self, running: Running, program: Program, launch: Launch) -> None:
+    def _run(self, running: Running, program: Executable, launch: Launch) -> None:
         """Runs the program as a process of this host, named after its Pod. Process and container end together."""
         boots = self._boots
 
@@ -158,7 +160,8 @@ class Machine(MachineState):
 
         async def main(process: Process) -> None:
             try:
-                code = await program(process, launch)
+                launch.ignore(())
+                code = await program.main(process, launch)
             except Fatal as error:
                 process.log(str(error), level="error")
                 code = 1
@@ -167,7 +170,9 @@ class Machine(MachineState):
 
         launch = replace(
             launch, serve=running.handlers.__setitem__, receive=running.receivers.__setitem__,
-            close=running.handlers.__delitem__, read=running.interior.files.read, ip=running.ip,
+            close=running.handlers.__delitem__, read=running.files.read, entries=running.files.entries, ip=running.ip,
+            ignore=lambda names: tell_ignored(running, [*program.other_flags(launch.arguments), *names]),
+            on_hangup=partial(setattr, running, "reload"),
         )
         there = self.host.processes.get(launch.pod)
         name = f"{launch.pod}.{launch.container}" if there is not None and there.alive else launch.pod
@@ -207,6 +212,8 @@ class Machine(MachineState):
         child = running.child if running is not None and to_server else None
         if running is not None and signal == "HUP" and child is running.child and not running.behaviour.runs:
             replace_worker(self, running)
+            if running.reload is not None:
+                running.reload()
             if running.image.imitation.reloads:
                 load_configuration(self, running, is_first=False)
         if child is not None:

@@ -30,7 +30,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
-        "neighbours", "jobs", "_note", "ignores", "child",
+        "neighbours", "jobs", "_note", "ignores", "ignored", "child", "reload",
     )
 
     def __init__(
@@ -67,6 +67,8 @@ class Running:
         self.neighbours: Callable[[], list[Running]] = list  # the containers at its address
         self._note = interior.image.note
         self.ignores = self._note if self.image.described and not self.image.shell else ""  # for its clients
+        self.ignored: list[str] = []  # the settings that its program has named
+        self.reload: Callable[[], object] | None = None  # what its program does on SIGHUP
         self.child: ChildServer | None = None
         self.state: object = None  # of its imitated server
         self.worker_after = 0  # after a reload: how much higher its worker's number is than its own

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from orrery.kernel import Event, Task
+from orrery.machinery.workloads.runtimes import kind_on
 from orrery.node.containerd.running import Running
+from orrery.node.ignored import SettingsIgnored, shown_names
 
 _KILLED = 137
-MOST_NAMED = 12
 
 
 def ignored_by(running: Running) -> Iterator[str]:
@@ -24,13 +25,20 @@ def ignored_by(running: Running) -> Iterator[str]:
         yield from (path for path in found if not files.is_folder(path) and "/.." not in path)
 
 
-def tell_ignored(running: Running, names: list[str]) -> None:
-    """In the log now, and to each client later."""
-    shown = [*dict.fromkeys(names)]
-    listed = ", ".join(shown[:MOST_NAMED]) + ", …" * (len(shown) > MOST_NAMED)
-    running.ignores = f"{running.image.short_name} ignores what is not simulated: {listed}" if shown else ""
+def tell_ignored(running: Running, names: Iterable[str]) -> None:
+    """Replaces what was named before: in the log and the trace now, and to each client later."""
+    shown, launch = shown_names(names), running.launch
+    if shown == running.ignored:
+        return
+    program = "".join(running.behaviour.program[:1]) or running.image.short_name
+    running.ignored = shown
+    running.ignores = f"{program} ignores what is not simulated: {', '.join(shown)}" if shown else ""
     if shown:
         running.log.write_error(f"[orrery] {running.ignores}\n")
+    running.host.kernel.trace.emit(SettingsIgnored(
+        source=f"{running.host.name}/{kind_on(running.host).process}", program=program, names=shown, pod=launch.pod,
+        container_id=running.id,
+    ))
 
 
 class ChildServer:

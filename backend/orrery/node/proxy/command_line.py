@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from orrery.kernel import Address
 from orrery.machinery.encoding.documents import read_document
-from orrery.node.proxy.config import ProxyConfig, changed_config
+from orrery.node.proxy.config import ProxyConfig, changed_config, not_simulated
 from orrery.userland.program import Launch
 
 CONFIG_MAP, CONFIG_FILE, KUBECONFIG_FILE = "kube-proxy", "config.conf", "kubeconfig.conf"
@@ -38,6 +38,7 @@ class ProxySettings(NamedTuple):
     server: Address
     node_name: str
     account: tuple[str, str] = ("kube-system", "kube-proxy")
+    ignored: tuple[str, ...] = ()
 
 
 def read_settings(launch: Launch, read: Callable[[str], str | None], usual: ProxySettings) -> ProxySettings:
@@ -64,7 +65,8 @@ def read_settings(launch: Launch, read: Callable[[str], str | None], usual: Prox
         raise _cannot_run(error) from None
     url = launch.flag("master") or (_server_in(kubeconfig, read(kubeconfig)) if kubeconfig else "")
     name = launch.flag("hostname-override") or str(document.get("hostnameOverride") or usual.node_name)
-    return ProxySettings(config, _address(url) if url else usual.server, name, (launch.namespace, launch.account))
+    server, ignored = _address(url) if url else usual.server, tuple(not_simulated(document, config))
+    return ProxySettings(config, server, name, (launch.namespace, launch.account), ignored)
 
 
 def _cannot_run(why: object) -> ProxyStartError:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -9,6 +10,7 @@ from orrery.client import LOCAL
 from orrery.kernel import SECOND
 from orrery.machinery.extract import KUBERNETES_VERSION
 from orrery.machinery.time import parse_go_duration
+from orrery.node.ignored import other_fields
 
 IPTABLES, IPVS, NFTABLES, USERSPACE, KERNELSPACE = MODES = ("iptables", "ipvs", "nftables", "userspace", "kernelspace")
 SCHEDULERS = ("rr", "wrr", "lc", "wlc", "lblc", "lblcr", "sh", "dh", "sed", "nq", "mh")
@@ -67,6 +69,18 @@ def changed_config(old: ProxyConfig, document: Any) -> ProxyConfig:
         metrics_address=metrics_host(str(settings.get("metricsBindAddress") or "")),
         masquerade_all=(settings.get(masquerade_section(mode)) or {}).get("masqueradeAll") is True,
     )
+
+
+def not_simulated(document: Mapping[str, Any], config: ProxyConfig) -> Iterator[str]:
+    """The settings of a file that have no effect, although they apply to its mode."""
+    yield from other_fields(document, (
+        "apiVersion kind mode iptables ipvs nftables metricsBindAddress hostnameOverride clientConnection clusterCIDR"
+    ))
+    yield from other_fields(document.get("clientConnection"), "kubeconfig", "clientConnection.")
+    followed = "minSyncPeriod syncPeriod scheduler masqueradeAll"
+    yield from other_fields(document.get(config.mode), followed, f"{config.mode}.")
+    if {*str(document.get("clusterCIDR")).split(",")} != {config.cluster_cidr, config.cluster_cidr_ipv6} - {""}:
+        yield "clusterCIDR"
 
 
 def masquerade_section(mode: str) -> str:

@@ -39,6 +39,7 @@ from orrery.kernel import (
     encode,
 )
 from orrery.node.events import RequestEnded, ServiceRouted
+from orrery.node.ignored import SettingsIgnored
 from orrery.records.event_details import EventBrief, EventView
 from orrery.run.events.causes import API_REQUEST, OTHER, RECONCILED, role_in_chain
 from orrery.run.events.fault_origins import FaultOrigins
@@ -60,6 +61,7 @@ UPKEEP = (
     AccessRefused, TlsHandshake, RequestReceived, RequestQueued, PriorityLevelChanged, WatchChanged, WatchCacheChanged,
     EtcdWatchChanged, WorkChanged, LoopStarted, ZonesChanged, NameAnswered,
 )
+_REMARKS = (LogLine, SettingsIgnored)
 MAX_EFFECTS = 50
 MAX_FOLLOWED = 400  # events that are followed for the effects of one event
 
@@ -222,7 +224,7 @@ class EventHistory:
         while pending and len(found) < MAX_EFFECTS and followed < MAX_FOLLOWED:
             followed += 1
             number = pending.pop(0)
-            effects = [effect for effect in self.direct_effects(number) if not isinstance(effect, LogLine)]
+            effects = [effect for effect in self.direct_effects(number) if not isinstance(effect, _REMARKS)]
             found += [self.brief(effect) for effect in effects]
             arrival = self._arrivals.of(number)
             if arrival is not None:
@@ -269,7 +271,7 @@ def _is_traffic(event: TraceEvent) -> bool:
 
 
 def _is_step(event: TraceEvent) -> bool:
-    return not is_quiet(event) if isinstance(event, MessageSent) else not isinstance(event, (LogLine, *UPKEEP))
+    return not is_quiet(event) if isinstance(event, MessageSent) else not isinstance(event, (*_REMARKS, *UPKEEP))
 
 
 def _fields(event: TraceEvent) -> dict[str, Any]:

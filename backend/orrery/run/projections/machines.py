@@ -19,6 +19,7 @@ from orrery.kernel import (
     ProcessStarted,
     TraceEvent,
 )
+from orrery.node.ignored import SettingsIgnored
 from orrery.records.machines import ComponentRecord, Cut, HostRecord, HostRole, LinkRecord, ProcessState
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
@@ -35,6 +36,7 @@ class Machines:
         self._since_ns: dict[str, int] = {}
         self._reason: dict[str, str] = {}
         self._requests: dict[str, int] = {}  # answered, by API server
+        self._ignored: dict[str, list[str]] = {}
         self.leads: dict[str, bool] = {}  # by component: whether it leads, for those that have a leader
 
     def handlers(self) -> Handlers:
@@ -50,6 +52,7 @@ class Machines:
             ProcessResumed: self._process_changed,
             LinkChanged: self._link_changed,
             RequestAudited: self._request_answered,
+            SettingsIgnored: self._settings_ignored,
         }
 
     def show_all(self) -> None:
@@ -84,9 +87,16 @@ class Machines:
             return  # a command in a container
         self._since_ns[component] = event.time_ns
         self._reason[component] = event.reason if isinstance(event, ProcessExited) else ""
+        if isinstance(event, ProcessStarted):
+            self._ignored.pop(component, None)
         if isinstance(event, ProcessExited) and component in self.leads:
             self.leads[component] = False
         self.touch_component(event.time_ns, component)
+
+    def _settings_ignored(self, event: SettingsIgnored) -> None:
+        if not event.container_id:
+            self._ignored[event.source] = event.names
+            self.touch_component(event.time_ns, event.source)
 
     def _request_answered(self, event: RequestAudited) -> None:
         self._requests[event.source] = self._requests.get(event.source, 0) + 1
@@ -119,6 +129,7 @@ class Machines:
             id=component, host=process.host.name, name=process.name, state=cast(ProcessState, process.state),
             restarts=process.restarts, leader=self.leads.get(component), since_ns=self._since_ns.get(component, 0),
             reason=localize(self._reason.get(component, "")), requests=self._requests.get(component, 0),
+            ignored=tuple(self._ignored.get(component, ())),
         )
 
     def _link(self, a: str, b: str) -> LinkRecord | None:

@@ -49,6 +49,7 @@ export const inspector = {
   'inspect.link': 'Link',
   'inspect.actions': 'Actions',
   'inspect.skew': 'clock skew',
+  'inspect.ignored': 'These settings are not simulated, and have no effect:',
   'inspect.gone': 'It does not exist at this moment.',
   'inspect.dropped': 'lost: {reason}',
   'inspect.recent': 'Recent',

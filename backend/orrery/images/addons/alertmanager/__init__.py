@@ -35,9 +35,10 @@ async def _pager(process: Process, launch: Launch) -> int:
     return 0
 
 
+_PROGRAM = Executable("alertmanager", _main, (9093,), flags="config.file storage.path")
 IMAGES = (
     *(program_image(
-        f"{where}/alertmanager", 32, Executable("alertmanager", _main, (9093,)), entrypoint=("/bin/alertmanager",),
+        f"{where}/alertmanager", 32, _PROGRAM, entrypoint=("/bin/alertmanager",),
         cmd=("--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"), tags=tags,
         base="busybox", system="busybox", user="nobody", tools=("amtool",), commands={"amtool": amtool},
         imitation=Imitation(usage=ServerUsage(22, 14, 1, 500)),

@@ -11,6 +11,7 @@ from orrery.images.addons.alertmanager.matchers import Labels, Matcher, checked,
 from orrery.images.addons.prometheus.config import duration_ns
 from orrery.images.addons.settings import SettingsError, check_fields, read_settings
 from orrery.kernel import MINUTE
+from orrery.node.ignored import other_fields
 
 _FIELDS = "global route inhibit_rules receivers templates mute_time_intervals time_intervals tracing"
 _ROUTE_FIELDS = """
@@ -95,6 +96,7 @@ class AlertmanagerConfig:
     receivers: Mapping[str, tuple[Integration, ...]]
     inhibit_rules: tuple[InhibitRule, ...]
     resolve_ns: int = 5 * MINUTE
+    ignored: tuple[str, ...] = ()
 
 
 def configuration(text: str) -> AlertmanagerConfig:
@@ -115,7 +117,11 @@ def configuration(text: str) -> AlertmanagerConfig:
         resolve_ns = duration_ns((document.get("global") or {}).get("resolve_timeout", "5m"))
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise SettingsError(str(error)) from None
-    return AlertmanagerConfig(route, receivers, rules, resolve_ns)
+    ignored = (
+        *other_fields(document, "global route inhibit_rules receivers"),
+        *(f"{way.kind}_configs" for ways in receivers.values() for way in ways if not way.url),
+    )
+    return AlertmanagerConfig(route, receivers, rules, resolve_ns, ignored)
 
 
 def _route(document: dict[str, Any], above: dict[str, Any], path: str, receivers: Mapping[str, object]) -> AlertRoute:

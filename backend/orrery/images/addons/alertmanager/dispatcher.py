@@ -89,6 +89,13 @@ class Dispatcher:
         if not group.has_flushed and alert.starts_ns + route.wait_ns < now_ns:
             self._flush_in(group, 0)
 
+    def clear(self) -> None:
+        """Drops the groups, but remembers what was sent."""
+        for group in self.groups.values():
+            if group.timer is not None:
+                group.timer.cancel()
+        self.groups = {}
+
     def _flush_in(self, group: AlertGroup, delay_ns: int) -> None:
         if group.timer is not None:
             group.timer.cancel()
@@ -110,7 +117,7 @@ class Dispatcher:
         for key, alert in alerts.items():
             if alert.is_resolved(now_ns) and group.alerts.get(key) is alert:
                 del group.alerts[key]
-        if not group.alerts and group.timer is not None:
+        if not group.alerts and group.timer is not None and self.groups.get(group.key) is group:
             group.timer.cancel()
             del self.groups[group.key]
 

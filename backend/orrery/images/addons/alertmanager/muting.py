@@ -14,7 +14,7 @@ class Muting:
     def __init__(self, alerts: AlertStore, silences: Silences, rules: tuple[InhibitRule, ...]) -> None:
         self._alerts = alerts
         self._silences = silences
-        self._rules = rules
+        self.rules = rules
 
     def mutes(self, labels: Labels, now_ns: int) -> bool:
         return bool(self._inhibited_by(labels, now_ns) or self._silences.of(labels))
@@ -27,7 +27,7 @@ class Muting:
 
     def _inhibited_by(self, labels: Labels, now_ns: int) -> list[str]:
         """The fingerprint of the alert that inhibits one with these labels."""
-        for rule in self._rules:
+        for rule in self.rules:
             if not match_all(rule.target, labels):
                 continue
             both = match_all(rule.source, labels)  # then it is not inhibited by others that are on both sides

@@ -17,7 +17,7 @@ from orrery.images.addons.alertmanager.matchers import Matcher, match_all, match
 from orrery.images.addons.alertmanager.muting import Muting
 from orrery.images.addons.alertmanager.notifying import Notifier
 from orrery.images.addons.alertmanager.silences import Silences, shown_silence
-from orrery.images.addons.settings import SettingsError
+from orrery.images.addons.settings import SettingsError, reload_page
 from orrery.kernel import Fatal, Process
 from orrery.machinery.time import format_micro_time
 from orrery.node.traffic.network import PodNetwork
@@ -44,12 +44,13 @@ class Alertmanager:
         execution = Execution(process, (), len, len, launch.ip, launch.pod, launch.image, launch.read)
         notifier = Notifier(process, network, execution, f"{launch.namespace}/{launch.pod}")
         self._dispatcher = Dispatcher(
-            process, lambda name: self._configuration.receivers[name],
+            process, lambda name: self._configuration.receivers.get(name, ()),
             lambda alert, now_ns: self._muting.mutes(alert.labels, now_ns), notifier.send,
         )
 
     async def run(self) -> None:
         self._launch.serve(PORT, self.answer)
+        self._launch.on_hangup(self._reload)
         self._process.log(f'level=INFO msg="Listening on" address=[::]:{PORT}')
         await self._process.event().wait()
 
@@ -59,9 +60,25 @@ class Alertmanager:
         try:
             if text is None and path != FILE:
                 raise SettingsError(f"open {path}: no such file or directory")
-            return text or USUAL, configuration(text or USUAL)
+            found = configuration(text or USUAL)
         except SettingsError as error:
             raise Fatal(f'level=ERROR msg="Loading configuration file failed" file={path} err="{error}"') from None
+        self._launch.ignore(found.ignored)
+        return text or USUAL, found
+
+    def _reload(self) -> str:
+        """Returns why it keeps the old configuration, or ""."""
+        try:
+            self._text, self._configuration = self._read_configuration()
+        except Fatal as error:
+            self._process.log(str(error), "error")
+            return str(error)
+        self._muting.rules = self._configuration.inhibit_rules
+        self._dispatcher.clear()
+        for alert in self._alerts.firing(self._process.wall_ns()):
+            self._route(alert)
+        self._process.log('level=INFO msg="Completed loading of configuration file"')
+        return ""
 
     # -- the API: https://github.com/prometheus/alertmanager/blob/main/api/v2/openapi.yaml
 
@@ -77,6 +94,8 @@ class Alertmanager:
         match parts.path:
             case "/-/healthy" | "/-/ready":
                 return HttpPage(code=200, text="OK")
+            case "/-/reload":
+                return reload_page(request, self._reload)
             case "/metrics":
                 firing = len(self._alerts.firing(now_ns))
                 return HttpPage(code=200, text=f'alertmanager_build_info{{version="{VERSION}"}} 1\n'
@@ -129,9 +148,12 @@ class Alertmanager:
             except ValueError as error:
                 problems.append(str(error))
                 continue
-            for route in self._configuration.route.match(alert.labels):
-                self._dispatcher.put(alert, route)
+            self._route(alert)
         return _json("; ".join(problems), 400) if problems else HttpPage(code=200, text="")
+
+    def _route(self, alert: Alert) -> None:
+        for route in self._configuration.route.match(alert.labels):
+            self._dispatcher.put(alert, route)
 
     def _status(self) -> dict[str, Any]:
         return {

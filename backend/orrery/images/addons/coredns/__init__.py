@@ -35,6 +35,7 @@ async def _main(process: Process, launch: Launch) -> int:
 
 IMAGES = (
     program_image(
-        "registry.k8s.io/coredns/coredns", 19, Executable("coredns", _main), stop_ns=5 * SECOND, tags="v1.6-14+.0-10"
+        "registry.k8s.io/coredns/coredns", 19, Executable("coredns", _main, flags="conf"), stop_ns=5 * SECOND,
+        tags="v1.6-14+.0-10",
     ),
 )

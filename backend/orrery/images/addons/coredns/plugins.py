@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import replace
 
 from orrery.client import ApiClient, Informer
@@ -13,7 +13,7 @@ from orrery.images.addons.coredns.services import ServiceRecords
 from orrery.kernel import SECOND, Process
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, PODS, SERVICES
-from orrery.userland.dns import NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord, address_record
+from orrery.userland.dns import DNS_PORT, NOERROR, NXDOMAIN, SERVFAIL, DnsAnswer, DnsRecord, address_record
 
 CACHE_S, MAX_CACHE = 3600, 9984  # the longest time and the most answers that `cache` keeps by default
 MAX_TTL_S = 3600
@@ -24,9 +24,32 @@ _KUBERNETES_OPTIONS = (
     "ignore", "kubeconfig", "labels", "multicluster", "namespace_labels", "namespaces", "noendpoints", "pods",
     "startup_timeout", "tls", "ttl",
 )
+_FOLLOWED = {
+    "cache": "disable", "forward": "except max_fails max_concurrent", "health": "lameduck",
+    "kubernetes": "pods ttl fallthrough endpoint_pod_names", "hosts": "fallthrough",
+    **dict.fromkeys(("errors", "loadbalance", "log", "loop", "prometheus", "ready", "reload", "rewrite"), ""),
+}  # the plugins that have an effect, with such options
 
 Ask = Callable[[Question], Awaitable[DnsAnswer]]
 """Raises PluginFailure."""
+
+
+def not_simulated(block: ServerBlock) -> Iterator[str]:
+    """The port, plugins and options of a server block that have no effect."""
+    if block.port != DNS_PORT:
+        yield f"port {block.port}"
+    for plugin in (*block.plugins.values(), *block.forwards):
+        if plugin.name not in _FOLLOWED:
+            yield plugin.name
+            continue
+        options = (one.name for one in plugin.options if plugin.name != "hosts" or not _is_entry(one))
+        yield from (f"{plugin.name} {name}" for name in options if name not in _FOLLOWED[plugin.name].split())
+        if plugin.name == "hosts":
+            yield from (f"hosts {path}" for path in plugin.arguments[:1])
+
+
+def _is_entry(line: Directive) -> bool:
+    return line.name[:1].isdigit() or ":" in line.name
 
 
 class ServiceCaches:
@@ -167,7 +190,7 @@ class PluginChain:
 
     def _hosts(self, directive: Directive, then: Ask) -> Ask:
         """Entries as in /etc/hosts: an address and its names."""
-        entries = [one for one in directive.options if one.name[:1].isdigit() or ":" in one.name]
+        entries = filter(_is_entry, directive.options)
         known = [address_record(zone_of(name), entry.name, 3600) for entry in entries for name in entry.arguments]
         falls_through = directive.option("fallthrough") is not None
 

@@ -8,7 +8,7 @@ from orrery.client import ApiClient
 from orrery.images.addons.coredns.corefile import CorefileError, ServerBlock, covers, parse
 from orrery.images.addons.coredns.forward import AskServer, Forwarder, PluginFailure, Question
 from orrery.images.addons.coredns.metrics import GO_VERSION, MISSING, VERSION, DnsMetrics
-from orrery.images.addons.coredns.plugins import PluginChain, ServiceCaches
+from orrery.images.addons.coredns.plugins import PluginChain, ServiceCaches, not_simulated
 from orrery.images.addons.coredns.services import service_of
 from orrery.images.addons.events import NameAnswered
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
@@ -84,6 +84,7 @@ class CoreDns:
                 Forwarder(self._process, self._launch, one, self._ask_server, self._metrics) for one in block.forwards
             ], self._metrics) for block in blocks
         ]
+        self._launch.ignore(name for block in blocks for name in not_simulated(block))
         return sorted(chains, key=lambda chain: -max(len(zone) for zone in chain.block.zones))
 
     def _has(self, plugin: str) -> bool:

@@ -37,15 +37,22 @@ async def _gateways(process: Process, launch: Launch) -> int:
     return 0
 
 
+_CONTROLLER = Executable(_AGENT, _controller, (10254,), (443, 8443), flags=(
+    "controller-class ingress-class watch-ingress-without-class publish-service enable-metrics election-id "
+    "validating-webhook validating-webhook-certificate validating-webhook-key"
+))
+_CERTGEN = Executable(
+    "kube-webhook-certgen", _certgen, flags="secret-name namespace host webhook-name patch-validating patch-mutating"
+)
 IMAGES = (
     program_image(
-        "registry.k8s.io/ingress-nginx/controller", 105, Executable(_AGENT, _controller, (10254,), (443, 8443)),
+        "registry.k8s.io/ingress-nginx/controller", 105, _CONTROLLER,
         entrypoint=(), cmd=(f"/{_AGENT}",), base="busybox", user="www-data",
         account="www-data 101 101 /usr/local/nginx /sbin/nologin",
     ),
     program_image(
-        "registry.k8s.io/ingress-nginx/kube-webhook-certgen", 23, Executable("kube-webhook-certgen", _certgen),
+        "registry.k8s.io/ingress-nginx/kube-webhook-certgen", 23, _CERTGEN,
         user="65532",
     ),
-    program_image(f"orrery.dev/{PROGRAM}", 12, Executable(PROGRAM, _gateways)),
+    program_image(f"orrery.dev/{PROGRAM}", 12, Executable(PROGRAM, _gateways, flags="controller-name")),
 )

@@ -16,7 +16,7 @@ from orrery.client import ApiClient, EventRecorder, Informer
 from orrery.client.events import LoopStarted, Reconciled, WorkChanged
 from orrery.images.addons.ingress.backends import ServiceBackends
 from orrery.images.addons.ingress.metrics import IngressMetrics
-from orrery.images.addons.ingress.routing import IngressPath, IngressRules, build_routes
+from orrery.images.addons.ingress.routing import IngressPath, IngressRules, build_routes, other_annotations
 from orrery.kernel import SECOND, Process, RpcError, localized, sleep
 from orrery.machinery.expressions.regex import UnsupportedPattern
 from orrery.machinery.ip_families import with_port, without_port
@@ -81,6 +81,7 @@ class IngressController:
             self._process.kernel.cause = self._cause
             mine = [ingress for ingress in self._ingresses.cache.list() if self._is_mine(ingress)]
             before, self.routes = self.routes, build_routes(mine)
+            self._launch.ignore(name for ingress in mine for name in other_annotations(ingress))
             if before != self.routes:
                 self._metrics.count_reload()
             self._synced = {uid: self._synced[uid] for uid in map(uid_of, mine) if uid in self._synced}
@@ -227,7 +228,9 @@ class IngressController:
                 for other in self.routes.hosts.get(host, ()):
                     if (other.path, other.kind) == (route.path, route.kind) and other.ingress != key_of(ingress):
                         where = f'host "{host or "_"}" and path "{route.path}"'
-                        return f"{where} is already defined in ingress {other.ingress}"
+                        is_canary = any(name.endswith("/canary") for name in other_annotations(ingress))
+                        note = " ([orrery] canary Ingresses are not simulated)" * is_canary
+                        return f"{where} is already defined in ingress {other.ingress}{note}"
         return ""
 
 

@@ -107,6 +107,8 @@ class GatewayController:
         routes = [(each.resource, route) for each in self._routes for route in each.cache.list()]
         parents = [self._attach({**route, "kind": kind.kind}, mine) for kind, route in routes]
         self._listen(list(mine.values()))
+        attached = (route for each in self._attached.values() for route in each.values())
+        self._launch.ignore(name for route in attached for name in rules.not_simulated(route))
         for one in classes.values():
             await self._report(GATEWAYCLASSES, one, {"conditions": self._conditions(one, one, Accepted="")})
         for one in mine.values():

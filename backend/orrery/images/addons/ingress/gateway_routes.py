@@ -8,13 +8,14 @@ headers. Source: the specification at gateway-api.sigs.k8s.io.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 from urllib.parse import parse_qsl
 
 from orrery.images.addons.ingress.routing import Backend
 from orrery.machinery.objects import Object, dig, key_of, name_of, namespace_of
 from orrery.machinery.resource import Resource
+from orrery.node.ignored import other_fields
 
 GROUP = "gateway.networking.k8s.io"
 GATEWAYCLASSES = Resource(GROUP, "v1", "gatewayclasses", "gatewayclass", "GatewayClass", False)
@@ -83,6 +84,18 @@ def covers(hostname: str, host: str) -> bool:
 
 def _specificity(hostname: str) -> tuple[bool, int]:
     return bool(hostname) and not hostname.startswith("*"), len(hostname)
+
+
+def not_simulated(route: Object) -> Iterator[str]:
+    """What the published definitions allow in a route, beyond Orrery's own."""
+    for rule in route["spec"].get("rules") or ():
+        yield from other_fields(rule, "name matches backendRefs")
+        for each in rule.get("backendRefs") or ():
+            yield from other_fields(each, "group kind name namespace port weight")
+        for match in rule.get("matches") or ():
+            parts = (match.get("path"), match.get("method"), *match.get("headers", ()), *match.get("queryParams", ()))
+            if any(isinstance(part, Mapping) and part.get("type") == "RegularExpression" for part in parts):
+                yield "RegularExpression"
 
 
 def backend_problem(route: Object, reference: Object, exists: Callable[[str, str], object]) -> str:

@@ -117,6 +117,12 @@ def build_routes(ingresses: Iterable[Object]) -> IngressRules:
     return routes
 
 
+def other_annotations(ingress: Object) -> list[str]:
+    """Those for the controller that have no effect."""
+    followed = [f"{_ANNOTATION}{name}" for name in ("rewrite-target", "use-regex", "ssl-redirect")]
+    return [name for name in annotations_of(ingress) if name.startswith(_ANNOTATION) and name not in followed]
+
+
 def _route(ingress: Object, path: Object) -> IngressPath | None:
     backend, settings = backend_of(namespace_of(ingress), path.get("backend") or {}), annotations_of(ingress)
     if backend is None:

@@ -43,6 +43,11 @@ async def _agent(process: Process, launch: Launch) -> int:
 
 
 IMAGES = (
-    anywhere("proxy-server", executable=Executable("proxy-server", _server)),
-    anywhere("proxy-agent", executable=Executable("proxy-agent", _agent)),
+    anywhere("proxy-server", executable=Executable("proxy-server", _server, flags=(
+        "kubeconfig mode uds-name server-port server-count agent-port health-port agent-namespace "
+        "agent-service-account authentication-audience"
+    ))),
+    anywhere("proxy-agent", executable=Executable(
+        "proxy-agent", _agent, flags="proxy-server-host proxy-server-port health-server-port service-account-token-path"
+    )),
 )

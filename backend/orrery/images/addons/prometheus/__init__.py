@@ -31,9 +31,10 @@ async def _main(process: Process, launch: Launch) -> int:
     return 0
 
 
+_PROGRAM = Executable("prometheus", _main, (9090,), flags="config.file storage.tsdb.path web.enable-lifecycle")
 IMAGES = tuple(
     program_image(
-        f"{where}/prometheus", 115, Executable("prometheus", _main, (9090,)), entrypoint=("/bin/prometheus",),
+        f"{where}/prometheus", 115, _PROGRAM, entrypoint=("/bin/prometheus",),
         cmd=("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"), tags=tags,
         base="busybox", system="busybox", user="nobody", tools=("promtool",), commands={"promtool": promtool},
         imitation=Imitation(usage=ServerUsage(70, 35, 6, 3000)),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Literal
 
@@ -45,6 +45,13 @@ class Alerts:
         self._store = store
         self._known: dict[int, dict[object, RuleAlert]] = {}  # by rule
         self.problems: dict[int, str] = {}
+
+    def keep(self, rules: Iterable[Rule], time_ms: int) -> None:
+        """Forgets all other rules, and ends their series."""
+        kept = [*map(id, rules)]
+        self._known = {key: alerts for key, alerts in self._known.items() if key in kept}
+        self.problems = {}
+        self._store.end_others([("rule", key) for key in kept], lambda origin: type(origin) is tuple, time_ms)
 
     def of(self, rule: Rule) -> list[RuleAlert]:
         """The rule's alerts that are not resolved."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from hashlib import md5
 from typing import Any, NamedTuple
@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from orrery.images.addons.prometheus.promql import QueryError, duration_ms, read
 from orrery.images.addons.settings import SettingsError, check_fields, read_settings
 from orrery.kernel import MILLISECOND
+from orrery.node.ignored import other_fields
 
 ROLES = ("node", "pod", "service", "endpoints", "endpointslice", "ingress")
 _FIELDS = """
@@ -29,6 +30,10 @@ native_histogram_bucket_limit native_histogram_min_bucket_factor keep_dropped_ta
 metric_name_escaping_scheme extra_scrape_metrics
 """
 _MANAGER_FIELDS = f"{_CLIENT_FIELDS} api_version path_prefix timeout alert_relabel_configs sigv4"
+_FOLLOWED_JOB_FIELDS = """
+job_name scrape_interval metrics_path scheme static_configs kubernetes_sd_configs relabel_configs api_version
+path_prefix bearer_token_file tls_config
+"""
 ACTIONS = (
     "replace", "keep", "drop", "keepequal", "dropequal", "hashmod", "labelmap", "labeldrop", "labelkeep", "lowercase",
     "uppercase",
@@ -99,6 +104,7 @@ class PrometheusConfig:
     groups: tuple[RuleGroup, ...]
     evaluation_ns: int
     alertmanagers: tuple[Job, ...] = ()
+    ignored: tuple[str, ...] = ()
 
 
 USUAL = """\
@@ -129,7 +135,19 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Prometheu
     patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in map(str, document.get("rule_files") or ())]
     chosen = [path for path in sorted(files) if any(_glob(pattern).fullmatch(path) for pattern in patterns)]
     groups = tuple(group for path in chosen for group in _groups(path, files[path]))
-    return PrometheusConfig(jobs, groups, evaluation_ns, alertmanagers)
+    return PrometheusConfig(jobs, groups, evaluation_ns, alertmanagers, tuple(_not_simulated(document)))
+
+
+def _not_simulated(document: Mapping[str, Any]) -> Iterator[str]:
+    """It always shows its ServiceAccount's token and trusts every certificate, as the usual settings for both say."""
+    yield from other_fields(document, "global rule_files scrape_configs alerting")
+    yield from other_fields(document.get("global"), "scrape_interval evaluation_interval")
+    yield from other_fields(document.get("alerting"), "alertmanagers")
+    managers = (document.get("alerting") or {}).get("alertmanagers") or ()
+    for job in (*(document.get("scrape_configs") or ()), *managers):
+        yield from other_fields(job, _FOLLOWED_JOB_FIELDS)
+        for discovery in job.get("kubernetes_sd_configs") or ():
+            yield from other_fields(discovery, "role namespaces")
 
 
 def _glob(pattern: str) -> re.Pattern[str]:

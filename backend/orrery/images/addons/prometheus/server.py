@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
@@ -19,8 +20,8 @@ from orrery.images.addons.prometheus.promql import QueryError
 from orrery.images.addons.prometheus.scraping import ScrapeError, Scraper
 from orrery.images.addons.prometheus.series import Labels, Series, SeriesStore
 from orrery.images.addons.prometheus.targets import ScrapeTarget, Targets
-from orrery.images.addons.settings import SettingsError
-from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
+from orrery.images.addons.settings import SettingsError, reload_page
+from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, Task, sleep
 from orrery.machinery.time import format_time
 from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Launch
@@ -42,30 +43,68 @@ class Prometheus:
         self._known: dict[ScrapeTarget, dict[str, Series]] = {}  # by how a target writes them
         self._errors: dict[ScrapeTarget, str] = {}  # of the last time; "" if it answered
         self._configuration = PrometheusConfig((), (), 0)
-        self._targets = Targets(api, ())
+        self._targets = Targets(api)
+        self._tasks: list[Task] = []
         self._traced_errors: dict[ScrapeTarget, str] = {}
         self._traced_alerts: list[tuple[str, str, str]] | None = None
 
     async def run(self) -> None:
-        path = self._launch.flag("config.file") or FILE
-        text = self._launch.read(path)
-        if text is None and self._launch.flag("config.file") not in (None, FILE):
+        self._use(self._read_configuration())
+        self._launch.serve(PORT, self.answer)
+        self._launch.on_hangup(self._reload)
+        self._process.log('level=INFO msg="Server is ready to receive web requests."')
+        await self._process.event().wait()
+
+    def _read_configuration(self) -> PrometheusConfig:
+        """Raises Fatal."""
+        launch = self._launch
+        path = launch.flag("config.file") or FILE
+        text = launch.read(path)
+        if text is None and path != FILE:
             raise _refused(path, f"open {path}: no such file or directory")
+        folders = dict.fromkeys(each.rpartition("/")[0] for each in launch.files)
+        paths = (f"{folder}/{name}" for folder in folders for name in launch.entries(folder))
+        files = {each: found for each in paths if (found := launch.read(each)) is not None}
         try:
-            self._configuration = configuration(text or USUAL, self._launch.files, path.rpartition("/")[0])
+            return configuration(text or USUAL, files, path.rpartition("/")[0])
         except SettingsError as error:
             raise _refused(path, str(error)) from None
-        self._launch.serve(PORT, self.answer)
-        self._process.log('level=INFO msg="Server is ready to receive web requests."')
-        managers = self._configuration.alertmanagers
-        self._targets = Targets(self._api, (*self._configuration.jobs, *managers))
-        self._notifier = AlertSender(self._process, self._scraper, self._launch.pod, self._configuration.evaluation_ns)
+
+    def _reload(self) -> str:
+        """Returns why it keeps the old configuration, or ""."""
+        try:
+            self._use(self._read_configuration())
+        except Fatal as error:
+            self._process.log(str(error), "error")
+            return str(error)
+        self._process.log('level=INFO msg="Completed loading of configuration file"')
+        return ""
+
+    def _use(self, new: PrometheusConfig) -> None:
+        """Rules that have not changed keep their alerts, and jobs that are gone lose their targets."""
+        old = [rule for group in self._configuration.groups for rule in group.rules]
+        groups = tuple(
+            group._replace(rules=tuple(old.pop(old.index(rule)) if rule in old else rule for rule in group.rules))
+            for group in new.groups
+        )
+        self._alerts.keep((rule for group in groups for rule in group.rules), self._now_ms())
+        for job in self._configuration.jobs:
+            if all(job.name != each.name for each in new.jobs):
+                self._keep_targets(job, [])
+        self._configuration = replace(new, groups=groups)
+        self._launch.ignore(new.ignored)
+        self._targets.follow((*new.jobs, *new.alertmanagers))
         self._trace_alerts()
+        for task in self._tasks:
+            task.kill()
+        self._tasks = [self._process.spawn(self._begin(), name="targets")]
+
+    async def _begin(self) -> None:
+        process, found = self._process, self._configuration
+        notifier = AlertSender(process, self._scraper, self._launch.pod, found.evaluation_ns)
         await self._targets.start()
-        async with self._process.task_group() as group:
-            for job in self._configuration.jobs:
-                group.spawn(self._scrape(job), name=f"scrape {job.name}")
-            group.spawn(self._evaluate(), name="rules")
+        self._tasks += [process.spawn(self._scrape(job), name=f"scrape {job.name}") for job in found.jobs]
+        self._tasks.append(process.spawn(self._evaluate(notifier), name="rules"))
 
     def _now_ms(self) -> int:
         return self._process.wall_ns() // MILLISECOND
@@ -77,12 +116,17 @@ class Prometheus:
             async with self._process.task_group() as group:
                 for target in targets:
                     group.spawn(self._read(target), name=target.url)
-            self._store.end_others(targets, lambda one: isinstance(one, ScrapeTarget) and one.labels["job"] == job.name,
-                                   self._now_ms())
-            for gone in [each for each in self._errors if each.labels["job"] == job.name and each not in targets]:
-                del self._errors[gone], self._known[gone]
-            self._trace_targets()
+            self._keep_targets(job, targets)
             await sleep(max(SECOND, begin_ns + job.interval_ns - self._process.now_ns))
+
+    def _keep_targets(self, job: Job, targets: list[ScrapeTarget]) -> None:
+        """Forgets the job's other targets."""
+        self._store.end_others(
+            targets, lambda one: isinstance(one, ScrapeTarget) and one.labels["job"] == job.name, self._now_ms()
+        )
+        for gone in [each for each in self._errors if each.labels["job"] == job.name and each not in targets]:
+            del self._errors[gone], self._known[gone]
+        self._trace_targets()
 
     async def _read(self, target: ScrapeTarget) -> None:
         begin_ns, begin_ms = self._process.now_ns, self._now_ms()
@@ -104,7 +148,7 @@ class Prometheus:
         samples += [(self._store.series({**own, NAME: name}), value) for name, value in results.items()]
         self._store.put(target, begin_ms, samples)
 
-    async def _evaluate(self) -> None:
+    async def _evaluate(self, notifier: AlertSender) -> None:
         while True:
             await sleep(self._configuration.evaluation_ns)
             self._process.kernel.cause = NO_CAUSE
@@ -112,7 +156,7 @@ class Prometheus:
                 self._alerts.evaluate(group, self._now_ms())
                 due = [*self._alerts.take_due(group, self._now_ms())]
                 if due:
-                    self._notifier.send(due, self._alertmanagers())
+                    notifier.send(due, self._alertmanagers())
             self._trace_alerts()
 
     def _trace_targets(self) -> None:
@@ -145,6 +189,10 @@ class Prometheus:
                 return HttpPage(code=200, text="Prometheus Server is Healthy.\n")
             case "/-/ready":
                 return HttpPage(code=200, text="Prometheus Server is Ready.\n")
+            case "/-/reload" if "--web.enable-lifecycle" in self._launch.arguments:
+                return reload_page(request, self._reload)
+            case "/-/reload":
+                return HttpPage(code=403, text="Lifecycle API is not enabled.")
             case "/metrics":
                 return HttpPage(code=200, text='prometheus_build_info{version="3.7.0"} 1\n')
             case "/api/v1/query":

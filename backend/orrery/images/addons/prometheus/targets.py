@@ -15,6 +15,7 @@ from orrery.images.addons.prometheus.config import Discovery, Job, relabelled
 from orrery.machinery.ip_families import with_port
 from orrery.machinery.kinds.ingresses import INGRESSES
 from orrery.machinery.objects import Document, annotations_of, dig, labels_of, name_of, namespace_of, pod_is_ready
+from orrery.machinery.resource import Resource
 from orrery.machinery.resources import ENDPOINTSLICES, NODES, PODS, SERVICES
 
 META = "__meta_kubernetes_"
@@ -39,11 +40,14 @@ class ScrapeTarget(NamedTuple):
 class Targets:
     """The targets of all jobs, from the caches of informers."""
 
-    def __init__(self, api: ApiClient, jobs: tuple[Job, ...]) -> None:
-        roles = {each.role for job in jobs for each in job.discoveries}
-        self._informers = {
-            resource: Informer(api, resource, quiet=True) for role in sorted(roles) for resource in _RESOURCES[role]
-        }
+    def __init__(self, api: ApiClient) -> None:
+        self._api = api
+        self._informers: dict[Resource, Informer] = {}
+
+    def follow(self, jobs: tuple[Job, ...]) -> None:
+        for role in sorted({each.role for job in jobs for each in job.discoveries}):
+            for resource in (each for each in _RESOURCES[role] if each not in self._informers):
+                self._informers[resource] = Informer(self._api, resource, quiet=True)
 
     async def start(self) -> None:
         for informer in self._informers.values():

@@ -34,6 +34,8 @@ async def _topology(process: Process, launch: Launch) -> dict[str, str]:
 
 
 IMAGES = (
-    program_image("orrery.dev/csi-driver", 24, Executable("csi-driver", partial(csi_driver, _topology))),
+    program_image("orrery.dev/csi-driver", 24, Executable(
+        "csi-driver", partial(csi_driver, _topology), flags="driver-name volume-limit",
+    )),
     *sidecars.IMAGES,
 )

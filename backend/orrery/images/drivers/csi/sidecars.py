@@ -30,7 +30,6 @@ Sidecar = Callable[[Process, ApiClient, Ask, str], Awaitable[None]]
 
 
 async def _provisioner(process: Process, launch: Launch) -> int:
-    """Flags: ``--driver-name``, ``--leader-election``, ``--default-fstype``, ``--provisioner``."""
     api = launch.client(process, "csi-provisioner")
     elects = any(each in ("--leader-election", "--leader-election=true") for each in launch.arguments)
     namespace = launch.namespace if elects else ""
@@ -41,7 +40,6 @@ async def _provisioner(process: Process, launch: Launch) -> int:
 
 
 async def _sidecar(name: str, work: Sidecar, process: Process, launch: Launch) -> int:
-    """Flag: ``--driver-name``."""
     api = launch.client(process, name)
     ask = _driver(process, launch)
     await work(process, api, ask, launch.flag("driver-name") or DRIVER)
@@ -66,14 +64,15 @@ def _driver(process: Process, launch: Launch) -> Ask:
     return ask
 
 
+_FLAGS = "driver-name csi-address v"
 IMAGES = tuple(
-    program_image(f"registry.k8s.io/sig-storage/{name}", mib, Executable(name, main, ports))
-    for name, mib, main, ports in list[tuple[str, int, Program, tuple[int, ...]]]((
-        ("csi-provisioner", 29, _provisioner, (8080,)),
-        ("csi-attacher", 28, partial(_sidecar, "csi-attacher", attach), (8081,)),
-        ("csi-resizer", 28, partial(_sidecar, "csi-resizer", resize), (8082,)),
-        ("csi-snapshotter", 28, partial(_sidecar, "csi-snapshotter", take_snapshots), (8083,)),
-        ("snapshot-controller", 26, _snapshot_controller, (8080,)),
-        ("csi-node-driver-registrar", 12, csi_registrar, ()),
+    program_image(f"registry.k8s.io/sig-storage/{name}", mib, Executable(name, main, ports, flags=flags))
+    for name, mib, main, ports, flags in list[tuple[str, int, Program, tuple[int, ...], str]]((
+        ("csi-provisioner", 29, _provisioner, (8080,), f"{_FLAGS} leader-election default-fstype provisioner"),
+        ("csi-attacher", 28, partial(_sidecar, "csi-attacher", attach), (8081,), _FLAGS),
+        ("csi-resizer", 28, partial(_sidecar, "csi-resizer", resize), (8082,), _FLAGS),
+        ("csi-snapshotter", 28, partial(_sidecar, "csi-snapshotter", take_snapshots), (8083,), _FLAGS),
+        ("snapshot-controller", 26, _snapshot_controller, (8080,), "v"),
+        ("csi-node-driver-registrar", 12, csi_registrar, (), "csi-address kubelet-registration-path v"),
     ))
 )

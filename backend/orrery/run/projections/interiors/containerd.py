@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from orrery.kernel import HostCrashed
 from orrery.machinery.workloads.runtimes import PROCESSES
 from orrery.node.events import ContainerChanged, ImagePulled, NetworkPluginCalled, SandboxChanged
+from orrery.node.ignored import SettingsIgnored
 from orrery.records.interiors import ImagePart, LayerView, RuntimeContainer, SandboxPart, SetupView
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
@@ -41,6 +42,7 @@ class Runtimes(InteriorProjection):
             ContainerChanged: self._container_changed,
             NetworkPluginCalled: self._network_called,
             ImagePulled: self._pulled,
+            SettingsIgnored: self._settings_ignored,
         }
 
     def lost_power(self, event: HostCrashed) -> None:
@@ -83,8 +85,15 @@ class Runtimes(InteriorProjection):
             containers[event.container_id] = RuntimeContainer(
                 name=event.container, id=event.container_id[:DIGITS], attempt=event.attempt, image=event.image,
                 state=event.state, since_ns=event.time_ns, exit_code=event.exit_code, reason=event.reason, setup=setup,
+                ignored=before.ignored if before else (),
             )
         self._touch_sandbox(event.time_ns, event.source, number)
+
+    def _settings_ignored(self, event: SettingsIgnored) -> None:
+        for number, sandbox in self._sandboxes.get(event.source, {}).items():
+            if found := sandbox.containers.get(event.container_id):
+                sandbox.containers[event.container_id] = found.model_copy(update={"ignored": tuple(event.names)})
+                self._touch_sandbox(event.time_ns, event.source, number)
 
     def _of_container(self, event: ContainerChanged) -> str | None:
         """The sandbox of a container: the one that has it, or else the newest of its Pod."""
