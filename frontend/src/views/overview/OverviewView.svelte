@@ -206,6 +206,10 @@
     grid-area: 1 / 1 / 4 / 2;
   }
 
+  .addons :global(.fig-chips) {
+    min-width: min-content;
+  }
+
   .client {
     grid-area: client;
     min-height: 3.6em;

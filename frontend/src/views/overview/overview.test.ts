@@ -27,6 +27,12 @@ it('puts Pods on their workers, among the add-ons, or among the waiting ones', (
   expect([addons?.chips[0]?.text, waiting?.chips[0]?.text]).toEqual(['coredns', 'late']);
 });
 
+it('of many add-ons names those in trouble, and counts the rest', () => {
+  const pods = ['a', 'b', 'c', 'ingress-nginx-controller'].map((name) => pod(name, 'worker-1', 'kube-system'));
+  Object.assign(pods[3]!, { ready: false, status: 'CrashLoopBackOff' });
+  expect(drawn({ pods }).addons?.chips.map(({ text }) => text)).toEqual(['ingress-nginx', 'a', '+2']);
+});
+
 it('of many workers shows the subject and the broken ones', () => {
   const hosts = workers(50).map((each) => ({ ...each, up: each.name !== 'worker-30' }));
   const { workers: cards, others } = drawn({ hosts }, 'host:worker-44');

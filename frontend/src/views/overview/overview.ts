@@ -50,6 +50,8 @@ const MOST_WORKERS = 5;
 const MOST_BOXES = 4;
 const MOST_GHOSTS = 4;
 const MOST_NAMES = 8;
+const MOST_ADDONS = 3;
+const ADDON_LETTERS = 14;
 /** Of the workers without a frame: with more, healthy ones have no names, and then are only counted. */
 const [MOST_NAMED_OTHERS, MOST_OTHERS] = [40, 100];
 
@@ -210,9 +212,12 @@ function worker(cluster: Cluster, host: HostRecord, title: string, pods: readonl
   return { frame: border(address, title, [], { address, faint, ...state }), parts };
 }
 
-/** One chip for each program; it is the Pod that is worst off. */
+/** One chip for each program; it is the Pod that is worst off. Of many, those in trouble are named first. */
 function addonsBox(pods: readonly PodRecord[]): Box | null {
   const programs = groupBy(pods.filter((pod) => !pod.owner?.startsWith('Node/') && !isProxyPod(pod)), (pod) => shortPodName(pod).app);
-  const chips = [...programs].map(([name, all]) => ({ ...podChip(all.find(({ ready }) => !ready) ?? all[0]!), text: name }));
-  return chips.length > 0 ? box('addons', t('overview.addons'), { chips: chips.slice(0, MOST_NAMES) }) : null;
+  const chips = [...programs].map(([name, all]) => ({ ...podChip(all.find(({ ready }) => !ready) ?? all[0]!), text: middled(name.replace(/-controller$/, ''), ADDON_LETTERS) }));
+  const ordered = [...chips.filter(({ tone }) => tone !== 'ok'), ...chips.filter(({ tone }) => tone === 'ok')];
+  const rest = ordered.slice(MOST_ADDONS - 1);
+  const shown = chips.length > MOST_ADDONS ? [...ordered.slice(0, MOST_ADDONS - 1), line(`+${rest.length}`, { tone: rest[0]!.tone })] : chips;
+  return chips.length > 0 ? box('addons', t('overview.addons'), { chips: shown }) : null;
 }
