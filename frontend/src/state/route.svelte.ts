@@ -139,3 +139,6 @@ class RouteState {
 }
 
 export const route = new RouteState();
+
+/** The pictures know a Pod by its uid. */
+export const choiceOf = ({ resource, id, uid }: { resource: string; id: string; uid: string }): Choice => (resource === 'pods' ? { kind: 'pod', id: uid } : { kind: 'object', id });

@@ -4,7 +4,7 @@ import { definitions } from '../../state/definitions.svelte';
 import { iconOf } from '../../parts/icons';
 import { searchable } from '../../text/search';
 import { api } from '../../state/api';
-import { type Choice, route, VIEWS } from '../../state/route.svelte';
+import { type Choice, choiceOf, route, VIEWS } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { en } from '../../text/en';
 import { localize, t, type TextKey } from '../../text/index.svelte';
@@ -60,7 +60,7 @@ export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
   async () => (await api.atlas()).map(({ title, text, scene_title }) => finding('concept', 'atlas', title, () => sceneSearch.show(title), scene_title, text)),
   async () => (await api.pictures('')).map(({ name, title, text }) => finding('picture', 'pictures', title, () => route.set({ view: 'pictures', part: name, choice: null }), '', text, name)),
   async () =>
-    (await api.objects(store.live ? null : Math.round(store.ns))).rows.map(({ id, kind, name, namespace }) =>
-      finding('object', 'objects', name, () => route.set({ view: 'objects', choice: { kind: 'object', id } }), `${kind} ${namespace}`.trim()),
+    (await api.objects(store.live ? null : Math.round(store.ns))).rows.map((row) =>
+      finding('object', 'objects', row.name, () => route.set({ view: 'objects', choice: choiceOf(row) }), `${row.kind} ${row.namespace}`.trim()),
     ),
 ];

@@ -3,7 +3,7 @@
   import Name from '../../parts/Name.svelte';
   import { openMenu } from '../../state/menu.svelte';
   import { currentBranch } from '../../state/currentBranch.svelte';
-  import { type Choice, route } from '../../state/route.svelte';
+  import { choiceOf, route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText, secondsText } from '../../text/format';
@@ -44,8 +44,6 @@
   const shown = $derived(fitting.slice(0, MOST));
   const kind = $derived(browser.list?.kinds.find((item) => item.resource === resource));
   const now = $derived(store.second * 1e9);
-
-  const choiceOf = (row: ObjectRow): Choice => (row.resource === 'pods' ? { kind: 'pod', id: row.uid } : { kind: 'object', id: row.id });
 
   function select(row: ObjectRow): void {
     route.choose(choiceOf(row));

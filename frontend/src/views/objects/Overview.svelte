@@ -1,5 +1,6 @@
 <script lang="ts">
   import WhyPart, { WITH_STORY } from '../../inspector/WhyPart.svelte';
+  import PodStandIns from '../../inspector/PodStandIns.svelte';
   import Facts from '../../parts/Facts.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { fullName } from '../../parts/names';
@@ -13,6 +14,7 @@
   const { view, row, rows, onselect }: { view: ObjectReply; row: ObjectRow; rows: readonly ObjectRow[]; onselect: (row: ObjectRow) => void } = $props();
   const tree = $derived(family(rows, row));
   const labels = $derived(Object.entries(row.labels));
+  const pod = $derived(store.table('pod').get(`pod/${row.uid}`));
   const ICONS = { good: 'tick', bad: 'cross', moving: 'arc', unknown: 'question' } as const;
   const now = $derived(store.live ? store.second * 1e9 : store.ns);
 
@@ -42,6 +44,7 @@
 
 <div class="overview scroll grid content-start h-full gap-24 one-column page">
   {#if ['pods', 'nodes', ...WITH_STORY].includes(row.id.split('/')[1] ?? '')}<WhyPart address="object:{row.id}" state={row.revision} />{/if}
+  {#if pod}<PodStandIns {pod} />{/if}
   <section class="standing" data-testid="object-standing">
     <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.title')}</h3>
     {#if view.standing.length === 0}<p class="muted">{t('objectStatus.nothing')}</p>
