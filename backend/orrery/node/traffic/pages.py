@@ -16,7 +16,7 @@ def page(running: Running, port: int, request: Request) -> HttpPage | None:
     """The answer of a container; None: it closes the connection without one."""
     answer = _answer(running, port, request)
     if answer is not None and running.ignores:
-        answer = replace(answer, note=f"[orrery] {running.launch.pod}: {running.ignores}\n")
+        answer = replace(answer, note=f"[orrery] {running.launch.pod}: {running.ignores}\n{answer.note}")
     return encrypted(running, port, request, answer)
 
 

@@ -24,10 +24,12 @@ Ask = Callable[[dict[str, Any]], dict[str, Any]]
 
 
 class DatabaseReply(NamedTuple):
-    """``text``: the answer. ``tells``: queries that the database sends to others then: host, port and body."""
+    """``text``: the answer. ``tells``: queries that the database sends to others then: host, port and body. ``note``:
+    a line for the person at the client."""
 
     text: str
     tells: tuple[tuple[str, str, str], ...] = ()
+    note: str = ""
 
 
 Database = Callable[[ServerContainer, str], DatabaseReply | None]
@@ -56,7 +58,7 @@ def database(
         if reply is None:
             return None
         tells = tuple((COMMAND, host, port, "replicate", body) for host, port, body in reply.tells)
-        return HttpPage(code=200, text=reply.text, tells=tells)
+        return HttpPage(code=200, text=reply.text, tells=tells, note=reply.note)
 
     def wire(container: ServerContainer, send: Callable[[bytes], object]) -> Callable[[bytes], bool]:
         def ask(query: dict[str, Any]) -> dict[str, Any]:

@@ -27,6 +27,14 @@ _ASSIGNMENT = re.compile(rf"""`?(\w+)`?\s*=\s*({_QUOTED}|[^,]+)(?:,|$)""")
 _SUM = re.compile(r"`?(\w+)`?\s*([-+])\s*(\d{1,18})")
 _NUMBERED = re.compile(r"\b(?:serial|bigserial|smallserial|auto_increment|generated\s.*\bidentity)\b", re.IGNORECASE)
 _KEYS = ("primary", "key", "unique", "index", "constraint", "foreign", "check")
+_REAL = re.compile(
+    r"(select|insert|update|delete|create|drop|alter|show|desc|describe|explain|with|truncate|rename|replace|revoke|"
+    r"rollback|call|stop|start|reset|change|lock|unlock|load|copy|kill|optimize|analyze|check)\b", re.IGNORECASE,
+)
+_MATTERS = re.compile(
+    r"(set\s+(global|persist|password)|revoke|rollback|truncate|alter|(create|drop)\s+(user|view)|"
+    r"grant(?!\s+all\b))\b", re.IGNORECASE,
+)
 Row = list[Any]
 
 
@@ -37,7 +45,7 @@ class SqlError(Exception):
 @dataclass(slots=True)
 class Result:
     """``columns`` None: the statement has no table as its result. ``database``: the one that is used from now on.
-    ``verb``: what was done, with ``count`` rows."""
+    ``verb``: what was done, with ``count`` rows. ``is_ignored``: it would have an effect in the real server."""
 
     columns: list[str] | None = None
     rows: list[Row] = field(default_factory=list)
@@ -45,6 +53,7 @@ class Result:
     writes: bool = False
     verb: str = ""
     count: int = 0
+    is_ignored: bool = False
 
 
 Tables = dict[str, dict[str, dict[str, Any]]]
@@ -81,6 +90,8 @@ class SqlEngine:
                 result.database = result.database or database
                 result.verb = result.verb or " ".join(text.split()[:2 if found[0][:1] in "cCdD" else 1]).upper()
                 return result
+        if _REAL.match(text):
+            raise _not_simulated(text)
         raise self._error("syntax", near=text[:80], word=(text.split() or [""])[0])
 
     def _error(self, kind: str, **values: object) -> SqlError:
@@ -195,7 +206,7 @@ class SqlEngine:
                 at, sign = self._place(table, found[1]), " ".join(found[2].lower().split())
                 tests.append(_comparison(at, sign, self._value(found[3])))
             elif part.strip():
-                raise self._error("syntax", near=part.strip()[:80], word=part.split()[0])
+                raise _not_simulated(part)
         return lambda row: all(test(row) for test in tests)
 
     def _place(self, table: dict[str, Any], column: str) -> int:
@@ -224,6 +235,8 @@ class SqlEngine:
             text = (part[3] or "").strip()
             if re.fullmatch(r"[a-zA-Z_]\w*", text) and text.lower() not in self._functions:
                 raise self._error("unknown column", column=text)
+            if text and not re.fullmatch(r"-?[\d.]+", text) and text.lower() not in self._functions:
+                raise _not_simulated(text)
         titles = [self._dialect.title(part[0].strip(" ,'\"")) for part in parts]
         return Result(titles, [[self._constant(part) for part in parts]], count=1)
 
@@ -254,7 +267,22 @@ class SqlEngine:
         return before + number if isinstance(before, int) else None
 
     def _nothing(self, found: re.Match[str]) -> Result:
-        return Result()
+        return Result(is_ignored=matters(found[0]))
+
+
+def matters(statement: str) -> bool:
+    """Whether somebody could notice that a statement was only accepted."""
+    return _MATTERS.match(statement) is not None
+
+
+def note_on(results: Iterable[Result]) -> str:
+    """The line that tells a client of statements without effect."""
+    verbs = ", ".join(dict.fromkeys(each.verb for each in results if each.is_ignored))
+    return verbs and f"[orrery] accepted, but the effect is not simulated: {verbs}\n"
+
+
+def _not_simulated(text: str) -> SqlError:
+    return SqlError(f"ERROR: [orrery] this SQL is not simulated, or has a mistake: {text.strip()[:80]}")
 
 
 def _sortable(value: Any) -> tuple[int, int, str]:

@@ -12,7 +12,7 @@ import orjson
 from orrery.images.apps.databases.dialects import MYSQL
 from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
-from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
+from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, note_on, statements
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.shell.interpreter import Shell
@@ -25,6 +25,10 @@ _OPTION = re.compile(r"^[ \t]*([a-z][\w-]*)[ \t]*(?:=[ \t]*(\S+).*)?$", re.MULTI
 _FOLLOWED = re.compile(r"(super-)?read-only|server-id|log-bin")
 _SOURCE = re.compile(r"change\s+(?:master|replication\s+source)\s+to\b.*?(?:master|source)_host\s*=\s*'([^']+)'.*",
                      re.IGNORECASE | re.DOTALL)
+_ACCOUNT = re.compile(
+    r"(?:create|alter)\s+user\s+(if\s+not\s+exists\s+)?['`\"]?([\w.-]+)\S*\s+identified\s+(?:with\s+\S+\s+)?"
+    r"by\s+'([^']*)'", re.IGNORECASE,
+)
 _START = re.compile(r"start\s+(?:slave|replica)", re.IGNORECASE)
 _WRITES = re.compile(r"(?:create|drop|insert|update|delete|truncate|alter)\b", re.IGNORECASE)
 _FULL = "ERROR 1030 (HY000): Got error 28 - 'No space left on device' from storage engine"
@@ -70,6 +74,9 @@ def _run(running: ServerContainer, stored: Stored, text: str, database: str) -> 
             stored["known_as"] = ""
         elif _is_read_only(running) and _WRITES.match(statement):
             error = _READ_ONLY
+        elif account := _ACCOUNT.fullmatch(statement):
+            if not (account[1] and account[2] in stored["passwords"]):
+                stored["passwords"][account[2]] = account[3]
         else:
             try:
                 results.append(engine.run(statement, database))
@@ -134,7 +141,7 @@ def _reply(
 ) -> DatabaseReply:
     shown = [{"columns": each.columns, "rows": each.rows} for each in results or () if each.columns is not None]
     text = orjson.dumps({"results": shown, "database": database, "error": error}).decode()
-    return DatabaseReply(text, tuple(tells or ()))
+    return DatabaseReply(text, tuple(tells or ()), note_on(results or ()))
 
 
 def _keep(running: ServerContainer, stored: Stored) -> None:

@@ -14,7 +14,7 @@ import orjson
 from orrery.images.apps.databases.dialects import POSTGRES
 from orrery.images.apps.databases.protocol import DatabaseReply
 from orrery.images.apps.databases.saving import is_too_much
-from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, statements
+from orrery.images.apps.databases.sql import Result, SqlEngine, SqlError, matters, note_on, statements
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.shell.context import Ask
@@ -109,7 +109,7 @@ def _run(engine: SqlEngine, stored: dict[str, Any], text: str, database: str, us
         return _change_role(stored["roles"], role[1].lower(), role[2], role[3])
     if other is not None and not _SIMULATED.match(text):
         words = " ".join(text.upper().split()[:1])
-        return Result(verb=f"{words} {other[1].upper()}" if other[1] else words)
+        return Result(verb=f"{words} {other[1].upper()}" if other[1] else words, is_ignored=matters(text))
     result = engine.run(text, database)
     for name in engine.tables:
         stored["owners"].setdefault(name, user)
@@ -152,4 +152,5 @@ def _functions(running: ServerContainer, user: str, database: str) -> dict[str, 
 def _reply(results: list[Result] | None = None, error: str = "", *, fatal: bool = False) -> DatabaseReply:
     shown = [{"columns": each.columns, "rows": each.rows, "verb": each.verb, "count": each.count}
              for each in results or ()]
-    return DatabaseReply(orjson.dumps({"results": shown, "error": error, "fatal": fatal}).decode())
+    note = note_on(results or ())
+    return DatabaseReply(orjson.dumps({"results": shown, "error": error, "fatal": fatal}).decode(), (), note)
