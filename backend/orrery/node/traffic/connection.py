@@ -30,6 +30,7 @@ from orrery.node.containerd.machine import Machine, Running
 from orrery.node.policies.rules import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
+from orrery.node.proxy.rules import CLUSTER_IP
 from orrery.node.traffic.errands import run_errand
 from orrery.node.traffic.network import Balancer, PodNetwork
 from orrery.node.traffic.packets import ACK, FIN, NO_HOST, RST, SYN, SYN_ACK, PacketContents, Stop, answer_packet
@@ -415,6 +416,14 @@ class PodConnection:
                 sender = with_port(netfilter.ip, self._port) if verdict.masquerades else self._way[0].socket
                 self._way[-1] = self._way[-1]._replace(sends_as=sender)
         return verdict.action
+
+    def bypasses_local_policy(self) -> bool:
+        """Before ``aim``: whether a node asks for a Service whose externalTrafficPolicy Local is only for others."""
+        here = self._process.host
+        if (node := self._network.nodes.get(here.name)) is None:
+            return False
+        found = node.netfilter_for(self.ip).table.match(self.ip, self.port, "TCP", at_node=self.ip in here.ips)
+        return found is not None and found[0].external_local and found[1] != CLUSTER_IP
 
     def _through_proxy(self, host: Host, port: int) -> str:
         """In the mode userspace, the node's kube-proxy accepts the connection and opens another one to the Pod."""

@@ -27,6 +27,10 @@ SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
 FORWARDER = "kubectl:"  # how the names of the processes of port-forward and proxy begin
 _UNCHECKED = "[orrery] The certificate of a server in a Pod is not checked: neither its authority nor its names\n"
+_INSIDE = (
+    "[orrery] This request came from the node {node}, so externalTrafficPolicy: Local did not apply. "
+    "To ask from outside the cluster, first run: ssh {client}\n"
+)
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 
 
@@ -40,6 +44,7 @@ async def fetch(
     trying(ip)
     process = execution.process
     connection = PodConnection(network, process, execution.ip, routable(network, execution, ip), wanted.port)
+    is_inside = not execution.pod and connection.bypasses_local_policy()
     target = connection.aim(loopback=is_loopback(ip))
     if target and connection.ip in target.ips and listens(target, connection.port) and connection.leaves():
         answer = await ask_process(process, wanted, target, connection.port, lambda: connected(ip))
@@ -72,6 +77,9 @@ async def fetch(
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
     note = page.note + _UNCHECKED * bool(secure and wanted.trusted)
+    if is_inside:
+        client = next(host.name for host in process.kernel.hosts.values() if host.role == "client")
+        note += _INSIDE.format(node=process.host.name, client=client)
     return HttpAnswer(
         page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers), note
     )
