@@ -72,4 +72,4 @@ def test_an_unknown_image_says_so_and_is_defined_from_its_pods_panel(stage: Stag
     assert stage.server.post("/api/apply", {"text": tuned})[0] == 200
     stage.wait("Redis runs", lambda: stage.run_all("tuned", 1))
     stage.part("pod-tuned").click()
-    stage.expect(lambda: stage.text("ignored-settings").endswith("have no effect: maxmemory"))
+    stage.expect(lambda: stage.text("ignored-settings").endswith("misspelt): maxmemory"))

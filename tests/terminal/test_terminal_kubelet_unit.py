@@ -50,7 +50,7 @@ def test_the_socket_of_the_runtime_can_be_a_link(node: TerminalClient) -> None:
 @pytest.mark.parametrize(("path", "change", "said"), [
     (DROP_IN, "s,/usr/bin/,/usr/local/bin/,", "status=203/EXEC"),
     (FLAGS, "s/=/=--frob/", "unknown flag: --frob"),
-    (FLAGS, "s,=,=--root-dir=/x,", "--root-dir is not simulated"),
+    (FLAGS, "s,=,=--runonce,", "--runonce is not simulated"),
     (SETTINGS, "s/ca.crt/absent.crt/", "unable to load client CA file /etc/kubernetes/pki/absent.crt"),
     (SETTINGS, "s/containerd.sock/x.sock/", "x.sock: connect: no such file or directory"),
     (SETTINGS, "s/^kind:/kind/", "failed to load kubelet config file"),

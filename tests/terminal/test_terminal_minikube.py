@@ -21,7 +21,7 @@ def test_a_service_answers_at_the_address_that_minikube_gives():
 
 def test_an_ingress_answers_at_a_name_in_the_hosts_file_of_one_node():
     terminal = fresh()
-    assert terminal.run("minikube addons enable ingress", limit_s=90) == "The 'ingress' addon is enabled\n"
+    assert terminal.run("minikube addons enable ingress", limit_s=90).endswith("addon is enabled\n")
     terminal.run(f"{WEB}; kubectl expose deploy web --port=80; kubectl create ingress web --rule=web.example/*=web:80")
     assert "Could not resolve host" in terminal.run("sleep 3; curl http://web.example")
     terminal.run('echo "$(minikube ip) web.example" | sudo tee -a /etc/hosts')
@@ -44,3 +44,12 @@ def test_an_add_on_is_listed_until_it_is_disabled():
     listed = terminal.run("minikube addons enable metrics-server > /dev/null; minikube addons list")
     assert listed.split()[3:] == ["ingress", "disabled", "metrics-server", "enabled"]
     assert "enabled" not in terminal.run("minikube addons disable metrics-server; minikube addons list", limit_s=60)
+
+
+def test_the_ingress_controller_has_the_published_labels_and_can_be_replaced():
+    terminal = fresh()
+    terminal.run("minikube start && minikube addons enable ingress; kubectl create ingress a --rule=/=a:80", limit_s=90)
+    here, selector = "kubectl -n ingress-nginx", "-l app.kubernetes.io/component=controller"
+    terminal.run(f"{here} rollout restart deployment {selector}; {here} rollout status deployment {selector}")
+    assert "condition met" in terminal.run(f"{here} wait pod {selector} --for=condition=ready")
+    assert "10.0.0.21" in terminal.run("kubectl get ingress")

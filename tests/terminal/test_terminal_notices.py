@@ -12,7 +12,7 @@ from orrery import images
 from orrery.images.addons.manifests import FOLDER
 from orrery.images.catalogue import Catalogue
 
-IGNORES = "ignores what is not simulated:"
+IGNORES = "ignores these settings (not simulated, or misspelt):"
 MANIFESTS = "/etc/kubernetes/manifests"
 
 
@@ -48,14 +48,27 @@ def edited(name, change, kind="configmap", namespace="kube-system"):
         f"kube-proxy {IGNORES} conntrack",
     ),
     (
-        edited("coredns", "s/^        loop$/&\\n        acl/; s/max_concurrent 1000/force_tcp/")
+        edited("coredns", "s/^        loop$/&\\n        rewrite type AAAA A\\n        acl/;"
+               " s/max_concurrent 1000/force_tcp/")
         + "; kubectl -n kube-system rollout restart deployment coredns",
-        f"coredns {IGNORES} forward force_tcp, acl",
+        f"coredns {IGNORES} forward force_tcp, rewrite type AAAA A, acl",
     ),
     ("kubectl create deployment cache --image=redis:7 --replicas=3 -- redis-server --maxmemory 1mb",
      f"redis {IGNORES} maxmemory"),
     ("kubectl run cache --image=redis:7 -- --maxmemory 1mb; sleep 9; kubectl exec cache -- redis-cli ping",
      f"redis {IGNORES} maxmemory"),
+    (
+        "echo KUBELET_EXTRA_ARGS=--rotate-certificates --event-qps 3 > /etc/default/kubelet; systemctl restart kubelet",
+        f"cp-1: kubelet {IGNORES} --rotate-certificates, --event-qps",
+    ),
+    (
+        "echo KUBELET_EXTRA_ARGS=--node-ip=10.0.0.99 > /etc/default/kubelet; systemctl restart kubelet",
+        'cp-1: kubelet fails: "command failed" err="--node-ip with another value than 10.0.0.11 is not simulated"',
+    ),
+    ("kubectl run edge --image=traefik:v3.1 --env=TRAEFIK_API=true -- --ping",
+     f"traefik {IGNORES} --ping, TRAEFIK_API"),
+    ("kubectl run db --image=postgres:17 --env=POSTGRES_PASSWORD=a -- -c work_mem=1 --port=1",
+     f"{IGNORES} -c work_mem"),
 ])
 def test_a_setting_is_named_once(line, notice):
     terminal = person()
@@ -69,9 +82,12 @@ def test_an_annotation_is_named_in_the_language_of_the_person_and_not_to_program
     program = TerminalClient(terminal.simulation)
     assert notices(terminal, "minikube addons enable ingress; minikube addons enable metrics-server") == []
     annotations = " ".join(f"--annotation=nginx.ingress.kubernetes.io/{each}=a" for each in ("use-regex", "auth-type"))
-    assert notices(program, f"kubectl create ingress web --rule=/=web:80 {annotations}", 3) == []
-    printed = terminal.run("printf unfinished").splitlines()
-    assert printed[0] == "unfinished" and printed[1].endswith("효과가 없습니다: nginx.ingress.kubernetes.io/auth-type")
+    for name in ("web", "admin"):
+        assert notices(program, f"kubectl create ingress {name} --rule=/{name}=web:80 {annotations}", 3) == []
+        printed = terminal.run("printf unfinished").splitlines()
+        assert printed[0] == "unfinished" and printed[1].endswith(f"철자가 틀림): auth-type on Ingress {name}")
+    change = """configmap ingress-nginx-controller -p '{"data": {"use-gzip": "true"}}'"""
+    assert notices(terminal, f"kubectl -n ingress-nginx patch {change}", 3)[0].endswith(": use-gzip")
 
 
 def monitoring():
@@ -112,7 +128,7 @@ def test_prometheus_and_alertmanager_read_their_files_again_only_when_they_are_t
 def test_every_flag_that_a_program_reads_is_among_the_followed_ones():
     followed = {flag for each in Catalogue().executables.values() for flag in (each.flags or "").split()}
     source = "".join(path.read_text() for path in Path(images.__file__).parent.rglob("*.py"))
-    read = set(re.findall(r'(?:flag|_has|number|_pairs)\((?:\S*launch, )?"([a-z][\w.-]+)"', source))
+    read = set(re.findall(r'(?:flag|_has|number|_pairs|_object_in)\((?:\S*launch, )?"([a-z][\w.-]+)"', source))
     assert len(read) > 50 and read - followed <= {"kubernetes", "reload", "max_fails", "max_concurrent", "ttl"}
 
 

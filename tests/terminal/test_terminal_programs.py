@@ -7,6 +7,7 @@ from terminal_client import fresh
 
 from orrery.kernel import SECOND
 
+IGNORES = "ignores these settings (not simulated, or misspelt):"
 SERVES = 'nginx -g "daemon off;"'
 KEEPERS = {
     "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "zoo"},
@@ -84,7 +85,7 @@ def test_nginx_reads_its_files_and_resolves_its_names_only_when_it_starts_or_rel
     assert "Welcome to nginx" in terminal.run(get)
     terminal.run(reload)
     printed = terminal.run(f"{get}:81")
-    assert "It works" in printed and "[orrery] app: nginx ignores what is not simulated: auth_basic\n" in printed
+    assert "It works" in printed and f"[orrery] app: nginx {IGNORES} auth_basic\n" in printed
     assert "It works" not in terminal.run(f"kubectl delete service back; {expose}; sleep 35; {get}", limit_s=60)
     assert "It works" in terminal.run(f"{reload}; {get}")
 
@@ -95,7 +96,7 @@ def test_redis_reads_its_file_once_and_says_what_it_ignores():
     start(terminal, "redis:7", command=["sh", "-c", script])
     terminal.run("kubectl exec app -- sed -i s/1kb/2kb/ /tmp/r.conf")
     assert terminal.run("kubectl exec app -- redis-cli -p 7000 config get maxmemory") == (
-        "[orrery] app: redis ignores what is not simulated: requirepass, maxmemory\nmaxmemory\n1024\n"
+        f"[orrery] app: redis {IGNORES} requirepass, maxmemory\nmaxmemory\n1024\n"
     )
     terminal.run("kubectl delete pod app")
     start(terminal, "redis:7", args=["/none.conf"])
@@ -140,7 +141,7 @@ def test_a_client_is_told_of_files_that_the_server_does_not_read():
     printed = terminal.run(
         "for each in 1 2; do curl -so /dev/null $(kubectl get pod app -o jsonpath={.status.podIP}); done"
     )
-    assert printed == "[orrery] app: httpd ignores what is not simulated: /usr/local/apache2/conf/httpd.conf\n"
+    assert printed == f"[orrery] app: httpd {IGNORES} /usr/local/apache2/conf/httpd.conf\n"
 
 
 def test_zookeeper_needs_a_majority_and_a_new_server_catches_up():
@@ -188,7 +189,7 @@ def test_a_container_is_not_ready_while_its_liveness_probe_has_it_stopped():
     ("postgres:17", ["postgres"], '"root" execution of the PostgreSQL server is not permitted'),
     ("postgres:17", ["sh", "-c", "exec docker-entrypoint.sh postgres"], "1/1"),
     ("nginx:1.27", ["/docker-entrypoint.sh", "nginx", "-g", "daemon off;"], "1/1"),
-    ("mongo:7", ["mongod"], "ignores what is not simulated: listening only on 127.0.0.1"),
+    ("mongo:7", ["mongod"], f"{IGNORES} listening only on 127.0.0.1"),
 ])
 def test_a_command_replaces_the_entry_point(image, command, said):
     terminal = fresh()
@@ -214,3 +215,40 @@ def test_rabbitmq_keeps_the_user_of_its_first_start():
     terminal.run("kubectl exec app -- sh -c 'apt-get update; apt-get install -y amqp-tools'")
     declare = "kubectl exec app -- amqp-declare-queue --url=amqp://guest:{}@localhost -q jobs"
     assert terminal.run(declare.format("old")) == "jobs\n" and "ACCESS_REFUSED" in terminal.run(declare.format("new"))
+
+
+@pytest.mark.parametrize(("image", "variables", "asks"), [
+    ("gcr.io/google-samples/hello-app:1.0", {"PORT": "9000"}, "wget -qO- localhost:9000"),
+    ("postgres:17", {"PGPORT": "9000", "POSTGRES_PASSWORD": "a"}, "sh -c 'pg_isready && psql -U postgres -l'"),
+    ("mysql:8.4", {"MYSQL_TCP_PORT": "9000", "MYSQL_ROOT_PASSWORD": "a"}, "env -u MYSQL_TCP_PORT mysqladmin ping"),
+])
+def test_a_server_takes_its_port_from_its_variable(image, variables, asks):
+    terminal = fresh()
+    start(terminal, image, env=[{"name": name, "value": value} for name, value in variables.items()], wait="sleep 20")
+    assert terminal.run(f"kubectl exec app -- {asks} > /dev/null; echo $?") == "0\n"
+    assert " 9000" in terminal.run("kubectl logs app")
+
+
+def test_sql_that_is_not_simulated_is_not_called_wrong_or_done():
+    terminal = fresh()
+    start(terminal, "mysql:8.4", env=[{"name": "MYSQL_ROOT_PASSWORD", "value": "a"}], wait="sleep 20")
+
+    def run(text, login="-pa"):
+        return terminal.run(f'kubectl exec app -- mysql {login} -Ne "{text}"')
+
+    assert all("is not simulated" in run(each) for each in ("show variables", "select @@port", "set global a = 1"))
+    assert "ERROR 1064" in run("selekt 1") and "Unknown database 'none'" in run("select 1", "-pa none")
+    assert run("create user 'ann'@'%' identified by 'b'; grant all on *.* to 'ann'@'%'") == ""
+    assert run("select 7", "-uann -pb") == "7\n"
+
+
+def test_a_node_is_told_that_its_own_requests_are_not_external():
+    terminal = fresh()
+    start(terminal, "registry.k8s.io/echoserver:1.4", pod={"nodeName": "worker-1"})
+    terminal.run("kubectl label pod app a=b; kubectl expose pod app --port=8080 --type=NodePort; sleep 2")
+    terminal.run("port=$(kubectl get service app -o jsonpath={.spec.ports[0].nodePort})")
+    assert "[orrery]" not in terminal.run("curl -s cp-1:$port")
+    terminal.run("""kubectl patch service app -p '{"spec": {"externalTrafficPolicy": "Local"}}'; sleep 2""")
+    assert "first run: ssh client" in terminal.run("curl -s cp-1:$port")
+    outside = terminal.run("ssh client curl -s worker-1:$port")
+    assert "client_address=10.0.0.200" in outside and "[orrery]" not in outside

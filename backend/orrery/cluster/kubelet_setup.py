@@ -16,7 +16,7 @@ from orrery.cluster import pki_files
 from orrery.cluster.config import ClusterConfig
 from orrery.cluster.document import ConfigError
 from orrery.cluster.kubeconfig import kubeconfig_entry, kubelet_kubeconfig
-from orrery.cluster.kubelet_command import read_flags
+from orrery.cluster.kubelet_command import NOT_SIMULATED, read_flags
 from orrery.cluster.kubelet_file import KubeletFile
 from orrery.cluster.kubelets import SETTING_FLAGS
 from orrery.kernel import Address, Fatal, Process
@@ -89,7 +89,7 @@ class KubeletSetup:
 
     def _settings(self, process: Process, flags: Mapping[str, str]) -> KubeletConfig:
         path, settings = flags.get("config", ""), {name: flags[name] for name in flags if name in SETTING_FLAGS}
-        ignored = list[str]()
+        ignored = [f"--{name}" for name in flags if name in NOT_SIMULATED]
         config = self._file.read(path, self._read(path) if path else None, settings, ignored.append)
         for name in ignored:
             process.log(f'"Ignoring a setting that is unknown or not simulated" setting="{name}"', "warning")

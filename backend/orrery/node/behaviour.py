@@ -6,6 +6,7 @@ tools really run, and so do the programs of the catalogue.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 
@@ -50,7 +51,7 @@ def behaviour_of(
             return Behaviour(argv, run_ns=_DIES_NS, exit_code=1, log=complaint, errors=len(complaint))
         user = profile.account.split()[0] if profile.leaves_root and not command else ""  # it replaces the entry point
         files = files or ContainerFiles(None, None, profile.files)
-        return replace(server(profile, argv, declared_ports, files), user=user)
+        return replace(server(profile, argv, declared_ports, files, environment or {}), user=user)
     if profile.shell:
         return Behaviour(argv, runs=True, handles_sigterm=False)
     return Behaviour(argv, run_ns=max(_DIES_NS, profile.ready_ns), log=profile.log)
@@ -70,11 +71,15 @@ def failing(behaviour: Behaviour, last_words: str) -> Behaviour:
 
 
 def server(
-    profile: ContainerImage, argv: tuple[str, ...], declared_ports: tuple[int, ...], files: ContainerFiles
+    profile: ContainerImage, argv: tuple[str, ...], declared_ports: tuple[int, ...], files: ContainerFiles,
+    environment: Mapping[str, str],
 ) -> Behaviour:
     """The image's own server."""
-    asked = [int(number) for number in PORT_OPTION.findall(" ".join(argv))]
-    ports, log = profile.ports if profile.is_stand_in else tuple(asked) or profile.ports, profile.log
+    named = environment.get(profile.imitation.port_variable, "")
+    asked = PORT_OPTION.findall(" ".join(argv)) or re.findall("^[0-9]{1,5}$", named)
+    ports, log = profile.ports if profile.is_stand_in else tuple(map(int, asked)) or profile.ports, profile.log
+    if profile.ports and ports != profile.ports:
+        log = tuple(re.sub(rf"\b{profile.ports[0]}\b", str(ports[0]), line) for line in log)
     usual = Behaviour(
         argv=argv,
         ready_ns=profile.ready_ns,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from orrery.kernel import Process, TraceEvent, event
+from orrery.kernel import LocalizedText, Process, TraceEvent, event, localized
 
 MOST_NAMED = 12
 MAX_NAME = 100
@@ -21,9 +21,22 @@ class SettingsIgnored(TraceEvent):
     container_id: str = ""
 
 
+def printable(text: str) -> str:
+    """Users write the names of settings, so these may hold any character."""
+    return "".join(filter(str.isprintable, text))
+
+
+def ignored_line(program: str, names: Iterable[str]) -> LocalizedText:
+    return localized(
+        "{program} ignores these settings (not simulated, or misspelt): {names}",
+        "{program}에서 효과가 없는 설정(시뮬레이션하지 않거나 철자가 틀림): {names}", program=program,
+        names=", ".join(names),
+    )
+
+
 def shown_names(names: Iterable[str]) -> list[str]:
-    """Each once, and short enough for a line. Users have written them, so they may hold any character."""
-    found = [*dict.fromkeys("".join(filter(str.isprintable, name[:MAX_NAME])) for name in names)]
+    """Each once, and short enough for a line."""
+    found = [*dict.fromkeys(printable(name[:MAX_NAME]) for name in names)]
     return found[:MOST_NAMED] + ["…"] * (len(found) > MOST_NAMED)
 
 

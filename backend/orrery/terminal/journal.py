@@ -15,6 +15,7 @@ from orrery.machinery.workloads.runtimes import unit_of
 from orrery.node.containerd.component_pods import MANIFEST_REMOVED
 from orrery.node.ignored import SettingsIgnored
 from orrery.node.system.systemd import EXEC_FAILED, NO_ENVIRONMENT
+from orrery.terminal.notices import is_notice
 
 MAX_LINES = 4000
 PID_FIRST = 612
@@ -75,7 +76,7 @@ class HostJournals:
         self._stopping = ""  # the process that systemd is stopping on request
         self._ends: dict[str, str] = {}  # by service: why it has last failed
         self._retries: dict[str, int] = {}  # by service: automatic restarts since it was started on request
-        self.on_ignored: Callable[[SettingsIgnored], object] = lambda event: None
+        self.on_notice: Callable[[TraceEvent], object] = lambda event: None
         kernel.trace.subscribe(self._on_event)
 
     def entries(self, hosts: list[str]) -> list[JournalEntry]:
@@ -139,6 +140,8 @@ class HostJournals:
         kind = type(event)
         if kind not in _WRITTEN:
             return
+        if is_notice(event):
+            self.on_notice(event)
         if kind is LogLine:
             host, _, process = event.source.partition("/")
             self._write(host, process, process, PRIORITIES.get(event.level, 6), _flat(event.text))  # type: ignore[attr-defined]
@@ -149,8 +152,6 @@ class HostJournals:
             self._systemd(event.source, "Started {unit}.service - {description}.")
         elif kind is ProcessExited:
             self._exited(event)  # type: ignore[arg-type]
-        elif isinstance(event, SettingsIgnored):
-            self.on_ignored(event)
         elif kind is HostStarted:
             for each in self._kernel.hosts[event.source].processes.values():
                 self._forget(each.id)

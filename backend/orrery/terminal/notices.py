@@ -1,34 +1,57 @@
-"""Tells a person which settings the programs of the cluster ignore. Like bash's lines about jobs that have ended, a
+"""Tells a person what the programs of the cluster do not simulate. Like bash's lines about jobs that have ended, a
 notice comes before the next prompt, so it is never a part of a command's output."""
 
 from __future__ import annotations
 
-from orrery.kernel import LocalizedText, localized
-from orrery.node.ignored import SettingsIgnored
+import re
+
+from orrery.kernel import LocalizedText, LogLine, TraceEvent, localized
+from orrery.node.ignored import SettingsIgnored, ignored_line, printable
 
 MAX_WAITING = 8
 MAX_REMEMBERED = 500
+MAX_REASON = 400
+_REPLICA = re.compile(r"(-[b-df-hj-np-tv-z2-9]{8,10})?-[b-df-hj-np-tv-z2-9]{5}$|-\d+$")  # the end of a Pod's name
+
+
+def is_notice(event: TraceEvent) -> bool:
+    """Whether it names ignored settings, or says that a program fails because of something that is not simulated."""
+    if isinstance(event, LogLine):
+        return event.level in ("error", "fatal") and "not simulated" in event.text
+    return isinstance(event, SettingsIgnored)
 
 
 class Notices:
-    """Those of one session. Each setting of a program is named once, however many Pods or nodes have it."""
+    """Those of one session. Each is given once for a workload or a kind of component, however many replicas it has."""
 
     def __init__(self) -> None:
         self._told: dict[tuple[str, str], None] = {}
         self._waiting: list[LocalizedText] = []
 
-    def add(self, event: SettingsIgnored) -> None:
-        new = [name for name in event.names if (event.program, name) not in self._told]
-        if not new or len(self._waiting) >= MAX_WAITING:
+    def add(self, event: TraceEvent) -> None:
+        """Takes an event for which `is_notice` holds."""
+        host, _, process = event.source.partition("/")
+        if len(self._waiting) >= MAX_WAITING:
             return
+        if isinstance(event, SettingsIgnored):
+            if new := self._new(f"{event.pod and _REPLICA.sub('', event.pod)}/{event.program}", event.names):
+                self._say(event.pod or host, ignored_line(event.program, new))
+        elif isinstance(event, LogLine):
+            for reason in self._new(_REPLICA.sub("", process), [printable(event.text[-MAX_REASON:])]):
+                self._say(host, localized(
+                    "{program} fails: {reason}", "{program} 실패: {reason}", program=process,
+                    reason=reason.removeprefix("[orrery] "),
+                ))
+
+    def _new(self, subject: str, texts: list[str]) -> list[str]:
         if len(self._told) >= MAX_REMEMBERED:
             self._told.clear()
-        self._told |= dict.fromkeys((event.program, name) for name in new)
-        self._waiting.append(localized(
-            "[orrery] {place}: {program} ignores what is not simulated: {names}",
-            "[orrery] {place}: {program}의 다음 설정은 시뮬레이션하지 않으므로 효과가 없습니다: {names}",
-            place=event.pod or event.source.partition("/")[0], program=event.program, names=", ".join(new),
-        ))
+        new = [text for text in texts if (subject, text) not in self._told]
+        self._told |= dict.fromkeys((subject, text) for text in new)
+        return new
+
+    def _say(self, place: str, text: LocalizedText) -> None:
+        self._waiting.append(localized("[orrery] {place}: {text}", "[orrery] {place}: {text}", place=place, text=text))
 
     def note_output(self, text: str) -> None:
         """A client, such as curl, may have said the same."""

@@ -11,9 +11,8 @@ from functools import partial
 from typing import Any
 
 from orrery.cluster import Cluster
-from orrery.kernel import Host, Process, localized
+from orrery.kernel import Host, Process, TraceEvent, localized
 from orrery.kernel.faults import find_host
-from orrery.node.ignored import SettingsIgnored
 from orrery.terminal import programs
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.completion import MAX_ITEMS, Completion, complete, words_to_ask
@@ -68,7 +67,7 @@ class Terminal:
             "terminal-complete": self._complete,
         }.items():
             kernel.inbox.handle(kind, handler)
-        self._services.journal.on_ignored = self._notify
+        self._services.journal.on_notice = self._notify
 
     # -- from outside
 
@@ -215,7 +214,7 @@ class Terminal:
         if session is not None and session.downloads is not None:
             session.downloads.take(payload)
 
-    def _notify(self, event: SettingsIgnored) -> None:
+    def _notify(self, event: TraceEvent) -> None:
         """Only people get notices: the output of other sessions is read by programs."""
         for session in self._sessions.values():
             if session.editor is not None:

@@ -90,7 +90,8 @@ class Imitation:
     configure: Callable[[Behaviour, ContainerFiles], Behaviour] | None = None  # by its arguments and files
     load: Load | None = None  # at its start
     reloads: bool = False  # it loads again on SIGHUP, and then keeps what it has if that fails
-    options: tuple[str, ...] = ()  # that it follows; if there are any, it names the others
+    options: tuple[str, ...] | None = ()  # that it follows, beside that for its port; None: it checks them itself
+    port_variable: str = ""  # names its port, unless an option does
     unread_variables: str = ""  # a pattern for those that only the real one follows
     unread_files: tuple[str, ...] = ()  # files and folders that only the real one reads
     on_start: Callable[[ServerContainer, Ask], None] | None = None  # begins what it does without a request

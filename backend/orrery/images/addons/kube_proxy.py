@@ -15,7 +15,7 @@ from orrery.machinery.resources import CONFIGMAPS
 from orrery.machinery.wire import StatusError
 from orrery.node.containerd.inside import SIGKILL_CODE
 from orrery.node.containerd.machine import Machine
-from orrery.node.ignored import report_ignored
+from orrery.node.ignored import ignored_line, report_ignored, shown_names
 from orrery.node.proxy import KubeProxy
 from orrery.node.proxy.command_line import CONFIG_MAP, FOLDER, ProxySettings, ProxyStartError, read_settings
 from orrery.node.proxy.health import METRICS_PORT
@@ -65,7 +65,7 @@ class ProxyProcess:
         process.log(f'"Version info" version="{config.version}"')
         process.log(f'"Using {config.mode} Proxier"')
         if self._settings.ignored:
-            process.log(f"[orrery] {NAME} ignores what is not simulated: {', '.join(self._settings.ignored)[:1000]}")
+            process.log(f"[orrery] {ignored_line(NAME, shown_names(self._settings.ignored))}")
             report_ignored(process, self._settings.ignored)
         await self._make(process, self._client(), self._settings).run()
 

@@ -84,7 +84,9 @@ def review_or_name(container: ServerContainer, port: int, request: Request) -> H
 
 def api_extension(name: str, answer: Answer) -> ContainerImage:
     """One of Orrery's servers that the API server calls over TLS."""
-    imitation = Imitation(answer=answer, speaks_tls=lambda container, port: container.image.described or None)
+    imitation = Imitation(
+        answer=answer, speaks_tls=lambda container, port: container.image.described or None, options=None
+    )
     return server_image(f"docker.io/orrery/{name}", 9, name, (8443,), 100, base="scratch", imitation=imitation)
 
 

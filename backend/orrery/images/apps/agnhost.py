@@ -39,6 +39,6 @@ IMAGES = (
         tools=("dig", "host"), tags="2.10-63+.0-2",
         account="user-defined-in-image 1000 1000 /home/user-defined-in-image /bin/ash",
         group="group-defined-in-image:50000=user-defined-in-image",
-        imitation=text_page(_page, configure=_configure, grpc=lambda service: True),
+        imitation=text_page(_page, configure=_configure, grpc=lambda service: True, options=("--udp-port", "--http")),
     ),
 )

@@ -61,7 +61,8 @@ _BOOTCAMP_SOURCE = """\
 IMAGES = (
     *(server_image(
         f"{where}/hello-app", 12, "hello-app", (8080,), 100, base="busybox", logs_to_stderr=True, tags=tags,
-        log=("{go} Server listening on port 8080",), imitation=text_page(_hello_app), conditions=_IN_USE,
+        log=("{go} Server listening on port 8080",), conditions=_IN_USE,
+        imitation=text_page(_hello_app, port_variable="PORT"),
     ) for where, tags in zip(SAMPLES, ("1.0 2.0", ""), strict=True)),
     *(server_image(
         f"{where}/kubernetes-bootcamp", 75, "node server.js", (8080,), 700, tags="v1 v2",
@@ -79,7 +80,7 @@ IMAGES = (
     ),
     server_image(
         "docker.io/hashicorp/http-echo", 6, "", (5678,), 60, base="scratch", entrypoint=("/http-echo",),
-        imitation=text_page(_http_echo), conditions=_IN_USE,
+        imitation=text_page(_http_echo, options=("-text", "--text"), unread_variables="ECHO_TEXT"), conditions=_IN_USE,
     ),
     server_image(
         "registry.k8s.io/serve_hostname", 8, "serve_hostname", (9376,), 60, base="scratch",

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from orrery.images.building import anywhere, server_image
 from orrery.kernel import MILLISECOND, localized
-from orrery.userland.container_image import Imitation, ServerUsage
+from orrery.userland.container_image import ContainerImage, Imitation, ServerUsage
 
 _RUN_FLUENTD = """#!/bin/sh
 mkdir -p /var/log/journal /var/log/fluentd-buffers
@@ -39,8 +39,20 @@ _SERVERS = (
     ),
     server_image("registry.k8s.io/fluentd-gcp", 87, "fluentd", (), 2000, own_files={"/run.sh": _RUN_FLUENTD}),
 )
+_SETTINGS = {  # variables, and folders
+    "traefik": (r"TRAEFIK_\w+", "/etc/traefik /config"), "haproxy": ("", "/usr/local/etc/haproxy /etc/haproxy"),
+    "tomcat": (r"CATALINA_OPTS|JAVA_OPTS", "/usr/local/tomcat/conf /usr/local/tomcat/webapps"),
+    "grafana": (r"GF_\w+", "/etc/grafana"), "fluentd-gcp": (r"FLUENTD_\w+", "/etc/fluentd-config /etc/fluent"),
+}
+
+
+def _imitation(image: ContainerImage) -> Imitation:
+    variables, folders = _SETTINGS.get(image.short_name, ("", ""))
+    return replace(image.imitation, unread_variables=variables, unread_files=tuple(folders.split()))
+
+
 IMAGES = (
-    *(replace(each, note=localized(
+    *(replace(each, imitation=_imitation(each), note=localized(
         "{name} is not simulated: a stand-in opens its usual ports, and does nothing else.",
         "{name}(은/는) 시뮬레이션하지 않습니다. 대체 프로그램이 기본 포트를 열기만 하고, 다른 일은 하지 않습니다.",
         name=each.short_name,

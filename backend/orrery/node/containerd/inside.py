@@ -79,7 +79,8 @@ class _Controls:
         """The main program runs the image's server: as process 1, or else as the child of a shell."""
         running, interior, now_ns = self._running, self._running.interior, self._kernel.now_ns
         running.explain()
-        served, child = server(interior.image, argv, interior.ports, interior.files), ChildServer(running)
+        served = server(interior.image, argv, interior.ports, interior.files, interior.environment)
+        child = ChildServer(running)
         is_job = self._kernel.current is not running.tasks[0]
         is_child = is_job or (running.shell is not None and running.shell.runs_script)
         if is_child:

@@ -8,18 +8,31 @@ from collections.abc import Iterable, Iterator
 from orrery.kernel import Event, Task
 from orrery.machinery.workloads.runtimes import kind_on
 from orrery.node.containerd.running import Running
-from orrery.node.ignored import SettingsIgnored, shown_names
+from orrery.node.ignored import SettingsIgnored, ignored_line, shown_names
+from orrery.userland.program import PORT_OPTION
 
 _KILLED = 137
+_OF_SERVICE = re.compile(r"^\w*(_SERVICE_(HOST|PORT)|_PORT_\d+_[A-Z]+|_PORT=\w+://)")  # the kubelet sets these
+
+
+def _other_options(argv: tuple[str, ...], followed: tuple[str, ...]) -> Iterator[str]:
+    """A short option, such as PostgreSQL's ``-c name=value``, comes with the name that it sets."""
+    for word, after in zip(argv, (*argv[1:], ""), strict=True):
+        name = word.partition("=")[0]
+        if re.match("--?[A-Za-z]", name) and name not in followed and not PORT_OPTION.match(f"{word} {after}"):
+            yield f"{name} {after.partition('=')[0]}" if len(word) == 2 and re.match(r"[\w.-]+=", after) else name
 
 
 def ignored_by(running: Running) -> Iterator[str]:
-    """The options, variables and files of a container that its server does not follow."""
+    """The options, variables and files of a container that its server does not follow. A stand-in follows none, and
+    says that by itself."""
     imitation, image, files = running.image.imitation, running.image, running.files
-    given = (word.partition("=")[0] for word in running.behaviour.argv if word[:1] == "-" and imitation.options)
-    yield from (name for name in given if name not in (*imitation.options, *image.cmd))
+    if imitation.options or (imitation.options is not None and image.described and not image.is_stand_in):
+        yield from _other_options(running.behaviour.argv or ("",), (*imitation.options, *image.cmd))
     if imitation.unread_variables:
-        yield from (name for name in running.launch.environment if re.fullmatch(imitation.unread_variables, name))
+        variables = running.launch.environment
+        given = (name for name, value in variables.items() if not _OF_SERVICE.search(f"{name}={value}"))
+        yield from (name for name in given if re.fullmatch(imitation.unread_variables, name))
     for place in imitation.unread_files:
         found = files.walk(place) if files.exists(place) else ()
         yield from (path for path in found if not files.is_folder(path) and "/.." not in path)
@@ -32,9 +45,13 @@ def tell_ignored(running: Running, names: Iterable[str]) -> None:
         return
     program = "".join(running.behaviour.program[:1]) or running.image.short_name
     running.ignored = shown
-    running.ignores = f"{program} ignores what is not simulated: {', '.join(shown)}" if shown else ""
-    if shown:
+    running.ignores = ignored_line(program, shown) if shown else ""
+    if shown and running.process is not None:
+        running.process.log(f"[orrery] {running.ignores}")
+    elif shown:
         running.log.write_error(f"[orrery] {running.ignores}\n")
+    if running.image.described and running.image.note:
+        running.ignores = running.image.note  # it says more
     running.host.kernel.trace.emit(SettingsIgnored(
         source=f"{running.host.name}/{kind_on(running.host).process}", program=program, names=shown, pod=launch.pod,
         container_id=running.id,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
@@ -79,6 +80,8 @@ def not_simulated(document: Mapping[str, Any], config: ProxyConfig) -> Iterator[
     yield from other_fields(document.get("clientConnection"), "kubeconfig", "clientConnection.")
     followed = "minSyncPeriod syncPeriod scheduler masqueradeAll"
     yield from other_fields(document.get(config.mode), followed, f"{config.mode}.")
+    if re.search(r":(?!10249$)\d+$", str(document.get("metricsBindAddress"))):
+        yield "the port in metricsBindAddress"
     if {*str(document.get("clusterCIDR")).split(",")} != {config.cluster_cidr, config.cluster_cidr_ipv6} - {""}:
         yield "clusterCIDR"
 

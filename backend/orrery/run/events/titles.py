@@ -64,7 +64,7 @@ from orrery.node.events import (
     ServiceRouted,
     VolumeChanged,
 )
-from orrery.node.ignored import SettingsIgnored
+from orrery.node.ignored import SettingsIgnored, ignored_line
 from orrery.node.policies.explaining import explained
 from orrery.node.proxy.netfilter import CONNTRACK, DIRECT
 from orrery.records.base import DisplayText
@@ -335,10 +335,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     **ETCD_TITLES,
     FlowStarted: lambda e: e.title,
     LogLine: lambda e: e.text,
-    SettingsIgnored: lambda e: localized(
-        "{program} ignores: {names}", "{program}에서 효과가 없는 설정: {names}", program=e.program,
-        names=", ".join(e.names) or "-",
-    ),
+    SettingsIgnored: lambda e: ignored_line(e.program, e.names or ["-"]),
     InputTaken: lambda e: localized("input: {kind}", "외부 입력: {kind}", kind=e.kind),
     MessageDelayed: lambda e: localized("delayed: {reason}", "지연: {reason}", reason=e.reason),
     MessageDropped: lambda e: localized("dropped: {reason}", "유실: {reason}", reason=e.reason),

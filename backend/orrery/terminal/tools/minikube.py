@@ -21,12 +21,14 @@ _ADDONS = {
     "metrics-server": "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
     "ingress": "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
 }
+_OWN_ADDRESS = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--publish-service="}]'
 _RUNNING = localized(
     "this cluster runs already; kubectl get nodes shows it",
     "이 클러스터는 이미 실행 중입니다. kubectl get nodes로 확인하세요",
 )
 _INSTEAD: dict[str, LocalizedText] = {
     "start": _RUNNING, "status": _RUNNING,
+    "dashboard": localized("open Objects in the page", "페이지에서 오브젝트를 여세요"),
     "ssh": localized("use ssh with a node's name", "ssh에 노드 이름을 주세요"),
     "tunnel": localized(
         "use minikube service NAME, or add cloud: {} to the cluster's configuration",
@@ -34,8 +36,8 @@ _INSTEAD: dict[str, LocalizedText] = {
     ),
 }
 _KNOWN = localized(
-    "here it has: ip, service NAME, service list, addons list, and addons enable|disable metrics-server|ingress",
-    "사용할 수 있는 명령: ip, service 이름, service list, addons list, addons enable|disable metrics-server|ingress",
+    "only ip, service and addons (list, enable, disable) work, with the add-ons metrics-server and ingress",
+    "ip, service, addons(list, enable, disable)만 동작하며, 애드온은 metrics-server와 ingress입니다",
 )
 
 
@@ -64,7 +66,7 @@ async def minikube(shell: ShellState, invocation: Invocation) -> int:
         "{command} is not simulated: {instead}\n", "{command} 명령은 시뮬레이션하지 않습니다. {instead}\n",
         command=" ".join(("minikube", *words[:3])), instead=_INSTEAD.get("".join(words[:1]), _KNOWN),
     )))
-    return 1
+    return 0 if words[:1] == ("start",) else 1  # what follows "minikube start &&" can run
 
 
 def _node(shell: ShellState) -> str:
@@ -142,6 +144,7 @@ async def _enable(shell: ShellState, invocation: Invocation, addon: str) -> int:
         controller = ("-n", "ingress-nginx", "deployment/ingress-nginx-controller")
         commands += [
             ("annotate", "--overwrite", "ingressclass/nginx", "ingressclass.kubernetes.io/is-default-class=true"),
+            ("patch", *controller, "--type=json", "-p", _OWN_ADDRESS),
             ("patch", *controller, "-p", patch), ("rollout", "status", *controller, "--timeout=6m"),
         ]
     for arguments in commands:

@@ -49,7 +49,7 @@ export const inspector = {
   'inspect.link': 'Link',
   'inspect.actions': 'Actions',
   'inspect.skew': 'clock skew',
-  'inspect.ignored': 'These settings are not simulated, and have no effect:',
+  'inspect.ignored': 'These settings have no effect (not simulated, or misspelt):',
   'inspect.gone': 'It does not exist at this moment.',
   'inspect.dropped': 'lost: {reason}',
   'inspect.recent': 'Recent',

@@ -49,7 +49,7 @@ export const inspector = {
   'inspect.link': '링크',
   'inspect.actions': '작업',
   'inspect.skew': '시계 오차',
-  'inspect.ignored': '다음 설정은 시뮬레이션하지 않으므로 효과가 없습니다:',
+  'inspect.ignored': '효과가 없는 설정(시뮬레이션하지 않거나 철자가 틀림):',
   'inspect.gone': '이 시점에는 존재하지 않습니다.',
   'inspect.dropped': '유실: {reason}',
   'inspect.recent': '최근',

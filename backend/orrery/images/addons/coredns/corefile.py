@@ -69,12 +69,12 @@ class Directive:
 
 @dataclass(frozen=True, slots=True)
 class ServerBlock:
-    """``zones`` end with a dot; "." is the root. ``forwards``: this plugin may come several times."""
+    """``zones`` end with a dot; "." is the root. Among the ``directives``, a plugin may come several times."""
 
     zones: tuple[str, ...]
     port: int = 53
     plugins: dict[str, Directive] = field(default_factory=dict)
-    forwards: tuple[Directive, ...] = ()
+    directives: tuple[Directive, ...] = ()
 
 
 def parse(text: str, path: str) -> list[ServerBlock]:
@@ -91,9 +91,9 @@ def parse(text: str, path: str) -> list[ServerBlock]:
             if directive.name not in PLUGINS:
                 raise reader.error(token, f"Unknown directive '{directive.name}'")
             directives.append(directive)
-        plugins, forwards = {one.name: one for one in directives}, [one for one in directives if one.name == "forward"]
+        plugins = {one.name: one for one in directives}
         zones = tuple(zone_of(key.removeprefix("dns://").rpartition(":")[0] if ":" in key else key) for key in keys)
-        blocks.append(ServerBlock(zones, ports.pop() if ports else 53, plugins, tuple(forwards)))
+        blocks.append(ServerBlock(zones, ports.pop() if ports else 53, plugins, tuple(directives)))
     return blocks
 
 

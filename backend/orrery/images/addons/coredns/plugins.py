@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import replace
 
 from orrery.client import ApiClient, Informer
-from orrery.images.addons.coredns.corefile import CorefileError, Directive, ServerBlock, covers, zone_of
+from orrery.images.addons.coredns.corefile import Directive, ServerBlock, covers, zone_of
 from orrery.images.addons.coredns.forward import Forwarder, PluginFailure, Question
 from orrery.images.addons.coredns.metrics import DnsMetrics
 from orrery.images.addons.coredns.services import ServiceRecords
@@ -38,14 +38,23 @@ def not_simulated(block: ServerBlock) -> Iterator[str]:
     """The port, plugins and options of a server block that have no effect."""
     if block.port != DNS_PORT:
         yield f"port {block.port}"
-    for plugin in (*block.plugins.values(), *block.forwards):
+    for plugin in block.directives:
         if plugin.name not in _FOLLOWED:
             yield plugin.name
+            continue
+        if plugin.name == "rewrite" and not _rewrite_rule(plugin):
+            yield " ".join(("rewrite", *plugin.arguments[:3]))
             continue
         options = (one.name for one in plugin.options if plugin.name != "hosts" or not _is_entry(one))
         yield from (f"{plugin.name} {name}" for name in options if name not in _FOLLOWED[plugin.name].split())
         if plugin.name == "hosts":
             yield from (f"hosts {path}" for path in plugin.arguments[:1])
+
+
+def _rewrite_rule(directive: Directive) -> list[str]:
+    """The words of ``rewrite name [exact] FROM TO`` or ``rewrite name suffix FROM TO``; none for other rules."""
+    words = [word for word in directive.arguments if word not in ("stop", "continue", "exact")]
+    return words if words[:-2] in (["name"], ["name", "suffix"]) else []
 
 
 def _is_entry(line: Directive) -> bool:
@@ -133,8 +142,8 @@ class PluginChain:
 
         asks: Ask = nobody
         for name, make in reversed(_ORDER.items()):
-            directive = self.block.plugins.get(name)
-            if directive is not None:
+            lines = [one for one in self.block.directives if one.name == name]
+            for directive in reversed(lines if name == "rewrite" else lines[-1:]):
                 asks = make(self, directive, asks)
         return asks
 
@@ -171,10 +180,8 @@ class PluginChain:
         return ask
 
     def _rewrite(self, directive: Directive, then: Ask) -> Ask:
-        """``rewrite name [exact] FROM TO`` and ``rewrite name suffix FROM TO``."""
-        words = [word for word in directive.arguments if word not in ("stop", "continue", "exact")]
-        if len(words) not in (3, 4) or words[0] != "name" or (len(words) == 4 and words[1] != "suffix"):
-            raise CorefileError(f"plugin/rewrite: the simulation only has 'name exact' and 'name suffix', not {words}")
+        if not (words := _rewrite_rule(directive)):
+            return then
         old, new = zone_of(words[-2]), zone_of(words[-1])
 
         async def ask(question: Question) -> DnsAnswer:

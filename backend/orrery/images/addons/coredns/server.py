@@ -81,7 +81,8 @@ class CoreDns:
         blocks: list[ServerBlock] = parse(text, self._path)
         chains = [
             PluginChain(self._process, block, self._caches, [
-                Forwarder(self._process, self._launch, one, self._ask_server, self._metrics) for one in block.forwards
+                Forwarder(self._process, self._launch, one, self._ask_server, self._metrics)
+                for one in block.directives if one.name == "forward"
             ], self._metrics) for block in blocks
         ]
         self._launch.ignore(name for block in blocks for name in not_simulated(block))

@@ -39,7 +39,7 @@ async def _gateways(process: Process, launch: Launch) -> int:
 
 _CONTROLLER = Executable(_AGENT, _controller, (10254,), (443, 8443), flags=(
     "controller-class ingress-class watch-ingress-without-class publish-service enable-metrics election-id "
-    "validating-webhook validating-webhook-certificate validating-webhook-key"
+    "configmap validating-webhook validating-webhook-certificate validating-webhook-key"
 ))
 _CERTGEN = Executable(
     "kube-webhook-certgen", _certgen, flags="secret-name namespace host webhook-name patch-validating patch-mutating"

@@ -6,6 +6,7 @@ It sends them to the Pods themselves, in turn, not to the Service's address. Fla
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -20,8 +21,8 @@ from orrery.images.addons.ingress.routing import IngressPath, IngressRules, buil
 from orrery.kernel import SECOND, Process, RpcError, localized, sleep
 from orrery.machinery.expressions.regex import UnsupportedPattern
 from orrery.machinery.ip_families import with_port, without_port
-from orrery.machinery.objects import Object, annotations_of, dig, key_of, uid_of
-from orrery.machinery.resources import ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
+from orrery.machinery.objects import Object, annotations_of, dig, key_of, name_of, uid_of
+from orrery.machinery.resources import CONFIGMAPS, ENDPOINTSLICES, INGRESSCLASSES, INGRESSES, SERVICES
 from orrery.machinery.wire import StatusError
 from orrery.node.traffic.network import PodNetwork
 from orrery.userland.http import HttpPage, Request
@@ -50,6 +51,8 @@ class IngressController:
         self._class = launch.flag("controller-class") or "k8s.io/ingress-nginx"
         self._ingresses = Informer(api, INGRESSES)
         self._classes = Informer(api, INGRESSCLASSES)
+        namespace, name = self._object_in("configmap")
+        self._settings = name and Informer(api, CONFIGMAPS, namespace=namespace, field_selector=f"metadata.name={name}")
         self._backends = ServiceBackends(process, api, launch, network, by_target_port=True)
         self._services = self._backends.services
         self._events = EventRecorder(api, component="nginx-ingress-controller")
@@ -64,6 +67,9 @@ class IngressController:
         for informer in (self._ingresses, self._classes, self._services, self._backends.slices):
             informer.start()
             await informer.synced()
+        if self._settings:
+            self._settings.add_handlers(self._changed, self._changed, self._changed)
+            self._settings.start()
         self._process.spawn(self._backends.sync_every(_BACKENDS_SYNC_NS), name="sync backends")
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
@@ -81,7 +87,7 @@ class IngressController:
             self._process.kernel.cause = self._cause
             mine = [ingress for ingress in self._ingresses.cache.list() if self._is_mine(ingress)]
             before, self.routes = self.routes, build_routes(mine)
-            self._launch.ignore(name for ingress in mine for name in other_annotations(ingress))
+            self._launch.ignore(self._not_simulated(mine))
             if before != self.routes:
                 self._metrics.count_reload()
             self._synced = {uid: self._synced[uid] for uid in map(uid_of, mine) if uid in self._synced}
@@ -92,6 +98,17 @@ class IngressController:
     def _changed(self, *objects: Object) -> None:
         self._cause = self._process.kernel.cause
         self._wake.set()
+
+    def _object_in(self, flag: str) -> tuple[str, str]:
+        """The namespace and name that a flag has."""
+        return (self._launch.flag(flag) or "").replace("$(POD_NAMESPACE)", self._launch.namespace).partition("/")[::2]
+
+    def _not_simulated(self, ingresses: Iterable[Object]) -> Iterator[str]:
+        """The keys of its ConfigMap, apart from the published one, and the annotations of the newest Ingress first."""
+        for settings in self._settings.cache.list() if self._settings else ():
+            yield from (key for key in settings.get("data") or () if key != "allow-snippet-annotations")
+        for ingress in sorted(ingresses, key=lambda each: -int(each["metadata"]["resourceVersion"])):
+            yield from (f"{name} on Ingress {name_of(ingress)}" for name in other_annotations(ingress))
 
     # -- Ingresses
 
@@ -145,10 +162,9 @@ class IngressController:
 
     def _addresses(self) -> list[dict[str, Any]]:
         """Those of the Service in ``--publish-service``; without one, the node's."""
-        published = self._launch.flag("publish-service")
-        if not published:
+        namespace, name = self._object_in("publish-service")
+        if not namespace:
             return [{"ip": self._process.host.ip}]
-        namespace, _, name = published.replace("$(POD_NAMESPACE)", self._launch.namespace).partition("/")
         service = self._services.cache.get(namespace, name)
         spec = (service or {}).get("spec") or {}
         if spec.get("type") == "LoadBalancer":
@@ -228,7 +244,7 @@ class IngressController:
                 for other in self.routes.hosts.get(host, ()):
                     if (other.path, other.kind) == (route.path, route.kind) and other.ingress != key_of(ingress):
                         where = f'host "{host or "_"}" and path "{route.path}"'
-                        is_canary = any(name.endswith("/canary") for name in other_annotations(ingress))
+                        is_canary = "canary" in other_annotations(ingress)
                         note = " ([orrery] canary Ingresses are not simulated)" * is_canary
                         return f"{where} is already defined in ingress {other.ingress}{note}"
         return ""

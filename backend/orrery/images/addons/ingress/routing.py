@@ -119,8 +119,8 @@ def build_routes(ingresses: Iterable[Object]) -> IngressRules:
 
 def other_annotations(ingress: Object) -> list[str]:
     """Those for the controller that have no effect."""
-    followed = [f"{_ANNOTATION}{name}" for name in ("rewrite-target", "use-regex", "ssl-redirect")]
-    return [name for name in annotations_of(ingress) if name.startswith(_ANNOTATION) and name not in followed]
+    names = (name.removeprefix(_ANNOTATION) for name in annotations_of(ingress) if name.startswith(_ANNOTATION))
+    return [name for name in names if name not in ("rewrite-target", "use-regex", "ssl-redirect")]
 
 
 def _route(ingress: Object, path: Object) -> IngressPath | None:

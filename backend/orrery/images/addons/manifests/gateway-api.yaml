@@ -1,6 +1,6 @@
 # Gateway API: definitions of its four stable kinds, and a controller for the controllerName example.com/gateway-controller.
 # The definitions have only the fields that the controller implements.
-# Note: this is a part of Gateway API, with the controller example.com/gateway-controller; TLS, filters and ReferenceGrant are not simulated
+# Note: this is a part of Gateway API, with the controller example.com/gateway-controller; TLS, filters, timeouts, regular expressions, ReferenceGrant and other fields that it calls unknown are not simulated
 #   kubectl apply -f examples/gateway-api.yaml
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

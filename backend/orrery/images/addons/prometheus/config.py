@@ -29,6 +29,7 @@ body_size_limit sample_limit label_limit target_limit label_name_length_limit la
 native_histogram_bucket_limit native_histogram_min_bucket_factor keep_dropped_targets metric_name_validation_scheme
 metric_name_escaping_scheme extra_scrape_metrics
 """
+_GLOBAL_FIELDS = f"{_JOB_FIELDS} evaluation_interval rule_query_offset external_labels query_log_file"
 _MANAGER_FIELDS = f"{_CLIENT_FIELDS} api_version path_prefix timeout alert_relabel_configs sigv4"
 _FOLLOWED_JOB_FIELDS = """
 job_name scrape_interval metrics_path scheme static_configs kubernetes_sd_configs relabel_configs api_version
@@ -120,8 +121,9 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Prometheu
     document = read_settings(text)
     check_fields(document, _FIELDS, "plain")
     shared = document.get("global") or {}
-    interval = str(shared.get("scrape_interval", "1m"))
     try:
+        check_fields(shared, _GLOBAL_FIELDS, "plain")
+        interval = str(shared.get("scrape_interval", "1m"))
         jobs = tuple(_job(each, interval) for each in document.get("scrape_configs") or ())
         names = [job.name for job in jobs]
         for name in names:

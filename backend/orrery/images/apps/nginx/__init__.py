@@ -11,6 +11,7 @@ from orrery.images.apps.nginx.config import Block, not_simulated, read_config
 from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer, loaded_by
 from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, sites_of
 from orrery.images.building import entry_point, server_image
+from orrery.node.ignored import ignored_line
 from orrery.userland.container_image import (
     ContainerImage,
     Imitation,
@@ -112,7 +113,7 @@ async def _check(shell: Shell, argv: Sequence[str], io: Io, *, tells: bool) -> i
         io.err(f"nginx: [emerg] {error}\n")
         return 1
     if ignored and tells:
-        io.err(f"[orrery] nginx ignores what is not simulated: {', '.join(dict.fromkeys(ignored))}\n")
+        io.err(f"[orrery] {ignored_line('nginx', dict.fromkeys(ignored))}\n")
     return 0
 
 
@@ -155,7 +156,7 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
 
 
 _NGINX = Imitation(
-    answer=answer, configure=_configure, speaks_tls=_speaks_tls,
+    answer=answer, configure=_configure, speaks_tls=_speaks_tls, options=None,
     is_tool=lambda argv: bool(_ONLY_CHECKS & {*argv[1:]}) or not _stays(argv),
     usage=ServerUsage(6, 3, 0, 150), titles=tuple(
         (given, f"nginx: master process {given.replace('daemon_off', 'daemon off;')}")

@@ -32,7 +32,7 @@ _COUNTS = {  # of arguments
 _LISTEN = re.compile(r"default(_server)?|ssl|http2|quic|bind|deferred|reuseport|proxy_protocol|\w+=.*")
 _QUIET = re.compile(  # the other directives that are followed, and those that change no answer here
     r"index|error_log|log_(format|not_found)|worker_\w+|use|multi_accept|tcp_no(push|delay)|keepalive(_requests)?|"
-    r"\w+_(timeout|temp_path|buffers|buffer_size|hash_(max|bucket)_size)|gzip_\w+|proxy_(buffering|http_version)|"
+    r"(?!proxy_)\w+_timeout|\w+_(temp_path|buffers|buffer_size|hash_(max|bucket)_size)|gzip_\w+|proxy_(buffering|http_version)|"
     r"ssl_(certificate_key|protocols|ciphers|prefer_server_ciphers|session_\w+)"
 )
 _REAL = re.compile(  # the rest, by the beginning of their names

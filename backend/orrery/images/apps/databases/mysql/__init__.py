@@ -14,7 +14,9 @@ from orrery.userland.container_image import ContainerImage, Imitation, NeededFol
 
 def _server(usage: ServerUsage) -> Imitation:
     unread = (FIRST_SCRIPTS, "/etc/my.cnf", "/etc/my.cnf.d", "/etc/mysql/my.cnf", "/etc/mysql/mysql.conf.d")
-    return database(answer, speaks_first=True, usage=usage, load=load, unread_files=unread)
+    return database(
+        answer, speaks_first=True, usage=usage, load=load, unread_files=unread, port_variable="MYSQL_TCP_PORT"
+    )
 
 
 def _image(name: str, mib: int, cmd: str, ready_ms: int, prefix: str, **more: Any) -> ContainerImage:

@@ -19,6 +19,14 @@ _LOGIN = "--host|-h= --user|-u= --port|-P= --password[=]"
 _HARMLESS = "--protocol= --connect-timeout= --no-defaults --default-character-set= --ssl-mode= --skip-ssl"
 
 
+def _port_of(shell: Shell, host: str, options: Mapping[str, str]) -> str:
+    """At localhost the real client uses the server's socket, so it finds the server at any port."""
+    own = [str(port) for port, program in shell.context.open_ports() if program in ("mysqld", "mariadbd")]
+    if host == "localhost" and own and "P" not in options:
+        return own[0]
+    return options.get("P") or shell.variables.get("MYSQL_TCP_PORT") or "3306"
+
+
 class _Client:
     """A connection of ``mysql``."""
 
@@ -28,7 +36,7 @@ class _Client:
         self._options = options
         self._database = database
         self.host = options.get("h") or shell.variables.get("MYSQL_HOST") or "localhost"
-        self._port = options.get("P") or "3306"
+        self._port = _port_of(shell, self.host, options)
 
     async def run(self, text: str) -> int:
         """Sends statements, and prints the results."""
@@ -105,7 +113,7 @@ async def _mysqladmin(shell: Shell, given: ParsedOptions, io: Io) -> int:
     if given.rest not in (["ping"], ["status"]):
         raise UsageError("only the command ping is simulated")
     host = options.get("h") or "localhost"
-    code, _ = await send(shell, host, options.get("P") or "3306", "ping", {"text": "select 1"})
+    code, _ = await send(shell, host, _port_of(shell, host, options), "ping", {"text": "select 1"})
     if code:
         io.err(f"mysqladmin: connect to server at '{host}' failed\nerror: 'Can't connect to MySQL server on '{host}' "
                "(111)'\n")

@@ -28,6 +28,7 @@ IMAGES = (
         imitation=database(
             answer, PostgresConnection, hangs_up=(5432,), usage=ServerUsage(45, 20, 3, 2000), on_start=initialize,
             unread_files=(FIRST_SCRIPTS, "/etc/postgresql"), unread_variables=r"POSTGRES_(INITDB_\w+|\w+_FILE)",
+            port_variable="PGPORT",
         ),
         conditions=StartConditions(
             (NeededFolder(("/var/run/postgresql", "/var/run", "/run"), True,

@@ -236,7 +236,8 @@ async def _one(connection: _Connection, text: str) -> int:
 async def _is_ready(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """Whether the server accepts connections, also if it would refuse the user."""
     options = dict(given.order)
-    host, port = options.get("h") or shell.variables.get("PGHOST") or "", options.get("p") or "5432"
+    host, port = options.get("h") or shell.variables.get("PGHOST") or "", options.get("p")
+    port = port or shell.variables.get("PGPORT") or "5432"
     code, _ = await send(shell, host or "localhost", port, "ready?", {"text": DESCRIBE, "client": "localhost"})
     state = "no response" if code else "accepting connections"
     if "q" not in options:

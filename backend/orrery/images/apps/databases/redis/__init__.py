@@ -19,7 +19,7 @@ _LOG = (
 _ACCOUNT = "redis 999 999 /home/redis /bin/sh"
 _REDIS = database(
     answer, RedisConnection, hangs_up=(PORT,), on_start=follow_leader, usage=ServerUsage(8, 3, 2, 50),
-    titles=(("redis-server", f"redis-server *:{PORT}"),), options=(), configure=configure, load=load,
+    titles=(("redis-server", f"redis-server *:{PORT}"),), options=None, configure=configure, load=load,
 )
 
 IMAGES = (
