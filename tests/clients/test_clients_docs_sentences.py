@@ -151,6 +151,7 @@ IN_THE_TERMINAL = {
     "kubeadm certs": "{} check-expiration",
     "tail -f": "{} /etc/kubernetes/manifests/etcd.yaml",
     "ssh worker-1": "{} hostname",
+    "ssh client": "{} hostname",
 }
 REMOVES_A_NODE = ("cloud delete worker-2", "kubectl drain", "kubeadm reset", "shutdown -r now")  # the others come first
 KUBE_PROXY = {"ipvsadm -Ln": "ipvs", "ipset list": "ipvs", "nft list ruleset": "nftables"}  # the mode that each needs

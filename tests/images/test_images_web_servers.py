@@ -107,7 +107,7 @@ def test_nginx_guards_its_files_and_says_what_it_ignores() -> None:
         location /secret { auth_basic staff; }
     }"""
     web = Web("nginx", files={SITE: site, "/srv/a": "abcdef", "/srv/own": "x"})
-    assert web.running.log.tail().endswith("not simulated: error_page, rewrite, auth_basic\n")
+    assert web.running.log.tail().endswith("misspelt): error_page, rewrite, auth_basic\n")
     assert web.get("/a", host="my.shop:80").text == "shop" and web.get("/a").headers == (("x-a", "b"),)
     assert web.get("/inner", source="11.0.0.1:5").code == 403
     assert "\n 4 4 4 \n" in web.get("/inner", source="10.0.0.1:5").text
@@ -119,7 +119,7 @@ def test_nginx_guards_its_files_and_says_what_it_ignores() -> None:
 
 
 @pytest.mark.parametrize(("image", "command", "said"), [
-    ("redis", ("redis-server", "--requirepass", "secret"), "not simulated: requirepass\n"),
+    ("redis", ("redis-server", "--requirepass", "secret"), "misspelt): requirepass\n"),
     ("python", ("python", "-m", "http.server", "--bind", "127.0.0.1"), "only on 127.0.0.1 is not simulated"),
     ("python", ("python", "--bogus", "-V"), "unknown option --bogus"),
     ("a.io/shop", ("sh", "-c", "[ -f /opt/done ] || echo first"), "first"),

@@ -45,7 +45,7 @@ def terminal() -> TerminalClient:
     ("iptables -t net -L", "table 'net' does not exist"),
     ("iptables-save -t net", "table 'net' does not exist"),
     ("k logs old", "unknown flag: --port"),
-    ("k logs other", "without effect: --kube-api-qps\n"),
+    ("k logs other", "misspelt): --kube-api-qps\n"),
     ("k exec web -- nslookup kubernetes.default.svc.cluster.local", "10.96.0.1\n"),
     ("k exec dnsutils -- nslookup kubernetes.default", "10.96.0.1\n"),
     ("k port-forward web 8080:80 & sleep 1; curl -sI localhost:8080; kill $!", "Content-Length: 117"),

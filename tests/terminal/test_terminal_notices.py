@@ -49,9 +49,9 @@ def edited(name, change, kind="configmap", namespace="kube-system"):
     ),
     (
         edited("coredns", "s/^        loop$/&\\n        rewrite type AAAA A\\n        acl/;"
-               " s/max_concurrent 1000/force_tcp/")
+               " s/max_concurrent 1000/force_tcp/; s/lameduck 5s/lameduck 9s/")
         + "; kubectl -n kube-system rollout restart deployment coredns",
-        f"coredns {IGNORES} forward force_tcp, rewrite type AAAA A, acl",
+        f"coredns {IGNORES} health lameduck (always 5s), forward force_tcp, rewrite type AAAA A, acl",
     ),
     ("kubectl create deployment cache --image=redis:7 --replicas=3 -- redis-server --maxmemory 1mb",
      f"redis {IGNORES} maxmemory"),

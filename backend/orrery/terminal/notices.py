@@ -26,7 +26,7 @@ class Notices:
 
     def __init__(self) -> None:
         self._told: dict[tuple[str, str], None] = {}
-        self._waiting: list[LocalizedText] = []
+        self._waiting: list[tuple[str, LocalizedText]] = []  # with the Pod or the host
 
     def add(self, event: TraceEvent) -> None:
         """Takes an event for which `is_notice` holds."""
@@ -35,13 +35,13 @@ class Notices:
             return
         if isinstance(event, SettingsIgnored):
             if new := self._new(f"{event.pod and _REPLICA.sub('', event.pod)}/{event.program}", event.names):
-                self._say(event.pod or host, ignored_line(event.program, new))
+                self._waiting.append((event.pod or host, ignored_line(event.program, new)))
         elif isinstance(event, LogLine):
             for reason in self._new(_REPLICA.sub("", process), [printable(event.text[-MAX_REASON:])]):
-                self._say(host, localized(
+                self._waiting.append((host, localized(
                     "{program} fails: {reason}", "{program} 실패: {reason}", program=process,
                     reason=reason.removeprefix("[orrery] "),
-                ))
+                )))
 
     def _new(self, subject: str, texts: list[str]) -> list[str]:
         if len(self._told) >= MAX_REMEMBERED:
@@ -50,14 +50,11 @@ class Notices:
         self._told |= dict.fromkeys((subject, text) for text in new)
         return new
 
-    def _say(self, place: str, text: LocalizedText) -> None:
-        self._waiting.append(localized("[orrery] {place}: {text}", "[orrery] {place}: {text}", place=place, text=text))
-
     def note_output(self, text: str) -> None:
         """A client, such as curl, may have said the same."""
         if self._waiting:
-            self._waiting = [each for each in self._waiting if each not in text]
+            self._waiting = [each for each in self._waiting if ": ".join(each) not in text]
 
-    def take(self) -> list[LocalizedText]:
+    def take(self) -> list[tuple[str, LocalizedText]]:
         waiting, self._waiting = self._waiting, []
         return waiting

@@ -217,8 +217,8 @@ class TerminalSession:
             self._fail(2, f"-bash: {error}")
         elif error is not None:
             self._fail(BUG, f"-bash: unexpected error in the simulator: {type(error).__name__}: {error}")
-        for notice in self.notices.take():
-            self._print("\n" * bool(self._begun) + f"{self.settings.translated(notice)}\n")
+        for place, notice in self.notices.take():
+            self._print("\n" * bool(self._begun) + f"[orrery] {place}: {self.settings.translated(notice)}\n")
         self._driver = None
         while len(self._typed) and self._driver is None:  # typed ahead
             if (line := self._typed.get_nowait()) is not None:

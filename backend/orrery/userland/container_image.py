@@ -120,14 +120,14 @@ class StartConditions(NamedTuple):
 class Executable(NamedTuple):
     """A program that runs as a process of its host, in any image whose command has this name. Without
     ``is_in_any_image``, other images with known contents do not have it. ``flags``: those that it follows, and those
-    of its usual manifest that change nothing in the simulation; None: it checks its flags itself."""
+    of its usual manifest that change nothing in the simulation; None: no flag is named as ignored."""
 
     name: str
     main: Program
     ports: tuple[int, ...] = ()  # at which its health can be asked
     tls_ports: Container[int] = ()
     is_in_any_image: bool = True
-    flags: str | None = ""
+    flags: str | None = None
 
     def other_flags(self, arguments: Sequence[str]) -> list[str]:
         given = (word.partition("=")[0] for word in arguments if re.match("--?[a-z]", word))

@@ -171,7 +171,7 @@ async def _main(process: Process, launch: Launch) -> int:
 
 IMAGES = (
     program_image(
-        REPOSITORY, 26, Executable(NAME, _main, is_in_any_image=False, flags=None), tags="v1.0-35+.0-20",
-        entrypoint=(), cmd=(f"/usr/local/bin/{NAME}",),
+        REPOSITORY, 26, Executable(NAME, _main, is_in_any_image=False), tags="v1.0-35+.0-20", entrypoint=(),
+        cmd=(f"/usr/local/bin/{NAME}",),
     ),
 )

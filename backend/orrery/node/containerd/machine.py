@@ -212,8 +212,8 @@ class Machine(MachineState):
         child = running.child if running is not None and to_server else None
         if running is not None and signal == "HUP" and child is running.child and not running.behaviour.runs:
             replace_worker(self, running)
-            if running.reload is not None:
-                running.reload()
+            if running.reload is not None and running.process is not None:
+                running.process.call_later(0, running.reload)  # so that an error ends the program, not the sender
             if running.image.imitation.reloads:
                 load_configuration(self, running, is_first=False)
         if child is not None:

@@ -82,7 +82,7 @@ def not_simulated(document: Mapping[str, Any], config: ProxyConfig) -> Iterator[
     yield from other_fields(document.get(config.mode), followed, f"{config.mode}.")
     if re.search(r":(?!10249$)\d+$", str(document.get("metricsBindAddress"))):
         yield "the port in metricsBindAddress"
-    if {*str(document.get("clusterCIDR")).split(",")} != {config.cluster_cidr, config.cluster_cidr_ipv6} - {""}:
+    if {*str(document.get("clusterCIDR") or "").split(",")} - {"", config.cluster_cidr, config.cluster_cidr_ipv6}:
         yield "clusterCIDR"
 
 

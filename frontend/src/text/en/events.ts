@@ -124,6 +124,7 @@ export const events = {
   'event.type.RequestReceived': 'request received',
   'event.type.RequestAudited': 'audit',
   'event.type.RequestAuthorized': 'authorization',
+  'event.type.SettingsIgnored': 'ignored settings',
   'event.type.SandboxChanged': 'sandbox',
   'event.type.PolicyDecided': 'NetworkPolicy',
   'event.type.ServiceRouted': 'Service rule',

@@ -124,6 +124,7 @@ export const events = {
   'event.type.RequestReceived': '요청 접수',
   'event.type.RequestAudited': '감사',
   'event.type.RequestAuthorized': '권한 부여',
+  'event.type.SettingsIgnored': '효과 없는 설정',
   'event.type.SandboxChanged': '샌드박스',
   'event.type.PolicyDecided': '네트워크 정책',
   'event.type.ServiceRouted': '서비스 규칙',

@@ -47,6 +47,8 @@ def not_simulated(block: ServerBlock) -> Iterator[str]:
             continue
         options = (one.name for one in plugin.options if plugin.name != "hosts" or not _is_entry(one))
         yield from (f"{plugin.name} {name}" for name in options if name not in _FOLLOWED[plugin.name].split())
+        if (wait := plugin.option("lameduck")) is not None and wait.arguments != ("5s",):
+            yield "health lameduck (always 5s)"
         if plugin.name == "hosts":
             yield from (f"hosts {path}" for path in plugin.arguments[:1])
 

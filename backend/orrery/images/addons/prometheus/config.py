@@ -130,11 +130,12 @@ def configuration(text: str, files: Mapping[str, str], folder: str) -> Prometheu
             if names.count(name) > 1:
                 raise SettingsError(f'found multiple scrape configs with job name "{name}"')
         evaluation_ns = duration_ns(shared.get("evaluation_interval", "1m"))
+        rule_files = [*map(str, document.get("rule_files") or ())]
         managers = (document.get("alerting") or {}).get("alertmanagers") or ()
         alertmanagers = tuple(_alertmanager(each, number) for number, each in enumerate(managers))
     except (AttributeError, KeyError, TypeError, ValueError, re.error) as error:
         raise SettingsError(str(error)) from None
-    patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in map(str, document.get("rule_files") or ())]
+    patterns = [one if one.startswith("/") else f"{folder}/{one}" for one in rule_files]
     chosen = [path for path in sorted(files) if any(_glob(pattern).fullmatch(path) for pattern in patterns)]
     groups = tuple(group for path in chosen for group in _groups(path, files[path]))
     return PrometheusConfig(jobs, groups, evaluation_ns, alertmanagers, tuple(_not_simulated(document)))
