@@ -26,6 +26,7 @@ goals: [{id: has, text: It has the label, check: "'done' in objects['nodes/cp-1'
 """
 
 
+@pytest.mark.long
 def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(chromium: Browser, tmp_path: Path):
     (tmp_path / "exam.yaml").write_text(EXAM)
     (tmp_path / "list.csv").write_text("학번;이름\n0071;김하나\n0072;Bo O'Neil\n", encoding="cp949")

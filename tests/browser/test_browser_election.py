@@ -1,6 +1,9 @@
 """On the Overview, etcd's box opens for an election."""
 
+import pytest
 
+
+@pytest.mark.long
 def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     stage.open()
     leader = stage.wait("etcd has a leader", stage.leader)

@@ -43,7 +43,8 @@ def check_all_sizes(stage, sizes=SIZES, more=lambda: True):
                 pytest.fail(f"{size} {language}: {stage.page.evaluate(PROBLEMS)[:8]}")
 
 
-@pytest.mark.parametrize(("workers", "pods"), [(4, 40), pytest.param(20, 400, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize(("workers", "pods"), [(4, 40), (20, 400)])
 def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, workers, pods):
     cluster = {
         "apiVersion": "orrery.dev/v1",

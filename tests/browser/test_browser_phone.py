@@ -48,6 +48,7 @@ def faults(phone: Stage, where: str) -> list[str]:
     return [f"{where}: {line}" for line in phone.page.evaluate(MEASURES)]
 
 
+@pytest.mark.long
 def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: PageApi) -> None:
     shared_server.begin_again()
     wrong: list[str] = []

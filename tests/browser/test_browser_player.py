@@ -17,6 +17,7 @@ def held(page, address):
     return routes
 
 
+@pytest.mark.long
 @pytest.mark.needs_server("it holds back the server's answers")
 def test_a_step_is_scrubbed_and_repeated_and_keys_wait_for_its_terminal(stage):
     page, scene = stage.page, stage.part("scene")

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from real_nginx import hosted_by_nginx
+from samples import one_in
 from shared_site import START_S
 from site_visits import until_live, visitor
 
@@ -65,12 +66,12 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
         assert stage.errors == []
 
 
-@pytest.mark.parametrize(("name", "fault", "told"), [
+@pytest.mark.parametrize(("name", "fault", "told"), one_in(4, [
     (WASM, broken_off, f"{WASM}: the download broke off"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
     ("pyodide-lock", lambda data: ("text/plain", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
     ("worker-", without_type, "the host sends it as application/octet-stream"),
-], ids=["broken-off", "damaged", "half-json", "script-without-type"])
+], is_row=True), ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:
         stage = visitor(chromium, address, service_workers="block")
@@ -130,7 +131,7 @@ def test_a_style_sheet_that_breaks_off_is_fetched_again(chromium, site_folder):
         assert len(faults) == 1, "the first answer was the broken one"
 
 
-@pytest.mark.parametrize("name", ["style sheet", "theme.js"])
+@pytest.mark.parametrize("name", one_in(2, ["style sheet", "theme.js"]))
 @pytest.mark.parametrize("is_stalled", [False, True])
 def test_a_first_file_that_never_arrives_is_noticed(chromium, site_folder, name, is_stalled):
     is_over = threading.Event()

@@ -42,6 +42,7 @@ class Visits:
         return ask_from(self.stage.page, "GET", "/api/info")["id"]
 
 
+@pytest.mark.long
 def test_a_run_from_a_snapshot_has_the_digest_of_cpython(chromium, site_address, capsys):
     visits = Visits(chromium, site_address)
     stage, first = visits.stage, visits.run_id()

@@ -44,10 +44,11 @@ def test_a_failure_is_minimized_and_gives_exit_code_1(
     assert "orrery chaos --profile raft --members 3 --first 2 --seeds 1" in text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("profile", "bug", "seed", "claim"),
     [
-        pytest.param("raft", "vote-without-log-check", 3, "LeaderCompleteness", marks=pytest.mark.long),
+        ("raft", "vote-without-log-check", 3, "LeaderCompleteness"),
         ("etcd", "txn-half-applied", 0, "TxnAtomic"),
     ],
 )

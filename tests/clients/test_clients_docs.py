@@ -22,6 +22,7 @@ from live_server import LiveServer
 from manual import BLOCK, BY_REAL_CLIENTS, GUIDES, MANUAL, PRINTS, ROOT, blocks_of
 from manual_session import type_example
 from real_tools import tools
+from samples import one_in
 
 from orrery.bench.ports import free_port
 from orrery.cluster import parse
@@ -192,7 +193,7 @@ SERVERS = [
 ]
 
 
-@pytest.mark.parametrize("arguments", SERVERS)
+@pytest.mark.parametrize("arguments", one_in(4, SERVERS))
 def test_a_server_starts(arguments: str, folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(folder)
     live = LiveServer(tmp_path, *shlex.split(arguments, comments=True), "--host", "127.0.0.1")

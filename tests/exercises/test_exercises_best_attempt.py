@@ -4,6 +4,7 @@ import asyncio
 
 import pytest
 from class_lab import a_class, anywhere, played
+from samples import one_in
 
 from orrery.runner.refusals import Refusal
 from orrery.server.classroom.students.kept import AttemptKey
@@ -91,7 +92,7 @@ def test_a_browser_that_takes_over_keeps_what_the_server_has_seen(tmp_path):
     asyncio.run(work())
 
 
-@pytest.mark.parametrize("way", ["reported", "restarted first", "refused"])
+@pytest.mark.parametrize("way", one_in(3, ["reported", "restarted first", "refused"]))
 def test_an_attempt_that_a_browser_has_solved_is_checked_after_it_was_replaced(tmp_path, way):
     async def work():
         (begun, _, (handed, progress)) = played()

@@ -11,7 +11,8 @@ from typing import Any
 
 import pytest
 
-SHARES = 7  # of the long tests. No step of `one_in` should be a multiple of it, or the two would turn together
+# Of the long tests. No step of `one_in` should be a multiple of it, or the two would turn together.
+SHARES = 22 if os.environ.get("ORRERY_HALF_SHARE") else 11
 
 
 @cache

@@ -99,6 +99,7 @@ def labels_in(member: Member, branch: str) -> str:
     return member.http.get("/api/object", params={"resource": "nodes", "name": "cp-1", "branch": branch}).text
 
 
+@pytest.mark.long
 def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(server, presenter, tmp_path):
     async def work():
         student = Member(server)

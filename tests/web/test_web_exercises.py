@@ -250,6 +250,7 @@ def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
             person.ask(action, exam=repeated).raise_for_status()
 
 
+@pytest.mark.long
 def test_a_vote_pauses_no_exercise(server: LiveServer) -> None:
     student, presenter = Student(server), Student(server, presents=True)
     presenter.send("start", id=presenter.post("lessons", text=QUESTION).raise_for_status().json()["id"])
