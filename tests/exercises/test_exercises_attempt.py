@@ -6,11 +6,11 @@ from exercise_lab import SOLUTION, exercise, mistakes_in, states, types
 from orrery.kernel import SECOND, Input
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.checking import prepared
+from orrery.teaching.exercises.command_kinds import only_reads
 from orrery.teaching.exercises.copies import copy_at
 from orrery.teaching.exercises.exercise_run import BEGIN, ExerciseRun
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
 from orrery.teaching.exercises.side_work import due_work, take_result
-from orrery.teaching.exercises.student_actions import only_reads
 from orrery.teaching.exercises.trials import outcome_of
 from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.reading import LessonError

@@ -49,6 +49,6 @@ def test_endless_work_takes_virtual_time_and_the_cpu(line: str) -> None:
 
 def test_grep_has_colours_only_on_a_terminal() -> None:
     lab, shown = ShellLab("debian"), list[str]()
-    io = Io(TerminalOutput(shown.append, 80), shown.append, LineInput())
+    io = Io(TerminalOutput(shown.append, 80, lambda use, text: shown.append(text)), shown.append, LineInput())
     lab.kernel.run(lab.shell().run("echo a pod | grep pod; echo a pod | grep pod | cat", io))
     assert "".join(shown) == "a \x1b[01;31mpod\x1b[0m\na pod\n"

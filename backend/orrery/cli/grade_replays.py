@@ -98,7 +98,7 @@ def _next_of(work: _FileWork) -> _Replay | None:
     """None if the next one cannot earn more, or the budget is used up."""
     replay = work.waiting.popleft()
     known = work.grades.setdefault(replay.exercise.id, [])
-    if any(each.goals == tuple(goal.points for goal in replay.exercise.goals) for each in known):
+    if any(each.goals == tuple(goal.points for goal in replay.exercise.graded) for each in known):
         return None
     if work.left_s <= 0:
         known.append(Grade(problem=f"the file has used up its CPU time; {_REMEDY}"))

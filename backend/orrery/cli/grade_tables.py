@@ -34,14 +34,14 @@ def table(files: Sequence[GradedFile], exercises: Mapping[str, Exercise]) -> Ite
 
 def csv_rows(files: Sequence[GradedFile], exercises: Mapping[str, Exercise]) -> Iterator[Row]:
     """The cells of an exercise that was not begun are empty. The column `id` is for a class with a list."""
-    heads = [f"{name}/{key}" for name, each in exercises.items() for key in (*(one.id for one in each.goals), "hints")]
+    heads = [f"{name}/{key}" for name, each in exercises.items() for key in (*(one.id for one in each.graded), "hints")]
     has_ids = any(file.hand_in is not None and file.hand_in.student_id for file in files)
     yield ["name", "file", "points", "hints", *heads, *["id"] * has_ids, "note"]
     for file in files:
         cells: Row = []
         for name, exercise in exercises.items():
             if (found := file.grades.get(name)) is None:
-                cells += [""] * (len(exercise.goals) + 1)
+                cells += [""] * (len(exercise.graded) + 1)
             else:
                 cells += [*(UNCHECKED if each is None else each for each in found.goals), found.hints]
         sums: Row = [_points(file), file.hints] if file.hand_in is not None else ["", ""]

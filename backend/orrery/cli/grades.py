@@ -77,10 +77,10 @@ class GradedFile:
         incomplete = [each for each in grades if not _is_complete(each) and not has_all]
         unknown = {goal for each in incomplete for goal in _unknown_goals(exercise, each)}
         if any(each is not best for each in incomplete):
-            unknown |= {goal.id for goal in exercise.goals if goal.points}
+            unknown |= {goal.id for goal in exercise.graded if goal.points}
         goals = {
             goal.id: None if goal.id in unknown and not points else points
-            for goal, points in zip(exercise.goals, best.goals or [None] * len(exercise.goals), strict=True)
+            for goal, points in zip(exercise.graded, best.goals or [None] * len(exercise.graded), strict=True)
         }
         hints = max(each.hints for each in grades)
         self.grades[name] = Grade(goals=tuple(goals.values()), hints=hints, has_broken_rule=best.has_broken_rule)
@@ -103,14 +103,14 @@ def _is_complete(grade: Grade) -> bool:
 def _unknown_goals(exercise: Exercise, grade: Grade) -> set[str]:
     """With the goals that wait for one of them."""
     found = set[str]()
-    for at, goal in enumerate(exercise.goals):
+    for at, goal in enumerate(exercise.graded):
         if grade.problem or grade.goals[at] is None or found.intersection(goal.needs):
             found.add(goal.id)
     return found
 
 
 def most_points(exercises: Iterable[Exercise]) -> int:
-    return sum(goal.points for each in exercises for goal in each.goals)
+    return sum(goal.points for each in exercises for goal in each.graded)
 
 
 def read_source(source: str) -> GradedFile:

@@ -8,6 +8,8 @@ from orrery.records.stories import StoryLine
 ExerciseTopic = Literal["workloads", "networking", "storage", "architecture", "troubleshooting"]
 Aid = Literal["why", "pictures"]  # counts as a hint, unless the exercise allows it
 Shortcut = Literal["faults", "repair", "images"]  # is refused, unless the exercise allows it
+TaskPicture = Literal["applications", "nodes", "overview", "machines"]
+PodDetail = Literal["labels", "node", "image", "address", "namespace", "config", "resources", "access"]
 # waiting: for the goals that it needs. holding: true, but not yet for long enough. trying: on copies of the cluster.
 GoalState = Literal["waiting", "unmet", "holding", "trying", "met", "unknown"]
 
@@ -24,6 +26,7 @@ class GoalView(Model):
     holds_s: int
     is_future: bool
     has_copy: bool              # in which it failed
+    failed_ns: int | None = None    # of the first failed request there
 
 
 class RuleView(Model):
@@ -52,6 +55,12 @@ class RepairStep(Model):
     goal: Words | None = None
 
 
+class WorkedPart(Model):
+    """A part of the worked solution."""
+    say: Words
+    run: str
+
+
 class Debrief(Model):
     text: Words
     fault: tuple[StoryLine, ...]
@@ -78,3 +87,9 @@ class ExerciseRecord(Model):
     setback: Setback | None
     last_action: StudentAction | None
     debrief: Debrief | None
+    show: TaskPicture | None = None
+    worked: tuple[WorkedPart, ...] = ()     # once it was given as the last hint, or the exercise is solved
+    next_hint_solves: bool = False
+    has_variants: bool = False
+    steps: int = 0              # of a chapter; each that was reached has a `ChapterStepRecord`
+    step: int = 0

@@ -8,6 +8,7 @@ from orrery.records.access import PresenterView
 from orrery.records.applications import AppRecord, TrafficRecord
 from orrery.records.availability import AvailabilityRecord, ConsequenceRecord, DowntimeRecord, NeedsRecord
 from orrery.records.base import Model
+from orrery.records.chapters import ChapterStepRecord, DetailsRecord
 from orrery.records.consensus import (
     QuorumRecord,
     RaftRecord,
@@ -82,7 +83,9 @@ Record = Annotated[
     | SettingsRecord
     | OutageRecord
     | LoadRecord
-    | ExerciseRecord,
+    | ExerciseRecord
+    | ChapterStepRecord
+    | DetailsRecord,
     Field(discriminator="type"),
 ]
 

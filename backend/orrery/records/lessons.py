@@ -26,6 +26,9 @@ class LessonView(Model):
     steps: int                  # the number of captions
     questions: int
     scene: str = ""             # its id, if the lesson is one scene
+    exercise: str = ""          # its id, if the lesson is one exercise
+    course: bool = False
+    exam: bool = False
 
 
 class LessonList(Model):
@@ -73,6 +76,7 @@ class DetourView(Model):
 class PresenterDesk(Model):
     """What only the presenter gets."""
     notes: Words
+    explanation: Words | None = None  # for a student who is alone
     next: Words | None          # the next caption; None at the end
     used_s: float | None        # of the timetable, when this was sent; None: the clock has not started
     detours: tuple[DetourView, ...]
@@ -103,7 +107,7 @@ class PlayingLesson(Model):
     step: int                   # from 0
     caption: Words
     waits: bool                 # the caption is reached
-    alone: bool                 # one student, who answers on the page and reads the notes
+    alone: bool                 # one student, who answers on the page and reads the explanations
     is_preparing: bool          # the step, or the live cluster, is not ready yet
     is_over: bool               # the next Page Down ends the lesson
     away: Words | None          # the title of a detour, or of the live cluster

@@ -43,6 +43,7 @@ class ScriptSection(Model):
     places: tuple[str, ...]     # of its steps, as keys of `PreparedStep.results`
     key: str                    # of its prepared steps
     notes: tuple[Words, ...] = ()   # of each caption, if it is one of the lesson's own detours
+    explanations: tuple[Words, ...] = ()    # the same, for students
 
 
 class ScriptStep(Model):
@@ -52,6 +53,7 @@ class ScriptStep(Model):
     number: int
     caption: Words
     notes: Words
+    explanation: Words | None = None
     exercise: str
     question: QuestionView | None       # "voting" or "answered", with every option's `why`
     table: TableView | None

@@ -36,6 +36,8 @@ class ExamView(Model):
     is_time_up: bool            # it is over, and the student has not ended it
     runs_on: bool               # it has just ended, so goals may still be met
     branches: tuple[str, ...]   # in which its tasks play
+    pass_mark: int = 0          # per cent; 0: it has none
+    hides_checks: bool = False  # goals do not show what is expected and found
 
 
 class ExerciseList(Model):
@@ -43,6 +45,7 @@ class ExerciseList(Model):
     exercises: tuple[ExerciseCard, ...]
     exams: tuple[ExamView, ...]
     student: int                # the number under which the roster lists this person; 0 if it does not
+    chapters: tuple[ExerciseCard, ...] = ()     # of all courses
 
 
 class ExerciseRequest(Model):
@@ -51,11 +54,12 @@ class ExerciseRequest(Model):
     prepare  this exercise will probably be opened soon
     open     continues the attempt, or begins one
     restart  begins it again; hints stay counted, and so does the best attempt
+    vary     like restart, with other names and another fault
     undo     continues from just before the instant `t_ns`
     copy     opens the copy in which `goal` has failed
     begin-exam, end-exam  of `exam`
     """
-    action: Literal["prepare", "open", "restart", "undo", "copy", "begin-exam", "end-exam"]
+    action: Literal["prepare", "open", "restart", "vary", "undo", "copy", "begin-exam", "end-exam"]
     exercise: str = Field("", max_length=100)
     exam: str = Field("", max_length=100)
     goal: str = Field("", max_length=100)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from time import process_time
 from typing import Any
 
+from orrery.records.chapters import StepRequest
 from orrery.run.documents import document_of
 from orrery.runner.calls import OpenCall
 from orrery.runner.live_run import LiveRun
@@ -35,7 +36,7 @@ def prepare(run: LiveRun, asked: Mapping[str, Any], begin_step: Callable[[], obj
     run.store.drain()
     progress = progress_of(run.exercise.begun_attempt())
     if doubts is not None and not run.references.has_same_names and (doubts.lost_word() or doubts.ambiguous_words()):
-        unmet = tuple(goal.id for goal in exercise.goals if goal.id not in progress.met)
+        unmet = tuple(goal.id for goal in exercise.graded if goal.id not in progress.met)
         progress = progress.model_copy(update={"unchecked": unmet})
     return [document_of(run.kernel, run.config).model_dump_json(), progress.model_dump_json()]
 
@@ -46,10 +47,10 @@ def carry_over(run: LiveRun, text: str) -> None:
     if attempt is None or not text:
         return
     taken = TakenHelp.model_validate_json(text)
-    hints = [at for at in taken.hints if at not in attempt.hints and at < len(attempt.exercise.hints)]
+    hints = [at for at in taken.hints if at not in attempt.hints and at < attempt.exercise.hint_count]
     aids = [aid for aid in taken.aids if aid not in attempt.allowed]
-    if hints or aids:
-        run.exercise.help(hints, aids)
+    if hints or aids or taken.earlier > attempt.earlier_hints:
+        run.exercise.help(hints, aids, taken.earlier)
 
 
 def give_help(run: LiveRun, call: OpenCall) -> None:
@@ -62,6 +63,16 @@ def give_help(run: LiveRun, call: OpenCall) -> None:
         run.exercise.help(aids=[aid])
     run.poke()
     call.end(None if aid is None and hint is None else progress_of(attempt).model_dump_json())
+
+
+def take_step(run: LiveRun, call: OpenCall) -> None:
+    """Takes what was `asked` in a chapter. Ends with a sentence if that has failed."""
+    try:
+        run.exercise.take_step(StepRequest.model_validate_json(call.arguments["asked"]))
+        call.end()
+    except ValueError as error:
+        call.end(str(error))
+    run.poke()
 
 
 def tell_failed_copy(run: LiveRun, call: OpenCall) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 from orrery.records.time import BranchView
 from orrery.run.frames import to_json
 from orrery.runner.api import GENERAL_ROUTES, ROUTES
-from orrery.runner.attempts import give_help, tell_failed_copy
+from orrery.runner.attempts import give_help, take_step, tell_failed_copy
 from orrery.runner.calls import OpenCall, Operation
 from orrery.runner.etcd_requests import etcd_call, etcd_http
 from orrery.runner.kubernetes_requests import KubernetesRequests
@@ -36,6 +36,7 @@ def operations_of(run: LiveRun) -> Mapping[str, Operation]:
         "etcd-http": lambda call: etcd_http(run, call),
         "terminal": lambda call: open_terminal(run, call),
         "help": lambda call: give_help(run, call),
+        "step": lambda call: take_step(run, call),
         "failed-copy": lambda call: tell_failed_copy(run, call),
     }
 

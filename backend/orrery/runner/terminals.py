@@ -10,6 +10,11 @@ It also gets the messages of `orrery.userland.shell.editing`. To save, it sends 
 A page that has connected with `?downloads` gets those of `orrery.terminal.downloads` too. It answers with the text in
 parts, then {"type": "download", "id", "status"}.
 
+One that has connected with `?screens` gets {"type": "screen", "use", "text"} for the output of less and watch.
+
+{"type": "carry"} is answered with {"type": "carried", "text"}. That text in parts, then {"type": "continue"}, gives a
+new session of another run the host, directory, variables, aliases and history of this one.
+
 If a page is too slow, its oldest output is dropped, and "[…]" takes its place.
 
 Commands that write are shown on the stage at the page's pace. Commands that only read, while something else is shown,
@@ -32,9 +37,11 @@ from orrery.runner.refusals import PAUSED_FOR_VOTE
 from orrery.terminal import MAX_LINE, Completion, PromptKind
 from orrery.terminal.downloads import MAX_DOWNLOAD
 from orrery.userland.shell.editing import SAVED
+from orrery.userland.shell.inputs import ScreenUse
 
 MAX_WAITING = 256 << 10  # characters
 MAX_FRAME = 64 << 10
+MAX_PAGED = 1 << 20  # the page's pager takes less, and says so
 READS_S = 0.5  # a command that has not taken the focus by then only reads
 DROPPED = "\r\n\x1b[2m[…]\x1b[0m\r\n"
 
@@ -95,6 +102,15 @@ class TerminalClient:
         self.stop_waiting()
         self.add_frame(frame)
 
+    def on_screen(self, use: ScreenUse, text: str) -> None:
+        self.stop_waiting()
+        last = self._waiting[-1] if self._waiting else {}
+        if last.get("use") == use:
+            last["text"] = text if use == "redraw" else last["text"] + text[: max(0, MAX_PAGED - len(last["text"]))]
+        else:
+            self._waiting.append({"type": "screen", "use": use, "text": text})
+        self.on_change()
+
     def on_completion(self, number: object, found: Completion) -> None:
         items = list(found.items)
         self.add_frame({"type": "completions", "id": number, "begin": found.begin, "items": items})
@@ -136,7 +152,7 @@ class _Session:
         try:
             self._session = self._run.terminal.open(
                 client, language=self._language, host=asked["host"], shares_home=True,
-                downloads=bool(asked.get("downloads")),
+                downloads=bool(asked.get("downloads")), on_screen=client.on_screen if asked.get("screens") else None,
                 editor=lambda message: client.on_editor(dict(message)),
             )
         except (LookupError, ValueError) as error:
@@ -194,11 +210,16 @@ class _Session:
                 client.expect_output(self._run, "")
                 outside_clock.note_content(self._run, text)
                 terminal.give_download(session, int(frame["id"]), int(frame["status"]), text)
+            case "carry":
+                client.add_frame({"type": "carried", "text": terminal.carried(session)})
+            case "continue":
+                text, self._unsaved = self._unsaved, ""
+                terminal.continue_as(session, text)
             case "quit":
                 client.expect_output(self._run, "")
                 terminal.quit_editor(session, failed=bool(frame.get("failed")))
             case _:
-                raise ValueError("type: line, interrupt, end, complete, part, save, quit or download")
+                raise ValueError("type: line, interrupt, end, complete, part, save, quit, download, carry or continue")
         self._run.poke()
 
     def _save(self, name: str) -> None:

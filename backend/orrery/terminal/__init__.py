@@ -13,6 +13,8 @@ etcdctl     etcd's client, its tools for files, and backups; `kubectl/` the API 
 kinds       how each kind of object is described, and shown on the page
 journal     each host's journal; `files` the files of a session, and those on its host's disk
 downloads   files on the internet, which the page fetches; `public_files` their addresses
+typed_command  what a command has printed and changed; `history_expansion`: !! and the like
+carried_session  what an undo takes along
 completion  Tab completion
 programs    what `kubectl exec` can run in the control plane's Pods
 """

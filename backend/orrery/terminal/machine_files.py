@@ -80,6 +80,7 @@ class MachineFiles(ContainerFiles):
         rules = FileRules(Identity(capabilities=frozenset(CAPABILITIES)))
         super().__init__(None, {"": root_of(machine)} if machine else None, rules=rules)
         self.host, self._config, self._machine, self._translated = host, config, machine, translated
+        self.before_change: Callable[[MachineFiles, str], object] = lambda files, path: None
         self.clock, self._has_home = host.wall_ns, home is not None
         self._own = home if home is not None else self._own
         self.is_full = machine.is_full if machine else lambda size: host.disk.full
@@ -233,6 +234,7 @@ class MachineFiles(ContainerFiles):
 
     def write(self, path: str, text: str, *, append: bool = False) -> str:
         path = self.real(path)
+        self.before_change(self, path)
         if path in (NULL, FULL) or not (self._is_fixed(path) or self._belongs_on_disk(path, text)):
             if append and self.is_borrowed(path):
                 text, append = (self._text(path) or "") + text, False
@@ -268,6 +270,7 @@ class MachineFiles(ContainerFiles):
             return self.write(path, text_of(data))
         if problem := self._refuses(path, data):
             return problem
+        self.before_change(self, path)
         folder, rest = self._place(path)
         if not self.exists(path):
             self._adopt(folder, rest, parent_of(path), 0o666 & ~self.user.umask)
@@ -290,7 +293,16 @@ class MachineFiles(ContainerFiles):
     def link(self, path: str, target: str) -> str:
         if self._machine and parent_of(self.entry(path)) in (self._machine.manifests, cni_config.FOLDER):
             return f"{NOT_PERMITTED} (links in this folder are not simulated)"
+        self.before_change(self, self.entry(path))
         return super().link(path, target)
+
+    def make_folder(self, path: str) -> str:
+        self.before_change(self, path)
+        return super().make_folder(path)
+
+    def set_access(self, path: str, new: FilePermissions) -> str:
+        self.before_change(self, path)
+        return super().set_access(path, new)
 
     def rename(self, path: str, target: str) -> str:
         """A folder with a file that must stay is not moved in part."""
@@ -309,12 +321,14 @@ class MachineFiles(ContainerFiles):
         return super()._stays(path) or (_NOT_SIMULATED if is_fixed and not self._is_private(path) else "")
 
     def _forget(self, path: str) -> None:
+        self.before_change(self, path)
         if self.host.disk.exists(path):
             self.host.disk.delete(path)
         super()._forget(path)
 
     def _move(self, path: str, target: str) -> str:
         """A file of the disk stays there, where it outlives the session."""
+        self.before_change(self, path)
         if not self.host.disk.exists(path):
             is_plain = not self._is_fixed(target) and not self._belongs_on_disk(target, self._text(path) or "")
             return super()._move(path, target) if is_plain else self.copy(path, target) or self.remove(path)

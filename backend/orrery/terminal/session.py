@@ -12,25 +12,25 @@ from contextlib import suppress
 from typing import Literal, Protocol
 
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired, localized
+from orrery.terminal.carried_session import MAX_HISTORY, MAX_SHELLS, CarriedSession, CarriedShell
 from orrery.terminal.command import Invocation
 from orrery.terminal.context import ShellState, TerminalServices, Tool
 from orrery.terminal.downloads import DownloadLink
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.notices import Notices
 from orrery.terminal.surroundings import HostSurroundings, TypedInput
+from orrery.terminal.typed_command import TypedCommand
 from orrery.userland.shell.conversation import is_complete
 from orrery.userland.shell.editing import EditorLink, EditorMessage
 from orrery.userland.shell.execution import block
 from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellExit
 from orrery.userland.shell.grammar import MAX_SCRIPT, Block, parse
-from orrery.userland.shell.inputs import Interrupted, Io, TerminalOutput
+from orrery.userland.shell.inputs import Interrupted, Io, ScreenUse, TerminalOutput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.tokens import Lexer, ShellSyntaxError
 from orrery.userland.system.memory import MAX_HELD, OutOfMemory, check_size
 
 MAX_TYPED = 200
-MAX_HISTORY = 500
-MAX_SHELLS = 16  # inside each other
 ASKING_NS = 3 * SECOND
 BUG = 70
 DISCONNECTED = 255  # the status of ssh
@@ -45,6 +45,10 @@ _ON_CLIENT = localized(
 _TOO_NESTED = localized(
     "too many shells are open inside each other: leave one with exit",
     "중첩된 셸이 너무 많습니다. exit로 하나를 끝내세요.",
+)
+_NOT_ON_HOST = localized(
+    "{host} is not running at this point, so the terminal is on {other}",
+    "이 시점에는 {host} 호스트가 꺼져 있어서 터미널은 {other}에 접속해 있습니다.", host="{host}", other="{other}",
 )
 _OUT_OF_MEMORY = localized(
     "Killed: out of memory. In this terminal a command may hold {size} MiB and nest about 40 calls; look for a "
@@ -89,7 +93,7 @@ class TerminalSession:
         environment = self._hosts.login_environment()
         self._shells = [Shell(self._hosts.context(files.host), environment, "-bash")]  # the last gets the typed lines
         self.shell.options = frozenset({"expand_aliases"})
-        self._screen = TerminalOutput(self._print, self.settings.columns)
+        self._screen = TerminalOutput(self._print, self.settings.columns, self._show_screen)
         self._io = Io(self._screen, self._screen, TypedInput(self))
         self._pending = ""  # lines of an unfinished command
         self._typed: Queue[str | None] = Queue(self._kernel)
@@ -97,6 +101,8 @@ class TerminalSession:
         self._begun = ""  # the output since the last line feed: the prompt of a command that reads
         self.kind: PromptKind = "ready"
         self.on_interrupt: Callable[[], bool] | None = None
+        self.on_command: Callable[[TypedCommand], object] = lambda command: None
+        self.on_screen: Callable[[ScreenUse, str], object] | None = None  # without it, such text is printed
 
     @property
     def shell(self) -> Shell:
@@ -149,7 +155,8 @@ class TerminalSession:
 
     def end(self) -> None:
         """The session was closed: stops the running commands."""
-        self.observer = None
+        self.observer = self.on_screen = None
+        self._end_command(SIGINT_CODE)
         for host in self._kernel.hosts.values():
             if self._disconnect in host.on_crash:
                 host.on_crash.remove(self._disconnect)
@@ -170,13 +177,15 @@ class TerminalSession:
         elif whole.strip():
             self.settings.history.append(whole)
             del self.settings.history[:-MAX_HISTORY]
+            self._hosts.command = TypedCommand(self.number, whole, is_of_person=self.editor is not None)
+            self.on_command(self._hosts.command)
             self._driver = self._kernel.start_task(self._drive(whole), f"terminal {self.number}", None, self._ended)
         self._prompt("busy" if self._driver is not None else "more" if self._pending else "ready")
 
     async def _drive(self, text: str) -> None:
         """Each command runs in the shell that the one before it has left: after `ssh`, on another host."""
         if any(re.match(r"!(!|\$$|-?\d+$)", token.text) for token in Lexer(f"{text}\n").tokens()):
-            raise ShellSyntaxError("history expansion (!!, !$, !1) is not simulated; the up arrow recalls a line")
+            raise ShellSyntaxError("!!, !$ and !1 work only in the first line of a command that is typed at the prompt")
         if self._reads_bashrc:
             self._reads_bashrc = False
             self.shell.attend()
@@ -219,6 +228,7 @@ class TerminalSession:
             self._fail(BUG, f"-bash: unexpected error in the simulator: {type(error).__name__}: {error}")
         for place, notice in self.notices.take():
             self._print("\n" * bool(self._begun) + f"[orrery] {place}: {self.settings.translated(notice)}\n")
+        self._end_command(self.shell.status)
         self._driver = None
         while len(self._typed) and self._driver is None:  # typed ahead
             if (line := self._typed.get_nowait()) is not None:
@@ -226,6 +236,11 @@ class TerminalSession:
                 self._begin(line)
         if self._driver is None:
             self._prompt("more" if self._pending else "ready")
+
+    def _end_command(self, status: int) -> None:
+        command, self._hosts.command = self._hosts.command, None
+        if command is not None:
+            command.end(status)
 
     def _fail(self, status: int, message: str) -> None:
         self.shell.status = status
@@ -252,11 +267,37 @@ class TerminalSession:
         opened.variables |= shell.environment()
         opened.exported |= shell.exported
         opened.directory, opened.status = shell.directory, 0
-        self._shells.append(opened)
+        self._open_shell(opened)
+        return True
+
+    def _open_shell(self, shell: Shell) -> None:
+        self._shells.append(shell)
         for each in self._shells:
             if self._disconnect not in (told := self._kernel.hosts[each.context.hostname].on_crash):
                 told.append(self._disconnect)
-        return True
+
+    def carried(self) -> CarriedSession:
+        shells = [CarriedShell.of(shell) for shell in self._shells]
+        return CarriedSession.model_construct(shells=shells, history=self.settings.history)
+
+    def continue_as(self, carried: CarriedSession) -> None:
+        """Gives a new session the shells and the history of one in another run."""
+        if self._driver is not None or self.settings.history:
+            return
+        self.settings.history[:] = carried.history
+        for at, each in enumerate(carried.shells):
+            host = self._kernel.hosts.get(each.host)
+            if host is None or not host.up:
+                text = self.settings.translated(_NOT_ON_HOST)
+                self._print(text.format(host=each.host[:80], other=self.shell.context.hostname) + "\n")
+                break
+            shell = Shell(self._hosts.enter(host), {}, "-bash")
+            shell.options = self.shell.options
+            each.give_to(shell)
+            if at == 0:
+                self._shells.clear()
+            self._open_shell(shell)
+        self._prompt("ready")
 
     def _disconnect(self, host: str) -> None:
         """A host goes down: ends the shells on it and those opened from them. The first shell stays, like a console."""
@@ -322,8 +363,20 @@ class TerminalSession:
     def show(self, text: str) -> None:
         self._print(text)
 
-    def _print(self, text: str) -> None:
+    def _show_screen(self, use: ScreenUse, text: str) -> None:
+        if self.on_screen is None or self._driver is None:
+            self._print(text)
+        else:
+            self._note_output(text)
+            self.on_screen(use, text)
+
+    def _note_output(self, text: str) -> None:
         self.notices.note_output(text)
+        if self._hosts.command is not None:
+            self._hosts.command.note_output(text)
+
+    def _print(self, text: str) -> None:
+        self._note_output(text)
         begun = (self._begun + text).rpartition("\n")[2]
         self._begun = begun[len(begun) - len(begun) % self._screen.columns :]  # its last row on the screen
         if self.observer is not None:

@@ -19,8 +19,10 @@ from orrery.terminal.command import Invocation, Keyboard
 from orrery.terminal.context import InputError, ShellState
 from orrery.terminal.files import HOME, ReadableFiles, SessionFiles
 from orrery.terminal.host_processes import describe_host
+from orrery.terminal.machine_files import MachineFiles
 from orrery.terminal.tools.copying import destination_of
 from orrery.terminal.tools.network import host_network
+from orrery.terminal.typed_command import TypedCommand
 from orrery.userland.options import ParsedOptions, UsageError
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.shell.context import Context, Io, Write
@@ -87,6 +89,7 @@ class HostSurroundings:
         self.jobs: list[Task] = []
         self._jobs_by_pid: dict[int, ShellJob] = {}
         self.running: list[Task] = []  # programs
+        self.command: TypedCommand | None = None  # the one that runs now
         self._hosts: dict[str, SessionFiles] = {}
         self._state, self._services, self._keyboard, self._converse = state, state.services, keyboard, converse
 
@@ -117,9 +120,20 @@ class HostSurroundings:
         if host.name not in self._hosts:
             self._hosts[host.name] = SessionFiles(services.config, host, self._state.files.own, services.pods)
             self._hosts[host.name].translated = self._state.translated
+            self._hosts[host.name].system.before_change = self._before_change
         files = copy(self._hosts[host.name])
         files.directory = directory
         return files
+
+    def _before_change(self, files: MachineFiles, path: str) -> None:
+        if self.command is not None:
+            self.command.note_writing(files, path)
+
+    def enter(self, host: Host) -> Context:
+        """The context of a shell that somebody opens on a host."""
+        if (node := self._services.pods.nodes.get(host.name)) is not None:
+            root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
+        return self.context(host)
 
     def state(self, shell: Shell) -> ShellState:
         """The session as a command of this shell sees it."""
@@ -165,6 +179,8 @@ class HostSurroundings:
             task.cancel()
         if task.error is not None:
             raise task.error
+        if self.command is not None and (task.result == 0 or not process.host.up):
+            self.command.note_success(name.rpartition("/")[2])
         if task.result is None and not process.host.up:
             io.err(f"Connection to {host} closed by remote host.\n")
             raise Abort(KILLED)
@@ -228,9 +244,7 @@ class HostSurroundings:
 
         if code := await self._on_host(shell, io, "ssh", connect):
             return code
-        if (node := self._services.pods.nodes.get(host.name)) is not None:
-            root_of(node.machine)  # from now on the node has its files, such as /var/log/pods
-        there = shell.within(self.context(host))
+        there = shell.within(self.enter(host))
         command = ["-c", " ".join(options.rest[1:])] if options.rest[1:] else []
         there.variables, there.functions = self.login_environment(), {}
         there.exported, stdin = dict.fromkeys(there.variables), LineInput() if "n" in options else io.stdin

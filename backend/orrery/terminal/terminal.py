@@ -14,21 +14,24 @@ from orrery.cluster import Cluster
 from orrery.kernel import Host, Process, TraceEvent, localized
 from orrery.kernel.faults import find_host
 from orrery.terminal import programs
+from orrery.terminal.carried_session import MAX_CARRIED, CarriedSession
 from orrery.terminal.commands import COMMANDS
 from orrery.terminal.completion import MAX_ITEMS, Completion, complete, words_to_ask
 from orrery.terminal.context import SHELL, ShellState, TerminalServices
 from orrery.terminal.downloads import MAX_DOWNLOAD, OK, DownloadLink
 from orrery.terminal.examples import HOME_FILES
-from orrery.terminal.files import SessionFiles
+from orrery.terminal.files import HOME, SessionFiles
+from orrery.terminal.history_expansion import expanded
 from orrery.terminal.journal import HostJournals
 from orrery.terminal.machine_files import home_folder
 from orrery.terminal.session import SessionObserver, TerminalSession
 from orrery.terminal.surroundings import HostSurroundings
 from orrery.terminal.tools import copying
+from orrery.terminal.typed_command import TypedCommand
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.shell.context import Tool
 from orrery.userland.shell.editing import MAX_EDITED, SAVED, EditorMessage
-from orrery.userland.shell.inputs import Io
+from orrery.userland.shell.inputs import Io, ScreenUse
 from orrery.userland.shell.interpreter import Shell
 
 MAX_SESSIONS = 32
@@ -52,6 +55,7 @@ class Terminal:
         self._home = home_folder(HOME_FILES)
         self._editors: dict[int, Callable[[EditorMessage], object]] = {}  # of the pages, by session
         self.on_saved: list[Callable[[str, bool], object]] = []  # the command; whether its file is temporary
+        self.on_command: list[Callable[[TypedCommand], object]] = []  # when one begins
         self._count = 0
         self._questions = 0
         self._answers: dict[int, Callable[[list[str]], object]] = {}
@@ -63,6 +67,7 @@ class Terminal:
             "terminal-save": self._to_editor,
             "terminal-quit-editor": self._to_editor,
             "terminal-download": self._downloaded,
+            "terminal-continue": self._continue,
             "terminal-close": self._close,
             "terminal-complete": self._complete,
         }.items():
@@ -74,6 +79,7 @@ class Terminal:
     def open(
         self, observer: SessionObserver, *, language: str = "en", host: str = "", shares_home: bool = False,
         editor: Callable[[EditorMessage], object] | None = None, keeps_others: bool = False, downloads: bool = False,
+        on_screen: Callable[[ScreenUse, str], object] | None = None,
     ) -> int:
         """Opens a session; returns its number. Raises ValueError if there are too many, or the host does not exist.
 
@@ -81,7 +87,8 @@ class Terminal:
         `shares_home`: it has the run's home folder and the alias k, not a new folder that ends with it. `editor`: a
         page's, which gets the messages of `orrery.userland.shell.editing`; with `downloads` also those of
         `orrery.terminal.downloads`, which it must answer.
-        `keeps_others`: sessions that a replay has opened go on with their commands, while there is room."""
+        `keeps_others`: sessions that a replay has opened go on with their commands, while there is room.
+        `on_screen` gets the text of less and watch, in the place of the observer."""
         if not keeps_others or len(self._sessions) >= MAX_SESSIONS:
             for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
                 self.close(orphan)
@@ -92,16 +99,38 @@ class Terminal:
         if editor is not None:
             self._editors[number] = editor
         session = self._sessions[number]
-        session.observer = observer
+        session.observer, session.on_screen = observer, on_screen
         session.tell_prompt()
         return number
 
     def type(self, session: int, text: str, *, columns: int, language: str) -> None:
         """Takes a typed line, without its line feed."""
+        found = self._sessions.get(session)
+        if found is not None and found.observer is not None and found.kind == "ready" and "!" in text[:MAX_LINE]:
+            try:
+                typed, text = text, expanded(text, found.settings.history)
+            except ValueError as error:
+                found.observer.on_output(f"{error}\n")
+                found.tell_prompt()
+                return
+            if text != typed:
+                found.observer.on_output(f"{text[:MAX_LINE]}\n")
         if len(text) > MAX_LINE:
             raise ValueError("the line is too long")
         payload = {"session": session, "text": text, "columns": min(max(columns, 20), 500), "language": language}
         self._kernel.inbox.take("terminal-line", payload)
+
+    def carried(self, session: int) -> str:
+        """The state of a session, for `continue_as`; "" if it has ended or is too large."""
+        found = self._sessions.get(session)
+        return found.carried().as_text() if found is not None else ""
+
+    def continue_as(self, session: int, carried: str) -> None:
+        """Gives a new session the state of one in another run. Raises ValueError."""
+        if len(carried) > MAX_CARRIED:
+            raise ValueError("the state of the earlier terminal is too large")
+        state = CarriedSession.model_validate_json(carried).model_dump()
+        self._kernel.inbox.take("terminal-continue", {"session": session, "state": state})
 
     def save(self, session: int, name: str, text: str) -> None:
         """Takes the text that the editor saves under a name. Raises ValueError."""
@@ -123,6 +152,10 @@ class Terminal:
         """What the session's editor has opened; "" if it is closed."""
         found = self._sessions.get(session)
         return found.editor.text if found is not None and found.editor is not None else ""
+
+    def home_file(self, name: str) -> str:
+        """The text of a file in the run's home folder; "" if there is none."""
+        return self._home.get(f"{HOME}/{name}") or ""
 
     def status(self, session: int) -> int | None:
         """The exit code of the last command; None if the session has ended."""
@@ -165,7 +198,7 @@ class Terminal:
         self._answers.clear()
         self._editors.clear()
         for session in self._sessions.values():
-            session.observer = None
+            session.observer = session.on_screen = None
 
     # -- in the simulation
 
@@ -185,7 +218,12 @@ class Terminal:
         if home is self._home:
             session.shell.aliases["k"] = "kubectl"
         session.settings.language = "ko" if payload["language"] == "ko" else "en"
+        session.on_command = lambda command: [listener(command) for listener in self.on_command]
         self._sessions[number] = session
+
+    def _continue(self, payload: Mapping[str, Any]) -> None:
+        if (session := self._sessions.get(payload["session"])) is not None:
+            session.continue_as(CarriedSession.model_validate(payload["state"]))
 
     def _line(self, payload: Mapping[str, Any]) -> None:
         session = self._sessions.get(payload["session"])

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import Access from './access/Access.svelte';
   import { access } from '../state/access.svelte';
   import FollowingBars from './access/FollowingBars.svelte';
@@ -46,6 +46,7 @@
   import { exercise } from '../state/exercise.svelte';
   import { playByAddress } from '../teaching/scenes/playing';
   import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+  import { leaveLessonFor } from './leaving';
   import { drawer } from '../state/drawer.svelte';
   import { loadView } from './registry';
   import ViewPlace from './ViewPlace.svelte';
@@ -56,7 +57,9 @@
 
   /** The lecture's sixteen messages have their own column, so that they cover nothing. */
   const guided = $derived(sixteenMessages.on);
-  const hasStrip = $derived(!guided && (player.step !== null || teaching.playing !== null));
+  /** Of a lesson, an exercise shows only its own step, and what a student's class is asked. */
+  const isBesideLesson = $derived(route.view === 'exercise' && teaching.leads && teaching.playing?.exercise !== route.part);
+  const hasStrip = $derived(!guided && !isBesideLesson && (player.step !== null || teaching.playing !== null));
   /** In the place of the view: what is about to be played, or the step that cannot be. */
   const title = $derived(player.starting ?? (player.step?.state === 'failed' && teaching.playing ? localize(player.step.title) : null));
   const { phone, upright } = $derived(settings);
@@ -73,7 +76,10 @@
   const hasClock = $derived(hasBars && !route.isExercises && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
   const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone ? !hasClosingLine() : toasts.items.length === 0));
 
-  $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications'].includes(route.view) && !side.two));
+  $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications', 'exercise'].includes(route.view) && !side.two));
+
+  const opened = $derived(route.view === 'exercise' ? route.part : '');
+  $effect(() => void (opened && untrack(() => leaveLessonFor(opened))));
 
   // For the first click, but not on a whole class's phones; `tellMissingPart` tells of a failure.
   $effect(() => void (access.isKnown && !following && loadPanel().catch(() => undefined)));
@@ -118,7 +124,7 @@
   }
 
   const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;
-  /** A file that no view has taken is a hand-in, a manifest or a lesson. */
+  /** A file that no view has taken is a hand-in, a course's progress, a manifest or a lesson. */
   function drop(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;
@@ -143,7 +149,7 @@
     <ViewBar />
   {:else if following}<FollowingBars />{/if}
   <main class="column min-w-0 min-h-0" id="stage">
-    {#if exercise.record && route.view !== 'exercise'}{#await import('../views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
+    {#if exercise.record && route.view !== 'exercise' && route.view !== 'course'}{#await import('../views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
     {#if hasHead}
       <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
         <ViewSwitch />
@@ -196,6 +202,7 @@
 {#await import('./ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog bind:open={dialogs.share} />{/await}
 <Menu />
 {#if dialogs.finder}<Finder />{/if}
+{#if dialogs.term}{#await import('../views/course/TermDialog.svelte') then { default: TermDialog }}<TermDialog />{/await}{/if}
 <KeysDialog />
 <BlankScreen />
 <Access />

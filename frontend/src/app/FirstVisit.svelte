@@ -1,4 +1,4 @@
-<!-- Three things for a newcomer to try. Each is offered until it was tried, or until the offer is dismissed. -->
+<!-- The ways to begin; for those who explore, three things to try. Each is offered until it was tried, or until the offer is dismissed. -->
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
   import IconButton from '../parts/IconButton.svelte';
@@ -11,6 +11,7 @@
   import { ADDON_NAMESPACES } from '../parts/namespaces';
   import { kubectl } from '../actions/nodes';
   import { startPod } from './commands';
+  import WaysIn from './WaysIn.svelte';
 
   /** Where the crash shows most: at the only Pod of a Service. Without one, a scene brings its own application. */
   function crash(): unknown {
@@ -25,12 +26,14 @@
     { id: 'kubectl', icon: 'terminal', run: () => kubectl('get pods -A') },
   ] as const;
   const left = $derived(OFFERS.filter(({ id }) => !settings.tried.includes(id)));
+  const isNew = $derived(settings.tried.length === 0);
 </script>
 
 {#if left.length > 0 && store.run}
   <section class="aligned grow min-w-0 gap-4-8" class:upright={settings.upright} aria-label={t('first.title')} data-need="act" data-testid="first-visit">
-    <b class="text-brass">{t('first.title')}</b>
-    {#each left as { id, icon, run } (id)}
+    <b class="text-brass">{t(isNew ? 'first.ways' : 'first.title')}</b>
+    {#if isNew}<WaysIn />{/if}
+    {#each isNew ? [] : left as { id, icon, run } (id)}
       <button class="button" data-testid="first-{id}" disabled={store.restoring} onclick={() => { run(); settings.tried = [...settings.tried, id]; }}><Icon name={icon} size={1.1} tone="brass" />{t(`first.${id}`)}</button>
     {/each}
     <IconButton icon="cross" label={t('first.dismiss')} data-testid="first-dismiss" onclick={() => (settings.tried = OFFERS.map(({ id }) => id))} />
@@ -44,8 +47,11 @@
     line-height: 1.1;
   }
 
-  .button {
+  section :global(.button) {
+    height: auto;
+    min-height: 2.5rem;
     white-space: normal;
+    text-align: start;
   }
 
   .upright {
@@ -55,7 +61,7 @@
     gap: 0 var(--space-4);
   }
 
-  .upright b {
+  .upright > b {
     grid-area: 1 / 1 / 2 / 3;
   }
 
@@ -64,18 +70,18 @@
     justify-self: end;
   }
 
-  .upright .button {
+  .upright :global(.button) {
     height: 100%;
     padding: var(--space-4);
     text-align: center;
   }
 
   @container (max-width: 50rem) {
-    .button :global(svg) {
+    section :global(.button svg) {
       display: none;
     }
 
-    section:not(.upright) b {
+    section:not(.upright) > b {
       display: none;
     }
   }

@@ -1,12 +1,14 @@
 <script lang="ts">
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { exercise } from '../state/exercise.svelte';
   import { formatAddress, route } from '../state/route.svelte';
   import { settings } from '../settings/settings.svelte';
   import { t } from '../text/index.svelte';
   import { type Entry, entriesOf, keyOf, viewOf } from './entries';
 
   const { main, more } = $derived(entriesOf(settings.upright));
+  const view = $derived(route.view === 'exercise' && exercise.record?.steps ? 'course' : route.view);
   const other = $derived(more.find(({ views }) => views.includes(route.view)));
 </script>
 
@@ -14,7 +16,7 @@
   <a
     class={look}
     href={formatAddress({ view: viewOf(entry), choice: route.choice })}
-    aria-current={entry.views.includes(route.view) ? 'page' : undefined}
+    aria-current={entry.views.includes(view) ? 'page' : undefined}
     data-testid="view-{entry.id}"
     data-need={entry.need}
     title="{t(entry.word)} ({keyOf(entry)})"

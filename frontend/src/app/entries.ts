@@ -14,28 +14,29 @@ export interface Entry {
 }
 
 /** The views that a saved file cannot show. A lesson's file has its first page in the place of the scenes. */
-export const OF_A_SERVER: readonly ViewName[] = ['scenes', 'atlas', 'exercises', 'exercise', 'terminal', 'explain', 'compare', 'access'];
+export const OF_A_SERVER: readonly ViewName[] = ['scenes', 'atlas', 'exercises', 'exercise', 'course', 'terminal', 'explain', 'compare', 'access'];
 const isHidden = (view: ViewName) => (!backend.hasEnd ? view === 'pictures' || (view !== 'scenes' && OF_A_SERVER.includes(view)) : OF_A_SERVER.includes(view));
 
 const entry = (view: ViewName & IconName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others], need: isHidden(view) ? 'server' : undefined });
 
 const EXERCISES = entry('exercises', 'exercise');
-const PICTURES = entry('pictures');
+const [COURSE, PICTURES, OBJECTS] = [entry('course'), entry('pictures'), entry('objects')];
 const MAIN_ENTRIES: readonly Entry[] = [
   { id: 'cluster', word: 'view.cluster', icon: 'overview', views: CLUSTER_PICTURES },
+  COURSE,
   entry('scenes', 'atlas'),
   EXERCISES,
   PICTURES,
-  entry('objects'),
+  OBJECTS,
   { ...entry('terminal'), need: 'act' },
 ];
 const MORE_ENTRIES: readonly Entry[] = [entry('raft'), entry('sequence'), entry('scheduling', 'explain'), entry('events'), entry('charts'), entry('compare'), entry('access')];
 /** In the order of their keys. */
-export const ENTRIES = [...MAIN_ENTRIES.filter((each) => each !== EXERCISES), ...MORE_ENTRIES, EXERCISES];
+export const ENTRIES = [...MAIN_ENTRIES.filter((each) => each !== EXERCISES && each !== COURSE), ...MORE_ENTRIES, EXERCISES, COURSE];
 
 /** The entries in the bar and those under "More". The bar of an upright phone has room for five. */
 export function entriesOf(upright: boolean): { main: readonly Entry[]; more: readonly Entry[] } {
-  return upright ? { main: MAIN_ENTRIES.filter((each) => each !== PICTURES), more: [PICTURES, ...MORE_ENTRIES] } : { main: MAIN_ENTRIES, more: MORE_ENTRIES };
+  return upright ? { main: MAIN_ENTRIES.filter((each) => each !== PICTURES && each !== OBJECTS), more: [PICTURES, OBJECTS, ...MORE_ENTRIES] } : { main: MAIN_ENTRIES, more: MORE_ENTRIES };
 }
 
 /** The view that an entry opens: for the cluster, the picture that was shown last. */

@@ -30,6 +30,7 @@ const LOADS: Record<ViewName, Load> = {
   access: () => import('../views/access/AccessView.svelte'),
   exercises: () => import('../views/exercises/ExercisesView.svelte'),
   exercise: () => import('../views/exercises/Lab.svelte'),
+  course: () => import('../views/course/CourseView.svelte'),
 };
 
 /** The Overview is part of the first bundle. */

@@ -28,11 +28,11 @@ class Side {
   private readonly asked = $derived.by(() => {
     if (route.choice === null || route.choice === player.chosen || TOLD[route.view]?.includes(route.choice.kind)) return false;
     // In a picture of the cluster only the panel shows what was clicked.
-    return settings.panel || route.isCluster || this.two;
+    return settings.panel || route.isCluster || route.view === 'exercise' || this.two;
   });
   /** The view already shows everything that the panel would. */
   readonly isInView = $derived(route.view === 'explain' || (route.view === 'objects' && !this.asked));
-  readonly panel = $derived(!faultPanel.open && !this.isInView && !route.isExercises && access.may('pictures') && (this.asked || (!presentation.on && !player.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
+  readonly panel = $derived(!faultPanel.open && !this.isInView && (!route.isExercises || (route.view === 'exercise' && route.choice !== null)) && access.may('pictures') && (this.asked || (!presentation.on && !player.on && !(settings.phone && access.follows) && (this.pinned || (settings.panel && this.roomy)))));
   /** Below the view, when stage and view are side by side and there is no room for a third column. */
   readonly under = $derived(this.two && settings.units < THREE);
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 dbcbb6aa38b9c30bd2ca7ed85d75eeb75974e3e5dafc7d511baab5b3c6bc4fca
+// schema sha256 005e07826ca2e72602e7aafe550e0e747b9d7f40d6483adb959c30d9ddea3e18
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -515,6 +515,8 @@ export interface RecordChange {
         | OutageRecord
         | LoadRecord
         | ExerciseRecord
+        | ChapterStepRecord
+        | DetailsRecord
       )
     | null;
   t_ns: number;
@@ -2422,18 +2424,24 @@ export interface ExerciseRecord {
   exercise: string;
   goals: GoalView[];
   has_hint: boolean;
+  has_variants: boolean;
   hints: Words[];
   hints_used: number;
   id: string;
   last_action: StudentAction | null;
+  next_hint_solves: boolean;
   passed_ns: number | null;
   rules: RuleView[];
   setback: Setback | null;
+  show: ("applications" | "nodes" | "overview" | "machines") | null;
   state: "working" | "passed" | "copy";
+  step: number;
+  steps: number;
   task: Words;
   title: Words;
   tried: string;
   type: "exercise";
+  worked: WorkedPart[];
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2461,6 +2469,7 @@ export interface RepairStep {
  */
 export interface GoalView {
   expected: Words;
+  failed_ns: number | null;
   found: Words;
   has_copy: boolean;
   held_s: number;
@@ -2501,6 +2510,84 @@ export interface Setback {
   kind: "rule" | "goal";
   t_ns: number;
   text: Words;
+}
+/**
+ * A part of the worked solution.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "WorkedPart".
+ */
+export interface WorkedPart {
+  run: string;
+  say: Words;
+}
+/**
+ * A step that the student has reached.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ChapterStepRecord".
+ */
+export interface ChapterStepRecord {
+  began_ns: number;
+  commands: string[];
+  details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access")[];
+  found: Words | null;
+  has_hint: boolean;
+  hints: Words[];
+  id: string;
+  may_be_stuck: boolean;
+  next_hint_solves: boolean;
+  number: number;
+  prediction: PredictionView | null;
+  remark: Words | null;
+  say: Words;
+  show: ("applications" | "nodes" | "overview" | "machines") | null;
+  solution: string[];
+  state: "preparing" | "asking" | "working" | "done";
+  step: string;
+  task: Words | null;
+  then: Words | null;
+  type: "chapter-step";
+}
+/**
+ * `right`: None until the task is done, and if the run has not made exactly one option right.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PredictionView".
+ */
+export interface PredictionView {
+  ask: Words;
+  chosen: number | null;
+  options: Words[];
+  right: number | null;
+  why: Words | null;
+}
+/**
+ * What the current step adds to its picture. `lines`: by the address of a Pod or a Service.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "DetailsRecord".
+ */
+export interface DetailsRecord {
+  id: string;
+  lines: {
+    [k: string]: string[];
+  };
+  related: RelatedObject[];
+  type: "details";
+}
+/**
+ * An object that the Applications do not draw by themselves. `users`: the addresses of those that refer to it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RelatedObject".
+ */
+export interface RelatedObject {
+  address: string;
+  kind: string;
+  lines: string[];
+  name: string;
+  users: string[];
 }
 /**
  * An important event on the timeline. The page has a sentence for each kind.
@@ -2852,6 +2939,57 @@ export interface CopyRequest {
   t_ns?: number | null;
 }
 /**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "CourseChapter".
+ */
+export interface CourseChapter {
+  id: string;
+  minutes: number;
+  questions: ReviewQuestion[];
+  text: Words;
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ReviewQuestion".
+ */
+export interface ReviewQuestion {
+  ask: Words;
+  options: ReviewOption[];
+  step: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ReviewOption".
+ */
+export interface ReviewOption {
+  text: Words;
+  why: Words;
+}
+/**
+ * GET /api/courses gives a list of these, with the built-in one last.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "CourseView".
+ */
+export interface CourseView {
+  chapters: CourseChapter[];
+  glossary: TermView[];
+  id: string;
+  text: Words;
+  title: Words;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "TermView".
+ */
+export interface TermView {
+  id: string;
+  name: Words;
+  sketch: Words;
+  text: Words;
+}
+/**
  * What a scheduling cycle decided about a Pod, and why.
  *
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3070,11 +3208,13 @@ export interface ExamView {
   branches: string[];
   exercises: ExerciseCard[];
   has_one_sitting: boolean;
+  hides_checks: boolean;
   id: string;
   is_open: boolean;
   is_time_up: boolean;
   left_s: number | null;
   minutes: number;
+  pass_mark: number;
   runs_on: boolean;
   title: Words;
 }
@@ -3102,6 +3242,7 @@ export interface ExerciseCard {
  * via the `definition` "ExerciseList".
  */
 export interface ExerciseList {
+  chapters: ExerciseCard[];
   exams: ExamView[];
   exercises: ExerciseCard[];
   student: number;
@@ -3119,6 +3260,7 @@ export interface ExerciseReply {
  * prepare  this exercise will probably be opened soon
  * open     continues the attempt, or begins one
  * restart  begins it again; hints stay counted, and so does the best attempt
+ * vary     like restart, with other names and another fault
  * undo     continues from just before the instant `t_ns`
  * copy     opens the copy in which `goal` has failed
  * begin-exam, end-exam  of `exam`
@@ -3127,7 +3269,7 @@ export interface ExerciseReply {
  * via the `definition` "ExerciseRequest".
  */
 export interface ExerciseRequest {
-  action: "prepare" | "open" | "restart" | "undo" | "copy" | "begin-exam" | "end-exam";
+  action: "prepare" | "open" | "restart" | "vary" | "undo" | "copy" | "begin-exam" | "end-exam";
   exam?: string;
   exercise?: string;
   goal?: string;
@@ -3493,6 +3635,9 @@ export interface LessonList {
  * via the `definition` "LessonView".
  */
 export interface LessonView {
+  course: boolean;
+  exam: boolean;
+  exercise: string;
   id: string;
   parts: PartView[];
   questions: number;
@@ -3585,6 +3730,7 @@ export interface ScriptLink {
  */
 export interface ScriptSection {
   captions: number;
+  explanations: Words[];
   first: number;
   key: string;
   notes: Words[];
@@ -3601,6 +3747,7 @@ export interface ScriptStep {
   branches: (number | null)[];
   caption: Words;
   exercise: string;
+  explanation: Words | null;
   notes: Words;
   number: number;
   part: number;
@@ -3693,6 +3840,7 @@ export interface PlayingLesson {
  */
 export interface PresenterDesk {
   detours: DetourView[];
+  explanation: Words | null;
   next: Words | null;
   notes: Words;
   pages: number;
@@ -4103,6 +4251,8 @@ export interface RecordSnapshot {
     | OutageRecord
     | LoadRecord
     | ExerciseRecord
+    | ChapterStepRecord
+    | DetailsRecord
   )[];
   run: RunInfo;
   seq: number;
@@ -4429,6 +4579,17 @@ export interface SilentBranches {
 export interface ShowStudentRequest {
   exercise: string;
   student: number;
+}
+/**
+ * POST /api/exercise/step, in the attempt's branch. It is ignored unless the student is at step `number`.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "StepRequest".
+ */
+export interface StepRequest {
+  action: "next" | "predict" | "hint";
+  number: number;
+  option?: number;
 }
 /**
  * GET /api/story/flow/<flow> and GET /api/story/why: at most ten lines, oldest first.

@@ -44,7 +44,7 @@ export function viewOf(position: OwnPosition, nowS: number): PlayingLesson {
     question: questionOf(position), table: tableOf(position),
     shown: { ...shown, move: showing.move, from_ms: showing.fromMs, plays: showing.plays, ahead: detour && detour.step + 1 < stepsOf(detour.section) ? [{ ...shown, step: shown.step + 1 }] : near },
     desk: {
-      notes: detour?.section.notes[detour.step] ?? step.notes, next: following?.caption ?? null, detours: script.detours[step.part]!, pages: 0, split: step.question ? position.ballot.rounds : [],
+      notes: detour?.section.notes[detour.step] ?? step.notes, explanation: detour?.section.explanations[detour.step] ?? step.explanation, next: following?.caption ?? null, detours: script.detours[step.part]!, pages: 0, split: step.question ? position.ballot.rounds : [],
       used_s: clockS === null ? null : Math.round(nowS - clockS),
     },
   };

@@ -6,7 +6,7 @@ import type {
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
   EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
-  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, Roster, ClassView, OpenExamRequest,
+  ExerciseList, ExerciseReply, ExerciseRequest, HandInReply, HandInRequest, HelpRequest, StepRequest, CourseView, Roster, ClassView, OpenExamRequest,
   CopyRequest, LessonScript, Preparation, ScriptSection,
 } from '../wire';
 import { localize } from '../text/index.svelte';
@@ -134,6 +134,8 @@ export function apiOf(branch?: string) {
     exercises: () => call<ExerciseList>('GET', '/api/exercises'),
     exercise: (request: ExerciseRequest) => call<ExerciseReply>('POST', '/api/exercise', request),
     help: (request: HelpRequest) => call<unknown>('POST', '/api/exercise/help', request),
+    step: (request: StepRequest) => call<unknown>('POST', '/api/exercise/step', request),
+    courses: () => call<CourseView[]>('GET', '/api/courses'),
     handIn: (request: HandInRequest) => call<HandInReply>('POST', '/api/exercises/hand-in', request),
     resume: (text: string) => call<ExerciseList>('POST', '/api/exercises/resume', { text }),
     roster: () => call<Roster>('GET', '/api/roster'),

@@ -1,12 +1,12 @@
 /** The exercise in the branch on the screen. This file and `AidOffer` are in the first bundle; the rest of the folder is loaded when it is needed. */
 import type { ViewName } from './route.svelte';
 import { store } from './store.svelte';
-import type { ExerciseRecord } from '../wire';
+import type { ChapterStepRecord, ExerciseRecord } from '../wire';
 
 export type Permission = ExerciseRecord['allowed'][number];
 export const HAND_IN_MARK = '#/hand-in/';
 
-const NEEDS: Partial<Record<ViewName, Permission | null>> = { exercises: null, exercise: null, terminal: null, explain: null, scenes: 'faults', atlas: 'faults' };
+const NEEDS: Partial<Record<ViewName, Permission | null>> = { exercises: null, exercise: null, course: null, terminal: null, explain: null, scenes: 'faults', atlas: 'faults' };
 
 /** What an exercise must allow before a view is shown. */
 export const needOf = (view: ViewName): Permission | undefined => (view in NEEDS ? (NEEDS[view] ?? undefined) : 'pictures');
@@ -18,10 +18,18 @@ class Exercise {
   offered = $state('');
   /** The attempt as it is now, also while the past is on the screen. */
   readonly record: ExerciseRecord | undefined = $derived.by(() => {
-    if (store.live) return store.table('exercise').get('exercise');
+    if (store.live && !store.isBehind) return store.table('exercise').get('exercise');
     void store.endNs;
     return (store.recording.live.at('exercise', Infinity) as ExerciseRecord | null) ?? undefined;
   });
+
+  /** A step of a chapter that the student has reached, as it is now. */
+  step(number: number): ChapterStepRecord | undefined {
+    const id = `chapter-step/${number}`;
+    if (store.live && !store.isBehind) return store.table('chapter-step').get(id);
+    void store.endNs;
+    return (store.recording.live.at(id, Infinity) as ChapterStepRecord | null) ?? undefined;
+  }
 
   allows(permission: Permission): boolean {
     return this.record?.allowed.includes(permission) ?? true;

@@ -1,6 +1,6 @@
 /** The current view and selection. They are kept in the address, so that they can be linked to. */
 
-export const VIEWS = ['overview', 'stage', 'applications', 'pictures', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access', 'exercises', 'exercise'] as const;
+export const VIEWS = ['overview', 'stage', 'applications', 'pictures', 'sequence', 'raft', 'scheduling', 'explain', 'objects', 'events', 'terminal', 'charts', 'compare', 'scenes', 'atlas', 'access', 'exercises', 'exercise', 'course'] as const;
 export type ViewName = (typeof VIEWS)[number];
 
 /** The three pictures of the whole cluster. `stage` is that of the machines. */
@@ -32,7 +32,7 @@ export interface Opened {
 const PARTS: Partial<Record<ViewName, readonly string[]>> = { raft: ['sizes'], events: ['logs', 'marks'], objects: ['yaml', 'history'], scheduling: ['filter', 'score', 'select'] };
 
 /** Views whose part is a name that only the server knows: `#/exercise/run-this-pod`. */
-const NAMED_PARTS: readonly ViewName[] = ['pictures', 'exercises', 'exercise'];
+const NAMED_PARTS: readonly ViewName[] = ['pictures', 'exercises', 'exercise', 'course'];
 
 export interface Address {
   view: ViewName;
@@ -105,9 +105,9 @@ class RouteState {
     return isCluster(this.view);
   }
 
-  /** The list of exercises, or one of them: these views have no clock and no panel. */
+  /** The course, the list of exercises, or one of them: these views have no clock. */
   get isExercises(): boolean {
-    return this.view === 'exercises' || this.view === 'exercise';
+    return this.view === 'exercises' || this.view === 'exercise' || this.view === 'course';
   }
 
   /** Shows the next picture of the cluster; from another view, the last one. */

@@ -34,7 +34,7 @@
   const question = $derived(away || projector.shown ? null : playing?.question);
   const isAnswered = $derived(question?.phase === 'answered' && (lessonSource.playback?.isAtEnd ?? true));
   const say = $derived(localize(step?.say ?? playing?.caption ?? ''));
-  const notes = $derived(playing?.alone && (!away || isInOwnDetour(playing)) && question?.phase !== 'voting' && question?.phase !== 'closed' ? localize(playing.desk?.notes ?? '') : '');
+  const notes = $derived(playing?.alone && (!away || isInOwnDetour(playing)) && question?.phase !== 'voting' && question?.phase !== 'closed' ? localize(playing.desk?.explanation ?? '') : '');
   const problem = $derived(step?.problem ?? (step?.state === 'failed' ? t('scene.noReason') : playing?.problem));
   const [number, count] = $derived(step ? [step.number, step.count] : [playing?.step ?? 0, playing?.lesson.steps ?? 0]);
   const isScene = $derived(!playing || playing.lesson.scene !== '');

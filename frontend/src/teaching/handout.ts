@@ -1,4 +1,4 @@
-/** Goes through a prepared lesson, and saves its frames, questions and notes as one page to print. */
+/** Goes through a prepared lesson, and saves its frames, questions and explanations as one page to print. */
 import { player } from '../player/player.svelte';
 import { download } from '../actions/download';
 import { drawingOf, svgOf, xml } from '../pictures/drawing';
@@ -26,7 +26,7 @@ const tag = (name: string, text: string) => (text ? `<${name}>${xml(text)}</${na
 function frameOf({ caption, question, desk }: PlayingLesson, hasNotes: boolean): string {
   const picture = `<img alt="" src="data:image/svg+xml,${encodeURIComponent(svgOf(drawingOf(pictureElement())))}">`;
   const options = question?.options.map(({ text, right, why }, index) => tag('li', `${right === null ? '☐' : right ? '✓' : '✗'} ${letterOf(index)}. ${localize(text)}${why ? ` – ${localize(why)}` : ''}`));
-  return `<section>${picture}<p>${tag('b', localize(caption))}</p>${options ? `<ul>${options.join('')}</ul>` : ''}${hasNotes ? tag('p', localize(desk?.notes ?? '')) : ''}</section>`;
+  return `<section>${picture}<p>${tag('b', localize(caption))}</p>${options ? `<ul>${options.join('')}</ul>` : ''}${hasNotes ? tag('p', localize(desk?.explanation ?? '')) : ''}</section>`;
 }
 
 /** Waits for the end of the step, with all rows of its table. Throws if the lesson fails, or is ended or moved meanwhile. */
@@ -79,7 +79,7 @@ async function collect({ id, parts, steps }: LessonView): Promise<string> {
   for (let step = 0; step < steps; step += 1) {
     const playing = await finish(step);
     await stillPicture();
-    const own = localize(playing.desk?.notes ?? '');
+    const own = localize(playing.desk?.explanation ?? '');
     if (step === parts[playing.part]!.first) body.push(tag('h2', localize(parts[playing.part]!.title)));
     if (playing.question?.phase === 'answered') answers.push(tag('h3', localize(playing.question.ask)), frameOf(playing, true));
     else body.push(frameOf(playing, own !== notes && !playing.question));

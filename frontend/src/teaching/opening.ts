@@ -26,6 +26,7 @@ import { KEPT_LESSON, teaching } from '../actions/teaching.svelte';
 const MOST_BYTES = 2 << 20; // as UTF-16; the server has the exact limit
 const BEGINS_MS = 10_000;
 const MANIFEST = /^(apiVersion|\s*\{?\s*"apiVersion")\s*:/m;
+const PROGRESS = /^\s*\{\s*"format"\s*:\s*"progress\//;
 const OWN_FORMAT = /^(format|\s*\{?\s*"(format|orrery)")\s*:\s*["']?\w+\/\d/m;
 
 /** A page that was opened for a lesson has no run to fall back on. */
@@ -82,18 +83,20 @@ export async function openLiveScene(scene: string): Promise<void> {
   player.starting = null;
 }
 
-/** Puts a lesson at the top of the list, and shows that. `name`: of its file, for errors. */
+/** Puts a lesson, a course or an exam at the top of its list, and shows that; an exercise opens. `name`: of its file, for errors. */
 export async function addLesson(text: string, name: string): Promise<void> {
   const added = await attempt(api.addLesson(text), (sentence) => toasts.say(`${name}: ${sentence}`, true));
   if (!added) return;
+  if (added.exercise && !added.exam && !added.course) return (await import('../views/exercises/attempts.svelte')).attempts.showAnew(added.exercise);
   toasts.say(t('teach.added', { title: localize(added.title) }));
-  route.go('scenes');
+  route.set({ view: added.course ? 'course' : added.exam ? 'exercises' : 'scenes', part: added.exam || added.course ? added.id : '', choice: null });
 }
 
 /** A manifest opens in the dialog that applies it. */
 export async function openDropped(file: File): Promise<void> {
   if (await isHandIn(file)) return offerHandIn(file);
   const text = file.size > MOST_BYTES ? undefined : await readTextFile(file);
+  if (text && PROGRESS.test(text)) return (await import('../views/course/learner.svelte')).learner.take(text);
   if (!text || !MANIFEST.test(text) || OWN_FORMAT.test(text)) return openLessonFile(file);
   if (access.may('act')) [dialogs.draft, dialogs.yaml] = [text, true];
   else toasts.say(t('teach.manifest', { name: file.name }), true);

@@ -90,14 +90,14 @@ def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequen
     """Tells each file what was set, and returns all those exercises."""
     from orrery.cli import grades
     from orrery.teaching.exercises.library import built_in_exercises
-    from orrery.teaching.lessons.library import built_in_exams
+    from orrery.teaching.lessons.library import EARLIER_EXAM, built_in, built_in_exams
 
     known = {each.id: each for each in (given.exercises.values() if given is not None else built_in_exercises())}
     for name in names:
         if name not in known:
             raise click.ClickException(f"--exercise {name}: there is no such exercise; there are {', '.join(known)}.")
     for file in files:
-        exams = built_in_exams().values() if given is None and file.exam else ()
+        exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if not given and file.exam else ()
         lesson = given or next((each for each in exams if grades.is_from(file, each)), None)
         own = (lesson.exercises if lesson is not None else known).values()
         chosen = [each for each in own if not names or each.id in names]

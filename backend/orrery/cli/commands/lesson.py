@@ -80,7 +80,8 @@ def check(file: Path, seeds: int) -> int:
     position, or the longest option, is usually right.
 
     For an exercise, in a lesson or by its own file or id, it proves that the start and waiting alone fail, that every
-    solution passes, and that every cheat fails.
+    solution passes, and that every cheat fails. Of a chapter it plays each step with its solutions and its usual
+    mistakes; FILE may be 'course', for the built-in chapters.
 
     Every expression may use only fields that exist, and names that one of the runs had.
 
@@ -158,8 +159,8 @@ def export(file: Path, output: Path, handout: bool, lang: str, browser: str | No
     from orrery.teaching.lessons.library import BUILT_IN
 
     lesson, program = checked_lesson(file, option=""), headless.find_browser(browser)
-    if lesson.exam:
-        raise click.ClickException(f"{file} is an exam, which has no steps to show.")
+    if not lesson.is_taught:
+        raise click.ClickException(f"{file} is {'an exam' if lesson.exam else 'a course'}, which has no steps to show.")
     if not output.absolute().parent.is_dir():
         raise click.ClickException(f"the folder {output.parent} does not exist.")
     if output.exists() and file.exists() and output.samefile(file):

@@ -4,8 +4,9 @@ import hashlib
 from collections.abc import Sequence
 
 from orrery.kernel import localized
+from orrery.teaching.chapters.library import built_in_course
 from orrery.teaching.lessons.format import Lesson
-from orrery.teaching.lessons.library import BUILT_IN, built_in, exam_names
+from orrery.teaching.lessons.library import BUILT_IN, COURSE, built_in, exam_names
 from orrery.teaching.lessons.outline import SCENE_PREFIX, scene_lesson
 
 MOST_OPENED = 20  # the oldest one makes room
@@ -19,8 +20,8 @@ class LessonLibrary:
         self._opened: dict[str, Lesson] = {}
 
     def all(self) -> dict[str, Lesson]:
-        """All lessons except the exams."""
-        own = {name: lesson for name, lesson in self.own().items() if not lesson.exam}
+        """All lessons except the exams and courses."""
+        own = {name: lesson for name, lesson in self.own().items() if lesson.is_taught}
         return own | {name: built_in(name).lesson for name in BUILT_IN}
 
     def own(self) -> dict[str, Lesson]:
@@ -29,6 +30,9 @@ class LessonLibrary:
 
     def own_exams(self) -> dict[str, Lesson]:
         return {name: lesson for name, lesson in self.own().items() if lesson.exam}
+
+    def courses(self) -> dict[str, Lesson]:
+        return {name: lesson for name, lesson in self.own().items() if lesson.course} | {COURSE: built_in_course()}
 
     def find(self, lesson_id: str) -> Lesson:
         """The lesson with this id, or the scene whose id follows SCENE_PREFIX. Raises ValueError."""
@@ -39,6 +43,8 @@ class LessonLibrary:
             raise ValueError(localized(
                 "this is a practice exam: begin it under Exercises", "모의시험입니다. 실습 목록에서 시작하세요."
             ))
+        if found is None and lesson_id in self.courses():
+            raise ValueError(localized("this is a course: open it under Course", "코스입니다. 코스 화면에서 여세요."))
         if found is None:
             raise ValueError(localized("there is no lesson '{name}'", "{name} 수업이 없습니다.", name=lesson_id))
         return found

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from orrery.records.base import Words
 from orrery.records.lessons import DetourView, LessonView, OptionView, PartView, QuestionView, TableRowView, TableView
 from orrery.records.saved import LessonScript, ScriptLink, ScriptSection, ScriptStep
 from orrery.records.texts import words
@@ -20,6 +21,8 @@ def lesson_view(lesson_id: str, outline: Outline) -> LessonView:
             )
             for at, part in enumerate(lesson.parts)
         ),
+        course=lesson.course, exam=lesson.exam,
+        exercise=next(iter(only.values())).id if len(only := lesson.exercises) == len(outline.captions) == 1 else "",
         scene=lesson_id.removeprefix(SCENE_PREFIX) if lesson_id.startswith(SCENE_PREFIX) else "",
     )
 
@@ -32,11 +35,13 @@ def script_of(lesson_id: str, lesson: Lesson, key_of: Callable[[Section], str]) 
             ScriptStep(
                 part=caption.part, section=caption.section, number=caption.number, caption=caption.text,
                 notes=caption.notes, exercise=caption.exercise, question=question_of(caption), table=table_of(caption),
-                branches=branches,
+                branches=branches, explanation=outline.for_students(outline.sections[caption.section])[caption.number],
             )
             for caption, branches in zip(outline.captions, outline.branches, strict=True)
         ),
-        sections=tuple(section_view(section, key_of(section)) for section in outline.all_sections),
+        sections=tuple(
+            section_view(section, key_of(section), outline.for_students(section)) for section in outline.all_sections
+        ),
         detours=tuple(detours_of(outline, part) for part in range(len(lesson.parts))),
         links=tuple(
             tuple(
@@ -48,10 +53,11 @@ def script_of(lesson_id: str, lesson: Lesson, key_of: Callable[[Section], str]) 
     )
 
 
-def section_view(section: Section, key: str) -> ScriptSection:
+def section_view(section: Section, key: str, explanations: tuple[Words, ...] = ()) -> ScriptSection:
     return ScriptSection(
         title=section.title, first=section.first, captions=section.first + section.shown_steps,
         places=tuple(each.place for each in section.steps), key=key, notes=section.notes if section.is_detour else (),
+        explanations=explanations if section.is_detour else (),
     )
 
 

@@ -17,7 +17,7 @@ from orrery.runner.private_files import make_folder, replace_file
 from orrery.teaching.lessons.outline import Section
 
 MOST_BYTES = 500 << 20
-WITHOUT_NOTES = {"steps": {"__all__": {"step": {"notes"}}}}
+WITHOUT_NOTES = {"steps": {"__all__": {"step": {"notes", "explanation"}}}}
 
 
 def cache_folder() -> Path:

@@ -45,11 +45,14 @@ def presenter_view(teaching: Teaching, for_class: PlayingLesson, pages: int, now
     question, following = for_class.question, teaching.outline.captions[teaching.at + 1 : teaching.at + 2]
     split = teaching.ballot.split(len(question.options)) if question is not None else ()
     section, step = teaching.shown
+    outline = teaching.outline
+    explanations = outline.for_students(section if section.is_detour else outline.sections[teaching.caption.section])
     return for_class.model_copy(update={
         "problem": teaching.showing.problem,
         "question": question and question.model_copy(update={"count": sum(split[-1])}),
         "desk": PresenterDesk(
             notes=section.notes[step] if section.is_detour else teaching.caption.notes,
+            explanation=explanations[step if section.is_detour else teaching.caption.number],
             next=following[0].text if following else None, pages=pages, split=split,
             used_s=None if teaching.clock_s is None else round(now_s - teaching.clock_s),
             detours=detours_of(teaching.outline, teaching.caption.part),

@@ -4,6 +4,7 @@ import asyncio
 
 from fastapi import APIRouter, Request
 
+from orrery.records.chapters import CourseView, StepRequest
 from orrery.records.student_work import (
     ExerciseList,
     ExerciseReply,
@@ -16,6 +17,7 @@ from orrery.records.student_work import (
 )
 from orrery.run.documents import MAX_LINK, to_code, to_text
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.students.courses import course_view
 from orrery.server.classroom.students.exam_service import ExamService
 from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.kept import AttemptKey
@@ -69,8 +71,8 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
             return ExerciseReply(branch="")
         if asked.action == "open":
             made = await service.open(key, check)
-        elif asked.action == "restart":
-            made = await service.restart(meant_by(asked, student, branch), check)
+        elif asked.action in ("restart", "vary"):
+            made = await service.restart(meant_by(asked, student, branch), check, varies=asked.action == "vary")
         elif asked.action == "undo":
             made = await service.undo(meant_by(asked, student, branch), asked.t_ns, check)
         else:
@@ -84,6 +86,16 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         here = branch_of(manager, branch)
         await service.help(here, asked.aid)
         return ExerciseReply(branch=here.id)
+
+    @api.post("/exercise/step")
+    async def step(asked: StepRequest, branch: str = "") -> ExerciseReply:
+        here = branch_of(manager, branch)
+        await service.step(here, asked)
+        return ExerciseReply(branch=here.id)
+
+    @api.get("/courses")
+    async def courses() -> list[CourseView]:
+        return [course_view(name, course) for name, course in (await service.catalogue()).courses.items()]
 
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:

@@ -90,7 +90,8 @@ ROUTES: Mapping[str, RouteRule] = {
     # Exercises: they concern only the attempts of the person who asks
     "GET /api/exercises": RouteRule(Need.LOOK, CLASS),
     "POST /api/exercise": RouteRule(Need.LOOK, SERVER),
-    "POST /api/exercise/help": RouteRule(Need.ACT, SERVER),
+    "GET /api/courses": RouteRule(Need.LOOK, CLASS),
+    **_all(Need.ACT, SERVER, "POST", "/api/exercise/help /api/exercise/step"),
     "POST /api/exercises/hand-in": RouteRule(Need.LOOK, CLASS),
     "POST /api/exercises/resume": RouteRule(Need.LOOK, CLASS, 32 * MIB),
     "GET /api/roster": RouteRule(Need.PRESENT, CLASS),

@@ -36,7 +36,8 @@ class Terminals:
         """Serves one accepted websocket until it is closed."""
         asked = socket.query_params
         name, language = asked.get("branch", ""), asked.get("lang", "en")
-        arguments = {"language": language, "host": asked.get("host", "")[:100], "downloads": "downloads" in asked}
+        arguments = {"language": language, "host": asked.get("host", "")[:100]}
+        arguments |= {feature: "yes" * (feature in asked) for feature in ("downloads", "screens")}
         session: RunCall | None = None
 
         def on_frame(text: str) -> None:

@@ -20,7 +20,7 @@ from orrery.run.release import STAMP, recording_release, release
 from orrery.runner.private_files import replace_file
 from orrery.site.browser.settings import lesson_json
 from orrery.site.build.parts import Say, SiteParts, node
-from orrery.teaching.lessons.library import FILES
+from orrery.teaching.lessons.library import CHAPTERS, FILES
 from orrery.teaching.lessons.reading import READ_SUFFIX, load
 
 HOME = Path(orrery.__file__).parent
@@ -123,10 +123,11 @@ def _libraries(parts: SiteParts) -> Iterator[tuple[str, bytes]]:
 
 
 def _own() -> Iterator[tuple[str, bytes]]:
-    left_out = tuple(f"orrery/{folder}/" for folder in (*ONLY_ON_A_MACHINE, "site/browser/replacements"))
+    chapters = CHAPTERS.relative_to(HOME).as_posix()  # the course's JSON has them
+    left_out = tuple(f"orrery/{folder}/" for folder in (*ONLY_ON_A_MACHINE, "site/browser/replacements", chapters))
     yield from ((name, data) for name, data in _files_in(HOME, HOME.parent) if not name.startswith(left_out))
     yield f"orrery/{STAMP}", f"{release()} {recording_release()}".encode()
-    for path in sorted(FILES.rglob("*.yaml")):
+    for path in sorted(path for path in FILES.rglob("*.yaml") if path.parent != CHAPTERS):
         yield path.relative_to(HOME.parent).with_suffix(READ_SUFFIX).as_posix(), lesson_json(load(path).lesson).encode()
     replacements = HOME / "site" / "browser" / "replacements"
     yield from ((name, data) for name, data in _files_in(replacements, replacements) if name != "__init__.py")

@@ -8,15 +8,16 @@ from orrery.kernel import MINUTE, SECOND
 from orrery.machinery.cel import CelError
 from orrery.machinery.resources import PODS
 from orrery.records.base import Words
-from orrery.records.exercises import Aid, Debrief, ExerciseRecord, RepairStep, RuleView, Setback
+from orrery.records.exercises import Aid, Debrief, ExerciseRecord, GoalView, RepairStep, RuleView, Setback, WorkedPart
 from orrery.records.stories import StoryLine
 from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
-from orrery.teaching.exercises.goals import GoalProgress, TrialOutcome, filled
+from orrery.teaching.exercises.goals import GoalProgress, TrialOutcome
 from orrery.teaching.exercises.performing import Performer
 from orrery.teaching.exercises.student_actions import StudentActions
 from orrery.teaching.lessons.client_requests import LOOKS_NS
 from orrery.teaching.lessons.format import Exercise, Goal, Text
+from orrery.teaching.lessons.inserting import filled
 
 QUIET_NS = 5 * SECOND  # without actions and changes of Pods, before a goal is tried
 LONGEST_WAIT_NS = 60 * SECOND  # for that, and between two trials of a goal that has failed
@@ -48,11 +49,18 @@ class ExerciseAttempt:
         self.begun_ns = self._pods_changed_ns = run.kernel.now_ns
         self.passed_at: RunPlace | None = None
         self.tried = ""
-        self.goals = {goal.id: GoalProgress(goal) for goal in exercise.goals}
+        self.has_variants = False
+        self.goals = {goal.id: GoalProgress(goal) for goal in exercise.graded}
         self.actions = StudentActions(run)
-        self.observer = Performer(run, dict(saved)).observer
+        self.performer = Performer(run, dict(saved))
+        self.observer = self.performer.observer
         self.hints: dict[int, Words] = {}  # by their number in the file
         self.aids: dict[Aid, None] = {}
+        self.earlier_hints = 0  # in other variants
+        self.worked = tuple(
+            WorkedPart(say=self._filled(each.say), run=self._filled(each.run).en.strip())
+            for each in exercise.worked if self._is_true(each.when)
+        )
         self._broken: dict[int, Setback] = {}  # by the rule's number
         self._lost: dict[str, Setback] = {}  # by goal
         self._tried_ns: dict[str, int] = {}
@@ -93,7 +101,7 @@ class ExerciseAttempt:
 
     @property
     def hints_used(self) -> int:
-        return len(self.hints) + len(self.aids)
+        return len(self.hints) + len(self.aids) + self.earlier_hints
 
     @property
     def earned(self) -> tuple[str, ...]:
@@ -107,9 +115,9 @@ class ExerciseAttempt:
     @property
     def settles_ns(self) -> int:
         """Until when the last change may still meet goals; 0 once that time is over and all trials have a result."""
-        if (last := self.actions.last) is None or not self.is_open or self._broken:
+        if self.actions.acted_ns is None or not self.is_open or self._broken:
             return 0
-        end_ns = last.t_ns + settling_ns(self.exercise)
+        end_ns = self.actions.acted_ns + settling_ns(self.exercise)
         is_untried = any(each.goal.after and each.state in ("trying", "unknown") for each in self.goals.values())
         return end_ns if self._run.kernel.now_ns < end_ns or is_untried else 0
 
@@ -117,6 +125,9 @@ class ExerciseAttempt:
         """Checks the goals. It goes on after the end, so that the positions of later inputs do not depend on them."""
         kernel = self._run.kernel
         kernel.call_at(kernel.now_ns + LOOKS_NS, self._tick)
+        self._check_if_open()
+
+    def _check_if_open(self) -> None:
         if self.is_open:
             self._run.store.guard.call_always("an exercise", self.check, otherwise=None)
 
@@ -134,9 +145,12 @@ class ExerciseAttempt:
             elif was_met and progress.state == "unmet" and last is not None:
                 self._lost[name] = Setback(kind="goal", text=self._filled(goal.text), t_ns=now_ns, action=last)
         if not self._broken and all(each.state == "met" for each in self.goals.values()):
-            inputs = self._run.kernel.inbox.inputs  # in a callback, the kernel's count of steps depends on the pace
-            self.passed_at = RunPlace(now_ns, inputs[len(inputs) - 1].steps, len(inputs))
+            self._pass()
         self.show()
+
+    def _pass(self) -> None:
+        inputs = self._run.kernel.inbox.inputs  # in a callback, the kernel's count of steps depends on the pace
+        self.passed_at = RunPlace(self._run.kernel.now_ns, inputs[len(inputs) - 1].steps, len(inputs))
 
     def _is_true(self, condition: str) -> bool:
         """Evaluates a condition. An error counts as false: `orrery lesson check` finds it."""
@@ -151,12 +165,15 @@ class ExerciseAttempt:
     # -- help
 
     def next_hint(self) -> int | None:
-        hints = enumerate(self.exercise.hints)
-        return next((at for at, hint in hints if at not in self.hints and self._is_true(hint.when)), None)
+        """The worked solution has the number after the last hint."""
+        conditions = [*(hint.when for hint in self.exercise.hints), *["true"] * bool(self.worked)]
+        return next((at for at, when in enumerate(conditions) if at not in self.hints and self._is_true(when)), None)
 
     def take_help(self, payload: Mapping[str, Any]) -> None:
+        hints = self.exercise.hints
         for at in payload["hints"]:
-            self.hints.setdefault(at, self._filled(self.exercise.hints[at].text))
+            self.hints.setdefault(at, self._filled(hints[at].text if at != len(hints) else None))
+        self.earlier_hints = max(self.earlier_hints, int(payload.get("earlier", 0)))
         self.aids |= {aid: None for aid in AIDS if aid in payload["aids"] and aid not in self.allowed}
         self.show()
 
@@ -168,8 +185,7 @@ class ExerciseAttempt:
 
     def due_goal(self) -> Goal | None:
         """A goal that should be tried now: after each action, and after a failure when the Pods have changed."""
-        now_ns, last = self._run.kernel.now_ns, self.actions.last
-        acted_ns = last.t_ns if last is not None else self.begun_ns
+        now_ns, acted_ns = self._run.kernel.now_ns, self.actions.acted_ns or self.begun_ns
         is_quiet = now_ns - max(acted_ns, self._pods_changed_ns) >= QUIET_NS or now_ns - acted_ns >= LONGEST_WAIT_NS
         for name, each in self.goals.items() if self.is_open and is_quiet and not self._broken else ():
             tried_ns = self._tried_ns.get(name, 0)
@@ -194,26 +210,32 @@ class ExerciseAttempt:
         self._run.store.touch(self._run.kernel.now_ns, "exercise", self.record)
 
     def record(self) -> ExerciseRecord:
-        exercise = self.exercise
+        return self._record(tuple(each.view(self.observer) for each in self.goals.values()))
+
+    def _record(self, goals: tuple[GoalView, ...]) -> ExerciseRecord:
+        exercise, solution = self.exercise, len(self.exercise.hints)
+        next_hint = self.next_hint() if self.is_open else None
         return ExerciseRecord(
             exercise=exercise.id, title=self._filled(exercise.title), task=self._filled(exercise.task),
             state="copy" if self.tried else "working" if self.passed_ns is None else "passed", tried=self.tried,
-            begun_ns=self.begun_ns, passed_ns=self.passed_ns,
-            goals=tuple(each.view(self.observer) for each in self.goals.values()),
+            begun_ns=self.begun_ns, passed_ns=self.passed_ns, goals=goals, show=exercise.show,
             rules=tuple(
                 RuleView(text=self._filled(rule.text), is_broken=at in self._broken)
                 for at, rule in enumerate(exercise.never)
             ),
-            hints=tuple(self.hints.values()), has_hint=self.is_open and self.next_hint() is not None,
+            hints=tuple(text for at, text in self.hints.items() if at != solution), has_hint=next_hint is not None,
+            next_hint_solves=next_hint == solution, has_variants=self.has_variants,
+            worked=self.worked if solution in self.hints or self.passed_at is not None else (),
             hints_used=self.hints_used, allowed=self.allowed, last_action=self.actions.last,
             setback=next(iter(self.setbacks), None) if self.is_open else None,
             debrief=self._debrief() if self.passed_ns is not None else None,
         )
 
     def _debrief(self) -> Debrief:
+        goals = self.goals.values() if self.exercise.goals else ()
         steps = [
             *(RepairStep(t_ns=each.t_ns, action=each.text) for each in self.actions.kept),
-            *(RepairStep(t_ns=each.met_ns or 0, goal=self._filled(each.goal.text)) for each in self.goals.values()),
+            *(RepairStep(t_ns=each.met_ns or 0, goal=self._filled(each.goal.text)) for each in goals),
         ]
         repair = tuple(sorted(steps, key=lambda step: step.t_ns))
         return Debrief(text=self._filled(self.exercise.debrief), fault=self._fault, repair=repair)

@@ -10,12 +10,14 @@ from orrery.cluster import BootFailure
 from orrery.kernel import MINUTE, SECOND
 from orrery.machinery.cel import CelError
 from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.chapter_checking import mistakes_of_chapter
 from orrery.teaching.exercises.copies import in_copy
 from orrery.teaching.exercises.exercise_run import ExerciseRun
 from orrery.teaching.exercises.forks import CopyLost
 from orrery.teaching.exercises.performing import ActionFailed, Performer
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
 from orrery.teaching.exercises.side_work import try_due_goals
+from orrery.teaching.exercises.typist import Typist
 from orrery.teaching.lessons.client_requests import LOOKS_NS
 from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.expressions.mistakes import Mistake, mistakes_of_exercise
@@ -23,6 +25,7 @@ from orrery.teaching.lessons.expressions.run_names import RunNames, merged, noti
 from orrery.teaching.lessons.format import Actions, Exercise
 
 WAITING_NS = 7 * MINUTE  # longer than a lost node keeps its Pods
+LONGEST_COMMAND_NS = 10 * MINUTE
 
 
 class PlayedWays(NamedTuple):
@@ -45,6 +48,7 @@ def ways_of(exercise: Exercise) -> dict[str, Actions]:
     return {
         "goals": (), **{f"solutions[{at}]": each for at, each in enumerate(exercise.solutions)},
         **{f"cheats[{at}]": each for at, each in enumerate(exercise.cheats)},
+        **({"worked": ()} if exercise.worked else {}),
     }
 
 
@@ -56,13 +60,16 @@ def wrong_expressions(exercise: Exercise, played: Sequence[PlayedWays]) -> list[
 
 
 def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
-    """Tries all in `ways_of` whose place begins with `only`."""
+    """Tries all in `ways_of` whose place begins with `only`. Of a chapter, any `only` plays just the solutions."""
     names = RunNames()
     try:
         run = ExerciseRun(Simulation(seed, cluster_of(exercise.start.cluster)))
         with noting_names(run.simulation, names):
             for _ in run.prepare(exercise):
                 pass
+            if exercise.steps:
+                own = list(mistakes_of_chapter(run, only_solutions=bool(only)))
+                return PlayedWays(own, None if run.begun_attempt().is_open else names, not own)
             if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
                 return PlayedWays([("goals", "the exercise is solved, or a rule is broken, when it starts")])
             ways = {place: actions for place, actions in ways_of(exercise).items() if place.startswith(only)}
@@ -88,18 +95,32 @@ def play(run: ExerciseRun, actions: Actions, place: str, within_ns: int) -> None
     for _ in performer.perform(actions, place):
         try_due_goals(run)
     performer.close()
-    end_ns = run.kernel.now_ns + within_ns
+    _wait_for_result(run, within_ns)
+
+
+def _wait_for_result(run: ExerciseRun, within_ns: int) -> None:
+    attempt, end_ns = run.begun_attempt(), run.kernel.now_ns + within_ns
     while attempt.is_open and not attempt.has_broken_rule and run.kernel.now_ns < end_ns:
         run.kernel.run_for(LOOKS_NS)
         try_due_goals(run)
 
 
+def _play_worked(run: ExerciseRun, within_ns: int) -> None:
+    """Types the worked solution. Its commands may fail, because some show the problem. Raises ActionFailed."""
+    typist = Typist(run.simulation, partial(try_due_goals, run))
+    for line in filter(None, (each.run for each in run.begun_attempt().worked)):
+        if typist.type(line, LONGEST_COMMAND_NS) in (None, 127):
+            raise ActionFailed("worked", f"'{line[:80]}' does not end, or does not exist: {typist.last_words}")
+        run.kernel.run_for(SECOND)
+    _wait_for_result(run, within_ns)
+
+
 def _mistakes_of(place: str, actions: Actions, run: ExerciseRun) -> str:
-    attempt, is_solution = run.begun_attempt(), place.startswith("solutions")
-    within_ns = attempt.exercise.within_ns if actions else max(WAITING_NS, attempt.exercise.within_ns)
+    attempt, is_solution = run.begun_attempt(), place.startswith(("solutions", "worked"))
+    within_ns = max(attempt.exercise.within_ns, WAITING_NS * (place == "goals"))
     found: list[Mistake] = []
     try:
-        play(run, actions, place, within_ns)
+        _play_worked(run, within_ns) if place == "worked" else play(run, actions, place, within_ns)
     except ActionFailed as error:
         if is_solution or not isinstance(error.__cause__, ShortcutRefused):
             found.append((error.place, str(error)))

@@ -1,21 +1,17 @@
 """Finds where the replay of an attempt may have left what its student saw."""
 
-import re
 from typing import NamedTuple
 
 from orrery.kernel import Input
 from orrery.run.generated.words import in_text
 from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.command_kinds import only_looks
 from orrery.teaching.exercises.exercise_run import BEGIN, TRIED
 from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.exercises.student_actions import LONGEST
 from orrery.teaching.lessons.client_requests import LOOKS_NS
 from orrery.teaching.lessons.format import Exercise
 
-_ONLY_LOOKS = re.compile(
-    r"\s*(k|kubectl)( +-\S+( +[^-\s]\S*)?)* +(get|describe|logs|top|events)\b[^;&|>`]*"
-    r"(\| *(grep|head|tail|less|wc|sort|jq)\b[^;&|>`]*)*"
-)
 _ACTIONS = ("terminal-line", "terminal-save", "apply", "scale", "delete", "request", "fault")
 
 
@@ -37,7 +33,7 @@ def seen_as_met(exercise: Exercise, handed: HandedAttempt) -> set[str]:
     last = {str(each.payload.get("goal")): each for each in trials}
     met = [each for each in last.values() if each.payload.get("state") == "met"]
     if handed.inputs and (handed.until_ns % LOOKS_NS == 0 or any(each.time_ns == handed.until_ns for each in met)):
-        return {goal.id for goal in exercise.goals}
+        return {goal.id for goal in exercise.graded}
     acted_ns = max((each.time_ns for each in handed.inputs if each.kind in _ACTIONS), default=0)
     return {each.payload["goal"] for each in met if each.time_ns > acted_ns}
 
@@ -96,7 +92,7 @@ class ReplayDoubts:
             return False
         if item.kind == "terminal-line":
             text = str(item.payload.get("text", ""))
-            return bool(text.strip()) and not _ONLY_LOOKS.fullmatch(text[:1000])
+            return bool(text.strip()) and not only_looks(text[:1000])
         return item.kind != "request" or item.payload.get("method") != "GET"
 
     def _line(self, place: int) -> str:

@@ -1,7 +1,6 @@
-"""The state of one goal, and the texts of an exercise with their inserted values."""
+"""The state of one goal."""
 
 import re
-from typing import Any
 
 from orrery.kernel import SECOND, localized
 from orrery.machinery.cel import CelError
@@ -9,21 +8,22 @@ from orrery.records.base import Model, Words
 from orrery.records.exercises import GoalState, GoalView
 from orrery.records.texts import words
 from orrery.run.documents import InputDocument
-from orrery.teaching.lessons.format import Goal, Text, in_both
-from orrery.teaching.lessons.observations import INSERTED, Observer
+from orrery.teaching.lessons.format import Goal
+from orrery.teaching.lessons.inserting import filled, not_checked
+from orrery.teaching.lessons.observations import Observer
 
 NOTHING = Words(en="", ko="")
-LONGEST_VALUE = 200
 _VARIABLE = re.compile(r"""(?<![\w.'"/])[a-z]\w*(?:\.\w+\b(?!\()|\[[^\[\]]+\])+""")
 
 
 class FailedCopy(Model):
-    """A copy of the run, which shares its first `shared` inputs."""
+    """A copy of the run, which shares its first `shared` inputs. `failed_ns`: its first failed request."""
 
     shared: int
     inputs: tuple[InputDocument, ...]
     until_ns: int
     until_steps: int
+    failed_ns: int | None = None
 
 
 class TrialOutcome(Model):
@@ -34,18 +34,6 @@ class TrialOutcome(Model):
     state: GoalState
     found: Words
     failed_in: FailedCopy | None = None
-
-
-def filled(observer: Observer, text: Text | None) -> Words:
-    """Inserts the values into a text. One that does not exist now is shown as a dash."""
-    def value(found: re.Match[str]) -> str:
-        try:
-            return _shown(observer.value(found[1]))
-        except CelError:
-            return "–"
-
-    both = in_both(text)
-    return Words(en=INSERTED.sub(value, both.en), ko=INSERTED.sub(value, both.ko))
 
 
 def found_for(observer: Observer, goal: Goal) -> Words:
@@ -66,19 +54,6 @@ def _missing_object(observer: Observer, goal: Goal) -> str | None:
         found = re.fullmatch(r"no such key: ([a-z]+/\S+)", str(error))
         return found[1] if found else None
     return None
-
-
-def not_checked(error: Exception) -> Words:
-    return words(localized(
-        "This could not be checked, because of a mistake in the exercise: {error}",
-        "실습 파일의 오류로 확인하지 못했습니다: {error}", error=str(error)[:LONGEST_VALUE],
-    ))
-
-
-def _shown(value: Any) -> str:
-    if isinstance(value, list | tuple):
-        return ", ".join(map(_shown, value))[:LONGEST_VALUE] or "–"
-    return str(value).lower() if isinstance(value, bool) else str(value).strip()[:LONGEST_VALUE] or "–"
 
 
 class GoalProgress:
@@ -121,10 +96,11 @@ class GoalProgress:
         return "trying" if self.is_tried and outcome.state != "met" else outcome.state
 
     def view(self, observer: Observer) -> GoalView:
-        goal, outcome = self.goal, self.outcome
+        goal = self.goal
+        copy = self.outcome.failed_in if self.state == "unmet" and self.outcome is not None else None
         return GoalView(
             id=goal.id, text=filled(observer, goal.text), points=goal.points, needs=goal.needs, state=self.state,
             expected=filled(observer, goal.expected or goal.check), found=self.found, held_s=self._held_s,
             holds_s=0 if goal.after else goal.holds_ns // SECOND, is_future=bool(goal.after),
-            has_copy=self.state == "unmet" and outcome is not None and outcome.failed_in is not None,
+            has_copy=copy is not None, failed_ns=copy.failed_ns if copy is not None else None,
         )

@@ -75,7 +75,8 @@ def _replayed(
                 return Grade(problem="repeating it takes too long"), []
     except (BootFailure, ActionFailed) as error:
         return Grade(problem=f"the exercise cannot be prepared with its seed {handed.seed}: {error}"), []
-    attempt, seen = run.begun_attempt(), seen_as_met(exercise, handed) & {goal.id for goal in exercise.goals}
+    attempt, goals = run.begun_attempt(), exercise.graded
+    seen = seen_as_met(exercise, handed) & {goal.id for goal in goals}
     _run_on(run, runs_on_s, seen)
     unearned = attempt.goals.keys() - attempt.earned
     unchecked = {name for name in unearned if attempt.goals[name].state == "unknown"}
@@ -86,7 +87,7 @@ def _replayed(
         doubt = f"{source} that it was met, but the replay does not meet it; {doubts.where_it_left()}"
     if (handed.met is None or runs_on_s) and unearned and not references.has_same_names and doubts.lost_word():
         unchecked, doubt = unearned, doubt or doubts.lost_word()
-    points = tuple(None if goal.id in unchecked else goal.points * (goal.id not in unearned) for goal in exercise.goals)
+    points = tuple(None if each.id in unchecked else each.points * (each.id not in unearned) for each in goals)
     found = Grade(goals=points, hints=attempt.hints_used, has_broken_rule=attempt.has_broken_rule, doubt=doubt)
     return found, doubts.ambiguous_words()
 

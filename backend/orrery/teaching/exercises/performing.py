@@ -48,6 +48,11 @@ class Performer:
                 except StepFailed as error:
                     raise ActionFailed(step.what, error.args[0]) from error.__context__
 
+    def begin(self, actions: Sequence[LessonAction], place: str) -> None:
+        """Begins actions that do not wait, while no time passes. Raises ActionFailed."""
+        for _ in self.perform([each.model_copy(update={"background": True}) for each in actions], place):
+            pass
+
     def close(self) -> None:
         """Ends its last command, and stops observing."""
         if TERMINAL in self.notes:

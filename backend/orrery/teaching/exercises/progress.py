@@ -1,19 +1,23 @@
 """How far an attempt has come, for the server, which has no run of it."""
 
+from pydantic import Field
+
 from orrery.records.base import Model
 from orrery.records.exercises import Aid
 from orrery.teaching.exercises.attempt import ExerciseAttempt, RunPlace
 
 
 class TakenHelp(Model):
-    """The help that a student has taken. `hints`: their numbers in the file."""
+    """The help that a student has taken. `hints`: their numbers in the file. `earlier`: the count in other
+    variants."""
 
     hints: tuple[int, ...] = ()
     aids: tuple[Aid, ...] = ()
+    earlier: int = Field(0, ge=0, lt=2**31)
 
     @property
     def count(self) -> int:
-        return len(self.hints) + len(self.aids)
+        return len(self.hints) + len(self.aids) + self.earlier
 
 
 class AttemptProgress(Model):
@@ -41,7 +45,7 @@ def progress_of(attempt: ExerciseAttempt) -> AttemptProgress:
     return AttemptProgress(
         begun_ns=attempt.begun_ns, met=tuple(name for name, each in attempt.goals.items() if each.state == "met"),
         points=attempt.points, passed_at=attempt.passed_at, has_broken_rule=attempt.has_broken_rule,
-        help=TakenHelp(hints=tuple(attempt.hints), aids=tuple(attempt.aids)),
+        help=TakenHelp(hints=tuple(attempt.hints), aids=tuple(attempt.aids), earlier=attempt.earlier_hints),
         unchecked=tuple(name for name, each in attempt.goals.items() if each.state == "unknown"),
         settles_ns=attempt.settles_ns,
     )

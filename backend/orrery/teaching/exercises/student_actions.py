@@ -1,95 +1,134 @@
-"""What a student has done that has changed the cluster or a machine."""
+"""What a student has done. An *action* may change something, so goals are tried again after it. A *change* is an action
+that has been seen to change an object, a file or a machine: only these can be undone."""
 
-import re
 from collections import deque
 from collections.abc import Mapping
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
+from orrery.etcd.events import EtcdApplied
 from orrery.kernel import InputTaken, TraceEvent
 from orrery.records.exercises import StudentAction
 from orrery.run.actions.user_actions import WRITES
+from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.command_kinds import ACTING_PROGRAMS, only_looks, only_reads
+from orrery.terminal.typed_command import TypedCommand
 
 KEPT = 200
 LONGEST = 200  # characters of an action's text
 _VERBS = ("create", "update", "patch", "delete", "deletecollection")
 _NOT_STORED = ("exec", "attach", "portforward", "proxy", "token")
 _DIRECT = ("fault", "chaos", "etcd-join", "raft-timing")
-# What kubectl changes shows in the API server. Any command that is not listed may change a machine.
-_READS = re.compile(
-    r"(ssh +\S+)?|(ssh +\S+ +)?['\"]?(sudo +)?(\w+=\S+ +)*"
-    r"(vim?|nano|k|kubectl|cat|cd|clear|curl|date|df|diff|dig|dropped|echo|exit|export|find"
-    r"|free|grep|head|help|history|hostname|jq|journalctl|less|ls|netstat|nslookup|ping|ps|pwd|sleep|sort|ss|tail"
-    r"|awk|base64|column|cut|dmesg|du|env|id|lsof|nc|printenv|seq|stat|tr|tree|true|uname|whoami|sed(?!.* -+\w*i)"
-    r"|uniq|watch|wc|wget|which|crictl +(ps|pods|logs|inspect\w*|images)|systemctl +(status|cat|is-\w+|list-\S+)"
-    r"|kubeadm +(version|upgrade +plan|certs +check-expiration|token +list|config +images +list)|openssl +x509"
-    r"|apt-cache|apt +(list|policy|show)|apt-mark +showhold|dpkg +-l"
-    r"|etcdctl .*\b(status|health|list|get))(\s.*|['\"]?)", re.DOTALL,
-)
-_QUOTED = re.compile(r"'[^']*'|\"[^\"$`]*\"")
-_WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 
 
 class StudentActions:
-    """The student's latest actions. `count` also includes older ones."""
+    """`kept`: the latest changes. `count` and `acted_ns` are about all actions. While `is_muted`, inputs are those of
+    a chapter, and not the student's."""
 
     def __init__(self, run: Simulation) -> None:
         self._run = run
         self.kept: deque[StudentAction] = deque(maxlen=KEPT)
         self.count = 0
+        self.acted_ns: int | None = None
+        self.is_muted = False
         self._latest: StudentAction | None = None  # it becomes an action when it writes to the API
-        self._save_ns = 0  # when an editor last asked to save
+        self._typed: deque[tuple[int, StudentAction]] = deque(maxlen=KEPT)  # with the session, until the command begins
+        self._running: dict[int, tuple[TypedCommand, StudentAction]] = {}  # by session, the latest last
+        self._written_ns: dict[tuple[str, ...], int] = {}  # by resource, namespace and name; also by the first two
+        self._save = (0, 0)  # the session whose editor last asked to save, and when
         run.kernel.trace.subscribe(self._on_event)
+        run.projections.objects.watch(self._on_object)
         run.terminal.on_saved.append(self._on_saved)
+        run.terminal.on_command.append(self._on_command)
 
     @property
     def last(self) -> StudentAction | None:
         return self.kept[-1] if self.kept else None
 
     def _on_event(self, event: TraceEvent) -> None:
-        if type(event) is InputTaken and isinstance(event.payload, Mapping):
+        if type(event) is InputTaken and self.is_muted:
+            self._latest = None
+        elif type(event) is InputTaken and isinstance(event.payload, Mapping):
             self._on_input(event.kind, event.payload, event.time_ns)
-        elif type(event) is RequestAudited and self._latest is not None and _is_change(event):
-            name = "/".join(filter(None, (event.resource, event.name, event.subresource)))
-            if self._latest.text:
-                self._add(self._latest)
-            else:
-                self._latest = self._add(StudentAction(t_ns=self._latest.t_ns, text=f"{event.verb} {name}"[:LONGEST]))
+        elif type(event) is RequestAudited and self._latest is not None and _is_write(event):
+            self._on_write(event, self._latest)
 
     def _on_input(self, kind: str, payload: Mapping[str, Any], t_ns: int) -> None:
         if kind == "terminal-line" and self._run.terminal.begins_command(payload["session"]):
-            line = str(payload["text"]).strip()
-            self._latest = StudentAction(t_ns=t_ns, text=line[:LONGEST]) if line else self._latest
-            if self._latest is not None and not only_reads(line):
-                self._add(self._latest)
+            if line := str(payload["text"]).strip():
+                self._latest = StudentAction(t_ns=t_ns, text=line[:LONGEST])
+                self._typed.append((payload["session"], self._latest))
+                if not only_reads(line):
+                    self._count(self._latest)
         elif kind == "terminal-save":
-            self._save_ns = t_ns
+            self._save = (payload["session"], t_ns)
         elif kind in ("apply", "scale", "delete") or (kind == "request" and payload["method"] in WRITES):
             self._latest = StudentAction(t_ns=t_ns, text="")
         elif kind in _DIRECT:
             words = (payload.get("name", kind), *payload.get("arguments", {}).values())
-            self._add(StudentAction(t_ns=t_ns, text=" ".join(map(str, words))[:LONGEST]))
+            self._keep(self._count(StudentAction(t_ns=t_ns, text=" ".join(map(str, words))[:LONGEST])))
+
+    def _on_object(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        if (stored := after or before) is not None:
+            place = (stored.resource.plural, stored.namespace)
+            for key in (place, (*place, stored.name)):
+                self._written_ns.pop(key, None)
+                self._written_ns[key] = event.time_ns
+            while len(self._written_ns) > KEPT:
+                del self._written_ns[next(iter(self._written_ns))]
+
+    def _on_write(self, event: RequestAudited, latest: StudentAction) -> None:
+        """A dry run, and a patch that leaves its object as it is, are answered like a change, but store nothing."""
+        is_typed = latest.text and any(action is latest for _, action in (*self._typed, *self._running.values()))
+        if not latest.text:
+            name = "/".join(filter(None, (event.resource, event.name, event.subresource)))
+            latest = self._latest = StudentAction(t_ns=latest.t_ns, text=f"{event.verb} {name}"[:LONGEST])
+        self._count(latest)
+        namespace = "" if event.resource == "namespaces" else event.namespace
+        key = (event.resource, namespace, event.name) if event.name else (event.resource, namespace)
+        if self._written_ns.get(key, -1) < event.time_ns - event.latency_ns:
+            return
+        writing = [action for command, action in self._running.values() if not only_looks(command.line)]
+        if writing and (is_typed or only_looks(latest.text)):
+            self._keep(writing[-1])
+        elif not only_looks(latest.text):
+            self._keep(latest)
+
+    def _on_command(self, command: TypedCommand) -> None:
+        begun = command.line.strip()
+        own = next((one for one in self._typed if one[0] == command.session and begun.startswith(one[1].text)), None)
+        if own is not None:
+            self._typed = deque((each for each in self._typed if each[0] != own[0] or each[1].t_ns > own[1].t_ns), KEPT)
+            self._running[command.session] = (command, own[1])
+            command.on_change.append(lambda: self._on_progress(command))
+
+    def _on_progress(self, command: TypedCommand) -> None:
+        _, action = self._running[command.session]
+        has_acted = not ACTING_PROGRAMS.isdisjoint(command.succeeded) and not only_reads(command.line)
+        if has_acted or (command.status is not None and command.has_changed_files):
+            self._keep(action)
+        if command.status is not None:
+            del self._running[command.session]
 
     def _on_saved(self, command: str, is_temporary: bool) -> None:
         """Notes a saved file. That of `kubectl edit` changes nothing until it is sent."""
-        self._latest = StudentAction(t_ns=self._save_ns, text=command[:LONGEST])
+        session, t_ns = self._save
+        self._latest = StudentAction(t_ns=t_ns, text=command[:LONGEST])
+        if session in self._running:
+            self._running[session] = (self._running[session][0], self._latest)
         if not is_temporary:
-            self._add(self._latest)
+            self._keep(self._count(self._latest))
 
-    def _add(self, action: StudentAction) -> StudentAction:
-        self.count += 1
-        if action is not self.last:
-            self.kept.append(action)
+    def _count(self, action: StudentAction) -> StudentAction:
+        self.count, self.acted_ns = self.count + 1, action.t_ns
         return action
 
+    def _keep(self, action: StudentAction) -> None:
+        if not any(action is each for each in self.kept):
+            self.kept = deque(sorted((*self.kept, action), key=lambda each: each.t_ns), KEPT)
 
-def _is_change(event: RequestAudited) -> bool:
+
+def _is_write(event: RequestAudited) -> bool:
     is_stored = event.subresource not in _NOT_STORED and not event.resource.endswith("reviews")
     return event.verb in _VERBS and event.code < 300 and is_stored and not event.user.startswith("system:")
-
-
-def only_reads(line: str) -> bool:
-    plain = line if "ssh" in line else _QUOTED.sub("''", line)  # ssh runs what is quoted
-    commands = re.split(r"&&|\|\||[;|\n]", plain.rstrip("; "))
-    return not _WRITES_A_SYSTEM_FILE.search(line) and all(_READS.fullmatch(each.strip()) for each in commands)

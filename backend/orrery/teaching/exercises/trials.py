@@ -8,10 +8,11 @@ from orrery.run.documents import InputDocument
 from orrery.teaching.exercises.copies import in_copy
 from orrery.teaching.exercises.exercise_run import COPY, TRIED, ExerciseRun
 from orrery.teaching.exercises.forks import CopyLost
-from orrery.teaching.exercises.goals import NOTHING, FailedCopy, TrialOutcome, found_for, not_checked
+from orrery.teaching.exercises.goals import NOTHING, FailedCopy, TrialOutcome, found_for
 from orrery.teaching.exercises.performing import ActionFailed, Performer
 from orrery.teaching.lessons.client_requests import LOOKS_NS
 from orrery.teaching.lessons.format import Goal
+from orrery.teaching.lessons.inserting import not_checked
 
 MOST_VARIANTS = 10
 
@@ -54,7 +55,10 @@ def _try(goal: Goal, each: Any, copy: ExerciseRun) -> str:
         InputDocument(steps=one.steps, time_ns=one.time_ns, kind=one.kind, payload=one.payload)
         for one in kernel.inbox.inputs[shared:]
     )
-    failed_in = FailedCopy(shared=shared, inputs=inputs, until_ns=kernel.now_ns, until_steps=kernel.steps)
+    failed_in = FailedCopy(
+        shared=shared, inputs=inputs, until_ns=kernel.now_ns, until_steps=kernel.steps,
+        failed_ns=performer.observer.first_failure_ns(goal.check),
+    )
     return TrialOutcome.model_validate({
         **named, "state": "met" if is_met else "unmet", "found": found_for(performer.observer, goal),
         "failed_in": None if is_met else failed_in,

@@ -11,6 +11,7 @@ playing        from a section to a scene
 settling       tries a table's row until nothing more will change
 actions        the steps of a scene for each action
 observations   what conditions can see
+inserting      texts with their values
 client_requests how the requests of each app have ended
 pod_contents   the logs and files of an app
 allowed_traffic what NetworkPolicies allow an app

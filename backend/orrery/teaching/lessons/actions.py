@@ -108,7 +108,9 @@ def _type(run: SceneRun, action: LessonAction) -> None:
     terminal.type_line(run, TERMINAL, line.strip(), host=host, shares_home=True)
     screen: terminal.Screen = run.notes[TERMINAL]
     run.notes["is_over"] = lambda: not screen.busy
-    observer.last = lambda: {"ok": not screen.busy and run.terminal.status(screen.session) == 0, "output": screen.text}
+    observer.last = lambda: {
+        "ok": not screen.busy and run.terminal.status(screen.session) == 0, "output": screen.text, "line": screen.line,
+    }
 
 
 def _request(run: SceneRun, action: LessonAction) -> None:
@@ -123,7 +125,7 @@ def _request(run: SceneRun, action: LessonAction) -> None:
     run.notes["is_over"] = lambda: bool(results)
     observer.last = lambda: {
         "ok": bool(results) and all(result.verb != "failed" for result in results),
-        "output": "\n".join(result.message for result in results if result.message),
+        "output": "\n".join(result.message for result in results if result.message), "line": "",
     }
 
 

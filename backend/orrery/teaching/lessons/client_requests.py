@@ -72,11 +72,14 @@ class ClientRequests:
 
     ok: int = 0
     failed: int = 0
+    first_failed_ns: int | None = None
     latest: deque[EndedRequest] = field(default_factory=lambda: deque(maxlen=KEPT))
 
     def add(self, request: EndedRequest) -> None:
         self.ok += request.event.outcome == "ok"
         self.failed += request.event.outcome != "ok"
+        if self.failed and self.first_failed_ns is None:
+            self.first_failed_ns = request.event.time_ns
         self.latest.append(request)
 
     def seen(self, now_ns: int) -> dict[str, Any]:

@@ -8,6 +8,9 @@ from orrery.teaching.lessons.reading import LessonFile, load_built_in
 
 FILES = Path(__file__).parent / "files"
 BUILT_IN = ("lecture", "raft", "scheduling")
+COURSE = "course"
+EARLIER_EXAM = "earlier-exam"  # the practice exam of earlier releases, for their sittings and hand-ins
+CHAPTERS = FILES / COURSE
 EXAMPLE = FILES / "example.yaml"
 
 

@@ -43,7 +43,8 @@ class Observer:
     def __init__(self, run: SceneRun) -> None:
         self._run = run
         self.saved: dict[str, Any] = {}
-        self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": ""}
+        self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": "", "line": ""}
+        self.printed: Callable[[], str] = lambda: str(self.last()["output"])
         self._tracker = RequestTracker()
         self._stored: dict[str, Any] | None = None  # the objects, until they change
         self.begin_step()
@@ -87,6 +88,12 @@ class Observer:
         if (first := INSERTED.match(value)) and first[0] == value:
             return self.value(first[1])
         return INSERTED.sub(lambda found: str(self.value(found[1])), value)
+
+    def first_failure_ns(self, condition: str) -> int | None:
+        """When the first request has failed: of the apps that the condition names, or else of any."""
+        failed = {app: each.first_failed_ns for app, each in self._clients.items() if each.first_failed_ns is not None}
+        named = [failed[app] for app in self._named_apps(condition) if app in failed]
+        return min(named or failed.values(), default=None)
 
     def _on_event(self, event: TraceEvent) -> None:
         if type(event) is EtcdApplied or type(event) is EtcdRestored:
@@ -251,11 +258,12 @@ _VARIABLES: dict[str, Callable[[Observer, str], Any]] = {
     "gained": lambda observer, _: gained_rights(observer._initial, observer._objects("")),
     "ingress": lambda observer, _: observer._allowed("Ingress"),
     "egress": lambda observer, _: observer._allowed("Egress"),
+    "home": lambda observer, _: ComputedMap(observer._run.terminal.home_file),
     "kubeadm": Observer._kubeadm, "components": Observer._components,
     "initial": lambda observer, _: observer._initial,
     "original": lambda observer, _: ComputedMap(observer._is_original),
     "requests": lambda observer, _: observer._requests, "last": lambda observer, _: observer.last(),
-    "saved": lambda observer, _: observer.saved,
+    "saved": lambda observer, _: observer.saved, "printed": lambda observer, _: observer.printed(),
     "seconds": lambda observer, _: (observer._run.kernel.now_ns - observer.began_ns) // SECOND,
 }
 

@@ -71,7 +71,11 @@ class Section(BaseModel):
     @property
     def notes(self) -> tuple[Words, ...]:
         """The notes of each caption."""
-        return tuple(notes for each in self.steps for notes in _notes_of(each.step))
+        return tuple(text for each in self.steps for text in _for_each_caption(each.step, each.step.notes))
+
+    @property
+    def explanations(self) -> tuple[Words, ...]:
+        return tuple(text for each in self.steps for text in _for_each_caption(each.step, each.step.explanation))
 
     @property
     def is_animated(self) -> bool:
@@ -133,9 +137,8 @@ def captions_of(step: LessonStep) -> list[tuple[Literal["say", "question", "answ
     return [("say" if step.table is None else "table", in_both(step.say))]
 
 
-def _notes_of(step: LessonStep) -> list[Words]:
-    notes = step.notes if isinstance(step.notes, tuple) else (step.notes,) * len(captions_of(step))
-    return [in_both(each) for each in notes]
+def _for_each_caption(step: LessonStep, texts: Text | tuple[Text, ...] | None) -> list[Words]:
+    return [in_both(each) for each in (texts if isinstance(texts, tuple) else (texts,) * len(captions_of(step)))]
 
 
 def scene_lesson(scene_id: str) -> Lesson:
@@ -197,7 +200,7 @@ class Outline:
 
         if (opening := part.opening) is not None:
             step = _step(Shown(subjects=opening.subjects), part.title, (), opening.start)
-            add_step("opening", step.model_copy(update={"notes": opening.notes}))
+            add_step("opening", step.model_copy(update={"notes": opening.notes, "explanation": opening.explanation}))
         links: list[LinkTarget] = []
         for section in _sections_of(part, at):
             following, numbers = len(self.captions), range(section.shown_steps)
@@ -217,6 +220,10 @@ class Outline:
         for number, ((kind, text, placed), notes) in enumerate(zip(said, section.notes, strict=True)):
             self.captions.append(Caption(part, len(self.sections), number, kind, text, notes, placed))
         self.sections.append(section)
+
+    def for_students(self, section: Section) -> tuple[Words, ...]:
+        """The text of each caption for those who are alone."""
+        return section.explanations if self.lesson.has_explanations else section.notes
 
     @property
     def has_answers(self) -> bool:

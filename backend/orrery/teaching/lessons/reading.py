@@ -42,7 +42,7 @@ MAX_BYTES = 1 << 20  # of a lesson with its files, and with its aliases unfolded
 READ_SUFFIX = ".json"
 MAX_VALUES = 100_000
 MOST_MISTAKES = 20
-_CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|title|en|ko): +[^ "'|>{#].*\S #\S""")
+_CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|explanation|task|then|title|en|ko): +[^ "'|>{#].*\S #\S""")
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
 VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
 _NO_TIME = localized(
@@ -275,6 +275,13 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         yield "show", with_suggestion(text, model.show, showing.NAMES)
     if isinstance(model, Start | Alternative) and model.cluster is not None:
         yield from _cluster(model.cluster)
+    if isinstance(model, Lesson) and model.course and (model.exam or not all(
+        step.exercise is not None and step.exercise.steps for part in model.parts for step in part.steps
+    )):
+        yield "course", localized(
+            "a course is no exam, and each of its steps must be an 'exercise' that has 'steps'",
+            "코스는 시험일 수 없고, 코스의 각 단계는 'steps'가 있는 'exercise'여야 합니다",
+        )
     if isinstance(model, LessonPart):
         yield from ((f"detours[{at}]", text) for at, name in enumerate(model.detours) for text in _scene(name))
         yield from _detours(model)
@@ -298,6 +305,10 @@ def _exercise(model: Exercise | Goal) -> Iterator[tuple[str, str]]:
                 "목표마다 id가 달라야 하고, needs에는 위에 있는 목표만 쓸 수 있습니다",
             )
         earlier.append(goal.id)
+    for at, step in enumerate(model.steps if isinstance(model, Exercise) else ()):
+        if step.id in earlier:
+            yield f"steps[{at}].id", localized("each step needs an id of its own", "단계마다 id가 달라야 합니다")
+        earlier.append(step.id)
 
 
 def _cluster(source: str | dict[str, Any]) -> Iterator[tuple[str, str]]:
@@ -334,8 +345,8 @@ def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
 
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
     given = step.model_fields_set
-    unused = given - {"scene", "captions", "notes", "detour"} if step.scene else given & {"captions"}
-    unused = given - {"exercise", "notes"} if step.exercise else unused
+    unused = given - {"scene", "captions", "notes", "explanation", "detour"} if step.scene else given & {"captions"}
+    unused = given - {"exercise", "notes", "explanation"} if step.exercise else unused
     yield from ((key, _unknown_key(key, ())) for key in sorted(unused))
     if step.scene and (unknown := list(_scene(step.scene))):
         yield "scene", unknown[0]
@@ -343,11 +354,14 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
         yield "captions", localized(
             "this scene has the captions 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
         )
-    elif isinstance(step.notes, tuple) and len(step.notes) != (count := len(captions_of(step))):
-        yield "notes", localized(
-            "a list of notes needs one text for each caption of the step: {count}",
-            "노트 목록에는 단계의 자막마다 글이 하나씩 필요합니다: {count}개", count=count,
+    else:
+        count = len(captions_of(step))
+        text = localized(
+            "this list needs one text for each caption of the step: {count}",
+            "이 목록에는 단계의 자막마다 글이 하나씩 필요합니다: {count}개", count=count,
         )
+        lists = {"notes": step.notes, "explanation": step.explanation}
+        yield from ((key, text) for key, each in lists.items() if isinstance(each, tuple) and len(each) != count)
 
 
 def _action(action: LessonAction) -> Iterator[tuple[str, str]]:

@@ -131,7 +131,7 @@ _FILES = {
         "makes keys and requests for certificates: openssl req -new -key a.key -subj /CN=jane",
         "키와 인증서 요청 만들기: openssl req -new -key a.key -subj /CN=jane",
     ),
-    "less": localized("the same as cat", "cat과 같음"),
+    "less": localized("shows a text page by page: / searches, q quits", "한 화면씩 보기: /는 검색, q는 종료"),
     "wc": localized("counts lines, words, bytes", "줄, 단어, 바이트 수 세기"),
     "sort": localized("sorts lines", "줄 정렬"),
     "uniq": localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"),

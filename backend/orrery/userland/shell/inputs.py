@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from orrery.kernel import Event, Kernel
 from orrery.userland.shell.editing import EditorLink
@@ -144,11 +144,14 @@ class LiveInput(Pipe):
         return True
 
 
-class TerminalOutput:
-    """The screen of the page's terminal."""
+ScreenUse = Literal["page", "redraw"]  # more text for the pager; a text that replaces the one before
 
-    def __init__(self, write: Write, columns: int) -> None:
-        self._write = write
+
+class TerminalOutput:
+    """The screen of the page's terminal. `show` takes the text of a program that fills the whole screen."""
+
+    def __init__(self, write: Write, columns: int, show: Callable[[ScreenUse, str], object]) -> None:
+        self._write, self.show = write, show
         self.columns = columns
 
     def __call__(self, text: str) -> None:

@@ -13,7 +13,7 @@ from orrery.userland.shell.builtins import sleep_ns
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.escapes import unescaped
 from orrery.userland.shell.flow import KILLED, NotFound, ShellExit
-from orrery.userland.shell.inputs import LineInput
+from orrery.userland.shell.inputs import LineInput, TerminalOutput
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.shell.signals import signal_named
 from orrery.userland.system.clock import shown_time
@@ -22,6 +22,7 @@ from orrery.userland.system.memory import check_size
 from orrery.userland.tools.system.switching import gosu
 from orrery.userland.tools.tool import Tool, tool
 
+MAX_WATCHED = 32 << 10  # characters; a screen shows fewer
 _QUOTED = re.compile(r"""'[^']*'|"[^"]*"|\\.""")
 _CPU_LIST = r"\d{1,3}(-\d{1,3})?(,\d{1,3}(-\d{1,3})?){0,255}"
 
@@ -169,12 +170,23 @@ def _arguments(line: str, *, whole: bool) -> list[str]:
 
 @tool("-n|--interval= -t|--no-title -x|--exec", harmless="-c|--color", mixed=False)
 async def _watch(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    """Repeats a command. Each result is printed below the one before it."""
+    """Repeats a command. In the page's terminal each result replaces the one before; elsewhere it follows it."""
     every_ns, line = max(SECOND // 2, _duration_ns([given.last("interval", "2")]) or 0), " ".join(given.rest)
+    screen, shown = io.out if isinstance(io.out, TerminalOutput) else None, list[str]()
+
+    def keep(text: str) -> None:
+        if sum(map(len, shown)) < MAX_WATCHED:
+            shown.append(text)
+
+    if screen is not None:
+        io = io._replace(out=keep, err=keep if io.err is screen else io.err)
     while given.rest:
         if "no-title" not in given:
             io.out(f"Every {every_ns / SECOND:.1f}s: {line}\t{shown_time(shell.context.wall_ns())}\n\n")
         await launch(shell, given, given.rest if "exec" in given else ["sh", "-c", line], io)
+        if screen is not None:
+            screen.show("redraw", "".join(shown))
+            shown.clear()
         await shell.pause(every_ns)
     raise UsageError("usage: watch [-n SECONDS] COMMAND")
 

@@ -5,6 +5,7 @@ import { iconOf } from '../../parts/icons';
 import { searchable } from '../../text/search';
 import { api } from '../../state/api';
 import { type Choice, choiceOf, route, VIEWS } from '../../state/route.svelte';
+import { dialogs } from '../../state/dialogs.svelte';
 import { store } from '../../state/store.svelte';
 import { en } from '../../text/en';
 import { localize, t, type TextKey } from '../../text/index.svelte';
@@ -57,6 +58,11 @@ export const OF_THE_SERVER: readonly (() => Promise<Finding[]>)[] = [
     (await api.exercises()).exercises.map(({ id, title, topic }) =>
       finding('exercise', 'exercises', title, () => route.set({ view: 'exercise', part: id, choice: null }), inBoth(`exercise.topic.${topic}`), id),
     ),
+  async () =>
+    (await api.courses()).flatMap(({ chapters, glossary }) => [
+      ...chapters.map(({ id, title, text }) => finding('chapter', 'course', title, () => route.set({ view: 'exercise', part: id, choice: null }), '', text, id)),
+      ...glossary.map(({ id, name, text }) => ({ ...finding('term', 'course', name, () => (dialogs.term = id), '', text), names: searchable(name, id), detail: localize(text).replaceAll('`', '').split(/(?<=\.) /)[0]! })),
+    ]),
   async () => (await api.atlas()).map(({ title, text, scene_title }) => finding('concept', 'atlas', title, () => sceneSearch.show(title), scene_title, text)),
   async () => (await api.pictures('')).map(({ name, title, text }) => finding('picture', 'pictures', title, () => route.set({ view: 'pictures', part: name, choice: null }), '', text, name)),
   async () =>

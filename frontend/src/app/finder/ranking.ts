@@ -3,7 +3,7 @@ import type { IconName } from '../../parts/icons';
 import { matches, wordsOf } from '../../text/search';
 
 /** Equally good results are listed in this order. Faults are last, so that Enter after a name breaks nothing. */
-export const KINDS = ['view', 'action', 'scene', 'exercise', 'picture', 'concept', 'object', 'fault'] as const;
+export const KINDS = ['view', 'action', 'term', 'chapter', 'scene', 'exercise', 'picture', 'concept', 'object', 'fault'] as const;
 
 export interface Finding {
   kind: (typeof KINDS)[number];
@@ -16,14 +16,27 @@ export interface Finding {
   run: () => unknown;
 }
 
+const QUESTIONS = [/^what(?:'s| is| are| does)? (?:an? |the )?(.+?)(?: mean| do)?\??$/, /^(.+?)(?:이?란|[이가은는])? ?(?:뭐|뭔|무엇)\S*$/, /^(.+?)이?란\??$/];
+
+/** "what is a pod" and "파드가 뭐예요" ask for a term, also in the plural. Those come first. */
+function termsFor(all: readonly Finding[], search: string): Finding[] {
+  const asked = QUESTIONS.map((form) => form.exec(wordsOf(search).join(' '))?.[1]).find(Boolean);
+  const terms = all.filter(({ kind }) => kind === 'term');
+  return asked ? [...new Set([asked.replace(/s$/, ''), asked].flatMap((name) => byGrade(terms, wordsOf(name))))] : [];
+}
+
 /** First exact names, then names with all words, then descriptions. Without a search: views and actions. */
 export function ranked(all: readonly Finding[], search: string): Finding[] {
   const words = wordsOf(search);
   if (words.length === 0) return all.filter(({ kind }) => kind === 'view' || kind === 'action');
+  return [...new Set([...termsFor(all, search), ...byGrade(all, words)])];
+}
+
+function byGrade(all: readonly Finding[], words: readonly string[]): Finding[] {
   const scored = all.flatMap((finding) => {
     const { kind, names, about } = finding;
     if (!matches(`${names}\n${about}`, words)) return [];
-    const grade = !matches(names, words) ? 2 : kind !== 'fault' && names.split('\n').includes(words.join(' ')) ? 0 : 1;
+    const grade = !matches(names, words) ? 2 : kind !== 'fault' && names.split(/\n| ?[()]/).includes(words.join(' ')) ? 0 : 1;
     return [{ finding, score: grade * KINDS.length + KINDS.indexOf(kind) }];
   });
   return scored.sort((a, b) => a.score - b.score).map(({ finding }) => finding);

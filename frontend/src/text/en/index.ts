@@ -5,6 +5,7 @@ import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
+import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
 import { explain } from './explain';
@@ -39,6 +40,7 @@ export const en = {
   ...atlas,
   ...branches,
   ...charts,
+  ...course,
   ...events,
   ...exercises,
   ...explain,

@@ -6,6 +6,7 @@ import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
 import { charts } from './charts';
+import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
 import { explain } from './explain';
@@ -40,6 +41,7 @@ export const ko: Record<TextKey, string> = {
   ...atlas,
   ...branches,
   ...charts,
+  ...course,
   ...events,
   ...exercises,
   ...explain,

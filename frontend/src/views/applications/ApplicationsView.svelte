@@ -12,7 +12,10 @@
   import { player } from '../../player/player.svelte';
   import { type Drawn, EVERY, OWN, pictureOf, type Tables } from './picture';
 
+  /** Beside a task. `changedNs`: what has come and gone since then is marked. */
+  const { task }: { task?: { changedNs: number; decorate: (graph: Drawn['graph']) => Drawn['graph']; choosesNamespace: boolean } } = $props();
   const RECENT_S = 60;
+  const TASK_RECENT_S = 4;
   const CARD_REM = 13;
   /** With more records than this, they are read only every `CALM_MS`. */
   const CROWD = 150;
@@ -37,14 +40,15 @@
   });
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
-  const sinceNs = $derived(player.focus?.since_ns ?? (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
+  const sinceNs = $derived(player.focus?.since_ns ?? (task ? store.second - TASK_RECENT_S : Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
-  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow });
+  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs });
   const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
   const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });
   // Records change all the time, but seldom in what is drawn here.
-  const text = $derived(JSON.stringify(pictureOf(tables, wanted)));
+  const decorated = (each: Drawn) => (task ? { ...each, graph: task.decorate(each.graph) } : each);
+  const text = $derived(JSON.stringify(decorated(pictureOf(tables, wanted))));
   const { graph, shows, map, namespaces } = $derived(JSON.parse(text) as Drawn);
   const figureOf = (body: Drawn['graph']) => ({ across: false, panels: [{ title: '', body }] });
   const figure = $derived(figureOf(graph));
@@ -57,8 +61,8 @@
 </script>
 
 <div class="applications column h-full" class:cards={shows === 'cards'} data-testid="applications" data-shows={shows} bind:clientWidth={width}>
-  {#if !player.focus && presentation.hasControls}
-    <div class="flex wrapping items-center gap-8 pad-8-16">
+  {#if !player.focus && presentation.hasControls && (task?.choosesNamespace !== false || shows === 'opened')}
+    <div class="flex wrapping items-center gap-8 {task ? 'pad-4-8' : 'pad-8-16'}">
       {#if shows === 'opened'}
         <button class="button" data-testid="applications-all" onclick={showAll}>← {t('apps.back')}</button>
       {:else}
@@ -74,7 +78,7 @@
   <div class="picture min-h-0">
     {#if shows === 'nothing'}
       <div class="h-full column middle items-center gap-12 pad-16 text-center">
-        <p class="muted" role="status">{player.focus ? '' : t('apps.empty')}</p>
+        <p class="muted" role="status">{player.focus ? '' : t(task ? 'workspace.empty' : 'apps.empty')}</p>
         {#if !player.on && !exercise.record}<AddShop />{/if}
       </div>
     {:else if map}

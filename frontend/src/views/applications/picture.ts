@@ -34,6 +34,8 @@ export interface Wanted {
   cardsInRow: number;
   /** The step has a rollout at some instant, so it is drawn as one all the time. */
   rollsOut?: boolean;
+  /** Beside a task: what has come and gone since then is marked, as in a step. */
+  changedNs?: number | undefined;
 }
 
 export interface Drawn {
@@ -55,11 +57,11 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
   return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
 }
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
-  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || (isStep && gone.gone_ns! >= sinceNs));
+  const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || gone.gone_ns! >= (changedNs ?? Infinity));
   // Live, the requests of Pods that are gone would crowd out the present ones.
   const isThere = (party: string) => isScene || !party.startsWith('pod:') || deployed.applicationAt.has(party);
   const ways = recent.filter(({ client, server }) => isThere(client) && isThere(server));
@@ -78,7 +80,7 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
   const removed = deployed.others.filter((other) => other.gone_ns !== null && other.gone_ns >= sinceNs && !subjects.others.includes(other) && subjects.applications.some((each) => each.namespace === other.namespace));
   const marked = { ...subjects, others: [...subjects.others, ...removed] };
   const all = isEmpty(marked) ? selectionIn(deployed, (name) => (namespace === OWN ? !ADDON_NAMESPACES.test(name) : namespace === EVERY || name === namespace)) : marked;
-  if (fits(all, isScene ? MOST_MARKED : MOST_LIVE)) return { graph: isStep ? withNewPods(detail(all), all, sinceNs) : detail(all), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
+  if (fits(all, isScene || (changedNs !== undefined && !isStep) ? MOST_MARKED : MOST_LIVE)) return { graph: changedNs === undefined ? detail(all) : withNewPods(detail(all), all, changedNs), shows: isEmpty(all) ? 'nothing' : 'few', namespaces, rollsOut: hasRollout(all) };
   const one = selectionOf(deployed, isScene ? [] : [opened]);
   if (!isEmpty(one) && one.applications.length <= MOST_MARKED) return { graph: detail(one), shows: 'opened', namespaces };
   const map = isEmpty(one) && !isScene ? mapOf(deployed, all, { needs, services, traffic: ways }) : null;

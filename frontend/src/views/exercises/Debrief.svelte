@@ -7,6 +7,7 @@
   import type { Debrief, ExerciseRecord } from '../../wire';
   import Marked from './Marked.svelte';
   import Paragraphs from './Paragraphs.svelte';
+  import Worked from './Worked.svelte';
 
   const { record, debrief }: { record: ExerciseRecord; debrief: Debrief } = $props();
   const since = (ns: number) => minutesText(Math.max(0, ns - record.begun_ns) / 1e9);
@@ -33,4 +34,5 @@
       </li>
     {/each}
   </ol>
+  {#if record.worked.length > 0}<Worked parts={record.worked} />{/if}
 </section>

@@ -37,7 +37,7 @@
       <button class="button min-w-0" aria-expanded={open} title={t('exercise.task')} data-testid="exercise-peek" onclick={() => (open = !open)}>
         <Icon name={record.state === 'passed' ? 'tick' : 'exercises'} tone={record.state === 'passed' ? 'ok' : 'brass'} /><span class="clip"><Marked text={record.title} /></span>
         <!-- After an exam, the server may count goals that this cluster has not had the time to meet. -->
-        {#if !attempts.ended}<span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span>{/if}<Icon name="chevron" size={1} turn={open ? 180 : 0} />
+        {#if record.steps}<span class="tag">{record.step + 1}/{record.steps}</span>{:else if !attempts.ended}<span class="tag">{settings.upright ? `${metCount(record.goals)}/${record.goals.length}` : t('exercise.metCount', { met: metCount(record.goals), count: record.goals.length })}</span>{/if}<Icon name="chevron" size={1} turn={open ? 180 : 0} />
       </button>
       {#if attempts.ended}<b class="text-red clip">{t(attempts.ended.is_time_up ? 'exam.timeUp' : 'exam.over')}</b>{:else if exam}<ExamClock {exam} />{/if}
       {#if isOwn}
@@ -64,8 +64,8 @@
             {#each record.rules.filter(({ is_broken }) => is_broken) as { text }, index (index)}<p class="text-red"><b>{t('exercise.broken')}</b> <Marked {text} /></p>{/each}
           </section>
         {/if}
-        <div class="grid gap-8 content-start one-column"><Paragraphs text={record.task} /></div>
-        <div class="grid gap-12 content-start one-column"><Goals {record} /></div>
+        <div class="grid gap-8 content-start one-column"><Paragraphs text={exercise.step(record.step)?.task ?? record.task} /></div>
+        {#if !record.steps}<div class="grid gap-12 content-start one-column"><Goals {record} /></div>{/if}
       </div>
     {/if}
     {#if isOwn && !attempts.ended}<Setback {record} />{/if}

@@ -13,7 +13,8 @@
   const LOOKS = { waiting: ['grey', 'lock'], unmet: ['amber', null], holding: ['blue', 'clock'], trying: ['violet', 'copy'], met: ['ok', 'tick'], unknown: ['grey', 'question'] } as const;
   const [hue, icon] = $derived(LOOKS[goal.state]);
   const awaited = $derived(record.goals.flatMap(({ id, state }, index) => (goal.needs.includes(id) && state !== 'met' ? [index + 1] : [])));
-  const hasFacts = $derived(goal.state !== 'waiting' && goal.state !== 'met');
+  const exam = $derived(attempts.ended ?? attempts.examOf(record.exercise));
+  const hasFacts = $derived(goal.state !== 'waiting' && goal.state !== 'met' && (goal.state === 'unknown' || !exam?.hides_checks));
 </script>
 
 <li class="boxed flex gap-12 pad-8-12" style:--hue="var(--{hue})" data-testid="goal-{goal.id}" data-state={goal.state}>
@@ -32,8 +33,8 @@
         {/if}
       </dl>
     {/if}
-    {#if goal.has_copy && record.state === 'working' && access.isOwnHere && !attempts.ended}
-      <p><button class="link" disabled={exercise.moving} data-testid="open-copy" onclick={() => attempts.openCopy(record.exercise, goal.id)}>{t('exercise.openCopy')}</button></p>
+    {#if goal.has_copy && record.state === 'working' && access.isOwnHere && !exam}
+      <p><button class="link" disabled={exercise.moving} data-testid="open-copy" onclick={() => attempts.openCopy(record, goal)}>{t('exercise.openCopy')}</button></p>
     {/if}
   </div>
 </li>

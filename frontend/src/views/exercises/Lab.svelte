@@ -1,4 +1,4 @@
-<!-- An exercise: the task and its goals, and a terminal. -->
+<!-- An exercise or a chapter in the workspace. It opens the student's attempt. -->
 <script lang="ts" module>
   /** The value of `attempts.entries` for which the terminals were opened. */
   let terminalsOf = 0;
@@ -7,59 +7,55 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { access } from '../../state/access.svelte';
+  import AidOffer from '../../inspector/AidOffer.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import Tabs from '../../parts/Tabs.svelte';
   import { currentBranch } from '../../state/currentBranch.svelte';
+  import { exercise } from '../../state/exercise.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { teaching } from '../../actions/teaching.svelte';
-  import { localize, t } from '../../text/index.svelte';
-  import type { ExerciseRecord } from '../../wire';
+  import { t } from '../../text/index.svelte';
+  import type { ChapterStepRecord, ExerciseRecord } from '../../wire';
+  import Chapter from '../course/Chapter.svelte';
   import { shells } from '../terminal/shells.svelte';
   import TerminalPane from '../terminal/TerminalPane.svelte';
+  import TaskPicture from '../workspace/TaskPicture.svelte';
+  import { workspace } from '../workspace/workspace.svelte';
+  import Workspace from '../workspace/Workspace.svelte';
   import { attempts } from './attempts.svelte';
+  import Brief from './Brief.svelte';
   import CopyBanner from './CopyBanner.svelte';
-  import Debrief from './Debrief.svelte';
   import ExamClock from './ExamClock.svelte';
   import ExamOver from './ExamOver.svelte';
-  import { exercise } from '../../state/exercise.svelte';
   import GoalNews from './GoalNews.svelte';
-  import Goals from './Goals.svelte';
-  import Hints from './Hints.svelte';
   import LabTools from './LabTools.svelte';
   import Marked from './Marked.svelte';
-  import { plain } from './markup';
-  import Paragraphs from './Paragraphs.svelte';
-  import { byTopic, metCount, nextOf } from './progress';
+  import { metCount } from './progress';
   import Setback from './Setback.svelte';
-  import StudentIdentity from './StudentIdentity.svelte';
 
+  attempts.beforeUndo = () => Promise.all(shells.list.map((shell) => shell.carry()));
   /** After a reload, the attempt's record comes a frame later than its run. */
   const SETTLES_MS = 150;
   const id = $derived(route.view === 'exercise' ? route.part : '');
   const here = $derived(exercise.record?.exercise === id ? exercise.record : undefined);
-  let kept: ExerciseRecord | undefined;
+  let kept: { record: ExerciseRecord; step: ChapterStepRecord | undefined } | undefined;
   /** Stays on the screen while an undo or a restart changes the branch. */
-  const record = $derived((kept = here ?? (exercise.moving && kept?.exercise === id ? kept : undefined)));
+  const shown = $derived((kept = here ? { record: here, step: exercise.step(here.step) } : exercise.moving && kept?.record.exercise === id ? kept : undefined));
+  const [record, step] = $derived([shown?.record, shown?.step]);
   const isOwn = $derived(access.isOwnHere || exercise.moving);
   const ended = $derived(here && attempts.ended);
   const exam = $derived(ended ?? attempts.examOf(id));
-  const cards = $derived(exam?.exercises ?? byTopic(attempts.list?.exercises ?? []).flatMap((group) => group.cards));
-  const card = $derived(cards.find((each) => each.id === id));
-  /** While a lesson is taught, the only way on is the exercise of its step. */
-  const isTaught = $derived(!exam && teaching.playing?.is_over === false);
-  const taught = $derived(isTaught ? (teaching.playing?.exercise ?? '') : '');
-  const next = $derived(isTaught ? cards.find((each) => each.id === taught && each.id !== id) : nextOf(cards, id));
+  const chapter = $derived(attempts.list?.chapters.find((each) => each.id === id));
+  const card = $derived(chapter ?? (exam ?? attempts.list)?.exercises.find((each) => each.id === id));
   const isPassed = $derived(record?.state === 'passed');
+  const isOffer = $derived(!(record?.allowed.includes('pictures') ?? true) && isOwn);
   const isMissing = $derived(!(here && access.isOwnHere) && !access.follows && access.isKnown && store.run?.branch === currentBranch.id && !store.restoring && !exercise.moving && !attempts.problem);
-  let tab = $state<'task' | 'terminal'>('task');
   /** The last exercise whose own attempt this view has shown. */
   let entered = '';
-  let sheet = $state<HTMLElement>();
 
   $effect(() => {
-    void taught;
+    void teaching.playing?.exercise;
     void attempts.entries; // the first attempt gives the student a number
     if (id) void untrack(() => attempts.load());
   });
@@ -85,14 +81,21 @@
   $effect(() => void (exercise.moving || untrack(() => settings.phone || shells.current?.focus())));
   $effect(() => {
     void [id, isPassed];
-    tab = 'task';
-    sheet?.scrollTo(0, 0);
+    workspace.area = 'task';
   });
-  $effect(() => void (isPassed && isOwn && !ended && next && attempts.prepare(next.id)));
 </script>
 
-{#snippet count(of: ExerciseRecord)}<span class="tag" data-testid="goal-count">{t('exercise.metCount', { met: metCount(of.goals), count: of.goals.length })}</span>{/snippet}
-{#snippet all()}<a class="link touch inline-aligned" href={exam ? `#/exercises/${exam.id}` : '#/exercises'} data-testid="all-exercises">{t(exam ? 'exam.tasks' : 'exercise.all')}</a>{/snippet}
+{#snippet count(of: ExerciseRecord)}
+  {#if step}<span class="tag" data-testid="step-count">{step.number + 1}/{of.steps}</span>
+  {:else}<span class="tag" data-testid="goal-count">{t('exercise.metCount', { met: metCount(of.goals), count: of.goals.length })}</span>{/if}
+{/snippet}
+
+{#snippet picture()}
+  {#if isOffer}<div class="pad-8"><AidOffer aid="pictures" /></div>
+  {:else if record && here}
+    <TaskPicture suited={step?.show ?? record.show ?? 'applications'} changedNs={Math.max(record.last_action?.t_ns ?? 0, step?.began_ns ?? record.begun_ns)} isChapter={!!step} withCpu={step?.details.includes('resources') ?? true} />
+  {/if}
+{/snippet}
 
 {#if !record}
   <div class="empty pad-16" data-testid="exercise-starting">
@@ -101,97 +104,44 @@
       {#if attempts.problem}
         <p class="notice red" role="alert">{attempts.problem}</p>
         <button class="button" onclick={() => attempts.open(id)}>{t('exercise.retry')}</button>
-        {@render all()}
+        <a class="link touch inline-aligned" href={chapter ? '#/course' : `#/exercises/${exam?.id ?? ''}`} data-testid="all-exercises">{t(chapter ? 'course.map' : exam ? 'exam.tasks' : 'exercise.all')}</a>
       {:else}<p class="muted text-18" role="status">{t('exercise.starting')}</p>{/if}
     </div>
   </div>
 {:else}
-  <section class="lab grid h-full" class:tabbed={settings.phone} aria-busy={exercise.moving} data-testid="lab" data-state={record.state}>
-    <div class="notes">
-      {#if settings.phone}
-        <div class="aligned between gap-8 pad-0-8 line-bottom on-bar">
-          <Tabs label={t('view.exercise')} tabs={['task', 'terminal']} selected={tab} nameOf={(each) => t(each === 'task' ? 'exercise.task' : 'view.terminal')} onselect={(each) => (tab = each)} testid="lab-tab" />
-          {#if exam && !ended}<ExamClock {exam} />{/if}
-          {@render count(record)}
-        </div>
-      {/if}
-      {#if ended}<ExamOver exam={ended} />{:else if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
-    </div>
-    <div class="brief column min-h-0 line-right" class:away={settings.phone && tab !== 'task'}>
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <article class="grid grow content-start gap-16 one-column page scroll" tabindex="0" aria-label={t('exercise.task')} bind:this={sheet}>
-        <header class="grid gap-4 one-column">
-          <p class="aligned between gap-8 muted">
-            {@render all()}
-            {#if exam && !ended && !settings.phone}<ExamClock {exam} />{:else if card}<span>{t('exercise.facts', { level: card.level, minutes: card.minutes })}</span>{/if}
-          </p>
-          <h2><Marked text={record.title} /></h2>
-        </header>
-        {#if record.debrief && !exam}
-          <Debrief {record} debrief={record.debrief} />
-          <h3>{t('exercise.task')}</h3>
+  <section class="h-full" aria-busy={exercise.moving} data-testid="lab" data-state={record.state}>
+    <Workspace picture={exam ? undefined : picture} {isOffer} textName={t(step ? 'course.text' : 'exercise.task')}>
+      {#snippet text()}
+        {#if step}{#key id}<Chapter {record} current={step} {isOwn} />{/key}{:else}<Brief {record} {exam} isEnded={!!ended} {isOwn} />{/if}
+      {/snippet}
+      {#snippet status()}
+        {#if exam && !ended}<ExamClock {exam} />{/if}
+        {@render count(record)}
+      {/snippet}
+      {#snippet notes()}
+        {#if ended}<ExamOver exam={ended} />{:else if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
+        {#if settings.phone && workspace.area !== 'task' && step?.task && !isPassed}
+          <button class="notice aligned gap-8 text-start rigid" style:--hue="var(--{step.state === 'done' ? 'ok' : step.remark ? 'amber' : 'brass'})" data-testid="step-line" onclick={() => (workspace.area = 'task')}>
+            {#if step.state === 'done'}<Icon name="tick" tone="ok" /><b>{t('course.readOn')}</b>{:else}<span class="min-w-0 keep-words"><Marked text={step.remark ?? step.task} /></span>{/if}
+          </button>
         {/if}
-        <div class="grid gap-12 one-column" data-testid="task"><Paragraphs text={record.task} /></div>
-        <Goals {record} />
-        {#if record.state === 'working' && isOwn && !exam}<Hints {record} />{/if}
-        {#if isOwn}<StudentIdentity />{/if}
-      </article>
-      {#if !ended && isPassed && isOwn && (next || !isTaught)}
-        <p class="flex pad-6-8 line-top on-bar">
-          {#if next}<button class="button primary grow min-w-0" data-testid="next-exercise" onclick={() => attempts.show(next.id)}>{t(exam ? 'exam.next' : 'exercise.next')}<span class="clip weight-400">{plain(localize(next.title))}</span><Icon name="step" fill size={1} /></button>
-          {:else}<span class="grow text-center">{@render all()}</span>{/if}
-        </p>
-      {/if}
-    </div>
-    <!-- What is typed during an undo or a restart would go to the cluster that is being replaced. -->
-    <div class="work min-w-0 min-h-0" inert={exercise.moving}>
-      {#if settings.phone && tab !== 'terminal'}<!-- It would open the phone's keyboard. -->
-      {:else if ended}<!-- The server refuses every command. -->
-      {:else if isOwn || access.actsHere}
-        <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone}{@render count(record)}{/if}{/snippet}</TerminalPane>
-      {:else}<p class="empty"><button class="button primary" onclick={() => attempts.open(id)}>{t('exercise.try')}</button></p>{/if}
-    </div>
-    <div class="tools min-w-0">{#if isOwn && !ended && record.state !== 'copy'}<LabTools {record} />{/if}</div>
-    <GoalNews {record} />
+      {/snippet}
+      {#snippet terminal()}
+        <!-- What is typed during an undo or a restart would go to the cluster that is being replaced. After an exam the server refuses every command. -->
+        <div class="work grow min-w-0 min-h-0" inert={exercise.moving}>
+          {#if !ended && (isOwn || access.actsHere)}
+            <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone && !step}{@render count(record)}{/if}{#if isOwn && !settings.phone && record.state !== 'copy'}<LabTools {record} />{/if}{/snippet}</TerminalPane>
+          {:else if !ended}<p class="empty"><button class="button primary" onclick={() => attempts.open(id)}>{t('exercise.try')}</button></p>{/if}
+        </div>
+        {#if isOwn && settings.phone && !ended && record.state !== 'copy'}<div class="pad-4-8 line-top on-bar rigid"><LabTools {record} /></div>{/if}
+      {/snippet}
+    </Workspace>
+    {#if !step}<GoalNews {record} />{/if}
   </section>
 {/if}
 
 <style>
-  .lab {
-    grid-template: 'brief notes' auto 'brief work' minmax(0, 1fr) 'brief tools' auto / clamp(22rem, 36%, 40rem) minmax(0, 1fr);
-  }
-
   .work[inert] {
     opacity: 0.55;
-  }
-
-  .tabbed {
-    grid-template: 'notes' auto 'work' minmax(0, 1fr) 'tools' auto / minmax(0, 1fr);
-  }
-
-  .notes {
-    grid-area: notes;
-  }
-
-  .brief {
-    grid-area: brief;
-  }
-
-  .work,
-  .tabbed .brief {
-    grid-area: work;
-  }
-
-  .tools {
-    grid-area: tools;
-  }
-
-  .away,
-  .work:empty {
-    display: none;
-  }
-
-  article {
-    outline-offset: calc(-1 * var(--space-4));
   }
 </style>

@@ -23,7 +23,8 @@
   const WAIT_S = 30;
   const FAST = 15;
   const USE = '`export KUBECONFIG=~/Downloads/orrery.kubeconfig`';
-  const dialogs = $state({ restart: false, kubectl: false, handIn: false });
+  const dialogs = $state({ restart: false, vary: false, kubectl: false, handIn: false });
+  const isNarrow = $derived(settings.phone || settings.units < 1700);
   const last = $derived(record.last_action);
   const undoText = $derived(last ? t('exercise.undoOf', { action: last.text }) : t('exercise.nothingToUndo'));
   /** The branch whose clock was sped up, and until when. */
@@ -50,40 +51,39 @@
   onDestroy(() => hurry && slowDown());
 </script>
 
-<div class="aligned gap-6 pad-6-8 line-top on-bar min-w-0" role="group" aria-label={t('exercise.tools')}>
+<div class="tools aligned gap-6 min-w-0" role="group" aria-label={t('exercise.tools')}>
   {#if record.state !== 'passed'}
     <button class="button undo" disabled={!last || exercise.moving} aria-label={undoText} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
       <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
     </button>
   {/if}
-  <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={settings.phone}>{t('exercise.restart')}</span></button>
+  <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={isNarrow}>{t('exercise.restart')}</span></button>
   <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
-  {#if settings.phone || settings.units < 1400}
-    <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens="above-end">
+  {#if !record.steps}
+    <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens={settings.phone ? 'above-end' : 'below-end'}>
       {#snippet face()}<Icon name="ellipsis" />{/snippet}
-      {@render others('list-row')}
+      {#if record.has_variants && !attempts.examOf(record.exercise)}<button class="list-row" data-testid="vary" onclick={() => (dialogs.vary = true)}><Icon name="again" size={1.1} />{t('exercise.vary')}</button>{/if}
+      <button class="list-row" data-testid="own-kubectl" onclick={() => (dialogs.kubectl = true)}><Icon name="kubectl" size={1.1} />{t('exercise.kubectl')}</button>
+      <button class="list-row" data-testid="hand-in" onclick={() => (dialogs.handIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
       <MoveButton look="list-row" />
     </Dropdown>
-  {:else}{@render others('button rigid')}{/if}
+  {/if}
 </div>
 
-{#snippet others(look: string)}
-  <button class={look} data-testid="own-kubectl" onclick={() => (dialogs.kubectl = true)}><Icon name="kubectl" size={1.1} />{t('exercise.kubectl')}</button>
-  <button class={look} data-testid="hand-in" onclick={() => (dialogs.handIn = true)}><Icon name="share" size={1.1} />{t('exercise.handIn')}</button>
-{/snippet}
-
-<Dialog bind:open={dialogs.restart} title={t('exercise.restart')} width={30} testid="restart-dialog">
-  <p class="above-6 leading-wide">{t('exercise.restartAsk')}</p>
-  {#snippet actions()}
-    <button class="button" onclick={() => (dialogs.restart = false)}>{t('exercise.cancel')}</button>
-    <button class="button primary" data-testid="restart-yes" onclick={() => ((dialogs.restart = false), attempts.restart(record.exercise))}>{t('exercise.restart')}</button>
-  {/snippet}
-</Dialog>
+{#each ['restart', 'vary'] as const as action (action)}
+  <Dialog bind:open={dialogs[action]} title={t(`exercise.${action}`)} width={30} testid="{action}-dialog">
+    <p class="above-6 leading-wide">{t(record.steps ? 'course.restartAsk' : `exercise.${action}Ask`)}</p>
+    {#snippet actions()}
+      <button class="button" onclick={() => (dialogs[action] = false)}>{t('exercise.cancel')}</button>
+      <button class="button primary" data-testid="{action}-yes" onclick={() => ((dialogs[action] = false), attempts.restart(record.exercise, action))}>{t(`exercise.${action}`)}</button>
+    {/snippet}
+  </Dialog>
+{/each}
 <Dialog bind:open={dialogs.kubectl} title={t('exercise.kubectl')} width={38} testid="kubectl-dialog">
   <div class="grid gap-12 above-6 leading-wide one-column">
     {#if backend.runsHere(currentBranch.id)}<p>{t(backend.keepsLesson ? 'class.kubectl' : 'site.kubectl')}</p>{:else}
       <p>{t('exercise.kubectlHow')}</p>
-      <p><Marked text={USE} copies /></p>
+      <p><Marked text={USE} code="copy" /></p>
       <p class="muted">{t('exercise.kubectlNote')}</p>
     {/if}
   </div>
@@ -97,8 +97,12 @@
 {#if dialogs.handIn}<CurrentHandIn bind:open={dialogs.handIn} />{/if}
 
 <style>
+  .tools {
+    flex: 0 1 auto;
+  }
+
   .undo {
-    max-width: 28rem;
+    max-width: min(24rem, 55vw);
     overflow: hidden;
   }
 </style>

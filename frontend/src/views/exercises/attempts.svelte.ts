@@ -7,7 +7,7 @@ import { currentBranch } from '../../state/currentBranch.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
-import type { ExamView, ExerciseList, ExerciseRequest, StudentAction } from '../../wire';
+import type { ExamView, ExerciseList, ExerciseRecord, ExerciseRequest, GoalView, StudentAction } from '../../wire';
 import { exercise } from '../../state/exercise.svelte';
 
 const LOOK_MS = 30;
@@ -23,6 +23,8 @@ class Attempts {
   problem = $state('');
   /** Counts the times that a cluster has been entered from its beginning or from outside: its terminals are new then. */
   entries = $state(0);
+  /** The terminals, once they are loaded, note what they take along. */
+  beforeUndo: () => Promise<unknown> = () => Promise.resolve();
   private prepared = { id: '', ms: 0 };
   private readonly fail = (sentence: string) => (this.problem = sentence);
 
@@ -63,21 +65,37 @@ class Attempts {
     route.set({ view: 'exercise', part: id, choice: null });
   }
 
+  /** For a file that was dropped. */
+  async showAnew(id: string): Promise<void> {
+    await this.load();
+    const isBegun = this.list?.exercises.some((card) => card.id === id && card.state !== 'new');
+    this.show(id);
+    if (isBegun) toasts.say(t('exercise.begunBefore'));
+  }
+
   async open(id: string, say: (sentence: string) => void = this.fail): Promise<void> {
     this.problem = '';
     if (await this.move({ action: 'open', exercise: id }, say)) this.entries += 1;
   }
 
-  async restart(id: string): Promise<void> {
-    if (await this.move({ action: 'restart', exercise: id })) this.entries += 1;
+  async restart(id: string, action: 'restart' | 'vary' = 'restart'): Promise<void> {
+    if (await this.move({ action, exercise: id })) this.entries += 1;
   }
 
   async undo(id: string, { t_ns, text }: StudentAction): Promise<void> {
     if (await this.move({ action: 'undo', exercise: id, t_ns })) toasts.say(t('exercise.undone', { action: text.slice(0, LONGEST_ACTION) }));
   }
 
-  async openCopy(id: string, goal: string): Promise<void> {
-    if (await this.move({ action: 'copy', exercise: id, goal })) route.set({ view: 'overview', choice: null });
+  /** Goes back to where a step of a chapter has begun. */
+  async repeatFrom(id: string, beganNs: number): Promise<void> {
+    await this.move({ action: 'undo', exercise: id, t_ns: beganNs + 1 });
+  }
+
+  /** Shows the first failed request of the copy; without one, its end. */
+  async openCopy({ exercise: id, show }: ExerciseRecord, { id: goal, failed_ns }: GoalView): Promise<void> {
+    if (!(await this.move({ action: 'copy', exercise: id, goal }))) return;
+    route.set({ view: failed_ns !== null || !show || show === 'applications' ? 'applications' : show === 'machines' ? 'stage' : 'overview', choice: null });
+    if (failed_ns !== null) store.scrubTo(failed_ns);
   }
 
   async leaveCopy(id: string): Promise<void> {
@@ -101,6 +119,7 @@ class Attempts {
     access.following = false;
     try {
       if (!this.list) await this.load();
+      await (request.action === 'undo' ? this.beforeUndo() : undefined);
       const reply = await attempt(api.exercise({ ...request, exam: this.examOf(request.exercise ?? '')?.id ?? '' }), say);
       if (!reply) return false;
       if (access.view.role === 'viewer') await attempt(access.load());

@@ -24,6 +24,8 @@ export function lastChanges({ debrief, last_action }: Pick<ExerciseRecord, 'debr
 
 export const pointsOf = (cards: readonly ExerciseCard[]) => ({ earned: cards.reduce((sum, card) => sum + card.earned, 0), points: cards.reduce((sum, card) => sum + card.points, 0) });
 
+export const percentOf = ({ earned, points }: { earned: number; points: number }): number => Math.floor((100 * earned) / Math.max(1, points));
+
 /** The goals that a screen reader should announce: met, lost, failed on a copy or not checked. Counting and waiting are left out. */
 export function newsOf<G extends Pick<GoalView, 'id' | 'state'>>(before: readonly G[], now: readonly G[]): G[] {
   return now.filter(({ id, state }) => {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Divider from '../../parts/Divider.svelte';
   import IconButton from '../../parts/IconButton.svelte';
   import { route } from '../../state/route.svelte';
   import { settings } from '../../settings/settings.svelte';
@@ -8,18 +9,6 @@
   import TerminalPane from './TerminalPane.svelte';
 
   let listing = $state(false);
-  let begun: { y: number; height: number } | null = null;
-
-  function drag(event: PointerEvent): void {
-    if (begun) drawer.resize(begun.height + (begun.y - event.clientY) / settings.rem);
-  }
-
-  function byKey(event: KeyboardEvent): void {
-    if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
-    event.preventDefault();
-    event.stopPropagation();
-    drawer.resize(drawer.height + (event.key === 'ArrowUp' ? 1 : -1));
-  }
 
   function toView(): void {
     drawer.open = false;
@@ -28,24 +17,7 @@
 </script>
 
 <section class="drawer min-h-0 relative line-top" aria-label={t('view.terminal')} style:height="{drawer.height}rem" data-testid="terminal-drawer">
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-  <div
-    class="grip no-phone absolute"
-    role="separator"
-    tabindex="0"
-    aria-orientation="horizontal"
-    aria-label={t('terminal.resize')}
-    aria-valuenow={Math.round(drawer.height)}
-    aria-valuemin={drawer.least}
-    aria-valuemax={drawer.most}
-    onpointerdown={(event) => {
-      begun = { y: event.clientY, height: drawer.height };
-      event.currentTarget.setPointerCapture(event.pointerId);
-    }}
-    onpointermove={drag}
-    onpointerup={() => (begun = null)}
-    onkeydown={byKey}
-  ></div>
+  <Divider label={t('terminal.resize')} value={drawer.height} least={drawer.least} most={drawer.most} perPixel={-1 / settings.rem} onmove={(height) => drawer.resize(height)} />
   <TerminalPane>
     {#snippet tools()}
       <button class="button no-phone" aria-pressed={listing} data-testid="terminal-lessons" onclick={() => (listing = !listing)}>{t('terminal.lecture')}</button>
@@ -68,21 +40,6 @@
 
   .drawer:has(:global(.file-editor)) {
     min-height: 55dvh;
-  }
-
-  .grip {
-    z-index: 2;
-    left: 0;
-    right: 0;
-    top: -0.3rem;
-    height: 0.6rem;
-    cursor: ns-resize;
-    touch-action: none;
-  }
-
-  .grip:hover,
-  .grip:focus-visible {
-    background: color-mix(in srgb, var(--brass) 45%, transparent);
   }
 
   .popup {

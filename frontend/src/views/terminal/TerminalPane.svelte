@@ -11,6 +11,7 @@
   import { t } from '../../text/index.svelte';
   import DownloadDialog from './downloads/DownloadDialog.svelte';
   import ExtraKeys from './ExtraKeys.svelte';
+  import Pager from './Pager.svelte';
   import { shells } from './shells.svelte';
 
   const { tools }: { tools: Snippet } = $props();
@@ -18,6 +19,7 @@
   let walked = false; // the tab was changed by keyboard: the focus stays on the tabs
   const shell = $derived(shells.current);
   const editing = $derived(shell?.editing);
+  const paging = $derived(shell?.paging);
   const paused = $derived(store.pace.paused);
 
   function walk(event: KeyboardEvent): void {
@@ -95,19 +97,19 @@
     </span>
     {@render tools()}
   </div>
-  <div class="place relative min-w-0 min-h-0 overflow-hidden" class:editing id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}>
+  <div class="place relative min-w-0 min-h-0 overflow-hidden" class:editing={editing ?? paging} id="terminal-place" role="tabpanel" aria-label={t('view.terminal')} bind:this={place}>
     {#if editing}
       {#await import('./files/FileEditor.svelte') then { default: FileEditor }}
         {#key editing}<FileEditor {editing} />{/key}
       {:catch}
         <p class="absolute" role="alert">{t('editor.notLoaded')} <button class="button small" onclick={() => editing.quit(true)}>{t('editor.quit')}</button></p>
       {/await}
-    {/if}
+    {:else if paging}{#key paging}<Pager {paging} />{/key}{/if}
   </div>
   {#each shell?.wanted ? [{ asker: shell, wanted: shell.wanted }] : [] as { asker, wanted } (wanted)}
     <DownloadDialog {wanted} answer={(...given) => asker.answer(wanted, ...given)} type={(keys) => asker.feed(keys)} />
   {/each}
-  {#if settings.phone && !editing}<ExtraKeys />{/if}
+  {#if settings.phone && !editing && !paging}<ExtraKeys />{/if}
 </div>
 
 <style>

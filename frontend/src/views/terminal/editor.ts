@@ -3,6 +3,9 @@ import type { KeyAction } from './keys';
 
 export const MAX_HISTORY = 500;
 
+/** The part of a chapter's command that the student fills in. */
+export const GAP = /(?<![\w$-])(NAME|NODE|NUMBER|ADDRESS|IMAGE|FILE)(?![\w=-])/;
+
 export interface Search {
   query: string;
   /** The position of the latest match in the history; the history's length: none yet. */
@@ -17,6 +20,8 @@ export class Editor {
   private killed = '';
   private at: number;
   private draft = '';
+  /** What Alt-. has just inserted: from which line of the history, and where. */
+  private lastWord: { at: number; from: number } | null = null;
 
   constructor(readonly history: string[] = []) {
     this.at = history.length;
@@ -35,7 +40,16 @@ export class Editor {
     this.cursor = this.characters.length;
   }
 
+  /** Replaces the line by a command. The cursor takes the place of its first gap. */
+  offer(command: string): void {
+    const gap = GAP.exec(command);
+    this.reset();
+    this.set(command.replace(GAP, ''));
+    if (gap) this.cursor = [...command.slice(0, gap.index)].length;
+  }
+
   insert(text: string): void {
+    this.lastWord = null;
     if (this.search) return this.find(this.search.query + text, this.history.length - 1);
     const added = [...text];
     this.characters.splice(this.cursor, 0, ...added);
@@ -62,12 +76,15 @@ export class Editor {
     this.set('');
     this.search = null;
     this.draft = '';
+    this.lastWord = null;
     this.at = this.history.length;
   }
 
   /** Handles an editing key; ignores others. */
   execute(what: KeyAction): void {
     if (this.search && this.searching(what)) return;
+    if (what === 'last-word') return this.insertLastWord();
+    this.lastWord = null;
     switch (what) {
       case 'left':
         this.cursor = Math.max(0, this.cursor - 1);
@@ -118,6 +135,16 @@ export class Editor {
         this.search = { query: '', at: this.history.length };
         break;
     }
+  }
+
+  /** Pressed again, it takes the word from the line before. */
+  private insertLastWord(): void {
+    const { at, from } = this.lastWord ?? { at: this.history.length, from: this.cursor };
+    if (at === 0) return;
+    this.characters.splice(from, this.cursor - from);
+    this.cursor = from;
+    this.insert(this.history[at - 1]!.match(/(?:'[^']*'|"[^"]*"|\S)+/g)?.at(-1) ?? '');
+    this.lastWord = { at: at - 1, from };
   }
 
   private searching(what: KeyAction): boolean {

@@ -4,6 +4,7 @@ import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
 import { inThePresent } from '../../actions/branches';
 import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
+import { keepValue, keptValue } from '../../model/kept';
 import type { PageSocket } from '../../model/socket';
 import { backend } from '../../backends/current';
 import { settings } from '../../settings/settings.svelte';
@@ -15,15 +16,19 @@ import type { Wanted } from './downloads/fetching';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
 import { Editing, type Opened, type Saved } from './files/editing.svelte';
 import { type KeyAction, keysOf } from './keys';
+import { Paging } from './paging.svelte';
 import { partsOf } from './parts';
+import { pointer, stopPointing } from './pointing';
 import { terminalTheme } from './theme';
+import { LEAVE_SCREEN, screenOf } from './wholeScreen';
 
 export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost';
 
 interface Output { type: 'output'; text: string }
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
-type Frame = Output | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
+interface Screen { type: 'screen'; use: 'page' | 'redraw'; text: string }
+type Frame = Output | Screen | { type: 'carried'; text: string } | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
 
 const KEY = 'orrery-terminal';
 const AGAIN_MS = 1500;
@@ -31,12 +36,15 @@ const AGAIN_MS = 1500;
 const REFUSED = 1008;
 const MAX_TYPED = 64 << 10;
 const MAX_OFFERS = 80;
+const CARRY_MS = 3000;
 
 export class Shell {
   kind = $state<Kind>('connecting');
   host = $state('');
   /** The file that vi or nano shows in the place of the terminal's text. */
   editing = $state.raw<Editing | null>(null);
+  /** The text that less shows there. */
+  paging = $state.raw<Paging | null>(null);
   /** The file on the internet that a command waits for. */
   wanted = $state.raw<Wanted | null>(null);
   /** The terminal's element. `show` moves it into the view that displays the terminal. */
@@ -55,6 +63,12 @@ export class Shell {
   private atLineStart = true;
   private keySeen = false;
   private branch = '';
+  /** The session has not had a prompt yet. */
+  private isNew = true;
+  private isRedrawing = false;
+  /** The session's state before an undo, for the session in the next branch. */
+  private carried = '';
+  private onCarried: (() => void) | undefined;
   private readonly notice = new CloseNotice((text) => this.write(`\r\n\x1b[2m${text}\x1b[0m\r\n`));
 
   constructor(readonly number: number) {
@@ -72,6 +86,7 @@ export class Shell {
       macOptionIsMeta: true,
     });
     this.term.loadAddon(this.fitter);
+    this.term.registerLinkProvider(pointer(this.term, (name) => /[ /=]$/.test(this.editor.beforeCursor) && this.insert(name, false)));
     this.term.onData((data) => this.feed(data));
     this.term.attachCustomKeyEventHandler((event) => this.takesKey(event));
   }
@@ -106,7 +121,31 @@ export class Shell {
   }
 
   focus(): void {
-    (this.editing?.view ?? this.term).focus();
+    (this.editing?.view ?? (this.paging && this.element.parentElement?.querySelector('pre')) ?? this.term).focus();
+  }
+
+  /** Puts a text where the cursor is; a command takes the place of the line. Of several lines, all but the last are entered. */
+  insert(text: string, isCommand: boolean): void {
+    const view = this.editing?.view;
+    this.paging?.quit();
+    if (view && !isCommand) view.dispatch(view.state.replaceSelection(text));
+    else if (view) this.editing?.say(t('editor.quitFirst'), true);
+    else if (text.includes('\n')) {
+      this.editor.reset();
+      this.feed(text.replaceAll('\n', '\r'));
+    } else {
+      if (isCommand) this.editor.offer(text);
+      else this.editor.insert(text);
+      if (this.kind === 'ready' || this.kind === 'more' || this.kind === 'reading') this.redraw();
+    }
+    if (this.opened && !settings.phone) this.focus();
+  }
+
+  /** Asks for the session's host, directory, variables, aliases and history, which the next branch's session then gets. */
+  carry(): Promise<void> {
+    if (this.socket?.readyState !== WebSocket.OPEN) return Promise.resolve();
+    this.send({ type: 'carry' });
+    return new Promise((resolve) => setTimeout((this.onCarried = resolve), CARRY_MS));
   }
 
   /** Runs lines as if they were typed, after interrupting the running command. */
@@ -125,13 +164,15 @@ export class Shell {
     if (!this.opened || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
     this.forget();
     this.notice.clear();
-    this.announceMove();
+    if (this.carried) this.write(`\r\n\x1b[2m${t('terminal.undone')}\x1b[0m\r\n`);
+    else this.announceMove();
     this.socket?.close();
     this.connect();
   }
 
   dispose(): void {
     this.closed = true;
+    stopPointing();
     this.notice.clear();
     this.editing?.close();
     this.socket?.close();
@@ -142,9 +183,9 @@ export class Shell {
   // -- the websocket
 
   private connect(): void {
-    this.branch = currentBranch.id;
+    [this.branch, this.isNew] = [currentBranch.id, true];
     if (this.branch === PREPARED) return;
-    const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id, downloads: '' });
+    const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id, downloads: '', screens: '' });
     const socket = backend.socket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
     socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
@@ -162,13 +203,15 @@ export class Shell {
   }
 
   private send(frame: object): void {
-    if ('type' in frame && frame.type === 'line') this.moved = false;
+    if ('type' in frame && frame.type === 'line') [this.moved, this.carried] = [false, ''];
     if (this.socket?.readyState === WebSocket.OPEN) this.socket.send(JSON.stringify(frame));
   }
 
   private take(frame: Frame): void {
     if (frame.type === 'output') this.write(frame.text);
     else if (frame.type === 'prompt') this.ask(frame);
+    else if (frame.type === 'screen') this.fill(frame);
+    else if (frame.type === 'carried') this.takeAlong(frame.text);
     else if (frame.type === 'completions') this.offer(frame);
     else if (frame.type === 'editor') this.edit(frame);
     else if (frame.type === 'saved') this.editing?.saved(frame);
@@ -179,6 +222,29 @@ export class Shell {
       this.forget();
       this.announceMove();
     }
+  }
+
+  private takeAlong(text: string): void {
+    this.carried = text;
+    this.onCarried?.();
+  }
+
+  private fill({ use, text }: Screen): void {
+    if (use === 'page') return (this.paging ??= new Paging(() => this.quitPager())).add(text);
+    this.write(screenOf(text, this.term.rows, this.term.cols, !this.isRedrawing));
+    this.isRedrawing = true;
+  }
+
+  /** A command that still writes to the pager ends with it. */
+  private quitPager(): void {
+    if (this.kind === 'busy') this.interrupt();
+    this.paging = null;
+    void tick().then(() => settings.phone || this.focus());
+  }
+
+  private stopRedrawing(): void {
+    if (this.isRedrawing) this.write(LEAVE_SCREEN);
+    [this.atLineStart, this.isRedrawing] = [this.atLineStart || this.isRedrawing, false];
   }
 
   private edit(file: Opened): void {
@@ -214,6 +280,8 @@ export class Shell {
   }
 
   private forget(): void {
+    this.stopRedrawing();
+    this.paging = null;
     this.wanted = null;
     this.editing?.cutOff();
     this.editor.reset();
@@ -222,9 +290,15 @@ export class Shell {
   }
 
   private ask({ kind, text }: Prompt): void {
-    this.kind = kind;
+    if (this.isNew && this.carried) {
+      for (const frame of [...partsOf(this.carried), { type: 'continue' }]) this.send(frame);
+      this.carried = '';
+      return; // another prompt follows
+    }
+    [this.kind, this.isNew] = [kind, false];
     this.notice.clear();
     if (kind === 'busy') return;
+    this.stopRedrawing();
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;
     if (!this.atLineStart && kind !== 'reading') this.write('\r\n');
@@ -319,7 +393,7 @@ export class Shell {
     this.editor.execute('end');
     this.redraw();
     const text = this.editor.take();
-    keep(this.editor.history);
+    keepValue(KEY, this.editor.history);
     this.write('\r\n');
     this.kind = 'busy';
     if (begins && !store.live && text.trim() !== '') void this.branchFor([text, ...this.waiting]);
@@ -355,6 +429,7 @@ export class Shell {
       this.editor.execute('end');
       this.redraw();
     }
+    this.stopRedrawing();
     this.write('^C\r\n');
     this.editor.reset();
     this.kind = 'busy';
@@ -429,18 +504,6 @@ function coloured(prompt: string): string {
 }
 
 function kept(): string[] {
-  try {
-    const found: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-    return Array.isArray(found) ? found.filter((line) => typeof line === 'string').slice(-MAX_HISTORY) : [];
-  } catch {
-    return [];
-  }
-}
-
-function keep(history: readonly string[]): void {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(history.slice(-MAX_HISTORY)));
-  } catch {
-    // Without browser storage, the history is lost on reload.
-  }
+  const found = keptValue(KEY);
+  return Array.isArray(found) ? found.filter((line) => typeof line === 'string').slice(-MAX_HISTORY) : [];
 }

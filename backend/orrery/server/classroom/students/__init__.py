@@ -4,6 +4,7 @@ A *student* is known by the `owner` of their branches: "" for the presenter, and
 
 exercise_service  what a student asks: open, undo, restart, help, hand in
 catalogue         the exercises and exams that can be opened
+courses           a course's chapters and glossary, for the page
 kept              attempts on the disk, with their progress
 results           the best of the attempts that one has replaced
 attempt_branches  the branches in which attempts play, for as long as they are used

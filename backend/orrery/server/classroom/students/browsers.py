@@ -112,9 +112,10 @@ def _parsed(attempt: str, progress: str) -> tuple[HandedAttempt, AttemptProgress
 
 def _within(exercise: Exercise, claimed: AttemptProgress) -> AttemptProgress:
     """Removes the goals, points and hints that the exercise does not have."""
-    met = [goal for goal in exercise.goals if goal.id in claimed.met]
-    hints = tuple(at for at in dict.fromkeys(claimed.help.hints) if 0 <= at < len(exercise.hints))
+    met = [goal for goal in exercise.graded if goal.id in claimed.met]
+    hints = tuple(at for at in dict.fromkeys(claimed.help.hints) if 0 <= at < exercise.hint_count)
     return claimed.model_copy(update={
         "met": tuple(goal.id for goal in met), "points": max(0, min(claimed.points, sum(goal.points for goal in met))),
-        "help": TakenHelp(hints=hints, aids=tuple(dict.fromkeys(claimed.help.aids))), "unchecked": (),
+        "help": TakenHelp(hints=hints, aids=tuple(dict.fromkeys(claimed.help.aids)), earlier=claimed.help.earlier),
+        "unchecked": (),
     })

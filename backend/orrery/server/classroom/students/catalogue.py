@@ -1,26 +1,40 @@
 """The exercises and exams that can be opened: the built-in ones, and those in the library's lessons."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from orrery.kernel import localized
 from orrery.server.classroom.lesson_service import LessonService
 from orrery.server.classroom.students.exam_files import ExamFiles
+from orrery.teaching.chapters.library import built_in_chapters
 from orrery.teaching.exercises.attempt import AIDS
 from orrery.teaching.exercises.library import built_in_exercises
 from orrery.teaching.lessons.format import Exercise, Lesson
-from orrery.teaching.lessons.library import built_in_exams
+from orrery.teaching.lessons.library import EARLIER_EXAM, built_in, built_in_exams
 
 
 class ExerciseCatalogue(NamedTuple):
     """Exercises and exams by their ids. `own_exams`: those that are not built in. `open_exams`: what the presenter has
-    decided. `earlier_exams`: those that were begun from a file which the server no longer has."""
+    decided. `earlier_exams`: those that were begun from a file which the server no longer has. `courses`: their
+    chapters are among the exercises."""
 
     exercises: dict[str, Exercise]
     exams: dict[str, Lesson]
     own_exams: frozenset[str]
     open_exams: Mapping[str, bool] = {}
     earlier_exams: frozenset[str] = frozenset()
+    courses: Mapping[str, Lesson] = {}
+
+    @property
+    def chapters(self) -> dict[str, Exercise]:
+        ids = (each.id for course in self.courses.values() for each in course.exercises.values())
+        return {name: self.exercises[name] for name in ids}
+
+    def as_taken(self, exam: str, tasks: Iterable[str]) -> Lesson:
+        """An exam, for a student who has begun these tasks. Earlier releases had more tasks in the practice exam."""
+        lesson = self.exam(exam)
+        is_earlier = exam not in self.own_exams and not {each.id for each in lesson.exercises.values()} >= set(tasks)
+        return built_in(EARLIER_EXAM).lesson if is_earlier else lesson
 
     def is_open(self, exam: str, *, has_list: bool) -> bool:
         """Whether students may begin an exam. With a class list, the lecturer's own ones must be opened first."""
@@ -49,7 +63,9 @@ class ExerciseCatalogue(NamedTuple):
 def exercises_of(exam: Lesson) -> dict[str, Exercise]:
     """An exam's exercises, without hints and aids."""
     return {
-        each.id: each.model_copy(update={"hints": (), "allow": tuple(one for one in each.allow if one not in AIDS)})
+        each.id: each.model_copy(update={
+            "hints": (), "worked": (), "allow": tuple(one for one in each.allow if one not in AIDS),
+        })
         for each in exam.exercises.values()
     }
 
@@ -60,11 +76,11 @@ def catalogue_of(lessons: LessonService, begun: ExamFiles) -> ExerciseCatalogue:
     teaching, found = lessons.teaching, dict[str, Exercise]()
     with_exercises = [*([teaching.lesson] if teaching is not None else ()), *lessons.library.own().values()]
     own = (each for lesson in with_exercises if not lesson.exam for each in lesson.exercises.values())
-    for exercise in (*own, *built_in_exercises()):
+    for exercise in (*own, *built_in_exercises(), *built_in_chapters()):
         found.setdefault(exercise.id, exercise)
     given = begun.as_begun(lessons.library.own_exams())
     earlier = {name: exam for name, exam in begun.kept.items() if name not in given}
     return ExerciseCatalogue(
         found, given | built_in_exams() | earlier, frozenset(given | earlier), lessons.file.state.open_exams,
-        frozenset(earlier),
+        frozenset(earlier), lessons.library.courses(),
     )

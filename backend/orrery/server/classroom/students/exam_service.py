@@ -7,7 +7,7 @@ from orrery.records.student_work import ReplayCheck
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.classroom.students.catalogue import exercises_of
 from orrery.server.classroom.students.exercise_service import ExerciseService
-from orrery.server.classroom.students.kept import KeptAttempt
+from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt
 
 
 class ExamService:
@@ -35,7 +35,7 @@ class ExamService:
             for attempt in _tasks(service, student, exam):
                 service.branches.drop(attempt)
         for first in [*exercises_of(lesson).values()][:1]:
-            service.prepared.expect(first)
+            await service.expect(AttemptKey(student, first.id, exam))
 
     async def end(self, student: str, exam: str) -> None:
         async with self._service.turn(student):

@@ -10,6 +10,7 @@ from typing import Any
 
 from orrery.kernel import localized
 from orrery.kernel.localized import error_message
+from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid
 from orrery.run.documents import RunDocument
 from orrery.runner.damage import joined
@@ -28,6 +29,7 @@ from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt, KeptA
 from orrery.server.classroom.students.prepared import VARIANTS, PreparedCluster, PreparedClusters
 from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
+from orrery.teaching.exercises.variants import seed_unlike
 from orrery.teaching.lessons.format import Exercise, in_both
 from orrery.teaching.lessons.library import exam_names
 
@@ -102,7 +104,7 @@ class ExerciseService:
     async def expect(self, key: AttemptKey) -> None:
         exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
         if self.attempts.get(key) is None:
-            self.prepared.expect(exercise)
+            self.prepared.expect(exercise, seed=self._first_seed(key, exercise))
 
     async def open(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
         async with self.turn(key.student):
@@ -137,9 +139,11 @@ class ExerciseService:
         with closing(await self.prepared.resumed(exercise, handed, taken)) as run:
             return await self._replace(key, _name_of(exercise), run.copy(), earlier, is_resumed=is_resumed)
 
-    async def restart(self, key: AttemptKey, check_place: Callable[[], object]) -> Branch:
+    async def restart(self, key: AttemptKey, check_place: Callable[[], object], *, varies: bool = False) -> Branch:
+        if varies and key.exam:
+            raise ValueError(localized("a task of an exam has one variant", "시험 과제는 변형을 바꿀 수 없습니다."))
         async with self.turn(key.student):
-            return await self._begin(key, self.attempts.get(key), check_place)
+            return await self._begin(key, self.attempts.get(key), check_place, varies=varies)
 
     async def undo(self, key: AttemptKey, t_ns: int, check_place: Callable[[], object]) -> Branch:
         async with self.turn(key.student):
@@ -202,6 +206,18 @@ class ExerciseService:
             if branch is not own and self.branches.attempt_in(branch, or_copy=True) is attempt:
                 await _ask(branch, "help", aid=aid)
 
+    async def step(self, branch: Branch, asked: StepRequest) -> None:
+        attempt = self.branches.attempt_in(branch)
+        if attempt is None:
+            raise ValueError(localized(
+                "a chapter goes on only in your own attempt: open it under Course",
+                "장은 자신의 실습에서만 진행할 수 있습니다. 코스 화면에서 여세요.",
+            ))
+        async with self.turn(attempt.key.student):
+            await self.branches.ready(branch)
+            if problem := await _ask(branch, "step", asked=asked.model_dump_json()):
+                raise ValueError(problem)
+
     def for_clients(self, branch_id: str) -> Branch:
         """Finds a branch for a real client, also by the alias for a student's last attempt. Raises LookupError."""
         student = student_in(branch_id)
@@ -219,7 +235,10 @@ class ExerciseService:
 
     async def hand_in(self, student: str, name: str, exam: str) -> HandIn:
         async with self.turn(student):
+            catalogue = await self.catalogue()
+            chapters = () if exam else catalogue.chapters
             own = [each for each in self.attempts.of(student) if each.key.exam == exam]
+            own = [each for each in own if each.key.exercise not in chapters]
             if not own:
                 raise ValueError(localized(
                     "there is nothing to hand in: begin an exercise first",
@@ -230,7 +249,8 @@ class ExerciseService:
             attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
             if not exam:
                 return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
-            sitting, title = self.clocks.sitting(student, exam), in_both((await self.catalogue()).exam(exam).title)
+            sitting = self.clocks.sitting(student, exam)
+            title = in_both(catalogue.as_taken(exam, (each.key.exercise for each in own)).title)
             return HandIn(
                 orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
                 runs_on_s=sitting.runs_on_s, attempts=attempts,
@@ -310,21 +330,39 @@ class ExerciseService:
             if not self._waiting[student]:
                 del self._waiting[student], self._turns[student]
 
-    async def _begin(self, key: AttemptKey, earlier: KeptAttempt | None, check_place: Callable[[], object]) -> Branch:
+    async def _begin(
+        self, key: AttemptKey, earlier: KeptAttempt | None, check_place: Callable[[], object], *, varies: bool = False
+    ) -> Branch:
         exercise = (await self.catalogue()).exercise(key.exercise, key.exam)
         self._check_time(key)
         self.attempts.check_room(key)
-        prepared, run = await self.prepared.take(exercise, earlier.label.seed if earlier is not None else None)
+        seed = earlier.label.seed if earlier is not None else self._first_seed(key, exercise)
+        if varies and seed is not None:
+            seed = seed_unlike(exercise, [seed])
+        prepared, run = await self.prepared.take(exercise, seed)
         self._make_room(key.student, earlier, check_place)
-        return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, is_resumed=False)
+        taken = TakenHelp(earlier=_help_of(earlier).count) if varies else None
+        return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, taken, is_resumed=False)
+
+    def _first_seed(self, key: AttemptKey, exercise: Exercise) -> int | None:
+        """In the practice exam, one that the student has had neither in practice nor in the last sitting."""
+        sitting = self.clocks.sittings(key.student).get(key.exam) if key.exam in exam_names() else None
+        if sitting is None:
+            return None
+        practised = self.attempts.get(key._replace(exam=""))
+        known, last = [practised.label.seed] if practised is not None else [], list[int]()
+        salt = sum(key.student.encode()) % VARIANTS
+        for number in range(sitting.number):
+            last = [seed_unlike(exercise, [*last, *known], salt + number * VARIANTS)]
+        return last[0]
 
     async def _replace(
         self, key: AttemptKey, name: str, copy: RunCopy, earlier: KeptAttempt | None,
-        prepared: PreparedCluster | None = None, *, is_resumed: bool,
+        prepared: PreparedCluster | None = None, taken: TakenHelp | None = None, *, is_resumed: bool,
     ) -> Branch:
         """Makes a copy of a run the student's attempt. The earlier attempt stays if the new branch fails."""
         branch = self.branches.make(
-            key.student, name, _in_real_time(copy), _help_of(earlier), self.ends_s(key),
+            key.student, name, _in_real_time(copy), taken or _help_of(earlier), self.ends_s(key),
             is_replacement=self.branches.branch_of(earlier) is not None,
         )
         try:

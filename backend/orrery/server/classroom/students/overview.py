@@ -1,6 +1,5 @@
 """The list of exercises for a student, and the roster for the presenter."""
 
-import re
 import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -24,8 +23,8 @@ from orrery.server.classroom.students.exercise_service import ExerciseService
 from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt
 from orrery.server.classroom.students.results import AttemptResult
 from orrery.teaching.exercises.progress import AttemptProgress
-from orrery.teaching.lessons.format import Exercise, Lesson, Text, in_both
-from orrery.teaching.lessons.observations import INSERTED
+from orrery.teaching.lessons.format import Exercise, in_both
+from orrery.teaching.lessons.inserting import for_all
 
 STUCK_AFTER_S = 120.0  # since the student has begun the exercise
 
@@ -38,7 +37,8 @@ def list_for(
     def cards(exercises: Mapping[str, Exercise], exam: str = "") -> tuple[ExerciseCard, ...]:
         return tuple(_card(each, attempts.get(AttemptKey(student, each.id, exam))) for each in exercises.values())
 
-    def view(name: str, exam: Lesson, sitting: ExamSitting | None) -> ExamView:
+    def view(name: str, sitting: ExamSitting | None) -> ExamView:
+        exam = catalogue.as_taken(name, (each.key.exercise for each in own if each.key.exam == name))
         left_s = sitting.left_s if sitting is not None else None
         is_settling = left_s == 0 and service.has_settler and exam_check(service, student, name) == "waiting"
         return ExamView(
@@ -49,13 +49,16 @@ def list_for(
             is_time_up=sitting is not None and left_s == 0 and not sitting.is_ended_early,
             runs_on=sitting is not None and (sitting.runs_on_s > 0 or is_settling),
             branches=tuple(each.branch.id for each in playing if each.key.exam == name and each.branch is not None),
+            pass_mark=exam.pass_mark, hides_checks=name not in catalogue.own_exams,
         )
 
     sittings, own, playing = service.clocks.sittings(student), attempts.of(student), service.branches.playing(student)
+    chapters = catalogue.chapters
     return ExerciseList(
-        exercises=cards(catalogue.exercises), student=own[0].label.number if own and not has_name else 0,
+        exercises=cards({name: each for name, each in catalogue.exercises.items() if name not in chapters}),
+        chapters=cards(chapters), student=own[0].label.number if own and not has_name else 0,
         exams=tuple(
-            view(name, exam, sittings.get(name)) for name, exam in catalogue.exams.items()
+            view(name, sittings.get(name)) for name in catalogue.exams
             if name in sittings or name not in catalogue.earlier_exams
         ),
     )
@@ -72,7 +75,7 @@ def roster_of(service: ExerciseService, catalogue: ExerciseCatalogue, students: 
     for (exam, name), attempts in begun.items():
         rows = sorted((_row(service, one, students[one.key.student]) for one in attempts), key=lambda row: row.student)
         rosters.append(ExerciseRoster(
-            id=f"{exam}/{name}" if exam else name, title=_for_all(known[exam][name].title),
+            id=f"{exam}/{name}" if exam else name, title=for_all(known[exam][name].title),
             exam=_title(catalogue, exam) if exam else None,
             goals=_goals(known[exam][name], attempts), rows=tuple(rows),
         ))
@@ -96,7 +99,7 @@ def exam_rosters(
             id=name, title=_title(catalogue, name),
             is_open=catalogue.is_open(name, has_list=has_list)
             or (name in catalogue.earlier_exams and any(row.left_s for row in rows.get(name, ()))),
-            points=sum(goal.points for each in exam.exercises.values() for goal in each.goals),
+            points=sum(goal.points for each in exam.exercises.values() for goal in each.graded),
             rows=tuple(sorted(rows.get(name, ()), key=lambda row: (row.student_id, row.student))),
         )
         for name, exam in catalogue.exams.items()
@@ -118,8 +121,8 @@ def _card(exercise: Exercise, attempt: KeptAttempt | None) -> ExerciseCard:
     results = attempt.results if attempt is not None else ()
     progress = max((each.expected for each in results), key=lambda each: each.rank, default=AttemptProgress())
     return ExerciseCard(
-        id=exercise.id, title=_for_all(exercise.title), topic=exercise.topic, level=exercise.level,
-        minutes=exercise.minutes, points=sum(goal.points for goal in exercise.goals),
+        id=exercise.id, title=for_all(exercise.title), topic=exercise.topic, level=exercise.level,
+        minutes=exercise.minutes, points=sum(goal.points for goal in exercise.graded),
         state="new" if attempt is None else "working" if progress.passed_at is None else "passed",
         earned=progress.points, hints_used=attempt.progress.help.count if attempt is not None else 0,
     )
@@ -150,21 +153,10 @@ def _standing(attempt: KeptAttempt) -> tuple[AttemptProgress, AttemptResult]:
 def _goals(exercise: Exercise, attempts: Sequence[KeptAttempt]) -> tuple[RosterGoal, ...]:
     met = Counter(goal for each in attempts for goal in _standing(each)[0].met)
     stuck = Counter(
-        next((goal.id for goal in exercise.goals if goal.id not in _standing(each)[1].expected.met), "")
+        next((goal.id for goal in exercise.graded if goal.id not in _standing(each)[1].expected.met), "")
         for each in attempts if time.time() - each.label.begun_s >= STUCK_AFTER_S
     )
     return tuple(
-        RosterGoal(id=goal.id, text=_for_all(goal.text), met=met[goal.id], stuck=stuck[goal.id])
-        for goal in exercise.goals
+        RosterGoal(id=goal.id, text=for_all(goal.text), met=met[goal.id], stuck=stuck[goal.id])
+        for goal in exercise.graded
     )
-
-
-def _for_all(text: Text) -> Words:
-    """A text with <app> for ${{ saved.app }}, which varies by student."""
-    both = in_both(text)
-    return Words(en=INSERTED.sub(_placeholder, both.en), ko=INSERTED.sub(_placeholder, both.ko))
-
-
-def _placeholder(inserted: re.Match[str]) -> str:
-    saved = re.fullmatch(r"\s*saved\.(\w+)\s*", inserted[1])
-    return f"<{saved[1]}>" if saved else "…"

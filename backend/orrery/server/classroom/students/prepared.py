@@ -21,6 +21,7 @@ from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_process import ProcessLink
 from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
+from orrery.teaching.exercises.variants import FIRST_VARIANT_SEED
 from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Exercise
 
@@ -78,7 +79,7 @@ class PreparedClusters:
         self._kept: list[PreparedCluster] = []
         self._turns = asyncio.Semaphore(AT_ONCE)
         self._resuming = asyncio.Semaphore(AT_ONCE)
-        self._expected: tuple[Exercise, int] | None = None
+        self._expected: tuple[Exercise, int, int | None] | None = None
         self._spare_needed_s = -KEPT_S
 
     def expect_any(self) -> None:
@@ -86,16 +87,16 @@ class PreparedClusters:
         self._spare_needed_s = time.monotonic()
         self.tidy()
 
-    def expect(self, exercise: Exercise, students: int = 1) -> None:
+    def expect(self, exercise: Exercise, students: int = 1, seed: int | None = None) -> None:
         """Prepares the exercise when nothing else is being prepared, unless another one is expected by then."""
-        self._expected = (exercise, students)
+        self._expected = (exercise, students, seed)
         for each in self._of(exercise):
             each.keep()
         self.tidy()
 
     async def take(self, exercise: Exercise, seed: int | None = None) -> tuple[PreparedCluster, PreparedRun]:
         """Finds or prepares a run to copy. It stays in the pool. Raises ValueError."""
-        own = [each for each in self._of(exercise) if seed in (None, each.seed)]
+        own = self._with_seed(exercise, seed)
         found = min(own, key=lambda each: (each.uses, not each.task.done()), default=None)
         if found is None or (seed is None and found.uses and len(own) < VARIANTS):
             found = self._begin(exercise, seed)
@@ -131,10 +132,10 @@ class PreparedClusters:
         if not has_memory or len(done) < len(prepared):
             return
         if self._expected is not None:
-            (exercise, students), self._expected = self._expected, None
-            own = self._of(exercise)
-            if len(own) < VARIANTS and sum(not each.uses for each in own) < students:
-                self._begin(exercise, None)
+            (exercise, students, seed), self._expected = self._expected, None
+            own = self._with_seed(exercise, seed)
+            if len(own) < VARIANTS and sum(seed is not None or not each.uses for each in own) < students:
+                self._begin(exercise, seed)
                 return
         if wants_spare and self._spare is None:
             self._kept.append(PreparedCluster(None, None, self._boot(cluster_of(SPARE_CLUSTER))))
@@ -154,6 +155,11 @@ class PreparedClusters:
     def _of(self, exercise: Exercise) -> list[PreparedCluster]:
         usable = (each for each in self._kept if each.run is not None or not each.task.done())
         return [each for each in usable if each.exercise == exercise]
+
+    def _with_seed(self, exercise: Exercise, seed: int | None) -> list[PreparedCluster]:
+        """None stands for the seed of any first attempt."""
+        own = self._of(exercise)
+        return [each for each in own if each.seed == seed or (seed is None and (each.seed or 0) < FIRST_VARIANT_SEED)]
 
     def _begin(self, exercise: Exercise, seed: int | None) -> PreparedCluster:
         async def prepare() -> PreparedRun:
@@ -190,7 +196,7 @@ class PreparedClusters:
         )
 
     async def _boot(self, config: ClusterConfig, seed: int | None = None, epoch_s: int | None = None) -> PreparedRun:
-        seed = secrets.randbelow(1 << 31) if seed is None else seed
+        seed = secrets.randbelow(FIRST_VARIANT_SEED) if seed is None else seed
         document = new_run(seed, config, int(time.time()) if epoch_s is None else epoch_s)
         process = await self._manager.processes.start()
         process.watchdog.limit_memory(self._manager.run_bytes)

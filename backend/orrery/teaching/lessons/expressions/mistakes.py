@@ -49,7 +49,7 @@ def mistakes_of_exercise(exercise: Exercise, names: RunNames | None, *, is_solve
     for place, model in models:
         scope = re.match(r"(goals|solutions|cheats)\[\d+]", place)
         scopes.setdefault(scope[0] if scope else "", []).append((place, model))
-    saved = {name: _varied(values) for name, values in exercise.vary.items()}
+    saved = {name: _varied(values) for name, values in (exercise.vary | exercise.variants).items()}
     walks = _walks(scopes.pop(""), saved, kinds)
     for own in scopes.values():
         found, goal = _walks(own, dict(saved), kinds), own[0][1]
@@ -58,7 +58,7 @@ def mistakes_of_exercise(exercise: Exercise, names: RunNames | None, *, is_solve
                 each.walk.uses.clear()
         walks += found
     tried = [each for _, each in models if isinstance(each, LessonAction) and each.may_fail]
-    varied = {str(value) for values in exercise.vary.values() for value in values}
+    varied = {str(value) for values in (exercise.vary | exercise.variants).values() for value in values}
     judge = _NameJudge(names, kinds, _words(tried) | varied, _REMEDY)
     judge.forbidden = [use for each in walks if each.place.startswith("never") for use in each.walk.uses
                        if use.is_presence]

@@ -8,6 +8,9 @@ from pydantic import BaseModel
 
 from orrery.machinery.time import duration_setting
 from orrery.teaching.lessons.format import (
+    ChapterOption,
+    ChapterQuestion,
+    ChapterStep,
     Exercise,
     ExerciseHint,
     ExerciseRule,
@@ -16,11 +19,19 @@ from orrery.teaching.lessons.format import (
     Option,
     Shown,
     TableColumn,
+    UsualMistake,
+    WorkedStep,
 )
 from orrery.teaching.lessons.observations import INSERTED
 
-_CONDITIONS = ("check", "when", "each", "right", "expect")
-_EXERCISE_TEXTS = {"title", "task", "text", "expected", "found", "debrief"}
+_CONDITIONS = ("check", "when", "each", "right", "expect", "begins", "until")
+_WITH_TEXTS = (
+    Exercise, Goal, ExerciseRule, ExerciseHint, WorkedStep, ChapterStep, ChapterQuestion, ChapterOption, UsualMistake,
+)
+_TEXTS = {
+    "title", "task", "text", "expected", "found", "debrief", "say", "run", "ask", "why", "then", "type", "solution",
+    "accepts", "example",
+}
 
 
 def models_in(value: Any, place: str) -> Iterator[tuple[str, BaseModel]]:
@@ -39,13 +50,13 @@ def within(place: str, key: str) -> str:
 
 def expressions_of(model: BaseModel) -> Iterator[tuple[str, str]]:
     """A model's expressions with their keys, but without those of its parts."""
-    if isinstance(model, Option | TableColumn | Goal | ExerciseRule | ExerciseHint | LessonAction):
+    if isinstance(model, (Option, TableColumn, LessonAction, *_WITH_TEXTS)):
         yield from ((key, found) for key in _CONDITIONS if key in type(model).model_fields
                     and (found := getattr(model, key)))
     if isinstance(model, Shown):
         yield from (("subjects", found) for found in _inserted(model.subjects))
-    elif isinstance(model, Exercise | Goal | ExerciseRule | ExerciseHint):
-        texts = model.model_dump(include=_EXERCISE_TEXTS)
+    elif isinstance(model, _WITH_TEXTS):
+        texts = model.model_dump(include=_TEXTS | {"hints"} if isinstance(model, ChapterStep) else _TEXTS)
         yield from ((key, found) for key, text in texts.items() for found in _inserted(text))
     elif isinstance(model, LessonAction):
         if model.wait is not None and not is_time(model.wait):

@@ -1,9 +1,10 @@
 format: lesson/1
 exam: true
-title: {en: Practice exam, ko: 모의시험}
+passMark: 66
+title: {en: CKA practice exam, ko: CKA 모의시험}
 text:
-  en: Sixteen tasks in two hours, weighted like the CKA exam.
-  ko: CKA 시험과 같은 비중으로 구성한 16개 과제를 두 시간 안에 풉니다.
+  en: Fourteen tasks in two hours, weighted like the CKA exam.
+  ko: CKA 시험과 같은 비중으로 구성한 14개 과제를 두 시간 안에 풉니다.
 parts:
   - title: {en: All tasks, ko: 전체 과제}
     minutes: 120
@@ -22,5 +23,3 @@ parts:
       - exercise: ingress-routes
       - exercise: api-server-down
       - exercise: rescue-a-volume
-      - exercise: stuck-namespace
-      - exercise: upgrade

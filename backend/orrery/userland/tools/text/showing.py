@@ -6,10 +6,12 @@ import re
 from bisect import bisect
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of, text_of
 from orrery.userland.options import UsageError
+from orrery.userland.shell.inputs import TerminalOutput
 from orrery.userland.system.memory import check_size
 from orrery.userland.tools.text.streams import TextJob, TextSource, bare, text_tool
 from orrery.userland.tools.tool import Tool
@@ -53,9 +55,11 @@ async def _cat(job: TextJob) -> None:
 
 @text_tool(harmless="-R -r -S -F -X")
 async def _pager(job: TextJob) -> None:
-    """less and more print everything, without stopping after each page."""
+    """less and more end with their input. The page shows that in a pager, which the simulation does not know of."""
     if any(path.startswith("+") for path in job.given.rest):
         raise UsageError("commands with + are not simulated")
+    if isinstance(job.io.out, TerminalOutput):
+        job.out = partial(job.io.out.show, "page")
     for source in job.sources():
         await _copy(job, source)
 

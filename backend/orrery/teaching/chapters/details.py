@@ -1,0 +1,122 @@
+"""What the picture of a chapter says besides the state of each Pod. It only reads the run."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from itertools import islice
+
+from orrery.machinery.objects import Document, dig, labels_of, uid_of
+from orrery.machinery.resources import CONFIGMAPS, PODS, ROLEBINDINGS, ROLES, SECRETS, SERVICES
+from orrery.records.chapters import DetailsRecord, RelatedObject
+from orrery.records.exercises import PodDetail
+from orrery.run.projections.objects import Stored
+from orrery.teaching.lessons.pod_contents import file_text
+from orrery.teaching.pictures.things import shortened
+from orrery.teaching.scenes.scene import SceneRun
+
+MOST_PODS, MOST_RELATED, MOST_LINES, LONGEST_LINE = 60, 6, 4, 48
+_GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash", "pod-template-generation")
+
+
+def details_of(run: SceneRun, wanted: Collection[PodDetail]) -> DetailsRecord:
+    def own(stored: Iterable[Stored]) -> list[Stored]:
+        return list(islice((each for each in stored if not each.namespace.startswith("kube-")), MOST_PODS))
+
+    objects = run.projections.objects
+    pods = own(objects.all_of(PODS))
+    lines = {
+        _address(pod): _cut([line for name in wanted for line in _OF_POD.get(name, _nothing)(run, pod.document)])
+        for pod in pods
+    }
+    if "labels" in wanted:
+        for service in own(objects.all_of(SERVICES)):
+            lines[_address(service)] = _cut(_pairs(dig(service.document, "spec", "selector", default={})))
+    related: list[RelatedObject] = []
+    if "config" in wanted:
+        related += _configuration(own([*objects.all_of(CONFIGMAPS), *objects.all_of(SECRETS)]), pods)
+    if "access" in wanted:
+        related += _access(own(objects.all_of(ROLEBINDINGS)), own(objects.all_of(ROLES)))
+    return DetailsRecord(lines=lines, related=tuple(related[:MOST_RELATED]))
+
+
+def _address(stored: Stored) -> str:
+    return f"pod:{uid_of(stored.document)}" if stored.resource is PODS else f"object:{stored.id}"
+
+
+def _cut(lines: list[str]) -> tuple[str, ...]:
+    return tuple(shortened(line, LONGEST_LINE) for line in lines[:MOST_LINES] if line)
+
+
+def _pairs(values: Document) -> list[str]:
+    return [f"{key}={value}" for key, value in values.items() if key not in _GENERATED_LABELS]
+
+
+def _nothing(run: SceneRun, pod: Document) -> list[str]:
+    return []
+
+
+def _containers(pod: Document) -> list[Document]:
+    return list(dig(pod, "spec", "containers", default=()))
+
+
+def _sources(pod: Document) -> Iterator[tuple[str, str]]:
+    """The kinds and names of the ConfigMaps and Secrets that a Pod uses."""
+    for container in _containers(pod):
+        for each in (*container.get("envFrom", ()), *(one.get("valueFrom", {}) for one in container.get("env", ()))):
+            for key, source in each.items():
+                if key.startswith(("configMap", "secret")):
+                    yield "Secret" if key.startswith("secret") else "ConfigMap", source.get("name", "")
+    for volume in dig(pod, "spec", "volumes", default=()):
+        yield "ConfigMap", dig(volume, "configMap", "name", default="")
+        yield "Secret", dig(volume, "secret", "secretName", default="")
+
+
+def _variables(run: SceneRun, pod: Document) -> list[str]:
+    """Those that a ConfigMap has given the running container: they stay when it changes."""
+    namespace, objects = dig(pod, "metadata", "namespace"), run.projections.objects
+    maps = (objects.get(CONFIGMAPS, namespace, name) for kind, name in _sources(pod) if kind == "ConfigMap")
+    keys = {key for each in maps if each is not None for key in each.document.get("data") or ()}
+    variables = file_text(run, [pod], "/proc/1/environ").split("\0") if keys else ()
+    return [each for each in variables if each.partition("=")[0] in keys]
+
+
+def _resources(run: SceneRun, pod: Document) -> list[str]:
+    given = ((part, dig(each, "resources", part)) for each in _containers(pod) for part in ("requests", "limits"))
+    return [f"{part} {','.join(_pairs(amounts))}" for part, amounts in given if amounts]
+
+
+def _related(stored: Stored, lines: list[str], users: list[str]) -> RelatedObject:
+    return RelatedObject(
+        address=_address(stored), kind=stored.resource.kind, name=stored.name, lines=_cut(lines), users=tuple(users)
+    )
+
+
+def _configuration(sources: list[Stored], pods: list[Stored]) -> Iterator[RelatedObject]:
+    for each in (each for each in sources if each.name != "kube-root-ca.crt"):
+        data, named = each.document.get("data") or {}, (each.resource.kind, each.name)
+        users = [_address(pod) for pod in pods if pod.namespace == each.namespace and named in _sources(pod.document)]
+        yield _related(each, _pairs(dict.fromkeys(data, "•••") if each.resource is SECRETS else data), users)
+
+
+def _access(bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObject]:
+    for binding in bindings:
+        subjects = binding.document.get("subjects") or ()
+        yield _related(binding, [f"-n {binding.namespace}", *(f"{one['kind']} {one['name']}" for one in subjects)], [])
+    for role in roles:
+        rules = [
+            f"{','.join(rule.get('verbs', ()))} {','.join(rule.get('resources', ()))}"
+            for rule in role.document.get("rules") or ()
+        ]
+        users = [
+            _address(each) for each in bindings if each.namespace == role.namespace
+            and (dig(each.document, "roleRef", "kind"), dig(each.document, "roleRef", "name")) == ("Role", role.name)
+        ]
+        yield _related(role, [f"-n {role.namespace}", *rules], users)
+
+
+_OF_POD: dict[PodDetail, Callable[[SceneRun, Document], list[str]]] = {
+    "labels": lambda run, pod: _pairs(labels_of(pod)),
+    "node": lambda run, pod: [dig(pod, "spec", "nodeName", default="")],
+    "image": lambda run, pod: [each.get("image", "") for each in _containers(pod)],
+    "address": lambda run, pod: [dig(pod, "status", "podIP", default="")],
+    "namespace": lambda run, pod: [f"-n {dig(pod, 'metadata', 'namespace')}"],
+    "config": _variables, "resources": _resources,
+}

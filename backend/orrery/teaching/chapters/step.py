@@ -1,0 +1,115 @@
+"""The state of one step of a chapter. It only reads the run."""
+
+import re
+from collections import deque
+from typing import Any
+
+from orrery.machinery.cel import CelError
+from orrery.records.base import Words
+from orrery.records.chapters import ChapterStepRecord, PredictionView, StepState
+from orrery.records.exercises import PodDetail, TaskPicture
+from orrery.teaching.chapters.usual_mistakes import answer_to
+from orrery.teaching.lessons.format import ChapterStep, Text
+from orrery.teaching.lessons.inserting import filled, not_checked
+from orrery.teaching.lessons.observations import Observer
+from orrery.terminal.typed_command import TypedCommand
+
+KEPT_COMMANDS = 20
+_COLOURS = re.compile(r"\x1b\[[0-9;]*m")
+
+
+class StepProgress:
+    """`before`: the step that the student has just left. `commands`: those typed since the task was shown. `error`: of
+    the step's own conditions."""
+
+    def __init__(self, step: ChapterStep, observer: Observer, now_ns: int, before: "StepProgress | None") -> None:
+        self.step, self._observer, self.began_ns = step, observer, now_ns
+        self.number: int = before.number + 1 if before else 0
+        self.show: TaskPicture | None = step.show or (before.show if before else None)
+        self.details: tuple[PodDetail, ...] = before.details if before and step.details is None else step.details or ()
+        self.state: StepState = "preparing"
+        self.commands: deque[TypedCommand] = deque(maxlen=KEPT_COMMANDS)
+        self.chosen: int | None = None
+        self.right: int | None = None
+        self.hints = 0
+        self.error: CelError | None = None
+        self._done: ChapterStepRecord | None = None  # its texts keep the values of that moment
+
+    @property
+    def has_hint(self) -> bool:
+        return self.state == "working" and self.hints < len(self.step.hints) + bool(self.step.solution)
+
+    def last(self) -> dict[str, Any]:
+        if not self.commands:
+            return {"ok": False, "output": "", "line": ""}
+        command = self.commands[-1]
+        return {"ok": command.status == 0, "output": _COLOURS.sub("", command.output), "line": command.line}
+
+    def printed(self) -> str:
+        return _COLOURS.sub("", "\n".join(each.output for each in self.commands))
+
+    def update(self) -> None:
+        step, self.error = self.step, None
+        if self.state == "preparing" and self._is_true(step.begins or "true"):
+            self.state = "asking"
+        if self.state == "asking" and (step.question is None or self.chosen is not None):
+            self.state = "working"
+        if self.state == "working" and self._is_true(step.until or "true"):
+            options = step.question.options if step.question is not None else ()
+            right = [at for at, option in enumerate(options) if self._is_true(option.right)]
+            self.state, self.right = "done", right[0] if len(right) == 1 else None
+            self._done = self.record()
+
+    def own_mistake(self) -> int | None:
+        """The first of the step's usual mistakes that the student has made now."""
+        mistakes = self.step.mistakes if self.state == "working" else ()
+        return next((at for at, each in enumerate(mistakes) if self._is_true(each.when)), None)
+
+    def record(self) -> ChapterStepRecord:
+        if self._done is not None:
+            return self._done
+        step, has_task = self.step, self.state in ("working", "done")
+        return ChapterStepRecord(
+            id=f"chapter-step/{self.number}", number=self.number, step=step.id, state=self.state,
+            began_ns=self.began_ns, show=self.show, details=self.details, say=self._filled(step.say),
+            prediction=self._prediction(), task=self._filled(step.task) if has_task and step.task else None,
+            commands=self._lines(step.type) if has_task else (),
+            found=self._filled(step.found) if self.state == "working" and step.found else None,
+            hints=tuple(map(self._filled, step.hints[: self.hints])), has_hint=self.has_hint,
+            next_hint_solves=self.hints >= len(step.hints),
+            may_be_stuck=self.state == "working" and not self.has_hint and bool(self.hints or self.commands),
+            solution=self._lines(step.solution) if self.hints > len(step.hints) else (), remark=self._remark(),
+            then=self._filled(step.then) if self.state == "done" and step.then else None,
+        )
+
+    def _prediction(self) -> PredictionView | None:
+        question = self.step.question
+        if question is None or self.state == "preparing":
+            return None
+        is_wrong = self.chosen is not None and self.right not in (None, self.chosen)
+        return PredictionView(
+            ask=self._filled(question.ask), options=tuple(self._filled(each.text) for each in question.options),
+            chosen=self.chosen, right=self.right,
+            why=self._filled(question.options[self.chosen or 0].why) if is_wrong else None,
+        )
+
+    def _remark(self) -> Words | None:
+        if self.error is not None:
+            return not_checked(self.error)
+        if (own := self.own_mistake()) is not None:
+            return self._filled(self.step.mistakes[own].say)
+        last = self.commands[-1] if self.commands and self.state == "working" else None
+        return answer_to(last.line, last.status, last.output) if last is not None else None
+
+    def _is_true(self, condition: str) -> bool:
+        try:
+            return self._observer.holds_yet(condition)
+        except CelError as error:
+            self.error = error
+            return False
+
+    def _filled(self, text: Text | None) -> Words:
+        return filled(self._observer, text)
+
+    def _lines(self, lines: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(self._filled(line).en.strip() for line in lines)

@@ -1,0 +1,97 @@
+"""What a failed command has done, in a beginner's words. A step's own `mistakes` come first."""
+
+import re
+
+from orrery.kernel import localized
+from orrery.records.base import Words
+from orrery.records.texts import words
+
+INTERRUPTED = 130
+GAP = re.compile(r"(?<![\w$-])(NAME|NODE|NUMBER|ADDRESS|IMAGE|FILE)(?![\w=-])")
+_LEFT_GAP = localized(
+    "`{word}` only marks a gap. Put the real value in its place, and run the command again.",
+    "`{word}` 부분은 빈칸 표시입니다. 그 자리에 실제 값을 넣고 다시 실행하세요.", word="{word}",
+)
+_ANSWERS = {
+    r"(\S+): (?:command )?not found": localized(
+        "The shell has no program `{word}`, so nothing was sent to the cluster. Check the spelling of the first word.",
+        "셸에 `{word}` 프로그램이 없어서 클러스터에는 아무것도 전달되지 않았습니다. 첫 단어의 철자를 확인하세요.",
+        word="{word}",
+    ),
+    r'unknown command "([^"]+)"': localized(
+        "kubectl has no command `{word}`, and changed nothing. The verb comes first, as in `kubectl get pods`.",
+        "kubectl에는 `{word}` 명령이 없어서 아무것도 바뀌지 않았습니다. `kubectl get pods`처럼 동사를 먼저 씁니다.",
+        word="{word}",
+    ),
+    r"unknown (?:shorthand )?flag: (?:'.' in )?(\S+)": localized(
+        "This command has no option `{word}`, and did nothing. Long options begin with two dashes.",
+        "이 명령에는 `{word}` 옵션이 없어서 실행되지 않았습니다. 긴 옵션은 대시 두 개로 시작합니다.", word="{word}",
+    ),
+    r"doesn't have a resource type \"([^\"]+)\"": localized(
+        "kubectl took `{word}` for a kind of object, and there is no such kind. Write the kind first and then the "
+        "name, as in `pod shop`.",
+        "kubectl이 `{word}` 부분을 종류로 읽었는데 그런 종류는 없습니다. "
+        "`pod shop`처럼 종류를 먼저, 이름을 나중에 쓰세요.",
+        word="{word}",
+    ),
+    r"container not found|is waiting to start|does not have a host assigned": localized(
+        "The container is not running now, so it cannot answer. See its state with `kubectl get pods`, and try again.",
+        "지금은 컨테이너가 실행 중이 아니어서 응답할 수 없습니다. `kubectl get pods`로 상태를 보고 다시 해 보세요.",
+    ),
+    r'\(NotFound\): \S+ "([^"]+)" not found': localized(
+        "Nothing of this kind has the name `{word}` here. `kubectl get` with the kind lists the whole names.",
+        "이 종류에는 `{word}` 이름이 없습니다. `kubectl get` 뒤에 종류를 쓰면 이름을 볼 수 있습니다.", word="{word}",
+    ),
+    r'"([^"]+)" already exists': localized(
+        "`{word}` exists already, and was left as it is. Change it, or delete it and create it again.",
+        "`{word}` 이름이 이미 있어서 그대로 두었습니다. 기존 것을 수정하거나, 삭제한 뒤 다시 만드세요.", word="{word}",
+    ),
+    r'the path "([^"]+)" does not exist|(\S+): No such file': localized(
+        "There is no file `{word}` here. `ls` lists the files, and `cd` takes you back to your home folder.",
+        "여기에는 `{word}` 파일이 없습니다. `ls`로 파일을 보고, `cd`로 홈 디렉터리에 돌아갈 수 있습니다.",
+        word="{word}",
+    ),
+    r"must specify one of -f|Unexpected args": localized(
+        "kubectl did not get a file, and changed nothing. Write `-f` before the file's name.",
+        "kubectl이 파일을 받지 못해 아무것도 바뀌지 않았습니다. 파일 이름 앞에 `-f`를 쓰세요.",
+    ),
+    r"error (?:parsing|converting YAML)": localized(
+        "The file is not valid YAML, so nothing was sent. Look at the line that the error names: indent with spaces, "
+        "and put a space after each colon.",
+        "파일이 올바른 YAML이 아니어서 아무것도 전달되지 않았습니다. 오류에 나온 줄을 보세요. 들여쓰기는 공백으로 하고 "
+        "콜론 뒤에는 공백을 둡니다.",
+    ),
+    r'unknown field "([^"]+)"': localized(
+        "The cluster knows no field `{word}`, and refused the change. Check its spelling and its indentation.",
+        "클러스터가 `{word}` 필드를 알지 못해 변경을 거부했습니다. 철자와 들여쓰기를 확인하세요.", word="{word}",
+    ),
+    r"exec \[POD\] \[COMMAND\] is not supported|at least one command for the container": localized(
+        "kubectl needs `--` between the Pod's name and the command that should run in the container.",
+        "Pod 이름과 컨테이너에서 실행할 명령 사이에는 `--`가 필요합니다.",
+    ),
+    r"no name was specified|name may not be empty|expected '(?:logs|exec)|be specified|needs an arg": localized(
+        "A part of this command is missing, so it did nothing. Add the name or the value, and run it again.",
+        "명령의 일부가 빠져서 실행되지 않았습니다. 이름이나 값을 채워 다시 실행하세요.",
+    ),
+    r'required flag\(s\) "([^"]+)"': localized(
+        "This command needs the option `--{word}`, and did nothing without it.",
+        "이 명령에는 `--{word}` 옵션이 필요해서 실행되지 않았습니다.", word="{word}",
+    ),
+}
+
+
+def answer_to(line: str, status: int | None, output: str) -> Words | None:
+    """None if the command has not failed, or in a way that is not known here."""
+    if not status or status == INTERRUPTED:
+        return None
+    if gap := GAP.search(line):
+        return _with_word(_LEFT_GAP, gap[1])
+    for pattern, answer in _ANSWERS.items():
+        if found := re.search(pattern, output[-2000:]):
+            return _with_word(answer, next(filter(None, found.groups()), ""))
+    return None
+
+
+def _with_word(answer: str, word: str) -> Words:
+    both, word = words(answer), word.replace("`", "'")[:80]
+    return Words(en=both.en.replace("{word}", word), ko=both.ko.replace("{word}", word))

@@ -1,0 +1,97 @@
+"""A student's attempt at a chapter: one step at a time."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from orrery.machinery.cel import CelError
+from orrery.records.chapters import StepRequest
+from orrery.records.exercises import ExerciseRecord
+from orrery.run.simulation import Simulation
+from orrery.teaching.chapters.details import details_of
+from orrery.teaching.chapters.step import StepProgress
+from orrery.teaching.exercises.attempt import AIDS, ExerciseAttempt
+from orrery.teaching.lessons.format import Exercise
+from orrery.terminal.typed_command import TypedCommand
+
+
+class ChapterAttempt(ExerciseAttempt):
+    """Each step with a task is a goal, which stays met. Nothing is refused, and hints are not counted."""
+
+    def __init__(self, run: Simulation, exercise: Exercise, saved: Mapping[str, Any]) -> None:
+        self._steps: list[StepProgress] = []
+        super().__init__(run, exercise, saved, ())
+        run.terminal.on_command.append(self._on_command)
+        run.projections.objects.watch(lambda event, before, after: self._show_details())
+
+    @property
+    def current(self) -> StepProgress:
+        return self._steps[-1]
+
+    @property
+    def allowed(self) -> tuple[Any, ...]:
+        return (*AIDS, "faults", "repair", "images")
+
+    @property
+    def settles_ns(self) -> int:
+        return 0
+
+    def check(self) -> None:
+        if not self._steps:
+            self._enter()
+        step = self.current
+        step.update()
+        if step.state == "done" and step.step.id in self.goals:
+            self.goals[step.step.id].state = "met"
+        self.show()
+
+    def take(self, asked: StepRequest) -> None:
+        step = self.current
+        if not self.accepts(asked):
+            return
+        if asked.action == "predict":
+            step.chosen = asked.option
+        elif asked.action == "hint":
+            step.hints += 1
+        elif len(self._steps) < len(self.exercise.steps):
+            self._enter()
+        else:
+            self._pass()
+        self.check()
+
+    def accepts(self, asked: StepRequest) -> bool:
+        """False for a request that comes twice, or too early."""
+        step = self.current
+        options = step.step.question.options if step.step.question is not None else ()
+        fits = {
+            "next": step.state == "done", "hint": step.has_hint,
+            "predict": step.state == "asking" and asked.option < len(options),
+        }
+        return self.is_open and asked.number == step.number and fits[asked.action]
+
+    def _enter(self) -> None:
+        step, observer = self.exercise.steps[len(self._steps)], self.observer
+        observer.begin_step()
+        for name, expression in (each for action in step.do for each in (action.save or {}).items()):
+            with suppress(CelError):  # what uses the value says that it could not be checked
+                observer.saved[name] = observer.value(expression)
+        self._steps.append(StepProgress(step, observer, self._run.kernel.now_ns, next(reversed(self._steps), None)))
+        observer.last, observer.printed = self.current.last, self.current.printed
+
+    def _on_command(self, command: TypedCommand) -> None:
+        if command.is_of_person and self.is_open and self.current.state == "working":
+            self.current.commands.append(command)
+            command.on_change.append(lambda: self._check_if_open() if command.status is not None else None)
+
+    def show(self) -> None:
+        super().show()
+        self._run.store.touch(self._run.kernel.now_ns, f"chapter-step/{self.current.number}", self.current.record)
+        self._show_details()
+
+    def _show_details(self) -> None:
+        now_ns = self._run.kernel.now_ns
+        self._run.store.touch(now_ns, "details", lambda: details_of(self.performer, self.current.details))
+
+    def record(self) -> ExerciseRecord:
+        place = {"step": self.current.number, "steps": len(self.exercise.steps)}
+        return self._record(goals=()).model_copy(update=place)

@@ -1,0 +1,245 @@
+format: exercise/1
+id: yaml
+title: {en: YAML and desired state, ko: YAML과 원하는 상태}
+task:
+  en: Describe the shop in a file, and let the cluster make it true.
+  ko: 쇼핑몰을 파일에 적어 두면 클러스터가 그대로 만들어 줍니다.
+topic: workloads
+level: 1
+minutes: 14
+show: nodes
+start:
+  cluster: small
+  do:
+    - run: |
+        rm *.yaml; cat > shop.yaml <<EOF
+        apiVersion: v1
+        kind: Pod
+        metadata:
+          name: shop
+        spec:
+          containers:
+          - name: web
+            image: nginx:1.27
+        EOF
+steps:
+  - id: file
+    details: [image]
+    say:
+      en: |
+        A typed command is soon forgotten. So teams write each object into a file, which they can keep and share. Such
+        a file is a [[manifest|manifest]], and its format is [[yaml]].
+
+        YAML has three rules. A line `key: value` is a field. Indented lines belong to the key above them. A dash
+        begins an item of a list.
+      ko: |
+        입력한 명령은 금방 잊힙니다. 그래서 팀에서는 오브젝트를 파일에 적어 보관하고 공유합니다. 이런 파일을
+        [[manifest]]라고 하며 형식은 [[yaml]]입니다.
+
+        YAML의 규칙은 세 가지입니다. `key: value` 한 줄이 필드 하나입니다. 들여 쓴 줄은 위에 있는 키에 속합니다.
+        대시는 목록의 항목을 시작합니다.
+    task: {en: Read the shop's manifest., ko: 쇼핑몰의 매니페스트를 읽어 보세요.}
+    type: [cat shop.yaml]
+    until: "printed.contains('kind: Pod')"
+    accepts: [[less shop.yaml]]
+    then:
+      en: |
+        - `kind` says what it is, and `apiVersion` which version of that kind's fields the file uses.
+        - `metadata` has the object's name.
+        - [[spec]] says what you want: here a list with one container, named `web`.
+      ko: |
+        - `kind`는 오브젝트의 종류이고, `apiVersion`은 그 종류의 필드 형식 중 어느 버전을 쓰는지입니다.
+        - `metadata`에는 오브젝트의 이름이 있습니다.
+        - [[spec]]에는 원하는 내용을 적습니다. 여기서는 `web`이라는 컨테이너 하나가 든 목록입니다.
+  - id: apply
+    say:
+      en: The nodes are empty, because the cluster has not seen the file. `kubectl apply` sends it; `-f` names the file.
+      ko: 클러스터는 아직 파일을 보지 못했으므로 노드가 비어 있습니다. `kubectl apply`로 파일을 보냅니다. `-f` 뒤에 파일 이름을 씁니다.
+    task: {en: Apply the manifest., ko: 매니페스트를 적용하세요.}
+    type: [kubectl apply -f shop.yaml]
+    until: objects['pods/shop'].status.containerStatuses[0].ready
+    accepts: [[kubectl create -f shop.yaml], [cat shop.yaml | kubectl apply -f -]]
+  - id: again
+    say:
+      en: The shop runs, just as after `kubectl run`. The difference shows when you repeat the command.
+      ko: "`kubectl run`을 썼을 때처럼 쇼핑몰이 실행됩니다. 차이는 명령을 반복할 때 드러납니다."
+    question:
+      ask: {en: "You apply the same file again. What happens?", ko: "같은 파일을 다시 적용하면 어떻게 될까요?"}
+      options:
+        - text: {en: A second Pod starts, ko: 두 번째 Pod가 시작된다}
+          right: "!original['pods/shop']"
+          why:
+            en: The file does not say "start a Pod". It says that a Pod `shop` should exist, and one does.
+            ko: 파일의 뜻은 "Pod를 시작하라"가 아니라 "`shop` Pod가 있어야 한다"이고, 그 Pod는 이미 있습니다.
+        - text: {en: An error says that the Pod exists, ko: Pod가 이미 있다는 오류가 난다}
+          right: "!last.ok"
+          why:
+            en: "`kubectl run` would fail like that. `kubectl apply` compares the file with the object instead."
+            ko: "`kubectl run`이라면 그런 오류가 납니다. `kubectl apply`는 파일과 오브젝트를 비교합니다."
+        - text: {en: Nothing changes at all, ko: 아무것도 바뀌지 않는다}
+          right: last.ok && original['pods/shop']
+    task: {en: Apply the manifest once more., ko: 매니페스트를 한 번 더 적용하세요.}
+    type: [kubectl apply -f shop.yaml]
+    until: last.ok && last.output.matches('pod/shop (unchanged|configured)')
+    then:
+      en: |
+        A manifest describes a [[desired-state|desired state]]: how things should be, and not the steps to get there.
+        Kubernetes changes only what differs, so you can safely apply a file as often as you like.
+      ko: |
+        매니페스트에는 절차가 아니라 [[desired-state]], 곧 어떤 모습이어야 하는지를 적습니다. 쿠버네티스는 다른 부분만
+        바꾸므로 같은 파일을 몇 번 적용해도 안전합니다.
+  - id: status
+    say:
+      en: "`-o yaml` shows an object as the cluster has stored it. That is long, so page through it with less."
+      ko: "`-o yaml`은 클러스터에 저장된 그대로의 오브젝트를 보여 줍니다. 길기 때문에 less로 넘겨 가며 봅니다."
+    task:
+      en: Look for the line `status:`. Press Space for the next page, and `q` when you have found it.
+      ko: "`status:` 줄을 찾아보세요. Space로 넘기고, 찾았으면 `q`를 누르세요."
+    type: [kubectl get pod shop -o yaml | less]
+    until: printed.contains('podIP')
+    accepts: [[kubectl get pods -o yaml], [kubectl get pod shop -o json]]
+    then:
+      en: |
+        The cluster has filled your spec with default values, and has added the [[status|status]]. You write the spec:
+        what should be. Kubernetes writes the status: what is. It keeps working to make the two agree.
+      ko: |
+        클러스터가 spec에 기본값을 채우고 [[status]]를 덧붙였습니다. 어떠해야 하는지를 담은 spec은 사용자가 쓰고, 지금
+        어떤지를 담은 status는 쿠버네티스가 씁니다. 쿠버네티스는 둘이 일치하도록 계속 일합니다.
+  - id: edit
+    say:
+      en: |
+        There is a newer nginx, 1.28. To change a file, open it in the editor nano. Move with the arrow keys, or click.
+        Then use the buttons **Save** and **Quit** below the text.
+      ko: |
+        nginx의 새 버전 1.28이 나왔습니다. 파일은 nano 편집기로 수정합니다. 화살표 키나 클릭으로 이동해 고친 뒤, 아래의
+        **저장** 버튼과 **종료** 버튼을 누르세요.
+    question:
+      ask:
+        en: You write the new tag into the file, and save it. What does the Pod run then?
+        ko: 파일에 새 태그를 쓰고 저장합니다. 그러면 Pod는 무엇을 실행할까요?
+      options:
+        - text: {en: Still the old version, ko: 여전히 이전 버전}
+          right: objects['pods/shop'].spec.containers[0].image == 'nginx:1.27'
+        - text: {en: At once the new version, ko: 곧바로 새 버전}
+          right: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27'
+          why:
+            en: The cluster does not watch your files. It only knows what you have sent to the API server.
+            ko: 클러스터는 사용자의 파일을 지켜보지 않습니다. API 서버로 보낸 내용만 압니다.
+    task:
+      en: In the file, change `nginx:1.27` to `nginx:1.28`. Save, and quit the editor.
+      ko: 파일에서 `nginx:1.27`을 `nginx:1.28`로 바꾸세요. 저장하고 편집기를 종료하세요.
+    type: [nano shop.yaml]
+    until: home['shop.yaml'].matches('image. +.?nginx:1\\.28.?\\s')
+    solution: [sed -i s/1.27/1.28/ shop.yaml]
+    mistakes:
+      - when: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27'
+        say:
+          en: That changed the Pod, but the file still says 1.27, and would bring it back. Change the file too.
+          ko: Pod는 바뀌었지만 파일에는 아직 1.27이 있어서 적용하면 되돌아갑니다. 파일도 바꾸세요.
+        example: [kubectl set image pod/shop web=nginx:1.28]
+    then:
+      en: The picture still shows 1.27. So far only the file has changed.
+      ko: 그림에는 아직 1.27이 보입니다. 지금까지는 파일만 바뀌었습니다.
+  - id: update
+    say:
+      en: The file and the cluster now differ in one field.
+      ko: 이제 파일과 클러스터는 필드 하나가 다릅니다.
+    task: {en: Make the cluster follow the file., ko: 클러스터가 파일을 따르게 하세요.}
+    until: objects['pods/shop'].status.containerStatuses.all(each, each.ready && each.image.endsWith('nginx:1.28'))
+    hints:
+      - en: The command that created the Pod from the file also updates it.
+        ko: 파일로 Pod를 만들 때 쓴 명령이 Pod를 갱신하기도 합니다.
+    solution: [kubectl apply -f shop.yaml]
+    accepts: [[kubectl delete -f shop.yaml, kubectl apply -f shop.yaml]]
+    then:
+      en: |
+        kubectl answered `configured`, and the kubelet replaced the container. The image is one of the few fields that
+        can change in an existing Pod. For most others you delete the Pod, and apply the file again.
+      ko: |
+        kubectl이 `configured`라고 답했고 kubelet이 컨테이너를 교체했습니다. 이미지는 이미 있는 Pod에서 바꿀 수 있는
+        몇 안 되는 필드입니다. 다른 필드는 대부분 Pod를 삭제한 뒤 파일을 다시 적용해야 합니다.
+  - id: generate
+    say:
+      en: |
+        Nobody knows all fields by heart, so let kubectl write the first version of a manifest. With
+        `--dry-run=client` a command creates nothing, and `-o yaml` prints the object that it would have sent.
+      ko: |
+        모든 필드를 외우는 사람은 없습니다. 매니페스트의 초안은 kubectl에게 맡기세요. `--dry-run=client`를 붙이면 명령이
+        아무것도 만들지 않고, `-o yaml`을 붙이면 보내려던 오브젝트를 출력합니다.
+    task: {en: Print a manifest for a Pod `blog`., ko: "`blog` Pod의 매니페스트를 출력해 보세요."}
+    type: [kubectl run blog --image=nginx:1.28 --dry-run=client -o yaml]
+    until: >-
+      (printed.contains('name: blog') || home['blog.yaml'].contains('name: blog')) && !('pods/blog' in objects)
+    accepts: [[kubectl run blog --image=nginx:1.28 --dry-run=client -o yaml > blog.yaml]]
+    mistakes:
+      - when: "'pods/blog' in objects"
+        say:
+          en: Without `--dry-run=client` the Pod was really created. Press **Undo**, and add that option.
+          ko: "`--dry-run=client`가 없어서 Pod가 실제로 만들어졌습니다. **되돌리기**를 누르고 이 옵션을 붙이세요."
+        example: [kubectl run blog --image=nginx:1.28]
+    then:
+      en: |
+        No Pod was created. Add `> blog.yaml` to keep such a text in a file. To look up a field, use `kubectl explain`,
+        as in `kubectl explain pod.spec.containers.image`.
+      ko: |
+        Pod는 만들어지지 않았습니다. `> blog.yaml`을 덧붙이면 파일로 저장됩니다. 필드의 뜻은
+        `kubectl explain pod.spec.containers.image`처럼 `kubectl explain`으로 찾아봅니다.
+  - id: break
+    say:
+      en: "`kubectl delete` takes a file too. It deletes the objects that the file describes, and leaves the file."
+      ko: "`kubectl delete`에도 파일을 줄 수 있습니다. 파일에 적힌 오브젝트를 삭제하고 파일은 그대로 둡니다."
+    task: {en: Delete the shop by its manifest., ko: 매니페스트로 쇼핑몰을 삭제하세요.}
+    type: [kubectl delete -f FILE]
+    until: "!('pods/shop' in objects)"
+    solution: [kubectl delete -f shop.yaml]
+    accepts: [[kubectl delete pod shop]]
+    then:
+      en: That is no great loss, as long as you have the file.
+      ko: 파일만 있으면 언제든 다시 만들 수 있습니다.
+  - id: repair
+    do:
+      - run: |
+          cat > shop.yaml <<EOF
+          apiVersion: v1
+          kind: Pod
+          metadata:
+            name: shop
+          spec:
+            containers:
+            - name: web
+              imgae: nginx:1.28
+          EOF
+    begins: home['shop.yaml'].contains('imgae')
+    say:
+      en: Unfortunately a colleague has just edited `shop.yaml`, and has made a mistake.
+      ko: 그런데 방금 동료가 `shop.yaml`을 편집하다가 실수를 했습니다.
+    task:
+      en: Bring the shop back from its manifest. The error message tells you what to correct.
+      ko: 매니페스트로 쇼핑몰을 되살리세요. 무엇을 고쳐야 하는지는 오류 메시지에 나옵니다.
+    until: objects['pods/shop'].status.containerStatuses[0].ready && !home['shop.yaml'].contains('imgae')
+    hints:
+      - en: Apply the file, and read the end of the error. It names a field by its path, from `spec` downwards.
+        ko: 파일을 적용하고 오류의 끝부분을 읽으세요. `spec`부터 이어지는 경로로 필드를 알려 줍니다.
+      - en: The key `imgae` should be `image`. Correct it with `nano shop.yaml`, and apply the file again.
+        ko: "`imgae` 키는 `image`여야 합니다. `nano shop.yaml`로 고친 뒤 파일을 다시 적용하세요."
+    solution: [sed -i s/imgae/image/ shop.yaml, kubectl apply -f shop.yaml]
+    mistakes:
+      - when: "'pods/shop' in objects && home['shop.yaml'].contains('imgae')"
+        say:
+          en: A Pod `shop` exists, but the file is still broken for the next person. Correct the file too.
+          ko: "`shop` Pod는 생겼지만 파일은 여전히 잘못되어 있습니다. 파일도 고치세요."
+        example: [kubectl run shop --image=nginx:1.28]
+    then:
+      en: The API server checks the fields of a manifest before it stores it. A refused file changes nothing.
+      ko: API 서버는 매니페스트를 저장하기 전에 필드를 검사합니다. 거부된 오브젝트는 아무것도 바꾸지 않습니다.
+debrief:
+  en: |
+    - A manifest describes the desired state of an object, in YAML.
+    - `kubectl apply -f` creates the object or updates it. Repeating it does no harm.
+    - You write the spec, and Kubernetes reports in the status.
+    - `--dry-run=client -o yaml` writes a manifest for you.
+  ko: |
+    - 매니페스트는 오브젝트의 원하는 상태를 YAML로 적은 것입니다.
+    - `kubectl apply -f`는 오브젝트를 만들거나 갱신합니다. 반복해도 문제가 없습니다.
+    - spec은 사용자가 쓰고, status는 쿠버네티스가 보고합니다.
+    - `--dry-run=client -o yaml`로 매니페스트의 초안을 얻을 수 있습니다.

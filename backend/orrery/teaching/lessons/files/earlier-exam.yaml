@@ -1,0 +1,27 @@
+# The practice exam of earlier releases. It cannot be begun; their sittings and hand-ins need its tasks.
+format: lesson/1
+exam: true
+title: {en: Practice exam, ko: 모의시험}
+text:
+  en: Sixteen tasks in two hours, weighted like the CKA exam.
+  ko: CKA 시험과 같은 비중으로 구성한 16개 과제를 두 시간 안에 풉니다.
+parts:
+  - title: {en: All tasks, ko: 전체 과제}
+    minutes: 120
+    steps:
+      - exercise: bad-rollout
+      - exercise: service-without-endpoints
+      - exercise: least-privilege
+      - exercise: broken-kubelet
+      - exercise: pending-claim
+      - exercise: etcd-restore
+      - exercise: network-policy
+      - exercise: crash-loop
+      - exercise: broken-scheduler
+      - exercise: blocked-drain
+      - exercise: survive-a-node
+      - exercise: ingress-routes
+      - exercise: api-server-down
+      - exercise: rescue-a-volume
+      - exercise: stuck-namespace
+      - exercise: upgrade

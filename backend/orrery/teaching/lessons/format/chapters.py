@@ -1,0 +1,97 @@
+"""The keys of a chapter's steps, and of a glossary."""
+
+from typing import Annotated, Self
+
+from pydantic import Field, model_validator
+
+from orrery.kernel import localized
+from orrery.records.exercises import PodDetail, TaskPicture
+from orrery.teaching.lessons.format.basics import Actions, Expression, Id, Keys, Sentences, Text, in_both
+
+MOST_CHAPTER_STEPS = 40
+LONGEST_SKETCH = 200
+
+Lines = Annotated[tuple[Sentences, ...], Field(max_length=10)]
+_OF_A_TASK = ("begins", "question", "type", "found", "hints", "solution", "accepts", "mistakes", "then")
+
+
+class ChapterOption(Keys):
+    text: Text
+    right: Expression = Field(description="The condition under which this option is right, when the task is done.")
+    why: Text | None = Field(None, description="Shown if the student has chosen it, and it is wrong.")
+
+
+class ChapterQuestion(Keys):
+    """A prediction. The student answers before the task is shown, and the run gives the answer."""
+
+    ask: Text
+    options: tuple[ChapterOption, ...] = Field(min_length=2, max_length=4)
+
+
+class UsualMistake(Keys):
+    when: Expression = Field(description="It is answered while this is true.")
+    say: Text
+    example: Lines = Field(min_length=1, description="Commands that make this mistake, for the check.")
+
+
+class ChapterStep(Keys):
+    """A text to read. With `task` and `until` it waits for the student."""
+
+    id: Id
+    say: Text
+    show: TaskPicture | None = Field(None, description="The picture, from this step on.")
+    details: tuple[PodDetail, ...] | None = Field(None, description="What the picture says from this step on.")
+    do: Actions = Field((), description="Begun when the student reaches the step. Nothing waits for their end.")
+    begins: Expression | None = Field(None, description="Question and task appear when this has become true.")
+    question: ChapterQuestion | None = None
+    task: Text | None = None
+    type: Lines = Field((), description="Commands that are shown with the task. They may have a gap, such as NAME.")
+    until: Expression | None = Field(None, description="The task is done when this is true.")
+    found: Text | None = Field(None, description="What is the case now, with ${{ … }} for values.")
+    hints: tuple[Text, ...] = Field((), max_length=5)
+    solution: Lines = Field((), description="The last hint. Without it, `type` is the solution.")
+    accepts: tuple[Lines, ...] = Field((), max_length=10, description="Other commands that must do, for the check.")
+    mistakes: tuple[UsualMistake, ...] = Field((), max_length=10)
+    then: Text | None = Field(None, description="Shown when the task is done.")
+
+    @model_validator(mode="after")
+    def _has_task_or_none(self) -> Self:
+        if (self.task is None) != (self.until is None):
+            raise ValueError(localized("'task' and 'until' need each other", "'task'와 'until'은 함께 써야 합니다"))
+        if self.task is None and (keys := [key for key in _OF_A_TASK if getattr(self, key)]):
+            raise ValueError(localized("'{key}' needs a 'task'", "'{key}' 키에는 'task'가 필요합니다", key=keys[0]))
+        if any(action.wait is not None or action.expect is not None for action in self.do):
+            raise ValueError(localized(
+                "a step of a chapter cannot wait in 'do': write the condition in 'begins'",
+                "장의 단계는 'do'에서 기다릴 수 없습니다. 조건은 'begins'에 쓰세요",
+            ))
+        if sum(action.run is not None for action in self.do) > 1:
+            raise ValueError(localized(
+                "a step of a chapter has one 'run': join its commands with ;",
+                "장의 단계에는 'run'을 하나만 쓸 수 있습니다. 명령을 ;로 이으세요",
+            ))
+        return self
+
+    @property
+    def commands(self) -> tuple[str, ...]:
+        """Those that do the task. There are none if the student only has to watch."""
+        return self.solution or self.type
+
+
+class GlossaryTerm(Keys):
+    """A term. A chapter's text links to it as [[ID]], or as [[ID|other words]]."""
+
+    id: Id
+    name: Text
+    text: Text
+    sketch: Text | None = Field(None, description="Boxes and arrows: Service > node(*Pod, *Pod). * marks the term.")
+
+    @model_validator(mode="after")
+    def _has_small_sketch(self) -> Self:
+        both = in_both(self.sketch)
+        if any(len(each) > LONGEST_SKETCH or each.count("(") != each.count(")") for each in (both.en, both.ko)):
+            raise ValueError(localized(
+                "a sketch has at most {most} characters, and closes each of its parentheses",
+                "스케치는 {most}자까지이고 괄호는 짝이 맞아야 합니다", most=LONGEST_SKETCH,
+            ))
+        return self

@@ -1,0 +1,63 @@
+"""What a typed command has printed and changed. Exercises read it; it has no effect on the simulation."""
+
+from collections.abc import Callable
+
+from orrery.terminal.machine_files import MachineFiles
+
+KEPT_OUTPUT = 64 << 10  # characters, from the end
+MOST_FILES = 100  # a command that writes more counts as a change
+
+
+class TypedCommand:
+    """`status`: None while it runs. `is_of_person`: it was typed in a page. `succeeded`: the programs that have ended
+    with 0. `on_change` is called when one of them, or the command, has ended."""
+
+    def __init__(self, session: int, line: str, *, is_of_person: bool) -> None:
+        self.session, self.line, self.is_of_person = session, line, is_of_person
+        self.status: int | None = None
+        self.succeeded: dict[str, None] = {}
+        self.on_change: list[Callable[[], object]] = []
+        self._output: list[str] = []
+        self._size = 0
+        self._before: dict[tuple[str, str], tuple[MachineFiles, object]] = {}  # by host and path
+
+    @property
+    def output(self) -> str:
+        self._output = ["".join(self._output)[-KEPT_OUTPUT:]]
+        return self._output[0]
+
+    @property
+    def has_changed_files(self) -> bool:
+        changed = (_state_of(files, path) != before for (_, path), (files, before) in self._before.items())
+        return len(self._before) >= MOST_FILES or any(changed)
+
+    def note_output(self, text: str) -> None:
+        self._output.append(text)
+        self._size += len(text)
+        if self._size > 2 * KEPT_OUTPUT:
+            self._size = len(self.output)
+
+    def note_writing(self, files: MachineFiles, path: str) -> None:
+        """A file is about to be changed."""
+        if (files.host.name, path) not in self._before and len(self._before) < MOST_FILES and path[:5] != "/dev/":
+            self._before[files.host.name, path] = (files, _state_of(files, path))
+
+    def note_success(self, program: str) -> None:
+        if program not in self.succeeded and len(self.succeeded) < MOST_FILES:
+            self.succeeded[program] = None
+            self._tell()
+
+    def end(self, status: int) -> None:
+        self.status = status
+        self._tell()
+        self._before.clear()
+
+    def _tell(self) -> None:
+        for listener in self.on_change:
+            listener()
+
+
+def _state_of(files: MachineFiles, path: str) -> object:
+    if not files.exists(path):
+        return None
+    return files.access(path), files.target(path), files.is_folder(path) or files.kept(path) or files.size(path)

@@ -1,0 +1,18 @@
+/** Ends what would follow a student from a lesson or a scene into an exercise. */
+import { attempt } from '../actions/actions';
+import { teaching } from '../actions/teaching.svelte';
+import { presentation } from '../settings/presentation.svelte';
+import { faultPanel } from '../state/panel.svelte';
+import { toasts } from '../state/toasts.svelte';
+import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
+
+/** A lesson goes on if the exercise is its step, or if a class follows it. */
+export function leaveLessonFor(exercise: string): void {
+  faultPanel.open = false;
+  toasts.unwatch();
+  if (sixteenMessages.on) sixteenMessages.close();
+  const { playing, own, leads } = teaching;
+  if (!playing || !leads || playing.exercise === exercise) return;
+  presentation.set(false);
+  if (own || playing.alone) void attempt(teaching.request({ action: 'end' }));
+}

@@ -1,0 +1,69 @@
+<!-- The live picture beside a task. What the last change has added is marked, and what it has removed stays crossed out. -->
+<script lang="ts">
+  import Icon from '../../parts/Icon.svelte';
+  import FigureView from '../../pictures/figure/FigureView.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { t } from '../../text/index.svelte';
+  import type { ExerciseRecord, Graph } from '../../wire';
+  import ApplicationsView from '../applications/ApplicationsView.svelte';
+  import OverviewView from '../overview/OverviewView.svelte';
+  import { withDetails } from './details';
+  import { nodesGraph } from './nodes';
+
+  type Picture = NonNullable<ExerciseRecord['show']>;
+  const { suited, changedNs, isChapter, withCpu = false }: { suited: Picture; changedNs: number; isChapter: boolean; withCpu?: boolean } = $props();
+  const ICONS = { applications: 'applications', nodes: 'node', overview: 'overview', machines: 'stage' } as const;
+  const WORDS = { applications: 'view.applications', nodes: 'workspace.nodes', overview: 'view.overview', machines: 'view.stage' } as const;
+  const PICTURES = Object.keys(ICONS) as Picture[];
+  /** The student's choice lasts until the task suits another picture. */
+  let shown = $derived(suited);
+  const details = $derived(store.table('details').get('details'));
+  const decorate = (graph: Graph) => withDetails(graph, store.table('pod'), details);
+  const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);
+  // Records change all the time, but seldom in what is drawn here.
+  const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], before }, withCpu))) : '');
+</script>
+
+<section class="task-picture flex grow min-h-0" class:upright={settings.upright} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
+  <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' || shown === 'nodes'}>
+    {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter }} />
+    {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.3} />
+    {:else if shown === 'overview'}<OverviewView />
+    {:else}{#await import('../../pictures/stage/Stage.svelte') then { default: Stage }}<Stage />{/await}{/if}
+  </div>
+  <div class="choice flex gap-4 pad-4-8 rigid" role="group" aria-label={t('picture.switch')}>
+    {#each PICTURES as each (each)}
+      <button class="button" aria-pressed={shown === each} aria-label={t(WORDS[each])} title={t(WORDS[each])} data-testid="task-picture-{each}" onmousedown={(event) => event.preventDefault()} onclick={() => (shown = each)}><Icon name={ICONS[each]} size={1.2} /></button>
+    {/each}
+  </div>
+</section>
+
+<style>
+  .choice,
+  .upright {
+    flex-direction: column;
+  }
+
+  .upright .choice {
+    flex-direction: row;
+    justify-content: center;
+  }
+
+  .choice button {
+    padding: 0 var(--space-8);
+  }
+
+  /* The picture is wide and low, so a Pod's words stand in rows. */
+  .compact :global(.fig-box[data-thing^='pod:']) {
+    flex-flow: row wrap;
+    justify-content: center;
+    gap: 0 0.7em;
+    max-width: 23em;
+    padding-block: 0.2em;
+  }
+
+  .compact :global(.fig-box[data-thing^='pod:'] .fig-title) {
+    font-size: 1em;
+  }
+</style>
