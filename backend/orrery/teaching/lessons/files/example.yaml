@@ -12,6 +12,7 @@ parts:
         say: A Deployment runs three Pods.
         show: applications
         notes: Only the presenter sees these notes.
+        explanation: Replicas are identical Pods that share the work.   # for students who study alone
 
       # The class votes first. Then the actions run, and the run decides which option is right.
       - question:

@@ -21,6 +21,13 @@ parts:
       ko: >-
         지난 시간에는 오케스트레이션이 왜 필요한지 봤고, 오늘은 그 내부를 봅니다. 이 그림이 오늘의 지도입니다. 여섯 부 모두 이
         그림으로 시작하고, 그 부에서 다루지 않는 것은 흐리게 표시됩니다.
+    explanation:
+      en: >-
+        So far you have used a cluster from the outside. This lesson looks inside: which programs make up Kubernetes,
+        and how they work together. Each of the six parts begins with this map.
+      ko: >-
+        지금까지는 클러스터를 밖에서 사용했습니다. 이번에는 Kubernetes가 어떤 프로그램으로 이루어지고 서로 어떻게
+        협력하는지 내부를 살펴봅니다. 여섯 부 모두 이 지도로 시작합니다.
   steps:
   - start: *web
     say:
@@ -34,6 +41,13 @@ parts:
         화면은 슬라이드가 아니라 실행 중인
         클러스터입니다. 위는 컨트롤 플레인 세 대, 아래는 워커 네 대입니다. 한 시간 동안 이어지는 질문은 하나입니다.
         어느 한 부분이 죽으면 무엇이 계속 동작할까요?
+    explanation:
+      en: >-
+        The control plane is the set of programs that manage the cluster; here it has three machines. The four workers
+        are the nodes for your applications. Keep one question in mind: what still works when a component fails?
+      ko: >-
+        컨트롤 플레인은 클러스터를 관리하는 프로그램들이며, 여기서는 머신 세 대에서 실행됩니다. 워커 네 대는
+        애플리케이션을 위한 노드입니다. 컴포넌트 하나가 죽으면 무엇이 계속 동작할지 생각하며 읽어 보세요.
   - do:
     - scale: {name: web, replicas: 4}
     - wait: apps.web.ready == 4
@@ -48,6 +62,13 @@ parts:
       ko: >-
         화살표는 아직 설명하지 않습니다. 거의 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다. 두 상자가 직접 통신하면 어떻게 될지
         학생들의 생각을 받아 칠판에 적어 두고, 세 번째 부분에서 다시 봅니다.
+    explanation:
+      en: >-
+        The API server is the program that answers kubectl, and the other components are its clients too. Each arrow is
+        a message caused by scaling from three Pods to four. Part 3 follows such messages one by one.
+      ko: >-
+        API 서버는 kubectl의 요청에 응답하는 프로그램이고, 다른 컴포넌트도 그 클라이언트입니다. 화살표는 Pod를 셋에서
+        넷으로 늘릴 때 오간 메시지입니다. 3부에서 이런 메시지를 하나씩 따라갑니다.
   - do: [run: kubectl create configmap goal --from-literal=number=3]
     say:
       en: "Goal 3: where the state lives. The leader of etcd copies every write to its followers."
@@ -65,6 +86,13 @@ parts:
         다른 컴포넌트는 버리고 다시 시작해도 되지만 etcd는 그럴 수 없습니다. 머신 한 대의 Docker는 같은 정보를 어디에
         두는지, 그 머신이 죽으면 어떻게 되는지 물어봅니다. 이제 I를 눌러 모두 휴대폰으로 접속하게 합니다. 투표는 익명이고
         채점하지 않는다고 알려 줍니다. 틀려 봐야 답이 기억에 남습니다.
+    explanation:
+      en: >-
+        etcd is the cluster's database: it holds what should run, where it runs, and every Secret. It runs as several
+        copies, called members. One member, the leader, puts the writes in order, and the others follow it.
+      ko: >-
+        etcd는 클러스터의 데이터베이스로, 무엇을 어디서 실행할지와 모든 Secret을 저장합니다. 여러 개를 함께 실행하며
+        각각을 멤버라고 합니다. 리더인 멤버가 쓰기의 순서를 정하고, 나머지 팔로워는 이를 따릅니다.
   - question:
       ask:
         en: We will cut the power of all three control-plane machines. What happens to the Pods?
@@ -109,6 +137,13 @@ parts:
         컨트롤 플레인은 결정하고 워커는 실행합니다. 컨트롤 플레인이 없으면 새 일은 없지만 하던 일도 멈추지 않습니다. 운영자가
         무엇을 가장 먼저 알아챌지 물어봅니다. kubectl이 응답하지 않고 배포도 확장도 안 되지만, 클러스터 DNS가 워커에
         있으면 고객은 모릅니다. 수업 끝에는 모든 컴포넌트에 대해 같은 질문에 답해 봅니다.
+    explanation:
+      en: >-
+        The control plane decides, and the workers run the containers. Without it you cannot deploy or scale, but what
+        already runs does not stop. Your users may notice nothing, as long as cluster DNS runs on a worker.
+      ko: >-
+        컨트롤 플레인은 결정하고, 컨테이너는 워커가 실행합니다. 컨트롤 플레인이 없으면 배포도 확장도 할 수 없지만 실행
+        중인 것은 멈추지 않습니다. 클러스터 DNS가 워커에 있다면 사용자는 장애를 모를 수도 있습니다.
   summary:
   - en: The control plane decides, and the workers run the Pods.
     ko: 컨트롤 플레인은 결정하고, 워커는 Pod를 실행합니다.
@@ -129,6 +164,13 @@ parts:
         This part is about who does what. etcd is only a store for now: part 4 opens it.
       ko: >-
         이번에는 어느 컴포넌트가 무슨 일을 하는지 봅니다. etcd는 일단 저장소로만 보고, 내부는 4부에서 다룹니다.
+    explanation:
+      en: >-
+        Kubernetes is several small programs, each with one job. This part starts them one at a time, so that you can
+        see what each adds. For now, think of etcd only as a store; part 4 looks inside it.
+      ko: >-
+        Kubernetes는 역할이 하나씩인 여러 프로그램으로 이루어집니다. 이번에는 이들을 하나씩 켜면서 각각 무슨 일을 하는지
+        봅니다. etcd는 일단 저장소로만 보고, 내부는 4부에서 다룹니다.
   steps:
   - start:
       do:
@@ -153,6 +195,14 @@ parts:
         유일한 입구입니다. Core, Apps, Networking,
         Storage, RBAC 그룹의 REST API를 제공하고 CRD로 확장됩니다. 누가 요청했는지, 권한이 있는지, 오브젝트가 올바른지
         검사합니다. 상태를 갖지 않으므로 로드 밸런서 뒤에 여러 대를 둘 수 있습니다.
+    explanation:
+      en: >-
+        The API server is the entrance to the cluster: an HTTP API for creating, reading, changing and deleting objects.
+        It checks who asks, whether they may, and whether the object is valid. The components that act on objects are
+        stopped for now.
+      ko: >-
+        API 서버는 클러스터의 입구로, 오브젝트를 생성, 조회, 수정, 삭제하는 HTTP API를 제공합니다. 누가 요청했는지,
+        권한이 있는지, 오브젝트가 올바른지 검사합니다. 오브젝트를 보고 동작하는 컴포넌트는 아직 멈춰 있습니다.
   - do: [run: kubectl create deployment web --image=nginx:1.27 --replicas=3, wait: 1s, expect: size(apps.web.pods) == 0]
     say:
       en: etcd stores what we ask for. The Deployment is written there, and nothing else happens.
@@ -167,6 +217,13 @@ parts:
       ko: >-
         etcd는 분산 키-값 저장소이고 API 서버만 etcd와 통신합니다. kubectl은 "created"라고 했지만 Pod는 하나도 없습니다.
         Kubernetes는 선언적입니다. 원하는 상태를 저장했을 뿐입니다. 그럼 누가 실현할지 물어봅니다.
+    explanation:
+      en: >-
+        kubectl said "created", yet there is no Pod. Kubernetes is declarative: you store the state that you want, and
+        other components make it real. Of all components, only the API server talks to etcd.
+      ko: >-
+        kubectl은 "created"라고 했지만 Pod는 없습니다. Kubernetes는 선언적이어서, 원하는 상태를 저장해 두면 다른
+        컴포넌트가 그것을 실현합니다. 컴포넌트 중 etcd와 통신하는 것은 API 서버뿐입니다.
   - do: [{fault: resume-process, component: "*/kube-controller-manager"}, wait: apps.web.pending == 3]
     say:
       en: The controller manager sees the Deployment, and creates three Pods. They have no node yet.
@@ -182,6 +239,14 @@ parts:
         컨트롤러 매니저 안에는 Deployment, ReplicaSet, Node, Job, Namespace, 볼륨 등 많은 컨트롤러가 있습니다. 각각 원하는
         상태와 실제 상태를 비교해 조정합니다. 방금은 Deployment 컨트롤러가 ReplicaSet을, ReplicaSet 컨트롤러가 Pod를
         만들었습니다. Pod는 아직 오브젝트일 뿐입니다.
+    explanation:
+      en: >-
+        A controller works toward the desired state of one kind of object, and the controller manager runs many of them.
+        One made a ReplicaSet for the Deployment, and another made the ReplicaSet's Pods. So far these Pods are only
+        records in etcd.
+      ko: >-
+        컨트롤러는 한 종류의 오브젝트를 원하는 상태로 맞추며, 컨트롤러 매니저는 이런 컨트롤러를 여럿 실행합니다. 하나가
+        Deployment의 ReplicaSet을, 다른 하나가 그 Pod를 만들었습니다. Pod는 아직 etcd의 기록일 뿐입니다.
   - question:
       ask:
         en: Three Pods have no node. What does the scheduler do with them once we start it?
@@ -215,6 +280,13 @@ parts:
         스케줄링의 결과는 API 서버를 통해 기록하는 spec.nodeName 필드 하나가 전부입니다. 결정과 실행을 왜 나눴을지
         물어봅니다. 스케줄러는 모든 노드를 봐야 하지만 컨테이너 시작은 노드 하나의 일입니다. 결과가 필드 하나뿐이므로 커스텀
         스케줄러를 만들 수도 있고 필드를 직접 지정할 수도 있습니다.
+    explanation:
+      en: >-
+        To bind a Pod is to set one field, spec.nodeName, through the API server. Choosing a node needs a view of the
+        whole cluster. Starting containers needs only one node, so it is left to the kubelet, the agent on each node.
+      ko: >-
+        바인딩은 API 서버를 통해 spec.nodeName 필드 하나를 채우는 일입니다. 노드를 고르려면 클러스터 전체를 봐야 합니다.
+        컨테이너 시작은 노드 하나의 일이므로 각 노드의 에이전트인 kubelet이 맡습니다.
   - do: [{fault: resume-process, component: "worker-*/kubelet"}, wait: apps.web.ready == 3]
     say:
       en: Each kubelet sees its Pods, has the runtime start them, and reports that they run.
@@ -228,6 +300,14 @@ parts:
       ko: >-
         kubelet은 노드의 에이전트입니다. containerd나 CRI-O 같은 런타임과 CRI로 통신하고, 런타임이 이미지를 받습니다.
         네트워크는 CNI, 볼륨은 CSI가 맡습니다. 헬스 체크도 kubelet이 수행합니다.
+    explanation:
+      en: >-
+        The container runtime, such as containerd or CRI-O, is the program that pulls images and runs containers. The
+        kubelet calls it through a standard API, the Container Runtime Interface (CRI). Only now does your application
+        really run.
+      ko: >-
+        컨테이너 런타임은 containerd나 CRI-O처럼 이미지를 받아 컨테이너를 실행하는 프로그램입니다. kubelet은 표준 API인
+        컨테이너 런타임 인터페이스(CRI)로 런타임을 호출합니다. 이제야 애플리케이션이 실제로 실행됩니다.
   - do: [run: kubectl expose deployment web --port=80, wait: 2s]
     say:
       en: kube-proxy writes rules on its node. They spread one address over the three Pods.
@@ -241,6 +321,13 @@ parts:
       ko: >-
         Pod는 계속 바뀌므로 클라이언트는 서비스의 가상 IP를 씁니다. kube-proxy는 그 주소에 대한 iptables, nftables, IPVS
         규칙 중 하나를 씁니다. '규칙을 쓴다'는 점을 기억해 둡니다.
+    explanation:
+      en: >-
+        Pods come and go, so clients use the Service's stable, virtual address. kube-proxy runs on every node, and turns
+        each Service and its ready Pods into network rules, with Linux features such as iptables or nftables.
+      ko: >-
+        Pod는 계속 바뀌므로 클라이언트는 서비스의 고정된 가상 IP를 씁니다. kube-proxy는 모든 노드에서 실행되며, 서비스와
+        준비된 Pod의 목록을 iptables나 nftables 같은 리눅스의 네트워크 규칙으로 바꿉니다.
   - do: [wait: 1s]
     say:
       en: Add-ons such as DNS are ordinary Pods.
@@ -250,6 +337,13 @@ parts:
     notes:
       en: DNS, the dashboard and monitoring are not part of the core. They are scheduled and restarted like any application.
       ko: DNS, 대시보드, 모니터링은 핵심 컴포넌트가 아니며 다른 애플리케이션처럼 스케줄링되고 재시작됩니다.
+    explanation:
+      en: >-
+        An add-on provides a cluster feature that is not part of the core, such as monitoring or the DNS that resolves
+        Service names. It is scheduled and restarted like your own applications, so you debug it with the same commands.
+      ko: >-
+        애드온은 모니터링이나 서비스 이름을 찾아 주는 DNS처럼 핵심 컴포넌트에 없는 기능을 제공합니다. 일반
+        애플리케이션처럼 스케줄링되고 재시작되므로 문제도 같은 명령으로 조사합니다.
   - say:
       en: "That is the whole cluster: a control plane above, and workers below."
       ko: 여기까지가 클러스터의 전체 구조입니다. 위는 컨트롤 플레인, 아래는 워커입니다.
@@ -262,6 +356,14 @@ parts:
         kubectl부터 컨테이너까지의 순서를 되짚습니다. 다섯 명이 차례로 다음 컴포넌트와 그것이 기록하는 내용을 말하게 합니다.
         이제 컨트롤러 매니저,
         워커, 스케줄러를 차례로 자세히 봅니다.
+    explanation:
+      en: >-
+        The chain is always the same: the API server stores your Deployment in etcd, controllers create Pods, the
+        scheduler picks nodes, and kubelets have the containers started. If an application does not start, look for the
+        first missing step.
+      ko: >-
+        순서는 늘 같습니다. API 서버가 Deployment를 etcd에 저장하고, 컨트롤러가 Pod를 만들고, 스케줄러가 노드를 고르고,
+        kubelet이 컨테이너를 시작합니다. 애플리케이션이 뜨지 않으면 어느 단계에서 멈췄는지부터 찾습니다.
   - question:
       ask:
         en: We will delete one of these three Pods. What is there ten seconds later?
@@ -298,6 +400,14 @@ parts:
         이벤트는 컨트롤러를 깨울 뿐이고, 컨트롤러는 Pod의 개수를 셉니다. 그래서 이벤트를 놓쳤거나 재시작한 뒤에도 올바르게
         동작합니다. Pod가 네 개라면 어떻게 할지 물어봅니다. Deployment 롤아웃, Job 실행, 가비지 컬렉션도 원하는
         상태만 다를 뿐 같은 루프입니다.
+    explanation:
+      en: >-
+        This is a control loop: observe, compare with the desired state, act, and repeat. Self-healing is nothing more
+        than that. The controller counts the Pods each time, so it does the right thing even after it has missed a
+        change or was restarted.
+      ko: >-
+        관찰하고, 원하는 상태와 비교하고, 조정하기를 반복하는 것이 제어 루프이며, 자가 치유는 그 결과입니다. 컨트롤러는
+        매번 Pod의 개수를 세므로 변경을 놓쳤거나 재시작한 뒤에도 올바르게 동작합니다.
   - question:
       ask:
         en: kube-proxy crashes on every node. Do requests to the Service still arrive?
@@ -333,6 +443,14 @@ parts:
         컨트롤 플레인과 같은 패턴입니다. 이미 설정된 것은 계속 동작하지만 갱신은 되지 않습니다. 이 장애가 언제 드러날지
         물어봅니다. 다음 롤아웃 때, 규칙이 사라진 Pod를 가리키면서 드러납니다. '모두 실패한다'의 브랜치에서 볼 수 있습니다.
         예전 userspace 모드에서는 패킷이 실제로 kube-proxy를 지났고, 이름도 거기서 왔습니다.
+    explanation:
+      en: >-
+        Despite its name, kube-proxy does not carry the traffic: it only configures the Linux kernel. Without it the
+        rules stay, but are no longer updated. You would notice at the next rollout, when they point to Pods that are
+        gone.
+      ko: >-
+        이름과 달리 kube-proxy는 트래픽을 직접 전달하지 않고 리눅스 커널을 설정할 뿐입니다. kube-proxy가 없으면 규칙은
+        남지만 갱신되지 않습니다. 다음 롤아웃 때 규칙이 사라진 Pod를 가리키면서 장애가 드러납니다.
   - scene: pod-life
     captions: [1, 2, 3]
     notes:
@@ -356,6 +474,26 @@ parts:
       ko: >-
         단위가 컨테이너가 아니라 Pod인 이유입니다. 네트워크는 샌드박스가 갖고 있으므로 컨테이너끼리는 localhost로 통신하고,
         컨테이너가 재시작되어도 주소는 그대로입니다.
+    explanation:
+    - en: >-
+        A sandbox is the isolated environment that the containers of a Pod share. The runtime creates it, and calls a
+        network plugin through the Container Network Interface (CNI). Thanks to CRI and CNI, a cluster can choose its
+        runtime and its network.
+      ko: >-
+        샌드박스는 한 Pod의 컨테이너들이 함께 쓰는 격리된 환경입니다. 런타임이 샌드박스를 만들고 컨테이너 네트워크
+        인터페이스(CNI)로 네트워크 플러그인을 호출합니다. CRI와 CNI 덕분에 런타임과 네트워크를 골라 쓸 수 있습니다.
+    - en: >-
+        An init container prepares the Pod: it may wait for a database, or fetch a configuration. The kubelet keeps this
+        order, so the application can rely on the preparation being done.
+      ko: >-
+        초기화 컨테이너는 데이터베이스를 기다리거나 설정을 받아 오는 등의 준비 작업을 합니다. kubelet이 이 순서를
+        지키므로 애플리케이션은 준비가 끝났다고 믿고 시작할 수 있습니다.
+    - en: >-
+        This is why Kubernetes runs Pods and not single containers. The network belongs to the sandbox, so the
+        containers reach each other at localhost, and a restarted container keeps the address.
+      ko: >-
+        Kubernetes의 실행 단위가 컨테이너가 아니라 Pod인 이유입니다. 네트워크는 샌드박스의 것이므로 컨테이너끼리는
+        localhost로 통신하고, 컨테이너가 재시작되어도 주소는 그대로입니다.
   - start:
       do:
       - apply: &probed
@@ -411,6 +549,15 @@ parts:
         헬스 체크는 노드의 kubelet이 하므로 컨트롤 플레인이 없어도 계속됩니다. 준비성 프로브는 트래픽을 받아도 되는지를, 활성
         프로브는 재시작해야 하는지를 묻습니다. 데이터베이스 연결은 어느 쪽에서 검사해야 할지 물어봅니다. 활성 프로브로 검사하면
         데이터베이스 장애 한 번에 모든 Pod의 컨테이너가 재시작됩니다.
+    explanation:
+      en: >-
+        The kubelet runs the probes on its own node. Readiness decides whether a Pod gets traffic, and liveness whether
+        a container is restarted. So do not check a database in a liveness probe: its outage would restart every
+        container that uses it.
+      ko: >-
+        프로브는 각 노드의 kubelet이 실행합니다. 준비성 프로브는 트래픽을 받을지를, 활성 프로브는 재시작할지를
+        결정합니다. 활성 프로브로 데이터베이스를 검사하면 데이터베이스 장애 한 번에 이를 쓰는 컨테이너가 모두
+        재시작됩니다.
   - scene: scheduler-decision
     captions: [2, 4]
     notes:
@@ -428,6 +575,19 @@ parts:
       ko: >-
         이어서 남은 노드에 점수를 매기고, 최고점 노드를 골라 API 서버에 바인딩을 보냅니다. 필수 규칙은 필터이고 선호 규칙은
         점수입니다. 더 좋은 노드가 생기면 Pod가 옮겨 가는지 물어봅니다. 옮겨 가지 않습니다.
+    explanation:
+    - en: >-
+        A request is the CPU or memory that a Pod reserves. A node is ruled out if it has too little left, is cordoned
+        (closed to new Pods), or has a taint (a mark that keeps Pods away). If no node passes, the Pod stays Pending.
+      ko: >-
+        요청량은 Pod가 예약하는 CPU나 메모리의 양입니다. 남은 양이 부족하거나, cordon(새 Pod 배치 금지)되었거나,
+        테인트(Pod를 막는 표시)가 있는 노드는 제외됩니다. 통과한 노드가 없으면 Pod는 Pending으로 남습니다.
+    - en: >-
+        Each plugin of the scheduler rates one thing, such as the room left on a node. Filters say where a Pod can run,
+        and scores where it runs best. The choice is made once: the Pod does not move when a better node appears.
+      ko: >-
+        스케줄러의 플러그인은 노드의 여유 공간 같은 기준을 하나씩 평가합니다. 필터는 실행할 수 있는 노드를, 점수는 그중
+        가장 알맞은 노드를 가립니다. 선택은 한 번뿐이어서 더 좋은 노드가 생겨도 Pod는 옮겨 가지 않습니다.
   - scene: apiserver-crash
     captions: [1, 2, 3]
     notes:
@@ -447,6 +607,25 @@ parts:
         아무것도 잃지 않습니다. API 서버는 무상태이므로 어느 것이든 응답할 수 있고, 고가용성과 수평 확장이 모두 여기서
         나옵니다. 스케줄러도 같은 방식으로 셋을 둘 수 있을지 물어봅니다. 둘이 동시에 일하면 같은 여유 CPU를 두 Pod에 줄 수
         있으므로 하나만 일하고 나머지는 Lease를 기다립니다. 마지막 토론에서 다시 다룹니다.
+    explanation:
+    - en: >-
+        A single API server would be a single point of failure, so this cluster has three. kubectl and the workers know
+        only the address of a load balancer, which passes each connection on to one of them.
+      ko: >-
+        API 서버가 하나뿐이면 단일 장애점이 되므로 이 클러스터에는 셋이 있습니다. kubectl과 워커는 로드 밸런서의 주소만
+        알고, 로드 밸런서가 각 연결을 그중 하나에 전달합니다.
+    - en: >-
+        The API server that takes a write does not store it on its own disk. It passes the object to etcd, and reports
+        success only after etcd has confirmed it.
+      ko: >-
+        쓰기를 받은 API 서버는 오브젝트를 자기 디스크에 저장하지 않습니다. etcd에 전달하고, etcd가 저장을 확인한 뒤에야
+        성공을 응답합니다.
+    - en: >-
+        API servers are stateless: they hold no data that exists only there. A client whose server crashes just connects
+        again. That is also why they can be upgraded one at a time while the cluster stays available.
+      ko: >-
+        API 서버는 자기만 가진 데이터가 없는 무상태 서버입니다. 접속한 서버가 죽으면 클라이언트는 다시 연결하기만 하면
+        됩니다. 클러스터를 멈추지 않고 한 대씩 업그레이드할 수 있는 것도 이 때문입니다.
   - start: *web
     question:
       ask:
@@ -486,6 +665,14 @@ parts:
         자가 치유는 일부러 느립니다. 가용성은 빠른 복구가 아니라 여러 노드에 둔 레플리카로 확보합니다. 밖에서 보면 죽은 노드와
         링크가 끊긴 노드는 구별되지 않습니다. 즉시 교체한다면 짧은 네트워크 장애마다 노드 하나의 작업이 통째로 옮겨 가고,
         데이터베이스가 두 번 실행될 수도 있습니다. 학생들의 애플리케이션 중 6분을 기다릴 수 있는 것이 있는지 물어봅니다.
+    explanation:
+      en: >-
+        A dead node and a broken link look the same, so Kubernetes waits on purpose. After nearly a minute the node
+        counts as NotReady, and a default setting in each Pod, a toleration, adds 300 seconds. To stay available, run
+        replicas on several nodes.
+      ko: >-
+        죽은 노드와 링크가 끊긴 노드는 구별되지 않으므로 일부러 기다립니다. 1분 가까이 지나면 노드가 NotReady가 되고,
+        Pod의 기본 설정인 톨러레이션에 따라 300초를 더 기다립니다. 가용성이 필요하면 레플리카를 여러 노드에 둡니다.
   - scene: load-balancer
     captions: [1, 2]
     notes:
@@ -501,6 +688,20 @@ parts:
       ko: >-
         같은 제어 루프가 클라우드를 조정할 뿐입니다. kubeadm만으로 만든 클러스터에서는 어떻게 될지 물어봅니다. 주소가 계속
         pending으로 남습니다.
+    explanation:
+    - en: >-
+        The cloud controller manager holds the code for one cloud provider: nodes, routes and load balancers. So the
+        rest of Kubernetes is the same everywhere. A zone is a part of the cloud, such as a data center, that can fail
+        on its own.
+      ko: >-
+        노드, 라우트, 로드 밸런서를 다루는 클라우드 공급자별 코드는 클라우드 컨트롤러 매니저에 있습니다. 그래서 나머지는
+        어디서나 같습니다. 존은 데이터 센터처럼 장애가 따로 발생하는 클라우드의 구역입니다.
+    - en: >-
+        This is the same control loop, but it acts on the cloud's API. Kubernetes has no external load balancer of its
+        own: in a cluster without such a controller, the Service's external address stays pending.
+      ko: >-
+        같은 제어 루프가 이번에는 클라우드의 API를 호출합니다. Kubernetes 자체에는 외부 로드 밸런서가 없으므로, 이런
+        컨트롤러가 없는 클러스터에서는 서비스의 외부 주소가 계속 pending으로 남습니다.
   summary:
   - en: Controllers keep moving the actual state to the desired one.
     ko: 컨트롤러는 실제 상태를 원하는 상태에 계속 맞춥니다.
@@ -521,6 +722,13 @@ parts:
         From the boxes to the lines between them. Almost all of them end at the API server.
       ko: >-
         이제 컴포넌트 사이의 연결을 봅니다. 거의 모든 연결이 API 서버로 모입니다.
+    explanation:
+      en: >-
+        You now know what each component does. This part is about the lines between them: how a component learns that it
+        has work, and how the API server decides whom to trust.
+      ko: >-
+        각 컴포넌트의 역할을 알았으니 이제 그 사이의 연결을 봅니다. 컴포넌트가 할 일이 생긴 것을 어떻게 아는지, API
+        서버가 누구를 믿을지 어떻게 판단하는지 살펴봅니다.
   steps:
   - scene: pod-creation
     notes:
@@ -553,6 +761,31 @@ parts:
         etcd 쓰기를 함께 세어 봅니다. 스펙, 바인딩, 상태 세 번입니다. 이 그림은 장애를 찾는 도구이기도 합니다. 노드 없이
         Pending인 Pod와, 노드는 있는데 컨테이너가 없는 Pod가 각각 어느 구간에서 막힌 것인지 물어봅니다. 앞의 것은
         스케줄러를, 뒤의 것은 kubelet을 살펴봐야 합니다.
+    explanation:
+    - en: >-
+        A Pod starts in three rounds: store, schedule, run. kubectl gets its answer after the first. So "created" means
+        only that the object exists: no node has been chosen, and no container runs.
+      ko: >-
+        Pod는 저장, 스케줄링, 실행의 세 단계를 거쳐 시작됩니다. kubectl은 첫 단계가 끝나면 응답을 받습니다. 따라서
+        "created"는 오브젝트가 생겼다는 뜻일 뿐, 아직 노드도 컨테이너도 없습니다.
+    - en: >-
+        A watch is a request that stays open, through which the API server sends each change as it happens. The
+        scheduler opened one when it started. Its decision is just one more write to the Pod.
+      ko: >-
+        watch는 계속 열려 있는 요청으로, API 서버는 변경이 생길 때마다 이를 통해 알려 줍니다. 스케줄러는 시작할 때
+        watch를 열어 두었습니다. 스케줄러의 결정도 Pod에 대한 쓰기 하나일 뿐입니다.
+    - en: >-
+        Each kubelet watches only the Pods that name its node. Its call to the runtime stays on that machine. It then
+        writes what it sees into the Pod's status, which is what kubectl get pods shows you.
+      ko: >-
+        kubelet은 자기 노드에 배정된 Pod만 watch합니다. 런타임 호출은 그 머신 안에서 이루어집니다. 그런 다음 관찰한
+        내용을 Pod의 status에 기록하며, kubectl get pods가 보여 주는 것이 이 내용입니다.
+    - en: >-
+        Each round leaves a write in etcd: the spec, the binding, the status. That helps you to find faults. If a Pod is
+        Pending without a node, look at the scheduler; if it has a node but no container, look at that node's kubelet.
+      ko: >-
+        단계마다 스펙, 바인딩, 상태가 차례로 etcd에 기록되므로 장애를 찾는 단서가 됩니다. 노드 없이 Pending이면
+        스케줄러를, 노드는 있는데 컨테이너가 없으면 그 노드의 kubelet을 살펴봅니다.
   - question:
       ask:
         en: The scheduler's machine is cut off from all workers. Does a new Pod still start?
@@ -588,6 +821,13 @@ parts:
         컴포넌트는 서로 호출하지 않고 상태를 공유합니다. 그래서 각각 따로 죽고, 재시작하고, 교체될 수 있습니다. 처음에 적어 둔
         생각으로 돌아갑니다. 이 설계의 대가로 API 서버는 모두가 접근할 수 있어야 하고 모두를 검사해야 합니다. 이 부분의
         나머지는 그 두 가지에 대한 것입니다.
+    explanation:
+      en: >-
+        Components share objects instead of calling each other, so each can fail, restart or be replaced alone. The
+        price is that all of them must reach the API server, and that it must check every one of them.
+      ko: >-
+        컴포넌트는 서로 호출하는 대신 오브젝트를 공유하므로 하나씩 따로 재시작하거나 교체할 수 있습니다. 그 대신 모든
+        컴포넌트가 API 서버에 접속할 수 있어야 하고, API 서버는 그 모두를 검사해야 합니다.
   - scene: watch
     captions: [1, 2, 3]
     notes:
@@ -609,6 +849,25 @@ parts:
       ko: >-
         kubelet 5,000개가 1초마다 폴링하면 비용이 얼마일지 추정해 보게 합니다. 모든 컨트롤러는 대신 이런 캐시에서
         읽으므로 API 서버에 부담을 주지 않습니다. 그 대가로 캐시는 조금 늦을 수 있습니다.
+    explanation:
+    - en: >-
+        A cache is the client's own copy of the objects, in its memory. There are two ways to keep it up to date:
+        polling, which means asking again at intervals, and a watch.
+      ko: >-
+        캐시는 클라이언트가 자기 메모리에 두는 오브젝트의 사본입니다. 캐시를 최신으로 유지하는 방법은 두 가지입니다.
+        일정한 간격으로 다시 묻는 폴링과 watch입니다.
+    - en: >-
+        The event carries only the changed object and its version. After a lost connection, the client continues from
+        the last version that it saw. If that version is too old, it reads the whole list again.
+      ko: >-
+        이벤트에는 바뀐 오브젝트와 그 버전만 담깁니다. 연결이 끊기면 클라이언트는 마지막으로 본 버전부터 이어 받습니다.
+        그 버전이 너무 오래되었으면 전체 목록을 다시 읽습니다.
+    - en: >-
+        If 5,000 kubelets polled once a second, the API server would send 5,000 lists a second. Components read from a
+        cache that a watch keeps up to date instead. The price is that the cache may be a moment behind.
+      ko: >-
+        kubelet 5,000개가 1초마다 폴링하면 API 서버는 매초 목록 5,000개를 보내야 합니다. 그래서 컴포넌트는 watch로
+        갱신되는 캐시에서 읽습니다. 그 대신 캐시는 조금 늦을 수 있습니다.
   - scene: tls-links
     captions: [1, 2, 4]
     notes:
@@ -630,6 +889,26 @@ parts:
       ko: >-
         kubelet은 클라이언트 인증서를 자동으로 갱신합니다. kubeadm이 만든 컨트롤 플레인 인증서는 업그레이드하지 않으면 1년 뒤
         만료되며 흔한 장애 원인입니다. TLS 다음에는 인증, 권한 부여, 승인 제어의 세 검사가 있습니다.
+    explanation:
+    - en: >-
+        TLS, the encryption of HTTPS, protects the links to the API server. A certificate states its owner's name, and
+        is signed by a certificate authority (CA). If you trust the authority, you can trust the name.
+      ko: >-
+        API 서버로 가는 연결은 HTTPS에도 쓰이는 암호화 방식인 TLS로 보호합니다. 인증서에는 소유자의 이름이 적혀 있고
+        인증 기관(CA)이 서명합니다. 그 인증 기관을 신뢰하면 이름도 믿을 수 있습니다.
+    - en: >-
+        On the web, usually only the server proves who it is. Here the client does too, which is called mutual TLS. If
+        etcd trusted the cluster's authority, any kubelet's certificate could read every Secret directly.
+      ko: >-
+        웹에서는 보통 서버만 신원을 증명하지만 여기서는 클라이언트도 증명합니다. 이를 상호 TLS라고 합니다. etcd가
+        클러스터의 인증 기관을 신뢰한다면 어느 kubelet의 인증서로든 모든 Secret을 직접 읽을 수 있습니다.
+    - en: >-
+        The name in the certificate is the kubelet's user name, so the API server can tell the nodes apart. Certificates
+        expire. Kubelets renew theirs automatically, but forgotten control-plane certificates are a common cause of
+        outages.
+      ko: >-
+        인증서의 이름이 kubelet의 사용자 이름이므로 API 서버는 노드를 구별할 수 있습니다. 인증서는 만료됩니다. kubelet은
+        자동으로 갱신하지만, 컨트롤 플레인 인증서는 갱신을 잊어 장애가 나는 일이 흔합니다.
   - question:
       ask:
         en: A binding lets lee list Pods. None names jane. May she list them too?
@@ -670,6 +949,14 @@ parts:
         Role은 리소스에 대한 동작의 목록이고, 바인딩이 그것을 사용자나 그룹에 줍니다. jane에게 무엇이
         빠졌는지 말해 보게 한 뒤 '된다'는 선택지의 브랜치를 실행합니다. Pod 안의 프로그램과 kubelet도 사용자입니다.
         이들의 권한은 처음 두 곁가지에서 볼 수 있습니다.
+    explanation:
+      en: >-
+        Authentication asks who you are, and fails with 401. Authorization asks what you may do, and fails with 403. In
+        role-based access control (RBAC), a role lists allowed actions and a binding gives it to a user; all else is
+        refused.
+      ko: >-
+        인증은 누구인지 확인하며 실패하면 401입니다. 권한 부여는 무엇을 할 수 있는지 확인하며 실패하면 403입니다. 역할
+        기반 접근 제어(RBAC)에서는 허용할 동작을 역할에 적고 바인딩으로 사용자에게 줍니다. 그 밖의 요청은 거부됩니다.
   - scene: service-account
     detour: {en: A Pod's identity and rights, ko: Pod의 신원과 권한}
     captions: [1, 3, 4]
@@ -692,12 +979,38 @@ parts:
       ko: >-
         최소 권한 원칙입니다. 이 Pod에 침입한 공격자가 무엇을 얻을지, 오류를 없애려고 이 계정을 cluster-admin에
         바인딩했다면 어떨지 물어봅니다.
+    explanation:
+    - en: >-
+        A ServiceAccount, here robot, is an identity for programs. The kubelet puts a token for the Pod's account into
+        its containers. The token is a signed text that names the account, so the API server needs no list of passwords.
+      ko: >-
+        서비스 어카운트는 프로그램을 위한 신원이며, 여기서는 robot입니다. kubelet이 그 토큰을 Pod의 컨테이너에 넣어
+        줍니다. 토큰은 어카운트 이름을 담아 서명한 문자열이므로 API 서버는 비밀번호 목록 없이 검증합니다.
+    - en: >-
+        Rights follow a chain: account, binding, role, rule. One role can be bound to many users and accounts. A
+        RoleBinding counts in one namespace, and a ClusterRoleBinding in the whole cluster.
+      ko: >-
+        권한은 어카운트, 바인딩, 역할, 규칙의 순서로 이어집니다. 역할 하나를 여러 사용자와 어카운트에 바인딩할 수
+        있습니다. RoleBinding은 네임스페이스 하나에서, ClusterRoleBinding은 클러스터 전체에서 유효합니다.
+    - en: >-
+        This is least privilege: give a program only what it needs. An attacker who breaks into a Pod gets the rights of
+        its account. So do not bind the all-powerful role cluster-admin just to make an error go away.
+      ko: >-
+        프로그램에 필요한 권한만 주는 것이 최소 권한 원칙입니다. Pod에 침입한 공격자는 그 어카운트의 권한을 얻습니다.
+        그러므로 오류를 없애려고 모든 권한을 가진 cluster-admin 역할을 바인딩해서는 안 됩니다.
   - scene: who-may
     detour: {en: What a kubelet may read, ko: kubelet이 읽을 수 있는 범위}
     captions: [4]
     notes:
       en: Components are users too. Each gets only what it needs, so a stolen node cannot read the whole cluster.
       ko: 컴포넌트도 사용자입니다. 필요한 권한만 받으므로 노드 하나를 탈취당해도 클러스터 전체를 읽을 수 없습니다.
+    explanation:
+      en: >-
+        The Node authorizer is a check beside RBAC, made for kubelets. It allows each what its own Pods need, such as
+        their Secrets. An attacker who takes over one node therefore cannot read the whole cluster.
+      ko: >-
+        Node authorizer는 RBAC과 별도로 kubelet의 권한을 검사합니다. Secret 등은 자기 노드의 Pod에 필요한 것만
+        허용합니다. 그래서 노드 하나를 탈취한 공격자도 클러스터 전체를 읽을 수는 없습니다.
   - scene: admission
     captions: [2, 3]
     notes:
@@ -714,6 +1027,20 @@ parts:
       ko: >-
         변형 단계는 오브젝트를 바꾸기도 합니다. 추가된 톨러레이션을 가리킵니다. 앞의 질문에 나온 300초가 여기서 들어간 것입니다.
         왜 변형이 검증보다 먼저인지 물어봅니다. 순서가 반대면 이미 검사한 규칙을 변형이 깨뜨릴 수 있습니다.
+    explanation:
+    - en: >-
+        Admission is the third check, after authentication and authorization. It looks at the content of a write, and
+        may refuse what RBAC has allowed. Here the Pod names a priority class, an object that says how important a Pod
+        is.
+      ko: >-
+        승인 제어(어드미션)는 인증과 권한 부여에 이은 세 번째 검사입니다. 쓰기 요청의 내용을 보며, RBAC이 허용한 요청도
+        거부할 수 있습니다. 여기서 Pod가 지정한 우선순위 클래스는 Pod의 중요도를 정하는 오브젝트입니다.
+    - en: >-
+        Mutating admission changes an object before it is stored. The tolerations added here are the 300 seconds that a
+        Pod waits on a dead node. Validating admission comes afterwards, so that it checks the final object.
+      ko: >-
+        변형 승인은 오브젝트를 저장하기 전에 수정합니다. 죽은 노드의 Pod가 300초를 기다린 것은 여기서 추가된 톨러레이션
+        때문입니다. 검증 승인은 최종 오브젝트를 검사해야 하므로 그다음에 실행됩니다.
   - start:
       do:
       - run: kubectl create quota small --hard=pods=2
@@ -749,6 +1076,15 @@ parts:
         ReplicaSet 컨트롤러가 받고, 컨트롤러는 이벤트로 기록한 뒤 다시 시도합니다. 그래서 kubectl의
         "scaled"는 실행 중이라는 뜻이 아닙니다. 원인을 어디서 찾을지 물어봅니다. ReplicaSet을 kubectl
         describe로 보면 됩니다.
+    explanation:
+      en: >-
+        A quota limits what a namespace may use, and applies to controllers too. The error goes to the ReplicaSet
+        controller, which records an Event and tries again. So "scaled" does not mean "running": kubectl describe on the
+        ReplicaSet tells why.
+      ko: >-
+        쿼터는 네임스페이스의 사용량을 제한하며 컨트롤러의 요청에도 적용됩니다. 오류는 ReplicaSet 컨트롤러가 받아
+        이벤트로 기록하고 재시도합니다. "scaled"는 실행 중이라는 뜻이 아니며, 원인은 ReplicaSet을 kubectl describe로
+        보면 나옵니다.
   summary:
   - en: Components share objects through the API server.
     ko: 컴포넌트는 API 서버를 통해 오브젝트를 공유합니다.
@@ -769,6 +1105,13 @@ parts:
         Every write so far has ended in this box. Ask what would be left of the cluster if its data were lost.
       ko: >-
         지금까지의 쓰기는 모두 여기에 저장되었습니다. 이 데이터를 잃으면 클러스터에 무엇이 남을지 물어봅니다.
+    explanation:
+      en: >-
+        Every write so far has ended in etcd. Other components can be replaced, but if etcd's data is lost, the cluster
+        no longer knows what should run. This part shows how etcd keeps that data safe.
+      ko: >-
+        지금까지의 쓰기는 모두 etcd에 저장되었습니다. 다른 컴포넌트는 교체하면 되지만, etcd의 데이터를 잃으면 클러스터는
+        무엇을 실행해야 하는지 알 수 없습니다. etcd가 이 데이터를 어떻게 지키는지 살펴봅니다.
   steps:
   - scene: etcd-store
     captions: [1, 2]
@@ -787,6 +1130,19 @@ parts:
         쓰기는 멤버의 과반이 받아야 확정됩니다. 쓰기마다 리비전이 하나씩 올라가고, 오브젝트의 resourceVersion은
         마지막으로 바뀐 때의 리비전입니다. watch는 이 이력을 읽고, 압축은 오래된 이력을 지웁니다. etcd에는 트랜잭션과, 시간이 지나면 키를 지우는
         리스도 있습니다.
+    explanation:
+    - en: >-
+        etcd is a key-value store: it has no tables, only values that are found by their name. Secrets are stored in the
+        same way. Unless encryption at rest is turned on, anyone with a copy of etcd's disk can read them.
+      ko: >-
+        etcd는 테이블 없이 이름으로 값을 찾는 키-값 저장소입니다. Secret도 같은 방식으로 저장됩니다. 저장 데이터
+        암호화를 켜지 않았다면 etcd 디스크의 사본만 있어도 누구나 읽을 수 있습니다.
+    - en: >-
+        The log is the ordered list of writes. A write is committed, that is final, once a majority of the members has
+        it. Each change raises a counter, the revision; an object's resourceVersion is the revision of its last change.
+      ko: >-
+        로그는 쓰기를 순서대로 적은 목록입니다. 멤버의 과반이 받은 쓰기는 커밋, 즉 확정됩니다. 변경마다 리비전이라는
+        번호가 올라가고, 오브젝트의 resourceVersion은 마지막으로 바뀐 때의 리비전입니다.
   - scene: leader-crash
     captions: [2, 3, 4]
     notes:
@@ -807,6 +1163,26 @@ parts:
         retries.
       ko: >-
         같은 이유로 당선자는 확정된 쓰기를 모두 갖고 있습니다. 사람이 개입하지 않았고 클라이언트는 기다리거나 재시도할 뿐입니다.
+    explanation:
+    - en: >-
+        The members agree by an algorithm called Raft. The leader sends regular heartbeats, and each one resets a
+        follower's timer. The timers have random lengths, so usually one runs out first and starts an election.
+      ko: >-
+        멤버들은 Raft라는 알고리즘으로 합의합니다. 리더는 주기적으로 하트비트를 보내고, 팔로워는 받을 때마다 타이머를
+        초기화합니다. 타이머의 길이가 무작위여서 대개 하나가 먼저 만료되어 선거를 시작합니다.
+    - en: >-
+        A term is a numbered period that begins with an election. A member votes once in a term, and only for a
+        candidate whose log is at least as new as its own. Two majorities always share a member, so a term cannot have
+        two leaders.
+      ko: >-
+        임기는 선거로 시작되는, 번호가 붙은 기간입니다. 멤버는 임기마다 한 번만, 자기보다 로그가 뒤처지지 않은 후보에게
+        투표합니다. 두 과반에는 반드시 겹치는 멤버가 있으므로 한 임기에 리더가 둘일 수 없습니다.
+    - en: >-
+        No committed write is lost: a majority had it, and none of them would vote for a candidate without it. No
+        operator had to act. Clients only wait for a moment, or try again.
+      ko: >-
+        커밋된 쓰기는 사라지지 않습니다. 과반이 그 쓰기를 갖고 있고, 이들은 그것이 없는 후보에게 투표하지 않기
+        때문입니다. 운영자가 개입할 필요 없이 클라이언트는 잠시 기다리거나 재시도하면 됩니다.
   - scene: partition
     captions: [1, 3, 4]
     notes:
@@ -828,6 +1204,25 @@ parts:
       ko: >-
         예전 리더는 과반의 응답이 끊겼을 때 이미 물러났고, 이제 더 높은 임기를 알게 됩니다. 병합은 없습니다. 커밋하지 못한
         엔트리는 덮어씁니다.
+    explanation:
+    - en: >-
+        In a network partition, all members run but some cannot reach the others. That is harder than a crash: the
+        leader cannot tell whether the others have died or have only been cut off from it.
+      ko: >-
+        네트워크 분할은 멤버가 모두 살아 있는데 일부가 서로 통신하지 못하는 상황입니다. 멤버가 죽는 것보다 까다롭습니다.
+        리더는 다른 멤버가 죽었는지 연결만 끊겼는지 알 수 없기 때문입니다.
+    - en: >-
+        If both sides took writes, there would be two conflicting versions of the cluster, a split brain. But at most
+        one side can have a majority. etcd stays consistent by being unavailable on the smaller side.
+      ko: >-
+        양쪽이 모두 쓰기를 받으면 클러스터의 상태가 둘로 갈라지는 스플릿 브레인이 생깁니다. 하지만 과반은 많아야
+        한쪽에만 있습니다. etcd는 소수 쪽의 가용성을 포기하고 일관성을 지킵니다.
+    - en: >-
+        The old leader stepped down when no majority answered it, and now learns of the higher term. Nothing is merged:
+        entries that it could not commit are overwritten. No client was ever told that those had succeeded.
+      ko: >-
+        이전 리더는 과반의 응답이 끊겼을 때 이미 물러났고, 이제 더 높은 임기를 알게 됩니다. 로그를 병합하지 않고,
+        커밋하지 못한 엔트리는 덮어씁니다. 그 쓰기는 클라이언트에게 성공했다고 응답한 적이 없습니다.
   - start: {cluster: {etcd: {external: 4}}}
     question:
       ask:
@@ -868,6 +1263,13 @@ parts:
         합니다. 멤버가 하나일 때부터 일곱일
         때까지 과반과 견딜 수 있는 장애 수를 계산해 보게 합니다. 넷 중 둘로 충분하다면 네트워크가 분할될 때 리더가 둘이 됩니다.
         복제는 백업이 아닙니다. 백업은 곁가지 'etcd 스냅샷'에서 볼 수 있습니다.
+    explanation:
+      en: >-
+        The majority that etcd needs is called a quorum: more than half of all members. If half were enough, a split
+        network could have two leaders. So clusters have 3, 5 or 7 members, which survive the loss of 1, 2 or 3.
+      ko: >-
+        etcd에 필요한 과반, 즉 전체 멤버의 절반을 넘는 수를 쿼럼이라고 합니다. 절반으로 충분하다면 네트워크가 분할될 때
+        리더가 둘이 될 수 있습니다. 그래서 멤버는 3, 5, 7개로 두며, 각각 1, 2, 3개의 장애를 견딥니다.
   - scene: etcd-backup
     detour: {en: A snapshot of etcd, ko: etcd 스냅샷}
     captions: [1, 2]
@@ -885,6 +1287,20 @@ parts:
       ko: >-
         복원하면 이 리비전으로 돌아가고 그 뒤의 쓰기는 모두 사라집니다. 스냅샷을 얼마나 자주 뜨고 어디에 보관할지 물어봅니다. 복구
         전체 과정은 다른 곁가지에 있습니다.
+    explanation:
+    - en: >-
+        Replication is no backup: a deletion by mistake is copied to all members at once. A snapshot holds every object,
+        Secrets included, so protect it. The cluster's certificates and keys, and the data in volumes, need their own
+        backup.
+      ko: >-
+        복제는 백업이 아닙니다. 실수로 한 삭제도 즉시 모든 멤버에 복제됩니다. 스냅샷에는 Secret을 포함한 모든 오브젝트가
+        있으므로 안전하게 보관해야 합니다. 클러스터의 인증서와 키, 볼륨의 데이터는 따로 백업합니다.
+    - en: >-
+        A restore takes the cluster back to that revision, and all later writes are lost. The time between snapshots is
+        therefore the most work that you can lose. Keep the files away from etcd's own machines.
+      ko: >-
+        복원하면 클러스터가 그 리비전으로 돌아가고 이후의 쓰기는 모두 사라집니다. 따라서 최대 스냅샷 간격만큼의 작업을
+        잃을 수 있습니다. 파일은 etcd 머신이 아닌 곳에 보관합니다.
   - scene: slow-link
     notes:
     - en: >-
@@ -905,6 +1321,25 @@ parts:
       ko: >-
         etcd는 강한 일관성을 보장하지만 클러스터 전체는 최종 일관성만 보장합니다. 배포 스크립트에는 어떤 의미일지 물어봅니다. 몇 초가
         아니라 status를 기다려야 합니다.
+    explanation:
+    - en: >-
+        A Pod has three states: the desired one in its spec, the actual one on the machine, and the reported one in its
+        status. News takes time to travel between them. So far only the spec has changed.
+      ko: >-
+        Pod의 상태는 셋입니다. spec의 원하는 상태, 머신의 실제 상태, status의 보고된 상태입니다. 변경이 전달되는 데는
+        시간이 걸립니다. 지금은 spec만 바뀌었습니다.
+    - en: >-
+        kubectl get does not look at the node: it shows the last report. That can be wrong in both directions. A running
+        Pod may be shown as Pending, and a Pod on a worker without power as Running.
+      ko: >-
+        kubectl get은 노드를 직접 보지 않고 마지막 보고를 보여 줍니다. 그래서 실행 중인 Pod가 Pending으로 보이기도 하고,
+        전원이 꺼진 워커의 Pod가 Running으로 보이기도 합니다.
+    - en: >-
+        This is eventual consistency: the states agree after a delay that you cannot know in advance. A deployment
+        script should therefore wait for a status, as kubectl wait does, and not for a number of seconds.
+      ko: >-
+        시간이 지나면 결국 상태가 일치하는 것을 최종 일관성이라고 합니다. 얼마나 걸릴지는 미리 알 수 없습니다. 따라서
+        배포 스크립트는 정해진 몇 초가 아니라 kubectl wait처럼 status를 기다려야 합니다.
   - scene: two-writers
     captions: [2, 3, 4]
     notes:
@@ -925,6 +1360,26 @@ parts:
       ko: >-
         컨트롤러에게 충돌은 일상입니다. 루프를 한 번 더 돌 뿐입니다. 잠금이 왜 더 나쁜지 물어봅니다. 잠금을 쥔 채 죽은
         컴포넌트가 나머지를 모두 막습니다.
+    explanation:
+    - en: >-
+        Two clients, A and B, have read the same object, and each changes its own copy. Nobody locks the object. If B
+        could now simply store its copy, A's change would be lost without any error.
+      ko: >-
+        클라이언트 A와 B가 같은 오브젝트를 읽어 각자의 사본을 수정합니다. 오브젝트를 잠그지는 않습니다. 지금 B가 자기
+        사본을 그대로 저장할 수 있다면 A의 변경은 아무 오류 없이 사라집니다.
+    - en: >-
+        An update names the resourceVersion that it has read, and is stored only if that is still the current one. etcd
+        compares and writes in one step. This is optimistic concurrency control: conflicts are detected instead of
+        prevented.
+      ko: >-
+        업데이트는 읽었던 resourceVersion을 함께 보내고, 그것이 아직 최신일 때만 저장됩니다. etcd는 비교와 쓰기를 한
+        번에 처리합니다. 충돌을 미리 막지 않고 감지하는 이 방식이 낙관적 동시성 제어입니다.
+    - en: >-
+        For a controller a conflict is normal: it just runs its loop again. Locks would be worse, because a component
+        that crashed while holding one would block all the others.
+      ko: >-
+        컨트롤러에게 충돌은 흔한 일이어서 루프를 한 번 더 돌면 됩니다. 잠금을 쓴다면 잠금을 쥔 채 죽은 컴포넌트 하나가
+        나머지를 모두 막게 됩니다.
   summary:
   - en: A write counts once a majority of etcd's members has it.
     ko: 쓰기는 etcd 멤버의 과반이 받아야 확정됩니다.
@@ -946,6 +1401,13 @@ parts:
         This cluster was built from the lecture's kubeadm file. We read how the file arranges the API servers and etcd.
       ko: >-
         강의 자료의 kubeadm 설정 파일로 만든 클러스터입니다. 파일이 API 서버와 etcd를 어떻게 배치하는지 읽어 봅니다.
+    explanation:
+      en: >-
+        kubeadm is the official tool that sets up a cluster on machines that you provide. This cluster was built from a
+        kubeadm configuration file. You can now read in it how the API servers and etcd are arranged.
+      ko: >-
+        kubeadm은 준비된 머신에 클러스터를 구성하는 공식 도구입니다. 이 클러스터는 kubeadm 설정 파일로 만들었습니다.
+        파일이 API 서버와 etcd를 어떻게 배치하는지 읽어 봅니다.
   steps:
   - start: {cluster: lecture}
     say:
@@ -964,6 +1426,14 @@ parts:
         줄을 클릭하면 해당하는 상자가, 상자를 클릭하면 해당하는 줄이 표시됩니다.
         엔드포인트가 API 서버 한 대를 직접 가리키면 어떻게 될지 물어봅니다. 나머지 두 대가 살아 있어도 그 머신이 죽으면
         kubectl과 모든 워커의 연결이 끊깁니다.
+    explanation:
+      en: >-
+        kubeadm does not create this load balancer: you set it up first, and the file only names it. If the endpoint
+        named one API server, losing that machine would cut off kubectl and every worker, although two servers still
+        run.
+      ko: >-
+        kubeadm은 로드 밸런서를 만들지 않습니다. 미리 준비하고 파일에는 주소만 적습니다. 엔드포인트가 API 서버 한 대를
+        가리킨다면, 그 머신이 죽을 때 나머지 두 대가 살아 있어도 kubectl과 모든 워커의 연결이 끊깁니다.
   - say:
       en: Three endpoints name an external etcd of three members, on machines of their own.
       ko: 엔드포인트 세 개는 전용 머신에서 실행되는 외부 etcd 멤버 셋을 가리킵니다.
@@ -978,6 +1448,14 @@ parts:
         이 etcd도 kubeadm init 전에 미리 실행해 두어야 합니다.
         컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않습니다. 대안인 스택형 etcd는 머신이 절반만 필요합니다. '수정해서
         부팅'으로 etcd 항목을 지우고 비교해 봅니다.
+    explanation:
+      en: >-
+        With an external etcd, losing a control-plane machine costs no etcd member, but you must set etcd up yourself
+        first. kubeadm's default is a stacked etcd, with a member on each control-plane machine. That needs three
+        machines instead of six.
+      ko: >-
+        외부 etcd를 쓰면 컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않지만, etcd를 미리 직접 구성해야 합니다.
+        kubeadm의 기본값은 컨트롤 플레인 머신마다 멤버를 두는 스택형 etcd로, 머신이 여섯 대가 아닌 세 대면 됩니다.
   - say:
       en: Services and Pods get their addresses from two separate subnets.
       ko: 서비스와 Pod는 서로 다른 두 서브넷에서 주소를 받습니다.
@@ -992,6 +1470,14 @@ parts:
         노드마다 Pod 서브넷의 한 블록을 받습니다. /16을 /24 블록으로 나누면 노드 256개까지 쓸 수 있습니다. 서비스의
         주소는 어느 Pod나 머신의 것도 아니며 kube-proxy의 규칙을 통해서만 동작합니다. 파일의 나머지와 강의 자료의 명령은
         곁가지 '로그와 패킷', '클러스터 점검 명령'에 있습니다.
+    explanation:
+      en: >-
+        A subnet is a range of IP addresses. Each node gets its own block of the Pod subnet: a /16 cut into blocks of
+        /24 is enough for 256 nodes. A Service's address belongs to no Pod or machine, and works only through
+        kube-proxy's rules.
+      ko: >-
+        서브넷은 IP 주소의 범위입니다. 노드마다 Pod 서브넷의 한 블록을 받으며, /16을 /24 블록으로 나누면 노드 256개까지
+        쓸 수 있습니다. 서비스의 주소는 어느 Pod나 머신의 것도 아니고 kube-proxy의 규칙으로만 동작합니다.
   - detour: {en: Logs and packets, ko: 로그와 패킷}
     start: {cluster: lecture}
     say:
@@ -1012,6 +1498,14 @@ parts:
         클라이언트는 자기가 접속한 이름이 서버 인증서에 있는지 확인합니다. 나중에 로드 밸런서의 이름을 바꾸면 어떻게 될지
         물어봅니다. 인증서를 다시 발급할 때까지 모든 클라이언트가 연결을 거부합니다. 이어서 강의 자료의 명령 세 개로 새 Pod를
         추적합니다.
+    explanation:
+      en: >-
+        The audit log records requests to the API server. A real cluster also needs a policy that says what to record,
+        and mounts for both files. The names matter because a client refuses a server whose certificate lacks the name
+        that it called.
+      ko: >-
+        감사 로그는 API 서버가 받은 요청을 기록합니다. 실제 클러스터에서는 무엇을 기록할지 정하는 정책과 두 파일의
+        마운트도 필요합니다. 클라이언트는 자기가 접속한 이름이 서버 인증서에 없으면 연결을 거부합니다.
   - do:
     - {run: 'tail -f /var/log/audit.log | grep "Pod"', background: true}
     - apply: {apiVersion: apps/v1, kind: Deployment, metadata: {name: one}, spec: {replicas: 4, selector: {matchLabels: {app: one}},
@@ -1028,6 +1522,13 @@ parts:
       ko: >-
         각 줄에서 사용자를 찾아보게 합니다. Deployment를 만든 사람이 아니라 컨트롤러, 스케줄러, kubelet입니다. 감사
         로그는 API 서버마다 따로 쓰므로 실제로 조사할 때는 셋을 모두 봐야 합니다.
+    explanation:
+      en: >-
+        The users here are a controller, the scheduler and the kubelets, not the person who made the Deployment. Each
+        API server logs only the requests that it has handled, so a real search needs the logs of all three.
+      ko: >-
+        여기 나오는 사용자는 Deployment를 만든 사람이 아니라 컨트롤러, 스케줄러, kubelet입니다. API 서버는 자기가 처리한
+        요청만 기록하므로 실제로 조사할 때는 세 서버의 로그를 모두 봐야 합니다.
   - do:
     - {run: journalctl -u kubelet -f, host: worker-1, background: true}
     - apply: {apiVersion: v1, kind: Pod, metadata: {name: two, labels: {app: two}}, spec: {nodeName: worker-1, containers: [{name: two, image: "nginx:1.27"}]}}
@@ -1043,6 +1544,14 @@ parts:
       ko: >-
         시퀀스 다이어그램의 세 번째 구간을 노드에서 본 것입니다. 노드는 배정되었는데 컨테이너가 없으면 여기를 봅니다.
         kubelet은 Pod가 아니라 머신의 서비스이므로 로그를 journalctl로 읽습니다.
+    explanation:
+      en: >-
+        SyncLoop ADD means that the kubelet has learned of a new Pod. Read this log when a Pod has a node but no
+        container. The kubelet is a service of the machine and not a Pod, so you use journalctl there instead of kubectl
+        logs.
+      ko: >-
+        SyncLoop ADD는 kubelet이 새 Pod를 알게 되었다는 뜻입니다. 노드는 배정되었는데 컨테이너가 없으면 이 로그를
+        봅니다. kubelet은 Pod가 아니라 머신의 서비스이므로 kubectl logs 대신 그 머신에서 journalctl을 씁니다.
   - do:
     - delete: {resource: pods, name: two}
     - {run: tcpdump -i eth0 -n, host: worker-1, background: true}
@@ -1065,6 +1574,15 @@ parts:
         TLS 때문에 주소와 길이만 보이고 내용은 보이지 않습니다. 방화벽에서 어느 포트를 열어야 할지 물어봅니다. 워커에는
         6443이 필요하고 etcd의 2379는 필요 없습니다. 평소에는 이미지 다운로드, DNS, Pod 간 트래픽도 오갑니다.
         로그와 exec에는 API 서버가 kubelet의 10250 포트로
+        접속합니다.
+    explanation:
+      en: >-
+        tcpdump lists a machine's packets; TLS hides their content. A worker needs the API's port, but never etcd's
+        2379. At other times it also pulls images and carries Pod traffic, and for logs and exec the API server calls
+        the kubelet's port 10250.
+      ko: >-
+        tcpdump는 머신의 패킷을 보여 주지만 내용은 TLS로 가려집니다. 워커에는 API 포트가 필요하고 etcd의 2379는 필요
+        없습니다. 평소에는 이미지 다운로드와 Pod 트래픽도 오가며, 로그와 exec에는 API 서버가 kubelet의 10250 포트로
         접속합니다.
   - scene: commands
     detour: {en: Commands that check a cluster, ko: 클러스터 점검 명령}
@@ -1101,6 +1619,38 @@ parts:
       ko: >-
         시퀀스 다이어그램의 쓰기를 이번에는 etcd 쪽에서 봅니다. 공부할 때 etcd를 읽는 것은 좋지만 직접 쓰면 안 됩니다.
         모든 검사를 건너뛰기 때문입니다.
+    explanation:
+    - en: >-
+        This is a good first check of any cluster. Ready means that the node's kubelet has recently reported a healthy
+        node. It does not tell whether your applications there work.
+      ko: >-
+        클러스터를 점검할 때 가장 먼저 쓰기 좋은 명령입니다. Ready는 그 노드의 kubelet이 최근에 노드가 정상이라고
+        보고했다는 뜻입니다. 그 위의 애플리케이션이 정상이라는 뜻은 아닙니다.
+    - en: >-
+        These are static Pods: the kubelet starts them from files on its own machine, without a scheduler or an API
+        server. That is how the API server itself can run as a Pod. Their names end with the name of the node.
+      ko: >-
+        kubelet이 스케줄러나 API 서버 없이 자기 머신의 파일을 읽어 시작하는 스태틱 Pod입니다. 그래서 API 서버 자신도
+        Pod로 실행될 수 있습니다. 스태틱 Pod의 이름 끝에는 노드 이름이 붙습니다.
+    - en: >-
+        Both checks go through kubectl. If that fails, log in to the machine and use crictl, which asks the runtime
+        directly: check etcd first, then the API server. /healthz still answers, but /livez and /readyz have replaced
+        it.
+      ko: >-
+        두 검사 모두 kubectl이 필요합니다. kubectl이 안 되면 머신에 접속해, 런타임에 직접 묻는 crictl로 etcd, API 서버
+        순으로 확인합니다. /healthz도 아직 응답하지만 /livez와 /readyz로 대체되었습니다.
+    - en: >-
+        A Lease is a small object that names its holder, and expires unless it is renewed. The leading scheduler renews
+        it every two seconds; if it stops, another takes over. Older guides look for this in an Endpoints object.
+      ko: >-
+        Lease는 보유자의 이름을 담은 작은 오브젝트로, 갱신하지 않으면 만료됩니다. 리더인 스케줄러가 2초마다 갱신하고,
+        갱신이 멈추면 다른 스케줄러가 이어받습니다. 예전 자료는 이 정보를 Endpoints 오브젝트에서 찾습니다.
+    - en: >-
+        etcdctl is etcd's own client. Each key appears several times, as the Pod is created, bound and reported on. Read
+        etcd to learn, but never write there: that bypasses all of the API server's checks.
+      ko: >-
+        etcdctl은 etcd 전용 클라이언트입니다. Pod의 생성, 바인딩, 상태 보고 때마다 같은 키가 다시 나타납니다. 공부할 때
+        etcd를 읽는 것은 좋지만, 직접 쓰면 API 서버의 검사를 모두 건너뛰므로 쓰지는 않습니다.
   summary:
   - en: Clients reach the API servers through one load balancer.
     ko: 클라이언트는 로드 밸런서 주소 하나로 API 서버에 접속합니다.
@@ -1121,6 +1671,13 @@ parts:
       ko: >-
         처음의 질문으로 돌아갑니다. 표시된 컴포넌트마다 한 조씩 다섯 조로 나눕니다. 그 컴포넌트가 없으면 무엇이 멈추는지,
         레플리카를 늘리면 무엇이 좋아지는지 2분 동안 토의하게 합니다.
+    explanation:
+      en: >-
+        You can now answer the question from the beginning. For each of the five marked components, recall its job. From
+        that follows what stops without it, and whether more replicas of it would help.
+      ko: >-
+        이제 처음의 질문에 답할 수 있습니다. 표시된 다섯 컴포넌트가 각각 무슨 일을 하는지 떠올려 보세요. 그러면 그
+        컴포넌트가 없을 때 무엇이 멈추는지, 레플리카를 늘리면 도움이 되는지 알 수 있습니다.
   steps:
   - start:
       do:
@@ -1167,6 +1724,14 @@ parts:
         마지막 행에서만 끊깁니다. kubelet이 없으면 노드가 NotReady가 되고 Pod가 서비스의 엔드포인트에서 빠지기 때문입니다.
         API 서버나 etcd가 없으면 아무것도 바꿀 수 없습니다. '새 Pod'는 컨트롤러가 필요 없는 kubectl run입니다.
         Deployment였다면 컨트롤러 매니저가 필요합니다. '자가 치유'는 죽은 노드의 Pod를 교체하는 것으로, 다섯 모두 필요합니다.
+    explanation:
+      en: >-
+        For each cell, think about which components have to act. Service traffic goes only to Pods that count as ready.
+        New Pods means a single Pod from kubectl run, without a Deployment; self-healing means replacing the Pod of a
+        crashed node.
+      ko: >-
+        칸마다 어느 컴포넌트가 동작해야 하는지 생각해 보세요. 서비스 트래픽은 준비 상태인 Pod로만 갑니다. '새 Pod'는
+        Deployment 없이 kubectl run으로 만드는 Pod이고, '자가 치유'는 죽은 노드의 Pod를 교체하는 것입니다.
   - say: {en: "With several replicas: what scales, and what only stands by?", ko: "레플리카를 늘리면 무엇이 확장되고 무엇이 대기만 할까요?"}
     table:
       title: {en: Several of, ko: 여러 개로}
@@ -1199,11 +1764,26 @@ parts:
         무상태인 API 서버만 확장됩니다. etcd는 읽기는 나눌 수 있지만 모든 멤버가 모든 쓰기를 저장하므로 멤버가 늘면
         쓰기가 느려집니다. 나머지는 리더
         하나만 일하고 다른 것은 대기합니다.
+    explanation:
+      en: >-
+        Replicas can bring two different things: capacity, if they divide the work, and availability, if one can take
+        over from another. For each component, think about what it stores, and whether two of them could make
+        conflicting decisions.
+      ko: >-
+        레플리카로 얻는 것은 두 가지입니다. 일을 나누면 처리량이 늘고, 서로 대신할 수 있으면 가용성이 높아집니다.
+        컴포넌트마다 무엇을 저장하는지, 둘이 동시에 일하면 결정이 충돌할 수 있는지 생각해 보세요.
   - say: {en: "Today's keywords, in four groups.", ko: 오늘의 핵심 키워드를 네 묶음으로 정리합니다.}
     show: keywords
     notes:
       en: A click on a keyword lists the scenes that show it. Students find the same index under Scenes.
       ko: 키워드를 클릭하면 그것을 보여 주는 장면이 나옵니다. 학생들은 장면 화면에서 같은 색인을 볼 수 있습니다.
+    explanation:
+      en: >-
+        Three ideas connect these words. The desired state is stored in etcd, components share it through the API
+        server, and control loops make it real. If you can explain a keyword with these ideas, you have understood it.
+      ko: >-
+        세 가지 개념이 이 키워드들을 연결합니다. 원하는 상태는 etcd에 저장되고, 컴포넌트는 API 서버를 통해 이를
+        공유하며, 제어 루프가 이를 실현합니다. 각 키워드를 이 세 가지로 설명해 보세요.
   summary:
   - en: Each failed component stops some changes, but no running Pod.
     ko: 컴포넌트가 죽으면 일부 변경이 막히지만 Pod는 계속 실행됩니다.
