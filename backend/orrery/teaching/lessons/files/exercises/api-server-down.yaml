@@ -4,6 +4,7 @@ title: {en: kubectl gets no answer, ko: kubectl이 응답을 받지 못한다}
 topic: troubleshooting
 level: 3
 minutes: 10
+show: overview
 vary: {data: [orders, prices, accounts], mistake: [flag, port, file, mount, yaml]}
 task:
   en: |-
@@ -75,6 +76,81 @@ hints:
     text:
       en: "`kube-apiserver.yaml` is not valid YAML. The key `image` must begin in the same column as `imagePullPolicy`."
       ko: "`kube-apiserver.yaml`이 올바른 YAML이 아닙니다. `image` 키는 `imagePullPolicy`와 같은 열에서 시작해야 합니다."
+worked:
+  - say:
+      en: >-
+        kubectl cannot help, so ask the container runtime on `cp-1`. The API server has no container that keeps running.
+      ko: kubectl을 쓸 수 없으므로 `cp-1`의 컨테이너 런타임에서 확인합니다. 계속 실행되는 API 서버 컨테이너가 없습니다.
+    run: sleep 25; crictl ps -a --name kube-apiserver
+  - when: saved.mistake == 'flag'
+    say:
+      en: The log of the newest container says that the flag `--etcd-server` is unknown.
+      ko: 가장 최근 컨테이너의 로그에 `--etcd-server` 플래그를 알 수 없다고 나옵니다.
+    run: crictl logs --tail 5 $(crictl ps -a -q --name kube-apiserver | head -1)
+  - when: saved.mistake == 'flag'
+    say:
+      en: The flag is called `--etcd-servers`. Correct it in the manifest.
+      ko: 올바른 이름은 `--etcd-servers`입니다. 매니페스트에서 수정합니다.
+    run: sed -i 's/--etcd-server=/--etcd-servers=/' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - when: saved.mistake == 'port'
+    say:
+      en: The log of the newest container shows that it cannot talk to etcd at port 2380.
+      ko: 가장 최근 컨테이너의 로그를 보면 2380번 포트로 etcd와 통신하지 못하고 있습니다.
+    run: crictl logs --tail 5 $(crictl ps -a -q --name kube-apiserver | head -1)
+  - when: saved.mistake == 'port'
+    say:
+      en: Port 2380 is for etcd's members. Clients use 2379, so write that in `--etcd-servers`.
+      ko: 2380번은 etcd 멤버끼리 쓰는 포트입니다. `--etcd-servers` 값을 클라이언트용인 2379번으로 바꿉니다.
+    run: sed -i '/--etcd-servers/s/:2380/:2379/' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - when: saved.mistake == 'file'
+    say:
+      en: >-
+        The log of the newest container names a certificate that does not exist. The real one is
+        `apiserver-etcd-client.crt`.
+      ko: 가장 최근 컨테이너의 로그에 없는 인증서 파일이 나옵니다. 실제 파일은 `apiserver-etcd-client.crt`입니다.
+    run: crictl logs --tail 5 $(crictl ps -a -q --name kube-apiserver | head -1); ls /etc/kubernetes/pki/*etcd*.crt
+  - when: saved.mistake == 'file'
+    say:
+      en: Correct the path in `--etcd-certfile`.
+      ko: "`--etcd-certfile` 플래그의 경로를 수정합니다."
+    run: sed -i 's,etcd/apiserver-client.crt,apiserver-etcd-client.crt,' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - when: saved.mistake == 'mount'
+    say:
+      en: >-
+        The log of the newest container says that a file in `/etc/kubernetes/pki` is missing, although the host has it.
+      ko: >-
+        가장 최근 컨테이너의 로그에 `/etc/kubernetes/pki`의 파일이 없다고 나옵니다. 하지만 호스트에는 그 파일이
+        있습니다.
+    run: crictl logs --tail 5 $(crictl ps -a -q --name kube-apiserver | head -1)
+  - when: saved.mistake == 'mount'
+    say:
+      en: The container sees only what its volumes mount. The volume `k8s-certs` points to `/etc/kubernetes/certs`.
+      ko: >-
+        컨테이너는 볼륨으로 마운트한 것만 볼 수 있습니다. `k8s-certs` 볼륨이 `/etc/kubernetes/certs` 폴더를 가리키고
+        있습니다.
+    run: grep -A3 hostPath /etc/kubernetes/manifests/kube-apiserver.yaml
+  - when: saved.mistake == 'mount'
+    say:
+      en: Point the volume to the folder that has the certificates.
+      ko: 볼륨이 인증서가 있는 폴더를 가리키게 합니다.
+    run: >-
+      sed -i 's,path: /etc/kubernetes/certs,path: /etc/kubernetes/pki,' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - when: saved.mistake == 'yaml'
+    say:
+      en: Without a container there is no log. The kubelet's journal says that it cannot parse the manifest.
+      ko: 컨테이너가 없으니 로그도 없습니다. kubelet의 저널에 매니페스트를 파싱할 수 없다고 나옵니다.
+    run: journalctl -u kubelet | grep manifest | tail -2
+  - when: saved.mistake == 'yaml'
+    say:
+      en: The line with `image` is indented by one space too many. Remove that space.
+      ko: "`image` 줄의 들여쓰기가 한 칸 많습니다. 공백 하나를 지웁니다."
+    run: sed -i 's/^ *image:/    image:/' /etc/kubernetes/manifests/kube-apiserver.yaml
+  - say:
+      en: >-
+        The kubelet notices the changed file and starts the API server. Then kubectl answers, and the data is still
+        there.
+      ko: kubelet이 파일 변경을 감지하고 API 서버를 시작합니다. kubectl이 다시 응답하고 데이터도 그대로 있습니다.
+    run: sleep 30; kubectl get configmap ${{ saved.data }}
 solutions:
   - - run: >-
         sed -i -e s,--etcd-server=,--etcd-servers=, -e s,:2380,:2379, -e s,etcd/apiserver-client,apiserver-etcd-client,

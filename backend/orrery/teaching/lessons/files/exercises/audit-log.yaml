@@ -4,6 +4,7 @@ title: {en: Turn on an audit log, ko: 감사 로그 켜기}
 topic: architecture
 level: 3
 minutes: 12
+show: overview
 vary: {log: [access, changes, security]}
 task:
   en: |-
@@ -73,6 +74,41 @@ hints:
   - text:
       en: "Add two `hostPath` volumes like `k8s-certs`, each with an entry in `volumeMounts`: one for `/opt/audit`, and one for `/var/log/kubernetes` without `readOnly`."
       ko: "`k8s-certs`처럼 `hostPath` 볼륨 두 개를 추가하고 각각 `volumeMounts`에도 넣으세요. 하나는 `/opt/audit`용이고, 다른 하나는 `readOnly` 없이 `/var/log/kubernetes`용입니다."
+worked:
+  - say:
+      en: Read the policy. It logs Secrets without their content, ConfigMaps with it, and nothing else.
+      ko: 정책을 읽어 봅니다. Secret은 내용 없이, ConfigMap은 내용까지 기록하고 나머지는 기록하지 않습니다.
+    run: cat /opt/audit/policy.yaml
+  - say:
+      en: Keep a backup of the manifest, and work on a copy. Both must be outside the folder that the kubelet watches.
+      ko: 매니페스트를 백업하고 복사본에서 작업합니다. 둘 다 kubelet이 감시하는 폴더 밖에 두어야 합니다.
+    run: cp /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/backup.yaml; cp /tmp/backup.yaml /tmp/new.yaml
+  - say:
+      en: Add the two flags below the program's name. These `sed` commands insert lines, as you would in an editor.
+      ko: 프로그램 이름 아래에 플래그 두 개를 추가합니다. 여기서 `sed` 명령은 편집기에서 하듯 줄을 끼워 넣습니다.
+    run: >-
+      sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/opt/audit/policy.yaml,' -e 's,-
+      --audit-policy-file=.*,&\n    - --audit-log-path=/var/log/kubernetes/${{ saved.log }}.log,' /tmp/new.yaml
+  - say:
+      en: The flags name paths in the container. Add a volume for each of the two folders of the host.
+      ko: 플래그의 경로는 컨테이너 안의 경로입니다. 호스트의 두 폴더를 각각 볼륨으로 추가합니다.
+    run: >-
+      sed -i -e 's|^  volumes:|&\n  - {name: policy, hostPath: {path: /opt/audit}}|' -e 's|^  volumes:|&\n  - {name:
+      log, hostPath: {path: /var/log/kubernetes, type: DirectoryOrCreate}}|' /tmp/new.yaml
+  - say:
+      en: Mount both volumes at the same paths. Only the log must be writable.
+      ko: 두 볼륨을 같은 경로에 마운트합니다. 쓰기 권한은 로그에만 필요합니다.
+    run: >-
+      sed -i -e 's|^    volumeMounts:|&\n    - {name: policy, mountPath: /opt/audit, readOnly: true}|' -e
+      's|^    volumeMounts:|&\n    - {name: log, mountPath: /var/log/kubernetes}|' /tmp/new.yaml
+  - say:
+      en: Put the finished manifest in place. The kubelet restarts the API server with it.
+      ko: 완성한 매니페스트를 제자리에 복사합니다. kubelet이 새 설정으로 API 서버를 다시 시작합니다.
+    run: cp /tmp/new.yaml /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 30
+  - say:
+      en: List the Secrets, and find that request in the log on the host.
+      ko: Secret 목록을 조회하고, 호스트의 로그에 그 요청이 기록되었는지 확인합니다.
+    run: kubectl get secrets; grep secrets /var/log/kubernetes/${{ saved.log }}.log | tail -1
 solutions:
   - - &settings
       run: >-

@@ -4,6 +4,7 @@ title: {en: A node is NotReady, ko: NotReady가 된 노드}
 topic: troubleshooting
 level: 2
 minutes: 8
+show: overview
 vary: {node: [worker-1, worker-2], mistake: [program, port, authority, flag, socket]}
 task:
   en: |-
@@ -76,6 +77,79 @@ hints:
     text:
       en: This node runs containerd, at `unix:///run/containerd/containerd.sock`. Correct `containerRuntimeEndpoint` in `/var/lib/kubelet/config.yaml`.
       ko: 이 노드의 런타임은 containerd이고 소켓은 `unix:///run/containerd/containerd.sock`입니다. `/var/lib/kubelet/config.yaml`의 `containerRuntimeEndpoint`를 수정하세요.
+worked:
+  - say:
+      en: The API only knows that the kubelet is silent. The reason is on the node, so log in there.
+      ko: API로는 kubelet의 보고가 끊겼다는 것만 알 수 있습니다. 원인은 노드에 있으므로 접속합니다.
+    run: ssh ${{ saved.node }}
+  - when: saved.mistake == 'program'
+    say:
+      en: >-
+        The status `203/EXEC` means that systemd cannot run the program. It looks in `/usr/local/bin`, but the kubelet
+        is in `/usr/bin`.
+      ko: >-
+        `203/EXEC` 상태는 systemd가 프로그램을 실행하지 못했다는 뜻입니다. `/usr/local/bin`에서 찾고 있지만 kubelet은
+        `/usr/bin`에 있습니다.
+    run: systemctl status kubelet; which kubelet
+  - when: saved.mistake == 'program'
+    say:
+      en: Correct `ExecStart` in the unit's drop-in, and make systemd read it again.
+      ko: 유닛 드롭인의 `ExecStart` 경로를 수정하고 systemd가 다시 읽게 합니다.
+    run: >-
+      sed -i 's,/usr/local/bin/kubelet,/usr/bin/kubelet,' /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf;
+      systemctl daemon-reload
+  - when: saved.mistake == 'port'
+    say:
+      en: The kubelet runs, but its journal shows refused connections to port 6553. The API server listens at 6443.
+      ko: kubelet은 실행 중이지만 저널을 보면 6553번 포트로의 연결이 거부되고 있습니다. API 서버의 포트는 6443번입니다.
+    run: journalctl -u kubelet -n 5
+  - when: saved.mistake == 'port'
+    say:
+      en: Correct `server` in the kubelet's kubeconfig.
+      ko: kubelet의 kubeconfig에서 `server` 값을 수정합니다.
+    run: sed -i 's/:6553/:6443/' /etc/kubernetes/kubelet.conf
+  - when: saved.mistake == 'authority'
+    say:
+      en: The journal says that the kubelet cannot load `kubelet-ca.crt`. The cluster's authority is in `ca.crt`.
+      ko: 저널에 `kubelet-ca.crt` 파일을 읽을 수 없다고 나옵니다. 클러스터의 CA 인증서는 `ca.crt`입니다.
+    run: journalctl -u kubelet -n 5; ls /etc/kubernetes/pki
+  - when: saved.mistake == 'authority'
+    say:
+      en: Correct `clientCAFile` in the kubelet's configuration.
+      ko: kubelet 설정 파일의 `clientCAFile` 값을 수정합니다.
+    run: sed -i 's,pki/kubelet-ca.crt,pki/ca.crt,' /var/lib/kubelet/config.yaml
+  - when: saved.mistake == 'flag'
+    say:
+      en: The journal says that `--network-plugin` is an unknown flag. It comes from `/etc/default/kubelet`.
+      ko: 저널에 `--network-plugin` 플래그를 알 수 없다고 나옵니다. 이 플래그는 `/etc/default/kubelet` 파일에 있습니다.
+    run: journalctl -u kubelet -n 5; cat /etc/default/kubelet
+  - when: saved.mistake == 'flag'
+    say:
+      en: Kubernetes 1.24 removed this flag. Delete it.
+      ko: Kubernetes 1.24에서 없어진 플래그이므로 지웁니다.
+    run: sed -i 's/--network-plugin=cni//' /etc/default/kubelet
+  - when: saved.mistake == 'socket'
+    say:
+      en: >-
+        The journal says that the kubelet cannot reach a container runtime at `dockershim.sock`. This node runs
+        containerd.
+      ko: >-
+        저널에 `dockershim.sock` 소켓으로 컨테이너 런타임에 연결할 수 없다고 나옵니다. 이 노드의 런타임은
+        containerd입니다.
+    run: journalctl -u kubelet -n 5
+  - when: saved.mistake == 'socket'
+    say:
+      en: Write containerd's socket in `containerRuntimeEndpoint`.
+      ko: "`containerRuntimeEndpoint` 값을 containerd의 소켓으로 바꿉니다."
+    run: sed -i 's,dockershim.sock,containerd/containerd.sock,' /var/lib/kubelet/config.yaml
+  - say:
+      en: The kubelet reads its settings only when it starts. Restart it, and log out.
+      ko: kubelet은 시작할 때만 설정을 읽습니다. 재시작하고 노드에서 나옵니다.
+    run: systemctl restart kubelet; exit
+  - say:
+      en: The kubelet reports again, and the node becomes Ready.
+      ko: kubelet이 다시 상태를 보고하고 노드가 Ready 상태가 됩니다.
+    run: kubectl wait --for=condition=Ready node/${{ saved.node }} --timeout=60s
 solutions:
   - - host: ${{ saved.node }}
       run: >-

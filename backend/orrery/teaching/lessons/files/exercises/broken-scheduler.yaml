@@ -4,6 +4,7 @@ title: {en: New Pods get no node, ko: 새 Pod에 노드가 배정되지 않는�
 topic: troubleshooting
 level: 2
 minutes: 7
+show: overview
 vary: {app: [shop, blog, wiki, forum], mistake: [file, image, command, cpu, port]}
 task:
   en: |-
@@ -77,6 +78,76 @@ hints:
     text:
       en: "The API server listens at port 6443. Correct `server` in `/etc/kubernetes/scheduler.conf`. The scheduler reads it only when it starts: stop its container with `crictl stop`."
       ko: "API 서버의 포트는 6443입니다. `/etc/kubernetes/scheduler.conf`의 `server`를 수정하세요. 스케줄러는 시작할 때만 이 파일을 읽으므로 `crictl stop`으로 컨테이너를 중지해야 합니다."
+worked:
+  - when: saved.mistake != 'port'
+    say:
+      en: Pods get their node from the scheduler. Its Pod `kube-scheduler-cp-1` is not running.
+      ko: Pod에 노드를 배정하는 것은 스케줄러입니다. 그런데 `kube-scheduler-cp-1` Pod가 실행되고 있지 않습니다.
+    run: kubectl -n kube-system get pods -l tier=control-plane
+  - when: saved.mistake == 'port'
+    say:
+      en: Pods get their node from the scheduler, so look at its Pod `kube-scheduler-cp-1`. It has been restarted.
+      ko: Pod에 노드를 배정하는 것은 스케줄러이므로 `kube-scheduler-cp-1` Pod를 확인합니다. 재시작된 적이 있습니다.
+    run: kubectl -n kube-system get pods -l tier=control-plane
+  - when: saved.mistake == 'file'
+    say:
+      en: Its log says that `kube-scheduler.conf` does not exist. The file is called `scheduler.conf`.
+      ko: 로그에 `kube-scheduler.conf` 파일이 없다고 나옵니다. 실제 파일 이름은 `scheduler.conf`입니다.
+    run: kubectl -n kube-system logs kube-scheduler-cp-1 --tail=5; ls /etc/kubernetes
+  - when: saved.mistake == 'file'
+    say:
+      en: It is a static Pod, so correct `--kubeconfig` in its manifest on `cp-1`.
+      ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 `--kubeconfig` 값을 수정합니다.
+    run: sed -i 's/kube-scheduler.conf/scheduler.conf/' /etc/kubernetes/manifests/kube-scheduler.yaml
+  - when: saved.mistake == 'image'
+    say:
+      en: Its image cannot be pulled. The tag lacks the `v` that the other Kubernetes components have.
+      ko: 이미지를 받지 못하고 있습니다. 다른 Kubernetes 컴포넌트와 달리 태그에 `v`가 빠져 있습니다.
+    run: "grep image: /etc/kubernetes/manifests/*"
+  - when: saved.mistake == 'image'
+    say:
+      en: It is a static Pod, so correct the tag in its manifest on `cp-1`.
+      ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 태그를 수정합니다.
+    run: sed -i 's/kube-scheduler:1/kube-scheduler:v1/' /etc/kubernetes/manifests/kube-scheduler.yaml
+  - when: saved.mistake == 'command'
+    say:
+      en: The events say that the image has no program `kube-schedule`. The last letter is missing.
+      ko: 이벤트에 `kube-schedule` 실행 파일이 없다고 나옵니다. 마지막 글자가 빠졌습니다.
+    run: kubectl -n kube-system describe pod kube-scheduler-cp-1 | tail
+  - when: saved.mistake == 'command'
+    say:
+      en: It is a static Pod, so correct the command in its manifest on `cp-1`.
+      ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 명령을 수정합니다.
+    run: sed -i 's/- kube-schedule$/- kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml
+  - when: saved.mistake == 'cpu'
+    say:
+      en: The Pod requests 100 whole CPUs, so the kubelet has rejected it.
+      ko: Pod가 CPU를 100개나 요청해서 kubelet이 거부했습니다.
+    run: kubectl -n kube-system describe pod kube-scheduler-cp-1 | grep -i cpu
+  - when: saved.mistake == 'cpu'
+    say:
+      en: It is a static Pod, so change its manifest on `cp-1`. A tenth of a CPU is written `100m`.
+      ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트를 수정합니다. CPU 0.1개는 `100m`으로 씁니다.
+    run: "sed -i 's/cpu: 100$/cpu: 100m/' /etc/kubernetes/manifests/kube-scheduler.yaml"
+  - when: saved.mistake == 'port'
+    say:
+      en: Its log shows refused connections to port 6433. The API server listens at 6443.
+      ko: 로그를 보면 6433번 포트로의 연결이 거부되고 있습니다. API 서버의 포트는 6443번입니다.
+    run: sleep 15; kubectl -n kube-system logs kube-scheduler-cp-1 --tail=5
+  - when: saved.mistake == 'port'
+    say:
+      en: Correct `server` in the scheduler's kubeconfig.
+      ko: 스케줄러의 kubeconfig에서 `server` 값을 수정합니다.
+    run: sed -i 's/:6433/:6443/' /etc/kubernetes/scheduler.conf
+  - when: saved.mistake == 'port'
+    say:
+      en: The scheduler reads that file only when it starts. Stop its container, and the kubelet starts a new one.
+      ko: 스케줄러는 시작할 때만 이 파일을 읽습니다. 컨테이너를 중지하면 kubelet이 새로 시작합니다.
+    run: crictl stop $(crictl ps -q --name kube-scheduler)
+  - say:
+      en: The new scheduler becomes the leader, and gives the waiting Pods their nodes.
+      ko: 새 스케줄러가 리더가 되어 대기 중인 Pod에 노드를 배정합니다.
+    run: kubectl rollout status deployment/${{ saved.app }} --timeout=120s
 solutions:
   - - run: >-
         cd /etc/kubernetes; sed -i s,:6433,:6443, scheduler.conf;

@@ -116,6 +116,29 @@ hints:
     text:
       en: "Delete the Jobs that hang, not their Pods: a Job replaces a deleted Pod."
       ko: Pod가 아니라 멈춘 Job을 삭제하세요. Pod만 삭제하면 Job이 새 Pod를 만듭니다.
+worked:
+  - say:
+      en: Several Jobs are running, and none of them ends.
+      ko: Job 여러 개가 실행 중이고 어느 것도 끝나지 않습니다.
+    run: kubectl get cronjobs,jobs
+  - say:
+      en: "The concurrency policy is `Allow`: a new run starts even if the last one has not ended."
+      ko: 동시성 정책이 `Allow`여서 이전 작업이 끝나지 않아도 새 작업이 시작됩니다.
+    run: kubectl get cronjob ${{ saved.app }} -o yaml | grep concurrencyPolicy
+  - say:
+      en: >-
+        With `Replace`, each new run ends the old one. With `Forbid` alone, one hanging run would block all later ones.
+      ko: >-
+        `Replace`로 바꾸면 새 작업이 이전 작업을 대체합니다. `Forbid`만 쓰면 멈춘 작업 하나가 이후 작업을 모두 막습니다.
+    run: kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Replace"}}'
+  - say:
+      en: Delete the Jobs that hang; this namespace has no others. Deleting only their Pods would bring new ones.
+      ko: 멈춰 있는 Job을 삭제합니다. 이 네임스페이스에 다른 Job은 없습니다. Pod만 삭제하면 새 Pod가 다시 생깁니다.
+    run: kubectl delete jobs --all
+  - say:
+      en: A minute later there is one fresh Job.
+      ko: 1분 뒤에는 새 Job 하나만 있습니다.
+    run: sleep 60; kubectl get jobs
 solutions:
   - - run: >-
         kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Replace"}}'; kubectl delete jobs --all

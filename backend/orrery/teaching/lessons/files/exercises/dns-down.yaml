@@ -153,6 +153,51 @@ hints:
       ko: >-
         `kubernetes` 플러그인은 `cluster.local` 도메인을 담당해야 합니다. ConfigMap을 수정한 뒤 최대 2분을 기다리거나 `kubectl
         rollout restart deployment/coredns -n kube-system` 명령을 실행하세요.
+worked:
+  - when: saved.fault == 'corefile'
+    say:
+      en: "Ask DNS for the full name. The answer is `NXDOMAIN`: CoreDNS is reachable, but does not know the name."
+      ko: DNS에 전체 이름을 조회합니다. 응답이 `NXDOMAIN`이므로 CoreDNS에는 닿지만 CoreDNS가 그 이름을 모릅니다.
+    run: kubectl exec visitor -- nslookup ${{ saved.app }}.default.svc.cluster.local
+  - when: saved.fault == 'corefile'
+    say:
+      en: In its configuration, the plugin `kubernetes` serves `cluster.lokal` instead of `cluster.local`.
+      ko: 설정을 보면 `kubernetes` 플러그인의 도메인이 `cluster.local`이 아니라 `cluster.lokal`입니다.
+    run: kubectl -n kube-system get configmap coredns -o yaml | grep kubernetes
+  - when: saved.fault == 'corefile'
+    say:
+      en: Correct the ConfigMap.
+      ko: ConfigMap을 수정합니다.
+    run: >-
+      kubectl -n kube-system get configmap coredns -o yaml | sed s/cluster.lokal/cluster.local/ | kubectl replace -f -
+  - when: saved.fault == 'corefile'
+    say:
+      en: CoreDNS would notice the change within two minutes. A restart is faster.
+      ko: CoreDNS는 2분 안에 변경을 반영하지만 재시작하는 편이 빠릅니다.
+    run: >-
+      kubectl -n kube-system rollout restart deployment/coredns; kubectl -n kube-system rollout status
+      deployment/coredns
+  - when: saved.fault == 'policy'
+    say:
+      en: Ask DNS for the full name. The query times out, so its packets are lost on the way.
+      ko: DNS에 전체 이름을 조회합니다. 타임아웃이 나므로 패킷이 도중에 버려지고 있습니다.
+    run: kubectl exec visitor -- nslookup ${{ saved.app }}.default.svc.cluster.local
+  - when: saved.fault == 'policy'
+    say:
+      en: The clients' policy allows port 53 only for TCP, but DNS queries use UDP.
+      ko: 클라이언트의 정책은 53번 포트를 TCP만 허용하는데 DNS 질의는 UDP를 씁니다.
+    run: kubectl describe networkpolicy clients
+  - when: saved.fault == 'policy'
+    say:
+      en: Add UDP to that rule. The other restrictions stay.
+      ko: 그 규칙에 UDP를 추가합니다. 다른 제한은 그대로 둡니다.
+    run: >-
+      kubectl patch networkpolicy clients --type=json -p
+      '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
+  - say:
+      en: The name now resolves to the Service's address.
+      ko: 이제 이름을 조회하면 Service의 주소가 나옵니다.
+    run: sleep 10; kubectl exec visitor -- nslookup ${{ saved.app }}.default.svc.cluster.local
 solutions:
   - - &corefile
       run: kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.lokal/cluster.local/ | kubectl replace -f -

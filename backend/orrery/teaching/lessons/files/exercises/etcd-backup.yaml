@@ -2,8 +2,9 @@ format: exercise/1
 id: etcd-backup
 title: {en: Back up etcd, ko: etcd 백업하기}
 topic: architecture
-level: 1
+level: 2
 minutes: 5
+show: overview
 allow: [why, pictures]
 vary: {file: [before-upgrade, cluster-state, etcd-today], app: [shop, blog, wiki, forum]}
 task:
@@ -56,6 +57,26 @@ hints:
   - text:
       en: "Run `etcdctl snapshot save /opt/${{ saved.file }}.db`, and check the result with `etcdutl snapshot status`."
       ko: "`etcdctl snapshot save /opt/${{ saved.file }}.db` 명령을 실행하고 `etcdutl snapshot status` 명령으로 결과를 확인하세요."
+worked:
+  - say:
+      en: etcd's manifest has the address for clients, and the certificates that a client needs.
+      ko: etcd 매니페스트에서 클라이언트용 주소와 접속에 필요한 인증서를 확인합니다.
+    run: grep -E -- '--(listen-client-urls|trusted-ca-file|cert-file|key-file)' /etc/kubernetes/manifests/etcd.yaml
+  - say:
+      en: >-
+        With these, ask the running etcd for a snapshot. Unlike a copy of its data file, a snapshot is consistent and
+        has a checksum.
+      ko: >-
+        이 값으로 실행 중인 etcd에 스냅샷을 요청합니다. 데이터 파일을 복사한 것과 달리 스냅샷은 일관성이 보장되고
+        체크섬도 있습니다.
+    run: >-
+      etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt
+      --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save
+      /opt/${{ saved.file }}.db
+  - say:
+      en: Check the file. The table shows its hash, its revision and the number of keys.
+      ko: 파일을 검사합니다. 표에 해시, 리비전, 키 개수가 나옵니다.
+    run: etcdutl snapshot status /opt/${{ saved.file }}.db -w table
 solutions:
   - - run: >-
         ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt

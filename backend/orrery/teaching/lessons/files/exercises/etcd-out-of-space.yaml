@@ -4,6 +4,7 @@ title: {en: A cluster that can only be read, ko: 읽기만 되는 클러스터}
 topic: troubleshooting
 level: 2
 minutes: 10
+show: overview
 vary: {app: [shop, blog, wiki, forum], tool: [inventory, scanner, reporter]}
 task:
   en: |-
@@ -69,6 +70,27 @@ hints:
   - text:
       en: "Run `etcdctl compact REVISION` with the revision from `etcdctl endpoint status -w json`, then `etcdctl defrag`. The alarm stays until `etcdctl alarm disarm`."
       ko: "`etcdctl endpoint status -w json` 결과의 리비전으로 `etcdctl compact REVISION` 명령을 실행하고, 이어서 `etcdctl defrag` 명령을 실행하세요. 알람은 `etcdctl alarm disarm` 명령으로 직접 해제해야 합니다."
+worked:
+  - say:
+      en: Try a write. The error `database space exceeded` comes from etcd.
+      ko: 쓰기를 시도해 봅니다. `database space exceeded` 오류는 etcd가 보낸 것입니다.
+    run: kubectl create configmap test
+  - say:
+      en: etcd's file has reached its quota, and the alarm `NOSPACE` is on.
+      ko: etcd의 파일이 쿼터에 도달해 `NOSPACE` 알람이 켜져 있습니다.
+    run: etcdctl endpoint status -w table; etcdctl alarm list
+  - say:
+      en: Compact up to the current revision. This drops the old versions of all keys, and keeps the newest.
+      ko: 현재 리비전까지 컴팩션합니다. 모든 키의 예전 버전은 버리고 최신 버전만 남깁니다.
+    run: etcdctl compact $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+  - say:
+      en: The file is still as large as before. Defragmenting shrinks it.
+      ko: 파일 크기는 아직 그대로입니다. 조각 모음을 해야 줄어듭니다.
+    run: etcdctl defrag; etcdctl endpoint status -w table
+  - say:
+      en: The alarm does not end by itself. Disarm it, and writes work again.
+      ko: 알람은 저절로 꺼지지 않습니다. 해제하면 다시 쓸 수 있습니다.
+    run: etcdctl alarm disarm; kubectl create configmap test
 solutions:
   - - run: >-
         etcdctl compact $(etcdctl endpoint status -w json | grep -o '"revision":[0-9]*' | cut -d: -f2) &&

@@ -4,6 +4,7 @@ title: {en: Bring a deleted namespace back, ko: 삭제된 네임스페이스 되
 topic: architecture
 level: 2
 minutes: 10
+show: overview
 vary: {space: [billing, orders, payroll, tickets], file: [nightly, snapshot-0300, etcd-backup]}
 task:
   en: |-
@@ -69,6 +70,35 @@ hints:
     text:
       en: The data are back. The components still have the old state in their caches. Give them two minutes, or restart them with `crictl stop`. If you have moved manifests away, put them back; `crictl ps` shows what runs.
       ko: 데이터는 돌아왔습니다. 컴포넌트의 캐시에는 아직 복원 전 상태가 남아 있습니다. 2분쯤 기다리거나 `crictl stop` 명령으로 컴포넌트를 재시작하세요. 매니페스트를 옮겼다면 되돌려 놓고, `crictl ps` 명령으로 무엇이 실행 중인지 확인하세요.
+worked:
+  - say:
+      en: Check that the snapshot can be read before you change anything.
+      ko: 무엇이든 바꾸기 전에 스냅샷을 읽을 수 있는지 확인합니다.
+    run: etcdutl snapshot status /opt/${{ saved.file }}.db -w table
+  - say:
+      en: Restore it into a new folder. The higher revision tells every client that its cache is out of date.
+      ko: 새 폴더에 복원합니다. 리비전을 높여 두면 모든 클라이언트가 자기 캐시가 낡았다는 것을 알게 됩니다.
+    run: >-
+      etcdutl snapshot restore /opt/${{ saved.file }}.db --data-dir /var/lib/etcd-restored --bump-revision 1000000000
+      --mark-compacted
+  - say:
+      en: Stop the control plane by moving its manifests away, so that no component keeps the old state in memory.
+      ko: >-
+        매니페스트를 다른 곳으로 옮겨 컨트롤 플레인을 중지합니다. 이전 상태를 메모리에 가진 컴포넌트가 남지 않게 하기
+        위해서입니다.
+    run: mkdir -p /tmp/manifests; mv /etc/kubernetes/manifests/*.yaml /tmp/manifests; sleep 20
+  - say:
+      en: Make the `hostPath` of etcd's volume point to the new folder. The path inside the container stays.
+      ko: etcd 볼륨의 `hostPath`가 새 폴더를 가리키게 합니다. 컨테이너 안의 경로는 그대로 둡니다.
+    run: "sed -i 's,path: /var/lib/etcd$,path: /var/lib/etcd-restored,' /tmp/manifests/etcd.yaml"
+  - say:
+      en: Put the manifests back. The kubelet starts the control plane with the restored data.
+      ko: 매니페스트를 되돌려 놓으면 kubelet이 복원된 데이터로 컨트롤 플레인을 시작합니다.
+    run: mv /tmp/manifests/*.yaml /etc/kubernetes/manifests; sleep 30
+  - say:
+      en: The namespace is back, with its Secret, Service and Deployment.
+      ko: 네임스페이스가 Secret, Service, Deployment와 함께 돌아왔습니다.
+    run: kubectl -n ${{ saved.space }} get secrets,services,deployments
 solutions:
   - - run: >-
         etcdutl snapshot restore /opt/${{ saved.file }}.db --data-dir /var/lib/etcd-restored &&

@@ -4,6 +4,7 @@ title: {en: A year after the installation, ko: 설치한 지 1년 되는 날}
 topic: troubleshooting
 level: 2
 minutes: 10
+show: overview
 vary: {app: [shop, blog, wiki, forum]}
 task:
   en: |-
@@ -79,6 +80,29 @@ hints:
   - text:
       en: "Restart all four static Pods: move the files out of `/etc/kubernetes/manifests`, wait until `crictl ps` no longer shows them, and move them back."
       ko: "스태틱 Pod 네 개를 모두 재시작하세요. `/etc/kubernetes/manifests` 폴더의 파일을 다른 곳으로 옮기고, `crictl ps` 결과에서 사라지면 되돌려 놓습니다."
+worked:
+  - say:
+      en: "Read kubectl's error to the end: a certificate has expired."
+      ko: kubectl의 오류를 끝까지 읽어 보면 인증서가 만료되었다고 나옵니다.
+    run: kubectl get nodes
+  - say:
+      en: >-
+        kubeadm reads the files, and needs no API server. All certificates have expired, but their authorities are still
+        valid.
+      ko: kubeadm은 파일을 직접 읽으므로 API 서버가 필요 없습니다. 인증서는 모두 만료되었지만 CA는 아직 유효합니다.
+    run: kubeadm certs check-expiration
+  - say:
+      en: Renew all of them, also those in the kubeconfig files.
+      ko: kubeconfig 파일에 들어 있는 것까지 모두 갱신합니다.
+    run: kubeadm certs renew all
+  - say:
+      en: The running components still use the old certificates. Stop them by moving their manifests away.
+      ko: 실행 중인 컴포넌트는 아직 예전 인증서를 씁니다. 매니페스트를 다른 곳으로 옮겨 중지합니다.
+    run: mkdir -p /tmp/manifests; mv /etc/kubernetes/manifests/*.yaml /tmp/manifests; sleep 20
+  - say:
+      en: Put the manifests back. The components start with the new certificates, and kubectl works.
+      ko: 매니페스트를 되돌려 놓으면 컴포넌트가 새 인증서로 시작되고 kubectl이 동작합니다.
+    run: mv /tmp/manifests/*.yaml /etc/kubernetes/manifests; sleep 30; kubectl get nodes
 solutions:
   - - run: kubeadm certs renew all && mv /etc/kubernetes/manifests/*.yaml /tmp && sleep 20 && mv /tmp/*.yaml /etc/kubernetes/manifests
   - - run: kubeadm certs renew all && systemctl reboot

@@ -4,6 +4,7 @@ title: {en: Add a worker to the cluster, ko: 클러스터에 워커 추가하기
 topic: architecture
 level: 2
 minutes: 7
+show: nodes
 allow: [pictures]
 vary: {app: [shop, blog, wiki, forum], node: [worker-1, worker-2]}
 task:
@@ -79,6 +80,27 @@ hints:
   - text:
       en: "`kubeadm token create --print-join-command` on `cp-1` prints a command with a new token. Run that on `${{ saved.node }}`. If an earlier attempt has left files there, run `kubeadm reset` first."
       ko: "`cp-1`에서 `kubeadm token create --print-join-command`를 실행하면 새 토큰이 든 명령이 나옵니다. 그 명령을 `${{ saved.node }}` 머신에서 실행하세요. 이전 시도에서 남은 파일이 있으면 먼저 `kubeadm reset`을 실행합니다."
+worked:
+  - say:
+      en: The script joins with a bootstrap token, which follows `--token`.
+      ko: 스크립트는 `--token` 뒤에 적힌 부트스트랩 토큰으로 클러스터에 조인합니다.
+    run: ssh ${{ saved.node }} cat /opt/join.sh
+  - say:
+      en: "The cluster has no such valid token: it has expired."
+      ko: 클러스터의 유효한 토큰 중에 그 토큰이 없습니다. 이미 만료되었습니다.
+    run: kubeadm token list
+  - say:
+      en: Create a token that lasts one hour, and keep the join command that kubeadm prints.
+      ko: 한 시간 동안 유효한 토큰을 만들고, kubeadm이 출력하는 조인 명령을 변수에 저장합니다.
+    run: join=$(kubeadm token create --ttl 1h --print-join-command); echo $join
+  - say:
+      en: Run that command on the new machine.
+      ko: 새 머신에서 그 명령을 실행합니다.
+    run: ssh ${{ saved.node }} $join
+  - say:
+      en: When the node is Ready, the waiting Pod starts there.
+      ko: 노드가 Ready 상태가 되면 대기 중이던 Pod가 그곳에서 시작됩니다.
+    run: kubectl rollout status deployment/${{ saved.app }} --timeout=120s; kubectl get pods -o wide
 within: 1m
 solutions:
   - [run: "ssh ${{ saved.node }} $(ssh cp-1 kubeadm token create --print-join-command)"]

@@ -134,6 +134,40 @@ hints:
         --resource=configmaps --resource-name=settings`, 이어서 `kubectl create rolebinding settings -n
         ${{ saved.space }} --role=settings
         --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
+worked:
+  - say:
+      en: The log says which ServiceAccount is refused, and what it has asked for.
+      ko: 로그에 어떤 ServiceAccount의 어떤 요청이 거부되었는지 나옵니다.
+    run: kubectl -n ${{ saved.space }} logs ${{ saved.account }} --tail=15
+  - say:
+      en: >-
+        Create a Role with three rules, because a rule gives all its verbs for all its resources. `resourceNames` limits
+        the last one to one ConfigMap.
+      ko: >-
+        규칙 하나는 나열된 모든 리소스에 모든 동사를 허용하므로 규칙을 셋으로 나눈 Role을 만듭니다. 마지막 규칙은
+        `resourceNames`로 ConfigMap 하나에만 적용합니다.
+    run: |-
+      kubectl apply -f - <<EOF
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: ${{ saved.account }}
+        namespace: ${{ saved.space }}
+      rules:
+        - {apiGroups: [""], resources: [pods], verbs: [get, list, watch]}
+        - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+        - {apiGroups: [""], resources: [configmaps], resourceNames: [settings], verbs: [get]}
+      EOF
+  - say:
+      en: Bind the Role to this one ServiceAccount.
+      ko: 이 ServiceAccount에만 Role을 바인딩합니다.
+    run: >-
+      kubectl -n ${{ saved.space }} create rolebinding ${{ saved.account }} --role=${{ saved.account }}
+      --serviceaccount=${{ saved.space }}:${{ saved.account }}
+  - say:
+      en: List its rights. Besides what every account may do, it has only these three rules.
+      ko: 권한을 확인합니다. 모든 계정에 주어지는 기본 권한 외에는 이 세 규칙뿐입니다.
+    run: kubectl -n ${{ saved.space }} auth can-i --list --as=${{ saved.user }}
 solutions:
   - - run: >-
         kubectl create role pods -n ${{ saved.space }} --verb=get,list,watch --resource=pods; kubectl create role logs

@@ -101,6 +101,35 @@ hints:
       ko: >-
         `URL` 변수의 이름 끝에 점을 붙이거나, Pod 템플릿에 `dnsConfig: {options: [{name: ndots, value: "2"}]}` 설정을
         추가하세요.
+worked:
+  - say:
+      en: >-
+        The resolver has three search domains and `ndots:5`. `info.cern.ch` has only two dots, so it is first tried with
+        each domain.
+      ko: >-
+        리졸버에 검색 도메인 세 개와 `ndots:5` 설정이 있습니다. `info.cern.ch`에는 점이 두 개뿐이라 도메인을 하나씩
+        붙여서 먼저 조회합니다.
+    run: kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf
+  - say:
+      en: >-
+        Set `ndots` to 2 in the Pod template. Names with two dots are then tried as they are first, and short names
+        still use the domains.
+      ko: >-
+        Pod 템플릿에서 `ndots` 값을 2로 낮춥니다. 점이 두 개 이상인 이름은 그대로 먼저 조회하고, 짧은 이름에는 여전히
+        검색 도메인을 붙입니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p
+      '{"spec":{"template":{"spec":{"dnsConfig":{"options":[{"name":"ndots","value":"2"}]}}}}}'
+  - say:
+      en: Wait for the new Pod. Its resolver has `ndots:2`.
+      ko: 새 Pod를 기다립니다. 리졸버 설정이 `ndots:2`로 바뀌었습니다.
+    run: >-
+      kubectl rollout status deployment/${{ saved.app }}; sleep 3; kubectl exec deployment/${{ saved.app }} -- cat
+      /etc/resolv.conf
+  - say:
+      en: The Service still answers by its short name.
+      ko: Service에도 여전히 짧은 이름으로 접근할 수 있습니다.
+    run: kubectl exec deployment/${{ saved.app }} -- wget -qO- http://${{ saved.service }}
 solutions:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p

@@ -4,6 +4,7 @@ title: {en: A node does not come back after a reboot, ko: 재부팅 후 돌아�
 topic: troubleshooting
 level: 2
 minutes: 8
+show: overview
 vary: {node: [worker-1, worker-2], file: [/swapfile, /swap.img, /var/swap]}
 task:
   en: |-
@@ -60,6 +61,33 @@ hints:
   - text:
       en: Run `systemctl enable kubelet`, and remove the swap line from `/etc/fstab`.
       ko: "`systemctl enable kubelet`을 실행하고 `/etc/fstab`에서 스왑 줄을 지우세요."
+worked:
+  - say:
+      en: Log in to the node.
+      ko: 노드에 접속합니다.
+    run: ssh ${{ saved.node }}
+  - say:
+      en: "The kubelet is `inactive`, and the line `Loaded` says `disabled`: systemd does not start it at boot."
+      ko: >-
+        kubelet이 `inactive` 상태이고 `Loaded` 줄에 `disabled`라고 나옵니다. 부팅할 때 systemd가 시작하지 않는다는
+        뜻입니다.
+    run: systemctl status kubelet
+  - say:
+      en: Enable and start it. It exits again, and its journal says that it does not run with swap on.
+      ko: 유닛을 활성화하고 시작합니다. kubelet은 다시 종료되고, 저널에 스왑이 켜져 있으면 실행할 수 없다고 나옵니다.
+    run: systemctl enable --now kubelet; sleep 3; journalctl -u kubelet -n 5
+  - say:
+      en: Turn swap off. Comment out its line in `/etc/fstab` too, or the next boot turns it on again.
+      ko: 스왑을 끕니다. 다음 부팅 때 다시 켜지지 않도록 `/etc/fstab`의 스왑 줄도 주석 처리합니다.
+    run: swapoff -a; sed -i '/ swap / s/^/#/' /etc/fstab; cat /etc/fstab
+  - say:
+      en: Restart the kubelet, and log out.
+      ko: kubelet을 재시작하고 노드에서 나옵니다.
+    run: systemctl restart kubelet; exit
+  - say:
+      en: The node becomes Ready.
+      ko: 노드가 Ready 상태가 됩니다.
+    run: kubectl wait --for=condition=Ready node/${{ saved.node }} --timeout=60s
 solutions:
   - - host: ${{ saved.node }}
       run: swapoff -a; sed -i '/ swap / s/^/#/' /etc/fstab; systemctl enable --now kubelet

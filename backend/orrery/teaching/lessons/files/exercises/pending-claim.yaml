@@ -133,6 +133,63 @@ hints:
     text:
       en: The volume still names a claim that was deleted. You may remove its `spec.claimRef`.
       ko: 볼륨이 삭제된 클레임을 아직 가리키고 있습니다. 볼륨의 `spec.claimRef` 필드는 지워도 됩니다.
+worked:
+  - say:
+      en: >-
+        A claim asks for storage, and a volume provides it. The claim `pages` is Pending, although the volume is
+        Available.
+      ko: >-
+        클레임은 스토리지를 요청하고 볼륨은 스토리지를 제공합니다. 볼륨이 Available 상태인데도 `pages` 클레임은 Pending
+        상태입니다.
+    run: kubectl get pv,pvc
+  - when: saved.fault == 'size'
+    say:
+      en: Compare the claim's file with the volume. The claim asks for 5Gi, but the volume has only 2Gi.
+      ko: 클레임 파일을 볼륨과 비교합니다. 클레임은 5Gi를 요청하는데 볼륨은 2Gi뿐입니다.
+    run: cat /opt/claim.yaml
+  - when: saved.fault == 'size'
+    say:
+      en: Ask for 2Gi. `sed` replaces the text in the file; you can use an editor instead.
+      ko: 요청량을 2Gi로 바꿉니다. `sed`는 파일의 글자를 바꾸는 명령이며, 편집기를 써도 됩니다.
+    run: sed -i 's/5Gi/2Gi/' /opt/claim.yaml
+  - when: saved.fault == 'mode'
+    say:
+      en: >-
+        Compare the claim's file with the volume. The claim asks for `ReadWriteMany`, but the volume offers only `RWO`,
+        which is `ReadWriteOnce`.
+      ko: >-
+        클레임 파일을 볼륨과 비교합니다. 클레임은 `ReadWriteMany` 모드를 요청하는데 볼륨은 `RWO`, 즉 `ReadWriteOnce`만
+        지원합니다.
+    run: cat /opt/claim.yaml
+  - when: saved.fault == 'mode'
+    say:
+      en: Ask for the volume's access mode. `sed` replaces the text in the file; you can use an editor instead.
+      ko: 접근 모드를 볼륨에 맞춥니다. `sed`는 파일의 글자를 바꾸는 명령이며, 편집기를 써도 됩니다.
+    run: sed -i 's/ReadWriteMany/ReadWriteOnce/' /opt/claim.yaml
+  - when: saved.fault == 'class'
+    say:
+      en: >-
+        Compare the claim's file with the volume. The claim asks for the class `nfs`, but the volume has the class
+        `manual`.
+      ko: 클레임 파일을 볼륨과 비교합니다. 클레임은 `nfs` 클래스를 요청하는데 볼륨의 클래스는 `manual`입니다.
+    run: cat /opt/claim.yaml
+  - when: saved.fault == 'class'
+    say:
+      en: Ask for the volume's class. `sed` replaces the text in the file; you can use an editor instead.
+      ko: 클래스를 볼륨에 맞춥니다. `sed`는 파일의 글자를 바꾸는 명령이며, 편집기를 써도 됩니다.
+    run: sed -i 's/nfs/manual/' /opt/claim.yaml
+  - say:
+      en: >-
+        This field of a claim cannot be changed. `replace --force` deletes the claim and creates it again, which is safe
+        because it has no data yet.
+      ko: >-
+        이미 만든 클레임에서는 이 필드를 바꿀 수 없습니다. `replace --force` 명령으로 삭제하고 다시 만듭니다. 아직
+        데이터가 없으므로 안전합니다.
+    run: kubectl replace --force -f /opt/claim.yaml
+  - say:
+      en: The claim becomes Bound, and the Pod starts.
+      ko: 클레임이 Bound 상태가 되고 Pod가 시작됩니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; kubectl get pvc,pods
 solutions:
   - - run: sed -i 's/5Gi/2Gi/; s/Many/Once/; s/nfs/manual/' /opt/claim.yaml; kubectl replace --force -f /opt/claim.yaml
   - - run: sed 's/5Gi/1Gi/; s/Many/Once/; s/nfs/manual/; s/pages/site/' /opt/claim.yaml | kubectl apply -f -

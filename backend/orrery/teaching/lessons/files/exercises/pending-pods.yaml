@@ -6,6 +6,7 @@ title:
 topic: workloads
 level: 1
 minutes: 7
+show: nodes
 allow: [pictures]
 vary: {app: [search, indexer, ranking], node: [worker-1, worker-2], fault: [taint, selector, requests]}
 task:
@@ -124,6 +125,74 @@ hints:
     text:
       en: "`cpu: 100` asks for a hundred CPUs. A tenth of one is `100m`."
       ko: "`cpu: 100`은 CPU 100개를 요청합니다. 0.1개는 `100m`입니다."
+worked:
+  - when: saved.fault == 'taint'
+    say:
+      en: >-
+        The scheduler's events say why no node fits. Two nodes have a taint that the Pods do not tolerate, and one is
+        `${{ saved.node }}`.
+      ko: >-
+        스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. 두 노드에 Pod가 허용하지 않는 테인트가 있고, 그중 하나가
+        `${{ saved.node }}` 노드입니다.
+    run: kubectl get events --field-selector reason=FailedScheduling
+  - when: saved.fault == 'taint'
+    say:
+      en: >-
+        A taint keeps away all Pods without a matching toleration. The node has `reserved=storage`, but the Pods
+        tolerate `reserved=database`.
+      ko: >-
+        테인트가 있는 노드에는 일치하는 톨러레이션을 가진 Pod만 배치됩니다. 테인트는 `reserved=storage`인데 톨러레이션은
+        `reserved=database`입니다.
+    run: >-
+      kubectl describe node ${{ saved.node }} | grep Taints; kubectl describe deployment ${{ saved.app }} | grep
+      Tolerations
+  - when: saved.fault == 'taint'
+    say:
+      en: Correct the toleration in the Deployment. You can make the same change with `kubectl edit`.
+      ko: Deployment의 톨러레이션을 수정합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p
+      '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","value":"storage","effect":"NoSchedule"}]}}}}'
+  - when: saved.fault == 'selector'
+    say:
+      en: The scheduler's events say why no node fits. Neither worker matches the Pods' node selector.
+      ko: 스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. 두 워커 모두 Pod의 노드 셀렉터와 맞지 않습니다.
+    run: kubectl get events --field-selector reason=FailedScheduling
+  - when: saved.fault == 'selector'
+    say:
+      en: >-
+        A node selector names labels that the node must have. The node has `disk=ssd`, but the Pods ask for `disk=sdd`.
+      ko: >-
+        노드 셀렉터는 노드에 있어야 할 레이블을 지정합니다. 노드의 레이블은 `disk=ssd`인데 Pod는 `disk=sdd`를 찾습니다.
+    run: kubectl get nodes -L disk; kubectl describe deployment ${{ saved.app }} | grep Node-Selectors
+  - when: saved.fault == 'selector'
+    say:
+      en: Correct the selector in the Deployment. You can make the same change with `kubectl edit`.
+      ko: Deployment의 셀렉터를 수정합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+    run: kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'
+  - when: saved.fault == 'requests'
+    say:
+      en: >-
+        The scheduler's events say why no node fits. For the one node that the Pods may use, the reason is `Insufficient
+        cpu`.
+      ko: >-
+        스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. Pod가 쓸 수 있는 유일한 노드는 `Insufficient cpu`, 즉 CPU
+        부족으로 제외되었습니다.
+    run: kubectl get events --field-selector reason=FailedScheduling
+  - when: saved.fault == 'requests'
+    say:
+      en: "Each Pod requests `cpu: 100`, which is a hundred whole CPUs."
+      ko: "Pod마다 `cpu: 100`, 즉 CPU 100개를 요청하고 있습니다."
+    run: kubectl describe deployment ${{ saved.app }} | grep -A1 Requests
+  - when: saved.fault == 'requests'
+    say:
+      en: Request a tenth of a CPU, which is written `100m`.
+      ko: CPU 0.1개를 뜻하는 `100m`으로 바꿉니다.
+    run: kubectl set resources deployment ${{ saved.app }} --requests=cpu=100m
+  - say:
+      en: The Deployment replaces its Pods. All three new ones run on `${{ saved.node }}`.
+      ko: Deployment가 Pod를 교체합니다. 새 Pod 세 개가 모두 `${{ saved.node }}` 노드에서 실행됩니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; kubectl get pods -o wide
 solutions:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"},

@@ -4,6 +4,7 @@ title: {en: One control plane of three is left, ko: 컨트롤 플레인 셋 중 
 topic: architecture
 level: 3
 minutes: 15
+show: overview
 vary: {survivor: [cp-1, cp-2, cp-3], app: [shop, blog, wiki, forum]}
 task:
   en: |-
@@ -75,6 +76,35 @@ hints:
     text:
       en: "`--force-new-cluster` removes all other members at every start. If you have used it, take it out of the manifest now."
       ko: "`--force-new-cluster` 플래그는 시작할 때마다 다른 멤버를 모두 제거합니다. 사용했다면 이제 매니페스트에서 지우세요."
+worked:
+  - say:
+      en: Log in to the control plane that is left.
+      ko: 남아 있는 컨트롤 플레인에 접속합니다.
+    run: ssh ${{ saved.survivor }}
+  - say:
+      en: "etcd runs, but is unhealthy: one member of three is no majority, so it cannot commit anything."
+      ko: etcd는 실행 중이지만 정상이 아닙니다. 멤버 셋 중 하나로는 과반이 되지 않아 아무것도 커밋할 수 없습니다.
+    run: crictl ps --name etcd; etcdctl endpoint health
+  - say:
+      en: This disk has the only copy of the cluster's data. Copy the folder before you change anything.
+      ko: 클러스터의 데이터는 이제 이 디스크에만 있습니다. 무엇이든 바꾸기 전에 폴더를 복사해 둡니다.
+    run: cp -r /var/lib/etcd /var/lib/etcd-backup
+  - say:
+      en: Add `--force-new-cluster` to etcd's command. etcd restarts with its data, as the only member.
+      ko: >-
+        etcd의 명령에 `--force-new-cluster` 플래그를 추가합니다. etcd가 데이터를 유지한 채 유일한 멤버로 다시
+        시작됩니다.
+    run: >-
+      sed -i 's/^    - etcd$/&\n    - --force-new-cluster/' /etc/kubernetes/manifests/etcd.yaml; sleep 30; etcdctl
+      member list
+  - say:
+      en: Remove the flag again, or every later restart would drop the new members.
+      ko: 플래그를 다시 지웁니다. 그대로 두면 재시작할 때마다 새 멤버가 제거됩니다.
+    run: sed -i '/--force-new-cluster/d' /etc/kubernetes/manifests/etcd.yaml; sleep 30
+  - say:
+      en: The API answers again, and the objects are still there.
+      ko: API가 다시 응답하고 오브젝트도 그대로 있습니다.
+    run: kubectl get configmap ${{ saved.app }}-settings
 solutions:
   - - {run: "sed -i 's#^\\( *\\)- --name=.*#&\\n\\1- --force-new-cluster#' /etc/kubernetes/manifests/etcd.yaml", host: "${{ saved.survivor }}"}
     - wait: leaders.etcd != ''

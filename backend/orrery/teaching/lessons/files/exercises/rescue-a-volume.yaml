@@ -104,6 +104,40 @@ hints:
       ko: >-
         볼륨과 같은 클래스, 접근 모드, 크기에 `volumeName: ${{ saved.volume }}` 설정을 넣어 `${{ saved.app }}-data` 클레임을
         다시 만드세요. 이미 빈 볼륨에 바인딩된 클레임을 만들었다면 그 클레임과 Pod를 먼저 삭제하세요.
+worked:
+  - say:
+      en: >-
+        The volume still exists, because its reclaim policy is `Retain`. It is `Released`, and still names the deleted
+        claim.
+      ko: 반환 정책이 `Retain`이어서 볼륨은 남아 있습니다. `Released` 상태이고 삭제된 클레임을 아직 가리킵니다.
+    run: kubectl get pv
+  - say:
+      en: Remove that reference, so that a new claim can have the volume. The data is not touched.
+      ko: 새 클레임이 볼륨을 쓸 수 있도록 그 참조를 지웁니다. 데이터는 그대로 남습니다.
+    run: kubectl patch pv ${{ saved.volume }} -p '{"spec":{"claimRef":null}}'
+  - say:
+      en: Create the claim again. With `volumeName` it gets exactly this volume, and not a new, empty one.
+      ko: 클레임을 다시 만듭니다. `volumeName`을 지정하면 새로운 빈 볼륨이 아니라 바로 이 볼륨에 바인딩됩니다.
+    run: |-
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: ${{ saved.app }}-data
+      spec:
+        volumeName: ${{ saved.volume }}
+        storageClassName: durable
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi
+      EOF
+  - say:
+      en: The Pod starts, and the file is there.
+      ko: Pod가 시작되고 파일도 그대로 있습니다.
+    run: >-
+      kubectl rollout status deployment/${{ saved.app }}; kubectl exec deployment/${{ saved.app }} -- cat
+      /data/accounts.txt
 solutions:
   - - run: kubectl patch pv ${{ saved.volume }} --type=json -p '[{"op":"remove","path":"/spec/claimRef"}]'
     - &named

@@ -122,6 +122,48 @@ hints:
       en: >-
         nginx listens on port 80, but `targetPort` is 8080. Correct it with `kubectl edit service ${{ saved.app }}`.
       ko: nginx는 80번 포트에서 요청을 받는데 `targetPort` 값은 8080입니다. `kubectl edit service ${{ saved.app }}` 명령으로 수정하세요.
+worked:
+  - when: saved.fault == 'selector'
+    say:
+      en: >-
+        A Service passes requests on to its endpoints, the Pods that match its selector. Here `Endpoints` is empty, and
+        the selector asks for `tier=frontend`.
+      ko: >-
+        Service는 셀렉터와 일치하는 Pod, 즉 엔드포인트로 요청을 전달합니다. 지금은 `Endpoints` 항목이 비어 있고 셀렉터는
+        `tier=frontend` 레이블을 찾습니다.
+    run: kubectl describe service ${{ saved.app }}
+  - when: saved.fault == 'selector'
+    say:
+      en: The Pods have `tier=web`, so none of them matches.
+      ko: Pod의 레이블은 `tier=web`이므로 일치하는 Pod가 없습니다.
+    run: kubectl get pods --show-labels
+  - when: saved.fault == 'selector'
+    say:
+      en: Correct the Service's selector. Changing the Pods' labels would last only until they are replaced.
+      ko: Service의 셀렉터를 수정합니다. Pod의 레이블을 바꾸면 Pod가 교체될 때 문제가 다시 생깁니다.
+    run: kubectl set selector service ${{ saved.app }} app=${{ saved.app }},tier=web
+  - when: saved.fault == 'port'
+    say:
+      en: >-
+        A Service passes requests on to its endpoints. It has found both Pods, and sends to their port 8080, the
+        `TargetPort`.
+      ko: >-
+        Service는 엔드포인트로 요청을 전달합니다. Pod 두 개를 모두 찾았고, `TargetPort`인 8080번 포트로 보내고 있습니다.
+    run: kubectl describe service ${{ saved.app }}
+  - when: saved.fault == 'port'
+    say:
+      en: But the container listens on port 80.
+      ko: 하지만 컨테이너는 80번 포트에서 요청을 받습니다.
+    run: kubectl describe deployment ${{ saved.app }} | grep Port
+  - when: saved.fault == 'port'
+    say:
+      en: Set the Service's `targetPort` to 80. You can make the same change with `kubectl edit`.
+      ko: Service의 `targetPort` 값을 80으로 바꿉니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+    run: kubectl patch service ${{ saved.app }} -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+  - say:
+      en: The visitor's log now ends with `ok`.
+      ko: 이제 `visitor` Pod의 로그에 `ok`가 나옵니다.
+    run: sleep 5; kubectl logs visitor --tail=3
 solutions:
   - - run: >-
         kubectl patch service ${{ saved.app }} --type=merge -p

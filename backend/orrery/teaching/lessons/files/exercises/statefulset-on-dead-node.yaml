@@ -6,6 +6,7 @@ title:
 topic: troubleshooting
 level: 2
 minutes: 8
+show: nodes
 vary: {app: [ledger, archive, journal, records]}
 task:
   en: >-
@@ -121,6 +122,31 @@ hints:
         클러스터에 알려 주세요: `kubectl taint node ${{ saved.node }}
         node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. Node를 삭제하거나 `--force` 옵션으로 Pod를
         삭제해도 됩니다.
+worked:
+  - say:
+      en: >-
+        The node is NotReady, and the Pod stays `Terminating`. Its kubelet will never confirm that it has stopped, so
+        its name stays taken.
+      ko: >-
+        노드는 NotReady 상태이고 Pod는 `Terminating` 상태에 머물러 있습니다. kubelet이 종료를 확인해 줄 수 없어 같은
+        이름의 Pod를 만들지 못합니다.
+    run: kubectl get nodes; kubectl get pods -o wide
+  - say:
+      en: >-
+        Tell the cluster that the machine is off. It then removes the Pod and frees its volume; never do this to a node
+        that may still run.
+      ko: >-
+        머신이 꺼졌다고 클러스터에 알리면 Pod가 제거되고 볼륨이 분리됩니다. 아직 살아 있을 수 있는 노드에는 절대 쓰면 안
+        됩니다.
+    run: kubectl taint node ${{ saved.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  - say:
+      en: The StatefulSet creates the Pod again on the other worker, with the same claim.
+      ko: StatefulSet이 다른 워커에 같은 클레임을 쓰는 Pod를 다시 만듭니다.
+    run: kubectl rollout status statefulset/${{ saved.app }} --timeout=120s; kubectl get pods -o wide
+  - say:
+      en: The visitor gets the old data.
+      ko: "`visitor` Pod가 원래 데이터를 받습니다."
+    run: sleep 5; kubectl logs visitor --tail=3
 solutions:
   - - run: kubectl taint node ${{ saved.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   - - run: kubectl delete pod ${{ saved.app }}-0 --force --grace-period=0

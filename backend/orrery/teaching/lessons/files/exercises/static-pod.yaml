@@ -2,8 +2,9 @@ format: exercise/1
 id: static-pod
 title: {en: A Pod that needs no control plane, ko: 컨트롤 플레인 없이 실행되는 Pod}
 topic: architecture
-level: 1
+level: 2
 minutes: 5
+show: nodes
 allow: [why, pictures]
 vary: {node: [worker-1, worker-2], app: [status, notice, beacon]}
 task:
@@ -54,6 +55,29 @@ hints:
   - text:
       en: On `${{ saved.node }}`, save the manifest as `/etc/kubernetes/manifests/${{ saved.app }}.yaml`. If no Pod appears, `journalctl -u kubelet -n 10` says what is wrong with the file.
       ko: "`${{ saved.node }}` 노드에서 매니페스트를 `/etc/kubernetes/manifests/${{ saved.app }}.yaml` 파일로 저장하세요. Pod가 나타나지 않으면 `journalctl -u kubelet -n 10`에서 파일의 문제를 확인할 수 있습니다."
+worked:
+  - say:
+      en: A static Pod is a file on its node, so log in there.
+      ko: 스태틱 Pod는 노드에 있는 파일로 정의하므로 그 노드에 접속합니다.
+    run: ssh ${{ saved.node }}
+  - say:
+      en: "The kubelet's configuration names the folder that it watches: `/etc/kubernetes/manifests`."
+      ko: kubelet 설정에서 감시하는 폴더를 확인합니다. `/etc/kubernetes/manifests`입니다.
+    run: grep staticPodPath /var/lib/kubelet/config.yaml
+  - say:
+      en: Write a Pod's manifest into that folder. With `--dry-run=client`, kubectl only prints it.
+      ko: 그 폴더에 Pod 매니페스트를 저장합니다. `--dry-run=client` 옵션을 주면 kubectl은 매니페스트를 출력만 합니다.
+    run: >-
+      kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml >
+      /etc/kubernetes/manifests/${{ saved.app }}.yaml
+  - say:
+      en: Log out. The kubelet needs no restart.
+      ko: 노드에서 나옵니다. kubelet은 재시작하지 않아도 됩니다.
+    run: exit
+  - say:
+      en: The kubelet starts the Pod, and shows it in the API with the node's name at the end.
+      ko: kubelet이 Pod를 시작하고, 이름 끝에 노드 이름을 붙여 API에 표시합니다.
+    run: sleep 20; kubectl get pods -o wide
 solutions:
   - - host: ${{ saved.node }}
       run: kubectl run ${{ saved.app }} --image=nginx:1.27 --dry-run=client -o yaml > /etc/kubernetes/manifests/page.yaml

@@ -4,6 +4,7 @@ title: {en: Upgrade the cluster while it serves, ko: 서비스를 유지하며 �
 topic: architecture
 level: 3
 minutes: 20
+show: overview
 allow: [pictures]
 vary: {app: [shop, blog, wiki, forum]}
 task:
@@ -139,6 +140,57 @@ hints:
   - text:
       en: "For each worker: install the new kubeadm, run `kubeadm upgrade node`, drain the node, install the new kubelet, run `systemctl restart kubelet`, and uncordon the node. `cp-1` needs the new kubelet too."
       ko: 워커마다 새 kubeadm 설치, `kubeadm upgrade node`, drain, 새 kubelet 설치, `systemctl restart kubelet`, uncordon 순서로 진행하세요. `cp-1`에도 새 kubelet이 필요합니다.
+worked:
+  - say:
+      en: First protect the application. With this budget, a drain waits until another Pod is ready.
+      ko: >-
+        먼저 애플리케이션을 보호합니다. 이 PodDisruptionBudget이 있으면 드레인은 다른 Pod가 Ready 상태가 될 때까지
+        기다립니다.
+    run: kubectl create pdb ${{ saved.app }} --selector=app=${{ saved.app }} --min-available=1
+  - say:
+      en: >-
+        Each minor version has its own repository. On all three machines, switch to that of v1.37, and install only the
+        new kubeadm.
+      ko: 패키지 저장소는 마이너 버전마다 따로 있습니다. 세 머신 모두 v1.37 저장소로 바꾸고 kubeadm만 먼저 설치합니다.
+    run: >-
+      for node in cp-1 worker-1 worker-2; do ssh $node "sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list &&
+      apt-get update && apt-mark unhold kubeadm && apt-get install -y kubeadm='1.37.2-*' && apt-mark hold kubeadm"; done
+  - say:
+      en: >-
+        The control plane comes first, because no kubelet may be newer than the API server. kubeadm replaces its
+        components one at a time.
+      ko: >-
+        kubelet이 API 서버보다 버전이 높으면 안 되므로 컨트롤 플레인부터 업그레이드합니다. kubeadm이 컴포넌트를 하나씩
+        교체합니다.
+    run: kubeadm upgrade plan && kubeadm upgrade apply -y v1.37.2
+  - say:
+      en: >-
+        Then the kubelet of `cp-1`: drain the node, install the packages, restart the kubelet, and uncordon the node.
+      ko: 다음은 `cp-1`의 kubelet입니다. 노드를 드레인하고, 패키지를 설치하고, kubelet을 재시작한 뒤 uncordon 합니다.
+    run: >-
+      kubectl drain cp-1 --ignore-daemonsets && apt-mark unhold kubelet kubectl && apt-get install -y kubelet='1.37.2-*'
+      kubectl='1.37.2-*' && apt-mark hold kubelet kubectl && systemctl daemon-reload && systemctl restart kubelet &&
+      kubectl uncordon cp-1
+  - say:
+      en: Do the same on `worker-1`, after `kubeadm upgrade node` has updated its kubelet's configuration.
+      ko: "`worker-1`에서는 `kubeadm upgrade node` 명령으로 kubelet 설정을 갱신한 다음 같은 작업을 합니다."
+    run: >-
+      ssh worker-1 kubeadm upgrade node && kubectl drain worker-1 --ignore-daemonsets && ssh worker-1 "apt-mark unhold
+      kubelet kubectl && apt-get install -y kubelet='1.37.2-*' kubectl='1.37.2-*' && apt-mark hold kubelet kubectl &&
+      systemctl daemon-reload && systemctl restart kubelet" && kubectl uncordon worker-1
+  - say:
+      en: Now `worker-2`. It has both Pods, so the budget refuses one eviction until a replacement is ready.
+      ko: >-
+        이제 `worker-2` 차례입니다. Pod 두 개가 모두 여기에 있으므로, 대체 Pod가 Ready 상태가 될 때까지 축출 하나가
+        거부됩니다.
+    run: >-
+      ssh worker-2 kubeadm upgrade node && kubectl drain worker-2 --ignore-daemonsets && ssh worker-2 "apt-mark unhold
+      kubelet kubectl && apt-get install -y kubelet='1.37.2-*' kubectl='1.37.2-*' && apt-mark hold kubelet kubectl &&
+      systemctl daemon-reload && systemctl restart kubelet" && kubectl uncordon worker-2
+  - say:
+      en: All three nodes are Ready, with v1.37.2.
+      ko: 세 노드 모두 v1.37.2이고 Ready 상태입니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; kubectl get nodes
 within: 30s
 solutions:
   - - &kubeadm

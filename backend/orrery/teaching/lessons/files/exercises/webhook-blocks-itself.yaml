@@ -168,6 +168,44 @@ hints:
         After many failures a ReplicaSet waits for minutes before it tries again. `kubectl rollout restart` makes a new
         one, which tries at once.
       ko: 실패가 거듭되면 ReplicaSet은 몇 분씩 기다렸다가 다시 시도합니다. `kubectl rollout restart` 명령으로 새 ReplicaSet을 만들면 바로 시도합니다.
+worked:
+  - say:
+      en: >-
+        The events of the webhook's ReplicaSet show the deadlock: its Pod cannot be created, because the call to the
+        webhook fails.
+      ko: 웹훅 ReplicaSet의 이벤트에 교착 상태가 드러납니다. 웹훅 호출이 실패해서 웹훅 자신의 Pod를 만들 수 없습니다.
+    run: kubectl -n ${{ saved.space }} get events --field-selector reason=FailedCreate
+  - say:
+      en: >-
+        The configuration has `failurePolicy: Fail`, and its empty `namespaceSelector` includes the webhook's own
+        namespace.
+      ko: "설정이 `failurePolicy: Fail`이고 `namespaceSelector`가 비어 있어 웹훅 자신의 네임스페이스도 검사 대상입니다."
+    run: kubectl get validatingwebhookconfiguration image-check -o yaml
+  - say:
+      en: >-
+        Exempt the webhook's namespace, and `kube-system`, which the cluster needs to recover. Keep `Fail`, so that the
+        policy holds during an outage.
+      ko: >-
+        웹훅의 네임스페이스와, 클러스터 복구에 필요한 `kube-system`을 제외합니다. 장애 중에도 정책이 지켜지도록 `Fail`은
+        유지합니다.
+    run: >-
+      kubectl patch validatingwebhookconfiguration image-check -p '{"webhooks":[{"name":"image-check.example.com",
+      "namespaceSelector":{"matchExpressions":[{"key":"kubernetes.io/metadata.name","operator":"NotIn",
+      "values":["${{ saved.space }}","kube-system"]}]}}]}'
+  - say:
+      en: After many failures a ReplicaSet waits for minutes. A restart makes a new one, which tries at once.
+      ko: 실패가 반복된 ReplicaSet은 몇 분씩 기다립니다. 재시작하면 새 ReplicaSet이 바로 시도합니다.
+    run: >-
+      kubectl -n ${{ saved.space }} rollout restart deployment/image-check; kubectl -n ${{ saved.space }} rollout status
+      deployment/image-check
+  - say:
+      en: Now that the webhook answers, do the same for the application.
+      ko: 웹훅이 응답하므로 애플리케이션도 같은 방법으로 재시작합니다.
+    run: kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}
+  - say:
+      en: "The policy still works: this Pod is refused."
+      ko: 정책은 여전히 동작합니다. 이 Pod는 거부됩니다.
+    run: kubectl run test --image=nginx:latest
 solutions:
   - - &exempt
       run: >-
