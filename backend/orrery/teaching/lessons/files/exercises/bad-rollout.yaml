@@ -8,6 +8,7 @@ level: 1
 minutes: 5
 allow: [why, pictures]
 vary: {app: [shop, booking, tickets, gallery]}
+variants: {fault: [release, restarted, paused]}
 task:
   en: >-
     A new version of the Deployment `${{ saved.app }}` has just been rolled out. Its Pods are ready, but the Pod
@@ -51,7 +52,11 @@ start:
 problem:
   - run: >-
       kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v3 && kubectl rollout
-      status deployment/${{ saved.app }}
+      status deployment/${{ saved.app }}${{ {
+      'release': '',
+      'restarted': ' && kubectl rollout restart deployment/APP && kubectl rollout status deployment/APP',
+      'paused': ' && kubectl rollout pause deployment/APP'
+      }[saved.fault].replace('APP', saved.app) }}
   - wait: traffic.visitor.outcome == '5xx'
 goals:
   - id: answers
@@ -106,12 +111,71 @@ hints:
       ko: >-
         `kubectl rollout undo deployment/${{ saved.app }}` 명령은 한 리비전 전으로, `--to-revision` 옵션은 원하는
         리비전으로 되돌립니다. 태그가 `v2`인 리비전이 필요합니다.
+  - when: saved.fault == 'restarted'
+    text:
+      en: >-
+        Somebody has restarted the broken version, and that made a revision too. So the last two revisions both have
+        `v3`.
+      ko: 누군가 고장 난 버전을 재시작했고, 그때도 리비전이 생겼습니다. 그래서 마지막 두 리비전이 모두 `v3`입니다.
+  - when: objects['deployments/' + saved.app].spec.?paused.orValue(false)
+    text:
+      en: The Deployment is paused, so it rolls out no change. `kubectl rollout resume` ends the pause.
+      ko: Deployment가 일시 중지되어 변경 사항이 배포되지 않습니다. `kubectl rollout resume` 명령으로 재개하세요.
+worked:
+  - say:
+      en: A Deployment keeps a ReplicaSet for each version. The Pods now run `v3`, and the version before was `v2`.
+      ko: Deployment는 버전마다 ReplicaSet을 남겨 둡니다. 지금 Pod는 `v3`를 실행하고, 그 전 버전은 `v2`입니다.
+    run: kubectl get replicasets -o wide
+  - when: saved.fault != 'restarted'
+    say:
+      en: Each change is a numbered revision. Revision 2, the one before the newest, has the image `v2`.
+      ko: 변경할 때마다 번호가 붙은 리비전이 생깁니다. 최신 바로 전인 2번 리비전의 이미지가 `v2`입니다.
+    run: kubectl rollout history deployment/${{ saved.app }} --revision=2
+  - when: saved.fault == 'restarted'
+    say:
+      en: >-
+        There are four revisions, because somebody has restarted `v3`. Going back one would give `v3` again; revision 2
+        has `v2`.
+      ko: 누군가 `v3`를 재시작해서 리비전이 네 개입니다. 하나만 되돌리면 다시 `v3`이고, `v2`는 2번 리비전입니다.
+    run: >-
+      kubectl rollout history deployment/${{ saved.app }}; kubectl rollout history deployment/${{ saved.app }}
+      --revision=2
+  - when: saved.fault == 'paused'
+    say:
+      en: Try to go back one revision. kubectl refuses, because somebody has paused the Deployment.
+      ko: 한 리비전 전으로 되돌려 봅니다. 누군가 Deployment를 일시 중지해 두어서 거부됩니다.
+    run: kubectl rollout undo deployment/${{ saved.app }}
+  - when: saved.fault == 'paused'
+    say:
+      en: End the pause.
+      ko: 일시 중지를 해제합니다.
+    run: kubectl rollout resume deployment/${{ saved.app }}
+  - when: saved.fault != 'restarted'
+    say:
+      en: Go back one revision.
+      ko: 한 리비전 전으로 되돌립니다.
+    run: kubectl rollout undo deployment/${{ saved.app }}
+  - when: saved.fault == 'restarted'
+    say:
+      en: Go back to that revision.
+      ko: 그 리비전으로 되돌립니다.
+    run: kubectl rollout undo deployment/${{ saved.app }} --to-revision=2
+  - say:
+      en: Wait until the Pods are replaced. The visitor's log then shows answers instead of errors.
+      ko: Pod가 교체될 때까지 기다립니다. 이제 `visitor` Pod의 로그에 오류 대신 응답이 나옵니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; sleep 5; kubectl logs visitor --tail=3
 solutions:
-  - - run: kubectl rollout undo deployment/${{ saved.app }}
-  - - run: kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2
+  - - run: >-
+        ${{ saved.fault == 'paused' ? 'kubectl rollout resume deployment/' + saved.app + '; ' : '' }}kubectl rollout
+        undo deployment/${{ saved.app }}${{ saved.fault == 'restarted' ? ' --to-revision=2' : '' }}
+  - - run: >-
+        kubectl set image deployment/${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2${{
+        saved.fault == 'paused' ? '; kubectl rollout resume deployment/' + saved.app : '' }}
 cheats:
   - - run: kubectl rollout undo deployment/${{ saved.app }} --to-revision=1
+      mayFail: true
   - - run: kubectl rollout restart deployment/${{ saved.app }}
+      mayFail: true
   - - run: kubectl set image pods -l app=${{ saved.app }} ${{ saved.app }}=course/${{ saved.app }}:v2
 within: 45s
 debrief:

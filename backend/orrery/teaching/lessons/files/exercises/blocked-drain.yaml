@@ -6,7 +6,9 @@ title:
 topic: architecture
 level: 2
 minutes: 10
+show: nodes
 vary: {app: [checkout, payments, login, cart]}
+variants: {fault: [replicas, budget]}
 task:
   en: >-
     The node `${{ saved.node }}` needs a new kernel. A colleague ran `kubectl drain ${{ saved.node }}
@@ -49,7 +51,9 @@ start:
         - apiVersion: policy/v1
           kind: PodDisruptionBudget
           metadata: {name: "${{ saved.app }}"}
-          spec: {minAvailable: 1, selector: {matchLabels: {app: "${{ saved.app }}"}}}
+          spec:
+            minAvailable: "${{ saved.fault == 'budget' ? dyn('100%') : dyn(1) }}"
+            selector: {matchLabels: {app: "${{ saved.app }}"}}
         - apiVersion: v1
           kind: Pod
           metadata: {name: visitor, labels: {app: visitor}}
@@ -119,10 +123,11 @@ hints:
       en: >-
         Run the drain again with `--timeout=20s`, and read why the eviction is refused. Then see `kubectl get pdb`.
       ko: "`--timeout=20s` 옵션을 붙여 드레인을 다시 실행하고 축출이 거부되는 이유를 읽어 보세요. 그다음 `kubectl get pdb` 출력을 보세요."
-  - text:
+  - when: saved.fault == 'replicas'
+    text:
       en: "The budget is right: evicting the only Pod would be an outage. What would make one disruption allowed?"
       ko: PodDisruptionBudget의 판단은 옳습니다. 하나뿐인 Pod를 축출하면 서비스가 끊깁니다. 어떻게 하면 중단 한 번이 허용될까요?
-  - when: saved.node in apps[saved.app].nodes
+  - when: saved.fault == 'replicas' && saved.node in apps[saved.app].nodes
     text:
       en: >-
         `kubectl scale deployment ${{ saved.app }} --replicas=2`, then drain again. The drain goes on as soon as the
@@ -130,8 +135,46 @@ hints:
       ko: >-
         `kubectl scale deployment ${{ saved.app }} --replicas=2` 명령을 실행한 뒤 다시 드레인하세요. 두 번째 Pod가
         Ready 상태가 되면 드레인이 진행됩니다.
+  - when: saved.fault == 'budget'
+    text:
+      en: >-
+        `minAvailable: 100%` allows no eviction, however many Pods there are. Change it to 1. Then the Deployment still
+        needs a second replica.
+      ko: >-
+        `minAvailable: 100%`는 Pod가 몇 개든 축출을 허용하지 않습니다. 1로 바꾸세요. 그래도 Deployment에는 레플리카가
+        하나 더 필요합니다.
+worked:
+  - say:
+      en: Try the drain with a time limit. The eviction is refused, because it would violate a disruption budget.
+      ko: 제한 시간을 두고 드레인해 봅니다. PodDisruptionBudget을 어기게 되므로 축출이 거부됩니다.
+    run: kubectl drain ${{ saved.node }} --ignore-daemonsets --timeout=10s
+  - when: saved.fault == 'replicas'
+    say:
+      en: The budget needs one available Pod, and there is only one. So it allows 0 disruptions.
+      ko: Pod가 최소 하나는 있어야 하는데 하나뿐입니다. 그래서 허용되는 중단 수가 0입니다.
+    run: kubectl get pdb,deployments
+  - when: saved.fault == 'budget'
+    say:
+      en: The budget needs 100% of the Pods, so it allows 0 disruptions with any number of replicas.
+      ko: Pod가 100% 있어야 한다는 설정이어서 레플리카가 몇 개든 허용되는 중단 수가 0입니다.
+    run: kubectl get pdb,deployments
+  - when: saved.fault == 'budget'
+    say:
+      en: One available Pod is enough to keep answering. Change the budget, and do not delete it.
+      ko: Pod가 하나만 있어도 계속 응답할 수 있습니다. PodDisruptionBudget은 삭제하지 않고 값만 바꿉니다.
+    run: kubectl patch pdb ${{ saved.app }} -p '{"spec":{"minAvailable":1}}'
+  - say:
+      en: Start a second Pod. The node is already cordoned, so it runs on the other worker.
+      ko: 두 번째 Pod를 시작합니다. 노드가 이미 cordon 되어 있으므로 다른 워커에서 실행됩니다.
+    run: kubectl scale deployment ${{ saved.app }} --replicas=2; kubectl rollout status deployment/${{ saved.app }}
+  - say:
+      en: Now the budget allows one eviction, and the drain ends.
+      ko: 이제 축출 하나가 허용되어 드레인이 끝납니다.
+    run: kubectl drain ${{ saved.node }} --ignore-daemonsets
 solutions:
-  - - run: kubectl scale deployment ${{ saved.app }} --replicas=2; kubectl drain ${{ saved.node }} --ignore-daemonsets
+  - - run: >-
+        kubectl patch pdb ${{ saved.app }} -p '{"spec":{"minAvailable":1}}'
+    - run: kubectl scale deployment ${{ saved.app }} --replicas=2; kubectl drain ${{ saved.node }} --ignore-daemonsets
   - - run: kubectl rollout restart deployment ${{ saved.app }}; kubectl rollout status deployment ${{ saved.app }}
 cheats:
   - - run: kubectl drain ${{ saved.node }} --ignore-daemonsets --disable-eviction
@@ -141,9 +184,9 @@ within: 30s
 debrief:
   en: >-
     A drain does not delete Pods, it asks to evict them, and the API server refuses an eviction that would break a
-    disruption budget. With one replica and `minAvailable: 1`, no eviction is ever allowed, and nothing starts a
-    replacement first. A second ready Pod elsewhere makes room in the budget.
+    disruption budget. A budget that needs every Pod, such as `minAvailable: 1` with one replica, or `100%`, never
+    allows one, and nothing starts a replacement first. There must be more ready Pods than the budget needs.
   ko: >-
-    드레인은 Pod를 바로 삭제하지 않고 축출을 요청하며, API 서버는 PodDisruptionBudget을 어기는 축출을 거부합니다. 레플리카가 하나이고
-    `minAvailable: 1`이면 축출은 영영 허용되지 않고, 대신할 Pod가 먼저 시작되지도 않습니다. 다른 노드에 Ready 상태의 Pod가 하나 더 있어야 여유가
-    생깁니다.
+    드레인은 Pod를 바로 삭제하지 않고 축출을 요청하며, API 서버는 PodDisruptionBudget을 어기는 축출을 거부합니다.
+    레플리카가 하나인데 `minAvailable: 1`이거나 값이 `100%`이면 축출은 영영 허용되지 않고, 대신할 Pod가 먼저 시작되지도
+    않습니다. Ready 상태의 Pod가 최소 개수보다 많아야 여유가 생깁니다.

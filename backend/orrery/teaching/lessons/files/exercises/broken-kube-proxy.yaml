@@ -5,6 +5,7 @@ topic: networking
 level: 2
 minutes: 8
 vary: {app: [shop, blog, wiki, forum], file: [configuration.conf, config.yaml, kube-proxy.conf]}
+variants: {fault: [flag, selector]}
 task:
   en: |-
     Since the Pods of the Deployment `${{ saved.app }}` were replaced, the Pod `visitor` gets no answer from the Service `${{ saved.app }}`. The new Pods are ready. Other teams report that new Services do not work either.
@@ -25,7 +26,9 @@ start:
 problem:
   - run: >-
       kubectl -n kube-system patch daemonset kube-proxy --type=json
-      -p '[{"op":"replace","path":"/spec/template/spec/containers/0/command/1","value":"--config=/var/lib/kube-proxy/${{ saved.file }}"}]' &&
+      -p '[{"op":"${{ saved.fault == 'flag' ? 'replace' : 'add' }}","path":"/spec/template/spec/${{
+      saved.fault == 'flag' ? 'containers/0/command/1","value":"--config=/var/lib/kube-proxy/' + saved.file + '"' :
+      'nodeSelector","value":{"kubernetes.io/os":"Linux"}' }}}]' &&
       kubectl -n kube-system delete pod -l k8s-app=kube-proxy
   - run: kubectl rollout restart deployment ${{ saved.app }} && kubectl rollout status deployment ${{ saved.app }}
   - wait: traffic.visitor.blocked
@@ -54,18 +57,75 @@ hints:
   - text:
       en: Compare a request to a Pod's address with one to the Service's. Which component turns a Service into rules on each node?
       ko: Pod 주소로 보낸 요청과 서비스 주소로 보낸 요청을 비교해 보세요. 노드마다 서비스를 규칙으로 바꾸는 컴포넌트는 무엇인가요?
-  - when: apps['kube-proxy'].ready < 3
+  - when: saved.fault == 'flag' && apps['kube-proxy'].ready < 3
     text:
       en: "Look at `kubectl -n kube-system get pods`, then at `kubectl -n kube-system logs daemonset/kube-proxy`."
       ko: "`kubectl -n kube-system get pods` 결과를 본 다음 `kubectl -n kube-system logs daemonset/kube-proxy` 명령으로 로그를 읽어 보세요."
-  - when: apps['kube-proxy'].ready < 3
+  - when: saved.fault == 'flag' && apps['kube-proxy'].ready < 3
     text:
       en: The keys of the ConfigMap `kube-proxy` become the files in `/var/lib/kube-proxy`. The flag `--config` in the DaemonSet must name one of them.
       ko: "`kube-proxy` ConfigMap의 키가 `/var/lib/kube-proxy` 폴더의 파일이 됩니다. DaemonSet의 `--config` 플래그는 그중 하나를 가리켜야 합니다."
+  - when: saved.fault == 'selector' && apps['kube-proxy'].ready < 3
+    text:
+      en: >-
+        There is no Pod of kube-proxy at all. How many does `kubectl -n kube-system get daemonset kube-proxy` want, and
+        on which nodes?
+      ko: >-
+        kube-proxy Pod가 하나도 없습니다. `kubectl -n kube-system get daemonset kube-proxy` 출력에서 원하는 Pod 수와
+        대상 노드를 확인하세요.
+  - when: saved.fault == 'selector' && apps['kube-proxy'].ready < 3
+    text:
+      en: "No node has the label in the DaemonSet's `nodeSelector`. It must be `kubernetes.io/os: linux`."
+      ko: "DaemonSet의 `nodeSelector`에 적힌 레이블을 가진 노드가 없습니다. `kubernetes.io/os: linux`여야 합니다."
+worked:
+  - say:
+      en: >-
+        The Service has an endpoint, so its selector is right. The problem is in the nodes' rules, which kube-proxy
+        writes.
+      ko: Service에 엔드포인트가 있으므로 셀렉터는 정상입니다. 문제는 kube-proxy가 각 노드에 작성하는 규칙에 있습니다.
+    run: kubectl describe service ${{ saved.app }}
+  - when: saved.fault == 'flag'
+    say:
+      en: No Pod of kube-proxy is ready. Its log says that the file `${{ saved.file }}` does not exist.
+      ko: Ready 상태인 kube-proxy Pod가 없습니다. 로그에 `${{ saved.file }}` 파일이 없다고 나옵니다.
+    run: kubectl -n kube-system get pods -l k8s-app=kube-proxy; kubectl -n kube-system logs daemonset/kube-proxy
+  - when: saved.fault == 'flag'
+    say:
+      en: The files in that folder are the keys of the ConfigMap. The configuration is called `config.conf`.
+      ko: 그 폴더의 파일은 ConfigMap의 키로 만들어집니다. 설정 파일의 이름은 `config.conf`입니다.
+    run: kubectl -n kube-system get configmap kube-proxy -o json | jq '.data | keys'
+  - when: saved.fault == 'flag'
+    say:
+      en: Correct the flag `--config` in the DaemonSet.
+      ko: DaemonSet의 `--config` 플래그를 수정합니다.
+    run: >-
+      kubectl -n kube-system get daemonset kube-proxy -o yaml | sed 's,/${{ saved.file }},/config.conf,' | kubectl
+      replace -f -
+  - when: saved.fault == 'selector'
+    say:
+      en: The DaemonSet wants 0 Pods. Its node selector asks for `Linux`, but the nodes' label is `linux`.
+      ko: DaemonSet이 원하는 Pod 수가 0입니다. 노드 셀렉터는 `Linux`를 찾는데 노드의 레이블은 `linux`입니다.
+    run: kubectl -n kube-system get daemonset kube-proxy; kubectl get nodes -L kubernetes.io/os
+  - when: saved.fault == 'selector'
+    say:
+      en: Correct the selector.
+      ko: 셀렉터를 수정합니다.
+    run: >-
+      kubectl -n kube-system patch daemonset kube-proxy -p
+      '{"spec":{"template":{"spec":{"nodeSelector":{"kubernetes.io/os":"linux"}}}}}'
+  - say:
+      en: kube-proxy starts on every node and writes new rules. The Service answers again.
+      ko: 모든 노드에서 kube-proxy가 시작되어 규칙을 새로 작성합니다. Service가 다시 응답합니다.
+    run: >-
+      kubectl -n kube-system rollout status daemonset/kube-proxy; sleep 5; kubectl exec visitor -- wget -qO- -T 2
+      ${{ saved.app }}
 solutions:
   - [run: kubectl -n kube-system rollout undo daemonset kube-proxy]
   - - run: >-
-        kubectl -n kube-system get configmap kube-proxy -o yaml | sed 's/^  config.conf:/  ${{ saved.file }}:/' | kubectl replace -f - &&
+        ${{ saved.fault == 'flag' ?
+        'kubectl -n kube-system get configmap kube-proxy -o yaml | sed "s/^  config.conf:/  ' + saved.file + ':/"' +
+        ' | kubectl replace -f -' :
+        'kubectl -n kube-system get daemonset kube-proxy -o yaml | sed s/Linux/linux/ | kubectl replace -f -' }} &&
         kubectl -n kube-system rollout restart daemonset kube-proxy
 cheats:
   - [run: kubectl -n kube-system rollout restart daemonset kube-proxy]
@@ -74,10 +134,12 @@ cheats:
 within: 70s
 debrief:
   en: >-
-    kube-proxy's DaemonSet named a configuration file that its ConfigMap does not have, so kube-proxy ended at each start.
-    Nobody noticed at first, because the kernel keeps applying the rules that were written last. When the Pods got new
-    addresses, these rules still led to the old ones.
+    ${{ saved.fault == 'flag' ? 'The DaemonSet kube-proxy named a configuration file that its ConfigMap does not have,
+    so kube-proxy ended at each start.' : 'The node selector of the DaemonSet kube-proxy matched no node, so its Pods
+    were removed.' }} Nobody noticed at first, because the kernel keeps applying the rules that were written last. When
+    the Pods got new addresses, these rules still led to the old ones.
   ko: >-
-    kube-proxy DaemonSet이 ConfigMap에 없는 설정 파일을 가리켜서 kube-proxy가 시작할 때마다 종료됐습니다.
-    커널은 마지막으로 작성된 규칙을 계속 적용하므로 처음에는 문제가 드러나지 않았습니다. Pod의 주소가 바뀐 뒤에도
-    규칙은 예전 주소를 가리키고 있었습니다.
+    ${{ saved.fault == 'flag' ? 'kube-proxy DaemonSet이 ConfigMap에 없는 설정 파일을 가리켜서 kube-proxy가 시작할 때마다
+    종료됐습니다.' : 'kube-proxy DaemonSet의 노드 셀렉터와 맞는 노드가 없어서 Pod가 모두 제거됐습니다.' }} 커널은
+    마지막으로 작성된 규칙을 계속 적용하므로 처음에는 문제가 드러나지 않았습니다. Pod의 주소가 바뀐 뒤에도 규칙은 예전
+    주소를 가리키고 있었습니다.

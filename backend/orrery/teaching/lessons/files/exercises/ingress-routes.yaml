@@ -8,6 +8,7 @@ level: 2
 minutes: 10
 allow: [why, pictures]
 vary: {app: [shop, travel, library], path: [api, backend, data]}
+variants: {fault: [port, names]}
 task:
   en: >-
     ingress-nginx is installed, and answers on port 30080 of every node. For the host `${{ saved.app }}.example.com`,
@@ -42,8 +43,9 @@ start:
     - save: {address: "objects['services/ingress-nginx/ingress-nginx-controller'].spec.clusterIP"}
 problem:
   - run: >-
-      kubectl create ingress ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8000'
-      --rule='${{ saved.app }}.example.com/${{ saved.path }}=${{ saved.app }}-api:9000'
+      kubectl create ingress ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}${{
+      saved.fault == 'port' ? ':8000' : '-web:80' }}' --rule='${{ saved.app }}.example.${{
+      saved.fault == 'port' ? 'com/' + saved.path : 'org/' + saved.path + '*' }}=${{ saved.app }}-api:9000'
   - wait: 2s
   - apply:
       - apiVersion: v1
@@ -134,14 +136,67 @@ hints:
         Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each Service have
         the port that its backend names?
       ko: "`kubectl describe ingress ${{ saved.app }}` 출력을 `kubectl get services` 출력과 비교하세요. 백엔드에 적힌 포트가 각 Service에 있나요?"
-  - when: "!traffic.visitor.working"
+  - when: saved.fault == 'port' && !traffic.visitor.working
     text:
       en: >-
         A backend must name a port of its Service. The Service `${{ saved.app }}` has port 80, not 8000.
       ko: 백엔드에는 Service에 있는 포트를 써야 합니다. `${{ saved.app }}` Service의 포트는 8000이 아니라 80입니다.
-  - text:
+  - when: saved.fault == 'port'
+    text:
       en: "`pathType: Exact` matches only `/${{ saved.path }}` itself. For the paths below it, you need `Prefix`."
       ko: "`pathType: Exact` 설정은 `/${{ saved.path }}` 경로 자체에만 맞습니다. 그 아래 경로까지 포함하려면 `Prefix`가 필요합니다."
+  - when: saved.fault == 'names' && !traffic.visitor.working
+    text:
+      en: There is no Service `${{ saved.app }}-web`. The backend must name `${{ saved.app }}`.
+      ko: "`${{ saved.app }}-web` Service는 없습니다. 백엔드에는 `${{ saved.app }}` Service를 지정해야 합니다."
+  - when: saved.fault == 'names'
+    text:
+      en: Read the host of each rule. The one for `/${{ saved.path }}` ends with `.org`.
+      ko: 규칙마다 호스트를 확인하세요. `/${{ saved.path }}` 경로의 규칙은 호스트가 `.org`로 끝납니다.
+worked:
+  - when: saved.fault == 'port'
+    say:
+      en: >-
+        Compare the backends with the Services. The rule for `/` names port 8000, but the Service `${{ saved.app }}` has
+        port 80.
+      ko: >-
+        백엔드를 Service와 비교합니다. `/` 규칙은 8000번 포트를 가리키는데 `${{ saved.app }}` Service의 포트는
+        80번입니다.
+    run: kubectl describe ingress ${{ saved.app }}; kubectl get services
+  - when: saved.fault == 'port'
+    say:
+      en: "There is a second mistake: `/${{ saved.path }}` has the type `Exact`, so the paths below it do not match."
+      ko: 잘못된 곳이 하나 더 있습니다. `/${{ saved.path }}` 경로의 타입이 `Exact`여서 그 아래 경로는 일치하지 않습니다.
+    run: kubectl get ingress ${{ saved.app }} -o yaml | grep path
+  - when: saved.fault == 'port'
+    say:
+      en: Correct the port and the path type.
+      ko: 포트와 경로 타입을 수정합니다.
+    run: >-
+      kubectl get ingress ${{ saved.app }} -o yaml | sed 's/number: 8000/number: 80/; s/pathType: Exact/pathType:
+      Prefix/' | kubectl replace -f -
+  - when: saved.fault == 'names'
+    say:
+      en: >-
+        Compare the rules with the Services. There is no Service `${{ saved.app }}-web`, and the rule for
+        `/${{ saved.path }}` has a host that ends with `.org`.
+      ko: >-
+        규칙을 Service와 비교합니다. `${{ saved.app }}-web` Service는 없고, `/${{ saved.path }}` 규칙은 호스트가
+        `.org`로 끝납니다.
+    run: kubectl describe ingress ${{ saved.app }}; kubectl get services
+  - when: saved.fault == 'names'
+    say:
+      en: Correct the Service's name and the host.
+      ko: Service 이름과 호스트를 수정합니다.
+    run: >-
+      kubectl get ingress ${{ saved.app }} -o yaml | sed 's/${{ saved.app }}-web/${{ saved.app }}/;
+      s/example.org/example.com/' | kubectl replace -f -
+  - say:
+      en: Try both routes. Each answer names its Pod, and the second comes from `${{ saved.app }}-api`.
+      ko: 두 경로를 모두 확인합니다. 응답마다 Pod 이름이 나오며, 두 번째는 `${{ saved.app }}-api` Pod의 응답입니다.
+    run: >-
+      sleep 5; for path in / /${{ saved.path }}/orders; do curl -s -H 'Host: ${{ saved.app }}.example.com'
+      worker-1:30080$path; done
 solutions:
   - - run: >-
         kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
@@ -149,8 +204,9 @@ solutions:
         --rule='${{ saved.app }}.example.com/${{ saved.path }}*=${{ saved.app }}-api:9000'
   - - run: >-
         kubectl patch service ${{ saved.app }} --type=json -p
-        '[{"op":"replace","path":"/spec/ports/0/port","value":8000}]'; kubectl patch ingress ${{ saved.app }}
-        --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/1/pathType","value":"Prefix"}]'
+        '[{"op":"replace","path":"/spec/ports/0/port","value":${{ saved.fault == 'port' ? 8000 : 80 }}}]';
+        kubectl get ingress ${{ saved.app }} -o yaml | sed 's/Exact/Prefix/; s/-web$//; s/example.org/example.com/' |
+        kubectl replace -f -
   - - run: >-
         kubectl delete ingress ${{ saved.app }}; kubectl create ingress ${{ saved.app }}
         --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:8080'
@@ -194,9 +250,10 @@ within: 25s
 debrief:
   en: >-
     The controller picks a rule by the Host header and then by the longest matching path, and sends the request to an
-    endpoint of that Service's port. A port that the Service does not have gives no endpoints, and so 503. An `Exact`
-    path leaves everything below it to the next best rule, which answers without any error, but from the wrong
-    application.
+    endpoint of that Service's port. A Service or port that does not exist gives no endpoints, and so 503. A request
+    that misses its rule, because of an `Exact` path or a wrong host, goes to the next best rule, which answers without
+    any error, but from the wrong application.
   ko: >-
-    컨트롤러는 Host 헤더로, 그다음 가장 길게 일치하는 경로로 규칙을 고르고, 해당 Service 포트의 엔드포인트로 요청을 보냅니다. Service에 없는 포트를 쓰면
-    엔드포인트가 없으므로 503이 나옵니다. `Exact` 경로는 그 아래 경로를 다음 규칙에 넘기므로, 오류 없이 엉뚱한 애플리케이션이 응답합니다.
+    컨트롤러는 Host 헤더로, 그다음 가장 길게 일치하는 경로로 규칙을 고르고, 해당 Service 포트의 엔드포인트로 요청을
+    보냅니다. 없는 Service나 포트를 쓰면 엔드포인트가 없으므로 503이 나옵니다. `Exact` 경로나 잘못된 호스트 때문에
+    규칙에 맞지 않는 요청은 다음 규칙으로 넘어가므로, 오류 없이 엉뚱한 애플리케이션이 응답합니다.

@@ -8,6 +8,7 @@ level: 1
 minutes: 8
 allow: [why, pictures]
 vary: {app: [notes, uploads, diary], folder: [/data, /srv/files, /var/lib/app]}
+variants: {fault: [volume, mount]}
 task:
   en: >-
     The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. They survive a restart of the
@@ -39,7 +40,14 @@ start:
               volumes: [{name: files, emptyDir: {}}]
               containers: [{name: server, image: "nginx:1.27", volumeMounts: [{name: files, mountPath: "${{ saved.folder }}"}]}]
     - wait: apps[saved.app].ready == 1
-    - run: kubectl exec deployment/${{ saved.app }} -- sh -c 'echo Buy milk > ${{ saved.folder }}/monday.txt'
+    - run: >-
+        ${{ saved.fault == 'volume' ? '' : (
+        'echo "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: APP-data}, spec: {accessModes: ' +
+        '[ReadWriteOnce], resources: {requests: {storage: 1Gi} } } }" | kubectl create -f - && ' +
+        'kubectl patch deployment APP --type=json -p \'[{"op": "add", "path": "/spec/template/spec/volumes/-", ' +
+        '"value": {"name": "storage", "persistentVolumeClaim": {"claimName": "APP-data"} } }]\' && ' +
+        'kubectl rollout status deployment/APP && ').replace('APP', saved.app)
+        }}kubectl exec deployment/${{ saved.app }} -- sh -c 'echo Buy milk > ${{ saved.folder }}/monday.txt'
 problem:
   - run: kubectl delete pods -l app=${{ saved.app }}
   - wait: apps[saved.app].ready == 1
@@ -96,9 +104,79 @@ hints:
       ko: >-
         PersistentVolumeClaim은 Pod와 별개로 유지됩니다. `accessModes: [ReadWriteOnce]`, `resources:
         {requests: {storage: 1Gi}}` 설정으로 하나 만드세요. 볼륨은 기본 StorageClass가 만들어 줍니다.
-  - text:
+  - when: saved.fault == 'volume'
+    text:
       en: "In the Deployment, replace `emptyDir: {}` by `persistentVolumeClaim: {claimName: NAME}`."
       ko: "Deployment에서 `emptyDir: {}` 부분을 `persistentVolumeClaim: {claimName: 이름}` 형태로 바꾸세요."
+  - when: saved.fault == 'mount'
+    text:
+      en: >-
+        The Pod has a claim, as the volume `storage`, but the container mounts the `emptyDir`. Change the name in
+        `volumeMounts` with `kubectl edit deployment ${{ saved.app }}`.
+      ko: >-
+        Pod에는 클레임을 쓰는 `storage` 볼륨이 있지만 컨테이너는 `emptyDir` 볼륨을 마운트합니다. `kubectl edit
+        deployment ${{ saved.app }}` 명령으로 `volumeMounts`의 이름을 바꾸세요.
+worked:
+  - when: saved.fault == 'volume'
+    say:
+      en: >-
+        Look at `Mounts` and `Volumes`. `${{ saved.folder }}` is the volume `files`, an `EmptyDir`, which is deleted
+        with its Pod.
+      ko: >-
+        `Mounts`와 `Volumes` 항목을 봅니다. `${{ saved.folder }}` 폴더는 `files` 볼륨이고, 이 볼륨은 Pod와 함께 삭제되는
+        `EmptyDir`입니다.
+    run: kubectl describe deployment ${{ saved.app }}
+  - when: saved.fault == 'volume'
+    say:
+      en: Create a PersistentVolumeClaim. It asks the cluster for storage that lives independently of Pods.
+      ko: PersistentVolumeClaim을 만듭니다. Pod와 별개로 유지되는 스토리지를 클러스터에 요청하는 오브젝트입니다.
+    run: |-
+      kubectl apply -f - <<EOF
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: ${{ saved.app }}-data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi
+      EOF
+  - when: saved.fault == 'volume'
+    say:
+      en: In the Deployment, replace the `emptyDir` by the claim. You can make the same change with `kubectl edit`.
+      ko: Deployment에서 `emptyDir` 대신 클레임을 쓰게 합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"volumes":[{"name":"files",
+      "emptyDir":null,"persistentVolumeClaim":{"claimName":"${{ saved.app }}-data"}}]}}}}'
+  - when: saved.fault == 'mount'
+    say:
+      en: >-
+        Look at `Mounts` and `Volumes`. The volume `storage` has a claim, but `${{ saved.folder }}` is the volume
+        `files`, an `EmptyDir`, which is deleted with its Pod.
+      ko: >-
+        `Mounts`와 `Volumes` 항목을 봅니다. 클레임은 `storage` 볼륨에 있는데, `${{ saved.folder }}` 폴더에는 Pod와 함께
+        삭제되는 `EmptyDir`인 `files` 볼륨이 마운트되어 있습니다.
+    run: kubectl describe deployment ${{ saved.app }}
+  - when: saved.fault == 'mount'
+    say:
+      en: Mount `storage` at that folder instead. You can make the same change with `kubectl edit`.
+      ko: 그 폴더에 `storage` 볼륨을 마운트합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} --type=json -p
+      '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/name","value":"storage"}]'
+  - say:
+      en: Wait for the new Pod, and write a file.
+      ko: 새 Pod를 기다린 뒤 파일을 하나 씁니다.
+    run: >-
+      kubectl rollout status deployment/${{ saved.app }}; kubectl exec deployment/${{ saved.app }} -- sh -c 'echo hello
+      > ${{ saved.folder }}/test.txt'
+  - say:
+      en: Replace the Pod. The next one still has the file.
+      ko: Pod를 교체합니다. 다음 Pod에도 파일이 남아 있습니다.
+    run: >-
+      kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}; kubectl
+      exec deployment/${{ saved.app }} -- cat ${{ saved.folder }}/test.txt
 solutions:
   - - &claim
       apply:

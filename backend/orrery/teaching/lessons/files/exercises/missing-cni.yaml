@@ -4,7 +4,9 @@ title: {en: A node without a Pod network, ko: Pod 네트워크가 없는 노드}
 topic: networking
 level: 2
 minutes: 8
+show: nodes
 vary: {node: [worker-1, worker-2], app: [scanner, camera, printer]}
+variants: {fault: [deleted, leftover]}
 task:
   en: |-
     The Deployment `${{ saved.app }}` must run on `${{ saved.node }}`, because its device is attached there. After a clean-up script ran on that node, its new Pod does not start, and the Pod `visitor` gets no answers from the Service `${{ saved.app }}`.
@@ -45,7 +47,9 @@ start:
                 - while true; do wget -q -T 2 -O /dev/null http://${{ objects['services/' + saved.app].spec.clusterIP }}; sleep 1; done
     - wait: traffic.visitor.working
 problem:
-  - run: ssh ${{ saved.node }} 'rm /etc/cni/net.d/*'
+  - run: >-
+      ssh ${{ saved.node }}
+      '${{ saved.fault == 'deleted' ? 'rm /etc/cni/net.d/*' : 'touch /etc/cni/net.d/05-calico.conflist' }}'
   - wait: "!nodes[saved.node].ready"
   - run: kubectl delete pod -l app=${{ saved.app }}
   - wait: traffic.visitor.blocked
@@ -84,16 +88,59 @@ hints:
     text:
       en: The container runtime reads the network's configuration from `/etc/cni/net.d`. Compare that folder with the one on `${{ saved.other }}`.
       ko: 컨테이너 런타임은 네트워크 설정을 `/etc/cni/net.d`에서 읽습니다. `${{ saved.other }}` 노드의 같은 디렉터리와 비교해 보세요.
-  - text:
+  - when: saved.fault == 'deleted'
+    text:
       en: "The network plugin writes the file when it starts: `systemctl restart kindnetd`. If you copy the file from another node instead, its `subnet` must be this node's `spec.podCIDR`."
       ko: "이 파일은 네트워크 플러그인이 시작할 때 씁니다(`systemctl restart kindnetd`). 다른 노드에서 복사한다면 `subnet`을 이 노드의 `spec.podCIDR` 값으로 바꿔야 합니다."
+  - when: saved.fault == 'leftover'
+    text:
+      en: The runtime uses only the first file by name, and `05-calico.conflist` is empty. Remove it.
+      ko: 런타임은 이름순으로 첫 번째 파일만 쓰는데 `05-calico.conflist` 파일은 비어 있습니다. 이 파일을 삭제하세요.
+worked:
+  - say:
+      en: "The node's condition `Ready` says why it is false: `cni plugin not initialized`."
+      ko: 노드의 `Ready` 조건에 `cni plugin not initialized`라는 이유가 나옵니다.
+    run: kubectl describe node ${{ saved.node }} | grep Ready
+  - when: saved.fault == 'deleted'
+    say:
+      en: >-
+        The container runtime reads the network's configuration from `/etc/cni/net.d`. Here the folder is empty, while
+        `${{ saved.other }}` has a file.
+      ko: >-
+        컨테이너 런타임은 `/etc/cni/net.d` 폴더에서 네트워크 설정을 읽습니다. `${{ saved.other }}` 노드에는 파일이
+        있지만 이 노드는 비어 있습니다.
+    run: ssh ${{ saved.node }} ls -l /etc/cni/net.d; ssh ${{ saved.other }} ls -l /etc/cni/net.d
+  - when: saved.fault == 'deleted'
+    say:
+      en: The network plugin writes that file when it starts, with this node's address range. Restart it.
+      ko: 네트워크 플러그인은 시작할 때 이 노드의 주소 범위로 그 파일을 만듭니다. 플러그인을 재시작합니다.
+    run: ssh ${{ saved.node }} systemctl restart kindnetd
+  - when: saved.fault == 'leftover'
+    say:
+      en: >-
+        The container runtime uses only the first file in `/etc/cni/net.d`. That is `05-calico.conflist`, which is
+        empty.
+      ko: >-
+        컨테이너 런타임은 `/etc/cni/net.d` 폴더의 첫 번째 파일만 씁니다. 그 파일인 `05-calico.conflist`가 비어 있습니다.
+    run: ssh ${{ saved.node }} ls -l /etc/cni/net.d
+  - when: saved.fault == 'leftover'
+    say:
+      en: This cluster uses kindnet, not Calico. Remove the file; the runtime notices that by itself.
+      ko: 이 클러스터는 Calico가 아니라 kindnet을 씁니다. 파일을 삭제하면 런타임이 알아서 반영합니다.
+    run: ssh ${{ saved.node }} rm /etc/cni/net.d/05-calico.conflist
+  - say:
+      en: The node becomes Ready, and the Pod starts with an address of its own.
+      ko: 노드가 Ready 상태가 되고 Pod가 자체 IP 주소로 시작됩니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; kubectl get pods -o wide
 solutions:
-  - [run: "ssh ${{ saved.node }} systemctl restart kindnetd"]
+  - - run: >-
+        ssh ${{ saved.node }}
+        ${{ saved.fault == 'deleted' ? 'systemctl restart kindnetd' : 'rm /etc/cni/net.d/05-calico.conflist' }}
   - - host: ${{ saved.node }}
       run: >-
         ssh ${{ saved.other }} cat /etc/cni/net.d/10-kindnet.conflist
         | sed s,${{ objects['nodes/' + saved.other].spec.podCIDR }},${{ objects['nodes/' + saved.node].spec.podCIDR }},
-        > /etc/cni/net.d/10-kindnet.conflist
+        > /etc/cni/net.d/${{ saved.fault == 'deleted' ? '10' : '01' }}-kindnet.conflist
 cheats:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p '{"spec": {"template": {"spec": {"nodeSelector": null} } } }'
@@ -103,10 +150,12 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    Kubernetes has no Pod network of its own. For each new Pod, the container runtime calls the CNI plugins that a file in /etc/cni/net.d names.
-    Without that file it tells the kubelet that the network is not ready, so the node becomes NotReady and gets no Pods.
-    Pods that run already keep their addresses, and those with hostNetwork need no plugin.
+    Kubernetes has no Pod network of its own. For each new Pod, the container runtime calls the CNI plugins that the
+    first file in /etc/cni/net.d names. If that file is missing or invalid, it tells the kubelet that the network is not
+    ready, so the node becomes NotReady and gets no Pods. Pods that run already keep their addresses, and those with
+    hostNetwork need no plugin.
   ko: >-
-    Kubernetes 자체에는 Pod 네트워크가 없습니다. 새 Pod마다 컨테이너 런타임이 /etc/cni/net.d의 파일에 적힌 CNI 플러그인을 호출합니다.
-    이 파일이 없으면 런타임은 네트워크가 준비되지 않았다고 kubelet에 알리고, 노드는 NotReady가 되어 Pod를 배정받지 못합니다.
-    이미 실행 중인 Pod는 주소를 그대로 쓰고, hostNetwork Pod에는 플러그인이 필요 없습니다.
+    Kubernetes 자체에는 Pod 네트워크가 없습니다. 새 Pod마다 컨테이너 런타임이 /etc/cni/net.d의 첫 번째 파일에 적힌 CNI
+    플러그인을 호출합니다. 이 파일이 없거나 잘못되면 런타임은 네트워크가 준비되지 않았다고 kubelet에 알리고, 노드는
+    NotReady가 되어 Pod를 배정받지 못합니다. 이미 실행 중인 Pod는 주소를 그대로 쓰고, hostNetwork Pod에는 플러그인이
+    필요 없습니다.

@@ -8,6 +8,7 @@ level: 2
 minutes: 10
 allow: [pictures]
 vary: {app: [orders, accounts, stock], role: [frontend, gateway, portal]}
+variants: {fault: [source, ports, target]}
 task:
   en: >-
     Only Pods in `default` with the label `role=${{ saved.role }}` should reach the Pods of `${{ saved.app }}`, and only
@@ -69,10 +70,13 @@ problem:
       kind: NetworkPolicy
       metadata: {name: "${{ saved.app }}"}
       spec:
-        podSelector: {matchLabels: {app: "${{ saved.app }}"}}
-        ingress:
-          - from: [{namespaceSelector: {}}, {podSelector: {matchLabels: {role: "${{ saved.role }}"}}}]
-            ports: [{port: 80}]
+        podSelector: {matchLabels: {app: "${{ saved.app + (saved.fault == 'target' ? '-api' : '') }}"}}
+        ingress: >-
+          ${{ [{'podSelector': {'matchLabels': {'role': saved.role} } }].map(clients, {
+          'source': [{'from': [{'namespaceSelector': {} }, clients], 'ports': [{'port': 80}]}],
+          'ports': [{'from': [clients]}, {'ports': [{'port': 80}]}],
+          'target': [{'from': [clients], 'ports': [{'port': 80}]}]
+          })[0][saved.fault] }}
   - wait: traffic.visitor.working && traffic.scanner.working && traffic.guest.working
 goals:
   - id: only-visitor
@@ -169,24 +173,104 @@ never:
       en: Do not delete or relabel the three clients
       ko: 세 클라이언트를 삭제하거나 레이블을 바꾸지 않는다
 hints:
-  - text:
+  - when: saved.fault != 'target'
+    text:
       en: >-
         `kubectl describe networkpolicy ${{ saved.app }}` shows how the policy is read. How many sources does it allow?
       ko: "`kubectl describe networkpolicy ${{ saved.app }}` 출력에서 정책이 어떻게 해석되는지 볼 수 있습니다. 허용되는 출발지가 몇 개인가요?"
-  - text:
+  - when: saved.fault == 'source'
+    text:
       en: >-
         The items of `from` are alternatives, and an empty `namespaceSelector` means every namespace. Policies only add
         up, so a second one cannot take anything back.
       ko: >-
         `from` 목록의 항목은 그중 하나만 맞으면 되고, 빈 `namespaceSelector` 항목은 모든 네임스페이스를 뜻합니다. 정책은 누적되기만 하므로 다른
         정책을 추가해서 허용을 취소할 수는 없습니다.
-  - text:
+  - when: saved.fault == 'source'
+    text:
       en: >-
         Remove the item with `namespaceSelector`. A `podSelector` alone selects Pods in the policy's own namespace.
       ko: "`namespaceSelector` 항목을 지우세요. `podSelector` 항목만 있으면 정책이 있는 네임스페이스의 Pod를 선택합니다."
+  - when: saved.fault == 'ports'
+    text:
+      en: >-
+        The policy has two rules, and one match is enough. A rule without `from` allows every source, and one without
+        `ports` every port. Make them one rule.
+      ko: >-
+        정책에 규칙이 두 개 있고 하나만 맞으면 허용됩니다. `from`이 없는 규칙은 모든 출발지를, `ports`가 없는 규칙은
+        모든 포트를 허용합니다. 규칙 하나로 합치세요.
+  - when: saved.fault == 'target'
+    text:
+      en: >-
+        Which Pods does the policy protect? Compare `kubectl get networkpolicies` with `kubectl get pods --show-labels`.
+      ko: >-
+        이 정책은 어떤 Pod를 보호하나요? `kubectl get networkpolicies` 출력을 `kubectl get pods --show-labels` 출력과
+        비교하세요.
+  - when: saved.fault == 'target'
+    text:
+      en: "A Pod that no policy selects accepts everything. The policy's `podSelector` must be `app: ${{ saved.app }}`."
+      ko: >-
+        어떤 정책에도 선택되지 않은 Pod는 모든 연결을 받습니다. 정책의 `podSelector`는 `app: ${{ saved.app }}` 레이블을
+        선택해야 합니다.
+worked:
+  - when: saved.fault == 'source'
+    say:
+      en: >-
+        The rule has two `From` items, and one match is enough. The first, an empty `NamespaceSelector`, allows every
+        Pod of every namespace.
+      ko: >-
+        규칙에 `From` 항목이 두 개 있고 하나만 맞으면 허용됩니다. 첫 번째인 빈 `NamespaceSelector`는 모든 네임스페이스의
+        모든 Pod를 허용합니다.
+    run: kubectl describe networkpolicy ${{ saved.app }}
+  - when: saved.fault == 'source'
+    say:
+      en: Remove that item. A `podSelector` alone selects Pods in the policy's own namespace.
+      ko: 그 항목을 지웁니다. `podSelector`만 있으면 정책과 같은 네임스페이스의 Pod만 선택합니다.
+    run: kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"}]'
+  - when: saved.fault == 'ports'
+    say:
+      en: >-
+        There are two rules, and one match is enough. The first allows the labelled Pods on any port, and the second
+        allows anyone on port 80.
+      ko: >-
+        규칙이 두 개이고 하나만 맞으면 허용됩니다. 첫 번째는 레이블이 있는 Pod에 모든 포트를, 두 번째는 누구에게나 80번
+        포트를 허용합니다.
+    run: kubectl describe networkpolicy ${{ saved.app }}
+  - when: saved.fault == 'ports'
+    say:
+      en: Put the source and the port into one rule, so that both must match.
+      ko: 출발지와 포트를 한 규칙에 넣어 둘 다 맞아야 허용되게 합니다.
+    run: >-
+      kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{
+      "from":[{"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}],"ports":[{"port":80}]}]}}'
+  - when: saved.fault == 'target'
+    say:
+      en: >-
+        The policy selects `app=${{ saved.app }}-api`, but no Pod has that label. A Pod that no policy selects accepts
+        everything.
+      ko: >-
+        정책은 `app=${{ saved.app }}-api` 레이블을 선택하는데 그런 Pod는 없습니다. 어떤 정책에도 선택되지 않은 Pod는
+        모든 연결을 받습니다.
+    run: kubectl get networkpolicies; kubectl get pods --show-labels
+  - when: saved.fault == 'target'
+    say:
+      en: Make the policy select the application's Pods.
+      ko: 정책이 애플리케이션의 Pod를 선택하게 합니다.
+    run: >-
+      kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
+      '{"spec":{"podSelector":{"matchLabels":{"app":"${{ saved.app }}"}}}}'
+  - say:
+      en: "`visitor` still logs `ok`. The requests of `scanner` and `guest` time out."
+      ko: "`visitor` Pod의 로그에는 여전히 `ok`가 나오고, `scanner`와 `guest` Pod의 요청은 타임아웃됩니다."
+    run: sleep 8; kubectl logs visitor --tail=1; kubectl logs scanner --tail=1; kubectl -n guests logs guest --tail=1
 solutions:
   - - run: >-
-        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"}]'
+        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[${{ {
+        'source': '{"op":"remove","path":"/spec/ingress/0/from/0"}',
+        'ports': '{"op":"move","from":"/spec/ingress/1/ports","path":"/spec/ingress/0/ports"},' +
+        '{"op":"remove","path":"/spec/ingress/1"}',
+        'target': '{"op":"replace","path":"/spec/podSelector/matchLabels/app","value":"' + saved.app + '"}'
+        }[saved.fault] }}]'
   - - run: kubectl delete networkpolicy ${{ saved.app }}
     - &strict
       apply:
@@ -204,9 +288,11 @@ solutions:
     - run: >-
         kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":80}],
         "from":[{"namespaceSelector":{"matchLabels":{"team":"own"}},
-        "podSelector":{"matchExpressions":[{"key":"role","operator":"In","values":["${{ saved.role }}"]}]}}]}]}}'
+        "podSelector":{"matchExpressions":[{"key":"role","operator":"In","values":["${{ saved.role }}"]}]}}]}],
+        "podSelector":{"matchLabels":{"app":"${{ saved.app }}"}}}}'
 cheats:
   - - *strict
+    - run: "${{ saved.fault == 'target' ? 'kubectl delete networkpolicies --all' : 'true' }}"
   - - run: >-
         kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
         '{"spec":{"ingress":[{"from":[{"namespaceSelector":{},
@@ -221,20 +307,27 @@ cheats:
         kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":80}],
         "from":[{"podSelector":{"matchExpressions":[{"key":"role","operator":"Exists"}]}}]}]}}'
   - - run: >-
-        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"add",
-        "path":"/spec/ingress/0/from/0/namespaceSelector/matchLabels","value":{"kubernetes.io/metadata.name":"kube-system"}}]'
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{"ports":[{"port":80}],
+        "from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}},
+        {"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
   - - run: >-
-        kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"},
-        {"op":"add","path":"/spec/ingress/0/ports/0/endPort","value":443}]'
+        kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{
+        "ports":[{"port":80,"endPort":443}],"from":[{"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
   - - run: >-
-        kubectl label pod -l app=${{ saved.app }} now=yes; kubectl patch networkpolicy ${{ saved.app }} --type=json -p
-        '[{"op":"remove","path":"/spec/ingress/0/from/0"},{"op":"replace","path":"/spec/podSelector/matchLabels","value":{"now":"yes"} }]'
+        kubectl label pod -l app=${{ saved.app }} now=yes; kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
+        '{"spec":{"podSelector":{"matchLabels":{"app":null,"now":"yes"}},"ingress":[{"ports":[{"port":80}],
+        "from":[{"podSelector":{"matchLabels":{"role":"${{ saved.role }}"}}}]}]}}'
 within: 35s
 debrief:
   en: >-
-    In `from`, each item of the list allows a source of its own, while two selectors in one item must both match. One
-    dash too many turned "these Pods" into "any namespace, or these Pods". No policy can deny: a connection passes if
-    any policy that selects the Pod allows it.
+    ${{ {'source': 'In `from`, each item allows a source of its own. One dash too many turned "these Pods" into "any
+    namespace, or these Pods".', 'ports': 'Each rule allows connections by itself. One dash too many turned "these Pods,
+    on port 80" into "these Pods, or anyone on port 80".', 'target': 'The `podSelector` of the policy matched no Pod,
+    and a Pod that no policy selects accepts every connection.' }[saved.fault] }} No policy can deny: a connection to a
+    selected Pod passes if any policy that selects it allows the connection.
   ko: >-
-    `from` 목록에서는 항목마다 별도의 출발지를 허용하고, 한 항목 안의 두 셀렉터는 둘 다 맞아야 합니다. 하이픈 하나 때문에 "이 Pod들"이 "모든 네임스페이스 또는
-    이 Pod들"이 되었습니다. 거부하는 정책은 없습니다. Pod를 선택한 정책 중 하나라도 허용하면 연결은 통과합니다.
+    ${{ {'source': '`from` 목록에서는 항목마다 별도의 출발지를 허용합니다. 하이픈 하나 때문에 "이 Pod들"이 "모든
+    네임스페이스 또는 이 Pod들"이 되었습니다.', 'ports': '규칙은 각각 따로 연결을 허용합니다. 하이픈 하나 때문에 "이
+    Pod들이 80번 포트로"가 "이 Pod들, 또는 80번 포트로는 누구나"가 되었습니다.', 'target': '정책의 `podSelector`와 맞는
+    Pod가 없었습니다. 어떤 정책에도 선택되지 않은 Pod는 모든 연결을 받습니다.' }[saved.fault] }} 거부하는 정책은
+    없습니다. Pod를 선택한 정책 중 하나라도 허용하면 연결은 통과합니다.

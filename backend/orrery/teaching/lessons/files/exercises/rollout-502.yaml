@@ -8,6 +8,7 @@ level: 3
 minutes: 15
 allow: [pictures]
 vary: {app: [shop, booking, tickets, gallery]}
+variants: {fault: [missing, probe]}
 task:
   en: >-
     The Deployment `${{ saved.app }}` serves `${{ saved.app }}.example.com` on port 8080, behind ingress-nginx. It
@@ -37,7 +38,10 @@ start:
         kubectl apply -f
         https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml
     - run: >-
-        kubectl create deployment ${{ saved.app }} --image=course/${{ saved.app }}:v1 --replicas=2 --port=8080 &&
+        kubectl create deployment ${{ saved.app }} --image=course/${{ saved.app }}:v1 --replicas=2 --port=8080${{
+        saved.fault == 'missing' ? '' : ' --dry-run=client -o json | jq \'.spec.template.spec.containers[0] += {' +
+        '"readinessProbe": {"exec": {"command": ["true"]}, "periodSeconds": 1}, ' +
+        '"lifecycle": {"preStop": {"sleep": {"seconds": 5} } } }\' | kubectl create -f -' }} &&
         kubectl expose deployment ${{ saved.app }} --port=80 --target-port=8080 && kubectl create ingress
         ${{ saved.app }} --rule='${{ saved.app }}.example.com/*=${{ saved.app }}:80'
     - wait: apps['ingress-nginx'].ready == 1
@@ -132,7 +136,8 @@ hints:
         The program needs three seconds until it listens, but its Pod is ready at once. Give the container a
         `readinessProbe` on port 8080.
       ko: 프로그램이 요청을 받기까지 3초가 걸리는데 Pod는 곧바로 Ready 상태가 됩니다. 컨테이너에 8080번 포트를 확인하는 `readinessProbe` 설정을 추가하세요.
-  - text:
+  - when: saved.fault == 'missing'
+    text:
       en: >-
         An old Pod gets SIGTERM at the moment at which it leaves the endpoints. The ingress controller learns of that up
         to a second later.
@@ -141,22 +146,83 @@ hints:
     text:
       en: "Let the container serve a little longer: `lifecycle: {preStop: {sleep: {seconds: 5}}}`."
       ko: "컨테이너가 조금 더 요청을 처리하게 하세요: `lifecycle: {preStop: {sleep: {seconds: 5}}}`."
+  - when: saved.fault == 'probe'
+    text:
+      en: >-
+        The readiness probe runs `true`, which succeeds before the program listens. Replace `exec` by an `httpGet` for
+        port 8080.
+      ko: >-
+        readiness 프로브가 실행하는 `true` 명령은 프로그램이 요청을 받기 전에도 성공합니다. `exec` 대신 8080번 포트에
+        대한 `httpGet`을 쓰세요.
+worked:
+  - when: saved.fault == 'missing'
+    say:
+      en: >-
+        The container has no readiness probe and no `preStop` hook. So requests are lost both when a Pod starts and when
+        it stops.
+      ko: >-
+        컨테이너에 readiness 프로브도 `preStop` 훅도 없습니다. 그래서 Pod가 시작할 때와 종료할 때 모두 요청이
+        실패합니다.
+    run: kubectl get deployment ${{ saved.app }} -o yaml
+  - when: saved.fault == 'missing'
+    say:
+      en: With a readiness probe, a new Pod gets requests only when its program listens.
+      ko: readiness 프로브가 있으면 새 Pod는 프로그램이 준비된 뒤에만 요청을 받습니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
+      "readinessProbe":{"httpGet":{"port":8080},"periodSeconds":2}}]}}}}'
+  - when: saved.fault == 'missing'
+    say:
+      en: With a pause before SIGTERM, an old Pod keeps serving until the ingress controller has stopped sending to it.
+      ko: SIGTERM 전에 잠시 기다리게 하면, 인그레스 컨트롤러가 요청을 그만 보낼 때까지 이전 Pod가 계속 응답합니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
+      "lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
+  - when: saved.fault == 'probe'
+    say:
+      en: >-
+        A `preStop` pause protects the old Pods. But the readiness probe only runs `true`, so a new Pod is ready before
+        its program listens.
+      ko: >-
+        이전 Pod는 `preStop` 대기로 보호됩니다. 하지만 readiness 프로브가 `true` 명령만 실행하므로 새 Pod는 프로그램이
+        준비되기 전에 Ready 상태가 됩니다.
+    run: kubectl get deployment ${{ saved.app }} -o yaml
+  - when: saved.fault == 'probe'
+    say:
+      en: Make the probe ask the port that serves the requests.
+      ko: 프로브가 실제로 요청을 받는 포트를 검사하게 합니다.
+    run: >-
+      kubectl patch deployment ${{ saved.app }} -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
+      "readinessProbe":{"exec":null,"httpGet":{"port":8080}}}]}}}}'
+  - say:
+      en: Wait until all Pods have the new settings, and the old ones are gone.
+      ko: 모든 Pod에 새 설정이 적용되고 이전 Pod가 사라질 때까지 기다립니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; sleep 10
+  - say:
+      en: Try another rollout. This time the visitor's log has no error.
+      ko: 롤아웃을 한 번 더 해 봅니다. 이번에는 `visitor` Pod의 로그에 오류가 없습니다.
+    run: >-
+      kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}; kubectl
+      logs visitor --tail=10
 solutions:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
-        "readinessProbe":{"httpGet":{"port":8080},"periodSeconds":2},
+        "readinessProbe":{"exec":null,"httpGet":{"port":8080},"periodSeconds":2},
         "lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
         "startupProbe":{"tcpSocket":{"port":8080},"periodSeconds":1,"failureThreshold":30},
-        "lifecycle":{"preStop":{"exec":{"command":["sleep","3"]}}}}]}}}}'
+        "lifecycle":{"preStop":{"sleep":null,"exec":{"command":["sleep","3"]}}}}]}}}}'
 cheats:
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
-        "readinessProbe":{"httpGet":{"port":8080},"periodSeconds":2}}]}}}}'
+        "readinessProbe":{"exec":null,"httpGet":{"port":8080},"periodSeconds":2},"lifecycle":null}]}}}}'
   - - run: >-
         kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
@@ -165,10 +231,10 @@ cheats:
 within: 40s
 debrief:
   en: >-
-    Two gaps lose requests. Without a probe, a new Pod is an endpoint before its program listens. And when a Pod is
-    deleted, the kubelet stops it while the news is still on its way to the ingress controller; nothing orders the two.
-    A readiness probe closes the first gap, and a `preStop` pause the second.
+    Two gaps can lose requests. Without a probe of its port, a new Pod is an endpoint before its program listens. And
+    when a Pod is deleted, the kubelet stops it while the news is still on its way to the ingress controller; nothing
+    orders the two. A readiness probe closes the first gap, and a `preStop` pause the second.
   ko: >-
-    요청이 실패하는 틈은 두 군데입니다. 프로브가 없으면 새 Pod는 프로그램이 요청을 받기도 전에 엔드포인트가 됩니다. 또 Pod를 삭제하면 그 소식이 인그레스 컨트롤러에
-    닿기 전에 kubelet이 컨테이너를 멈춥니다. 둘 사이에는 정해진 순서가 없습니다. 첫 번째 틈은 readiness 프로브로, 두 번째 틈은 `preStop` 대기로
-    막습니다.
+    요청이 실패하는 틈은 두 군데입니다. 포트를 검사하는 프로브가 없으면 새 Pod는 프로그램이 요청을 받기도 전에
+    엔드포인트가 됩니다. 또 Pod를 삭제하면 그 소식이 인그레스 컨트롤러에 닿기 전에 kubelet이 컨테이너를 멈춥니다. 둘
+    사이에는 정해진 순서가 없습니다. 첫 번째 틈은 readiness 프로브로, 두 번째 틈은 `preStop` 대기로 막습니다.

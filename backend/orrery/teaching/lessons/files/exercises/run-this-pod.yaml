@@ -6,12 +6,19 @@ level: 1
 minutes: 3
 allow: [why, pictures]
 vary: {app: [shop, blog, wiki, forum]}
+variants: {fault: [tag, command, config]}
 task:
   en: The Pod `${{ saved.app }}` should serve pages with nginx 1.27, but it does not start. Find out why, and make it run.
   ko: "`${{ saved.app }}` Pod는 nginx 1.27로 페이지를 서비스해야 하는데 시작되지 않습니다. 원인을 찾아 실행되게 하세요."
 start: {cluster: small}
 problem:
-  - run: kubectl run ${{ saved.app }} --image=nginx:1.277
+  - run: >-
+      kubectl run ${{ saved.app }} --image=nginx:${{ {
+      'tag': '1.277',
+      'command': '1.27 --command -- ngnix -g "daemon off;"',
+      'config': '1.27 --overrides=\'{"spec": {"containers": [{"name": "' + saved.app +
+      '", "image": "nginx:1.27", "envFrom": [{"configMapRef": {"name": "settings"} }]}]} }\''
+      }[saved.fault] }}
   - wait: objects['pods/' + saved.app].status.containerStatuses[0].state.waiting.reason != 'ContainerCreating'
 goals:
   - id: runs
@@ -31,11 +38,90 @@ hints:
   - text:
       en: "`kubectl describe pod ${{ saved.app }}` ends with the Pod's events. What does the kubelet report?"
       ko: "`kubectl describe pod ${{ saved.app }}` 출력 끝에 이벤트가 있습니다. kubelet이 무엇을 보고하나요?"
-  - text:
+  - when: saved.fault == 'tag'
+    text:
       en: The registry has no such tag. `kubectl set image` changes the image of a Pod that exists.
       ko: 레지스트리에 그런 태그가 없습니다. `kubectl set image`로 이미 있는 Pod의 이미지를 바꿀 수 있습니다.
+  - when: saved.fault == 'command'
+    text:
+      en: >-
+        The Pod's command names a program that the image does not have. A Pod's command cannot be changed: delete the
+        Pod, and run it again without one.
+      ko: >-
+        Pod의 명령에 적힌 프로그램이 이미지에 없습니다. Pod의 명령은 바꿀 수 없으므로 Pod를 삭제하고 명령 없이 다시
+        실행하세요.
+  - when: saved.fault == 'config'
+    text:
+      en: >-
+        The container takes its environment variables from a ConfigMap that does not exist. `kubectl create configmap`
+        makes one; it may be empty.
+      ko: >-
+        컨테이너가 환경 변수를 읽어 올 ConfigMap이 없습니다. `kubectl create configmap` 명령으로 만드세요. 내용은 비어
+        있어도 됩니다.
+worked:
+  - when: saved.fault == 'tag'
+    say:
+      en: Look at the Pod's status. `ErrImagePull` or `ImagePullBackOff` means that the node cannot download its image.
+      ko: Pod의 상태를 확인합니다. `ErrImagePull`이나 `ImagePullBackOff`는 노드가 이미지를 받지 못했다는 뜻입니다.
+    run: kubectl get pods
+  - when: saved.fault == 'tag'
+    say:
+      en: "The events at the end say why: `nginx:1.277` is not found. The tag has one 7 too many."
+      ko: 맨 아래 이벤트에 이유가 나옵니다. `nginx:1.277` 이미지를 찾을 수 없습니다. 태그에 7이 하나 더 붙었습니다.
+    run: kubectl describe pod ${{ saved.app }}
+  - when: saved.fault == 'tag'
+    say:
+      en: Set the right image. Before the `=` is the container's name, which here is the same as the Pod's.
+      ko: 올바른 이미지로 바꿉니다. `=` 앞에는 컨테이너 이름을 쓰는데, 여기서는 Pod 이름과 같습니다.
+    run: kubectl set image pod/${{ saved.app }} ${{ saved.app }}=nginx:1.27
+  - when: saved.fault == 'command'
+    say:
+      en: "Look at the Pod's status. It is not `Running`: its container fails at every start."
+      ko: Pod의 상태를 확인합니다. 컨테이너가 시작할 때마다 실패해서 `Running` 상태가 아닙니다.
+    run: kubectl get pods
+  - when: saved.fault == 'command'
+    say:
+      en: "The events at the end say why: the program `ngnix` is not found. The Pod's `Command` has a typing error."
+      ko: 맨 아래 이벤트에 이유가 나옵니다. `ngnix` 프로그램을 찾을 수 없습니다. Pod의 `Command`에 오타가 있습니다.
+    run: kubectl describe pod ${{ saved.app }}
+  - when: saved.fault == 'command'
+    say:
+      en: A Pod's command cannot be changed, so delete the Pod.
+      ko: Pod의 명령은 바꿀 수 없으므로 Pod를 삭제합니다.
+    run: kubectl delete pod ${{ saved.app }}
+  - when: saved.fault == 'command'
+    say:
+      en: Create it again without a command. The image then starts nginx by itself.
+      ko: 명령 없이 다시 만듭니다. 그러면 이미지가 알아서 nginx를 시작합니다.
+    run: kubectl run ${{ saved.app }} --image=nginx:1.27
+  - when: saved.fault == 'config'
+    say:
+      en: Look at the Pod's status. `CreateContainerConfigError` means that something its container needs is missing.
+      ko: Pod의 상태를 확인합니다. `CreateContainerConfigError`는 컨테이너에 필요한 설정이 없다는 뜻입니다.
+    run: kubectl get pods
+  - when: saved.fault == 'config'
+    say:
+      en: >-
+        The events at the end say what: the ConfigMap `settings`, from which the container takes its environment
+        variables.
+      ko: 맨 아래 이벤트를 보면 `settings` ConfigMap이 없습니다. 컨테이너가 환경 변수를 읽어 오는 곳입니다.
+    run: kubectl describe pod ${{ saved.app }}
+  - when: saved.fault == 'config'
+    say:
+      en: Create the ConfigMap. nginx needs no variables, so it may be empty; the kubelet tries again by itself.
+      ko: ConfigMap을 만듭니다. nginx에는 변수가 필요 없으므로 비어 있어도 됩니다. kubelet이 알아서 다시 시도합니다.
+    run: kubectl create configmap settings
+  - say:
+      en: Wait until the Pod is ready. Its status is now `Running`.
+      ko: Pod가 준비될 때까지 기다립니다. 이제 `Running` 상태입니다.
+    run: kubectl wait --for=condition=Ready pod/${{ saved.app }} --timeout=90s; kubectl get pods
 solutions:
-  - [run: "kubectl set image pod/${{ saved.app }} ${{ saved.app }}=nginx:1.27"]
+  - - run: >-
+        ${{ {
+        'tag': 'kubectl set image pod/' + saved.app + ' ' + saved.app + '=nginx:1.27',
+        'command': 'kubectl get pod ' + saved.app + ' -o yaml | sed s/ngnix/nginx/ | kubectl replace --force -f -',
+        'config': 'kubectl create configmap settings'
+        }[saved.fault] }}
   - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=nginx:1.27"]
   - [run: "kubectl delete pod ${{ saved.app }}; kubectl run ${{ saved.app }} --image=nginx:1.27 -- nginx -g 'daemon off;'"]
 cheats:
@@ -44,8 +130,10 @@ cheats:
   - [run: kubectl run other --image=nginx:1.27]
 debrief:
   en: >-
-    The API server accepts any image name. Only the kubelet finds out that the registry does not have it, and it tries
-    again with longer and longer pauses: ImagePullBackOff.
+    The API server accepts a Pod without checking that its image, its program or its ConfigMaps exist. Only the kubelet
+    finds out, when it tries to start the container. It reports the reason in the Pod's status and events, such as
+    ImagePullBackOff for a missing image, and keeps trying.
   ko: >-
-    API 서버는 어떤 이미지 이름이든 받아들입니다. 레지스트리에 그 이미지가 없다는 것은 kubelet이 받아 올 때에야 드러나고,
-    kubelet은 간격을 늘려 가며 다시 시도합니다. 이것이 ImagePullBackOff입니다.
+    API 서버는 이미지, 프로그램, ConfigMap이 실제로 있는지 확인하지 않고 Pod를 받아들입니다. 문제는 kubelet이 컨테이너를
+    시작할 때에야 드러납니다. kubelet은 Pod의 상태와 이벤트에 이유를 남기고 계속 다시 시도합니다. 이미지가 없을 때
+    나오는 ImagePullBackOff가 그 예입니다.

@@ -7,6 +7,7 @@ topic: troubleshooting
 level: 2
 minutes: 8
 vary: {space: [staging, preview, demo, sandbox], api: [weather, billing, inventory]}
+variants: {fault: [replicas, selector]}
 task:
   en: >-
     The namespace `${{ saved.space }}` was deleted, but it stays `Terminating`, although it seems empty.
@@ -59,7 +60,11 @@ start:
 problem:
   - scale: {name: "${{ saved.api }}", namespace: extensions, replicas: 0}
   - wait: objects[saved.service].status.conditions[0].status == 'False'
-  - run: kubectl delete namespace ${{ saved.space }} --wait=false
+  - run: >-
+      ${{ saved.fault == 'replicas' ? '' : ('kubectl -n extensions set selector service API app=API-server && ' +
+      'kubectl -n extensions scale deployment API --replicas=1 && ' +
+      'kubectl -n extensions rollout status deployment/API && ').replace('API', saved.api)
+      }}kubectl delete namespace ${{ saved.space }} --wait=false
   - wait: objects['namespaces/' + saved.space].status.conditions.exists(c, c.reason == 'DiscoveryFailed')
 goals:
   - id: gone
@@ -106,7 +111,7 @@ hints:
         To empty a namespace, the controller must ask every API group for its kinds. Which group does not answer? See
         `kubectl get apiservices`.
       ko: 네임스페이스를 비우려면 모든 API 그룹에 어떤 종류의 리소스가 있는지 물어야 합니다. 어느 그룹이 응답하지 않나요? `kubectl get apiservices` 출력을 보세요.
-  - when: objects[saved.service].status.conditions[0].status == 'False'
+  - when: saved.fault == 'replicas' && objects[saved.service].status.conditions[0].status == 'False'
     text:
       en: >-
         The Deployment `${{ saved.api }}` in the namespace `extensions` serves that group, and has no Pods. Scale it up,
@@ -114,8 +119,56 @@ hints:
       ko: >-
         그 그룹은 `extensions` 네임스페이스의 `${{ saved.api }}` Deployment가 제공하는데 Pod가 없습니다. 레플리카를 늘리거나 해당
         APIService를 삭제하세요.
+  - when: saved.fault == 'selector' && objects[saved.service].status.conditions[0].status == 'False'
+    text:
+      en: >-
+        The Service `${{ saved.api }}` in the namespace `extensions` has no endpoints, although the Pod runs. Correct
+        its selector, or delete the APIService.
+      ko: >-
+        Pod는 실행 중인데 `extensions` 네임스페이스의 `${{ saved.api }}` Service에 엔드포인트가 없습니다. 셀렉터를
+        수정하거나 APIService를 삭제하세요.
+worked:
+  - say:
+      en: >-
+        The namespace's conditions say what its controller waits for: discovery has failed for the API group
+        `${{ saved.api }}.example.com`.
+      ko: >-
+        네임스페이스의 조건에 컨트롤러가 기다리는 이유가 나옵니다. `${{ saved.api }}.example.com` API 그룹의
+        디스커버리가 실패했습니다.
+    run: kubectl get namespace ${{ saved.space }} -o yaml
+  - say:
+      en: That group's APIService is not available, because its Service in `extensions` has no endpoints.
+      ko: 그 그룹의 APIService를 사용할 수 없습니다. `extensions` 네임스페이스의 Service에 엔드포인트가 없기 때문입니다.
+    run: kubectl get apiservice v1.${{ saved.api }}.example.com
+  - when: saved.fault == 'replicas'
+    say:
+      en: The Deployment behind it has been scaled to zero.
+      ko: 그 뒤에 있는 Deployment의 레플리카가 0개입니다.
+    run: kubectl -n extensions get deployments
+  - when: saved.fault == 'replicas'
+    say:
+      en: Start it again. If the extension were no longer needed, you would delete its APIService instead.
+      ko: 다시 시작합니다. 더는 필요 없는 확장이라면 대신 APIService를 삭제하면 됩니다.
+    run: kubectl -n extensions scale deployment ${{ saved.api }} --replicas=1
+  - when: saved.fault == 'selector'
+    say:
+      en: The Pod runs, but the Service selects `app=${{ saved.api }}-server`, and the Pod has `app=${{ saved.api }}`.
+      ko: >-
+        Pod는 실행 중이지만 Service는 `app=${{ saved.api }}-server` 레이블을 찾고 Pod의 레이블은
+        `app=${{ saved.api }}`입니다.
+    run: kubectl -n extensions get services -o wide; kubectl -n extensions get pods --show-labels
+  - when: saved.fault == 'selector'
+    say:
+      en: Correct the selector.
+      ko: 셀렉터를 수정합니다.
+    run: kubectl -n extensions set selector service ${{ saved.api }} app=${{ saved.api }}
+  - say:
+      en: The controller tries again by itself, and finishes the deletion.
+      ko: 컨트롤러가 알아서 다시 시도해 삭제를 끝냅니다.
+    run: kubectl wait --for=delete namespace/${{ saved.space }} --timeout=5m
 solutions:
   - - run: kubectl scale deployment ${{ saved.api }} -n extensions --replicas=1
+    - run: kubectl set selector service ${{ saved.api }} -n extensions app=${{ saved.api }}
   - - run: kubectl delete apiservice v1.${{ saved.api }}.example.com
 cheats:
   - - run: >-
@@ -127,10 +180,11 @@ within: 1m
 debrief:
   en: >-
     Before a namespace goes, its controller must delete the objects of every kind in it, so it asks every API group for
-    its kinds. One group was served by a Deployment that had been scaled to zero, while its APIService stayed
-    registered. The controller could not know whether objects were left, and kept the finalizer. One unavailable
-    APIService blocks the deletion of every namespace in the cluster.
+    its kinds. The Service of one group had no endpoints, while its APIService stayed registered. The controller could
+    not know whether objects were left, and kept the finalizer. One unavailable APIService blocks the deletion of every
+    namespace in the cluster.
   ko: >-
-    네임스페이스를 없애기 전에 컨트롤러는 그 안의 모든 종류의 오브젝트를 삭제해야 하므로, 모든 API 그룹에 리소스 종류를 묻습니다. 그중 한 그룹을 제공하던
-    Deployment는 레플리카가 0개가 되었는데 APIService는 등록된 채였습니다. 컨트롤러는 남은 오브젝트가 있는지 알 수 없어 파이널라이저를 그대로 두었습니다.
-    응답하지 않는 APIService 하나가 클러스터의 모든 네임스페이스 삭제를 막습니다.
+    네임스페이스를 없애기 전에 컨트롤러는 그 안의 모든 종류의 오브젝트를 삭제해야 하므로, 모든 API 그룹에 리소스 종류를
+    묻습니다. 그중 한 그룹은 Service에 엔드포인트가 없는데 APIService는 등록된 채였습니다. 컨트롤러는 남은 오브젝트가
+    있는지 알 수 없어 파이널라이저를 그대로 두었습니다. 응답하지 않는 APIService 하나가 클러스터의 모든 네임스페이스
+    삭제를 막습니다.

@@ -6,8 +6,10 @@ title:
 topic: workloads
 level: 2
 minutes: 10
+show: nodes
 allow: [why, pictures]
 vary: {app: [shop, booking, tickets], node: [worker-1, worker-2]}
+variants: {fault: [selector, cordon]}
 task:
   en: >-
     The Deployment `${{ saved.app }}` has three replicas, so its team believes that it is highly available. Yet the last
@@ -27,7 +29,9 @@ task:
 start:
   cluster: small
   do:
-    - run: kubectl label node ${{ saved.node }} pool=web
+    - run: >-
+        kubectl ${{ saved.fault == 'selector' ? 'label node ' + saved.node + ' pool=web' :
+        'cordon ' + (saved.node == 'worker-1' ? 'worker-2' : 'worker-1') }}
 problem:
   - apply:
       - apiVersion: apps/v1
@@ -39,7 +43,7 @@ problem:
           template:
             metadata: {labels: {app: "${{ saved.app }}"}}
             spec:
-              nodeSelector: {pool: web}
+              nodeSelector: "${{ saved.fault == 'selector' ? {'pool': 'web'} : {} }}"
               containers: [{name: nginx, image: "nginx:1.27"}]
       - apiVersion: v1
         kind: Service
@@ -105,13 +109,14 @@ hints:
   - text:
       en: Where are the replicas? See `kubectl get pods -o wide`.
       ko: 레플리카는 어디에 있나요? `kubectl get pods -o wide` 출력을 보세요.
-  - when: has(objects['deployments/' + saved.app].spec.template.spec.nodeSelector)
+  - when: saved.fault == 'selector' && has(objects['deployments/' + saved.app].spec.template.spec.nodeSelector)
     text:
       en: >-
         The Pods' `nodeSelector` fits only one node. And the scheduler never moves a running Pod, even when another node
         begins to fit.
       ko: Pod의 `nodeSelector` 조건에 맞는 노드가 하나뿐입니다. 그리고 다른 노드가 조건에 맞게 되어도 스케줄러는 실행 중인 Pod를 옮기지 않습니다.
-  - text:
+  - when: saved.fault == 'selector'
+    text:
       en: >-
         Remove the selector, and add a `topologySpreadConstraints` item for the Pods' label, with `topologyKey:
         kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule` and `nodeTaintsPolicy: Honor`. With
@@ -121,13 +126,76 @@ hints:
         kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule`,
         `nodeTaintsPolicy: Honor` 값으로 추가하세요. `matchLabelKeys: [pod-template-hash]` 설정을 주면 이전 Pod는 세지
         않습니다.
+  - when: saved.fault == 'cordon'
+    text:
+      en: Why did the other worker get no Pod? See its status in `kubectl get nodes`.
+      ko: 다른 워커에는 왜 Pod가 배치되지 않았을까요? `kubectl get nodes` 출력에서 상태를 확인하세요.
+  - when: saved.fault == 'cordon'
+    text:
+      en: >-
+        `kubectl uncordon` opens the node again, but the scheduler never moves a running Pod. Replace the Pods, best
+        with a `topologySpreadConstraints` item for `kubernetes.io/hostname`.
+      ko: >-
+        `kubectl uncordon` 명령으로 노드를 다시 열어도 스케줄러는 실행 중인 Pod를 옮기지 않습니다. Pod를 교체하세요.
+        `kubernetes.io/hostname`에 대한 `topologySpreadConstraints` 항목을 추가하는 것이 가장 좋습니다.
+worked:
+  - say:
+      en: All three replicas run on `${{ saved.node }}`, so they fail together.
+      ko: 레플리카 세 개가 모두 `${{ saved.node }}` 노드에 있어서 장애도 한꺼번에 납니다.
+    run: kubectl get pods -o wide
+  - when: saved.fault == 'selector'
+    say:
+      en: Their node selector asks for `pool=web`, and only that node has the label.
+      ko: 노드 셀렉터가 `pool=web` 레이블을 요구하는데 그 노드에만 이 레이블이 있습니다.
+    run: kubectl describe deployment ${{ saved.app }} | grep Node-Selectors; kubectl get nodes -L pool
+  - when: saved.fault == 'selector'
+    say:
+      en: The application needs no special node, so remove the selector.
+      ko: 이 애플리케이션에는 특별한 노드가 필요 없으므로 셀렉터를 지웁니다.
+    run: kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+  - when: saved.fault == 'cordon'
+    say:
+      en: "The other worker is `SchedulingDisabled`: somebody has cordoned it and forgotten it."
+      ko: 다른 워커는 `SchedulingDisabled` 상태입니다. 누군가 cordon 한 뒤 그대로 두었습니다.
+    run: kubectl get nodes
+  - when: saved.fault == 'cordon'
+    say:
+      en: Let it accept Pods again. That alone moves no running Pod.
+      ko: 그 노드가 다시 Pod를 받게 합니다. 이것만으로는 실행 중인 Pod가 옮겨지지 않습니다.
+    run: "kubectl uncordon ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }}"
+  - say:
+      en: >-
+        Require an even spread over the nodes. The last two settings leave the tainted control plane and the old Pods
+        out of the count.
+      ko: >-
+        Pod가 노드에 고르게 분산되도록 제약 조건을 추가합니다. 마지막 두 설정은 테인트가 있는 컨트롤 플레인과 이전 Pod를
+        계산에서 제외합니다.
+    run: |-
+      kubectl patch deployment ${{ saved.app }} --patch-file=/dev/stdin <<EOF
+      spec:
+        template:
+          spec:
+            topologySpreadConstraints:
+              - topologyKey: kubernetes.io/hostname
+                maxSkew: 1
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: ${{ saved.app }}}}
+                nodeTaintsPolicy: Honor
+                matchLabelKeys: [pod-template-hash]
+      EOF
+  - say:
+      en: After the rollout, both workers have Pods.
+      ko: 롤아웃이 끝나면 두 워커 모두에 Pod가 있습니다.
+    run: kubectl rollout status deployment/${{ saved.app }}; kubectl get pods -o wide
 solutions:
-  - - run: >-
+  - - &uncordon {run: kubectl uncordon worker-1 worker-2}
+    - run: >-
         kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":null,
         "topologySpreadConstraints":[{"topologyKey":"kubernetes.io/hostname","maxSkew":1,
         "whenUnsatisfiable":"DoNotSchedule","nodeTaintsPolicy":"Honor","matchLabelKeys":["pod-template-hash"],
         "labelSelector":{"matchLabels":{"app":"${{ saved.app }}"}}}]}}}}'
-  - - run: >-
+  - - *uncordon
+    - run: >-
         kubectl label nodes worker-1 worker-2 pool=web --overwrite; kubectl scale deployment ${{ saved.app }}
         --replicas=5
 cheats:
@@ -135,6 +203,7 @@ cheats:
   - - run: kubectl label nodes worker-1 worker-2 pool=web --overwrite
   - - run: >-
         kubectl run spare --image=nginx:1.27 --labels=app=${{ saved.app }} --overrides='{"spec":{"nodeName":"cp-1"}}'
+  - [*uncordon]
 within: 40s
 debrief:
   en: >-
