@@ -30,6 +30,7 @@ class ChapterStepRecord(Model):
     began_ns: int
     show: TaskPicture | None
     details: tuple[PodDetail, ...]
+    skip_s: int
     say: Words
     prediction: PredictionView | None
     task: Words | None
@@ -54,7 +55,7 @@ class RelatedObject(Model):
 
 
 class DetailsRecord(Model):
-    """What the current step adds to its picture. `lines`: by the address of a Pod or a Service."""
+    """What the current step adds to its picture. `lines`: by the address of a Pod, a Service or a node."""
     type: Literal["details"] = "details"
     id: str = "details"
     lines: dict[str, tuple[str, ...]]

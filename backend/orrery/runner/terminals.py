@@ -10,7 +10,8 @@ It also gets the messages of `orrery.userland.shell.editing`. To save, it sends 
 A page that has connected with `?downloads` gets those of `orrery.terminal.downloads` too. It answers with the text in
 parts, then {"type": "download", "id", "status"}.
 
-One that has connected with `?screens` gets {"type": "screen", "use", "text"} for the output of less and watch.
+One that has connected with `?screens` gets {"type": "screen", "use", "text"} for the output of less and watch,
+and {"type": "expanded", "text"} for what `!!` has made of a line.
 
 {"type": "carry"} is answered with {"type": "carried", "text"}. That text in parts, then {"type": "continue"}, gives a
 new session of another run the host, directory, variables, aliases and history of this one.
@@ -190,7 +191,9 @@ class _Session:
                 columns = int(frame.get("columns", 120))
                 client.expect_output(self._run, str(frame["text"]))
                 outside_clock.note_content(self._run, str(frame["text"]))
-                terminal.type(session, str(frame["text"]), columns=columns, language=self._language)
+                line = terminal.type(session, str(frame["text"]), columns=columns, language=self._language)
+                if line != frame["text"] and self._call.arguments.get("screens"):
+                    client.add_frame({"type": "expanded", "text": line})
                 if self._run.settings.is_frozen:
                     client.on_output(f"{getattr(words(PAUSED_FOR_VOTE), self._language)}\n")
             case "interrupt":

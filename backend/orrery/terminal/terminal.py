@@ -103,8 +103,8 @@ class Terminal:
         session.tell_prompt()
         return number
 
-    def type(self, session: int, text: str, *, columns: int, language: str) -> None:
-        """Takes a typed line, without its line feed."""
+    def type(self, session: int, text: str, *, columns: int, language: str) -> str:
+        """Takes a typed line, without its line feed. Returns it after history expansion."""
         found = self._sessions.get(session)
         if found is not None and found.observer is not None and found.kind == "ready" and "!" in text[:MAX_LINE]:
             try:
@@ -112,13 +112,14 @@ class Terminal:
             except ValueError as error:
                 found.observer.on_output(f"{error}\n")
                 found.tell_prompt()
-                return
+                return text
             if text != typed:
                 found.observer.on_output(f"{text[:MAX_LINE]}\n")
         if len(text) > MAX_LINE:
             raise ValueError("the line is too long")
         payload = {"session": session, "text": text, "columns": min(max(columns, 20), 500), "language": language}
         self._kernel.inbox.take("terminal-line", payload)
+        return text
 
     def carried(self, session: int) -> str:
         """The state of a session, for `continue_as`; "" if it has ended or is too large."""

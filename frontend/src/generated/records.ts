@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 005e07826ca2e72602e7aafe550e0e747b9d7f40d6483adb959c30d9ddea3e18
+// schema sha256 35552ff9f9ca131bf322406a24e364a48e5d54160d545d4b62ba90b613316144
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2542,6 +2542,7 @@ export interface ChapterStepRecord {
   remark: Words | null;
   say: Words;
   show: ("applications" | "nodes" | "overview" | "machines") | null;
+  skip_s: number;
   solution: string[];
   state: "preparing" | "asking" | "working" | "done";
   step: string;

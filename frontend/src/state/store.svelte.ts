@@ -68,6 +68,8 @@ const TYPES: RecordType[] = [
   'outage',
   'load',
   'exercise',
+  'chapter-step',
+  'details',
 ];
 const NO_PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0, focus: null, waiting_requests: 0, every_message: false };
 

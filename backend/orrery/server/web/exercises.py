@@ -95,7 +95,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
 
     @api.get("/courses")
     async def courses() -> list[CourseView]:
-        return [course_view(name, course) for name, course in (await service.catalogue()).courses.items()]
+        return [course_view(name, course) for name, course in (await service.courses()).items()]
 
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:

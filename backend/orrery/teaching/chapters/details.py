@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from itertools import islice
 
 from orrery.machinery.objects import Document, dig, labels_of, uid_of
-from orrery.machinery.resources import CONFIGMAPS, PODS, ROLEBINDINGS, ROLES, SECRETS, SERVICES
+from orrery.machinery.resources import CONFIGMAPS, NODES, PODS, ROLEBINDINGS, ROLES, SECRETS, SERVICES
 from orrery.records.chapters import DetailsRecord, RelatedObject
 from orrery.records.exercises import PodDetail
 from orrery.run.projections.objects import Stored
@@ -29,6 +29,8 @@ def details_of(run: SceneRun, wanted: Collection[PodDetail]) -> DetailsRecord:
     if "labels" in wanted:
         for service in own(objects.all_of(SERVICES)):
             lines[_address(service)] = _cut(_pairs(dig(service.document, "spec", "selector", default={})))
+    if "resources" in wanted:
+        lines |= {f"host:{node.name}": _cut(_own_labels(node.document)) for node in own(objects.all_of(NODES))}
     related: list[RelatedObject] = []
     if "config" in wanted:
         related += _configuration(own([*objects.all_of(CONFIGMAPS), *objects.all_of(SECRETS)]), pods)
@@ -47,6 +49,10 @@ def _cut(lines: list[str]) -> tuple[str, ...]:
 
 def _pairs(values: Document) -> list[str]:
     return [f"{key}={value}" for key, value in values.items() if key not in _GENERATED_LABELS]
+
+
+def _own_labels(document: Document) -> list[str]:
+    return [each for each in _pairs(labels_of(document)) if "kubernetes.io/" not in each]
 
 
 def _nothing(run: SceneRun, pod: Document) -> list[str]:
@@ -113,7 +119,7 @@ def _access(bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObje
 
 
 _OF_POD: dict[PodDetail, Callable[[SceneRun, Document], list[str]]] = {
-    "labels": lambda run, pod: _pairs(labels_of(pod)),
+    "labels": lambda run, pod: _own_labels(pod),
     "node": lambda run, pod: [dig(pod, "spec", "nodeName", default="")],
     "image": lambda run, pod: [each.get("image", "") for each in _containers(pod)],
     "address": lambda run, pod: [dig(pod, "status", "podIP", default="")],

@@ -71,8 +71,9 @@ class StepProgress:
         step, has_task = self.step, self.state in ("working", "done")
         return ChapterStepRecord(
             id=f"chapter-step/{self.number}", number=self.number, step=step.id, state=self.state,
-            began_ns=self.began_ns, show=self.show, details=self.details, say=self._filled(step.say),
-            prediction=self._prediction(), task=self._filled(step.task) if has_task and step.task else None,
+            began_ns=self.began_ns, show=self.show, details=self.details, skip_s=step.skip,
+            say=self._filled(step.say), prediction=self._prediction(),
+            task=self._filled(step.task) if has_task and step.task else None,
             commands=self._lines(step.type) if has_task else (),
             found=self._filled(step.found) if self.state == "working" and step.found else None,
             hints=tuple(map(self._filled, step.hints[: self.hints])), has_hint=self.has_hint,

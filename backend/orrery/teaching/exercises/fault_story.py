@@ -14,11 +14,12 @@ from orrery.run.stories.steps import ORIGINS, StoryStep
 
 SOMEBODY = localized("Somebody", "누군가")
 LONGEST_COMMAND = 160
+_PROBES = ("startup", "readiness")
 
 
 def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
     """The story from an instant until now. Typed lines are told in full. Of what they are not known to have caused,
-    such as the end of the boot, only troubles are told."""
+    such as the end of the boot, only troubles are told. A Pod that is still starting has no trouble."""
     inputs = run.kernel.inbox.inputs
     typed = [
         StoryStep(
@@ -28,9 +29,17 @@ def fault_story(run: Simulation, from_ns: int) -> tuple[StoryLine, ...]:
         if item.kind == "terminal-line" and (command := " ".join(item.payload["text"].split()))
     ]
     groups: dict[tuple[str, str], list[StoryStep]] = {}
-    steps = run.projections.stories.log.since(from_ns)
+    log = run.projections.stories.log
+    steps = log.since(from_ns)
     own = {flow for step in steps if step.kind in ORIGINS for flow in step.flows}
-    for step in (each for each in steps if each.tone in ("bad", "wait", "unknown") or own & {*each.flows}):
+
+    def is_told(step: StoryStep) -> bool:
+        if step.kind in _PROBES:  # it counts if it ends a Pod's readiness, or keeps a Pod of the problem from it
+            ready = log.last(step.subject, "ready")
+            return ready.time_ns < step.time_ns if ready is not None else bool(own & {*step.flows})
+        return step.tone in ("bad", "wait", "unknown") or bool(own & {*step.flows})
+
+    for step in filter(is_told, steps):
         if step.actor != YOU:
             groups.setdefault(group_of(step), []).append(step)
         elif not step.text.startswith("ran "):

@@ -3,6 +3,7 @@
 from functools import partial
 from typing import Any
 
+from orrery.kernel import SECOND
 from orrery.machinery.cel import CelError
 from orrery.run.documents import InputDocument
 from orrery.teaching.exercises.copies import in_copy
@@ -15,6 +16,7 @@ from orrery.teaching.lessons.format import Goal
 from orrery.teaching.lessons.inserting import not_checked
 
 MOST_VARIANTS = 10
+RUNS_ON_NS = 10 * SECOND
 
 
 def outcome_of(run: ExerciseRun, goal: Goal) -> TrialOutcome:
@@ -51,18 +53,26 @@ def _try(goal: Goal, each: Any, copy: ExerciseRun) -> str:
         is_met = _holds_afterwards(goal, performer)
     except CelError as error:
         return TrialOutcome.model_validate({**named, "state": "unknown", "found": not_checked(error)}).model_dump_json()
+    found, failed_ns = found_for(performer.observer, goal), None if is_met else _first_failure_ns(goal, performer)
     inputs = tuple(
         InputDocument(steps=one.steps, time_ns=one.time_ns, kind=one.kind, payload=one.payload)
         for one in kernel.inbox.inputs[shared:]
     )
     failed_in = FailedCopy(
-        shared=shared, inputs=inputs, until_ns=kernel.now_ns, until_steps=kernel.steps,
-        failed_ns=performer.observer.first_failure_ns(goal.check),
+        shared=shared, inputs=inputs, until_ns=kernel.now_ns, until_steps=kernel.steps, failed_ns=failed_ns
     )
     return TrialOutcome.model_validate({
-        **named, "state": "met" if is_met else "unmet", "found": found_for(performer.observer, goal),
+        **named, "state": "met" if is_met else "unmet", "found": found,
         "failed_in": None if is_met else failed_in,
     }).model_dump_json()
+
+
+def _first_failure_ns(goal: Goal, performer: Performer) -> int | None:
+    """A goal may fail before any request has, so the copy runs on for one."""
+    end_ns = performer.kernel.now_ns + RUNS_ON_NS
+    while (failed_ns := performer.observer.first_failure_ns(goal.check)) is None and performer.kernel.now_ns < end_ns:
+        performer.kernel.run_for(LOOKS_NS)
+    return failed_ns
 
 
 def _holds_afterwards(goal: Goal, performer: Performer) -> bool:

@@ -14,14 +14,14 @@
   import Reserved from './Reserved.svelte';
   import Unseen from '../../parts/Unseen.svelte';
 
-  /** `versions`: all that it will have within the step. */
-  const { figure, versions = [], label, most }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number } = $props();
+  /** `versions`: all that it will have within the step. `isLow`: its room is wide and low, so it is never turned upright. */
+  const { figure, versions = [], label, most, isLow = false }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number; isLow?: boolean } = $props();
   /** The largest type of graphs on a projector, in rem. */
   const MOST_PRESENTED = 2.3;
   const fit = new Fit();
   const across = $derived((versions.at(-1) ?? figure).across && !fit.upright);
   const fillsFrame = $derived(presentation.on && !fit.upright && (versions.at(-1) ?? figure).panels.every(({ body }) => body.form === 'graph'));
-  const shape = $derived(presentation.on ? undefined : (versions.at(-1) ?? figure).panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
+  const shape = $derived(presentation.on || isLow ? undefined : (versions.at(-1) ?? figure).panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
   /** A panel is known by its form, and its place among those of that form. */
   const named = ({ panels }: Figure) => panels.map((panel, at) => ({ ...panel, id: `${panel.body.form} ${panels.slice(0, at).filter(({ body }) => body.form === panel.body.form).length}` }));
   const like = <T extends Panel['body']>({ form }: T, all: (Panel['body'] | undefined)[]) => all.map((each) => (each?.form === form ? (each as T) : undefined));

@@ -15,6 +15,7 @@ export const course = {
   'workspace.pictureHeight': 'Height of the picture',
   'workspace.insert': 'Click to put it into the terminal',
   'workspace.cpu': '{used} of {all} requested',
+  'workspace.taint': 'taint {taint}',
   'workspace.noPod': 'empty',
   'workspace.noNode': 'No node yet',
   'workspace.empty': 'No application is running here yet.',

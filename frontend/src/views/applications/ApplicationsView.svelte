@@ -12,10 +12,11 @@
   import { player } from '../../player/player.svelte';
   import { type Drawn, EVERY, OWN, pictureOf, type Tables } from './picture';
 
-  /** Beside a task. `changedNs`: what has come and gone since then is marked. */
-  const { task }: { task?: { changedNs: number; decorate: (graph: Drawn['graph']) => Drawn['graph']; choosesNamespace: boolean } } = $props();
+  /** Beside a task. `changedNs`: what has come and gone since then is marked. `hasRelated`: `decorate` adds columns. */
+  const { task }: { task?: { changedNs: number; decorate: (graph: Drawn['graph']) => Drawn['graph']; choosesNamespace: boolean; hasRelated: boolean } } = $props();
   const RECENT_S = 60;
-  const TASK_RECENT_S = 4;
+  /** Beside a task, requests from before the last change stay only until there are new ones. */
+  const [TASK_RECENT_S, TASK_LEAST_S] = [10, 3];
   const CARD_REM = 13;
   /** With more records than this, they are read only every `CALM_MS`. */
   const CROWD = 150;
@@ -40,9 +41,9 @@
   });
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
-  const sinceNs = $derived(player.focus?.since_ns ?? (task ? store.second - TASK_RECENT_S : Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9);
+  const sinceNs = $derived(player.focus?.since_ns ?? (task ? Math.max(Math.min(task.changedNs, (store.second - TASK_LEAST_S) * 1e9), (store.second - TASK_RECENT_S) * 1e9) : (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9));
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
-  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs });
+  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs, isNarrow: !!task && (task.hasRelated || [...tables.records.values()].some(({ role }) => role === 'claim')) });
   const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
   const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });
@@ -84,7 +85,7 @@
     {:else if map}
       {#await import('./MapView.svelte') then { default: MapView }}<MapView {map} />{/await}
     {:else}
-      <FigureView {figure} {versions} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
+      <FigureView {figure} {versions} isLow={!!task && !settings.upright} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
     {/if}
   </div>
 </div>

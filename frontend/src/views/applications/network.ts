@@ -50,7 +50,9 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
   const serves = (each: Application) => called.includes(each) || services.some((service) => concerns(service, each));
   const callsOthers = (each: Application) => traffic.some(({ client, server }) => deployed.applicationAt.get(client) === each && deployed.applicationAt.get(server) !== each);
   const policies = deployed.others.filter(({ role, gone_ns }) => role === 'policy' && gone_ns === null);
-  const clients = applications.filter((each) => !serves(each) && (callers.includes(each) || (each.top === null && services.length > 0)));
+  // A Pod that has left its owner stays beside the others.
+  const isStray = ({ name }: Application) => applications.some(({ top }) => top && name.startsWith(`${top.name}-`));
+  const clients = applications.filter((each) => !serves(each) && (callers.includes(each) || (each.top === null && services.length > 0 && !isStray(each))));
   const proxies = applications.filter((each) => serves(each) && (callsOthers(each) || traffic.some((way) => isDirect(way) && way.service !== '' && deployed.applicationAt.get(way.server) === each)));
   const servers = applications.filter((each) => !clients.includes(each) && !proxies.includes(each));
   const isInFront = (service: AppRecord) => proxies.some((each) => concerns(service, each));

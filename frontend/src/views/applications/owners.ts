@@ -59,9 +59,9 @@ export const lastGroups = ({ groups }: Application): Group[] => groups.slice(-MO
 
 export const hasRollout = ({ applications }: Selection): boolean => applications.some(({ groups }) => groups.length > 1);
 
-/** `rollsOut`: each ReplicaSet is a row with its Pods. */
-export function ownersGraph({ applications, others }: Selection, withNodes: boolean, rollsOut: boolean): Graph {
-  const inRows = rollsOut && !others.some(({ role }) => role === 'claim');
+/** `rollsOut`: each ReplicaSet is a row with its Pods. `isNarrow`: the ReplicaSets are left out. */
+export function ownersGraph({ applications, others }: Selection, withNodes: boolean, rollsOut: boolean, isNarrow = false): Graph {
+  const inRows = rollsOut && !isNarrow && !others.some(({ role }) => role === 'claim');
   const boxes = podBoxesOf(applications.flatMap(lastGroups), inRows ? MOST_IN_ROWS : MOST_IN_COLUMN, withNodes);
   const [tops, middles, pods, arrows]: [Box[], Box[], (Box | Border)[], Arrow[]] = [others.filter(({ role }) => role === 'custom').map((each) => objectBox(each)), [], [], []];
   const owns = (owner: AppRecord, id: string, isRemoved = false) => arrows.push(arrow(idOf(owner), id, owner.gone_ns === null && !isRemoved ? { tone: 'blue' } : { dashed: true, faint: true }));
@@ -69,7 +69,7 @@ export function ownersGraph({ applications, others }: Selection, withNodes: bool
     const { top } = application;
     if (top) tops.push(ownerBox(top));
     for (const group of lastGroups(application)) {
-      const [{ owner }, drawn] = [group, boxes.get(group)!];
+      const [owner, drawn] = [isNarrow ? top : group.owner, boxes.get(group)!];
       const isBetween = top !== null && owner !== null && owner.id !== top.id;
       if (isBetween) owns(top, idOf(owner), owner.gone_ns !== null);
       if (isBetween && inRows) {

@@ -36,6 +36,8 @@ export interface Wanted {
   rollsOut?: boolean;
   /** Beside a task: what has come and gone since then is marked, as in a step. */
   changedNs?: number | undefined;
+  /** There is no room for a column of ReplicaSets. */
+  isNarrow?: boolean;
 }
 
 export interface Drawn {
@@ -57,7 +59,7 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
   return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
 }
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
@@ -72,7 +74,7 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
     if (space) return namespaceGraph(space, selection);
     const own = trafficOf(deployed, selection, ways);
     const hasNetwork = own.length > 0 || selection.others.some(({ role }) => role === 'service' || role === 'ingress' || role === 'policy');
-    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection));
+    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection), isNarrow);
   }
 
   const subjects = selectionOf(deployed, marks);

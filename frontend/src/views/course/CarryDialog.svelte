@@ -32,7 +32,7 @@
   <p class="above-6 text-brass" role="status">{said}</p>
   <input type="file" hidden bind:this={picker} onchange={load} data-testid="progress-picker" />
   {#snippet actions()}
-    <button class="button" onclick={() => (open = false)}>{t('toast.close')}</button>
+    <button class="button" onclick={() => (open = false)}>{t('share.close')}</button>
     <button class="button" onclick={() => picker.click()}>{t('course.load')}</button>
     <button class="button" data-testid="progress-file" onclick={() => download('orrery-progress.json', 'application/json', JSON.stringify(learner.progress))}>{t('exercise.file')}</button>
     <button class="button primary" data-testid="progress-link" onclick={copyLink}>{t('exercise.link')}</button>

@@ -61,7 +61,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <article class="grid grow min-h-0 content-start gap-16 one-column pad-16 scroll" tabindex="0" aria-label={t('course.text')} data-testid="chapter" data-step={step?.step ?? 'end'} data-state={step?.state ?? 'end'} bind:this={sheet}>
   {#if step}
-    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} onrepeat={acts ? () => attempts.repeatFrom(record.exercise, step.began_ns) : undefined} />
+    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} onrepeat={acts && (record.last_action?.t_ns ?? 0) > step.began_ns ? () => attempts.repeatFrom(record.exercise, step.began_ns) : undefined} />
   {:else if record.debrief}
     <p class="tinted rounded aligned gap-8 pad-8-12" style:--hue="var(--ok)" role="status"><Icon name="tick" size={1.5} tone="ok" /><b class="text-20">{t('course.finished')}</b></p>
     <Paragraphs text={record.debrief.text} />

@@ -28,6 +28,6 @@
   <section class="tinted rounded grid gap-8 one-column pad-16" style:--hue="var(--violet)" data-testid="review">
     <h3>{t('course.review', { number: left + 1, count: answers.length + due.length })}</h3>
     <Choices question={{ ask: question.ask, options: question.options.map(({ text }) => text), chosen, right: chosen === null ? null : missed.right, why: question.options[chosen ?? 0]!.why }} onchoose={(option) => choose(missed, option)} />
-    {#if chosen !== null}<p><button class="button" data-testid="review-next" onclick={() => (left += 1)}>{t(due.length > 0 ? 'course.next' : 'toast.close')}</button></p>{/if}
+    {#if chosen !== null}<p><button class="button" data-testid="review-next" onclick={() => (left += 1)}>{t(due.length > 0 ? 'course.next' : 'share.close')}</button></p>{/if}
   </section>
 {/if}

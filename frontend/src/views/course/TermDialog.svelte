@@ -14,6 +14,6 @@
 {#if term}
   <Dialog bind:open={() => true, close} title={localize(term.name)} width={44} testid="term-dialog">
     <div class="above-6"><TermCard {term} /></div>
-    {#snippet actions()}<button class="button primary" onclick={close}>{t('toast.close')}</button>{/snippet}
+    {#snippet actions()}<button class="button primary" onclick={close}>{t('share.close')}</button>{/snippet}
   </Dialog>
 {/if}

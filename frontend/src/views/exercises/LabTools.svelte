@@ -20,11 +20,12 @@
   import Marked from './Marked.svelte';
 
   const { record }: { record: ExerciseRecord } = $props();
-  const WAIT_S = 30;
+  const USUAL_WAIT_S = 30;
   const FAST = 15;
   const USE = '`export KUBECONFIG=~/Downloads/orrery.kubeconfig`';
   const dialogs = $state({ restart: false, vary: false, kubectl: false, handIn: false });
   const isNarrow = $derived(settings.phone || settings.units < 1700);
+  const waitS = $derived(exercise.step(record.step)?.skip_s ?? USUAL_WAIT_S);
   const last = $derived(record.last_action);
   const undoText = $derived(last ? t('exercise.undoOf', { action: last.text }) : t('exercise.nothingToUndo'));
   /** The branch whose clock was sped up, and until when. */
@@ -37,7 +38,7 @@
   }
 
   function speedUp(): void {
-    hurry = { run: apiOf(currentBranch.id), untilS: store.second + WAIT_S };
+    hurry = { run: apiOf(currentBranch.id), untilS: store.second + waitS };
     void attempt(setFactor(hurry.run, FAST));
   }
 
@@ -58,7 +59,7 @@
     </button>
   {/if}
   <button class="button rigid" disabled={exercise.moving} title={t('exercise.restart')} data-testid="exercise-restart" onclick={() => (dialogs.restart = true)}><Icon name="again" size={1.1} /><span class:sr={isNarrow}>{t('exercise.restart')}</span></button>
-  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: WAIT_S })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone}>{t('exercise.wait', { seconds: WAIT_S })}</span></button>
+  <button class="button rigid push-end" aria-pressed={isFast} title={t('exercise.waitHint', { seconds: waitS })} data-testid="exercise-wait" onmousedown={(event) => event.preventDefault()} onclick={isFast ? slowDown : speedUp}><Icon name="skip" size={1.1} /><span class:sr={settings.phone && !record.steps}>{t('exercise.wait', { seconds: waitS })}</span></button>
   {#if !record.steps}
     <Dropdown class="button rigid" label={t('view.more')} testid="exercise-more" opens={settings.phone ? 'above-end' : 'below-end'}>
       {#snippet face()}<Icon name="ellipsis" />{/snippet}

@@ -28,7 +28,7 @@ interface Output { type: 'output'; text: string }
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
 interface Screen { type: 'screen'; use: 'page' | 'redraw'; text: string }
-type Frame = Output | Screen | { type: 'carried'; text: string } | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
+type Frame = Output | Screen | { type: 'carried'; text: string } | { type: 'expanded'; text: string } | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
 
 const KEY = 'orrery-terminal';
 const AGAIN_MS = 1500;
@@ -211,6 +211,7 @@ export class Shell {
     if (frame.type === 'output') this.write(frame.text);
     else if (frame.type === 'prompt') this.ask(frame);
     else if (frame.type === 'screen') this.fill(frame);
+    else if (frame.type === 'expanded') this.editor.history.splice(-1, 1, frame.text);
     else if (frame.type === 'carried') this.takeAlong(frame.text);
     else if (frame.type === 'completions') this.offer(frame);
     else if (frame.type === 'editor') this.edit(frame);
@@ -330,6 +331,8 @@ export class Shell {
     if (event.type !== 'keydown') return true;
     if (event.ctrlKey && event.key === 'c' && this.term.hasSelection()) return false;
     if ((event.ctrlKey || event.metaKey) && event.key === 'v') return false;
+    // With nothing to cut, Ctrl-K opens the page's search.
+    if (event.ctrlKey && event.key === 'k' && this.editor.beforeCursor === this.editor.text) return false;
     if (event.key === 'Escape' && !this.editor.search && event.shiftKey) {
       this.element.closest('.pane')?.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus();
       return false;

@@ -1,6 +1,7 @@
 <!-- Commands that a click puts into the terminal. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
+  import Unbroken from '../../parts/Unbroken.svelte';
   import { t } from '../../text/index.svelte';
   import { GAP } from '../terminal/editor';
   import { workspace } from './workspace.svelte';
@@ -10,7 +11,7 @@
 
 {#each lines as line, index (index)}
   <button class="flex items-start gap-8 pad-6-8 on-ground border rounded hoverable text-start" title={t('workspace.insert')} data-testid="command" onmousedown={(event) => event.preventDefault()} onclick={() => workspace.insert(line, true)}>
-    <code class="mono grow min-w-0 break-anywhere">{#each line.split(GAP) as part, at (at)}{#if at % 2}<b class="text-brass">{part}</b>{:else}{part}{/if}{/each}</code>
+    <code class="mono grow min-w-0 break-anywhere">{#each line.split(GAP) as part, at (at)}{#if at % 2}<b class="text-brass">{part}</b>{:else}<Unbroken text={part} />{/if}{/each}</code>
     <Icon name="terminal" size={1.1} tone="muted" />
   </button>
 {/each}

@@ -22,13 +22,13 @@
   const decorate = (graph: Graph) => withDetails(graph, store.table('pod'), details);
   const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);
   // Records change all the time, but seldom in what is drawn here.
-  const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], before }, withCpu))) : '');
+  const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], changedNs, before }, withCpu))) : '');
 </script>
 
 <section class="task-picture flex grow min-h-0" class:upright={settings.upright} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
   <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' || shown === 'nodes'}>
-    {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter }} />
-    {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.3} />
+    {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }} />
+    {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.6} isLow={!settings.upright} />
     {:else if shown === 'overview'}<OverviewView />
     {:else}{#await import('../../pictures/stage/Stage.svelte') then { default: Stage }}<Stage />{/await}{/if}
   </div>
@@ -59,11 +59,30 @@
     flex-flow: row wrap;
     justify-content: center;
     gap: 0 0.7em;
-    max-width: 23em;
+    width: min-content;
+    min-width: 100%;
     padding-block: 0.2em;
   }
 
   .compact :global(.fig-box[data-thing^='pod:'] .fig-title) {
     font-size: 1em;
+    white-space: nowrap;
+  }
+
+  .compact :global(.graph:not(.upright) > .gap:not(.empty-gap)) {
+    padding-inline: 1em;
+  }
+
+  .compact :global(.figure-content) {
+    padding: 0.4em 0.6em;
+  }
+
+  .compact :global(.fig-badge) {
+    position: static;
+    order: 1;
+  }
+
+  [data-shows='nodes'] :global(.fig-border) {
+    min-width: 11em;
   }
 </style>

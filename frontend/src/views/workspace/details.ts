@@ -1,6 +1,7 @@
 /** Adds to a picture what a student needs for typing: whole names, and the details that a chapter asks for. Pure functions. */
 import { arrow, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
+import { localize } from '../../text/index.svelte';
 import type { Border, Box, DetailsRecord, Graph, PodRecord } from '../../wire';
 import { shortened } from '../applications/boxes';
 
@@ -10,7 +11,7 @@ const typed = (text: string) => line(text, { mono: true });
 export function withDetails(graph: Graph, pods: ReadonlyMap<string, PodRecord>, details: DetailsRecord | undefined): Graph {
   const drawn = new Set<string>();
   function detailed(item: Box | Border): Box | Border {
-    if (item.type === 'border') return { ...item, items: item.items.map(detailed) };
+    if (item.type === 'border') return { ...item, note: [...(details?.lines[item.id] ?? []), localize(item.note)].filter(Boolean).join(', '), items: item.items.map(detailed) };
     drawn.add(item.id);
     const name = pods.get(item.id.replace(/^pod:/, 'pod/'))?.name;
     return { ...item, title: name ? shortened(name, LONGEST_NAME) : item.title, lines: [...item.lines, ...(details?.lines[item.id] ?? []).map(typed)] };

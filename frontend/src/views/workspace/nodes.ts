@@ -14,21 +14,22 @@ export interface NodeTables {
   nodes: readonly NodeRecord[];
   hosts: readonly HostRecord[];
   pods: readonly PodRecord[];
-  /** The Pods before the last change. */
+  /** When the last change was made, and the Pods before it. */
+  changedNs: number;
   before: readonly PodRecord[];
 }
 
 const isOwn = ({ namespace }: PodRecord) => !ADDON_NAMESPACES.test(namespace);
 const cores = (milli: number) => String(milli / 1000);
 
-function podsOn(node: string | null, { pods, before }: NodeTables): Box[] {
+function podsOn(node: string | null, { pods, changedNs, before }: NodeTables): Box[] {
   const isHere = (pod: PodRecord) => isOwn(pod) && pod.node === node;
   const here = pods.filter(isHere).sort((a, b) => a.created_ns - b.created_ns || a.name.localeCompare(b.name));
   if (here.length > MOST_PODS) return [box(`pods on ${node}`, `Pod ×${here.length}`, { chips: chipsOf(here, MOST_CHIPS, false) })];
   const gone = before.filter((pod) => isHere(pod) && !pods.some(({ uid }) => uid === pod.uid)).slice(0, MOST_PODS - here.length);
   return [
     ...gone.map(({ uid, name }) => box(`pod:${uid}`, name, { kind: 'Pod', state: t('apps.deleted'), tone: 'bad', ...REMOVED })),
-    ...here.map((pod) => ({ ...livePodBox(pod), kind: 'Pod', added: !before.some(({ uid }) => uid === pod.uid) })),
+    ...here.map((pod) => ({ ...livePodBox(pod), kind: 'Pod', added: pod.created_ns >= changedNs })),
   ];
 }
 
@@ -37,9 +38,9 @@ function nodeBorder(node: NodeRecord, tables: NodeTables, withCpu: boolean): Bor
   const states = [!isUp && t('truth.hostDown'), node.ready === 'True' ? 'Ready' : 'NotReady', node.unschedulable && 'SchedulingDisabled'];
   const share = Math.min(1, node.cpu_requested_milli / Math.max(1, node.cpu_milli));
   const cpu = box(`cpu of ${node.name}`, 'CPU', { share, lines: [line(t('workspace.cpu', { used: cores(node.cpu_requested_milli), all: cores(node.cpu_milli) }))] });
-  const pods = podsOn(node.name, tables);
+  const [pods, taints] = [podsOn(node.name, tables), node.taints.filter((taint) => !taint.includes('kubernetes.io/'))];
   const items = [...(withCpu ? [cpu] : []), ...(pods.length > 0 ? pods : [box(`no pod on ${node.name}`, t('workspace.noPod'), { missing: true, faint: true })])];
-  return border(`host:${node.name}`, `${t('apps.node')} ${node.name}`, items, { address: `host:${node.name}`, state: states.filter(Boolean).join(', '), tone: !isUp || node.ready !== 'True' ? 'bad' : node.unschedulable ? 'wait' : 'plain' });
+  return border(`host:${node.name}`, `${t('apps.node')} ${node.name}`, items, { address: `host:${node.name}`, note: taints.map((taint) => t('workspace.taint', { taint })).join(', '), state: states.filter(Boolean).join(', '), tone: !isUp || node.ready !== 'True' ? 'bad' : node.unschedulable ? 'wait' : 'plain' });
 }
 
 /** A control-plane node is drawn only while it is in trouble, or has such a Pod. */

@@ -30,7 +30,7 @@ from orrery.server.classroom.students.prepared import VARIANTS, PreparedCluster,
 from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 from orrery.teaching.exercises.variants import seed_unlike
-from orrery.teaching.lessons.format import Exercise, in_both
+from orrery.teaching.lessons.format import Exercise, Lesson, in_both
 from orrery.teaching.lessons.library import exam_names
 
 TIDY_EVERY_S = 1.0
@@ -98,6 +98,9 @@ class ExerciseService:
                 await asyncio.to_thread(catalogue_of, self._lessons, self.exam_files)
                 self._has_read = True
         return catalogue_of(self._lessons, self.exam_files)
+
+    async def courses(self) -> dict[str, Lesson]:
+        return await asyncio.to_thread(self._lessons.library.courses)
 
     # -- attempts
 

@@ -6,11 +6,20 @@ text:
   ko: 짧은 열두 장에 걸쳐 웹 쇼핑몰을 만들고, 망가뜨리고, 복구합니다. 셸을 써 본 경험만 있으면 됩니다.
 parts:
   - title: {en: All chapters, ko: 전체 장}
-    minutes: 160
+    minutes: 162
     steps:
       - exercise: course/pods.yaml
       - exercise: course/kubectl.yaml
       - exercise: course/yaml.yaml
+      - exercise: course/deployments.yaml
+      - exercise: course/services.yaml
+      - exercise: course/rollouts.yaml
+      - exercise: course/configuration.yaml
+      - exercise: course/probes.yaml
+      - exercise: course/resources.yaml
+      - exercise: course/volumes.yaml
+      - exercise: course/namespaces.yaml
+      - exercise: course/failures.yaml
 glossary:
   - id: kubernetes
     name: {en: Kubernetes, ko: 쿠버네티스 (Kubernetes)}

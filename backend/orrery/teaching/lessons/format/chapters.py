@@ -52,6 +52,7 @@ class ChapterStep(Keys):
     solution: Lines = Field((), description="The last hint. Without it, `type` is the solution.")
     accepts: tuple[Lines, ...] = Field((), max_length=10, description="Other commands that must do, for the check.")
     mistakes: tuple[UsualMistake, ...] = Field((), max_length=10)
+    skip: int = Field(30, ge=10, le=600, description="The seconds that the button Skip runs fast.")
     then: Text | None = Field(None, description="Shown when the task is done.")
 
     @model_validator(mode="after")

@@ -61,6 +61,7 @@ steps:
         `Ready`는 노드가 정상이라는 뜻입니다. 그림에 없는 `cp-1` 노드도 있습니다. 클러스터를 관리하는 프로그램인
         [[control-plane]]이 이 노드에서 실행됩니다. 터미널도 이 노드에 접속해 있어서 프롬프트에 `cp-1`이 보입니다.
   - id: run
+    details: [image]
     say:
       en: |
         The shop's pages come from nginx, a common web server. You do not install it on a node. It comes as an
@@ -229,7 +230,6 @@ steps:
       en: Nothing replaces a single Pod. In chapter 4 you will meet something that does.
       ko: 단독으로 만든 Pod는 아무도 대신 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다.
   - id: repair
-    details: [image]
     do: [run: kubectl run shop --image=ngnix:1.27]
     begins: >-
       objects['pods/shop'].status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']

@@ -1,0 +1,216 @@
+format: exercise/1
+id: deployments
+title: {en: Deployments, ko: Deployment}
+task:
+  en: Run several copies of the shop, and have lost ones replaced.
+  ko: 쇼핑몰을 여러 개 실행하고, 사라진 것은 자동으로 채워지게 합니다.
+topic: workloads
+level: 1
+minutes: 13
+start:
+  cluster: small
+  do:
+    - run: |
+        rm *.yaml; cat > shop.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: shop
+        spec:
+          replicas: 3
+          selector:
+            matchLabels:
+              app: shop
+          template:
+            metadata:
+              labels:
+                app: shop
+            spec:
+              containers:
+              - name: web
+                image: nginx:1.27
+        EOF
+steps:
+  - id: file
+    say:
+      en: |
+        A single Pod is a risk: once it is gone, the shop is closed. So you rarely create Pods yourself. You create a
+        [[deployment]], which keeps a number of identical Pods running. Each of them is a [[replica|replica]].
+      ko: |
+        Pod가 하나뿐이면 위험합니다. 그 Pod가 사라지면 쇼핑몰이 닫힙니다. 그래서 Pod를 직접 만드는 일은 드뭅니다. 대신
+        똑같은 Pod를 정해진 개수만큼 유지하는 [[deployment]]를 만듭니다. 이 Pod 하나하나를 [[replica]]라고 합니다.
+    task: {en: Read the shop's new manifest., ko: 쇼핑몰의 새 매니페스트를 읽어 보세요.}
+    type: [cat shop.yaml]
+    until: "printed.contains('kind: Deployment')"
+    then:
+      en: |
+        - `replicas` is the number of Pods that you want.
+        - `template` is the [[template]]: the Pod of the last chapter, without a name.
+        - `labels` gives each Pod the [[label|label]] `app: shop`, a kind of sticker. By the [[selector|selector]], the
+          Deployment recognises its Pods by that label. Chapter 5 is about these two.
+      ko: |
+        - `replicas`는 원하는 Pod의 개수입니다.
+        - `template`은 [[template]]입니다. 앞 장의 Pod에서 이름만 뺀 것입니다.
+        - `labels`는 Pod마다 `app: shop`이라는 꼬리표, 곧 [[label]]을 붙입니다. Deployment는 [[selector]]에 적힌 이
+          레이블로 자기 Pod를 알아봅니다. 이 둘은 5장에서 다룹니다.
+  - id: apply
+    say:
+      en: From now on the picture shows which object belongs to which, and not where the Pods run.
+      ko: 이제부터 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다.
+    task: {en: Apply the manifest., ko: 매니페스트를 적용하세요.}
+    until: objects['deployments/shop'].status.readyReplicas == 3
+    hints:
+      - en: "As in the last chapter: the verb is `apply`, and `-f` names the file."
+        ko: 앞 장과 같습니다. 동사는 `apply`이고 `-f` 뒤에 파일 이름을 씁니다.
+    solution: [kubectl apply -f shop.yaml]
+    accepts: [[kubectl create deployment shop --image=nginx:1.27 --replicas=3]]
+    then:
+      en: |
+        You made one object, and got five. The Deployment made a [[replicaset]], whose only job is to keep the number
+        of Pods right. The ReplicaSet made three Pods, and gave each a name with a random ending.
+      ko: |
+        오브젝트를 하나 만들었는데 다섯 개가 생겼습니다. Deployment가 Pod 개수를 맞추는 일만 하는 [[replicaset]]을
+        만들었고, ReplicaSet이 이름 끝에 임의의 글자를 붙인 Pod 세 개를 만들었습니다.
+  - id: list
+    say: {en: "`kubectl get` takes several kinds, with commas.", ko: "`kubectl get`에는 쉼표로 여러 종류를 줄 수 있습니다."}
+    task: {en: List the Deployment and its Pods., ko: Deployment와 Pod의 목록을 보세요.}
+    type: ["kubectl get deployments,pods"]
+    until: printed.contains('UP-TO-DATE') && printed.contains('RESTARTS')
+    accepts: [[kubectl get all], [kubectl get deploy, kubectl get pods]]
+    then:
+      en: For a Deployment, `3/3` means that three Pods are ready, of three that you want.
+      ko: Deployment의 `3/3`은 원하는 Pod 세 개 중 세 개가 준비되었다는 뜻입니다.
+  - id: delete
+    do: [save: {pods: apps.shop.pods}]
+    say:
+      en: In chapter 1, a deleted Pod stayed deleted. Try that with a Pod that belongs to a Deployment.
+      ko: 1장에서는 삭제한 Pod가 돌아오지 않았습니다. Deployment에 속한 Pod로 다시 해 봅시다.
+    question:
+      ask: {en: "You delete one of a Deployment's three Pods. What follows?", ko: "Deployment의 Pod 세 개 중 하나를 삭제하면 어떻게 될까요?"}
+      options:
+        - text: {en: Two Pods remain, ko: Pod 두 개만 남는다}
+          right: size(apps.shop.pods) == 2
+          why:
+            en: The desired state still says three. Deleting a Pod does not change what you want.
+            ko: 원하는 상태는 여전히 세 개입니다. Pod를 삭제해도 원하는 개수는 바뀌지 않습니다.
+        - text: {en: A Pod with a new name starts, ko: 새 이름의 Pod가 시작된다}
+          right: size(apps.shop.pods) == 3 && apps.shop.pods.exists(pod, !(pod in saved.pods))
+        - text: {en: The same Pod starts once more, ko: 같은 Pod가 다시 시작된다}
+          right: size(apps.shop.pods) == 3 && apps.shop.pods.all(pod, pod in saved.pods)
+          why:
+            en: A deleted Pod never returns. Its replacement is another Pod, with its own name and address.
+            ko: 삭제된 Pod는 돌아오지 않습니다. 대신 생기는 것은 이름과 주소가 다른 별개의 Pod입니다.
+    task: {en: Delete one of the Pods., ko: Pod 하나를 삭제하세요.}
+    type: [kubectl delete pod NAME]
+    until: saved.pods.exists(pod, !(pod in apps.shop.pods)) && apps.shop.ready == 3
+    hints:
+      - en: Use a whole name from the list. Type its beginning and press Tab, or click the name in the terminal.
+        ko: 목록에 나온 이름 전체를 쓰세요. 앞부분을 입력하고 Tab을 누르거나 터미널에서 이름을 클릭하면 됩니다.
+    solution: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
+    accepts: [[kubectl delete pods --all]]
+    mistakes:
+      - when: last.output.contains('"shop" not found')
+        say:
+          en: No Pod is called just `shop` any more. Their names are longer; `kubectl get pods` lists them.
+          ko: 이제 이름이 그냥 `shop`인 Pod는 없습니다. 더 긴 이름을 `kubectl get pods`로 확인하세요.
+        example: [kubectl delete pod shop]
+    then:
+      en: |
+        A [[controller|controller]] did that: a program in the control plane that compares the desired state with what
+        is. It found two Pods where three are wanted, and created one.
+      ko: |
+        [[controller]]가 한 일입니다. 컨트롤러는 컨트롤 플레인에서 원하는 상태와 현재 상태를 비교하는 프로그램입니다.
+        세 개여야 할 Pod가 두 개인 것을 보고 하나를 만들었습니다.
+  - id: scale
+    say:
+      en: A sale begins, and you expect more customers. Changing the number of replicas is called scaling.
+      ko: 할인 행사가 시작되어 손님이 늘어날 것입니다. 레플리카 수를 바꾸는 것을 스케일링이라고 합니다.
+    task: {en: Scale the shop to five replicas., ko: 쇼핑몰의 레플리카를 다섯 개로 늘리세요.}
+    type: [kubectl scale deployment shop --replicas=NUMBER]
+    until: objects['deployments/shop'].spec.replicas == 5 && apps.shop.ready == 5
+    found:
+      en: "Wanted now: ${{ objects['deployments/shop'].spec.replicas }}. Ready: ${{ apps.shop.ready }}."
+      ko: "원하는 개수: ${{ objects['deployments/shop'].spec.replicas }}, 준비된 개수: ${{ apps.shop.ready }}"
+    solution: [kubectl scale deployment shop --replicas=5]
+    accepts: [[sed -i s/3/5/ shop.yaml, kubectl apply -f shop.yaml]]
+    mistakes:
+      - when: last.output.contains('replicaset.apps/') && last.output.contains('scaled')
+        say:
+          en: That scaled the ReplicaSet, and its Deployment has set it back at once. Scale the Deployment.
+          ko: ReplicaSet을 스케일링했지만 Deployment가 곧바로 되돌렸습니다. Deployment를 스케일링하세요.
+        example: [kubectl scale replicaset --all --replicas=5]
+  - id: edit
+    say:
+      en: |
+        `kubectl edit` can change any field that may be changed. It opens the stored object in an editor, and sends it
+        back when you save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi.
+      ko: |
+        `kubectl edit`로는 바꿀 수 있는 모든 필드를 수정할 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고 종료하면
+        다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다.
+    task:
+      en: The sale is over. Under `spec:`, change `replicas` to 2. Then save and quit.
+      ko: 행사가 끝났습니다. `spec:` 아래의 `replicas`를 2로 바꾼 뒤 저장하고 종료하세요.
+    type: [KUBE_EDITOR=nano kubectl edit deployment shop]
+    until: objects['deployments/shop'].spec.replicas == 2 && size(apps.shop.pods) == 2
+    hints:
+      - en: Scroll down to the first line `spec:`. The field `replicas` near the end belongs to the status; leave it.
+        ko: 첫 번째 `spec:` 줄까지 내려가세요. 끝부분에 있는 `replicas`는 status에 속하므로 그대로 둡니다.
+    solution: [kubectl scale deployment shop --replicas=2]
+    then:
+      en: The controller found too many Pods, and deleted three.
+      ko: 컨트롤러가 Pod가 너무 많은 것을 보고 세 개를 삭제했습니다.
+  - id: break
+    say: {en: Now delete the object at the top., ko: 이번에는 맨 위의 오브젝트를 삭제해 봅시다.}
+    question:
+      ask: {en: "You delete a Deployment. What happens to its Pods?", ko: "Deployment를 삭제하면 그 Pod는 어떻게 될까요?"}
+      options:
+        - text: {en: They are deleted too, ko: 함께 삭제된다}
+          right: size(apps.shop.pods) == 0
+        - text: {en: They run on by themselves, ko: 따로 남아 계속 실행된다}
+          right: size(apps.shop.pods) > 0
+          why:
+            en: The Deployment owns the ReplicaSet, which owns the Pods. What an object owns is deleted with it.
+            ko: Deployment는 ReplicaSet을, ReplicaSet은 Pod를 소유합니다. 소유한 것은 소유자와 함께 삭제됩니다.
+    task: {en: Delete the Deployment., ko: Deployment를 삭제하세요.}
+    type: [kubectl delete deployment shop]
+    until: "!('deployments/shop' in objects) && size(apps.shop.pods) == 0"
+    accepts: [[kubectl delete -f shop.yaml]]
+    then:
+      en: That is how to remove an application. Deleting only its Pods would bring new ones.
+      ko: 애플리케이션은 이렇게 없앱니다. Pod만 삭제하면 새 Pod가 다시 생깁니다.
+  - id: repair
+    do: [run: "sed -i 's/replicas:.*/replicas: 0/' shop.yaml; kubectl apply -f shop.yaml"]
+    begins: objects['deployments/shop'].spec.replicas == 0
+    say:
+      en: A colleague has applied `shop.yaml` again. The Deployment is back, but the shop is still closed.
+      ko: 동료가 `shop.yaml`을 다시 적용했습니다. Deployment는 돌아왔는데 쇼핑몰은 여전히 닫혀 있습니다.
+    task:
+      en: Get three Pods running, in a way that lasts when somebody applies the file again.
+      ko: Pod 세 개가 실행되게 하세요. 누군가 파일을 다시 적용해도 그대로여야 합니다.
+    until: apps.shop.ready == 3 && home['shop.yaml'].matches('replicas. +3\\s')
+    hints:
+      - en: Look at the number of replicas, in `kubectl get deployments` and in the file.
+        ko: "`kubectl get deployments` 출력과 파일에서 레플리카 수를 확인하세요."
+      - en: The file asks for no Pods. Correct it with `nano shop.yaml`, and apply it.
+        ko: 파일이 Pod를 0개 요청하고 있습니다. `nano shop.yaml`로 고친 뒤 적용하세요.
+    solution: ["sed -i 's/replicas: 0/replicas: 3/' shop.yaml", kubectl apply -f shop.yaml]
+    mistakes:
+      - when: objects['deployments/shop'].spec.replicas == 3 && home['shop.yaml'].matches('replicas. +0')
+        say:
+          en: That works for now, but the file still says 0. The next `kubectl apply` would close the shop again.
+          ko: 당장은 동작하지만 파일에는 여전히 0이 적혀 있습니다. 다음에 `kubectl apply`를 하면 쇼핑몰이 다시 닫힙니다.
+        example: [kubectl scale deployment shop --replicas=3]
+    then:
+      en: "`scale` and `edit` change only the cluster. What should last belongs into the manifest."
+      ko: "`scale`과 `edit`는 클러스터만 바꿉니다. 계속 유지할 내용은 매니페스트에 적어야 합니다."
+debrief:
+  en: |
+    - A Deployment keeps a number of identical Pods running, through a ReplicaSet.
+    - Controllers compare what you want with what is, and correct the difference.
+    - `kubectl scale` changes the number of replicas, and `kubectl edit` changes other fields too.
+    - Change the Deployment, and not its Pods: those come and go.
+  ko: |
+    - Deployment는 ReplicaSet을 통해 똑같은 Pod를 정해진 개수만큼 유지합니다.
+    - 컨트롤러는 원하는 상태와 현재 상태를 비교해 차이를 없앱니다.
+    - `kubectl scale`은 레플리카 수를 바꾸고, `kubectl edit`는 다른 필드도 바꿉니다.
+    - Pod는 언제든 교체되므로 Pod가 아니라 Deployment를 수정하세요.

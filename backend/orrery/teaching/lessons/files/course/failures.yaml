@@ -1,0 +1,267 @@
+format: exercise/1
+id: failures
+title: {en: Surviving failures, ko: 장애에서 살아남기}
+task:
+  en: Lose a machine, and keep the shop open during maintenance.
+  ko: 머신 장애를 겪어 보고, 정비 중에도 쇼핑몰을 열어 둡니다.
+topic: troubleshooting
+level: 1
+minutes: 15
+within: 8m
+show: nodes
+start:
+  cluster: small
+  do:
+    - run: |
+        rm *.yaml; cat > shop.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: shop
+        spec:
+          replicas: 1
+          selector:
+            matchLabels:
+              app: shop
+          template:
+            metadata:
+              labels:
+                app: shop
+            spec:
+              containers:
+              - name: web
+                image: nginx:1.27
+        EOF
+        kubectl apply -f shop.yaml; kubectl expose deployment shop --port=80
+        kubectl run visitors --image=orrery/visitors --overrides='{"spec":{"nodeName":"cp-1"}}' -- http://shop
+    - wait: traffic.visitors.working
+    - save: {node: "apps.shop.nodes[0]", other: "apps.shop.nodes[0] == 'worker-1' ? 'worker-2' : 'worker-1'"}
+steps:
+  - id: crash
+    say:
+      en: |
+        The shop has one replica, on `${{ saved.node }}`. The visitors run on `cp-1` this time, to keep them out of
+        harm's way.
+
+        Each kubelet tells the control plane every ten seconds that its node is alive. A machine that loses its power
+        cannot say goodbye: it only falls silent.
+      ko: |
+        쇼핑몰의 레플리카는 하나이고 `${{ saved.node }}`에 있습니다. 방문자는 장애에 휘말리지 않도록 이번에는 `cp-1`에
+        두었습니다.
+
+        kubelet은 10초마다 노드가 살아 있다고 컨트롤 플레인에 알립니다. 전원이 나간 머신은 아무것도 알리지 못하고 그저
+        조용해집니다.
+    task:
+      en: Switch that machine off; `ssh` runs a command on it. Then wait, or skip, until its node is `NotReady`.
+      ko: 그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감으세요.
+    type: ["ssh ${{ saved.node }} poweroff"]
+    until: "!nodes[saved.node].ready"
+    found: &requests
+      en: "Failed requests: ${{ traffic.visitors.failed }}"
+      ko: "실패한 요청: ${{ traffic.visitors.failed }}개"
+    mistakes:
+      - when: last.line.contains('poweroff') && !last.line.contains(saved.node)
+        say:
+          en: That switched off another machine than the shop's. Press **Undo**.
+          ko: 쇼핑몰이 없는 다른 머신을 껐습니다. **되돌리기**를 누르세요.
+        example: ["ssh ${{ saved.other }} poweroff"]
+    then:
+      en: The control plane waited for about 50 seconds of silence, because a short gap in the network would look the same.
+      ko: 네트워크가 잠깐 끊긴 것과 구별할 수 없으므로 컨트롤 플레인은 약 50초 동안 소식을 기다렸습니다.
+  - id: evict
+    skip: 300
+    say:
+      en: The control plane now knows that the node is silent, and the other worker is empty.
+      ko: 이제 컨트롤 플레인은 노드가 응답하지 않는다는 것을 압니다. 다른 워커는 비어 있습니다.
+    question:
+      ask:
+        en: A node has just become `NotReady`. When are its Pods replaced on other nodes?
+        ko: 노드가 방금 `NotReady`가 되었습니다. 그 Pod는 언제 다른 노드에서 다시 만들어질까요?
+      options:
+        - text: {en: Within a few seconds, ko: 몇 초 안에}
+          right: >-
+            objects['nodes/' + saved.node].spec.taints.all(taint, !has(taint.timeAdded) || timestamp(taint.timeAdded)
+            + duration('4m') > timestamp(objects['pods/' + apps.shop.pods[0]].metadata.creationTimestamp))
+          why:
+            en: The node might only be restarting. So by default a Pod is given five minutes to come back with it.
+            ko: 노드가 재부팅 중일 수도 있습니다. 그래서 기본 설정에서는 Pod를 5분 동안 기다려 줍니다.
+        - text: {en: After five minutes, ko: 5분 뒤에}
+          right: >-
+            objects['nodes/' + saved.node].spec.taints.exists(taint, has(taint.timeAdded) && timestamp(taint.timeAdded)
+            + duration('4m') <= timestamp(objects['pods/' + apps.shop.pods[0]].metadata.creationTimestamp))
+        - text: {en: Only when I delete them, ko: 내가 삭제해야만}
+          right: apps.shop.ready == 0
+          why:
+            en: The control plane does it by itself, but by default only after five minutes.
+            ko: 컨트롤 플레인이 스스로 하지만 기본 설정에서는 5분이 지나야 합니다.
+    task:
+      en: Type nothing. Press **Skip 300 s**, and watch until the shop runs again.
+      ko: 아무것도 입력하지 마세요. **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
+    until: apps.shop.nodes == [saved.other] && apps.shop.ready == 1
+    found: *requests
+    then:
+      en: |
+        The control plane gave up the old Pod, which is called an [[eviction|eviction]], and the ReplicaSet made a new
+        one. Nobody had to act, but the shop was closed for six minutes.
+      ko: |
+        컨트롤 플레인이 이전 Pod를 포기했고([[eviction]]), ReplicaSet이 새 Pod를 만들었습니다. 사람이 할 일은 없었지만
+        쇼핑몰은 6분 동안 닫혀 있었습니다.
+  - id: replicas
+    do: [{fault: restart-host, host: "${{ saved.node }}"}]
+    begins: nodes[saved.node].ready && !has(objects['nodes/' + saved.node].spec.taints)
+    say:
+      en: |
+        The machine is switched on again. No Pod moves back to it: the scheduler only places new Pods. It prefers to
+        put the replicas of a Deployment on different nodes.
+      ko: |
+        머신을 다시 켰습니다. 스케줄러는 새 Pod만 배치하므로 Pod가 돌아오지는 않습니다. 스케줄러는 한 Deployment의
+        레플리카를 되도록 서로 다른 노드에 놓습니다.
+    task: {en: Give the shop a second replica., ko: 쇼핑몰에 두 번째 레플리카를 추가하세요.}
+    until: apps.shop.ready == 2 && saved.node in apps.shop.nodes
+    hints:
+      - en: Scale the Deployment to two replicas.
+        ko: Deployment의 레플리카를 두 개로 늘리세요.
+    solution: [kubectl scale deployment shop --replicas=2]
+  - id: again
+    show: applications
+    details: [node]
+    say:
+      en: The picture now shows the visitors' requests. Repeat the failure.
+      ko: 이제 그림은 방문자의 요청을 보여 줍니다. 같은 장애를 다시 내 봅시다.
+    question:
+      ask:
+        en: A shop has a replica on each of two nodes, and one node dies. What do the visitors notice?
+        ko: 두 노드에 레플리카가 하나씩 있는데 노드 하나가 죽습니다. 방문자는 어떻게 될까요?
+      options:
+        - text: {en: "Nothing, the other Pod takes over at once", ko: 다른 Pod가 바로 이어받아 영향이 없다}
+          right: traffic.visitors.failed == 0
+          why:
+            en: Until the node is `NotReady`, its Pod still counts as ready, and the Service keeps sending it requests.
+            ko: 노드가 `NotReady`가 되기 전에는 그 Pod도 준비된 것으로 여겨져 Service가 계속 요청을 보냅니다.
+        - text: {en: About half of the requests fail for six minutes, ko: 6분 동안 요청의 절반쯤이 실패한다}
+          right: traffic.visitors.failed > 60
+          why:
+            en: The Service drops the Pod as soon as its node is `NotReady`. It does not wait for the eviction.
+            ko: 노드가 `NotReady`가 되면 Service는 그 Pod를 바로 뺍니다. 축출까지 기다리지 않습니다.
+        - text: {en: Some requests fail for less than a minute, ko: 1분이 안 되는 동안 일부 요청이 실패한다}
+          right: traffic.visitors.failed > 0 && traffic.visitors.failed <= 60
+    task: {en: "Switch the machine off again, and watch the requests.", ko: 머신을 다시 끄고 요청을 지켜보세요.}
+    type: ["ssh ${{ saved.node }} poweroff"]
+    until: "!nodes[saved.node].ready && apps.shop.ready == 1 && traffic.visitors.working"
+    found: *requests
+    then:
+      en: The second replica has turned six closed minutes into less than one bad minute.
+      ko: 레플리카 하나를 더 둔 덕분에 6분의 중단이 1분 미만의 부분 장애로 줄었습니다.
+  - id: drain
+    show: nodes
+    details: []
+    do: [{fault: restart-host, host: "${{ saved.node }}"}]
+    begins: nodes[saved.node].ready && apps.shop.ready == 2
+    say:
+      en: |
+        The machine runs again, but needs a proper repair. For planned work, you first [[drain|drain]] the node: that
+        closes it for new Pods, and evicts those on it at once.
+
+        A few of Kubernetes' own Pods must run on every node. `--ignore-daemonsets` lets them stay.
+      ko: |
+        머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 새 Pod가 오지 못하게 막고,
+        있던 Pod는 곧바로 축출하는 것입니다.
+
+        쿠버네티스 자체의 Pod 몇 개는 모든 노드에 있어야 합니다. `--ignore-daemonsets`는 이들을 남겨 둡니다.
+    task: {en: Drain the node., ko: 노드를 드레인하세요.}
+    type: ["kubectl drain ${{ saved.node }} --ignore-daemonsets"]
+    until: >-
+      objects['nodes/' + saved.node].spec.unschedulable && apps.shop.ready == 2 && !(saved.node in apps.shop.nodes)
+    mistakes:
+      - when: last.output.contains('cannot delete DaemonSet')
+        say:
+          en: The node is closed for new Pods, but nothing was evicted. Add `--ignore-daemonsets`.
+          ko: 새 Pod는 막았지만 아무것도 축출하지 않았습니다. `--ignore-daemonsets`를 덧붙이세요.
+        example: ["kubectl drain ${{ saved.node }}"]
+    then:
+      en: This time the Pod was replaced within seconds. `SchedulingDisabled` means that the node takes no new Pods.
+      ko: 이번에는 Pod가 몇 초 만에 교체되었습니다. `SchedulingDisabled`는 노드가 새 Pod를 받지 않는다는 뜻입니다.
+  - id: uncordon
+    say:
+      en: The repair is done. A closed node is called cordoned, and stays so until you open it.
+      ko: 수리가 끝났습니다. 새 Pod를 막아 둔(cordon) 노드는 직접 열어 줄 때까지 그대로입니다.
+    task: {en: Open the node again., ko: 노드를 다시 여세요.}
+    type: ["kubectl uncordon ${{ saved.node }}"]
+    until: "!has(objects['nodes/' + saved.node].spec.unschedulable)"
+    then:
+      en: Both replicas stay on `${{ saved.other }}`. A drain of that node would evict them together.
+      ko: 레플리카 둘은 `${{ saved.other }}`에 그대로 있습니다. 이 노드를 드레인하면 둘이 한꺼번에 축출됩니다.
+  - id: budget
+    say:
+      en: |
+        A [[budget]], short `pdb`, prevents that. It says how many of the Pods that its selector finds must stay ready
+        while a drain evicts them.
+      ko: |
+        이를 막는 것이 [[budget]], 줄여서 `pdb`입니다. 드레인이 Pod를 축출하는 동안 셀렉터로 찾은 Pod 중 몇 개가 준비된
+        상태로 남아야 하는지 정합니다.
+    task: {en: Demand that two Pods of the shop stay ready., ko: 쇼핑몰의 Pod 두 개가 항상 준비되어 있도록 요구하세요.}
+    type: [kubectl create pdb shop --selector=app=shop --min-available=2]
+    until: objects['poddisruptionbudgets/shop'].spec.minAvailable == 2
+  - id: break
+    say: {en: "Now `${{ saved.other }}` needs maintenance.", ko: "이번에는 `${{ saved.other }}` 노드를 정비해야 합니다."}
+    question:
+      ask:
+        en: A shop has two replicas, and its budget demands two. You drain their node. What happens?
+        ko: 레플리카가 두 개이고 예산도 두 개를 요구합니다. 그 노드를 드레인하면 어떻게 될까요?
+      options:
+        - text: {en: The drain cannot evict either Pod, ko: 어느 Pod도 축출하지 못한다}
+          right: apps.shop.pods.all(pod, original['pods/' + pod]) && size(apps.shop.pods) == 2
+        - text: {en: The drain starts a third Pod first, ko: 드레인이 세 번째 Pod를 먼저 시작한다}
+          right: "!apps.shop.pods.all(pod, original['pods/' + pod])"
+          why:
+            en: Unlike a rollout, a drain creates nothing. A replacement comes only after an eviction.
+            ko: 롤아웃과 달리 드레인은 아무것도 만들지 않습니다. 대체 Pod는 축출된 뒤에야 생깁니다.
+    task: {en: Try to drain it., ko: 드레인해 보세요.}
+    type: ["kubectl drain ${{ saved.other }} --ignore-daemonsets --timeout=10s"]
+    until: printed.contains('disruption budget')
+    then:
+      en: Any eviction would leave one ready Pod, so each is refused. Without `--timeout`, the drain would try forever.
+      ko: 하나라도 축출하면 준비된 Pod가 하나만 남으므로 모두 거부됩니다. `--timeout`이 없으면 드레인은 끝없이 시도합니다.
+  - id: repair
+    say: {en: The maintenance cannot wait., ko: 정비를 미룰 수는 없습니다.}
+    task:
+      en: Drain `${{ saved.other }}`. The budget must stay as it is, and do not delete Pods yourself.
+      ko: "`${{ saved.other }}` 노드를 드레인하세요. 예산은 그대로 두고, Pod를 직접 삭제하지 마세요."
+    until: >-
+      objects['poddisruptionbudgets/shop'].spec.minAvailable == 2 && objects['deployments/shop'].spec.replicas > 2
+      && apps.shop.ready >= 2 && !(saved.other in apps.shop.nodes)
+    hints:
+      - en: How many replicas does the shop need, so that one can be missing and two are still ready?
+        ko: 하나가 빠져도 두 개가 준비되어 있으려면 레플리카가 몇 개여야 할까요?
+      - en: Scale the shop to three replicas. Then drain the node again, without `--timeout`.
+        ko: 레플리카를 세 개로 늘리세요. 그리고 `--timeout` 없이 다시 드레인하세요.
+    solution: [kubectl scale deployment shop --replicas=3, "kubectl drain ${{ saved.other }} --ignore-daemonsets"]
+    mistakes:
+      - when: "!('poddisruptionbudgets/shop' in objects)"
+        say:
+          en: Without the budget, the drain could close the shop. Press **Undo**, and make room within the budget.
+          ko: 예산이 없으면 드레인이 쇼핑몰을 닫을 수도 있습니다. **되돌리기**를 누르고 예산 안에서 여유를 만드세요.
+        example: [kubectl delete pdb shop]
+      - when: last.output.matches('pod .* deleted')
+        say:
+          en: Deleting a Pod ignores the budget, so fewer than two were ready. Press **Undo**, and let the drain do it.
+          ko: Pod를 직접 삭제하면 예산을 무시하므로 준비된 Pod가 두 개 미만이 됩니다. **되돌리기**를 누르고 드레인에 맡기세요.
+        example: [kubectl delete pods -l app=shop]
+    then:
+      en: The drain evicted one Pod at a time, and waited for its replacement. Two were always ready.
+      ko: 드레인은 Pod를 하나씩 축출하고 대체 Pod를 기다렸습니다. 두 개는 항상 준비되어 있었습니다.
+debrief:
+  en: |
+    - A dead node is noticed after about 50 seconds, and its Pods are replaced five minutes later.
+    - Replicas on different nodes keep an application open meanwhile.
+    - Drain a node before planned work, and uncordon it afterwards.
+    - A disruption budget makes a drain wait. It needs more replicas than it demands.
+
+    You have built a shop, and have kept it open. That is the end of the course.
+  ko: |
+    - 죽은 노드는 약 50초 뒤에 감지되고, 그 Pod는 다시 5분 뒤에 교체됩니다.
+    - 레플리카가 서로 다른 노드에 있으면 그동안에도 애플리케이션이 응답합니다.
+    - 계획된 작업 전에는 노드를 드레인하고, 끝나면 uncordon으로 엽니다.
+    - 중단 예산은 드레인을 기다리게 합니다. 레플리카는 예산이 요구하는 수보다 많아야 합니다.
+
+    쇼핑몰을 만들고 끝까지 열어 두었습니다. 코스는 여기까지입니다.

@@ -1,0 +1,237 @@
+format: exercise/1
+id: services
+title: {en: Labels and Services, ko: 레이블과 Service}
+task:
+  en: Give the shop one address, although its Pods come and go.
+  ko: Pod가 바뀌어도 변하지 않는 주소를 쇼핑몰에 줍니다.
+topic: networking
+level: 1
+minutes: 15
+start:
+  cluster: small
+  do:
+    - run: |
+        rm *.yaml; cat > shop.yaml <<EOF
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: shop
+        spec:
+          replicas: 3
+          selector:
+            matchLabels:
+              app: shop
+          template:
+            metadata:
+              labels:
+                app: shop
+            spec:
+              containers:
+              - name: web
+                image: nginx:1.27
+        EOF
+        kubectl apply -f shop.yaml
+    - wait: apps.shop.ready == 3
+steps:
+  - id: labels
+    details: [labels]
+    say:
+      en: |
+        Your Pods get new names and new addresses whenever they are replaced. What stays is their [[label|label]],
+        `app=shop`. A [[selector|selector]] finds objects by their labels. In kubectl you write one after `-l`.
+      ko: |
+        Pod는 교체될 때마다 이름과 주소가 바뀝니다. 변하지 않는 것은 `app=shop`이라는 [[label]]입니다. [[selector]]는
+        레이블로 오브젝트를 찾습니다. kubectl에서는 `-l` 뒤에 씁니다.
+    task: {en: "List the Pods with this label, and all their labels.", ko: 이 레이블이 있는 Pod와 그 레이블을 조회하세요.}
+    type: [kubectl get pods -l app=shop --show-labels]
+    until: printed.contains('app=shop')
+    accepts: [[kubectl get pods --show-labels]]
+    then:
+      en: Kubernetes has added labels of its own, such as `pod-template-hash`. You can ignore those.
+      ko: "`pod-template-hash` 같은 나머지는 쿠버네티스가 스스로 붙인 레이블입니다. 신경 쓰지 않아도 됩니다."
+  - id: expose
+    say:
+      en: |
+        Customers cannot follow changing addresses. A [[service]] has one name and one address that stay. It passes
+        each connection to one of the ready Pods that its selector finds.
+
+        `kubectl expose` makes a Service with the Deployment's selector. It needs the [[port|port]]: the number on
+        which a program takes connections. For nginx that is 80.
+      ko: |
+        손님이 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다. Service는
+        연결마다 셀렉터로 찾은 준비된 Pod 중 하나로 전달합니다.
+
+        `kubectl expose`는 Deployment의 셀렉터로 Service를 만듭니다. 프로그램이 연결을 받는 번호인 [[port]]가
+        필요한데, nginx는 80번입니다.
+    task: {en: Create a Service for the shop., ko: 쇼핑몰의 Service를 만드세요.}
+    type: [kubectl expose deployment shop --port=80]
+    until: >-
+      objects['services/shop'].spec.selector == {'app': 'shop'}
+      && objects['services/shop'].spec.ports.all(each, each.port == 80 && each.targetPort == 80)
+    accepts: [[kubectl create service clusterip shop --tcp=80]]
+    mistakes:
+      - when: objects['services/shop'].spec.ports[0].targetPort != 80
+        say:
+          en: The Service exists, but nginx does not listen on that port. Press **Undo**, and use 80.
+          ko: Service는 생겼지만 nginx는 그 포트를 쓰지 않습니다. **되돌리기**를 누르고 80을 쓰세요.
+        example: [kubectl expose deployment shop --port=8080]
+      - when: last.output.contains('find port')
+        say: {en: Nothing was created. Add `--port=80`., ko: 만들어지지 않았습니다. `--port=80`을 덧붙이세요.}
+        example: [kubectl expose deployment shop]
+  - id: visitors
+    say:
+      en: |
+        Pods can reach a Service by its name, as in `http://shop`. The image `orrery/visitors` plays your customers: it
+        fetches the address after the `--` every two seconds.
+      ko: |
+        Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 손님 역할을 합니다.
+        `--` 뒤에 적은 주소를 2초마다 요청합니다.
+    task: {en: "Let the visitors in, and watch where their requests go.", ko: 방문자를 시작하고 요청이 어디로 가는지 지켜보세요.}
+    type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
+    until: traffic.visitors.ok >= 3
+    then:
+      en: |
+        `200 OK` is a web server's word for success, and `×3` counts requests. Each goes to a Pod that is chosen at
+        random. This Service works only inside the cluster; other types of Service also let the outside in.
+      ko: |
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 갑니다. 이 Service는
+        클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의 Service도 있습니다.
+  - id: endpoints
+    details: [labels, address]
+    say:
+      en: "Each Pod that a Service has found is an [[endpoint|endpoint]]: an address with a port."
+      ko: Service가 찾은 Pod 하나하나를 [[endpoint]]라고 합니다. 주소와 포트로 이루어집니다.
+    task: {en: Describe the Service., ko: Service의 상세 정보를 보세요.}
+    type: [kubectl describe service shop]
+    until: printed.contains(objects['pods/' + apps.shop.pods[0]].status.podIP)
+    accepts: [[kubectl get endpointslices]]
+    then:
+      en: |
+        Three lines matter. `Selector` says which Pods are wanted, and `Endpoints` which were found. `TargetPort` is
+        the port in the Pods to which connections are passed.
+      ko: |
+        세 줄이 중요합니다. `Selector`는 어떤 Pod를 찾는지, `Endpoints`는 무엇을 찾았는지입니다. `TargetPort`는 연결을
+        전달할 Pod 쪽의 포트입니다.
+  - id: unlabel
+    details: [labels]
+    do: [save: {pods: apps.shop.pods}]
+    say:
+      en: "`kubectl label` changes labels. A minus after the key, as in `app-`, removes that label."
+      ko: "`kubectl label`은 레이블을 바꿉니다. `app-`처럼 키 뒤에 빼기 기호를 쓰면 그 레이블을 없앱니다."
+    question:
+      ask:
+        en: One of a Deployment's three Pods loses its label. How many of its Pods run afterwards, with that one?
+        ko: Deployment의 Pod 세 개 중 하나에서 레이블을 없앱니다. 그 Pod까지 합쳐 몇 개가 실행될까요?
+      options:
+        - text: {en: "Two: that Pod is stopped", ko: 두 개. 그 Pod는 멈춘다}
+          right: "!saved.pods.all(pod, original['pods/' + pod])"
+          why:
+            en: A label does not keep a Pod running. It only decides who finds the Pod.
+            ko: 레이블이 Pod를 실행시키는 것은 아닙니다. 누가 그 Pod를 찾는지만 정합니다.
+        - text: {en: "Three: a label changes nothing", ko: 세 개. 아무것도 달라지지 않는다}
+          right: apps.shop.ready < 3
+          why:
+            en: The ReplicaSet counts its Pods by that label too. It found only two, and made another.
+            ko: ReplicaSet도 이 레이블로 Pod를 셉니다. 두 개만 보여서 하나를 더 만들었습니다.
+        - text: {en: "Four: a new one is added", ko: 네 개. 새 Pod가 하나 더 생긴다}
+          right: apps.shop.ready == 3 && saved.pods.all(pod, original['pods/' + pod])
+    task:
+      en: Take one Pod out of the Service without deleting it. `kubectl get pods` lists the names.
+      ko: Pod 하나를 삭제하지 않고 Service에서 빼세요. 이름은 `kubectl get pods`로 볼 수 있습니다.
+    type: [kubectl label pod NAME app-]
+    until: >-
+      apps.shop.ready == 3 && objects.exists(key, key.startsWith('pods/shop-')
+      && !(key.substring(5) in apps.shop.pods) && !has(objects[key].metadata.deletionTimestamp))
+    solution: ["kubectl label pod ${{ apps.shop.pods[0] }} app-"]
+    accepts: [["kubectl label pod ${{ apps.shop.pods[1] }} app=old --overwrite"]]
+    mistakes:
+      - when: last.line.contains('delete') && last.ok
+        say:
+          en: That deleted the Pod, and it was replaced. This time keep the Pod, and remove only its label.
+          ko: Pod가 삭제되고 새것으로 교체되었습니다. 이번에는 Pod는 두고 레이블만 없애세요.
+        example: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
+    then:
+      en: |
+        The Pod runs on, but gets no more requests, and belongs to nobody. Labels are all that ties a Service to its
+        Pods. Your colleague will now delete the stray Pod.
+      ko: |
+        그 Pod는 계속 실행되지만 요청을 받지 않고 어디에도 속하지 않습니다. Service와 Pod를 잇는 것은 레이블뿐입니다.
+        남은 Pod는 동료가 삭제해 줍니다.
+  - id: break
+    do: [run: "kubectl delete pods -l 'pod-template-hash,app!=shop'"]
+    say:
+      en: Now make a typing error on the other side, in the Service's selector.
+      ko: 이번에는 반대쪽인 Service의 셀렉터에 오타를 내 봅시다.
+    question:
+      ask:
+        en: A Service's selector gets a label that no Pod has. What happens?
+        ko: Service의 셀렉터를 어느 Pod에도 없는 레이블로 바꾸면 어떻게 될까요?
+      options:
+        - text: {en: All requests to it are refused, ko: 모든 요청이 거부된다}
+          right: traffic.visitors.blocked && size(apps.shop.pods) == 3
+        - text: {en: kubectl reports the mistake, ko: kubectl이 실수를 알려 준다}
+          right: objects['services/shop'].spec.selector.app == 'shop'
+          why:
+            en: A selector that finds nothing is allowed, because matching Pods might come later.
+            ko: 일치하는 Pod가 나중에 생길 수도 있으므로 아무것도 찾지 못하는 셀렉터도 허용됩니다.
+        - text: {en: Pods with that label are created, ko: 그 레이블이 붙은 Pod가 생긴다}
+          right: traffic.visitors.working
+          why:
+            en: A Service only looks for Pods. Creating them is the work of a ReplicaSet.
+            ko: Service는 Pod를 찾기만 합니다. Pod를 만드는 것은 ReplicaSet의 일입니다.
+    task: {en: Break the selector., ko: 셀렉터를 망가뜨리세요.}
+    type: [kubectl set selector service shop app=shpo]
+    until: objects['services/shop'].spec.selector.app != 'shop' && traffic.visitors.blocked
+    then:
+      en: Every Pod is healthy, and yet the shop is closed. The Service has no endpoints.
+      ko: Pod는 모두 정상인데 쇼핑몰은 닫혔습니다. Service에 엔드포인트가 없기 때문입니다.
+  - id: mend
+    say: {en: Compare the selector with the Pods' labels., ko: 셀렉터를 Pod의 레이블과 비교해 보세요.}
+    task: {en: Let the visitors reach the shop again., ko: 방문자가 다시 쇼핑몰에 접속할 수 있게 하세요.}
+    until: objects['services/shop'].spec.selector.app == 'shop' && traffic.visitors.working
+    hints:
+      - en: The selector must be `app=shop`. Use the last command again, or edit the Service.
+        ko: 셀렉터는 `app=shop`이어야 합니다. 방금 쓴 명령을 다시 쓰거나 Service를 편집하세요.
+    solution: [kubectl set selector service shop app=shop]
+    accepts: [[kubectl delete service shop, kubectl expose deployment shop --port=80]]
+    mistakes:
+      - when: last.output.contains('labeled')
+        say:
+          en: That changed Pods, but new Pods get their labels from the template. Press **Undo**, and fix the Service.
+          ko: Pod를 바꿨지만 새 Pod는 템플릿의 레이블을 받습니다. **되돌리기**를 누르고 Service를 고치세요.
+        example: [kubectl label pods -l app=shop app=shpo --overwrite]
+  - id: repair
+    do: [run: "kubectl patch service shop -p '{\"spec\":{\"ports\":[{\"port\":80,\"targetPort\":8080}]}}'"]
+    begins: objects['services/shop'].spec.ports[0].targetPort == 8080 && traffic.visitors.blocked
+    say:
+      en: A colleague has tidied up the Service, and the requests are refused again. This time the selector is right.
+      ko: 동료가 Service를 손본 뒤 요청이 또 거부됩니다. 이번에는 셀렉터가 맞습니다.
+    task: {en: Find the cause and repair it., ko: 원인을 찾아 복구하세요.}
+    until: traffic.visitors.working
+    hints:
+      - en: Run `kubectl describe service shop`. To which port of the Pods do connections go?
+        ko: "`kubectl describe service shop`을 실행해 보세요. 연결이 Pod의 몇 번 포트로 가나요?"
+      - en: nginx listens on port 80. Correct `targetPort` with `KUBE_EDITOR=nano kubectl edit service shop`.
+        ko: nginx는 80번 포트를 씁니다. `KUBE_EDITOR=nano kubectl edit service shop`으로 `targetPort`를 고치세요.
+    solution: [kubectl delete service shop, kubectl expose deployment shop --port=80]
+    accepts: [["kubectl get service shop -o yaml | sed s/8080/80/ | kubectl replace -f -"]]
+    mistakes:
+      - when: last.output.matches('pod .* deleted')
+        say:
+          en: New Pods have started, but they are like the old ones. The mistake is in the Service.
+          ko: 새 Pod가 시작되었지만 이전 Pod와 똑같습니다. 실수는 Service에 있습니다.
+        example: [kubectl delete pods -l app=shop]
+    then:
+      en: The Service had endpoints, but at a port where no program listened.
+      ko: 엔드포인트는 있었지만 그 포트에서 연결을 받는 프로그램이 없었습니다.
+debrief:
+  en: |
+    - Labels mark objects, and a selector finds those that have all its labels.
+    - A Service is a lasting name and address for the ready Pods that its selector finds.
+    - When a Service does not answer, describe it. Without endpoints, check the selector and whether the Pods are ready.
+      With endpoints, check `targetPort`.
+  ko: |
+    - 레이블은 오브젝트에 붙이는 표시이고, 셀렉터는 자기 레이블을 모두 가진 오브젝트를 찾습니다.
+    - Service는 셀렉터로 찾은 준비된 Pod들의 변하지 않는 이름과 주소입니다.
+    - Service가 응답하지 않으면 describe로 보세요. 엔드포인트가 없으면 셀렉터와 Pod의 준비 상태를, 있으면
+      `targetPort`를 확인합니다.
