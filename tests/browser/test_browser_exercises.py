@@ -52,6 +52,7 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
     try:
         student = Stage(chromium.new_page(), server, False)
         begin(student)
+        student.part("exercise-more").click()
         student.part("hand-in").click()
         student.part("hand-in-name").fill("Team Falcon")
         with student.page.expect_download() as saved:

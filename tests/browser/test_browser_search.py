@@ -25,10 +25,12 @@ def test_a_first_visit_offers_three_things_until_they_are_tried_or_dismissed(sta
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en")
     offers = stage.part("first-visit").locator(".button")
-    stage.wait("there are three offers", lambda: offers.count() == 3)
-    entries = ["Cluster", "Scenes", "Exercises", "Pictures", "Objects", "Terminal"]
+    stage.wait("there are three ways in", lambda: offers.count() == 3 and stage.part("first-learn").is_visible())
+    stage.part("first-explore").click()
+    stage.wait("there are three offers", lambda: offers.count() == 3 and stage.part("first-pod").is_visible())
+    entries = ["Cluster", "Course", "Scenes", "Exercises", "Pictures", "Objects", "Terminal"]
     stage.expect(lambda: stage.page.locator("nav a").all_inner_texts() == entries)
-    stage.expect(lambda: stage.page.locator(BARS).count() <= 29)
+    stage.expect(lambda: stage.page.locator(BARS).count() <= 30)
     offer, picture = stage.part("first-visit").bounding_box(), stage.part("figure").bounding_box()
     assert offer["y"] + offer["height"] <= picture["y"]
     stage.part("run-deployment").click()

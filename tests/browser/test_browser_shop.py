@@ -47,6 +47,7 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.page.evaluate(COUNT_TRAVELS)
     stage.wait("requests travel", lambda: stage.page.evaluate("travels") > 2)
 
+    stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.expect(lambda: stage.shown("closing-line").startswith("The shop application is down, because cart has one"))
     stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
@@ -59,6 +60,7 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
 @pytest.mark.long
 def test_an_outage_tells_its_story_when_it_is_over(stage):
     add_shop(stage)
+    stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.part("closing-line").wait_for()
     stage.control(action="mode", mode="fastest")
@@ -75,6 +77,7 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
 @pytest.mark.long
 def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     add_shop(stage)
+    stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.part("try-again").click()
     stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"), 90)
@@ -104,5 +107,6 @@ def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
         stage = Stage(chromium.new_page(), None, False)
         stage.page.goto(f"{address}?lang=en")
         stage.expect(lambda: is_up(stage))
+        stage.part("first-explore").click(timeout=120_000)
         stage.part("first-crash").click(timeout=120_000)
         stage.wait("it is live", lambda: "because cart has one replica" in stage.shown("closing-line"), 120)

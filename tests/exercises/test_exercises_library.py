@@ -10,12 +10,17 @@ from pydantic import BaseModel
 from samples import one_in
 from terminal_client import TerminalClient
 
-from orrery.teaching.exercises.checking import prepared
+from orrery.run.simulation import Simulation
+from orrery.teaching.exercises.checking import play, prepared
+from orrery.teaching.exercises.exercise_run import ExerciseRun
 from orrery.teaching.exercises.library import built_in_exercise, built_in_exercises, exercise_names
+from orrery.teaching.exercises.variants import checked_seeds, seed_unlike, values_of
+from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Translations
+from orrery.teaching.lessons.library import built_in_exams
 
 CKA = {"troubleshooting": 30, "architecture": 25, "networking": 20, "workloads": 15, "storage": 10}  # per cent
-TEXTS = ("title", "task", "text", "expected", "found", "debrief")
+TEXTS = ("title", "task", "text", "expected", "found", "debrief", "say")
 each_exercise = pytest.mark.parametrize("name", exercise_names())
 
 
@@ -24,7 +29,7 @@ def texts_of(model):
         value = getattr(model, key)
         if key in TEXTS:
             yield key, value
-        elif key in ("goals", "never", "hints"):
+        elif key in ("goals", "never", "hints", "worked"):
             yield from (text for each in value if isinstance(each, BaseModel) for text in texts_of(each))
 
 
@@ -40,6 +45,7 @@ def test_they_are_weighted_like_the_exam():
 def test_it_is_complete_in_both_languages(name):
     exercise = built_in_exercise(name)
     assert exercise.id == name and exercise.vary and exercise.solutions and exercise.cheats and len(exercise.hints) >= 2
+    assert any(part.run for part in exercise.worked) and (exercise.level > 1 or "pictures" in exercise.allow)
     for key, text in texts_of(exercise):
         is_only_values = key in ("found", "expected") and text is not None
         assert is_only_values or (isinstance(text, Translations) and text.en and re.search("[가-힣]", text.ko)), key
@@ -52,7 +58,32 @@ def test_its_first_solution_passes(name):
 
 @pytest.mark.parametrize(("name", "seed"), one_in(20, product(exercise_names(), (2, 3)), is_row=True))
 def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
-    assert mistakes_in(built_in_exercise(name), seed) == []
+    exercise = built_in_exercise(name)
+    assert mistakes_in(exercise, checked_seeds(exercise, range(1, seed + 1))[-1]) == []
+
+
+def test_the_practice_exam_fits_its_time():
+    exam = built_in_exams()["exam"]
+    assert sum(each.minutes for each in exam.exercises.values()) <= sum(part.minutes for part in exam.parts) == 120
+    assert {each.topic for each in exam.exercises.values()} == CKA.keys() and exam.pass_mark == 66
+
+
+@each_exercise
+def test_another_variant_differs_in_every_value_and_a_first_attempt_has_the_first_fault(name):
+    exercise = built_in_exercise(name)
+    for seed in (1, 2**31 - 1):
+        first, other = values_of(exercise, seed), values_of(exercise, seed_unlike(exercise, [seed]))
+        assert [key for key in first if first[key] == other[key]] == []
+        assert all(first[key] == values[0] for key, values in exercise.variants.items())
+
+
+def test_a_debrief_leaves_out_the_start_of_the_cluster():
+    exercise = built_in_exercise("network-policy")
+    run = ExerciseRun(Simulation(3, cluster_of(exercise.start.cluster)))
+    assert run.simulation.history is not None and list(run.prepare(exercise))
+    play(run, exercise.solutions[0], "solution", exercise.within_ns)
+    story = run.attempt.record().debrief.model_dump_json(include={"fault"})
+    assert "stored NetworkPolicy" in story and "coredns" not in story
 
 
 def test_least_privilege_fails_when_anybody_else_gains_rights():

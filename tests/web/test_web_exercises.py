@@ -210,6 +210,30 @@ def test_other_branches_are_no_way_round(server: LiveServer) -> None:
     student.ask("restart").raise_for_status()
 
 
+def test_another_variant_has_other_names_and_hides_the_hints_that_stay_counted(server: LiveServer) -> None:
+    student = Student(server)
+    student.ask("open").raise_for_status()
+    student.post("exercise/help").raise_for_status()
+    task = student.record["task"]
+    student.ask("vary").raise_for_status()
+    record = student.record
+    assert record["task"] != task and (record["hints"], record["hints_used"], student.card["hints_used"]) == ([], 1, 1)
+
+
+def test_a_chapter_is_listed_apart_and_only_its_student_takes_its_steps(server: LiveServer) -> None:
+    student, other = Student(server), Student(server)
+    (course,), listed = student.get("courses").json(), student.get("exercises").json()
+    assert [each["id"] for each in course["chapters"]] == [each["id"] for each in listed["chapters"]]
+    assert "pods" not in [each["id"] for each in listed["exercises"]] and "course" not in student.get("lessons").text
+    student.ask("open", exercise="pods").raise_for_status()
+    other.branch = student.branch
+    assert other.post("exercise/step", action="next", number=0).status_code in (403, 404)
+    for _ in range(2):
+        student.post("exercise/step", action="next", number=0).raise_for_status()
+    until(lambda: student.record["step"] == 1)
+    assert "nothing to hand in" in student.post("exercises/hand-in", name="A").text
+
+
 def test_an_exam_has_no_help_and_an_end(server: LiveServer) -> None:
     student = Student(server)
     exam = student.get("exercises").json()["exams"][0]

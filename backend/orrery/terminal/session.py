@@ -109,6 +109,11 @@ class TerminalSession:
         return self._shells[-1]
 
     @property
+    def is_orphan(self) -> bool:
+        """Whether a replay has opened it, and nothing needs it."""
+        return self.observer is None and not (self._hosts.command is not None and self._hosts.command.must_finish)
+
+    @property
     def state(self) -> ShellState:
         return self._hosts.state(self.shell)
 

@@ -90,7 +90,7 @@ class Terminal:
         `keeps_others`: sessions that a replay has opened go on with their commands, while there is room.
         `on_screen` gets the text of less and watch, in the place of the observer."""
         if not keeps_others or len(self._sessions) >= MAX_SESSIONS:
-            for orphan in [number for number, session in self._sessions.items() if session.observer is None]:
+            for orphan in [number for number, session in self._sessions.items() if session.is_orphan]:
                 self.close(orphan)
         number = self._count + 1
         features = {"shares_home": shares_home, "editor": editor, "downloads": downloads}

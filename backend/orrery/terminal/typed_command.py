@@ -10,10 +10,12 @@ MOST_FILES = 100  # a command that writes more counts as a change
 
 class TypedCommand:
     """`status`: None while it runs. `is_of_person`: it was typed in a page. `succeeded`: the programs that have ended
-    with 0. `on_change` is called when one of them, or the command, has ended."""
+    with 0. `on_change` is called when one of them, or the command, has ended. `must_finish`: its session is not closed
+    for lack of an observer."""
 
     def __init__(self, session: int, line: str, *, is_of_person: bool) -> None:
         self.session, self.line, self.is_of_person = session, line, is_of_person
+        self.must_finish = False
         self.status: int | None = None
         self.succeeded: dict[str, None] = {}
         self.on_change: list[Callable[[], object]] = []

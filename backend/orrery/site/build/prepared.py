@@ -9,6 +9,7 @@ from orrery.runner.section_recorder import SUMMARY
 from orrery.server.classroom.library import LessonLibrary
 from orrery.server.classroom.script import lesson_view, script_of
 from orrery.server.classroom.section_cache import key_of
+from orrery.server.classroom.students.courses import course_view
 from orrery.server.web.api.catalogue import LISTS, as_json
 from orrery.site.build.packs import Files
 from orrery.teaching.lessons.format import Lesson
@@ -30,6 +31,7 @@ def lesson_files(library: LessonLibrary, ids: Iterable[str], seed: int, prepare:
     }
     return {
         "api/prepared.json": orjson.dumps({name: [at.key for at in each.sections] for name, each in scripts.items()}),
+        "api/courses.json": as_json([course_view(name, course) for name, course in library.courses().items()]),
         **{f"api/{name}.json": as_json(items()) for name, items in LISTS.items()},
         **{f"api/{name}.json": model.model_dump_json().encode() for name, model in models.items()},
         **{f"{STEPS}{key}/{name}.bin": data for key, files in prepare(lessons.values(), seed)

@@ -12,11 +12,19 @@ _LEFT_GAP = localized(
     "`{word}` only marks a gap. Put the real value in its place, and run the command again.",
     "`{word}` 부분은 빈칸 표시입니다. 그 자리에 실제 값을 넣고 다시 실행하세요.", word="{word}",
 )
+_NO_DASHES = localized(
+    "kubectl needs `--` between the Pod's name and the command that should run in the container.",
+    "Pod 이름과 컨테이너에서 실행할 명령 사이에는 `--`가 필요합니다.",
+)
+_OF_EXEC = {
+    r"([^\s']+)'?: No such file": localized(
+        "The container has no file `{word}`.", "컨테이너에 `{word}` 파일이 없습니다.", word="{word}"
+    ),
+}
 _ANSWERS = {
     r"(\S+): (?:command )?not found": localized(
-        "The shell has no program `{word}`, so nothing was sent to the cluster. Check the spelling of the first word.",
-        "셸에 `{word}` 프로그램이 없어서 클러스터에는 아무것도 전달되지 않았습니다. 첫 단어의 철자를 확인하세요.",
-        word="{word}",
+        "The shell has no program `{word}`. Check its spelling.",
+        "셸에 `{word}` 프로그램이 없습니다. 철자를 확인하세요.", word="{word}",
     ),
     r'unknown command "([^"]+)"': localized(
         "kubectl has no command `{word}`, and changed nothing. The verb comes first, as in `kubectl get pods`.",
@@ -40,7 +48,8 @@ _ANSWERS = {
     ),
     r'\(NotFound\): \S+ "([^"]+)" not found': localized(
         "Nothing of this kind has the name `{word}` here. `kubectl get` with the kind lists the whole names.",
-        "이 종류에는 `{word}` 이름이 없습니다. `kubectl get` 뒤에 종류를 쓰면 이름을 볼 수 있습니다.", word="{word}",
+        "이름이 `{word}`인 오브젝트가 여기에는 없습니다. `kubectl get` 뒤에 종류를 쓰면 전체 이름이 나옵니다.",
+        word="{word}",
     ),
     r'"([^"]+)" already exists': localized(
         "`{word}` exists already, and was left as it is. Change it, or delete it and create it again.",
@@ -65,11 +74,7 @@ _ANSWERS = {
         "The cluster knows no field `{word}`, and refused the change. Check its spelling and its indentation.",
         "클러스터가 `{word}` 필드를 알지 못해 변경을 거부했습니다. 철자와 들여쓰기를 확인하세요.", word="{word}",
     ),
-    r"exec \[POD\] \[COMMAND\] is not supported|at least one command for the container": localized(
-        "kubectl needs `--` between the Pod's name and the command that should run in the container.",
-        "Pod 이름과 컨테이너에서 실행할 명령 사이에는 `--`가 필요합니다.",
-    ),
-    r"no name was specified|name may not be empty|expected '(?:logs|exec)|be specified|needs an arg": localized(
+    r"no name was specified|name may not be empty|expected '(?:logs|exec)|must be spec|needs an arg": localized(
         "A part of this command is missing, so it did nothing. Add the name or the value, and run it again.",
         "명령의 일부가 빠져서 실행되지 않았습니다. 이름이나 값을 채워 다시 실행하세요.",
     ),
@@ -86,7 +91,10 @@ def answer_to(line: str, status: int | None, output: str) -> Words | None:
         return None
     if gap := GAP.search(line):
         return _with_word(_LEFT_GAP, gap[1])
-    for pattern, answer in _ANSWERS.items():
+    is_exec = "exec" in line.split()
+    if is_exec and "--" not in line.split():
+        return words(_NO_DASHES)
+    for pattern, answer in (_OF_EXEC | _ANSWERS if is_exec else _ANSWERS).items():
         if found := re.search(pattern, output[-2000:]):
             return _with_word(answer, next(filter(None, found.groups()), ""))
     return None

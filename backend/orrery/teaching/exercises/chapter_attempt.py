@@ -79,6 +79,7 @@ class ChapterAttempt(ExerciseAttempt):
         observer.last, observer.printed = self.current.last, self.current.printed
 
     def _on_command(self, command: TypedCommand) -> None:
+        command.must_finish = self.actions.is_muted
         if command.is_of_person and self.is_open and self.current.state == "working":
             self.current.commands.append(command)
             command.on_change.append(lambda: self._check_if_open() if command.status is not None else None)

@@ -9,3 +9,7 @@ const titles = (search: string) => ranked(ALL, search).map(({ title }) => title)
 it('lists the exact name first, and descriptions last', () => expect(titles('Worker-1')).toEqual(['worker-1', 'A drain of worker-1', 'Crash worker-1', 'Eviction']));
 it('needs every word, in any order and either language', () => expect([titles('worker crash'), titles('축출 stops'), titles('crash raft')]).toEqual([['Crash worker-1'], ['Eviction'], []]));
 it('offers views and actions before anything is typed', () => expect(titles(' ')).toEqual(['Raft']));
+it('answers a question with the term, in either language', () => {
+  const terms = [finding('term', 'Pod template'), finding('term', 'Pod', 'Pod (파드)'), finding('scene', 'What is a Pod made of')];
+  expect(['what is a pod', 'What are Pods?', '파드가 뭐예요', '파드란'].map((search) => ranked(terms, search)[0]?.title)).toEqual(['Pod', 'Pod', 'Pod', 'Pod']);
+});

@@ -32,7 +32,7 @@ export class SiteBackend implements Backend {
 
   private async fromFiles(address: string, request: Sent): Promise<Response | undefined> {
     const [path = '', query] = address.split('?');
-    const isList = path === '/api/lessons' && request.method !== 'POST' && this.worker.state.phase !== 'live'; // people can add to it
+    const isList = ['/api/lessons', '/api/courses'].includes(path) && request.method !== 'POST' && this.worker.state.phase !== 'live'; // people can add to them
     if (path === '/api/access') return new Response(JSON.stringify(WITHOUT_CLASS));
     if (isList || scopeOf(address, request) === 'fixed') return this.file(`${path}.json`);
     if (!/^\/api\/(lesson\/(script|prepare)|prepared\/.*)$/.test(path)) return undefined;

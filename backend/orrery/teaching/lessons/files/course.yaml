@@ -130,7 +130,7 @@ glossary:
     name: {en: Tag, ko: 태그 (Tag)}
     text:
       en: >-
-        A tag names one version of an image, and stands after the colon: `nginx:1.27`. Without one, the tag `latest` is
+        A tag names one version of an image, and comes after the colon: `nginx:1.27`. Without one, the tag `latest` is
         used.
       ko: >-
         태그는 이미지의 버전을 가리키며 `nginx:1.27`처럼 콜론 뒤에 씁니다. 생략하면 `latest` 태그가 쓰입니다.
@@ -219,7 +219,7 @@ glossary:
     text:
       en: >-
         A container keeps ending, and the kubelet waits before it starts it again, a little longer each time. The cause
-        usually stands in the container's log.
+        is usually in the container's log.
       ko: >-
         컨테이너가 계속 끝나서 kubelet이 재시작 전에 점점 더 오래 기다리는 상태입니다. 원인은 대개 컨테이너의 로그에
         있습니다.
@@ -259,7 +259,7 @@ glossary:
     text:
       en: >-
         The desired state is how the cluster should be, as the specs of its objects say. Kubernetes keeps comparing it
-        with what is, and corrects the difference.
+        with the current state, and corrects the difference.
       ko: >-
         원하는 상태는 오브젝트의 spec에 적힌, 클러스터가 갖춰야 할 모습입니다. 쿠버네티스는 이를 현재 상태와 계속 비교해
         차이를 없앱니다.
@@ -310,8 +310,8 @@ glossary:
     name: {en: Controller, ko: 컨트롤러 (Controller)}
     text:
       en: >-
-        A controller is a program that watches objects, and acts when what is differs from what is wanted. The control
-        plane has one for Deployments, one for ReplicaSets, and many more.
+        A controller is a program that watches objects, and acts when the current state differs from the desired one.
+        The control plane has one for Deployments, one for ReplicaSets, and many more.
       ko: >-
         컨트롤러는 오브젝트를 지켜보다가 현재 상태가 원하는 상태와 다르면 조치하는 프로그램입니다. 컨트롤 플레인에는
         Deployment용, ReplicaSet용을 비롯해 많은 컨트롤러가 있습니다.
@@ -354,7 +354,7 @@ glossary:
         A Service gives a group of Pods one name and one address that stay the same. It passes each connection to one of
         the ready Pods that its selector chooses.
       ko: >-
-        Service는 여러 Pod에 변하지 않는 이름과 주소를 하나 줍니다. 연결마다 셀렉터가 고른 준비된 Pod 중 하나로
+        Service는 여러 Pod에 변하지 않는 이름과 주소를 하나 줍니다. 각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로
         전달합니다.
     sketch:
       en: "visitor > *Service > Pod, Pod, Pod"
@@ -383,14 +383,14 @@ glossary:
     name: {en: Rollout, ko: 롤아웃 (Rollout)}
     text:
       en: >-
-        A rollout replaces the Pods of a Deployment after its template has changed. By default old Pods go only as new
-        ones become ready, so the application stays available.
+        A rollout replaces the Pods of a Deployment after its template has changed. By default it replaces a few at a
+        time and waits for the new ones to become ready, so the application stays available.
       ko: >-
-        롤아웃은 템플릿이 바뀐 뒤 Deployment의 Pod를 교체하는 과정입니다. 기본 설정에서는 새 Pod가 준비되는 만큼씩 이전
-        Pod를 없애므로 애플리케이션이 계속 응답합니다.
+        롤아웃은 템플릿이 바뀐 뒤 Deployment의 Pod를 교체하는 과정입니다. 기본 설정에서는 몇 개씩 교체하며 새 Pod가
+        준비되기를 기다리므로 애플리케이션이 계속 응답합니다.
     sketch:
       en: "before(old, old) > *rollout(old, new) > after(new, new)"
-      ko: "전(이전, 이전) > *롤아웃(이전, 새것) > 후(새것, 새것)"
+      ko: "교체 전(구버전, 구버전) > *롤아웃(구버전, 신버전) > 교체 후(신버전, 신버전)"
   - id: revision
     name: {en: Revision, ko: 리비전 (Revision)}
     text:
@@ -456,8 +456,8 @@ glossary:
         준비성 프로브는 컨테이너가 지금 요청을 받을 수 있는지 검사합니다. 실패하는 동안 Pod는 준비되지 않은 상태가 되어
         Service에서 빠지지만 재시작되지는 않습니다.
     sketch:
-      en: "Service > *ready Pod, *ready Pod | !Pod that is not ready"
-      ko: "Service > *준비된 Pod, *준비된 Pod | !준비되지 않은 Pod"
+      en: "*probe fails > !Pod not ready > no requests"
+      ko: "*프로브 실패 > !준비되지 않은 Pod > 요청 없음"
   - id: liveness
     name: {en: Liveness probe, ko: 활성 프로브 (Liveness probe)}
     text:
@@ -570,10 +570,10 @@ glossary:
     text:
       en: >-
         A StorageClass names a kind of storage, and usually creates a PersistentVolume for each claim that asks for it.
-        A claim that names no class gets the default one.
+        A claim that names no class gets the default one, if the cluster has one.
       ko: >-
         StorageClass는 저장 공간의 종류이며, 보통 이를 요청하는 클레임마다 PersistentVolume을 만들어 줍니다. 클래스를
-        적지 않은 클레임에는 기본 클래스가 쓰입니다.
+        적지 않은 클레임에는 기본 클래스가 있으면 그것이 쓰입니다.
     sketch:
       en: "claim > *StorageClass > new PersistentVolume"
       ko: "클레임 > *StorageClass > 새 PersistentVolume"
@@ -629,8 +629,8 @@ glossary:
         축출은 노드에 장애가 났거나 노드를 비워야 해서 Pod를 끝내는 것입니다. Pod가 옮겨 가는 것이 아니라 ReplicaSet이
         다른 곳에 새 Pod를 만듭니다.
     sketch:
-      en: "node(!evicted Pod) | other node(*new Pod)"
-      ko: "노드(!축출된 Pod) | 다른 노드(*새 Pod)"
+      en: "node(Pod) > *eviction > other node(new Pod)"
+      ko: "노드(Pod) > *축출 > 다른 노드(새 Pod)"
   - id: drain
     name: {en: Drain, ko: 드레인 (Drain)}
     text:

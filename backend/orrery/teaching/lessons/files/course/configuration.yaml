@@ -95,7 +95,8 @@ steps:
       ko: 템플릿이 바뀌었으므로 롤아웃이 Pod를 교체했습니다.
   - id: look
     say:
-      en: printenv prints a variable. With `deployment/shop` in the place of a Pod's name, kubectl picks one of its Pods.
+      en: >-
+        printenv prints a variable. With `deployment/shop` in the place of a Pod's name, kubectl picks one of its Pods.
       ko: printenv는 환경 변수를 출력합니다. Pod 이름 대신 `deployment/shop`을 쓰면 kubectl이 그 Pod 중 하나를 고릅니다.
     task: {en: Check the value inside a container., ko: 컨테이너 안에서 값을 확인하세요.}
     type: [kubectl exec deployment/shop -- printenv CURRENCY]
@@ -140,11 +141,13 @@ steps:
   - id: secret
     say:
       en: |
-        The shop needs a database, and that needs a password. Passwords belong into a [[secret]]. It works like a
-        ConfigMap, but a cluster can limit separately who may read it. `generic` is its ordinary type.
+        The shop needs a database, and that needs a password. Passwords belong in a [[secret]]. It works like a
+        ConfigMap, but a cluster can limit separately who may read it. `generic` makes an ordinary Secret, whose type is
+        shown as `Opaque`.
       ko: |
         쇼핑몰에는 데이터베이스가, 데이터베이스에는 비밀번호가 필요합니다. 비밀번호는 [[secret]]에 넣습니다. ConfigMap과
-        비슷하지만 읽을 수 있는 사람을 따로 제한할 수 있습니다. `generic`은 일반적인 유형의 Secret이라는 뜻입니다.
+        비슷하지만 읽을 수 있는 사람을 따로 제한할 수 있습니다. `generic`은 일반 Secret을 만들며 유형은 `Opaque`로
+        표시됩니다.
     task: {en: Create a Secret with the name `db-login`., ko: 이름이 `db-login`인 Secret을 만드세요.}
     type: [kubectl create secret generic db-login --from-literal=password=tulip-42]
     until: objects['secrets/db-login'].data.password == 'dHVsaXAtNDI='
@@ -170,7 +173,7 @@ steps:
         - text: {en: The cluster's encryption key, ko: 클러스터의 암호화 키}
           right: "!printed.contains('tulip-42')"
           why:
-            en: base64 is no encryption. It has no key, and anybody can reverse it.
+            en: base64 is not encryption. It has no key, and anybody can reverse it.
             ko: base64는 암호화가 아닙니다. 키가 없고 누구나 되돌릴 수 있습니다.
         - text: {en: Only an ordinary shell command, ko: 평범한 셸 명령 하나}
           right: printed.contains('tulip-42')
@@ -179,7 +182,9 @@ steps:
     until: printed.contains('tulip-42')
     then:
       en: So treat a Secret's manifest like the password itself. Chapter 11 shows how to limit who may read objects.
-      ko: 그러니 Secret의 매니페스트는 비밀번호와 똑같이 다루세요. 오브젝트를 읽을 사람을 제한하는 방법은 11장에서 배웁니다.
+      ko: >-
+        그러니 Secret의 매니페스트는 비밀번호와 똑같이 다루세요. 오브젝트를 읽을 사람을 제한하는 방법은 11장에서
+        배웁니다.
   - id: break
     say:
       en: "`db.yaml` is a Deployment of the database PostgreSQL. It does not mention the password yet."
@@ -227,8 +232,8 @@ steps:
       && objects['pods/' + apps.db.pods[0]].spec.containers[0].env.exists(each,
       each.name == 'POSTGRES_PASSWORD' && each.valueFrom.secretKeyRef.name == 'db-login')
     hints:
-      - en: Add the lines from `env` on at the end of the file, with `nano db.yaml`. Then apply it.
-        ko: "`nano db.yaml`로 파일 끝에 `env`부터의 줄을 추가한 뒤 적용하세요."
+      - en: Add the `env` block at the end of the file, with `nano db.yaml`. Then apply it.
+        ko: "`nano db.yaml`로 파일 끝에 `env` 블록을 추가한 뒤 적용하세요."
       - en: The variable is `POSTGRES_PASSWORD`, the Secret is `db-login`, and its key is `password`.
         ko: 환경 변수는 `POSTGRES_PASSWORD`, Secret은 `db-login`, 키는 `password`입니다.
     solution:
@@ -246,8 +251,8 @@ steps:
     mistakes:
       - when: objects['deployments/db'].spec.template.spec.containers[0].env.exists(each, has(each.value))
         say:
-          en: Now the password stands in the Deployment, for all who may read that. Refer to the Secret instead.
-          ko: 비밀번호가 Deployment에 그대로 적혀서 Deployment를 읽는 사람은 누구나 봅니다. Secret을 참조하세요.
+          en: Now anybody who can read the Deployment sees the password. Press **Undo**, and refer to the Secret.
+          ko: Deployment를 읽는 사람은 누구나 비밀번호를 보게 됩니다. **되돌리기**를 누르고 Secret을 참조하세요.
         example: [kubectl set env deployment/db POSTGRES_PASSWORD=tulip-42]
       - when: >-
           !objects['deployments/db'].spec.template.spec.containers[0].env.exists(each, each.name == 'POSTGRES_PASSWORD')
@@ -260,7 +265,7 @@ steps:
           objects['pods/' + pod].status.containerStatuses[0].state.waiting.reason == 'CreateContainerConfigError')
         say:
           en: The kubelet cannot find the Secret or the key that you named. They are `db-login` and `password`.
-          ko: kubelet이 지정한 Secret이나 키를 찾지 못했습니다. 각각 `db-login`과 `password`입니다.
+          ko: 지정한 Secret이나 키를 kubelet이 찾지 못했습니다. 각각 `db-login`과 `password`입니다.
         example:
           - kubectl delete secret db-login
           - kubectl create secret generic db-login --from-literal=password=x
@@ -271,7 +276,7 @@ steps:
       ko: 매니페스트에는 Secret의 이름만 있고 비밀번호는 없습니다. 그래서 안심하고 공유할 수 있습니다.
 debrief:
   en: |
-    - Settings belong into a ConfigMap, and passwords into a Secret.
+    - Settings belong in a ConfigMap, and passwords in a Secret.
     - Containers get them as environment variables. They can also get them as files.
     - A changed value reaches a variable only in a new container: use `kubectl rollout restart`.
     - Anybody who may read a Secret can decode it.

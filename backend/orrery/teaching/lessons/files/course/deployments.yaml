@@ -46,8 +46,8 @@ steps:
       en: |
         - `replicas` is the number of Pods that you want.
         - `template` is the [[template]]: the Pod of the last chapter, without a name.
-        - `labels` gives each Pod the [[label|label]] `app: shop`, a kind of sticker. By the [[selector|selector]], the
-          Deployment recognises its Pods by that label. Chapter 5 is about these two.
+        - `labels` gives each Pod the [[label|label]] `app: shop`, a kind of sticker. The [[selector|selector]] tells
+          the Deployment that Pods with this label are its own. Chapter 5 is about these two.
       ko: |
         - `replicas`는 원하는 Pod의 개수입니다.
         - `template`은 [[template]]입니다. 앞 장의 Pod에서 이름만 뺀 것입니다.
@@ -66,13 +66,15 @@ steps:
     accepts: [[kubectl create deployment shop --image=nginx:1.27 --replicas=3]]
     then:
       en: |
-        You made one object, and got five. The Deployment made a [[replicaset]], whose only job is to keep the number
-        of Pods right. The ReplicaSet made three Pods, and gave each a name with a random ending.
+        You made one object, and got five. The Deployment made a [[replicaset]], whose only job is to keep the number of
+        Pods right. The ReplicaSet made three Pods, and gave each a name with a random ending.
       ko: |
         오브젝트를 하나 만들었는데 다섯 개가 생겼습니다. Deployment가 Pod 개수를 맞추는 일만 하는 [[replicaset]]을
         만들었고, ReplicaSet이 이름 끝에 임의의 글자를 붙인 Pod 세 개를 만들었습니다.
   - id: list
-    say: {en: "`kubectl get` takes several kinds, with commas.", ko: "`kubectl get`에는 쉼표로 여러 종류를 줄 수 있습니다."}
+    say:
+      en: "`kubectl get` takes several kinds, with commas."
+      ko: "`kubectl get`에는 쉼표로 여러 종류를 줄 수 있습니다."
     task: {en: List the Deployment and its Pods., ko: Deployment와 Pod의 목록을 보세요.}
     type: ["kubectl get deployments,pods"]
     until: printed.contains('UP-TO-DATE') && printed.contains('RESTARTS')
@@ -86,7 +88,9 @@ steps:
       en: In chapter 1, a deleted Pod stayed deleted. Try that with a Pod that belongs to a Deployment.
       ko: 1장에서는 삭제한 Pod가 돌아오지 않았습니다. Deployment에 속한 Pod로 다시 해 봅시다.
     question:
-      ask: {en: "You delete one of a Deployment's three Pods. What follows?", ko: "Deployment의 Pod 세 개 중 하나를 삭제하면 어떻게 될까요?"}
+      ask:
+        en: You delete one of a Deployment's three Pods. What follows?
+        ko: Deployment의 Pod 세 개 중 하나를 삭제하면 어떻게 될까요?
       options:
         - text: {en: Two Pods remain, ko: Pod 두 개만 남는다}
           right: size(apps.shop.pods) == 2
@@ -116,11 +120,11 @@ steps:
         example: [kubectl delete pod shop]
     then:
       en: |
-        A [[controller|controller]] did that: a program in the control plane that compares the desired state with what
-        is. It found two Pods where three are wanted, and created one.
+        A [[controller|controller]] did that: a program in the control plane that compares the desired state with the
+        current state. It found two Pods where three are wanted, and created one.
       ko: |
-        [[controller]]가 한 일입니다. 컨트롤러는 컨트롤 플레인에서 원하는 상태와 현재 상태를 비교하는 프로그램입니다.
-        세 개여야 할 Pod가 두 개인 것을 보고 하나를 만들었습니다.
+        [[controller]]가 한 일입니다. 컨트롤러는 컨트롤 플레인에서 원하는 상태와 현재 상태를 비교하는 프로그램입니다. 세
+        개여야 할 Pod가 두 개인 것을 보고 하나를 만들었습니다.
   - id: scale
     say:
       en: A sale begins, and you expect more customers. Changing the number of replicas is called scaling.
@@ -145,8 +149,8 @@ steps:
         `kubectl edit` can change any field that may be changed. It opens the stored object in an editor, and sends it
         back when you save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi.
       ko: |
-        `kubectl edit`로는 바꿀 수 있는 모든 필드를 수정할 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고 종료하면
-        다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다.
+        `kubectl edit`로는 바꿀 수 있는 모든 필드를 수정할 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고
+        종료하면 다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다.
     task:
       en: The sale is over. Under `spec:`, change `replicas` to 2. Then save and quit.
       ko: 행사가 끝났습니다. `spec:` 아래의 `replicas`를 2로 바꾼 뒤 저장하고 종료하세요.
@@ -162,15 +166,19 @@ steps:
   - id: break
     say: {en: Now delete the object at the top., ko: 이번에는 맨 위의 오브젝트를 삭제해 봅시다.}
     question:
-      ask: {en: "You delete a Deployment. What happens to its Pods?", ko: "Deployment를 삭제하면 그 Pod는 어떻게 될까요?"}
+      ask:
+        en: You delete a Deployment. What happens to its Pods?
+        ko: Deployment를 삭제하면 그 Pod는 어떻게 될까요?
       options:
         - text: {en: They are deleted too, ko: 함께 삭제된다}
           right: size(apps.shop.pods) == 0
-        - text: {en: They run on by themselves, ko: 따로 남아 계속 실행된다}
+        - text: {en: They keep running alone, ko: 따로 남아 계속 실행된다}
           right: size(apps.shop.pods) > 0
           why:
             en: The Deployment owns the ReplicaSet, which owns the Pods. What an object owns is deleted with it.
-            ko: Deployment는 ReplicaSet을, ReplicaSet은 Pod를 소유합니다. 소유한 것은 소유자와 함께 삭제됩니다.
+            ko: >-
+              Deployment는 ReplicaSet을, ReplicaSet은 Pod를 소유합니다. 소유자를 삭제하면 거기에 속한 오브젝트도
+              삭제됩니다.
     task: {en: Delete the Deployment., ko: Deployment를 삭제하세요.}
     type: [kubectl delete deployment shop]
     until: "!('deployments/shop' in objects) && size(apps.shop.pods) == 0"
@@ -201,12 +209,12 @@ steps:
           ko: 당장은 동작하지만 파일에는 여전히 0이 적혀 있습니다. 다음에 `kubectl apply`를 하면 쇼핑몰이 다시 닫힙니다.
         example: [kubectl scale deployment shop --replicas=3]
     then:
-      en: "`scale` and `edit` change only the cluster. What should last belongs into the manifest."
+      en: "`scale` and `edit` change only the cluster. What should last belongs in the manifest."
       ko: "`scale`과 `edit`는 클러스터만 바꿉니다. 계속 유지할 내용은 매니페스트에 적어야 합니다."
 debrief:
   en: |
     - A Deployment keeps a number of identical Pods running, through a ReplicaSet.
-    - Controllers compare what you want with what is, and correct the difference.
+    - Controllers compare the desired state with the current one, and correct the difference.
     - `kubectl scale` changes the number of replicas, and `kubectl edit` changes other fields too.
     - Change the Deployment, and not its Pods: those come and go.
   ko: |

@@ -44,7 +44,7 @@ steps:
         harm's way.
 
         Each kubelet tells the control plane every ten seconds that its node is alive. A machine that loses its power
-        cannot say goodbye: it only falls silent.
+        cannot report that: its messages just stop.
       ko: |
         쇼핑몰의 레플리카는 하나이고 `${{ saved.node }}`에 있습니다. 방문자는 장애에 휘말리지 않도록 이번에는 `cp-1`에
         두었습니다.
@@ -53,7 +53,8 @@ steps:
         조용해집니다.
     task:
       en: Switch that machine off; `ssh` runs a command on it. Then wait, or skip, until its node is `NotReady`.
-      ko: 그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감으세요.
+      ko: >-
+        그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감으세요.
     type: ["ssh ${{ saved.node }} poweroff"]
     until: "!nodes[saved.node].ready"
     found: &requests
@@ -66,7 +67,9 @@ steps:
           ko: 쇼핑몰이 없는 다른 머신을 껐습니다. **되돌리기**를 누르세요.
         example: ["ssh ${{ saved.other }} poweroff"]
     then:
-      en: The control plane waited for about 50 seconds of silence, because a short gap in the network would look the same.
+      en: >-
+        The control plane waited for about 50 seconds of silence, because a short gap in the network would look the
+        same.
       ko: 네트워크가 잠깐 끊긴 것과 구별할 수 없으므로 컨트롤 플레인은 약 50초 동안 소식을 기다렸습니다.
   - id: evict
     skip: 300
@@ -111,8 +114,8 @@ steps:
     begins: nodes[saved.node].ready && !has(objects['nodes/' + saved.node].spec.taints)
     say:
       en: |
-        The machine is switched on again. No Pod moves back to it: the scheduler only places new Pods. It prefers to
-        put the replicas of a Deployment on different nodes.
+        The machine is switched on again. No Pod moves back to it: the scheduler only places new Pods. It prefers to put
+        the replicas of a Deployment on different nodes.
       ko: |
         머신을 다시 켰습니다. 스케줄러는 새 Pod만 배치하므로 Pod가 돌아오지는 않습니다. 스케줄러는 한 Deployment의
         레플리카를 되도록 서로 다른 노드에 놓습니다.
@@ -150,7 +153,7 @@ steps:
     until: "!nodes[saved.node].ready && apps.shop.ready == 1 && traffic.visitors.working"
     found: *requests
     then:
-      en: The second replica has turned six closed minutes into less than one bad minute.
+      en: The second replica has turned a six-minute outage into less than a minute of partial failures.
       ko: 레플리카 하나를 더 둔 덕분에 6분의 중단이 1분 미만의 부분 장애로 줄었습니다.
   - id: drain
     show: nodes
@@ -164,8 +167,8 @@ steps:
 
         A few of Kubernetes' own Pods must run on every node. `--ignore-daemonsets` lets them stay.
       ko: |
-        머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 새 Pod가 오지 못하게 막고,
-        있던 Pod는 곧바로 축출하는 것입니다.
+        머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 새 Pod가 오지 못하게
+        막고, 있던 Pod는 곧바로 축출하는 것입니다.
 
         쿠버네티스 자체의 Pod 몇 개는 모든 노드에 있어야 합니다. `--ignore-daemonsets`는 이들을 남겨 둡니다.
     task: {en: Drain the node., ko: 노드를 드레인하세요.}
@@ -194,20 +197,32 @@ steps:
   - id: budget
     say:
       en: |
-        A [[budget]], short `pdb`, prevents that. It says how many of the Pods that its selector finds must stay ready
-        while a drain evicts them.
+        A [[budget]], or `pdb` for short, prevents that. It says how many of the Pods that its selector finds must stay
+        ready while a drain evicts them.
       ko: |
-        이를 막는 것이 [[budget]], 줄여서 `pdb`입니다. 드레인이 Pod를 축출하는 동안 셀렉터로 찾은 Pod 중 몇 개가 준비된
-        상태로 남아야 하는지 정합니다.
-    task: {en: Demand that two Pods of the shop stay ready., ko: 쇼핑몰의 Pod 두 개가 항상 준비되어 있도록 요구하세요.}
+        이를 막는 것이 [[budget]](중단 예산), 줄여서 `pdb`입니다. 드레인이 Pod를 축출하는 동안 셀렉터로 찾은 Pod 중 몇
+        개가 준비된 상태로 남아야 하는지 정합니다.
+    task:
+      en: Demand that two Pods of the shop stay ready.
+      ko: 드레인 중에도 쇼핑몰의 Pod 두 개는 준비된 상태로 남게 하세요.
     type: [kubectl create pdb shop --selector=app=shop --min-available=2]
-    until: objects['poddisruptionbudgets/shop'].spec.minAvailable == 2
+    until: >-
+      objects['poddisruptionbudgets/shop'].spec.minAvailable == 2
+      && objects['poddisruptionbudgets/shop'].spec.selector.matchLabels == {'app': 'shop'}
+    mistakes:
+      - when: "'poddisruptionbudgets/shop' in objects"
+        say:
+          en: The budget exists, but with another selector or number. Press **Undo**, and copy the command exactly.
+          ko: 중단 예산은 생겼지만 셀렉터나 개수가 다릅니다. **되돌리기**를 누르고 명령을 그대로 입력하세요.
+        example: [kubectl create pdb shop --selector=app=shpo --min-available=2]
   - id: break
-    say: {en: "Now `${{ saved.other }}` needs maintenance.", ko: "이번에는 `${{ saved.other }}` 노드를 정비해야 합니다."}
+    say:
+      en: Now `${{ saved.other }}` needs maintenance.
+      ko: 이번에는 `${{ saved.other }}` 노드를 정비해야 합니다.
     question:
       ask:
         en: A shop has two replicas, and its budget demands two. You drain their node. What happens?
-        ko: 레플리카가 두 개이고 예산도 두 개를 요구합니다. 그 노드를 드레인하면 어떻게 될까요?
+        ko: 레플리카가 두 개이고 중단 예산도 두 개를 요구합니다. 그 노드를 드레인하면 어떻게 될까요?
       options:
         - text: {en: The drain cannot evict either Pod, ko: 어느 Pod도 축출하지 못한다}
           right: apps.shop.pods.all(pod, original['pods/' + pod]) && size(apps.shop.pods) == 2
@@ -221,15 +236,17 @@ steps:
     until: printed.contains('disruption budget')
     then:
       en: Any eviction would leave one ready Pod, so each is refused. Without `--timeout`, the drain would try forever.
-      ko: 하나라도 축출하면 준비된 Pod가 하나만 남으므로 모두 거부됩니다. `--timeout`이 없으면 드레인은 끝없이 시도합니다.
+      ko: >-
+        하나라도 축출하면 준비된 Pod가 하나만 남으므로 모두 거부됩니다. `--timeout`이 없으면 드레인은 끝없이 시도합니다.
   - id: repair
     say: {en: The maintenance cannot wait., ko: 정비를 미룰 수는 없습니다.}
     task:
       en: Drain `${{ saved.other }}`. The budget must stay as it is, and do not delete Pods yourself.
-      ko: "`${{ saved.other }}` 노드를 드레인하세요. 예산은 그대로 두고, Pod를 직접 삭제하지 마세요."
+      ko: "`${{ saved.other }}` 노드를 드레인하세요. 중단 예산은 그대로 두고, Pod를 직접 삭제하지 마세요."
     until: >-
       objects['poddisruptionbudgets/shop'].spec.minAvailable == 2 && objects['deployments/shop'].spec.replicas > 2
       && apps.shop.ready >= 2 && !(saved.other in apps.shop.nodes)
+      && printed.matches('node/\\S+ drained') && !printed.matches('pod .* deleted')
     hints:
       - en: How many replicas does the shop need, so that one can be missing and two are still ready?
         ko: 하나가 빠져도 두 개가 준비되어 있으려면 레플리카가 몇 개여야 할까요?
@@ -240,12 +257,15 @@ steps:
       - when: "!('poddisruptionbudgets/shop' in objects)"
         say:
           en: Without the budget, the drain could close the shop. Press **Undo**, and make room within the budget.
-          ko: 예산이 없으면 드레인이 쇼핑몰을 닫을 수도 있습니다. **되돌리기**를 누르고 예산 안에서 여유를 만드세요.
+          ko: >-
+            중단 예산이 없으면 드레인이 쇼핑몰을 닫을 수도 있습니다. **되돌리기**를 누르고 예산 안에서 여유를 만드세요.
         example: [kubectl delete pdb shop]
-      - when: last.output.matches('pod .* deleted')
+      - when: printed.matches('pod .* deleted')
         say:
           en: Deleting a Pod ignores the budget, so fewer than two were ready. Press **Undo**, and let the drain do it.
-          ko: Pod를 직접 삭제하면 예산을 무시하므로 준비된 Pod가 두 개 미만이 됩니다. **되돌리기**를 누르고 드레인에 맡기세요.
+          ko: >-
+            Pod를 직접 삭제하면 중단 예산을 무시하므로 준비된 Pod가 두 개 미만이 됩니다. **되돌리기**를 누르고 드레인에
+            맡기세요.
         example: [kubectl delete pods -l app=shop]
     then:
       en: The drain evicted one Pod at a time, and waited for its replacement. Two were always ready.
@@ -255,7 +275,7 @@ debrief:
     - A dead node is noticed after about 50 seconds, and its Pods are replaced five minutes later.
     - Replicas on different nodes keep an application open meanwhile.
     - Drain a node before planned work, and uncordon it afterwards.
-    - A disruption budget makes a drain wait. It needs more replicas than it demands.
+    - A disruption budget makes a drain wait. Run more replicas than it requires, or the drain never finishes.
 
     You have built a shop, and have kept it open. That is the end of the course.
   ko: |

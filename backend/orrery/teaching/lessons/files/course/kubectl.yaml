@@ -2,7 +2,7 @@ format: exercise/1
 id: kubectl
 title: {en: Reading the cluster with kubectl, ko: kubectl로 클러스터 읽기}
 task:
-  en: Find out what is wrong with three commands, get, describe and logs.
+  en: Use get, describe and logs to find out what is wrong.
   ko: get, describe, logs 세 명령으로 무엇이 잘못되었는지 알아냅니다.
 topic: troubleshooting
 level: 1
@@ -27,8 +27,8 @@ steps:
         쇼핑몰이 실행 중입니다. 클러스터는 Pod와 노드를 비롯해 자신이 아는 모든 것을 기록해 둡니다. 이 기록을
         [[object]]라고 합니다. 오브젝트에는 이름과 [[kind]](예: Pod)가 있습니다.
 
-        kubectl은 컨트롤 플레인에서 모든 요청을 받는 [[api-server]]에게서 오브젝트를 읽어 옵니다. `-o` 옵션은 출력
-        형식을 정하며, `-o wide`는 열을 더 보여 줍니다.
+        kubectl은 컨트롤 플레인에서 모든 요청을 받는 [[api-server]]에서 오브젝트를 읽어 옵니다. `-o` 옵션은 출력 형식을
+        정하며, `-o wide`는 열을 더 보여 줍니다.
     task: {en: Find the shop's node and its IP address., ko: 쇼핑몰의 노드와 IP 주소를 알아보세요.}
     type: [kubectl get pods -o wide]
     until: printed.contains(objects['pods/shop'].status.podIP)
@@ -48,7 +48,7 @@ steps:
     type: [curl ADDRESS]
     until: printed.contains('Welcome to nginx')
     hints:
-      - en: The address stands in the column `IP`, and in the picture.
+      - en: The address is in the column `IP`, and in the picture.
         ko: 주소는 `IP` 열과 그림에 있습니다.
     solution: ["curl ${{ objects['pods/shop'].status.podIP }}"]
     mistakes:
@@ -60,10 +60,10 @@ steps:
   - id: logs
     say:
       en: |
-        Whatever the program in a container prints is kept as its [[log|log]]. `kubectl logs` shows it. Only Pods have
-        logs, so the name alone is enough.
+        Whatever the program in a container prints is kept as its [[log|log]]. `kubectl logs` shows it. It expects a
+        Pod, so the name alone is enough.
       ko: |
-        컨테이너의 프로그램이 출력한 내용은 [[log]]로 보관되고, `kubectl logs`로 볼 수 있습니다. 로그는 Pod에만 있으므로
+        컨테이너의 프로그램이 출력한 내용은 [[log]]로 보관되고, `kubectl logs`로 볼 수 있습니다. 기본 대상이 Pod이므로
         종류 없이 이름만 씁니다.
     task: {en: Read the shop's log., ko: 쇼핑몰의 로그를 읽어 보세요.}
     type: [kubectl logs shop]
@@ -152,7 +152,7 @@ steps:
     say:
       en: |
         Now break the shop yourself. `kubectl set image` changes an image. `pod/shop` is another way to write kind and
-        name. Before the `=` stands the container's name: `kubectl run` has named it like its Pod.
+        name. The container's name goes before the `=`: `kubectl run` has named it like its Pod.
       ko: |
         이번에는 쇼핑몰을 직접 망가뜨려 봅시다. `kubectl set image`는 이미지를 바꿉니다. `pod/shop`은 종류와 이름을 쓰는
         또 다른 방법입니다. `=` 앞에는 컨테이너 이름을 쓰는데, `kubectl run`은 컨테이너에 Pod와 같은 이름을 붙입니다.
@@ -168,7 +168,9 @@ steps:
             ko: API 서버는 요청을 저장할 뿐, 이미지가 있는지 레지스트리에 확인하지 않습니다.
         - text: {en: "It is accepted, and the shop stops", ko: 변경이 받아들여지고 쇼핑몰이 멈춘다}
           right: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27' && apps.shop.running == 0
-        - text: {en: "It is accepted, and the old version runs on", ko: 변경이 받아들여지고 이전 버전이 계속 실행된다}
+        - text:
+            en: It is accepted, and the old version keeps running
+            ko: 변경이 받아들여지고 이전 버전이 계속 실행된다
           right: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27' && apps.shop.running > 0
           why:
             en: The kubelet stops the old container first, and only then tries to pull the new image.
@@ -190,7 +192,7 @@ steps:
       ko: 컨테이너를 시작할 수 없는 이유가 적힌 kubelet의 메시지를 찾으세요.
     until: printed.matches('(?i)(failed to pull|Back-off pulling) image')
     hints:
-      - en: What Kubernetes did with a Pod stands in its Events, at the end of `kubectl describe`.
+      - en: What Kubernetes did with a Pod is in its Events, at the end of `kubectl describe`.
         ko: 쿠버네티스가 Pod에 한 일은 `kubectl describe` 출력 끝의 이벤트에 있습니다.
     solution: [kubectl describe pod shop]
     accepts: [[kubectl get events]]
@@ -203,7 +205,9 @@ steps:
       - when: last.output.contains('RESTARTS')
         say:
           en: The list shows that something is wrong with an image. `kubectl describe` says which one, and why.
-          ko: 목록은 이미지에 문제가 있다는 것만 보여 줍니다. 어느 이미지가 왜 문제인지는 `kubectl describe`가 알려 줍니다.
+          ko: >-
+            목록은 이미지에 문제가 있다는 것만 보여 줍니다. 어느 이미지가 왜 문제인지는 `kubectl describe`가 알려
+            줍니다.
         example: [kubectl get pods]
     then:
       en: The Events of the type `Warning` name the image that was not found.
@@ -223,7 +227,7 @@ steps:
     mistakes:
       - when: last.output.contains('unable to find container')
         say:
-          en: Nothing was changed. Before the `=` belongs the container's name, which is `shop`.
+          en: Nothing was changed. The container's name, `shop`, goes before the `=`.
           ko: 아무것도 바뀌지 않았습니다. `=` 앞에는 컨테이너 이름인 `shop`을 써야 합니다.
         example: [kubectl set image pod/shop nginx=nginx:1.27]
     then:

@@ -48,11 +48,11 @@ steps:
     accepts: [[kubectl get pods -n kube-system]]
     then:
       en: |
-        Kubernetes' own programs run as Pods in `kube-system`. You know two of them: `kube-apiserver` and
-        `kube-scheduler`. The lecture after this course explains the others.
+        Most of Kubernetes' own programs run as Pods in `kube-system`; the kubelet runs directly on each node. You know
+        two in the list: `kube-apiserver` and `kube-scheduler`. The lecture after this course explains the others.
       ko: |
-        쿠버네티스 자체의 프로그램은 `kube-system`에서 Pod로 실행됩니다. 그중 `kube-apiserver`와 `kube-scheduler`는 이미
-        배웠습니다. 나머지는 코스 뒤의 강의에서 설명합니다.
+        쿠버네티스 자체의 프로그램은 대부분 `kube-system`에서 Pod로 실행되고, kubelet은 노드에서 직접 실행됩니다. 목록의
+        `kube-apiserver`와 `kube-scheduler`는 이미 배웠습니다. 나머지는 코스 뒤의 강의에서 설명합니다.
   - id: create
     say:
       en: You want to try changes on a copy of the shop, apart from the real one.
@@ -97,11 +97,11 @@ steps:
   - id: account
     say:
       en: |
-        The API server asks of every request who has sent it. You are the administrator, who may do everything. A
-        program that tests the shop should have an identity of its own: a [[service-account]].
+        The API server checks who sent each request. You are the administrator, who may do everything. A program that
+        tests the shop should have an identity of its own: a [[service-account]].
       ko: |
-        API 서버는 요청마다 누가 보냈는지 확인합니다. 지금 사용자는 무엇이든 할 수 있는 관리자입니다. 쇼핑몰을 테스트하는
-        프로그램에는 별도의 신원인 [[service-account]]를 줘야 합니다.
+        API 서버는 요청마다 누가 보냈는지 확인합니다. 지금 사용자는 무엇이든 할 수 있는 관리자입니다. 쇼핑몰을
+        테스트하는 프로그램에는 별도의 신원인 [[service-account]]를 줘야 합니다.
     task: {en: Create the ServiceAccount `tester` in `test`., ko: "`test`에 `tester` ServiceAccount를 만드세요."}
     type: [kubectl create serviceaccount tester -n test]
     until: "'serviceaccounts/test/tester' in objects"
@@ -137,7 +137,7 @@ steps:
     accepts: [["kubectl auth can-i list pods -n test --as=system:serviceaccount:test:tester"]]
     then:
       en: "The error names all that a permission needs: who, which verb, which kind, and which namespace."
-      ko: 오류 메시지에 권한의 네 요소가 모두 나옵니다. 누가, 어떤 동사를, 어떤 종류에, 어느 네임스페이스에서입니다.
+      ko: 오류 메시지에 권한의 네 요소인 주체, 동사, 종류, 네임스페이스가 모두 나옵니다.
   - id: role
     details: [namespace, access]
     say:
@@ -154,10 +154,10 @@ steps:
       - when: "'roles/pod-access' in objects"
         say: *in-default
         example: ["kubectl create role pod-access --verb=get,list --resource=pods"]
-    then: {en: A Role does not say for whom it is., ko: Role에는 누구를 위한 것인지가 적혀 있지 않습니다.}
+    then: {en: A Role does not say who gets these rights., ko: Role에는 누구를 위한 것인지가 적혀 있지 않습니다.}
   - id: binding
     say:
-      en: A [[role-binding]] gives a Role to somebody. It writes the ServiceAccount as its namespace and its name.
+      en: A [[role-binding]] gives a Role to somebody. `--serviceaccount` takes the namespace, a colon and the name.
       ko: "[[role-binding]]이 Role을 누군가에게 부여합니다. ServiceAccount는 네임스페이스와 이름으로 적습니다."
     task: {en: Give the Role to the tester., ko: tester에게 Role을 부여하세요.}
     type: ["kubectl create rolebinding tester --role=pod-access --serviceaccount=test:tester -n test"]
@@ -183,7 +183,7 @@ steps:
         - text: {en: "Yes, the Role allows it for all Pods", ko: "네, Role이 모든 Pod에 허용한다"}
           right: can['system:serviceaccount:test:tester']['list pods default']
           why:
-            en: A RoleBinding gives rights only in the namespace in which it stands.
+            en: A RoleBinding gives rights only in its own namespace.
             ko: RoleBinding은 자기가 속한 네임스페이스에서만 권한을 줍니다.
     task: {en: Ask about the real shop's namespace., ko: 실제 쇼핑몰의 네임스페이스에 대해 물어보세요.}
     type: ["kubectl auth can-i list pods -n default --as=system:serviceaccount:test:tester"]
@@ -208,10 +208,13 @@ steps:
       ko: tester가 아무것도 못 하게 되었습니다. 게다가 새 테스트는 쇼핑몰이 회복하는지 보려고 Pod를 삭제하기도 합니다.
     task:
       en: Let the tester list and delete Pods in `test`. It must not read Secrets, or touch Pods in `default`.
-      ko: tester가 `test`의 Pod를 조회하고 삭제할 수 있게 하세요. Secret을 읽거나 `default`의 Pod를 건드릴 수는 없어야 합니다.
+      ko: >-
+        tester가 `test`의 Pod를 조회하고 삭제할 수 있게 하세요. Secret을 읽거나 `default`의 Pod를 건드릴 수는 없어야
+        합니다.
     until: >-
       ['list pods test', 'delete pods test'].all(each, can['system:serviceaccount:test:tester'][each])
-      && !['get secrets test', 'delete pods default'].exists(each, can['system:serviceaccount:test:tester'][each])
+      && !['get secrets test', 'list secrets test', 'delete pods default'].exists(each,
+      can['system:serviceaccount:test:tester'][each])
     hints:
       - en: The RoleBinding still waits for a Role with the name `pod-access`.
         ko: RoleBinding은 여전히 `pod-access`라는 이름의 Role을 기다리고 있습니다.
@@ -222,7 +225,8 @@ steps:
       - - kubectl create role other --verb=list,delete --resource=pods -n test
         - kubectl create rolebinding other --role=other --serviceaccount=test:tester -n test
     mistakes:
-      - when: can['system:serviceaccount:test:tester']['get secrets test']
+      - when: >-
+          ['get secrets test', 'list secrets test'].exists(each, can['system:serviceaccount:test:tester'][each])
         say:
           en: Now the tester can read Secrets too. Press **Undo**, and allow only what it needs.
           ko: tester가 Secret까지 읽을 수 있게 되었습니다. **되돌리기**를 누르고 필요한 것만 허용하세요.

@@ -18,20 +18,20 @@ steps:
         You are going to open a web shop, and keep it running. [[kubernetes]] helps with that: you tell it which
         programs should run, and it finds machines for them.
 
-        Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. The picture shows your two
-        worker nodes, which will run the shop. They are still empty.
+        Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. The picture shows your two worker
+        nodes, which will run the shop. They are still empty.
 
         This cluster is simulated and is yours alone, so you cannot break anything. Click an underlined word whenever
         you want to know what it means.
       ko: |
-        이 코스에서는 웹 쇼핑몰을 열고 계속 운영해 봅니다. [[kubernetes]]가 이 일을 돕습니다. 어떤 프로그램을
-        실행할지 알려 주면 쿠버네티스가 실행할 머신을 찾아 줍니다.
+        이 코스에서는 웹 쇼핑몰을 열고 계속 운영해 봅니다. [[kubernetes]]가 이 일을 돕습니다. 어떤 프로그램을 실행할지
+        알려 주면 쿠버네티스가 실행할 머신을 찾아 줍니다.
 
         머신 한 대를 [[node]], 머신 전체를 [[cluster]]라고 합니다. 그림에 쇼핑몰을 실행할 워커 노드 두 대가 보입니다.
         아직은 비어 있습니다.
 
-        이 클러스터는 혼자 쓰는 시뮬레이션이므로 무엇을 망가뜨려도 괜찮습니다. 밑줄 친 단어를 클릭하면 언제든 뜻을 볼
-        수 있습니다.
+        이 클러스터는 혼자 쓰는 시뮬레이션이므로 무엇을 망가뜨려도 괜찮습니다. 밑줄 친 단어를 클릭하면 언제든 뜻을 볼 수
+        있습니다.
   - id: nodes
     say:
       en: |
@@ -54,9 +54,8 @@ steps:
         example: [kubectl get pods]
     then:
       en: |
-        `Ready` means that a node is working. There is a third one, `cp-1`. It runs the
-        [[control-plane|control plane]], the programs that manage the cluster. Your terminal is on it too, which is why
-        the prompt says `cp-1`.
+        `Ready` means that a node is working. There is a third one, `cp-1`. It runs the [[control-plane|control plane]],
+        the programs that manage the cluster. Your terminal is on it too, which is why the prompt says `cp-1`.
       ko: |
         `Ready`는 노드가 정상이라는 뜻입니다. 그림에 없는 `cp-1` 노드도 있습니다. 클러스터를 관리하는 프로그램인
         [[control-plane]]이 이 노드에서 실행됩니다. 터미널도 이 노드에 접속해 있어서 프롬프트에 `cp-1`이 보입니다.
@@ -176,7 +175,9 @@ steps:
       en: "Programs sometimes crash. Imitate that: `nginx -s stop` ends the web server, and with it the container."
       ko: 프로그램은 가끔 죽습니다. 흉내를 내 봅시다. `nginx -s stop`은 웹 서버를 종료하고, 그러면 컨테이너도 끝납니다.
     question:
-      ask: {en: "The program in the container ends. What happens next?", ko: "컨테이너의 프로그램이 끝나면 어떻게 될까요?"}
+      ask:
+        en: The program in the container ends. What happens next?
+        ko: 컨테이너의 프로그램이 끝나면 어떻게 될까요?
       options:
         - text: {en: The Pod stays stopped until I start it, ko: 내가 시작할 때까지 Pod가 멈춰 있다}
           right: apps.shop.ready == 0
@@ -237,8 +238,8 @@ steps:
       en: |
         A colleague has noticed that the shop is closed, and has started it again in a hurry. It does not run.
 
-        `ErrImagePull` means that the node could not download ("pull") the image. `ImagePullBackOff` means that it
-        waits before it tries again.
+        `ErrImagePull` means that the node could not download ("pull") the image. `ImagePullBackOff` means that it waits
+        before it tries again.
       ko: |
         쇼핑몰이 닫힌 것을 본 동료가 급하게 다시 시작했는데 실행되지 않습니다.
 

@@ -57,8 +57,8 @@ steps:
         The shop has grown. After its container has started, it now needs ten seconds before it can answer. In
         `shop.yaml`, the line `command` imitates that.
       ko: |
-        쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. `shop.yaml`의 `command` 줄이 이를
-        흉내 냅니다.
+        쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. `shop.yaml`의 `command` 줄이 이를 흉내
+        냅니다.
     question:
       ask:
         en: A rollout starts Pods whose program needs ten seconds. What do the visitors notice?
@@ -76,7 +76,8 @@ steps:
     until: traffic.visitors.failed >= 2
     then:
       en: Kubernetes saw two running containers, and removed the old Pods. It cannot know what "working" means for you.
-      ko: 쿠버네티스는 컨테이너 두 개가 실행되는 것을 보고 이전 Pod를 없앴습니다. 무엇이 정상 동작인지는 알려 줘야 압니다.
+      ko: >-
+        쿠버네티스는 컨테이너 두 개가 실행되는 것을 보고 이전 Pod를 없앴습니다. 무엇이 정상 동작인지는 알려 줘야 압니다.
   - id: readiness
     begins: traffic.visitors.working
     say:
@@ -111,13 +112,17 @@ steps:
       && apps.shop.pods.all(pod, has(objects['pods/' + pod].spec.containers[0].readinessProbe))
     then:
       en: Each new Pod ran for ten seconds without being ready. Meanwhile it got no requests, and an old Pod stayed.
-      ko: 새 Pod는 10초 동안 실행 중이지만 준비되지 않은 상태였습니다. 그동안 요청을 받지 않았고 이전 Pod가 남아 있었습니다.
+      ko: >-
+        새 Pod는 10초 동안 실행 중이지만 준비되지 않은 상태였습니다. 그동안 요청을 받지 않았고 이전 Pod가 남아
+        있었습니다.
   - id: unready
     say:
       en: The probe goes on for the Pod's whole life. Without its page, nginx answers it with an error.
       ko: 프로브는 Pod가 살아 있는 동안 계속됩니다. 페이지 파일이 없으면 nginx는 프로브에 오류로 응답합니다.
     question:
-      ask: {en: "A Pod's readiness probe begins to fail. What happens?", ko: "Pod의 준비성 프로브가 실패하기 시작하면 어떻게 될까요?"}
+      ask:
+        en: A Pod's readiness probe begins to fail. What happens?
+        ko: Pod의 준비성 프로브가 실패하기 시작하면 어떻게 될까요?
       options:
         - text: {en: Its container is started again, ko: 컨테이너가 재시작된다}
           right: apps.shop.restarts > 0
@@ -139,7 +144,7 @@ steps:
       ko: 검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 방문자는 응답을 받지만 그 Pod는 아무도 고치지 않습니다.
   - id: events
     say:
-      en: In `kubectl get pods` that Pod is `Running`, but `0/1` ready. Only its Events say why.
+      en: In `kubectl get pods` that Pod is `Running`, but `0/1` ready. Its Events say why.
       ko: "`kubectl get pods`에서 그 Pod는 `Running`이지만 준비 상태는 `0/1`입니다. 이유는 이벤트에 나옵니다."
     task: {en: Find the Event about the failing probe., ko: 실패하는 프로브에 대한 이벤트를 찾으세요.}
     until: printed.contains('statuscode')
@@ -194,25 +199,29 @@ steps:
       apps.shop.ready == 2 && size(apps.shop.pods) == 2
       && apps.shop.pods.all(pod, has(objects['pods/' + pod].spec.containers[0].livenessProbe))
   - id: break
-    say: {en: Both Pods are new and healthy. Break one in the same way., ko: 두 Pod 모두 새것이고 정상입니다. 같은 방법으로 하나를 망가뜨려 봅시다.}
+    say:
+      en: Both Pods are new and healthy. Break one in the same way.
+      ko: 두 Pod 모두 새것이고 정상입니다. 같은 방법으로 하나를 망가뜨려 봅시다.
     question:
       ask:
         en: A file is removed in a container, and the liveness probe fails. Is the file there after the restart?
         ko: 컨테이너에서 파일을 삭제해 활성 프로브가 실패합니다. 재시작한 뒤에 그 파일이 있을까요?
       options:
-        - text: {en: "Yes, it comes from the image again", ko: "네, 이미지에서 다시 온다"}
+        - text: {en: "Yes, it comes from the image again", ko: "네, 이미지에서 복원된다"}
           right: apps.shop.ready == 2
         - text: {en: "No, a restart keeps the files as they are", ko: "아니요, 재시작해도 파일은 그대로다"}
           right: apps.shop.ready < 2
           why:
             en: A restart makes a new container from the image. All changes to the old one's own files are gone.
             ko: 재시작하면 이미지로 새 컨테이너를 만듭니다. 이전 컨테이너 자체의 파일에 한 변경은 모두 사라집니다.
-    task: {en: "Remove the page, and wait until that Pod is ready again.", ko: 페이지 파일을 삭제하고 그 Pod가 다시 준비될 때까지 기다리세요.}
+    task:
+      en: Remove the page, and wait until that Pod is ready again.
+      ko: 페이지 파일을 삭제하고 그 Pod가 다시 준비될 때까지 기다리세요.
     type: *remove
     until: apps.shop.restarts > 0 && apps.shop.ready == 2
     then:
       en: The readiness probe kept the visitors away, and the liveness probe had the container replaced.
-      ko: 준비성 프로브가 방문자를 막아 주는 동안 활성 프로브가 컨테이너를 교체하게 했습니다.
+      ko: 준비성 프로브가 요청이 그 Pod로 가지 않게 하는 동안 활성 프로브가 컨테이너를 교체하게 했습니다.
   - id: repair
     do:
       - run: >-

@@ -76,7 +76,7 @@ steps:
     say:
       en: |
         Each worker has four CPUs, which its Pods share. A container can reserve some with a
-        [[request|request]]. `1500m` means 1500 thousandths, or one and a half CPUs.
+        [[request|resource request]]. `1500m` means 1500 thousandths, or one and a half CPUs.
 
         The picture shows how much of each node is requested. A little always goes to Kubernetes' own Pods, which are
         not drawn.
@@ -184,14 +184,15 @@ steps:
     until: objects['pods/report'].status.containerStatuses[0].lastState.terminated.reason == 'OOMKilled'
     then:
       en: "`OOMKilled` means \"out of memory\". `kubectl describe pod report` shows it under `Last State`."
-      ko: "`OOMKilled`는 메모리 부족으로 종료되었다는 뜻입니다. `kubectl describe pod report`의 `Last State`에 나옵니다."
+      ko: >-
+        `OOMKilled`는 메모리 부족으로 종료되었다는 뜻입니다. `kubectl describe pod report`의 `Last State`에 나옵니다.
   - id: selector
     do: [run: kubectl delete pod report --wait=false; kubectl apply -f cache.yaml]
     begins: apps.cache.pending == 1
     say:
       en: |
-        Your colleague has removed the report, and has applied `cache.yaml`: a program that keeps the shop's pages at
-        hand. It needs a fast disk, so its template has a [[node-selector|node selector]].
+        Your colleague has removed the report, and has applied `cache.yaml`, which runs a cache for the shop's pages.
+        That needs a fast disk, so its template has a [[node-selector|node selector]].
 
         ```
         nodeSelector:
@@ -200,8 +201,8 @@ steps:
 
         Nodes have labels too, but none has this one. `kubectl get nodes --show-labels` lists them.
       ko: |
-        동료가 report를 없애고, 쇼핑몰 페이지를 미리 저장해 두는 프로그램인 `cache.yaml`을 적용했습니다. 빠른 디스크가
-        필요해서 템플릿에 [[node-selector]]가 있습니다.
+        동료가 report를 없애고, 쇼핑몰 페이지의 캐시를 실행하는 `cache.yaml`을 적용했습니다. 빠른 디스크가 필요해서
+        템플릿에 [[node-selector]]가 있습니다.
 
         ```
         nodeSelector:
@@ -244,7 +245,15 @@ steps:
           right: apps.cache.ready == 1
     task: {en: Reserve `worker-2` with a taint., ko: 테인트로 `worker-2`를 예약하세요.}
     type: ["kubectl taint node worker-2 for=cache:NoSchedule"]
-    until: objects['nodes/worker-2'].spec.taints.exists(each, each.key == 'for' && each.effect == 'NoSchedule')
+    until: >-
+      objects['nodes/worker-2'].spec.taints.exists(each,
+      each.key == 'for' && each.value == 'cache' && each.effect == 'NoSchedule')
+    mistakes:
+      - when: last.output.contains('tainted')
+        say:
+          en: That taint has another node, key, value or effect. Press **Undo**, and copy it exactly.
+          ko: 테인트의 노드, 키, 값, 효과 중 하나가 다릅니다. **되돌리기**를 누르고 그대로 입력하세요.
+        example: ["kubectl taint node worker-2 for=cahce:NoSchedule"]
     then:
       en: All looks well. `kubectl describe node worker-2` shows the mark in the line `Taints`.
       ko: 아무 문제도 없어 보입니다. `kubectl describe node worker-2`의 `Taints` 줄에서 표시를 볼 수 있습니다.
@@ -254,7 +263,7 @@ steps:
     say:
       en: |
         Now the cache's Pod was replaced, and the new one is `Pending`. A Pod may go to a tainted node only with a
-        matching [[toleration|toleration]]. That stands in the Pod's spec, indented exactly like `nodeSelector`:
+        matching [[toleration|toleration]]. It goes in the template's `spec`, indented exactly like `nodeSelector`:
 
         ```
         tolerations:
@@ -263,8 +272,8 @@ steps:
           effect: NoSchedule
         ```
       ko: |
-        cache의 Pod가 교체되었는데 새 Pod가 `Pending`입니다. 테인트가 있는 노드에는 일치하는 [[toleration]]이 있는
-        Pod만 갈 수 있습니다. Pod의 spec에 `nodeSelector`와 같은 들여쓰기로 적습니다.
+        cache의 Pod가 교체되었는데 새 Pod가 `Pending`입니다. 테인트가 있는 노드에는 일치하는 [[toleration]]이 있는 Pod만
+        갈 수 있습니다. 템플릿의 `spec`에 `nodeSelector`와 같은 들여쓰기로 적습니다.
 
         ```
         tolerations:

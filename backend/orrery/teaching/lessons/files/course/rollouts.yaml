@@ -50,8 +50,10 @@ steps:
         - text: {en: "It stops all, and then starts new ones", ko: 모두 멈춘 다음 새 Pod를 시작한다}
           right: traffic.visitors.failed > 3
           why:
-            en: That would close the shop for a while. By default it starts a new Pod first, and then stops an old one.
-            ko: 그러면 쇼핑몰이 한동안 닫힙니다. 기본 설정에서는 새 Pod를 먼저 시작한 뒤에 이전 Pod를 멈춥니다.
+            en: >-
+              That would close the shop for a while. With three replicas it starts a new Pod first, and then stops an
+              old one.
+            ko: 그러면 쇼핑몰이 한동안 닫힙니다. 레플리카가 세 개이면 새 Pod를 먼저 시작한 뒤에 이전 Pod를 멈춥니다.
         - text: {en: It changes the image inside each Pod, ko: 기존 Pod 안의 이미지를 바꾼다}
           right: apps.shop.pods.exists(pod, original['pods/' + pod])
           why:
@@ -64,11 +66,12 @@ steps:
     until: &new-version >-
       apps.shop.ready == size(apps.shop.pods) && apps.shop.ready >= 3
       && apps.shop.pods.all(pod, objects['pods/' + pod].spec.containers[0].image == 'nginx:1.28')
+      && objects['deployments/shop'].spec.template.spec.containers[0].image == 'nginx:1.28'
     accepts: [[sed -i s/1.27/1.28/ shop.yaml, kubectl apply -f shop.yaml]]
     mistakes:
       - when: last.output.contains('unable to find container')
         say:
-          en: Nothing was changed. Before the `=` belongs the container's name, which is `web` here.
+          en: Nothing was changed. The container's name, here `web`, goes before the `=`.
           ko: 아무것도 바뀌지 않았습니다. `=` 앞에는 컨테이너 이름을 쓰는데 여기서는 `web`입니다.
         example: [kubectl set image deployment/shop shop=nginx:1.28]
       - when: last.output.matches('^pod/.* image updated')
@@ -86,7 +89,8 @@ steps:
   - id: replicasets
     say:
       en: A Deployment has one ReplicaSet for each version of its template. A rollout grows one and shrinks the other.
-      ko: Deployment에는 템플릿의 버전마다 ReplicaSet이 하나씩 있습니다. 롤아웃은 한쪽을 늘리고 다른 쪽을 줄이는 일입니다.
+      ko: >-
+        Deployment에는 템플릿의 버전마다 ReplicaSet이 하나씩 있습니다. 롤아웃은 한쪽을 늘리고 다른 쪽을 줄이는 일입니다.
     task: {en: List the ReplicaSets with their images., ko: ReplicaSet과 그 이미지를 조회하세요.}
     type: [kubectl get replicasets -o wide]
     until: printed.contains('DESIRED')
@@ -123,7 +127,9 @@ steps:
     begins: size(apps.shop.pods) == 3
     say:
       en: The shop is back at three replicas. In chapter 2, a wrong tag stopped your only Pod. Make that mistake again.
-      ko: 레플리카를 다시 세 개로 돌려놓았습니다. 2장에서는 잘못된 태그 때문에 하나뿐인 Pod가 멈췄습니다. 같은 실수를 해 봅시다.
+      ko: >-
+        레플리카를 다시 세 개로 돌려놓았습니다. 2장에서는 잘못된 태그 때문에 하나뿐인 Pod가 멈췄습니다. 같은 실수를 해
+        봅시다.
     question:
       ask:
         en: You roll out an image that does not exist. What do the visitors notice?
@@ -139,8 +145,10 @@ steps:
         - text: {en: The whole shop stops answering, ko: 쇼핑몰 전체가 응답하지 않는다}
           right: apps.shop.ready == 0
           why:
-            en: The rollout waits for the first new Pod to become ready, and so it never reaches the old ones.
-            ko: 롤아웃은 첫 번째 새 Pod가 준비되기를 기다리므로 이전 Pod를 건드리지 못합니다.
+            en: >-
+              With three replicas, the rollout waits for the first new Pod to become ready, and so it never reaches the
+              old ones.
+            ko: 레플리카가 세 개이면 롤아웃은 첫 번째 새 Pod가 준비되기를 기다리므로 이전 Pod를 건드리지 못합니다.
     task: {en: Roll out a version that does not exist., ko: 없는 버전을 배포해 보세요.}
     type: [kubectl set image deployment/shop web=nginx:9.99]
     until: >-
@@ -162,15 +170,22 @@ steps:
       ko: 세 개 중 첫 번째 Pod에 머물러 있습니다. 쿠버네티스는 계속 시도할 뿐 스스로 되돌리지는 않습니다.
   - id: undo
     say:
-      en: "`kubectl rollout undo` returns to the revision before. Unlike the button **Undo**, it exists on real clusters."
-      ko: "`kubectl rollout undo`는 바로 앞 리비전으로 돌아갑니다. **되돌리기** 버튼과 달리 실제 클러스터에도 있는 기능입니다."
+      en: >-
+        `kubectl rollout undo` returns to the revision before. Unlike the button **Undo**, it exists on real clusters.
+      ko: >-
+        `kubectl rollout undo`는 바로 이전 리비전으로 돌아갑니다. **되돌리기** 버튼과 달리 실제 클러스터에도 있는
+        기능입니다.
     task: {en: Take the release back., ko: 배포를 되돌리세요.}
     type: [kubectl rollout undo deployment/shop]
     until: *new-version
     accepts: [[kubectl set image deployment/shop web=nginx:1.28]]
     then:
-      en: The template has 1.28 again. The three Pods already match it, so only the broken one had to go. A warning from kubectl about `apply` reminds you that an undo does not change your file.
-      ko: 템플릿이 다시 1.28이 되었습니다. 기존 Pod 세 개는 이미 이와 일치하므로 고장 난 Pod만 없어졌습니다. `apply`에 관한 kubectl의 경고는 undo가 파일까지 바꾸지는 않는다는 뜻입니다.
+      en: >-
+        The template has 1.28 again. The three Pods already match it, so only the broken one had to go. kubectl also
+        warns about `apply`. An undo changes only the cluster, so keep your file up to date yourself.
+      ko: >-
+        템플릿이 다시 1.28이 되었습니다. 기존 Pod 세 개는 이미 이와 일치하므로 고장 난 Pod만 없어졌습니다. `apply`에
+        관한 경고도 나옵니다. undo는 클러스터만 바꾸므로 파일은 직접 맞춰 두세요.
   - id: repair
     details: []
     do:
@@ -196,7 +211,7 @@ steps:
       - when: last.output.contains('rolled back') && !last.line.contains('to-revision')
         say:
           en: That went one revision back, and that one is broken too. A second undo would only swap them again.
-          ko: 한 리비전 앞으로 돌아갔는데 그것도 잘못된 버전입니다. undo를 또 하면 둘이 다시 바뀔 뿐입니다.
+          ko: 바로 이전 리비전으로 돌아갔는데 그것도 잘못된 버전입니다. undo를 또 하면 둘이 다시 바뀔 뿐입니다.
         example: [kubectl rollout undo deployment/shop]
       - when: last.output.matches('pod .* deleted')
         say:
@@ -205,7 +220,7 @@ steps:
         example: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
     then:
       en: To go back further than one revision, `kubectl rollout undo` also takes `--to-revision` with a number.
-      ko: 여러 리비전 앞으로 돌아가려면 `kubectl rollout undo`에 `--to-revision`과 번호를 줄 수도 있습니다.
+      ko: 더 이전 리비전으로 돌아가려면 `kubectl rollout undo`에 `--to-revision`과 번호를 줄 수도 있습니다.
 debrief:
   en: |
     - A change of the template starts a rollout, which swaps the Pods in turn.
@@ -214,4 +229,4 @@ debrief:
   ko: |
     - 템플릿이 바뀌면 롤아웃이 시작되어 Pod를 차례로 교체합니다.
     - 롤아웃은 새 Pod가 준비되기를 기다립니다. 끝내 준비되지 않으면 그대로 멈추고 이전 Pod가 계속 응답합니다.
-    - `kubectl rollout status`로 진행 상황을 보고, `kubectl rollout undo`로 한 리비전 앞으로 돌아갑니다.
+    - `kubectl rollout status`로 진행 상황을 보고, `kubectl rollout undo`로 바로 이전 리비전으로 돌아갑니다.

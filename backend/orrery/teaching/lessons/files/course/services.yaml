@@ -42,7 +42,9 @@ steps:
       ko: |
         Pod는 교체될 때마다 이름과 주소가 바뀝니다. 변하지 않는 것은 `app=shop`이라는 [[label]]입니다. [[selector]]는
         레이블로 오브젝트를 찾습니다. kubectl에서는 `-l` 뒤에 씁니다.
-    task: {en: "List the Pods with this label, and all their labels.", ko: 이 레이블이 있는 Pod와 그 레이블을 조회하세요.}
+    task:
+      en: List the Pods with this label, and all their labels.
+      ko: 이 레이블이 있는 Pod와 그 레이블을 조회하세요.
     type: [kubectl get pods -l app=shop --show-labels]
     until: printed.contains('app=shop')
     accepts: [[kubectl get pods --show-labels]]
@@ -52,17 +54,17 @@ steps:
   - id: expose
     say:
       en: |
-        Customers cannot follow changing addresses. A [[service]] has one name and one address that stay. It passes
-        each connection to one of the ready Pods that its selector finds.
+        Customers cannot follow changing addresses. A [[service]] has one name and one address that stay. It passes each
+        connection to one of the ready Pods that its selector finds.
 
-        `kubectl expose` makes a Service with the Deployment's selector. It needs the [[port|port]]: the number on
-        which a program takes connections. For nginx that is 80.
+        `kubectl expose` makes a Service with the Deployment's selector. It needs the [[port|port]]: the number on which
+        a program takes connections. For nginx that is 80.
       ko: |
         손님이 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다. Service는
-        연결마다 셀렉터로 찾은 준비된 Pod 중 하나로 전달합니다.
+        각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로 전달합니다.
 
-        `kubectl expose`는 Deployment의 셀렉터로 Service를 만듭니다. 프로그램이 연결을 받는 번호인 [[port]]가
-        필요한데, nginx는 80번입니다.
+        `kubectl expose`는 Deployment의 셀렉터로 Service를 만듭니다. 프로그램이 연결을 받는 번호인 [[port]]가 필요한데,
+        nginx는 80번입니다.
     task: {en: Create a Service for the shop., ko: 쇼핑몰의 Service를 만드세요.}
     type: [kubectl expose deployment shop --port=80]
     until: >-
@@ -84,9 +86,11 @@ steps:
         Pods can reach a Service by its name, as in `http://shop`. The image `orrery/visitors` plays your customers: it
         fetches the address after the `--` every two seconds.
       ko: |
-        Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 손님 역할을 합니다.
-        `--` 뒤에 적은 주소를 2초마다 요청합니다.
-    task: {en: "Let the visitors in, and watch where their requests go.", ko: 방문자를 시작하고 요청이 어디로 가는지 지켜보세요.}
+        Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 손님 역할을
+        합니다. `--` 뒤에 적은 주소를 2초마다 요청합니다.
+    task:
+      en: Let the visitors in, and watch where their requests go.
+      ko: 방문자를 시작하고 요청이 어디로 가는지 지켜보세요.
     type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
     until: traffic.visitors.ok >= 3
     then:
@@ -94,8 +98,8 @@ steps:
         `200 OK` is a web server's word for success, and `×3` counts requests. Each goes to a Pod that is chosen at
         random. This Service works only inside the cluster; other types of Service also let the outside in.
       ko: |
-        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 갑니다. 이 Service는
-        클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의 Service도 있습니다.
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 갑니다. 이
+        Service는 클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의 Service도 있습니다.
   - id: endpoints
     details: [labels, address]
     say:
@@ -107,8 +111,8 @@ steps:
     accepts: [[kubectl get endpointslices]]
     then:
       en: |
-        Three lines matter. `Selector` says which Pods are wanted, and `Endpoints` which were found. `TargetPort` is
-        the port in the Pods to which connections are passed.
+        Three lines matter. `Selector` says which Pods are wanted, and `Endpoints` which were found. `TargetPort` is the
+        port in the Pods to which connections are passed.
       ko: |
         세 줄이 중요합니다. `Selector`는 어떤 Pod를 찾는지, `Endpoints`는 무엇을 찾았는지입니다. `TargetPort`는 연결을
         전달할 Pod 쪽의 포트입니다.
@@ -152,8 +156,8 @@ steps:
         example: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
     then:
       en: |
-        The Pod runs on, but gets no more requests, and belongs to nobody. Labels are all that ties a Service to its
-        Pods. Your colleague will now delete the stray Pod.
+        The Pod keeps running, but gets no more requests, and belongs to nobody. Labels are all that ties a Service to
+        its Pods. Your colleague will now delete the stray Pod.
       ko: |
         그 Pod는 계속 실행되지만 요청을 받지 않고 어디에도 속하지 않습니다. Service와 Pod를 잇는 것은 레이블뿐입니다.
         남은 Pod는 동료가 삭제해 줍니다.
@@ -190,8 +194,8 @@ steps:
     task: {en: Let the visitors reach the shop again., ko: 방문자가 다시 쇼핑몰에 접속할 수 있게 하세요.}
     until: objects['services/shop'].spec.selector.app == 'shop' && traffic.visitors.working
     hints:
-      - en: The selector must be `app=shop`. Use the last command again, or edit the Service.
-        ko: 셀렉터는 `app=shop`이어야 합니다. 방금 쓴 명령을 다시 쓰거나 Service를 편집하세요.
+      - en: The selector must be `app=shop`. Run `kubectl set selector` again with that label, or edit the Service.
+        ko: 셀렉터는 `app=shop`이어야 합니다. `kubectl set selector`를 이 레이블로 다시 실행하거나 Service를 편집하세요.
     solution: [kubectl set selector service shop app=shop]
     accepts: [[kubectl delete service shop, kubectl expose deployment shop --port=80]]
     mistakes:
@@ -233,5 +237,5 @@ debrief:
   ko: |
     - 레이블은 오브젝트에 붙이는 표시이고, 셀렉터는 자기 레이블을 모두 가진 오브젝트를 찾습니다.
     - Service는 셀렉터로 찾은 준비된 Pod들의 변하지 않는 이름과 주소입니다.
-    - Service가 응답하지 않으면 describe로 보세요. 엔드포인트가 없으면 셀렉터와 Pod의 준비 상태를, 있으면
-      `targetPort`를 확인합니다.
+    - Service가 응답하지 않으면 describe로 보세요. 엔드포인트가 없으면 셀렉터와 Pod의 준비 상태를, 있으면 `targetPort`를
+      확인합니다.

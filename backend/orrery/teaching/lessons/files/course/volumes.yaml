@@ -89,15 +89,17 @@ steps:
             ko: Deployment는 템플릿만 보관합니다. 새 컨테이너는 이미지에 있는 파일만 가지고 시작합니다.
         - text: {en: "No, it begins from the image", ko: "아니요, 이미지 그대로 시작한다"}
           right: files.shop['/srv/order'] == ''
-    task: {en: "Delete the Pod, and list the folder in the new one.", ko: Pod를 삭제하고 새 Pod에서 디렉터리를 조회하세요.}
+    task:
+      en: Delete the Pod, and list the folder in the new one.
+      ko: Pod를 삭제하고 새 Pod에서 디렉터리를 조회하세요.
     type: [kubectl delete pods -l app=shop, kubectl exec deployment/shop -- ls -l /srv]
     until: >-
-      apps.shop.ready == 1 && !original['pods/' + apps.shop.pods[0]] && last.line.contains('/srv') && last.output != ''
-      && !last.output.contains('container')
+      apps.shop.ready == 1 && !original['pods/' + apps.shop.pods[0]] && last.line.contains('/srv')
+      && (last.ok || last.output.contains('No such file'))
     solution: [kubectl delete pods -l app=shop, sleep 10, kubectl exec deployment/shop -- ls -l /srv]
     then:
-      en: "`total 0`: the folder is empty, and the order is lost."
-      ko: "`total 0`은 디렉터리가 비었다는 뜻입니다. 주문이 사라졌습니다."
+      en: "The folder is empty, and the order is lost."
+      ko: "디렉터리가 비어 있습니다. 주문이 사라졌습니다."
   - id: claim
     say:
       en: |
@@ -125,21 +127,24 @@ steps:
               storage: 1Gi
         ```
 
-        `1Gi`는 약 1기가바이트입니다. 접근 모드 `ReadWriteOnce`는 한 번에 노드 하나만 쓸 수 있다는 뜻입니다.
+        `1Gi`는 약 1기가바이트입니다. 접근 모드 `ReadWriteOnce`는 한 번에 노드 하나에서만 쓸 수 있다는 뜻입니다.
     task: {en: Apply the claim., ko: 클레임을 적용하세요.}
     type: [kubectl apply -f claim.yaml]
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
     then:
       en: |
-        The cluster has made a disk for it, which it knows as a [[persistent-volume]]. `Bound` means that claim and
-        disk now belong together.
+        The cluster has made a disk for it, which it knows as a [[persistent-volume]]. `Bound` means that claim and disk
+        now belong together.
 
-        What kind of disk a claim gets is up to its [[storage-class]]. This claim names none, and got the default.
+        What kind of disk a claim gets is up to its [[storage-class]]. This claim names none, and got this cluster's
+        default. Not every cluster has one, and some classes make the disk only when a Pod uses the claim.
       ko: |
         클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다. `Bound`는
         클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
 
-        어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 클래스를 적지 않아 기본값을 받았습니다.
+        어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 클래스를 적지 않아 이 클러스터의
+        기본값을 받았습니다. 기본 클래스가 없는 클러스터도 있고, Pod가 클레임을 쓸 때에야 디스크를 만드는 클래스도
+        있습니다.
   - id: list
     say:
       en: These kinds have long names, so kubectl also knows them as `pvc` and `pv`.
@@ -210,14 +215,16 @@ steps:
     type: [kubectl delete deployment shop]
     until: "!('deployments/shop' in objects) && size(apps.shop.pods) == 0"
     then:
-      en: Take care with the claim itself. With the default class, deleting it also deletes the disk and the data.
-      ko: 클레임 자체는 조심해야 합니다. 기본 클래스에서는 클레임을 삭제하면 디스크와 데이터도 삭제됩니다.
+      en: >-
+        Take care with the claim itself. With this cluster's default class, deleting it also deletes the disk and the
+        data.
+      ko: 클레임 자체는 조심해야 합니다. 이 클러스터의 기본 클래스에서는 클레임을 삭제하면 디스크와 데이터도 삭제됩니다.
   - id: return
     say: {en: The shop is gone but its disk is not., ko: 쇼핑몰은 사라졌지만 디스크는 남아 있습니다.}
     task:
       en: Bring the shop back, and print the order from its new Pod.
       ko: 쇼핑몰을 되살리고 새 Pod에서 주문 내용을 출력하세요.
-    until: files.shop['/srv/order'] != '' && printed.contains(files.shop['/srv/order'].trim())
+    until: files.shop['/srv/order'] != '' && printed.matches('(?m)^' + files.shop['/srv/order'].trim())
     hints:
       - en: Apply the manifest that has the volume. Then run `cat /srv/order` in the Pod, with `kubectl exec`.
         ko: 볼륨이 있는 매니페스트를 적용하세요. 그리고 `kubectl exec`로 Pod에서 `cat /srv/order`를 실행하세요.
@@ -264,15 +271,22 @@ steps:
     hints:
       - en: Compare `kubectl get pv old-disk` with `cat archive.yaml`.
         ko: "`kubectl get pv old-disk` 출력과 `cat archive.yaml` 출력을 비교하세요."
-      - en: The claim asks for too much. A pending claim cannot be changed, so correct the file, delete it and apply it.
-        ko: 클레임이 너무 큰 크기를 요청합니다. 대기 중인 클레임은 바꿀 수 없으므로 파일을 고치고 클레임을 삭제한 뒤 적용하세요.
+      - en: >-
+          The claim asks for too much, and its size cannot be changed while it is pending. Correct the file, delete the
+          claim, and apply the file again.
+        ko: >-
+          클레임이 너무 큰 용량을 요청합니다. 대기 중에는 크기를 바꿀 수 없으므로 파일을 고치고, 클레임을 삭제한 뒤,
+          파일을 다시 적용하세요.
     solution: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl delete pvc archive, kubectl apply -f archive.yaml]
     accepts: [[sed -i s/5Gi/1Gi/ archive.yaml, kubectl replace --force -f archive.yaml]]
     mistakes:
       - when: last.output.matches('immutable|only dynamically|less than')
         say:
-          en: The API server does not allow this change of a claim. Delete the claim `archive`, and apply the file again.
-          ko: API 서버는 클레임을 이렇게 바꾸는 것을 허용하지 않습니다. `archive` 클레임을 삭제하고 파일을 다시 적용하세요.
+          en: >-
+            The API server does not allow this change of a claim. Delete the claim `archive`, and apply the file again.
+          ko: >-
+            API 서버는 클레임을 이렇게 바꾸는 것을 허용하지 않습니다. `archive` 클레임을 삭제하고 파일을 다시
+            적용하세요.
         example: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl apply -f archive.yaml]
       - when: objects['persistentvolumes/old-disk'].spec.capacity.storage != '2Gi'
         say:

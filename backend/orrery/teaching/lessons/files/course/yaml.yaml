@@ -27,17 +27,17 @@ steps:
     details: [image]
     say:
       en: |
-        A typed command is soon forgotten. So teams write each object into a file, which they can keep and share. Such
-        a file is a [[manifest|manifest]], and its format is [[yaml]].
+        A typed command is soon forgotten. So teams write each object into a file, which they can keep and share. Such a
+        file is a [[manifest|manifest]], and its format is [[yaml]].
 
-        YAML has three rules. A line `key: value` is a field. Indented lines belong to the key above them. A dash
-        begins an item of a list.
+        Three rules are enough for now. A line `key: value` is a field. Indented lines belong to the key above them. A
+        dash begins an item of a list, and may be directly below its key.
       ko: |
         입력한 명령은 금방 잊힙니다. 그래서 팀에서는 오브젝트를 파일에 적어 보관하고 공유합니다. 이런 파일을
         [[manifest]]라고 하며 형식은 [[yaml]]입니다.
 
-        YAML의 규칙은 세 가지입니다. `key: value` 한 줄이 필드 하나입니다. 들여 쓴 줄은 위에 있는 키에 속합니다.
-        대시는 목록의 항목을 시작합니다.
+        지금은 규칙 세 가지만 알면 됩니다. `key: value` 한 줄이 필드 하나입니다. 들여 쓴 줄은 위에 있는 키에 속합니다.
+        대시는 목록의 항목을 시작하며, 키 바로 아래에 들여쓰기 없이 써도 됩니다.
     task: {en: Read the shop's manifest., ko: 쇼핑몰의 매니페스트를 읽어 보세요.}
     type: [cat shop.yaml]
     until: "printed.contains('kind: Pod')"
@@ -54,7 +54,9 @@ steps:
   - id: apply
     say:
       en: The nodes are empty, because the cluster has not seen the file. `kubectl apply` sends it; `-f` names the file.
-      ko: 클러스터는 아직 파일을 보지 못했으므로 노드가 비어 있습니다. `kubectl apply`로 파일을 보냅니다. `-f` 뒤에 파일 이름을 씁니다.
+      ko: >-
+        클러스터는 아직 파일을 보지 못했으므로 노드가 비어 있습니다. `kubectl apply`로 파일을 보냅니다. `-f` 뒤에 파일
+        이름을 씁니다.
     task: {en: Apply the manifest., ko: 매니페스트를 적용하세요.}
     type: [kubectl apply -f shop.yaml]
     until: objects['pods/shop'].status.containerStatuses[0].ready
@@ -86,8 +88,8 @@ steps:
         A manifest describes a [[desired-state|desired state]]: how things should be, and not the steps to get there.
         Kubernetes changes only what differs, so you can safely apply a file as often as you like.
       ko: |
-        매니페스트에는 절차가 아니라 [[desired-state]], 곧 어떤 모습이어야 하는지를 적습니다. 쿠버네티스는 다른 부분만
-        바꾸므로 같은 파일을 몇 번 적용해도 안전합니다.
+        매니페스트에는 절차가 아니라 [[desired-state]], 곧 어떤 모습이어야 하는지를 적습니다. 쿠버네티스는 차이가 있는
+        부분만 바꾸므로 같은 파일을 몇 번 적용해도 안전합니다.
   - id: status
     say:
       en: "`-o yaml` shows an object as the cluster has stored it. That is long, so page through it with less."
@@ -101,7 +103,7 @@ steps:
     then:
       en: |
         The cluster has filled your spec with default values, and has added the [[status|status]]. You write the spec:
-        what should be. Kubernetes writes the status: what is. It keeps working to make the two agree.
+        the desired state. Kubernetes writes the status: the current state. It keeps working to make the two agree.
       ko: |
         클러스터가 spec에 기본값을 채우고 [[status]]를 덧붙였습니다. 어떠해야 하는지를 담은 spec은 사용자가 쓰고, 지금
         어떤지를 담은 status는 쿠버네티스가 씁니다. 쿠버네티스는 둘이 일치하도록 계속 일합니다.
@@ -121,7 +123,7 @@ steps:
         - text: {en: Still the old version, ko: 여전히 이전 버전}
           right: objects['pods/shop'].spec.containers[0].image == 'nginx:1.27'
         - text: {en: At once the new version, ko: 곧바로 새 버전}
-          right: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27'
+          right: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27' && !printed.contains('pod/shop')
           why:
             en: The cluster does not watch your files. It only knows what you have sent to the API server.
             ko: 클러스터는 사용자의 파일을 지켜보지 않습니다. API 서버로 보낸 내용만 압니다.
@@ -134,8 +136,8 @@ steps:
     mistakes:
       - when: objects['pods/shop'].spec.containers[0].image != 'nginx:1.27'
         say:
-          en: That changed the Pod, but the file still says 1.27, and would bring it back. Change the file too.
-          ko: Pod는 바뀌었지만 파일에는 아직 1.27이 있어서 적용하면 되돌아갑니다. 파일도 바꾸세요.
+          en: That changed the Pod, and not the file. Press **Undo**, and change only the file.
+          ko: 파일이 아니라 Pod를 바꿨습니다. **되돌리기**를 누르고 파일만 바꾸세요.
         example: [kubectl set image pod/shop web=nginx:1.28]
     then:
       en: The picture still shows 1.27. So far only the file has changed.
@@ -156,13 +158,13 @@ steps:
         kubectl answered `configured`, and the kubelet replaced the container. The image is one of the few fields that
         can change in an existing Pod. For most others you delete the Pod, and apply the file again.
       ko: |
-        kubectl이 `configured`라고 답했고 kubelet이 컨테이너를 교체했습니다. 이미지는 이미 있는 Pod에서 바꿀 수 있는
-        몇 안 되는 필드입니다. 다른 필드는 대부분 Pod를 삭제한 뒤 파일을 다시 적용해야 합니다.
+        kubectl이 `configured`라고 답했고 kubelet이 컨테이너를 교체했습니다. 이미지는 이미 있는 Pod에서 바꿀 수 있는 몇
+        안 되는 필드입니다. 다른 필드는 대부분 Pod를 삭제한 뒤 파일을 다시 적용해야 합니다.
   - id: generate
     say:
       en: |
-        Nobody knows all fields by heart, so let kubectl write the first version of a manifest. With
-        `--dry-run=client` a command creates nothing, and `-o yaml` prints the object that it would have sent.
+        Nobody knows all fields by heart, so let kubectl write the first version of a manifest. With `--dry-run=client`
+        a command creates nothing, and `-o yaml` prints the object that it would have sent.
       ko: |
         모든 필드를 외우는 사람은 없습니다. 매니페스트의 초안은 kubectl에게 맡기세요. `--dry-run=client`를 붙이면 명령이
         아무것도 만들지 않고, `-o yaml`을 붙이면 보내려던 오브젝트를 출력합니다.
@@ -230,8 +232,8 @@ steps:
           ko: "`shop` Pod는 생겼지만 파일은 여전히 잘못되어 있습니다. 파일도 고치세요."
         example: [kubectl run shop --image=nginx:1.28]
     then:
-      en: The API server checks the fields of a manifest before it stores it. A refused file changes nothing.
-      ko: API 서버는 매니페스트를 저장하기 전에 필드를 검사합니다. 거부된 오브젝트는 아무것도 바꾸지 않습니다.
+      en: The API server checks the fields of a manifest before it stores it. A refused object is not stored.
+      ko: API 서버는 매니페스트를 저장하기 전에 필드를 검사합니다. 거부된 오브젝트는 저장되지 않습니다.
 debrief:
   en: |
     - A manifest describes the desired state of an object, in YAML.
