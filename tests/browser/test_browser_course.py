@@ -88,7 +88,7 @@ def test_a_link_carries_the_progress_and_a_wrong_prediction_comes_back_on_a_phon
     stage.part("step-line").click()
     stage.part("course-map").click()
     stage.expect(lambda: stage.part("chapter-yaml").get_attribute("data-state") == "working")
-    assert stage.part("review").count() == 0
+    stage.expect(lambda: stage.part("review").count() == 0)
 
 
 @pytest.mark.long

@@ -114,6 +114,7 @@ def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, li
 @pytest.mark.long
 def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site_address, tmp_path, capsys):
     def hand_in(student: Stage) -> dict:
+        student.part("exercise-more").click()
         student.part("hand-in").click()
         student.part("hand-in-name").fill("Team Falcon")
         with student.page.expect_download() as saved:

@@ -162,12 +162,16 @@ def test_the_built_in_exam_has_the_points_that_the_page_shows(replays, capsys):
     tasks = list(built_in_exams()["exam"].exercises.values())
     most = sum(goal.points for each in tasks for goal in each.goals)
     first, second = (attempt(1, exercise=each.id) for each in tasks[:2])
-    write("ann", first, exam="Practice exam", sitting=1)
+    write("ann", first, exam="CKA practice exam", sitting=1)
     for lesson in ((), ("--lesson", "exam")):
         assert grade("ann", lesson=lesson) == 0 and f" of {most} " in capsys.readouterr().out
         assert rows("book.csv")[0][3:-1] == [each.id for each in tasks]
 
-    write("again", second, name="ann", exam="Practice exam", sitting=2)
+    write("old", first, exam="Practice exam", sitting=1)
+    for lesson in ((), ("--lesson", "exam")):
+        assert grade("old", lesson=lesson) == 0 and " of 49 " in capsys.readouterr().out
+
+    write("again", second, name="ann", exam="CKA practice exam", sitting=2)
     assert grade("ann", "again", write("practice", first), lesson=("--lesson", "exam")) == 1
     _, ann, practice = rows("book.csv")
     assert ann[3:5].count("0") == 1 and practice[2:4] == ["", ""] and "not from this exam" in practice[-1]

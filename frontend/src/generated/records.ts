@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 35552ff9f9ca131bf322406a24e364a48e5d54160d545d4b62ba90b613316144
+// schema sha256 8186b3a76746a4fc187256b4a71768e445e3fa7dc15e5554fcc2a92eb98888a8
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2564,7 +2564,7 @@ export interface PredictionView {
   why: Words | null;
 }
 /**
- * What the current step adds to its picture. `lines`: by the address of a Pod or a Service.
+ * What the current step adds to its picture. `lines`: by the address of a Pod, a Service or a node.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "DetailsRecord".

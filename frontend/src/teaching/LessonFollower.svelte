@@ -66,7 +66,7 @@
       [teaching.tool, teaching.playsOn] = [null, false];
       if (!wasHere) return;
       store.goTo(access.follows ? 'main' : home);
-      route.set({ view: led || access.may('present') ? 'scenes' : 'overview', choice: null });
+      if (route.view !== 'exercise') route.set({ view: led || access.may('present') ? 'scenes' : 'overview', choice: null });
     };
   });
 </script>

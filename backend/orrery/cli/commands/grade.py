@@ -97,8 +97,9 @@ def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequen
         if name not in known:
             raise click.ClickException(f"--exercise {name}: there is no such exercise; there are {', '.join(known)}.")
     for file in files:
-        exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if not given and file.exam else ()
-        lesson = given or next((each for each in exams if grades.is_from(file, each)), None)
+        is_built_in = bool(file.exam) and (given is None or given in built_in_exams().values())
+        exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if is_built_in else ()
+        lesson = next((each for each in exams if grades.is_from(file, each)), given)
         own = (lesson.exercises if lesson is not None else known).values()
         chosen = [each for each in own if not names or each.id in names]
         grades.assign(file, chosen, lesson if lesson is not None and lesson.exam else None)

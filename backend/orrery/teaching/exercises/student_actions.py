@@ -1,6 +1,7 @@
 """What a student has done. An *action* may change something, so goals are tried again after it. A *change* is an action
 that has been seen to change an object, a file or a machine: only these can be undone."""
 
+import re
 from collections import deque
 from collections.abc import Mapping
 from typing import Any
@@ -19,6 +20,7 @@ KEPT = 200
 LONGEST = 200  # characters of an action's text
 _VERBS = ("create", "update", "patch", "delete", "deletecollection")
 _NOT_STORED = ("exec", "attach", "portforward", "proxy", "token")
+_STARTS_A_JOB = re.compile(r"(?<![&>|])&(?![&>])")
 _DIRECT = ("fault", "chaos", "etcd-join", "raft-timing")
 
 
@@ -33,6 +35,8 @@ class StudentActions:
         self.acted_ns: int | None = None
         self.is_muted = False
         self._latest: StudentAction | None = None  # it becomes an action when it writes to the API
+        self._requested: StudentAction | None = None  # the last write that was not typed
+        self._in_background: StudentAction | None = None  # the last line that has started a job
         self._typed: deque[tuple[int, StudentAction]] = deque(maxlen=KEPT)  # with the session, until the command begins
         self._running: dict[int, tuple[TypedCommand, StudentAction]] = {}  # by session, the latest last
         self._written_ns: dict[tuple[str, ...], int] = {}  # by resource, namespace and name; also by the first two
@@ -48,7 +52,7 @@ class StudentActions:
 
     def _on_event(self, event: TraceEvent) -> None:
         if type(event) is InputTaken and self.is_muted:
-            self._latest = None
+            self._latest = self._in_background = None
         elif type(event) is InputTaken and isinstance(event.payload, Mapping):
             self._on_input(event.kind, event.payload, event.time_ns)
         elif type(event) is RequestAudited and self._latest is not None and _is_write(event):
@@ -80,20 +84,19 @@ class StudentActions:
 
     def _on_write(self, event: RequestAudited, latest: StudentAction) -> None:
         """A dry run, and a patch that leaves its object as it is, are answered like a change, but store nothing."""
-        is_typed = latest.text and any(action is latest for _, action in (*self._typed, *self._running.values()))
         if not latest.text:
             name = "/".join(filter(None, (event.resource, event.name, event.subresource)))
-            latest = self._latest = StudentAction(t_ns=latest.t_ns, text=f"{event.verb} {name}"[:LONGEST])
+            text = f"{event.verb} {name}"[:LONGEST]
+            latest = self._latest = self._requested = StudentAction(t_ns=latest.t_ns, text=text)
         self._count(latest)
         namespace = "" if event.resource == "namespaces" else event.namespace
         key = (event.resource, namespace, event.name) if event.name else (event.resource, namespace)
         if self._written_ns.get(key, -1) < event.time_ns - event.latency_ns:
             return
-        writing = [action for command, action in self._running.values() if not only_looks(command.line)]
-        if writing and (is_typed or only_looks(latest.text)):
-            self._keep(writing[-1])
-        elif not only_looks(latest.text):
-            self._keep(latest)
+        running = [action for command, action in self._running.values() if not only_looks(command.line)]
+        writer = latest if latest is self._requested else next(reversed(running), self._in_background)
+        if writer is not None:
+            self._keep(writer)
 
     def _on_command(self, command: TypedCommand) -> None:
         begun = command.line.strip()
@@ -101,6 +104,7 @@ class StudentActions:
         if own is not None:
             self._typed = deque((each for each in self._typed if each[0] != own[0] or each[1].t_ns > own[1].t_ns), KEPT)
             self._running[command.session] = (command, own[1])
+            self._in_background = own[1] if _STARTS_A_JOB.search(begun) else self._in_background
             command.on_change.append(lambda: self._on_progress(command))
 
     def _on_progress(self, command: TypedCommand) -> None:

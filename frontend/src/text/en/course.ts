@@ -19,6 +19,7 @@ export const course = {
   'workspace.noPod': 'empty',
   'workspace.noNode': 'No node yet',
   'workspace.empty': 'No application is running here yet.',
+  'pager.text': 'Text in less',
   'pager.search': 'Search',
   'pager.none': 'Not found',
   'pager.cut': 'Only the first million characters are shown.',

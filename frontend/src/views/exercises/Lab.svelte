@@ -109,7 +109,7 @@
     </div>
   </div>
 {:else}
-  <section class="h-full" aria-busy={exercise.moving} data-testid="lab" data-state={record.state}>
+  <section class="column h-full" aria-busy={exercise.moving} data-testid="lab" data-state={record.state}>
     <Workspace picture={exam ? undefined : picture} {isOffer} textName={t(step ? 'course.text' : 'exercise.task')}>
       {#snippet text()}
         {#if step}{#key id}<Chapter {record} current={step} {isOwn} />{/key}{:else}<Brief {record} {exam} isEnded={!!ended} {isOwn} />{/if}
@@ -133,9 +133,9 @@
             <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone && !step}{@render count(record)}{/if}{#if isOwn && !settings.phone && record.state !== 'copy'}<LabTools {record} />{/if}{/snippet}</TerminalPane>
           {:else if !ended}<p class="empty"><button class="button primary" onclick={() => attempts.open(id)}>{t('exercise.try')}</button></p>{/if}
         </div>
-        {#if isOwn && settings.phone && !ended && record.state !== 'copy'}<div class="pad-4-8 line-top on-bar rigid"><LabTools {record} /></div>{/if}
       {/snippet}
     </Workspace>
+    {#if isOwn && settings.phone && !ended && record.state !== 'copy'}<div class="pad-4-8 line-top on-bar rigid" hidden={!!step && workspace.area === 'task'}><LabTools {record} /></div>{/if}
     {#if !step}<GoalNews {record} />{/if}
   </section>
 {/if}

@@ -54,7 +54,7 @@
 
 <div class="tools aligned gap-6 min-w-0" role="group" aria-label={t('exercise.tools')}>
   {#if record.state !== 'passed'}
-    <button class="button undo" disabled={!last || exercise.moving} aria-label={undoText} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
+    <button class="button undo" disabled={!last || exercise.moving} title={undoText} data-testid="exercise-undo" onclick={() => last && attempts.undo(record.exercise, last)}>
       <Icon name="undo" size={1.1} />{t('exercise.undo')}{#if last}<code class="mono muted clip weight-400">{last.text}</code>{/if}
     </button>
   {/if}

@@ -55,7 +55,7 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="file-editor column cover on-ground" onkeydown={keys} data-testid="pager">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre class="grow min-h-0 scroll mono relative pad-4-16" tabindex="0" role="region" aria-label="less" bind:this={sheet}>{#each paging.pieces as piece, index (index)}{#if index % 2}<mark aria-current={index === 2 * paging.at + 1 || undefined}>{piece}</mark>{:else}{piece}{/if}{/each}</pre>
+  <pre class="grow min-h-0 scroll mono relative pad-4-16" tabindex="0" role="region" aria-label={t('pager.text')} bind:this={sheet}>{#each paging.pieces as piece, index (index)}{#if index % 2}<mark aria-current={index === 2 * paging.at + 1 || undefined}>{piece}</mark>{:else}{piece}{/if}{/each}</pre>
   <form class="aligned wrapping gap-8 pad-4-8 on-bar line-top rigid" onsubmit={search}>
     <input class="mono grow min-w-0" aria-label={t('pager.search')} placeholder="/ {t('pager.search')}" maxlength="200" autocapitalize="off" spellcheck="false" data-testid="pager-search" bind:this={field} bind:value={typed} />
     <span class="muted" role="status">{paging.query ? (paging.count ? `${paging.at + 1}/${paging.count}` : t('pager.none')) : ''} {paging.isCut ? t('pager.cut') : ''}</span>

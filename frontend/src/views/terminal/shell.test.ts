@@ -8,6 +8,7 @@ vi.mock('@xterm/xterm', () => ({
   Terminal: class {
     cols = 80;
     loadAddon = vi.fn();
+    registerLinkProvider = vi.fn();
     onData = vi.fn();
     attachCustomKeyEventHandler = vi.fn();
     open = vi.fn();

@@ -28,7 +28,7 @@
 </script>
 
 {#if settings.phone}
-  <div class="column h-full">
+  <div class="column grow min-h-0">
     <div class="aligned between gap-8 pad-0-8 line-bottom on-bar rigid">
       <Tabs label={t('view.exercise')} tabs={areas} selected={area} nameOf={(each) => (each === 'task' ? textName : t(each === 'terminal' ? 'view.terminal' : 'workspace.picture'))} onselect={(each) => (workspace.area = each)} testid="lab-tab" />
       {@render status()}
@@ -39,7 +39,7 @@
     {#if area !== 'task'}<div class="column grow min-h-0">{@render (area === 'picture' ? picture : terminal)?.()}</div>{/if}
   </div>
 {:else}
-  <div class="flex h-full" bind:clientWidth={width} bind:clientHeight={height}>
+  <div class="flex grow min-h-0" bind:clientWidth={width} bind:clientHeight={height}>
     <div class="column rigid min-h-0 line-right on-bar" style:width="{workspace.shares.text}%">{@render text()}</div>
     <div class="column grow min-w-0 relative">
       <Divider upright label={t('workspace.textWidth')} value={workspace.shares.text} {...SHARES.text} perPixel={100 / width} onmove={(share) => workspace.divide('text', share)} testid="divider-text" />
