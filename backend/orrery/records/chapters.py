@@ -39,7 +39,7 @@ class ChapterStepRecord(Model):
     hints: tuple[Words, ...]    # those that were given
     has_hint: bool
     next_hint_solves: bool
-    may_be_stuck: bool          # the student has tried, and no hint is left
+    may_be_stuck: bool          # the student has tried something
     solution: tuple[str, ...]   # once it was given
     remark: Words | None        # answers a mistake
     then: Words | None
@@ -55,7 +55,7 @@ class RelatedObject(Model):
 
 
 class DetailsRecord(Model):
-    """What the current step adds to its picture. `lines`: by the address of a Pod, a Service or a node."""
+    """What the current step adds to its picture. `lines`: by the address of a thing."""
     type: Literal["details"] = "details"
     id: str = "details"
     lines: dict[str, tuple[str, ...]]

@@ -9,7 +9,7 @@ ExerciseTopic = Literal["workloads", "networking", "storage", "architecture", "t
 Aid = Literal["why", "pictures"]  # counts as a hint, unless the exercise allows it
 Shortcut = Literal["faults", "repair", "images"]  # is refused, unless the exercise allows it
 TaskPicture = Literal["applications", "nodes", "overview", "machines"]
-PodDetail = Literal["labels", "node", "image", "address", "namespace", "config", "resources", "access"]
+PodDetail = Literal["labels", "node", "image", "address", "namespace", "config", "resources", "access", "disks"]
 # waiting: for the goals that it needs. holding: true, but not yet for long enough. trying: on copies of the cluster.
 GoalState = Literal["waiting", "unmet", "holding", "trying", "met", "unknown"]
 

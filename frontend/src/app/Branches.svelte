@@ -55,7 +55,7 @@
 <div class="min-w-0 relative" bind:this={place}>
   <button class="chip touch aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
     <Icon name="branch" size={1.05} />
-    <span class="clip">{exercise.record ? t('view.exercise') : store.prepared ? t('saved.badge') : current ? branchName(current) : t('branch.main')}</span>
+    <span class="clip">{exercise.record ? t(exercise.record.steps ? 'view.course' : 'view.exercise') : store.prepared ? t('saved.badge') : current ? branchName(current) : t('branch.main')}</span>
     {#if access.branches.length > 1}<span class="tag brass">{access.branches.length}</span>{/if}
   </button>
   {#if open}

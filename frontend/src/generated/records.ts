@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 8186b3a76746a4fc187256b4a71768e445e3fa7dc15e5554fcc2a92eb98888a8
+// schema sha256 baf7f858027e112aac26150b9929ec9a9696cb7bf16b54095590573b74e394dd
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2530,7 +2530,7 @@ export interface WorkedPart {
 export interface ChapterStepRecord {
   began_ns: number;
   commands: string[];
-  details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access")[];
+  details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access" | "disks")[];
   found: Words | null;
   has_hint: boolean;
   hints: Words[];
@@ -2564,7 +2564,7 @@ export interface PredictionView {
   why: Words | null;
 }
 /**
- * What the current step adds to its picture. `lines`: by the address of a Pod, a Service or a node.
+ * What the current step adds to its picture. `lines`: by the address of a thing.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "DetailsRecord".

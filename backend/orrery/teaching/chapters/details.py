@@ -4,7 +4,17 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from itertools import islice
 
 from orrery.machinery.objects import Document, dig, labels_of, uid_of
-from orrery.machinery.resources import CONFIGMAPS, NODES, PODS, ROLEBINDINGS, ROLES, SECRETS, SERVICES
+from orrery.machinery.resources import (
+    CONFIGMAPS,
+    DEPLOYMENTS,
+    NODES,
+    PERSISTENTVOLUMES,
+    PODS,
+    ROLEBINDINGS,
+    ROLES,
+    SECRETS,
+    SERVICES,
+)
 from orrery.records.chapters import DetailsRecord, RelatedObject
 from orrery.records.exercises import PodDetail
 from orrery.run.projections.objects import Stored
@@ -29,6 +39,8 @@ def details_of(run: SceneRun, wanted: Collection[PodDetail]) -> DetailsRecord:
     if "labels" in wanted:
         for service in own(objects.all_of(SERVICES)):
             lines[_address(service)] = _cut(_pairs(dig(service.document, "spec", "selector", default={})))
+    if "namespace" in wanted:
+        lines |= {_address(each): (f"-n {each.namespace}",) for each in own(objects.all_of(DEPLOYMENTS))}
     if "resources" in wanted:
         lines |= {f"host:{node.name}": _cut(_own_labels(node.document)) for node in own(objects.all_of(NODES))}
     related: list[RelatedObject] = []
@@ -36,6 +48,8 @@ def details_of(run: SceneRun, wanted: Collection[PodDetail]) -> DetailsRecord:
         related += _configuration(own([*objects.all_of(CONFIGMAPS), *objects.all_of(SECRETS)]), pods)
     if "access" in wanted:
         related += _access(own(objects.all_of(ROLEBINDINGS)), own(objects.all_of(ROLES)))
+    if "disks" in wanted:
+        related += _free_disks(own(objects.all_of(PERSISTENTVOLUMES)))
     return DetailsRecord(lines=lines, related=tuple(related[:MOST_RELATED]))
 
 
@@ -100,6 +114,12 @@ def _configuration(sources: list[Stored], pods: list[Stored]) -> Iterator[Relate
         data, named = each.document.get("data") or {}, (each.resource.kind, each.name)
         users = [_address(pod) for pod in pods if pod.namespace == each.namespace and named in _sources(pod.document)]
         yield _related(each, _pairs(dict.fromkeys(data, "•••") if each.resource is SECRETS else data), users)
+
+
+def _free_disks(volumes: list[Stored]) -> Iterator[RelatedObject]:
+    for each, spec in ((each, each.document["spec"]) for each in volumes if "claimRef" not in each.document["spec"]):
+        size, modes = dig(spec, "capacity", "storage", default=""), ",".join(spec.get("accessModes", ()))
+        yield _related(each, [size, modes, spec.get("storageClassName", "")], [])
 
 
 def _access(bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObject]:

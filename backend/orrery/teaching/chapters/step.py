@@ -78,7 +78,7 @@ class StepProgress:
             found=self._filled(step.found) if self.state == "working" and step.found else None,
             hints=tuple(map(self._filled, step.hints[: self.hints])), has_hint=self.has_hint,
             next_hint_solves=self.hints >= len(step.hints),
-            may_be_stuck=self.state == "working" and not self.has_hint and bool(self.hints or self.commands),
+            may_be_stuck=self.state == "working" and bool(self.hints or self.commands),
             solution=self._lines(step.solution) if self.hints > len(step.hints) else (), remark=self._remark(),
             then=self._filled(step.then) if self.state == "done" and step.then else None,
         )

@@ -35,6 +35,20 @@ _ANSWERS = {
         "This command has no option `{word}`, and did nothing. Long options begin with two dashes.",
         "이 명령에는 `{word}` 옵션이 없어서 실행되지 않았습니다. 긴 옵션은 대시 두 개로 시작합니다.", word="{word}",
     ),
+    r'resource type ""': localized(
+        "kubectl found an empty word in the list of kinds. Write no space after the comma.",
+        "종류 목록에 빈 단어가 있습니다. 쉼표 뒤에 공백을 쓰지 마세요.",
+    ),
+    r"no need to specify a resource type": localized(
+        "kubectl took a word for another object, and did nothing. An image is written as `CONTAINER=IMAGE`, and an "
+        "object either as `pod shop` or as `pod/shop`.",
+        "kubectl이 한 단어를 또 다른 오브젝트로 읽어 실행하지 않았습니다. 이미지는 `컨테이너=이미지`로, 오브젝트는 "
+        "`pod shop`이나 `pod/shop` 중 한 가지로 씁니다.",
+    ),
+    r"already set in map": localized(
+        "A key occurs twice at one level of the file, so nothing was sent. New lines may need more indentation.",
+        "파일의 같은 수준에 키가 두 번 나와서 전달되지 않았습니다. 새로 넣은 줄을 더 들여 써야 할 것입니다.",
+    ),
     r"doesn't have a resource type \"([^\"]+)\"": localized(
         "kubectl took `{word}` for a kind of object, and there is no such kind. Write the kind first and then the "
         "name, as in `pod shop`.",

@@ -56,6 +56,7 @@ export const exercises = {
   'exercise.restartAsk': 'The cluster returns to its start, and your changes are lost. Your best attempt still counts, and so do the hints that you used.',
   'exercise.cancel': 'Cancel',
   'exercise.wait': 'Skip {seconds} s',
+  'exercise.skipping': 'Stop skipping ({seconds} s)',
   'exercise.waitHint': 'Runs the next {seconds} seconds of the cluster fast',
   'exercise.kubectl': 'Use my own kubectl',
   'exercise.kubectlHow': 'Download the kubeconfig, and point your kubectl to it:',

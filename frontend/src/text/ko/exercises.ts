@@ -56,6 +56,7 @@ export const exercises = {
   'exercise.restartAsk': '클러스터가 처음 상태로 돌아가고 변경한 내용은 사라집니다. 최고 점수와 사용한 힌트 수는 그대로 남습니다.',
   'exercise.cancel': '취소',
   'exercise.wait': '{seconds}초 빨리 감기',
+  'exercise.skipping': '빨리 감기 중지({seconds}초)',
   'exercise.waitHint': '클러스터의 시간을 {seconds}초 동안 빠르게 돌립니다',
   'exercise.kubectl': '내 kubectl 쓰기',
   'exercise.kubectlHow': 'kubeconfig를 내려받고 kubectl이 그 파일을 쓰게 하세요.',

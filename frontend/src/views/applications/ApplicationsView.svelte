@@ -16,7 +16,7 @@
   const { task }: { task?: { changedNs: number; decorate: (graph: Drawn['graph']) => Drawn['graph']; choosesNamespace: boolean; hasRelated: boolean } } = $props();
   const RECENT_S = 60;
   /** Beside a task, requests from before the last change stay only until there are new ones. */
-  const [TASK_RECENT_S, TASK_LEAST_S] = [10, 3];
+  const [TASK_RECENT_S, TASK_LEAST_S] = [25, 3];
   const CARD_REM = 13;
   /** With more records than this, they are read only every `CALM_MS`. */
   const CROWD = 150;

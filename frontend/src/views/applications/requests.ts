@@ -35,6 +35,6 @@ function legOf(way: TrafficRecord, source: string, target: string, isFirst: bool
   const [refused, result] = [isRefused(way), localize(way.result).replace(': ', ':\n')];
   const question = isFirst && (way.protocol === 'dns' || !way.client.startsWith('pod:')) ? way.asked : isFirst && routeTone ? way.asked.replace(/^[^/]*/, '') : '';
   const label = [question, (refused ? isLast : isFirst) ? result : ''].filter(Boolean).join('\n');
-  const isBad = refused || (way.ended === 'error' && isFirst);
+  const isBad = refused || (way.ended === 'error' && (isFirst || isLast));
   return { ...arrow(source, target, { label, count: way.count, tone: isBad ? 'bad' : way.protocol === 'dns' ? 'teal' : (routeTone ?? 'ok'), refused: refused && isLast, dashed: refused }), isFirst, isLast };
 }

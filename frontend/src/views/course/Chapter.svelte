@@ -6,6 +6,7 @@
   import { settings } from '../../settings/settings.svelte';
   import { api } from '../../state/api';
   import { exercise } from '../../state/exercise.svelte';
+  import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ChapterStepRecord, ExerciseRecord, StepRequest } from '../../wire';
   import { attempts } from '../exercises/attempts.svelte';
@@ -18,6 +19,8 @@
   import Step from './Step.svelte';
 
   const { record, current, isOwn }: { record: ExerciseRecord; current: ChapterStepRecord; isOwn: boolean } = $props();
+  /** After a change, before the page offers to begin the step again: longer than any right change takes. */
+  const STUCK_NS = 75e9;
   const place = $derived(courses.placeOf(record.exercise));
   const isPassed = $derived(record.state === 'passed');
   const reached = $derived(isPassed ? record.steps : current.number);
@@ -61,7 +64,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <article class="grid grow min-h-0 content-start gap-16 one-column pad-16 scroll" tabindex="0" aria-label={t('course.text')} data-testid="chapter" data-step={step?.step ?? 'end'} data-state={step?.state ?? 'end'} bind:this={sheet}>
   {#if step}
-    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} onrepeat={acts && (record.last_action?.t_ns ?? 0) > step.began_ns ? () => attempts.repeatFrom(record.exercise, step.began_ns) : undefined} />
+    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} onrepeat={acts && (record.last_action?.t_ns ?? 0) > step.began_ns && (step.remark || store.second * 1e9 - record.last_action!.t_ns > STUCK_NS) ? () => attempts.repeatFrom(record.exercise, step.began_ns) : undefined} />
   {:else if record.debrief}
     <p class="tinted rounded aligned gap-8 pad-8-12" style:--hue="var(--ok)" role="status"><Icon name="tick" size={1.5} tone="ok" /><b class="text-20">{t('course.finished')}</b></p>
     <Paragraphs text={record.debrief.text} />

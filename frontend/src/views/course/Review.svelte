@@ -1,4 +1,4 @@
-<!-- The predictions that were wrong in earlier chapters, one at a time. -->
+<!-- The predictions that were wrong in earlier chapters, one at a time and the latest first. -->
 <script lang="ts">
   import { t } from '../../text/index.svelte';
   import Choices from './Choices.svelte';
@@ -13,7 +13,7 @@
   let left = $state(0);
   const questionOf = ({ chapter, step, right }: Missed) => courses.placeOf(chapter)?.chapter.questions.find((each) => each.step === step && right < each.options.length);
   const isOver = $derived(courses.list.every(({ chapters }) => chapters.every(({ id }) => learner.progress.done.includes(id))));
-  const due = $derived(dueIn(learner.progress, nowMs, isOver).filter((each) => questionOf(each) && !answers.some(({ missed }) => isSame(missed, each))).slice(0, MOST - answers.length));
+  const due = $derived(dueIn(learner.progress, nowMs, isOver).filter((each) => questionOf(each) && !answers.some(({ missed }) => isSame(missed, each))).reverse().slice(0, MOST - answers.length));
   const missed = $derived(answers[left]?.missed ?? due[0]);
   const question = $derived(missed && questionOf(missed));
   const chosen = $derived(answers[left]?.chosen ?? null);

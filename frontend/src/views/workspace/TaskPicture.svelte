@@ -12,7 +12,8 @@
   import { nodesGraph } from './nodes';
 
   type Picture = NonNullable<ExerciseRecord['show']>;
-  const { suited, changedNs, isChapter, withCpu = false }: { suited: Picture; changedNs: number; isChapter: boolean; withCpu?: boolean } = $props();
+  /** `isAsked`: a countdown would give away the answer to an open prediction. */
+  const { suited, changedNs, isChapter, withCpu = false, isAsked = false }: { suited: Picture; changedNs: number; isChapter: boolean; withCpu?: boolean; isAsked?: boolean } = $props();
   const ICONS = { applications: 'applications', nodes: 'node', overview: 'overview', machines: 'stage' } as const;
   const WORDS = { applications: 'view.applications', nodes: 'workspace.nodes', overview: 'view.overview', machines: 'view.stage' } as const;
   const PICTURES = Object.keys(ICONS) as Picture[];
@@ -25,7 +26,7 @@
   const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], changedNs, before }, withCpu))) : '');
 </script>
 
-<section class="task-picture flex grow min-h-0" class:upright={settings.upright} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
+<section class="task-picture flex grow min-h-0" class:upright={settings.upright} class:hides-waits={isAsked} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
   <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' || shown === 'nodes'}>
     {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }} />
     {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.6} isLow={!settings.upright} />
@@ -50,6 +51,10 @@
     justify-content: center;
   }
 
+  .hides-waits :global(.countdown) {
+    visibility: hidden;
+  }
+
   .choice button {
     padding: 0 var(--space-8);
   }
@@ -67,6 +72,7 @@
   .compact :global(.fig-box[data-thing^='pod:'] .fig-title) {
     font-size: 1em;
     white-space: nowrap;
+    font-variant-ligatures: no-contextual;
   }
 
   .compact :global(.graph:not(.upright) > .gap:not(.empty-gap)) {

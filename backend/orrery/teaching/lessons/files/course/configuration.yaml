@@ -190,18 +190,27 @@ steps:
       en: "`db.yaml` is a Deployment of the database PostgreSQL. It does not mention the password yet."
       ko: "`db.yaml`은 PostgreSQL 데이터베이스의 Deployment입니다. 아직 비밀번호는 적혀 있지 않습니다."
     task:
-      en: Apply it. When its container has ended, read in its log what is missing.
-      ko: 이 파일을 적용하세요. 컨테이너가 끝나면 로그에서 무엇이 빠졌는지 읽어 보세요.
+      en: >-
+        Apply it. Its Pod is `ContainerCreating` while the image is pulled. When the container has ended, read in its
+        log what is missing.
+      ko: >-
+        이 파일을 적용하세요. 이미지를 내려받는 동안 Pod는 `ContainerCreating` 상태입니다. 컨테이너가 끝나면 로그에서
+        무엇이 빠졌는지 읽어 보세요.
     type: [kubectl apply -f db.yaml, kubectl logs deployment/db]
     until: printed.contains('POSTGRES_PASSWORD')
     solution: [kubectl apply -f db.yaml, sleep 15, kubectl logs deployment/db]
     then:
-      en: The program wants the password in the variable `POSTGRES_PASSWORD`.
-      ko: 프로그램은 `POSTGRES_PASSWORD` 환경 변수로 비밀번호를 받으려고 합니다.
+      en: >-
+        The program wants the password in the variable `POSTGRES_PASSWORD`. Its advice about Docker is for running it
+        without Kubernetes.
+      ko: >-
+        프로그램은 `POSTGRES_PASSWORD` 환경 변수로 비밀번호를 받으려고 합니다. Docker에 관한 안내는 쿠버네티스 없이
+        실행할 때의 이야기입니다.
   - id: repair
     say:
       en: |
-        In a manifest, a container gets a variable from a Secret like this. `env` is indented exactly like `image`.
+        In a manifest, a container gets a variable from a Secret like this. The word `env` begins in the same column as
+        the word `image`; in `db.yaml`, after eight spaces.
 
         ```
         image: some-image
@@ -213,7 +222,8 @@ steps:
               key: the-key
         ```
       ko: |
-        매니페스트에서는 다음과 같이 Secret의 값을 컨테이너의 환경 변수로 줍니다. `env`의 들여쓰기는 `image`와 같습니다.
+        매니페스트에서는 다음과 같이 Secret의 값을 컨테이너의 환경 변수로 줍니다. `env`는 `image`와 같은 칸에서
+        시작합니다. `db.yaml`에서는 공백 여덟 칸 뒤입니다.
 
         ```
         image: some-image

@@ -55,8 +55,12 @@ steps:
           레이블로 자기 Pod를 알아봅니다. 이 둘은 5장에서 다룹니다.
   - id: apply
     say:
-      en: From now on the picture shows which object belongs to which, and not where the Pods run.
-      ko: 이제부터 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다.
+      en: >-
+        From now on the picture shows which object belongs to which, and not where the Pods run. The four small buttons
+        beside it choose another picture.
+      ko: >-
+        이제부터 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다. 그림 옆의 작은
+        버튼 네 개로 다른 그림을 고를 수 있습니다.
     task: {en: Apply the manifest., ko: 매니페스트를 적용하세요.}
     until: objects['deployments/shop'].status.readyReplicas == 3
     hints:
@@ -80,8 +84,12 @@ steps:
     until: printed.contains('UP-TO-DATE') && printed.contains('RESTARTS')
     accepts: [[kubectl get all], [kubectl get deploy, kubectl get pods]]
     then:
-      en: For a Deployment, `3/3` means that three Pods are ready, of three that you want.
-      ko: Deployment의 `3/3`은 원하는 Pod 세 개 중 세 개가 준비되었다는 뜻입니다.
+      en: >-
+        For a Deployment, `3/3` means that three Pods are ready, of three that you want. `UP-TO-DATE` counts the Pods
+        made from the newest template, and `AVAILABLE` those that can serve. `deployment.apps` is the kind's full name.
+      ko: >-
+        Deployment의 `3/3`은 원하는 Pod 세 개 중 세 개가 준비되었다는 뜻입니다. `UP-TO-DATE`는 최신 템플릿으로 만든
+        Pod의 수, `AVAILABLE`은 일할 수 있는 Pod의 수입니다. `deployment.apps`는 종류의 정식 이름입니다.
   - id: delete
     do: [save: {pods: apps.shop.pods}]
     say:
@@ -147,10 +155,16 @@ steps:
     say:
       en: |
         `kubectl edit` can change any field that may be changed. It opens the stored object in an editor, and sends it
-        back when you save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi.
+        back when you save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi. It
+        works for objects of every kind.
+
+        The first lines, with the long one under `annotations`, are Kubernetes' own notes. Scroll past them to `spec:`.
       ko: |
         `kubectl edit`로는 바꿀 수 있는 모든 필드를 수정할 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고
-        종료하면 다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다.
+        종료하면 다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다. 모든 종류의
+        오브젝트에 쓸 수 있습니다.
+
+        `annotations` 아래의 긴 줄을 비롯한 앞부분은 쿠버네티스의 메모입니다. 지나쳐서 `spec:`까지 내려가세요.
     task:
       en: The sale is over. Under `spec:`, change `replicas` to 2. Then save and quit.
       ko: 행사가 끝났습니다. `spec:` 아래의 `replicas`를 2로 바꾼 뒤 저장하고 종료하세요.
@@ -160,6 +174,14 @@ steps:
       - en: Scroll down to the first line `spec:`. The field `replicas` near the end belongs to the status; leave it.
         ko: 첫 번째 `spec:` 줄까지 내려가세요. 끝부분에 있는 `replicas`는 status에 속하므로 그대로 둡니다.
     solution: [kubectl scale deployment shop --replicas=2]
+    mistakes:
+      - when: last.ok && last.line.contains('edit') && objects['deployments/shop'].spec.replicas != 2
+        say:
+          en: >-
+            The number that you want is unchanged. Edit the short line `replicas:` directly under `spec:`, and not the
+            long line near the top.
+          ko: 원하는 개수가 바뀌지 않았습니다. 위쪽의 긴 줄이 아니라 `spec:` 바로 아래의 짧은 `replicas:` 줄을 고치세요.
+        example: ["KUBE_EDITOR=true kubectl edit deployment shop"]
     then:
       en: The controller found too many Pods, and deleted three.
       ko: 컨트롤러가 Pod가 너무 많은 것을 보고 세 개를 삭제했습니다.

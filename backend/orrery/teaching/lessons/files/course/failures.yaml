@@ -44,13 +44,14 @@ steps:
         harm's way.
 
         Each kubelet tells the control plane every ten seconds that its node is alive. A machine that loses its power
-        cannot report that: its messages just stop.
+        cannot report that: its messages just stop. So the picture shows a Pod's real state, and after `API:` what the
+        control plane believes.
       ko: |
         쇼핑몰의 레플리카는 하나이고 `${{ saved.node }}`에 있습니다. 방문자는 장애에 휘말리지 않도록 이번에는 `cp-1`에
         두었습니다.
 
         kubelet은 10초마다 노드가 살아 있다고 컨트롤 플레인에 알립니다. 전원이 나간 머신은 아무것도 알리지 못하고 그저
-        조용해집니다.
+        조용해집니다. 그래서 그림은 Pod의 실제 상태와 함께, 컨트롤 플레인이 알고 있는 상태를 `API:` 뒤에 보여 줍니다.
     task:
       en: Switch that machine off; `ssh` runs a command on it. Then wait, or skip, until its node is `NotReady`.
       ko: >-
@@ -98,7 +99,7 @@ steps:
             en: The control plane does it by itself, but by default only after five minutes.
             ko: 컨트롤 플레인이 스스로 하지만 기본 설정에서는 5분이 지나야 합니다.
     task:
-      en: Type nothing. Press **Skip 300 s**, and watch until the shop runs again.
+      en: Type nothing. Press **Skip 300 s**, and watch the countdown until the shop runs again.
       ko: 아무것도 입력하지 마세요. **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
     until: apps.shop.nodes == [saved.other] && apps.shop.ready == 1
     found: *requests
@@ -163,14 +164,16 @@ steps:
     say:
       en: |
         The machine runs again, but needs a proper repair. For planned work, you first [[drain|drain]] the node: that
-        closes it for new Pods, and evicts those on it at once.
+        closes ("cordons") it for new Pods, and evicts those on it at once.
 
-        A few of Kubernetes' own Pods must run on every node. `--ignore-daemonsets` lets them stay.
+        A few of Kubernetes' own Pods must run on every node; objects of the kind DaemonSet see to that.
+        `--ignore-daemonsets` lets them stay.
       ko: |
         머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 새 Pod가 오지 못하게
-        막고, 있던 Pod는 곧바로 축출하는 것입니다.
+        막고(cordon), 있던 Pod는 곧바로 축출하는 것입니다.
 
-        쿠버네티스 자체의 Pod 몇 개는 모든 노드에 있어야 합니다. `--ignore-daemonsets`는 이들을 남겨 둡니다.
+        쿠버네티스 자체의 Pod 몇 개는 모든 노드에 있어야 하며 DaemonSet이라는 오브젝트가 이를 관리합니다.
+        `--ignore-daemonsets`는 이들을 남겨 둡니다.
     task: {en: Drain the node., ko: 노드를 드레인하세요.}
     type: ["kubectl drain ${{ saved.node }} --ignore-daemonsets"]
     until: >-
@@ -186,7 +189,7 @@ steps:
       ko: 이번에는 Pod가 몇 초 만에 교체되었습니다. `SchedulingDisabled`는 노드가 새 Pod를 받지 않는다는 뜻입니다.
   - id: uncordon
     say:
-      en: The repair is done. A closed node is called cordoned, and stays so until you open it.
+      en: The repair is done. A cordoned node stays closed until you open it.
       ko: 수리가 끝났습니다. 새 Pod를 막아 둔(cordon) 노드는 직접 열어 줄 때까지 그대로입니다.
     task: {en: Open the node again., ko: 노드를 다시 여세요.}
     type: ["kubectl uncordon ${{ saved.node }}"]

@@ -38,8 +38,12 @@ steps:
         say: {en: That is the short list. Add `-o wide`., ko: 짧은 목록입니다. `-o wide`를 덧붙이세요.}
         example: [kubectl get pods]
     then:
-      en: Every Pod gets an IP address of its own, as if it were a small machine. The picture shows the same one.
-      ko: Pod는 작은 머신처럼 저마다 IP 주소를 받습니다. 그림에도 같은 주소가 보입니다.
+      en: >-
+        Every Pod gets an IP address of its own, as if it were a small machine. The picture shows the same one. The last
+        two columns do not matter in this course.
+      ko: >-
+        Pod는 작은 머신처럼 저마다 IP 주소를 받습니다. 그림에도 같은 주소가 보입니다. 마지막 두 열은 이 코스에서 쓰지
+        않습니다.
   - id: visit
     say:
       en: Each node and each Pod in the cluster can reach that address. So you can visit the shop from your terminal.
@@ -185,8 +189,10 @@ steps:
   - id: diagnose
     details: []
     say:
-      en: Suppose that you did not know the cause. No program has started, so no log can tell it.
-      ko: 원인을 모른다고 해 봅시다. 프로그램이 시작되지도 못했으니 로그로는 알 수 없습니다.
+      en: >-
+        Suppose that you did not know the cause. The new program has not started, so the log is still that of the old
+        container.
+      ko: 원인을 모른다고 해 봅시다. 새 프로그램은 시작되지도 못했으므로 로그에는 이전 컨테이너의 내용만 있습니다.
     task:
       en: Find the kubelet's message that says why the container cannot start.
       ko: 컨테이너를 시작할 수 없는 이유가 적힌 kubelet의 메시지를 찾으세요.

@@ -136,8 +136,12 @@ steps:
     until: printed.contains('Forbidden') || printed.matches('(?m)^no\\b')
     accepts: [["kubectl auth can-i list pods -n test --as=system:serviceaccount:test:tester"]]
     then:
-      en: "The error names all that a permission needs: who, which verb, which kind, and which namespace."
-      ko: 오류 메시지에 권한의 네 요소인 주체, 동사, 종류, 네임스페이스가 모두 나옵니다.
+      en: >-
+        The error names all that a permission needs: who, which verb, which kind, and which namespace. The API group is
+        the family of a kind, and that of Pods has an empty name.
+      ko: >-
+        오류 메시지에 권한의 네 요소인 주체, 동사, 종류, 네임스페이스가 모두 나옵니다. API group은 종류가 속한 묶음인데
+        Pod의 것은 이름이 비어 있습니다.
   - id: role
     details: [namespace, access]
     say:

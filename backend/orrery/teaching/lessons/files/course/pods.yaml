@@ -21,8 +21,9 @@ steps:
         Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. The picture shows your two worker
         nodes, which will run the shop. They are still empty.
 
-        This cluster is simulated and is yours alone, so you cannot break anything. Click an underlined word whenever
-        you want to know what it means.
+        This cluster is simulated and is yours alone, so you cannot break anything. **Undo** at the terminal takes back
+        your last change, and the round arrow beside it begins the chapter again. Click an underlined word whenever you
+        want to know what it means.
       ko: |
         이 코스에서는 웹 쇼핑몰을 열고 계속 운영해 봅니다. [[kubernetes]]가 이 일을 돕습니다. 어떤 프로그램을 실행할지
         알려 주면 쿠버네티스가 실행할 머신을 찾아 줍니다.
@@ -30,7 +31,8 @@ steps:
         머신 한 대를 [[node]], 머신 전체를 [[cluster]]라고 합니다. 그림에 쇼핑몰을 실행할 워커 노드 두 대가 보입니다.
         아직은 비어 있습니다.
 
-        이 클러스터는 혼자 쓰는 시뮬레이션이므로 무엇을 망가뜨려도 괜찮습니다. 밑줄 친 단어를 클릭하면 언제든 뜻을 볼 수
+        이 클러스터는 혼자 쓰는 시뮬레이션이므로 무엇을 망가뜨려도 괜찮습니다. 터미널의 **되돌리기**는 마지막 변경을
+        취소하고, 그 옆의 둥근 화살표는 이 장을 처음부터 다시 시작합니다. 밑줄 친 단어를 클릭하면 언제든 뜻을 볼 수
         있습니다.
   - id: nodes
     say:
@@ -56,9 +58,13 @@ steps:
       en: |
         `Ready` means that a node is working. There is a third one, `cp-1`. It runs the [[control-plane|control plane]],
         the programs that manage the cluster. Your terminal is on it too, which is why the prompt says `cp-1`.
+
+        kubectl often prints more than you need. The course names what matters, and you can ignore the rest.
       ko: |
         `Ready`는 노드가 정상이라는 뜻입니다. 그림에 없는 `cp-1` 노드도 있습니다. 클러스터를 관리하는 프로그램인
         [[control-plane]]이 이 노드에서 실행됩니다. 터미널도 이 노드에 접속해 있어서 프롬프트에 `cp-1`이 보입니다.
+
+        kubectl은 필요한 것보다 많이 출력할 때가 많습니다. 중요한 부분은 코스에서 짚어 주므로 나머지는 넘어가도 됩니다.
   - id: run
     details: [image]
     say:
@@ -101,12 +107,12 @@ steps:
       - when: >-
           objects['pods/shop'].status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
         say:
-          en: The Pod exists, but its image does not. Press **Undo** above the terminal, and copy the name exactly.
+          en: The Pod exists, but its image does not. Press **Undo**, and copy the name exactly.
           ko: Pod는 생겼지만 그런 이미지는 없습니다. 터미널의 **되돌리기**를 누르고 이미지 이름을 정확히 입력하세요.
         example: [kubectl run shop --image=ngnix:1.27]
       - when: last.output.matches('^pod/.* created') && !('pods/shop' in objects)
         say:
-          en: That started a Pod with another name. Press **Undo** above the terminal, and call it `shop`.
+          en: That started a Pod with another name. Press **Undo**, and call it `shop`.
           ko: 다른 이름의 Pod가 생겼습니다. 터미널의 **되돌리기**를 누르고 이름을 `shop`으로 하세요.
         example: [kubectl run web --image=nginx:1.27]
     then:
@@ -228,8 +234,12 @@ steps:
           ko: 삭제되지 않았습니다. 이름 앞에 종류가 필요합니다. `shop` 앞에 `pod`를 쓰세요.
         example: [kubectl delete shop]
     then:
-      en: Nothing replaces a single Pod. In chapter 4 you will meet something that does.
-      ko: 단독으로 만든 Pod는 아무도 대신 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다.
+      en: >-
+        Nothing replaces a single Pod. In chapter 4 you will meet something that does. The word `default` in kubectl's
+        answer is the group that your Pods are in; chapter 11 explains it.
+      ko: >-
+        단독으로 만든 Pod는 아무도 대신 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다. kubectl의 응답에
+        나온 `default`는 Pod가 속한 그룹의 이름이며 11장에서 설명합니다.
   - id: repair
     do: [run: kubectl run shop --image=ngnix:1.27]
     begins: >-

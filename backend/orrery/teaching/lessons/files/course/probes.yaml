@@ -54,11 +54,11 @@ steps:
   - id: slow
     say:
       en: |
-        The shop has grown. After its container has started, it now needs ten seconds before it can answer. In
-        `shop.yaml`, the line `command` imitates that.
+        The shop has grown. After its container has started, it now needs ten seconds before it can answer. To imitate
+        that, `shop.yaml` has a field `command`, which replaces the image's start command by one that sleeps first.
       ko: |
-        쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. `shop.yaml`의 `command` 줄이 이를 흉내
-        냅니다.
+        쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. 이를 흉내 내려고 `shop.yaml`의 `command`
+        필드로 이미지의 시작 명령을 먼저 잠시 쉬는 명령으로 바꿔 두었습니다.
     question:
       ask:
         en: A rollout starts Pods whose program needs ten seconds. What do the visitors notice?

@@ -78,13 +78,13 @@ steps:
         Each worker has four CPUs, which its Pods share. A container can reserve some with a
         [[request|resource request]]. `1500m` means 1500 thousandths, or one and a half CPUs.
 
-        The picture shows how much of each node is requested. A little always goes to Kubernetes' own Pods, which are
-        not drawn.
+        The picture shows how much of each node is requested. That includes any requests of Kubernetes' own Pods, which
+        are not drawn.
       ko: |
         워커마다 CPU가 네 개 있고 Pod들이 이를 나눠 씁니다. 컨테이너는 [[request]]으로 그중 일부를 예약할 수 있습니다.
         `1500m`은 1000분의 1500, 곧 CPU 한 개 반입니다.
 
-        그림은 노드마다 얼마가 요청되었는지 보여 줍니다. 그림에 없는 쿠버네티스 자체의 Pod도 조금씩 차지합니다.
+        그림은 노드마다 얼마가 요청되었는지 보여 줍니다. 그림에 없는 쿠버네티스 자체 Pod의 요청도 포함됩니다.
     task: {en: Request one and a half CPUs for each Pod of the shop., ko: 쇼핑몰의 Pod마다 CPU 한 개 반을 요청하세요.}
     type: [kubectl set resources deployment shop --requests=cpu=1500m]
     until: >-
@@ -140,13 +140,14 @@ steps:
         example: [kubectl describe deployment shop]
     then:
       en: |
-        The message gives a reason for every node. Two have `Insufficient cpu`. The third is `cp-1`, which has a
-        [[taint|taint]]: a mark that keeps ordinary Pods away.
+        The message's first sentence gives a reason for every node; ignore the rest. Two have `Insufficient cpu`. The
+        third is `cp-1`, which has a [[taint|taint]]: a mark that keeps ordinary Pods away.
 
         The cure is fewer replicas, smaller requests or more nodes. Your colleague goes back to two replicas.
       ko: |
-        메시지에는 모든 노드의 이유가 나옵니다. 두 대는 CPU 부족(`Insufficient cpu`)입니다. 나머지 한 대인 `cp-1`에는
-        일반 Pod가 오지 못하게 하는 표시인 [[taint]]가 있습니다.
+        메시지의 첫 문장에 모든 노드의 이유가 나옵니다. 나머지는 넘어가도 됩니다. 두 대는 CPU
+        부족(`Insufficient cpu`)입니다. 나머지 한 대인 `cp-1`에는 일반 Pod가 오지 못하게 하는 표시인 [[taint]]가
+        있습니다.
 
         레플리카를 줄이거나, 요청을 줄이거나, 노드를 늘리면 해결됩니다. 동료가 레플리카를 두 개로 되돌립니다.
   - id: limit
@@ -183,9 +184,12 @@ steps:
     type: [kubectl apply -f report.yaml]
     until: objects['pods/report'].status.containerStatuses[0].lastState.terminated.reason == 'OOMKilled'
     then:
-      en: "`OOMKilled` means \"out of memory\". `kubectl describe pod report` shows it under `Last State`."
+      en: >-
+        The container was killed, and is restarted again and again. `kubectl describe pod report` gives the reason under
+        `Last State`: `OOMKilled`, for out of memory.
       ko: >-
-        `OOMKilled`는 메모리 부족으로 종료되었다는 뜻입니다. `kubectl describe pod report`의 `Last State`에 나옵니다.
+        컨테이너가 강제 종료되고 재시작을 반복합니다. 이유는 `kubectl describe pod report`의 `Last State`에 메모리
+        부족을 뜻하는 `OOMKilled`로 나옵니다.
   - id: selector
     do: [run: kubectl delete pod report --wait=false; kubectl apply -f cache.yaml]
     begins: apps.cache.pending == 1
@@ -217,8 +221,11 @@ steps:
     mistakes:
       - when: apps.cache.nodes == ['worker-1']
         say:
-          en: The cache went to `worker-1`, because the scheduler believes the label. Press **Undo**.
-          ko: 스케줄러는 레이블을 그대로 믿으므로 cache가 `worker-1`로 갔습니다. **되돌리기**를 누르세요.
+          en: >-
+            The cache went to `worker-1`, because the scheduler believes the label. Use **Begin this step again**,
+            below.
+          ko: >-
+            스케줄러는 레이블을 그대로 믿으므로 cache가 `worker-1`로 갔습니다. 아래의 **이 단계 다시 시작**을 누르세요.
         example: [kubectl label node worker-1 disk=ssd]
     then:
       en: You did not have to touch the Pod. The scheduler tries again when something changes.
@@ -263,7 +270,8 @@ steps:
     say:
       en: |
         Now the cache's Pod was replaced, and the new one is `Pending`. A Pod may go to a tainted node only with a
-        matching [[toleration|toleration]]. It goes in the template's `spec`, indented exactly like `nodeSelector`:
+        matching [[toleration|toleration]]. It goes in the template's `spec`, indented exactly like `nodeSelector`, by
+        six spaces:
 
         ```
         tolerations:
@@ -273,7 +281,7 @@ steps:
         ```
       ko: |
         cache의 Pod가 교체되었는데 새 Pod가 `Pending`입니다. 테인트가 있는 노드에는 일치하는 [[toleration]]이 있는 Pod만
-        갈 수 있습니다. 템플릿의 `spec`에 `nodeSelector`와 같은 들여쓰기로 적습니다.
+        갈 수 있습니다. 템플릿의 `spec`에 `nodeSelector`와 같은 들여쓰기(공백 여섯 칸)로 적습니다.
 
         ```
         tolerations:

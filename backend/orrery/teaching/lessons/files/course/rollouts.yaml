@@ -61,7 +61,10 @@ steps:
             ko: Deployment는 기존 Pod의 컨테이너를 바꾸지 않습니다. 새 템플릿으로 새 Pod를 만듭니다.
         - text: {en: It swaps them for new ones in turn, ko: 새 Pod로 차례차례 바꾼다}
           right: traffic.visitors.failed <= 3 && !apps.shop.pods.exists(pod, original['pods/' + pod])
-    task: {en: Roll out version 1.28 and watch until it is complete., ko: 1.28 버전을 배포하고 끝날 때까지 지켜보세요.}
+    task:
+      en: >-
+        Roll out version 1.28 and watch until it is complete. If a wait is too long, **Skip 30 s** makes time run fast.
+      ko: 1.28 버전을 배포하고 끝날 때까지 지켜보세요. 기다리기 지루하면 **30초 빨리 감기**를 누르세요.
     type: [kubectl set image deployment/shop web=nginx:1.28]
     until: &new-version >-
       apps.shop.ready == size(apps.shop.pods) && apps.shop.ready >= 3
@@ -98,10 +101,10 @@ steps:
     then:
       en: |
         The old one has no Pods, but is kept. Each is a [[revision|revision]] to which you can return.
-        `kubectl rollout history deployment/shop` lists their numbers.
+        `kubectl rollout history deployment/shop` lists their numbers, but not their images.
       ko: |
         이전 ReplicaSet은 Pod가 없어도 남아 있습니다. 하나하나가 되돌아갈 수 있는 [[revision]]입니다. 번호는
-        `kubectl rollout history deployment/shop`으로 볼 수 있습니다.
+        `kubectl rollout history deployment/shop`으로 볼 수 있지만 이미지는 나오지 않습니다.
   - id: scale
     say: {en: Not every change needs new Pods., ko: 모든 변경에 Pod 교체가 필요한 것은 아닙니다.}
     question:

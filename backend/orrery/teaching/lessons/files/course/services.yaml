@@ -84,22 +84,24 @@ steps:
     say:
       en: |
         Pods can reach a Service by its name, as in `http://shop`. The image `orrery/visitors` plays your customers: it
-        fetches the address after the `--` every two seconds.
+        fetches an address every two seconds. With `kubectl run`, the words after `--` are given to the image's program.
       ko: |
         Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 손님 역할을
-        합니다. `--` 뒤에 적은 주소를 2초마다 요청합니다.
+        합니다. 주소 하나를 2초마다 요청합니다. `kubectl run`에서 `--` 뒤의 단어는 이미지의 프로그램에 전달됩니다.
     task:
       en: Let the visitors in, and watch where their requests go.
       ko: 방문자를 시작하고 요청이 어디로 가는지 지켜보세요.
     type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
-    until: traffic.visitors.ok >= 3
+    until: traffic.visitors.ok >= 6
     then:
       en: |
         `200 OK` is a web server's word for success, and `×3` counts requests. Each goes to a Pod that is chosen at
-        random. This Service works only inside the cluster; other types of Service also let the outside in.
+        random, so the counts differ. A Service of this type, `ClusterIP`, works only inside the cluster; other types of
+        Service also let the outside in.
       ko: |
-        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 갑니다. 이
-        Service는 클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의 Service도 있습니다.
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 가므로 횟수는
+        고르지 않습니다. 이 유형(`ClusterIP`)의 Service는 클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의
+        Service도 있습니다.
   - id: endpoints
     details: [labels, address]
     say:

@@ -103,10 +103,14 @@ steps:
   - id: claim
     say:
       en: |
-        Data that must last needs storage outside the Pod. You ask for it with a [[claim]], or claim for short.
-        `claim.yaml` has one:
+        Data that must last needs storage outside the Pod. You ask for it with a [[claim]], or claim for short. kubectl
+        cannot write its manifest for you, so note the form of `claim.yaml`:
 
         ```
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata:
+          name: orders
         spec:
           accessModes: [ReadWriteOnce]
           resources:
@@ -117,9 +121,13 @@ steps:
         `1Gi` is about a gigabyte. The access mode `ReadWriteOnce` means that one node at a time may use it.
       ko: |
         남아야 하는 데이터에는 Pod 밖의 저장 공간이 필요합니다. 저장 공간은 [[claim]], 줄여서 클레임으로 요청합니다.
-        `claim.yaml`의 내용은 다음과 같습니다.
+        클레임의 매니페스트는 kubectl이 만들어 주지 않으므로 `claim.yaml`의 형식을 기억해 두세요.
 
         ```
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata:
+          name: orders
         spec:
           accessModes: [ReadWriteOnce]
           resources:
@@ -133,14 +141,14 @@ steps:
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
     then:
       en: |
-        The cluster has made a disk for it, which it knows as a [[persistent-volume]]. `Bound` means that claim and disk
-        now belong together.
+        The cluster has made a disk for it, which it knows as a [[persistent-volume]] ("Volume" in the picture). `Bound`
+        means that claim and disk now belong together.
 
         What kind of disk a claim gets is up to its [[storage-class]]. This claim names none, and got this cluster's
         default. Not every cluster has one, and some classes make the disk only when a Pod uses the claim.
       ko: |
-        클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다. `Bound`는
-        클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
+        클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다(그림에서는
+        "볼륨"). `Bound`는 클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
 
         어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 클래스를 적지 않아 이 클러스터의
         기본값을 받았습니다. 기본 클래스가 없는 클러스터도 있고, Pod가 클레임을 쓸 때에야 디스크를 만드는 클래스도
@@ -149,19 +157,26 @@ steps:
     say:
       en: These kinds have long names, so kubectl also knows them as `pvc` and `pv`.
       ko: 종류 이름이 길어서 kubectl에서는 `pvc`와 `pv`로 줄여 쓸 수 있습니다.
-    task: {en: List the claim and its disk., ko: 클레임과 디스크를 조회하세요.}
-    type: ["kubectl get pvc,pv"]
+    task: {en: List the claim., ko: 클레임을 조회하세요.}
+    type: [kubectl get pvc]
     until: printed.contains('Bound')
     then:
-      en: Compare the columns `CAPACITY`, `ACCESS MODES` and `STORAGECLASS`. `RWO` is short for `ReadWriteOnce`.
-      ko: "`CAPACITY`(크기), `ACCESS MODES`, `STORAGECLASS` 열을 비교해 보세요. `RWO`는 `ReadWriteOnce`의 줄임말입니다."
+      en: >-
+        It shows the claim's disk with its size, access mode and class, as `kubectl get pv` does for all disks. `RWO` is
+        short for `ReadWriteOnce`.
+      ko: >-
+        클레임이 받은 디스크와 그 크기, 접근 모드, 클래스가 나옵니다. 모든 디스크는 `kubectl get pv`로 봅니다. `RWO`는
+        `ReadWriteOnce`의 줄임말입니다.
   - id: mount
     say:
       en: |
         A Pod uses storage as a [[volume|volume]]. `volumes` says where it comes from, and `volumeMounts` at which
-        folder the container sees it. `shop-with-volume.yaml` adds both:
+        folder the container sees it. `shop-with-volume.yaml` adds both to the template's `spec`:
 
         ```
+        containers:
+        - name: web
+          image: nginx:1.27
           volumeMounts:
           - name: data
             mountPath: /srv
@@ -171,12 +186,16 @@ steps:
             claimName: orders
         ```
 
-        You may also meet `emptyDir: {}` in the place of the last two lines. Such a volume is deleted with its Pod.
+        You may also meet `emptyDir: {}` in the place of the last two lines. Such a volume is deleted with its Pod. The
+        order of an item's keys does not matter.
       ko: |
         Pod는 저장 공간을 [[volume]]으로 씁니다. `volumes`에는 어디에서 가져올지를, `volumeMounts`에는 컨테이너의 어느
-        디렉터리에 연결할지를 적습니다. `shop-with-volume.yaml`에 둘 다 추가해 두었습니다.
+        디렉터리에 연결할지를 적습니다. `shop-with-volume.yaml`의 템플릿 `spec`에 둘 다 추가해 두었습니다.
 
         ```
+        containers:
+        - name: web
+          image: nginx:1.27
           volumeMounts:
           - name: data
             mountPath: /srv
@@ -186,7 +205,8 @@ steps:
             claimName: orders
         ```
 
-        마지막 두 줄 자리에 `emptyDir: {}`가 있는 경우도 있습니다. 그런 볼륨은 Pod와 함께 삭제됩니다.
+        마지막 두 줄 자리에 `emptyDir: {}`가 있는 경우도 있습니다. 그런 볼륨은 Pod와 함께 삭제됩니다. 항목 안에서 키의
+        순서는 상관없습니다.
     task: {en: Apply it., ko: 이 파일을 적용하세요.}
     type: [kubectl apply -f shop-with-volume.yaml]
     until: >-
@@ -237,6 +257,7 @@ steps:
         example: [kubectl apply -f shop.yaml]
     then: {en: The order has survived., ko: 주문이 그대로 남아 있습니다.}
   - id: repair
+    details: [disks]
     do:
       - apply:
           apiVersion: v1

@@ -181,11 +181,11 @@ steps:
         example: [kubectl run blog --image=nginx:1.28]
     then:
       en: |
-        No Pod was created. Add `> blog.yaml` to keep such a text in a file. To look up a field, use `kubectl explain`,
-        as in `kubectl explain pod.spec.containers.image`.
+        No Pod was created. The fields that you do not know have their usual values. Add `> blog.yaml` to keep such a
+        text in a file. To look up a field, use `kubectl explain`, as in `kubectl explain pod.spec.containers.image`.
       ko: |
-        Pod는 만들어지지 않았습니다. `> blog.yaml`을 덧붙이면 파일로 저장됩니다. 필드의 뜻은
-        `kubectl explain pod.spec.containers.image`처럼 `kubectl explain`으로 찾아봅니다.
+        Pod는 만들어지지 않았습니다. 처음 보는 필드에는 기본값이 들어 있습니다. `> blog.yaml`을 덧붙이면 파일로
+        저장됩니다. 필드의 뜻은 `kubectl explain pod.spec.containers.image`처럼 `kubectl explain`으로 찾아봅니다.
   - id: break
     say:
       en: "`kubectl delete` takes a file too. It deletes the objects that the file describes, and leaves the file."
@@ -216,8 +216,12 @@ steps:
       en: Unfortunately a colleague has just edited `shop.yaml`, and has made a mistake.
       ko: 그런데 방금 동료가 `shop.yaml`을 편집하다가 실수를 했습니다.
     task:
-      en: Bring the shop back from its manifest. The error message tells you what to correct.
-      ko: 매니페스트로 쇼핑몰을 되살리세요. 무엇을 고쳐야 하는지는 오류 메시지에 나옵니다.
+      en: >-
+        Bring the shop back from its manifest. The error message tells you what to correct; in it, `[0]` means the first
+        item of a list.
+      ko: >-
+        매니페스트로 쇼핑몰을 되살리세요. 무엇을 고쳐야 하는지는 오류 메시지에 나옵니다. 메시지의 `[0]`은 목록의 첫
+        항목을 뜻합니다.
     until: objects['pods/shop'].status.containerStatuses[0].ready && !home['shop.yaml'].contains('imgae')
     hints:
       - en: Apply the file, and read the end of the error. It names a field by its path, from `spec` downwards.
