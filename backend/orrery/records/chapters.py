@@ -50,8 +50,10 @@ class RelatedObject(Model):
     address: str
     kind: str
     name: str
+    namespace: str
     lines: tuple[str, ...]
     users: tuple[str, ...]
+    is_missing: bool = False    # its users name it, but it does not exist
 
 
 class DetailsRecord(Model):
@@ -60,6 +62,7 @@ class DetailsRecord(Model):
     id: str = "details"
     lines: dict[str, tuple[str, ...]]
     related: tuple[RelatedObject, ...]
+    namespaces: tuple[str, ...] = ()    # if the picture is divided into them
 
 
 class StepRequest(Model):

@@ -56,7 +56,7 @@
   <button class="chip touch aligned nowrap muted gap-4 border rounded-card pad-4-8" aria-expanded={open} aria-haspopup="true" title={t('branch.label')} data-testid="branches" onclick={() => (open = !open)}>
     <Icon name="branch" size={1.05} />
     <span class="clip">{exercise.record ? t(exercise.record.steps ? 'view.course' : 'view.exercise') : store.prepared ? t('saved.badge') : current ? branchName(current) : t('branch.main')}</span>
-    {#if access.branches.length > 1}<span class="tag brass">{access.branches.length}</span>{/if}
+    {#if access.branches.length > 1 && !exercise.record}<span class="tag brass">{access.branches.length}</span>{/if}
   </button>
   {#if open}
     <div class="popup one-column gap-4" role="group" aria-label={t('branch.label')} data-testid="branch-list">

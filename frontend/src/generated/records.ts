@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 baf7f858027e112aac26150b9929ec9a9696cb7bf16b54095590573b74e394dd
+// schema sha256 7d04c830094027452eb6e502ab21c46c0029deefdebf6e9be4da6af5cff47263
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2574,6 +2574,7 @@ export interface DetailsRecord {
   lines: {
     [k: string]: string[];
   };
+  namespaces: string[];
   related: RelatedObject[];
   type: "details";
 }
@@ -2585,9 +2586,11 @@ export interface DetailsRecord {
  */
 export interface RelatedObject {
   address: string;
+  is_missing: boolean;
   kind: string;
   lines: string[];
   name: string;
+  namespace: string;
   users: string[];
 }
 /**

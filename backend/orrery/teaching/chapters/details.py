@@ -6,13 +6,14 @@ from itertools import islice
 from orrery.machinery.objects import Document, dig, labels_of, uid_of
 from orrery.machinery.resources import (
     CONFIGMAPS,
-    DEPLOYMENTS,
+    NAMESPACES,
     NODES,
     PERSISTENTVOLUMES,
     PODS,
     ROLEBINDINGS,
     ROLES,
     SECRETS,
+    SERVICEACCOUNTS,
     SERVICES,
 )
 from orrery.records.chapters import DetailsRecord, RelatedObject
@@ -39,18 +40,20 @@ def details_of(run: SceneRun, wanted: Collection[PodDetail]) -> DetailsRecord:
     if "labels" in wanted:
         for service in own(objects.all_of(SERVICES)):
             lines[_address(service)] = _cut(_pairs(dig(service.document, "spec", "selector", default={})))
-    if "namespace" in wanted:
-        lines |= {_address(each): (f"-n {each.namespace}",) for each in own(objects.all_of(DEPLOYMENTS))}
     if "resources" in wanted:
         lines |= {f"host:{node.name}": _cut(_own_labels(node.document)) for node in own(objects.all_of(NODES))}
     related: list[RelatedObject] = []
     if "config" in wanted:
         related += _configuration(own([*objects.all_of(CONFIGMAPS), *objects.all_of(SECRETS)]), pods)
     if "access" in wanted:
-        related += _access(own(objects.all_of(ROLEBINDINGS)), own(objects.all_of(ROLES)))
+        related += _access(*(own(objects.all_of(each)) for each in (SERVICEACCOUNTS, ROLEBINDINGS, ROLES)))
     if "disks" in wanted:
         related += _free_disks(own(objects.all_of(PERSISTENTVOLUMES)))
-    return DetailsRecord(lines=lines, related=tuple(related[:MOST_RELATED]))
+    spaces = [each.name for each in objects.all_of(NAMESPACES) if "namespace" in wanted]
+    return DetailsRecord(
+        lines=lines, related=tuple(related[:MOST_RELATED]),
+        namespaces=tuple(name for name in spaces if not name.startswith("kube-"))[:MOST_RELATED],
+    )
 
 
 def _address(stored: Stored) -> str:
@@ -105,7 +108,8 @@ def _resources(run: SceneRun, pod: Document) -> list[str]:
 
 def _related(stored: Stored, lines: list[str], users: list[str]) -> RelatedObject:
     return RelatedObject(
-        address=_address(stored), kind=stored.resource.kind, name=stored.name, lines=_cut(lines), users=tuple(users)
+        address=_address(stored), kind=stored.resource.kind, name=stored.name, namespace=stored.namespace,
+        lines=_cut(lines), users=tuple(users),
     )
 
 
@@ -122,20 +126,31 @@ def _free_disks(volumes: list[Stored]) -> Iterator[RelatedObject]:
         yield _related(each, [size, modes, spec.get("storageClassName", "")], [])
 
 
-def _access(bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObject]:
+def _access(accounts: list[Stored], bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObject]:
+    def named(binding: Stored, kind: str) -> list[tuple[str, str]]:
+        given = (binding.document["roleRef"], *(binding.document.get("subjects") or ()))
+        return [(each.get("namespace") or binding.namespace, each["name"]) for each in given if each["kind"] == kind]
+
+    def users(kind: str, namespace: str, name: str) -> list[str]:
+        return [_address(each) for each in bindings if (namespace, name) in named(each, kind)]
+
+    for account in (each for each in accounts if each.name != "default"):
+        yield _related(account, [], users("ServiceAccount", account.namespace, account.name))
     for binding in bindings:
-        subjects = binding.document.get("subjects") or ()
-        yield _related(binding, [f"-n {binding.namespace}", *(f"{one['kind']} {one['name']}" for one in subjects)], [])
+        given = (binding.document["roleRef"], *(binding.document.get("subjects") or ()))
+        yield _related(binding, [f"{each['kind']} {each['name']}" for each in given], [])
     for role in roles:
         rules = [
             f"{','.join(rule.get('verbs', ()))} {','.join(rule.get('resources', ()))}"
             for rule in role.document.get("rules") or ()
         ]
-        users = [
-            _address(each) for each in bindings if each.namespace == role.namespace
-            and (dig(each.document, "roleRef", "kind"), dig(each.document, "roleRef", "name")) == ("Role", role.name)
-        ]
-        yield _related(role, [f"-n {role.namespace}", *rules], users)
+        yield _related(role, rules, users("Role", role.namespace, role.name))
+    wanted = {each for binding in bindings for each in named(binding, "Role")}
+    for namespace, name in sorted(wanted - {(role.namespace, role.name) for role in roles}):
+        yield RelatedObject(
+            address=f"missing:{namespace}/{name}", kind="Role", name=name, namespace=namespace, lines=(),
+            users=tuple(users("Role", namespace, name)), is_missing=True,
+        )
 
 
 _OF_POD: dict[PodDetail, Callable[[SceneRun, Document], list[str]]] = {
@@ -143,6 +158,5 @@ _OF_POD: dict[PodDetail, Callable[[SceneRun, Document], list[str]]] = {
     "node": lambda run, pod: [dig(pod, "spec", "nodeName", default="")],
     "image": lambda run, pod: [each.get("image", "") for each in _containers(pod)],
     "address": lambda run, pod: [dig(pod, "status", "podIP", default="")],
-    "namespace": lambda run, pod: [f"-n {dig(pod, 'metadata', 'namespace')}"],
     "config": _variables, "resources": _resources,
 }

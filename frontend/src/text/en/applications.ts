@@ -10,7 +10,7 @@ export const applications = {
   'apps.noEndpoints': 'no ready Pod',
   'apps.noPods': 'no Pod',
   'apps.noAddress': 'no address',
-  'apps.noService': 'does not exist',
+  'apps.absent': 'does not exist',
   'apps.balancer': 'Load balancer',
   'apps.node': 'Node',
   'apps.volume': 'Volume',

@@ -10,7 +10,7 @@ export const applications = {
   'apps.noEndpoints': '준비된 Pod 없음',
   'apps.noPods': 'Pod 없음',
   'apps.noAddress': '주소 없음',
-  'apps.noService': '존재하지 않음',
+  'apps.absent': '존재하지 않음',
   'apps.balancer': '로드 밸런서',
   'apps.node': '노드',
   'apps.volume': '볼륨',

@@ -43,7 +43,7 @@
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
   const sinceNs = $derived(player.focus?.since_ns ?? (task ? Math.max(Math.min(task.changedNs, (store.second - TASK_LEAST_S) * 1e9), (store.second - TASK_RECENT_S) * 1e9) : (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9));
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
-  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs, isNarrow: !!task && (task.hasRelated || [...tables.records.values()].some(({ role }) => role === 'claim')) });
+  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs, spreadNs: task ? (store.second - TASK_RECENT_S) * 1e9 : sinceNs, isNarrow: !!task && (task.hasRelated || [...tables.records.values()].some(({ role }) => role === 'claim')) });
   const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
   const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });

@@ -81,7 +81,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
     [...(unserved.length > 0 ? [box(NO_CONTROLLER, t('apps.controller'), { symbol: 'gear', missing: true, tone: 'unknown' })] : []), ...ingresses.filter(hasArrows).map((each) => ingressBox(each, false))],
     [
       ...services.filter((each) => !isInFront(each)).sort((a, b) => rank(a) - rank(b)).map(serviceBox),
-      ...absent.map((each) => objectBox(each, { round: true, missing: true, tone: 'bad', state: t('apps.noService'), address: '' })),
+      ...absent.map((each) => objectBox(each, { round: true, missing: true, tone: 'bad', state: t('apps.absent'), address: '' })),
     ],
     [
       ...serverColumn,
@@ -120,7 +120,7 @@ function podColumn(name: string, applications: readonly Application[], { marks, 
   const parts = applications.flatMap((application) => {
     const { top } = application;
     const groups = lastGroups(application).filter((group) => boxes.get(group)!.length > 0);
-    const items = groups.flatMap((group): Border['items'] => (groups.length > 1 && group.owner ? [ownerBorder(group.owner, boxes.get(group)!)] : boxes.get(group)!));
+    const items = groups.flatMap((group): Border['items'] => (groups.length > 1 && group.owner ? [ownerBorder(group.owner, boxes.get(group)!, {}, groups)] : boxes.get(group)!));
     const isSingle = top?.desired === 1 && top.actual === 1 && items.length === 1 && !marks.includes(top.address);
     const pods = podsOf(application);
     const around = policies.filter((policy) => pods.some((pod) => isTied(policy, pod)));

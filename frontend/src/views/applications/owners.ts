@@ -35,9 +35,10 @@ export function placesOf(boxes: ReadonlyMap<Group, Box[]>): Map<string, string> 
   )));
 }
 
-/** A ReplicaSet is known by its image, which is what a rollout changes. */
-export function ownerBorder(owner: AppRecord, items: Border['items'], fields: Partial<Border> = {}): Border {
-  const name = owner.kind === 'ReplicaSet' && owner.owner && owner.detail ? owner.detail : owner.name;
+/** A ReplicaSet is known by its image, which is what a rollout changes; by its hash if another of the `groups` has the same. */
+export function ownerBorder(owner: AppRecord, items: Border['items'], fields: Partial<Border> = {}, groups: readonly Group[] = []): Border {
+  const isShared = groups.some((each) => each.owner && each.owner.id !== owner.id && each.owner.detail === owner.detail);
+  const name = owner.kind === 'ReplicaSet' && owner.owner && owner.detail ? (isShared ? owner.name.replace(/.*-/, '') : owner.detail) : owner.name;
   return border(idOf(owner), `${owner.kind} ${shortened(name)}`, items, { address: owner.gone_ns === null ? owner.address : '', ...standingOf(owner), ...fields });
 }
 
@@ -73,7 +74,7 @@ export function ownersGraph({ applications, others }: Selection, withNodes: bool
       const isBetween = top !== null && owner !== null && owner.id !== top.id;
       if (isBetween) owns(top, idOf(owner), owner.gone_ns !== null);
       if (isBetween && inRows) {
-        pods.push(ownerBorder(owner, drawn, { per_row: drawn.length === 4 ? 4 : 3 }));
+        pods.push(ownerBorder(owner, drawn, { per_row: drawn.length === 4 ? 4 : 3 }, lastGroups(application)));
         continue;
       }
       if (isBetween) middles.push(ownerBox(owner));

@@ -42,6 +42,12 @@ test('requests add up on their arrows, and earlier ones are left out', () => {
   expect(arrows.map(({ target, label, count }) => [target, label, count])).toEqual([[service.address, '200 OK', 20], ['pod:db-1-0', '×11', 1], ['pod:db-1-1', '×9', 1]]);
 });
 
+test('earlier requests stay drawn while their Service answers, but only to its endpoints', () => {
+  const earlier = way('pod:shop', { server: 'pod:db-1-1', last_ns: 1 });
+  const counted = (now: TrafficRecord, endpoints: string[]) => draw([...db.records, { ...service, endpoints }], [...db.pods, pod('shop')], [now, earlier], { sinceNs: 2, spreadNs: 0 }).graph.arrows.some(({ target, label }) => target === earlier.server && label);
+  expect([counted(way('pod:shop'), service.endpoints), counted(way('pod:shop'), ['db-1-0']), counted(way('pod:shop', { ended: 'error' }), service.endpoints)]).toEqual([true, false, false]);
+});
+
 test('requests for different paths have different colours, and their paths', () => {
   const traffic = ['/', '/cart'].map((path, at) => way('pod:proxy', { asked: `shop.example.com${path}`, server: `pod:db-1-${at}` }));
   const { arrows } = draw(db.records, [...db.pods, pod('proxy')], traffic).graph;

@@ -1,6 +1,7 @@
 /** Chooses what the Applications draw, and in which way. Pure functions. */
 import type { AppRecord, AvailabilityRecord, Border, Box, Graph, NeedsRecord, PodRecord, TrafficRecord } from '../../wire';
 import { ADDON_NAMESPACES } from '../../parts/namespaces';
+import { serviceAddress } from '../../pictures/services/services';
 import { deployedOf, isRefused, podAddress, podsOf, type Selection, selectionIn, selectionOf, trafficOf } from './applications';
 import { cardsGraph } from './cards';
 import { type ApplicationMap, mapOf } from './map';
@@ -36,6 +37,8 @@ export interface Wanted {
   rollsOut?: boolean;
   /** Beside a task: what has come and gone since then is marked, as in a step. */
   changedNs?: number | undefined;
+  /** While a Service answers, its requests since then are drawn to each Pod that is still its endpoint. */
+  spreadNs?: number;
   /** There is no room for a column of ReplicaSets. */
   isNarrow?: boolean;
 }
@@ -59,9 +62,11 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
   return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
 }
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
-  const recent = traffic.filter(({ last_ns }) => last_ns >= sinceNs);
+  const goesOn = (way: TrafficRecord) => way.ended === 'ok' && traffic.some((each) => each.last_ns >= sinceNs && each.ended === 'ok' && each.client === way.client && each.service === way.service)
+    && [...records.values()].some(({ address, endpoints }) => address === serviceAddress(way.service) && endpoints.some((uid) => way.server === `pod:${uid}`));
+  const recent = traffic.filter((way) => way.last_ns >= sinceNs || (way.last_ns >= spreadNs && goesOn(way)));
   const missed = new Set(recent.filter(isRefused).map(({ server }) => server));
   const deployed = deployedOf(records, pods, (gone) => missed.has(gone.address) || gone.gone_ns! >= (changedNs ?? Infinity));
   // Live, the requests of Pods that are gone would crowd out the present ones.

@@ -19,6 +19,7 @@ import { type KeyAction, keysOf } from './keys';
 import { Paging } from './paging.svelte';
 import { partsOf } from './parts';
 import { pointer, stopPointing } from './pointing';
+import { withFoldedRows } from './tables';
 import { terminalTheme } from './theme';
 import { LEAVE_SCREEN, screenOf } from './wholeScreen';
 
@@ -208,7 +209,7 @@ export class Shell {
   }
 
   private take(frame: Frame): void {
-    if (frame.type === 'output') this.write(frame.text);
+    if (frame.type === 'output') this.write(withFoldedRows(frame.text, this.term.cols, this.atLineStart));
     else if (frame.type === 'prompt') this.ask(frame);
     else if (frame.type === 'screen') this.fill(frame);
     else if (frame.type === 'expanded') this.editor.history.splice(-1, 1, frame.text);

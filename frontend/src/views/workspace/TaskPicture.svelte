@@ -8,7 +8,7 @@
   import type { ExerciseRecord, Graph } from '../../wire';
   import ApplicationsView from '../applications/ApplicationsView.svelte';
   import OverviewView from '../overview/OverviewView.svelte';
-  import { withDetails } from './details';
+  import { type Names, withDetails } from './details';
   import { nodesGraph } from './nodes';
 
   type Picture = NonNullable<ExerciseRecord['show']>;
@@ -20,14 +20,16 @@
   /** The student's choice lasts until the task suits another picture. */
   let shown = $derived(suited);
   const details = $derived(store.table('details').get('details'));
-  const decorate = (graph: Graph) => withDetails(graph, store.table('pod'), details);
+  const names = $derived<Names>(new Map([...[...store.table('app').values()].map((each) => [each.address, each] as const), ...[...store.table('pod').values()].map((pod) => [`pod:${pod.uid}`, pod] as const)]));
+  const isSideBySide = $derived(settings.upright && shown === 'applications');
+  const decorate = (graph: Graph) => withDetails(graph, names, details, isSideBySide);
   const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);
   // Records change all the time, but seldom in what is drawn here.
   const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], changedNs, before }, withCpu))) : '');
 </script>
 
 <section class="task-picture flex grow min-h-0" class:upright={settings.upright} class:hides-waits={isAsked} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
-  <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' || shown === 'nodes'}>
+  <div class="grow min-w-0 min-h-0 relative" class:compact={(shown === 'applications' && !isSideBySide) || shown === 'nodes'}>
     {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }} />
     {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.6} isLow={!settings.upright} />
     {:else if shown === 'overview'}<OverviewView />

@@ -1,26 +1,47 @@
 /** Adds to a picture what a student needs for typing: whole names, and the details that a chapter asks for. Pure functions. */
-import { arrow, box, line } from '../../pictures/figure/make';
+import { arrow, border, box, line } from '../../pictures/figure/make';
 import { groupBy } from '../../model/groupBy';
-import { localize } from '../../text/index.svelte';
-import type { Border, Box, DetailsRecord, Graph, PodRecord } from '../../wire';
+import { localize, t } from '../../text/index.svelte';
+import type { Border, Box, DetailsRecord, Graph } from '../../wire';
 import { shortened } from '../applications/boxes';
+
+/** By their addresses. */
+export type Names = ReadonlyMap<string, { name: string; namespace: string }>;
 
 const LONGEST_NAME = 32;
 const typed = (text: string) => line(text, { mono: true });
+const boxesIn = (item: Box | Border): Box[] => (item.type === 'border' ? item.items.flatMap(boxesIn) : [item]);
 
-export function withDetails(graph: Graph, pods: ReadonlyMap<string, PodRecord>, details: DetailsRecord | undefined): Graph {
+function relatedBox({ address, kind, name, lines, is_missing }: DetailsRecord['related'][number]): Box {
+  return box(address, shortened(name), { kind, lines: lines.map(typed), ...(is_missing ? { missing: true, tone: 'bad', state: t('apps.absent') } : { address, tone: 'violet' }) });
+}
+
+/** Each namespace is a border around what is in it. */
+function byNamespace(graph: Graph, names: Names, { namespaces, related }: DetailsRecord): Graph {
+  const boxes = graph.columns.flat().flatMap(boxesIn).filter(({ kind }) => kind !== 'ReplicaSet');
+  const borders = namespaces.map((namespace) => {
+    const items = [...related.filter((each) => each.namespace === namespace).map(relatedBox), ...boxes.filter(({ id }) => names.get(id)?.namespace === namespace)];
+    return border(`namespace ${namespace}`, `Namespace ${shortened(namespace)}`, items, { tone: 'blue', per_row: items.length > 2 ? 3 : 1, address: `object:object/namespaces//${namespace}` });
+  });
+  return { form: 'graph', columns: borders.map((each) => [each]), arrows: [] };
+}
+
+/** `isUpright`: Pods stand side by side, with their short names. */
+export function withDetails(graph: Graph, names: Names, details: DetailsRecord | undefined, isUpright = false): Graph {
   const drawn = new Set<string>();
-  function detailed(item: Box | Border): Box | Border {
-    if (item.type === 'border') return { ...item, note: [...(details?.lines[item.id] ?? []), localize(item.note)].filter(Boolean).join(', '), items: item.items.map(detailed) };
+  /** Inside an owner there is no room for the word Pod, or for what the owner's title says. */
+  function detailed(item: Box | Border, owner?: Border): Box | Border {
+    if (item.type === 'border') return { ...item, note: [...(details?.lines[item.id] ?? []), localize(item.note)].filter(Boolean).join(', '), items: item.items.map((each) => detailed(each, item)) };
     drawn.add(item.id);
-    const name = pods.get(item.id.replace(/^pod:/, 'pod/'))?.name;
-    return { ...item, title: name ? shortened(name, LONGEST_NAME) : item.title, lines: [...item.lines, ...(details?.lines[item.id] ?? []).map(typed)] };
+    const pod = item.id.startsWith('pod:') ? names.get(item.id) : undefined;
+    return { ...item, ...(pod && { kind: item.kind || (owner ? '' : 'Pod'), title: isUpright ? item.title : shortened(pod.name, LONGEST_NAME) }), lines: [...item.lines, ...(details?.lines[item.id] ?? []).filter((text) => !localize(owner?.title ?? '').endsWith(text)).map(typed)] };
   }
 
-  const columns = graph.columns.map((column) => column.map(detailed));
+  const columns = graph.columns.map((column) => column.map((item) => detailed(item)));
+  if (details?.namespaces.length) return byNamespace({ ...graph, columns }, names, details);
   const related = details?.related ?? [];
   for (const { address } of related) drawn.add(address);
-  const added = [...groupBy(related, ({ kind }) => kind === 'Role').values()].map((same) => same.map(({ address, kind, name, lines }) => box(address, shortened(name), { kind, address, tone: 'violet', lines: lines.map(typed) })));
+  const added = [...groupBy(related, ({ kind }) => kind === 'Role' || kind === 'ServiceAccount').values()].map((same) => same.map(relatedBox));
   const arrows = related.flatMap(({ address, users }) => users.filter((user) => drawn.has(user)).map((user) => arrow(user, address, { tone: 'violet' })));
   return { ...graph, columns: [...columns, ...added], arrows: [...graph.arrows, ...arrows] };
 }

@@ -16,10 +16,17 @@ it("draws the users' Pods on their nodes, with what the last change did", () => 
 });
 
 it('adds lines, and arrows only from what is drawn', () => {
-  const related = [{ address: 'object:a', kind: 'ConfigMap', name: 'a', lines: [], users: ['pod:old', 'pod:dns'] }];
-  const detailed = withDetails(graph, new Map(), { type: 'details', id: 'details', lines: { 'pod:old': ['app=shop'] }, related });
+  const related = [{ address: 'object:a', kind: 'ConfigMap', name: 'a', namespace: 'default', lines: [], users: ['pod:old', 'pod:dns'], is_missing: false }];
+  const detailed = withDetails(graph, new Map(), { type: 'details', id: 'details', lines: { 'pod:old': ['app=shop'] }, related, namespaces: [] });
   expect(JSON.stringify(detailed.columns[1])).toContain('app=shop');
   expect(detailed.arrows.map(({ source, target }) => [source, target])).toEqual([['pod:old', 'object:a']]);
+});
+
+it('draws each namespace around what is in it, also an empty one', () => {
+  const related = [{ address: 'missing:test/a', kind: 'Role', name: 'a', namespace: 'test', lines: [], users: [], is_missing: true }];
+  const names = new Map([['pod:old', { name: 'old', namespace: 'default' }], ['pod:new', { name: 'new', namespace: 'test' }]]);
+  const { columns } = withDetails(graph, names, { type: 'details', id: 'details', lines: {}, related, namespaces: ['default', 'empty', 'test'] });
+  expect((columns.flat() as Border[]).map(({ items }) => items.map(({ id }) => id))).toEqual([['pod:old'], [], ['missing:test/a', 'pod:new']]);
 });
 
 it('reads terms, listings and lists', () => {

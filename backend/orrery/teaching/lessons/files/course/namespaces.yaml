@@ -34,7 +34,7 @@ start:
     - wait: apps.shop.ready == 1
 steps:
   - id: all
-    details: [namespace]
+    details: [namespace, access]
     say:
       en: |
         Pods, Deployments and most other objects live in a [[namespace|namespace]], much like files in a folder. So far
@@ -143,7 +143,6 @@ steps:
         오류 메시지에 권한의 네 요소인 주체, 동사, 종류, 네임스페이스가 모두 나옵니다. API group은 종류가 속한 묶음인데
         Pod의 것은 이름이 비어 있습니다.
   - id: role
-    details: [namespace, access]
     say:
       en: |
         A [[role]] lists which verbs are allowed on which kinds, which it calls resources. The verb `get` reads one

@@ -210,9 +210,9 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    An `emptyDir` belongs to its Pod: it outlives containers, and is deleted with the Pod. A `hostPath` outlives the
-    Pod, but stays on one node. A claim is an object of its own, so the next Pod mounts the same volume, wherever that
+    An `emptyDir` belongs to its Pod: it outlives containers, and is deleted with the Pod. A `hostPath`, a folder
+    of the node, outlives the Pod but stays there. A claim is an object of its own, so the next Pod mounts the same volume, wherever that
     storage can be reached.
   ko: >-
-    `emptyDir` 볼륨은 Pod에 속하므로 컨테이너가 재시작되어도 남지만 Pod와 함께 삭제됩니다. `hostPath` 볼륨은 Pod가 사라져도 남지만 그 노드에만
+    `emptyDir` 볼륨은 Pod에 속하므로 컨테이너가 재시작되어도 남지만 Pod와 함께 삭제됩니다. 노드의 디렉터리를 쓰는 `hostPath` 볼륨은 Pod가 사라져도 남지만 그 노드에만
     있습니다. 클레임은 독립된 오브젝트이므로, 그 스토리지에 접근할 수 있는 곳이라면 어디서든 다음 Pod가 같은 볼륨을 마운트합니다.

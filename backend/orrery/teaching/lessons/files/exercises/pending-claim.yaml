@@ -215,9 +215,9 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    The volume controller binds a claim only to a volume of the same class, with all requested access modes and at least
-    the requested size. If there is none, and no provisioner for the class, the claim waits, and the scheduler holds
-    back its Pod. The default class would have bound it at once, but to a new, empty volume.
+    Kubernetes binds a claim only to a volume of the same class, with all requested access modes and at least
+    the requested size. If there is none, and no program makes volumes of that class, the claim waits, and the
+    scheduler holds back its Pod. The default class would have bound it at once, but to a new, empty volume.
   ko: >-
-    볼륨 컨트롤러는 클래스가 같고, 요청한 접근 모드를 모두 지원하고, 크기가 요청량 이상인 볼륨에만 클레임을 바인딩합니다. 그런 볼륨도, 그 클래스의 프로비저너도 없으면
+    쿠버네티스는 클래스가 같고, 요청한 접근 모드를 모두 지원하고, 크기가 요청량 이상인 볼륨에만 클레임을 바인딩합니다. 그런 볼륨도, 그 클래스의 볼륨을 만들어 주는 프로그램도 없으면
     클레임은 기다리고 스케줄러는 Pod를 배치하지 않습니다. 기본 클래스를 썼다면 바로 바인딩되었겠지만 그것은 새로 만든 빈 볼륨입니다.

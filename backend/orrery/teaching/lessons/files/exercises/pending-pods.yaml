@@ -16,13 +16,13 @@ task:
 
 
     Make all three run there. The nodes belong to another team: do not cordon them, or change their labels or taints. The
-    scheduler must place the Pods, so do not set `nodeName`.
+    scheduler must place the Pods, so do not write a node into their field `nodeName`.
   ko: >-
     새로 만든 `${{ saved.app }}` Deployment의 Pod 세 개가 Pending 상태에 머물러 있습니다. 이 Pod들은 이런 작업 전용인
     `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
 
 
-    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon 하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 `nodeName` 필드도
+    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon 하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 노드를 직접 지정하는 `nodeName` 필드도
     쓰지 마세요.
 start:
   cluster: small

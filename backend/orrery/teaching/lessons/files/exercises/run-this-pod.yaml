@@ -32,7 +32,7 @@ goals:
       en: a ready container of nginx 1.27 that runs nginx, not another command
       ko: nginx 1.27 컨테이너가 Ready 상태이고, 다른 명령이 아닌 nginx를 실행
     found:
-      en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, phase ${{ objects['pods/' + saved.app].status.phase }}"
+      en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, status ${{ objects['pods/' + saved.app].status.phase }}"
       ko: "이미지 ${{ objects['pods/' + saved.app].spec.containers[0].image }}, 상태 ${{ objects['pods/' + saved.app].status.phase }}"
 hints:
   - text:
