@@ -7,6 +7,7 @@ from class_lab import a_class, anywhere, played
 from samples import one_in
 
 from orrery.runner.refusals import Refusal
+from orrery.server.classroom.students import hand_ins
 from orrery.server.classroom.students.kept import AttemptKey
 from orrery.teaching.exercises.hand_in import HandIn
 
@@ -31,7 +32,7 @@ def test_restart_keeps_a_solved_exercise_also_for_the_next_server(tmp_path):
             assert today.card() == ("passed", 3) and today.row().is_passed
         async with a_class(tmp_path) as later:
             assert later.card() == ("passed", 3) and later.row().met == ("one", "two")
-            handed = await later.exercises.hand_in("ann", "ann", "")
+            handed = await hand_ins.make(later.exercises, "ann", "ann", "")
             assert [each.inputs[0].payload["replicas"] for each in handed.attempts] == [2, 1]
 
     asyncio.run(work())
@@ -47,7 +48,7 @@ def test_closing_an_exam_stops_its_clusters_taking_actions_and_keeps_the_points(
             body = b'{"namespace": "default", "name": "web", "replicas": 2}'
             refused = await room.exercises.attempts.get(key).branch.connection.request("POST", "/scale", body=body)
             assert refused.status == 403 and room.card(in_exam=True) == ("working", 1)
-            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1, 1], "as it is, and run on"
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", room.exam)) == [1, 1], "as it is; run on"
 
     asyncio.run(work())
 
@@ -61,10 +62,10 @@ def test_undo_keeps_the_points_of_an_exam_until_they_are_outdone(tmp_path):
             await room.exercises.undo(key, 0, anywhere)
             assert room.exercises.attempts.get(key).progress.points == 0
             assert (room.card(in_exam=True), room.card(), room.row().met) == (("working", 1), ("new", 0), ("one",))
-            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1, 0]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", room.exam)) == [1, 0]
             await room.scale(key, 2)
             assert room.card(in_exam=True) == ("passed", 3)
-            assert actions(await room.exercises.hand_in("ann", "ann", room.exam)) == [1]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", room.exam)) == [1]
 
     asyncio.run(work())
 
@@ -73,9 +74,9 @@ def test_a_hand_in_brings_its_best_attempt_and_leaves_the_roster_as_it_is(tmp_pa
     async def work():
         async with a_class(tmp_path) as room:
             await room.scale(KEY, 1)
-            await room.exercises.resume("ann", hand_in_of(2, 0))
+            await hand_ins.resume(room.exercises, "ann", hand_in_of(2, 0))
             assert room.card() == ("passed", 3) and room.row().met == ("one",)
-            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2, 0]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", "")) == [2, 0]
             await room.exercises.restart(KEY, anywhere)
             assert room.card() == ("passed", 3) and room.row().met == ("one",)
 
@@ -109,7 +110,7 @@ def test_an_attempt_that_a_browser_has_solved_is_checked_after_it_was_replaced(t
                     await today.report(handed, progress)
             await today.report(*begun, holder="tablet", takes=True)
         async with a_class(tmp_path) as later:
-            assert actions(await later.exercises.hand_in("ann", "ann", "")) == [2, 0]
+            assert actions(await hand_ins.make(later.exercises, "ann", "ann", "")) == [2, 0]
             assert later.card() == ("passed", 3) and not later.row().is_passed
             assert (await later.checked()).is_passed
 
@@ -125,7 +126,7 @@ def test_false_claims_neither_replace_a_checked_result_nor_fill_the_disk(tmp_pat
             for seed in range(10, 20):
                 await room.report(begun[0].model_copy(update={"seed": seed}), solved[1])
             assert room.row().met == ("one",)
-            assert sorted(actions(await room.exercises.hand_in("ann", "ann", ""))) == [0, 0, 0, 0, 1]
+            assert sorted(actions(await hand_ins.make(room.exercises, "ann", "ann", ""))) == [0, 0, 0, 0, 1]
             assert len(list(tmp_path.rglob("earlier-*.json"))) == 4
 
     asyncio.run(work())
@@ -138,9 +139,9 @@ def test_a_damaged_file_of_the_best_attempt_is_read_from_its_copy_or_named(tmp_p
             await room.report(*played()[0])
             path = next(tmp_path.rglob("earlier-*.json"))
             path.write_text("{")
-            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2, 0]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", "")) == [2, 0]
             path.with_suffix(".json.copy").unlink()
-            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [0]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", "")) == [0]
             assert path.name in caplog.text and room.card() == ("working", 0)
 
     asyncio.run(work())
@@ -161,9 +162,9 @@ def test_a_hand_in_that_takes_too_long_is_refused_with_a_remedy(tmp_path, monkey
     async def work():
         async with a_class(tmp_path) as room:
             with pytest.raises(ValueError, match=r"200 of this hand-in's attempts.*an Orrery of your own"):
-                await room.exercises.resume("ann", hand_in_of(*[2] * 200))
+                await hand_ins.resume(room.exercises, "ann", hand_in_of(*[2] * 200))
 
-    monkeypatch.setattr("orrery.server.classroom.students.exercise_service.RESUME_S", -1.0)
+    monkeypatch.setattr("orrery.server.classroom.students.hand_ins.RESUME_S", -1.0)
     asyncio.run(work())
 
 
@@ -172,7 +173,7 @@ def test_a_hand_in_without_room_for_all_attempts_has_the_best(tmp_path, monkeypa
         async with a_class(tmp_path) as room:
             await room.report(*played()[2])
             await room.report(*played()[0])
-            assert actions(await room.exercises.hand_in("ann", "ann", "")) == [2]
+            assert actions(await hand_ins.make(room.exercises, "ann", "ann", "")) == [2]
 
     monkeypatch.setattr("orrery.server.classroom.students.kept.MOST_OF_ONE", 1)
     asyncio.run(work())
@@ -187,6 +188,6 @@ def test_a_release_that_replays_an_attempt_differently_keeps_its_points(tmp_path
             branch = await later.exercises.open(KEY, anywhere)
             branch.exercise.note(played()[0][1])
             assert later.card() == ("passed", 3)
-            assert (await later.exercises.hand_in("ann", "ann", "")).attempts[0].met == ("one", "two")
+            assert (await hand_ins.make(later.exercises, "ann", "ann", "")).attempts[0].met == ("one", "two")
 
     asyncio.run(work())

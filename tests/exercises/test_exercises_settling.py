@@ -9,6 +9,7 @@ from class_lab import a_class, anywhere, running, until
 from samples import one_in
 
 from orrery.kernel import SECOND
+from orrery.server.classroom.students import hand_ins
 from orrery.server.classroom.students.class_list import ListedStudent
 from orrery.server.classroom.students.kept import AttemptKey
 from orrery.server.classroom.students.overview import exam_rosters
@@ -48,7 +49,7 @@ async def answer(room, replicas=1, *, in_exam=True):
 
 
 async def graded(room, exam):
-    (exercise,), file = SLOW.exercises.values(), await room.exercises.hand_in("ann", "ann", exam)
+    (exercise,), file = SLOW.exercises.values(), await hand_ins.make(room.exercises, "ann", "ann", exam)
     return max(sum(grade(exercise, each, time.process_time, file.runs_on_s).goals) for each in file.attempts)
 
 

@@ -115,7 +115,8 @@ def test_results_stay_when_the_exams_file_is_changed(room, tmp_path):
     student, other = later.device(student.cookies), later.device()
     exams = later.presenter.ask("class")["exams"]
     shown = {each["title"]["en"]: [row["earned"] for row in each["rows"]] for each in exams}
-    assert shown == {"Mid-term": [], "CKA practice exam": [], "Midterm (earlier file)": [1]} and later.roster == ["Hana"]
+    assert shown == {"Mid-term": [], "CKA practice exam": [], "Midterm (earlier file)": [1]}
+    assert later.roster == ["Hana"]
     assert [len(each.ask("exercises")["exams"]) for each in (student, other)] == [3, 2]
     assert hand_in(room, student, "Hana")["exam"] == "Midterm" and "not open" in later.begin_exam(other, room.exam).text
     assert "open its file" in later.presenter.do("class/exam", exam=room.exam, is_open=True).text

@@ -17,6 +17,7 @@ from orrery.records.student_work import (
 )
 from orrery.run.documents import MAX_LINK, to_code, to_text
 from orrery.server.branches.run_manager import RunManager
+from orrery.server.classroom.students import hand_ins
 from orrery.server.classroom.students.courses import course_view
 from orrery.server.classroom.students.exam_service import ExamService
 from orrery.server.classroom.students.exercise_service import ExerciseService
@@ -100,7 +101,8 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
     @api.post("/exercises/hand-in")
     async def hand_in(asked: HandInRequest, request: Request) -> HandInReply:
         person = person_of(request)
-        made = await service.hand_in(owner_for(person), people.listed_name(person) or asked.name, asked.exam)
+        name = people.listed_name(person) or asked.name
+        made = await hand_ins.make(service, owner_for(person), name, asked.exam)
         made = made.model_copy(update={"student_id": person.student_id})
         people.join(person, asked.name)
         text, code = await asyncio.to_thread(lambda: (to_text(made), to_code(made)))
@@ -112,7 +114,7 @@ def add(api: APIRouter, manager: RunManager, service: ExerciseService, people: P
         people.check_code(person)
         read = await read_in_thread(read_hand_in, asked.text)
         try:
-            await service.resume(owner_for(person), read)
+            await hand_ins.resume(service, owner_for(person), read)
         finally:
             if service.attempts.of(owner_for(person)):
                 people.enrol(person)

@@ -10,7 +10,6 @@ import { backend } from '../../backends/current';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
-import { placeAfter, width } from './cells';
 import { CloseNotice } from './closeNotice';
 import type { Wanted } from './downloads/fetching';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
@@ -19,24 +18,22 @@ import { type KeyAction, keysOf } from './keys';
 import { Paging } from './paging.svelte';
 import { partsOf } from './parts';
 import { pointer, stopPointing } from './pointing';
-import { withFoldedRows } from './tables';
+import { Screen } from './screen';
 import { terminalTheme } from './theme';
-import { LEAVE_SCREEN, screenOf } from './wholeScreen';
 
 export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost';
 
 interface Output { type: 'output'; text: string }
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
-interface Screen { type: 'screen'; use: 'page' | 'redraw'; text: string }
-type Frame = Output | Screen | { type: 'carried'; text: string } | { type: 'expanded'; text: string } | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
+interface WholeText { type: 'screen'; use: 'page' | 'redraw'; text: string }
+type Frame = Output | WholeText | { type: 'carried'; text: string } | { type: 'expanded'; text: string } | Prompt | Completions | Opened | Saved | { type: 'editor-closed' } | Wanted | { type: 'download-closed' } | { type: 'moved' };
 
 const KEY = 'orrery-terminal';
 const AGAIN_MS = 1500;
 /** The websocket's close code when this person may not use a terminal here. */
 const REFUSED = 1008;
 const MAX_TYPED = 64 << 10;
-const MAX_OFFERS = 80;
 const CARRY_MS = 3000;
 
 export class Shell {
@@ -51,26 +48,23 @@ export class Shell {
   /** The terminal's element. `show` moves it into the view that displays the terminal. */
   readonly element = document.createElement('div');
   private readonly term: Terminal;
+  private readonly screen: Screen;
   private readonly fitter = new FitAddon();
   private readonly editor = new Editor(kept());
   private socket: PageSocket | null = null;
   private closed = false;
   private opened = false;
-  private prompt = '';
-  private drawnRow = 0;
   private typed = '';
   private waiting: string[] = [];
   private completions = 0;
-  private atLineStart = true;
   private keySeen = false;
   private branch = '';
   /** The session has not had a prompt yet. */
   private isNew = true;
-  private isRedrawing = false;
   /** The session's state before an undo, for the session in the next branch. */
   private carried = '';
   private onCarried: (() => void) | undefined;
-  private readonly notice = new CloseNotice((text) => this.write(`\r\n\x1b[2m${text}\x1b[0m\r\n`));
+  private readonly notice = new CloseNotice((text) => this.screen.note(text, true));
 
   constructor(readonly number: number) {
     this.element.className = 'xterm-host';
@@ -86,6 +80,7 @@ export class Shell {
       cursorBlink: false,
       macOptionIsMeta: true,
     });
+    this.screen = new Screen(this.term, this.editor);
     this.term.loadAddon(this.fitter);
     this.term.registerLinkProvider(pointer(this.term, (name) => /[ /=]$/.test(this.editor.beforeCursor) && this.insert(name, false)));
     this.term.onData((data) => this.feed(data));
@@ -111,7 +106,7 @@ export class Shell {
     if (!this.element.isConnected || this.element.clientWidth === 0) return;
     const drawn = this.kind === 'ready' || this.kind === 'more';
     this.fitter.fit();
-    if (drawn && this.opened) this.redraw();
+    if (drawn && this.opened) this.screen.redraw();
   }
 
   /** Called after theme, language or size have changed. */
@@ -137,7 +132,7 @@ export class Shell {
     } else {
       if (isCommand) this.editor.offer(text);
       else this.editor.insert(text);
-      if (this.kind === 'ready' || this.kind === 'more' || this.kind === 'reading') this.redraw();
+      if (this.kind === 'ready' || this.kind === 'more' || this.kind === 'reading') this.screen.redraw();
     }
     if (this.opened && !settings.phone) this.focus();
   }
@@ -165,7 +160,7 @@ export class Shell {
     if (!this.opened || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
     this.forget();
     this.notice.clear();
-    if (this.carried) this.write(`\r\n\x1b[2m${t('terminal.undone')}\x1b[0m\r\n`);
+    if (this.carried) this.screen.note(t('terminal.undone'), true);
     else this.announceMove();
     this.socket?.close();
     this.connect();
@@ -209,7 +204,7 @@ export class Shell {
   }
 
   private take(frame: Frame): void {
-    if (frame.type === 'output') this.write(withFoldedRows(frame.text, this.term.cols, this.atLineStart));
+    if (frame.type === 'output') this.screen.output(frame.text);
     else if (frame.type === 'prompt') this.ask(frame);
     else if (frame.type === 'screen') this.fill(frame);
     else if (frame.type === 'expanded') this.editor.history.splice(-1, 1, frame.text);
@@ -231,10 +226,9 @@ export class Shell {
     this.onCarried?.();
   }
 
-  private fill({ use, text }: Screen): void {
-    if (use === 'page') return (this.paging ??= new Paging(() => this.quitPager())).add(text);
-    this.write(screenOf(text, this.term.rows, this.term.cols, !this.isRedrawing));
-    this.isRedrawing = true;
+  private fill({ use, text }: WholeText): void {
+    if (use === 'page') (this.paging ??= new Paging(() => this.quitPager())).add(text);
+    else this.screen.fill(text);
   }
 
   /** A command that still writes to the pager ends with it. */
@@ -242,11 +236,6 @@ export class Shell {
     if (this.kind === 'busy') this.interrupt();
     this.paging = null;
     void tick().then(() => settings.phone || this.focus());
-  }
-
-  private stopRedrawing(): void {
-    if (this.isRedrawing) this.write(LEAVE_SCREEN);
-    [this.atLineStart, this.isRedrawing] = [this.atLineStart || this.isRedrawing, false];
   }
 
   private edit(file: Opened): void {
@@ -266,7 +255,7 @@ export class Shell {
   answer(wanted: Wanted, status: number, text: string, note: string): void {
     if (this.wanted !== wanted) return;
     this.stopAsking();
-    this.write(`${this.atLineStart ? '' : '\r\n'}\x1b[2m${note}\x1b[0m\r\n`);
+    this.screen.note(note);
     for (const frame of [...partsOf(text), { type: 'download', id: wanted.id, status }]) this.send(frame);
   }
 
@@ -277,12 +266,12 @@ export class Shell {
 
   /** Says that a new session has begun: once until the next command. */
   private announceMove(): void {
-    if (!this.moved) this.write(`\r\n\x1b[2m${t('terminal.moved')}\x1b[0m\r\n`);
+    if (!this.moved) this.screen.note(t('terminal.moved'), true);
     this.moved = true;
   }
 
   private forget(): void {
-    this.stopRedrawing();
+    this.screen.stopFilling();
     this.paging = null;
     this.wanted = null;
     this.editing?.cutOff();
@@ -300,13 +289,10 @@ export class Shell {
     [this.kind, this.isNew] = [kind, false];
     this.notice.clear();
     if (kind === 'busy') return;
-    this.stopRedrawing();
+    this.screen.stopFilling();
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;
-    if (!this.atLineStart && kind !== 'reading') this.write('\r\n');
-    this.prompt = text;
-    this.drawnRow = 0;
-    this.redraw();
+    this.screen.ask(text, kind === 'reading');
     this.next();
   }
 
@@ -315,7 +301,7 @@ export class Shell {
     const line = this.waiting.shift();
     if (line !== undefined) {
       this.editor.set(line);
-      this.redraw();
+      this.screen.redraw();
       this.submit();
       return;
     }
@@ -363,7 +349,7 @@ export class Shell {
       }
       if (key.kind === 'text') {
         this.editor.insert(key.text);
-        this.redraw();
+        this.screen.redraw();
       } else this.perform(key.what);
     }
   }
@@ -375,30 +361,25 @@ export class Shell {
       return this.submit();
     }
     if (what === 'tab') return this.askForCompletions();
-    if (what === 'clear') {
-      this.term.clear();
-      this.term.write('\x1b[H\x1b[2J');
-      this.drawnRow = 0;
-      return this.redraw();
-    }
+    if (what === 'clear') return this.screen.clear();
     if (what === 'end-of-input') {
       if (editor.text !== '') editor.execute('delete');
       else {
-        this.write('\r\n');
+        this.screen.write('\r\n');
         this.kind = 'busy';
         return this.send({ type: 'end' });
       }
     } else editor.execute(what);
-    this.redraw();
+    this.screen.redraw();
   }
 
   private submit(): void {
     const begins = this.kind === 'ready';
     this.editor.execute('end');
-    this.redraw();
+    this.screen.redraw();
     const text = this.editor.take();
     keepValue(KEY, this.editor.history);
-    this.write('\r\n');
+    this.screen.write('\r\n');
     this.kind = 'busy';
     if (begins && !store.live && text.trim() !== '') void this.branchFor([text, ...this.waiting]);
     else this.send({ type: 'line', text, columns: this.term.cols, language: settings.language });
@@ -407,15 +388,15 @@ export class Shell {
   /** Commands that are entered in the past create a branch and run there. */
   private async branchFor(lines: string[]): Promise<void> {
     this.waiting = [];
-    this.write(`\x1b[2m${t('terminal.branching')}\x1b[0m\r\n`);
+    this.screen.note(t('terminal.branching'));
     try {
       const made = await inThePresent(async (run) => run.branch);
       if (made !== currentBranch.id) throw new Error(t('terminal.elsewhere'));
       this.follow();
       this.queue(lines);
     } catch (error) {
-      this.write(`${error instanceof Error && error.message ? error.message : t('app.failed')}\r\n`);
-      if (this.branch === currentBranch.id) this.ask({ type: 'prompt', kind: 'ready', text: this.prompt });
+      this.screen.write(`${error instanceof Error && error.message ? error.message : t('app.failed')}\r\n`);
+      if (this.branch === currentBranch.id) this.ask({ type: 'prompt', kind: 'ready', text: this.screen.prompt });
     }
   }
 
@@ -431,10 +412,10 @@ export class Shell {
     if (this.kind === 'ready' || this.kind === 'more') {
       this.editor.search = null;
       this.editor.execute('end');
-      this.redraw();
+      this.screen.redraw();
     }
-    this.stopRedrawing();
-    this.write('^C\r\n');
+    this.screen.stopFilling();
+    this.screen.write('^C\r\n');
     this.editor.reset();
     this.kind = 'busy';
     this.send({ type: 'interrupt' });
@@ -452,60 +433,14 @@ export class Shell {
     if (id !== this.completions || this.kind !== 'ready') return;
     const typed = this.editor.beforeCursor.slice(begin);
     const { text, show } = completionOf(typed, items);
-    if (show) {
-      this.editor.execute('end');
-      this.redraw();
-      this.write(`\r\n${this.columns(items.slice(0, MAX_OFFERS))}${items.length > MAX_OFFERS ? '…\r\n' : ''}`);
-      this.drawnRow = 0;
-    } else this.editor.replaceFrom(begin, text);
-    this.redraw();
-  }
-
-  private columns(items: readonly string[]): string {
-    const names = items.map((item) => item.replace(/(.)\/$/, '$1/').split('/').slice(item.endsWith('/') ? -2 : -1).join('/'));
-    const wide = Math.max(...names.map(width)) + 2;
-    const each = Math.max(1, Math.floor(this.term.cols / wide));
-    let text = '';
-    names.forEach((name, i) => {
-      const last = i % each === each - 1 || i === names.length - 1;
-      text += last ? `${name}\r\n` : name + ' '.repeat(wide - width(name));
-    });
-    return text;
-  }
-
-  // -- drawing
-
-  private write(text: string): void {
-    this.term.write(text);
-    const visible = text.replace(/\x1b\[[0-9;]*[A-Za-z]/g, ''); // eslint-disable-line no-control-regex
-    if (visible !== '') this.atLineStart = /[\r\n]$/.test(visible);
-  }
-
-  /** Redraws prompt and line, from the row where the prompt begins. */
-  private redraw(): void {
-    const { editor, term } = this;
-    const found = editor.search;
-    const prompt = found ? `(reverse-i-search)\`${found.query}': ` : this.prompt;
-    const up = this.drawnRow > 0 ? `\x1b[${this.drawnRow}A` : '';
-    const text = editor.text;
-    const end = placeAfter(prompt + text, term.cols);
-    const cursor = placeAfter(prompt + editor.beforeCursor, term.cols);
-    const edge = end.column === 0 && end.row > 0 ? '\r\n' : '';
-    const back = end.row > cursor.row ? `\x1b[${end.row - cursor.row}A` : '';
-    const across = cursor.column > 0 ? `\x1b[${cursor.column}C` : '';
-    term.write(`${up}\r\x1b[J${found ? prompt : coloured(prompt)}${text}${edge}${back}\r${across}`);
-    this.drawnRow = cursor.row;
-    this.atLineStart = true;
+    if (show) this.screen.list(items);
+    else this.editor.replaceFrom(begin, text);
+    this.screen.redraw();
   }
 }
 
 /** The input for keys that were pressed while a command was running, to be handled at the next prompt. */
 const BACK: Partial<Record<KeyAction, string>> = { enter: '\r', tab: '', backspace: '\x7f', 'end-of-input': '\x04' };
-
-function coloured(prompt: string): string {
-  const match = /^(\w+@[^:]+):(.*)(# )$/.exec(prompt);
-  return match ? `\x1b[1;32m${match[1]}\x1b[0m:\x1b[1;34m${match[2]}\x1b[0m${match[3]}` : prompt;
-}
 
 function kept(): string[] {
   const found = keptValue(KEY);

@@ -8,7 +8,7 @@
   import type { ExerciseRecord, Graph } from '../../wire';
   import ApplicationsView from '../applications/ApplicationsView.svelte';
   import OverviewView from '../overview/OverviewView.svelte';
-  import { type Names, withDetails } from './details';
+  import { type Named, withDetails } from './details';
   import { nodesGraph } from './nodes';
 
   type Picture = NonNullable<ExerciseRecord['show']>;
@@ -20,7 +20,7 @@
   /** The student's choice lasts until the task suits another picture. */
   let shown = $derived(suited);
   const details = $derived(store.table('details').get('details'));
-  const names = $derived<Names>(new Map([...[...store.table('app').values()].map((each) => [each.address, each] as const), ...[...store.table('pod').values()].map((pod) => [`pod:${pod.uid}`, pod] as const)]));
+  const names = $derived(new Map<string, Named>([...[...store.table('app').values()].map((each) => [each.address, each] as const), ...[...store.table('pod').values()].map((pod) => [`pod:${pod.uid}`, pod] as const)]));
   const isSideBySide = $derived(settings.upright && shown === 'applications');
   const decorate = (graph: Graph) => withDetails(graph, names, details, isSideBySide);
   const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);

@@ -5,8 +5,9 @@ import { localize, t } from '../../text/index.svelte';
 import type { Border, Box, DetailsRecord, Graph } from '../../wire';
 import { shortened } from '../applications/boxes';
 
+export interface Named { name: string; namespace: string }
 /** By their addresses. */
-export type Names = ReadonlyMap<string, { name: string; namespace: string }>;
+type Names = ReadonlyMap<string, Named>;
 
 const LONGEST_NAME = 32;
 const typed = (text: string) => line(text, { mono: true });

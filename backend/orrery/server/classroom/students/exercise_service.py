@@ -13,7 +13,6 @@ from orrery.kernel.localized import error_message
 from orrery.records.chapters import StepRequest
 from orrery.records.exercises import Aid
 from orrery.run.documents import RunDocument
-from orrery.runner.damage import joined
 from orrery.runner.refusals import NO_HELP_IN_EXAM, cannot_answer
 from orrery.runner.run_folder import RunFolder
 from orrery.server.branches.branch import Branch, BranchOrigin
@@ -25,9 +24,9 @@ from orrery.server.classroom.students.attempt_branches import AttemptBranches, s
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.server.classroom.students.exam_files import ExamFiles
 from orrery.server.classroom.students.exams import ExamClocks
-from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts, attempts_to_hand_in
+from orrery.server.classroom.students.kept import AttemptKey, KeptAttempt, KeptAttempts
 from orrery.server.classroom.students.prepared import VARIANTS, PreparedCluster, PreparedClusters
-from orrery.teaching.exercises.hand_in import HandedAttempt, HandIn
+from orrery.teaching.exercises.hand_in import HandedAttempt
 from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 from orrery.teaching.exercises.variants import seed_unlike
 from orrery.teaching.lessons.format import Exercise, Lesson, in_both
@@ -35,7 +34,6 @@ from orrery.teaching.lessons.library import exam_names
 
 TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
-RESUME_S = 900.0  # for one hand-in of a member of a class
 NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
 SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
 IN_A_BROWSER = localized(
@@ -234,30 +232,7 @@ class ExerciseService:
         except (OSError, ValueError) as error:
             raise NotReady(error_message(error)) from None
 
-    # -- hand-ins
-
-    async def hand_in(self, student: str, name: str, exam: str) -> HandIn:
-        async with self.turn(student):
-            catalogue = await self.catalogue()
-            chapters = () if exam else catalogue.chapters
-            own = [each for each in self.attempts.of(student) if each.key.exam == exam]
-            own = [each for each in own if each.key.exercise not in chapters]
-            if not own:
-                raise ValueError(localized(
-                    "there is nothing to hand in: begin an exercise first",
-                    "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
-                ))
-            self.check_saved(own)
-            ended = [each for each in own if exam or self.branches.is_stopped(each)]
-            attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
-            if not exam:
-                return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
-            sitting = self.clocks.sitting(student, exam)
-            title = in_both(catalogue.as_taken(exam, (each.key.exercise for each in own)).title)
-            return HandIn(
-                orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
-                runs_on_s=sitting.runs_on_s, attempts=attempts,
-            )
+    # -- details
 
     def check_saved(self, attempts: Iterable[KeptAttempt]) -> None:
         for branch in filter(None, map(self.branches.branch_of, attempts)):
@@ -266,34 +241,6 @@ class ExerciseService:
                     "your last actions are not saved yet: {problem}",
                     "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.status.problem,
                 ))
-
-    async def resume(self, student: str, hand_in: HandIn) -> None:
-        """Replaces the student's attempts by those of a hand-in. One that fails does not stop the others."""
-        catalogue, problems, end_s = await self.catalogue(), [], time.monotonic() + RESUME_S
-        for handed in hand_in.attempts:
-            key = AttemptKey(student, handed.exercise)
-            try:
-                if student and time.monotonic() > end_s:
-                    raise ValueError(localized(
-                        "replaying '{name}' would take too long here: open the hand-in in an Orrery of your own",
-                        "여기서는 {name} 실습을 재현하는 데 너무 오래 걸립니다. 직접 실행한 Orrery에서 여세요.",
-                        name=handed.exercise,
-                    ))
-                async with self.turn(student):
-                    exercise = catalogue.exercise(handed.exercise)
-                    self.attempts.check_room(key)
-                    run = await self.prepared.resumed(exercise, handed, _help_of(self.attempts.get(key)))
-                    run.close()
-                    await self.store(key, exercise, _in_real_time(run.copy()).write, run.progress, is_resumed=True)
-            except ValueError as error:
-                problems.append(error_message(error))
-        if problems:
-            raise ValueError(joined(localized(
-                "{count} of this hand-in's attempts could not be continued",
-                "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
-            ), *problems[:3]))
-
-    # -- details
 
     async def store(
         self, key: AttemptKey, exercise: Exercise, write: Callable[[RunFolder], object], progress: AttemptProgress, *,
@@ -344,7 +291,7 @@ class ExerciseService:
             seed = seed_unlike(exercise, [seed])
         prepared, run = await self.prepared.take(exercise, seed)
         self._make_room(key.student, earlier, check_place)
-        taken = TakenHelp(earlier=_help_of(earlier).count) if varies else None
+        taken = TakenHelp(earlier=help_of(earlier).count) if varies else None
         return await self._replace(key, _name_of(exercise), run.copy(), earlier, prepared, taken, is_resumed=False)
 
     def _first_seed(self, key: AttemptKey, exercise: Exercise) -> int | None:
@@ -365,7 +312,7 @@ class ExerciseService:
     ) -> Branch:
         """Makes a copy of a run the student's attempt. The earlier attempt stays if the new branch fails."""
         branch = self.branches.make(
-            key.student, name, _in_real_time(copy), taken or _help_of(earlier), self.ends_s(key),
+            key.student, name, in_real_time(copy), taken or help_of(earlier), self.ends_s(key),
             is_replacement=self.branches.branch_of(earlier) is not None,
         )
         try:
@@ -442,11 +389,11 @@ def _name_of(exercise: Exercise) -> str:
     return exercise.id if "${{" in title.en + title.ko else " / ".join(dict.fromkeys((title.ko, title.en)))[:80]
 
 
-def _help_of(attempt: KeptAttempt | None) -> TakenHelp:
+def help_of(attempt: KeptAttempt | None) -> TakenHelp:
     return attempt.progress.help if attempt is not None else TakenHelp()
 
 
-def _in_real_time(copy: RunCopy) -> RunCopy:
+def in_real_time(copy: RunCopy) -> RunCopy:
     def write(folder: RunFolder) -> None:
         copy.write(folder)
         if (position := folder.position()) is not None:

@@ -1,0 +1,65 @@
+"""Makes a hand-in of a student's attempts, and continues the attempts of one."""
+
+import asyncio
+import time
+
+from orrery.kernel import localized
+from orrery.kernel.localized import error_message
+from orrery.runner.damage import joined
+from orrery.server.classroom.students.exercise_service import ExerciseService, help_of, in_real_time
+from orrery.server.classroom.students.kept import AttemptKey, attempts_to_hand_in
+from orrery.teaching.exercises.hand_in import HandIn
+from orrery.teaching.lessons.format import in_both
+
+RESUME_S = 900.0  # for one hand-in of a member of a class
+
+
+async def make(service: ExerciseService, student: str, name: str, exam: str) -> HandIn:
+    async with service.turn(student):
+        catalogue = await service.catalogue()
+        chapters = () if exam else catalogue.chapters
+        own = [each for each in service.attempts.of(student) if each.key.exam == exam]
+        own = [each for each in own if each.key.exercise not in chapters]
+        if not own:
+            raise ValueError(localized(
+                "there is nothing to hand in: begin an exercise first",
+                "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
+            ))
+        service.check_saved(own)
+        ended = [each for each in own if exam or service.branches.is_stopped(each)]
+        attempts = await asyncio.to_thread(attempts_to_hand_in, own, ended)
+        if not exam:
+            return HandIn(orrery="hand-in/1", name=name, attempts=attempts)
+        sitting = service.clocks.sitting(student, exam)
+        title = in_both(catalogue.as_taken(exam, (each.key.exercise for each in own)).title)
+        return HandIn(
+            orrery="hand-in/1", name=name, exam=title.en or exam, sitting=sitting.number,
+            runs_on_s=sitting.runs_on_s, attempts=attempts,
+        )
+
+
+async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> None:
+    """Replaces the student's attempts by those of a hand-in. One that fails does not stop the others."""
+    catalogue, problems, end_s = await service.catalogue(), [], time.monotonic() + RESUME_S
+    for handed in hand_in.attempts:
+        key = AttemptKey(student, handed.exercise)
+        try:
+            if student and time.monotonic() > end_s:
+                raise ValueError(localized(
+                    "replaying '{name}' would take too long here: open the hand-in in an Orrery of your own",
+                    "여기서는 {name} 실습을 재현하는 데 너무 오래 걸립니다. 직접 실행한 Orrery에서 여세요.",
+                    name=handed.exercise,
+                ))
+            async with service.turn(student):
+                exercise = catalogue.exercise(handed.exercise)
+                service.attempts.check_room(key)
+                run = await service.prepared.resumed(exercise, handed, help_of(service.attempts.get(key)))
+                run.close()
+                await service.store(key, exercise, in_real_time(run.copy()).write, run.progress, is_resumed=True)
+        except ValueError as error:
+            problems.append(error_message(error))
+    if problems:
+        raise ValueError(joined(localized(
+            "{count} of this hand-in's attempts could not be continued",
+            "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
+        ), *problems[:3]))
