@@ -111,3 +111,13 @@ def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_thr
     stage.expect(lambda: page.locator(".xterm-rows").inner_text().count("kept on worker-1 in /etc") == 2)
     page.keyboard.press("Control+c")
     stage.expect(lambda: "gone back" in page.locator(".xterm-rows").inner_text())
+
+
+@pytest.mark.long
+def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
+    stage.page.goto(f"{stage.server.address}/?lang=en#/study/raft")
+    stage.part("lesson-notes").wait_for(timeout=120_000)
+    stage.page.goto(f"{stage.server.address}/#/course")
+    stage.part("after-exercises").click()
+    stage.expect(lambda: "Make this Pod run" in stage.shown("exercises-view"))
+    assert "Level 2" not in stage.shown("exercises-view") and stage.part("lesson-notes").count() == 0

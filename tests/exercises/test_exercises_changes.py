@@ -13,12 +13,14 @@ def test_only_commands_that_have_changed_something_are_kept():
     terminal, app = TerminalClient(run.simulation, page=True), run.attempt.observer.saved["app"]
     changes = [
         f"kubectl label deployment {app} a=b", "echo a > /opt/note", "ssh worker-1 systemctl restart kubelet; false",
-        "mv /opt/note /opt/other", "kubectl create namespace a",
+        "mv /opt/note /opt/other", "kubectl create namespace a", "V=restart; systemctl --quiet $V kubelet",
     ]
     others = [
         f"kubectl scale deployment {app} --replicas=0", "kubectl create cm a --dry-run=server", "kubectl delete pod no",
         "kubctl get pods", "systemctl restart nothing", "rm /opt/nothing", "alias g=ls; X=1; cd /etc", "man ls",
         "sed -i s/absent/x/ /etc/hosts", "systemctl status kubelet", "echo a > /dev/null",
+        "systemctl --no-pager status kubelet", "alias; systemctl is-active kubelet", "S=status; systemctl $S kubelet",
+        "systemctl", "ip -br addr", "iptables -t nat -L", "kubeadm --help", "sysctl net.ipv4.ip_forward",
     ]
     for line in (*others, *changes, *others):
         terminal.run(line)

@@ -39,7 +39,7 @@ class ChapterStepRecord(Model):
     hints: tuple[Words, ...]    # those that were given
     has_hint: bool
     next_hint_solves: bool
-    may_be_stuck: bool          # the student has tried something
+    may_be_stuck: bool          # the student has taken a hint, or tried several commands
     solution: tuple[str, ...]   # once it was given
     remark: Words | None        # answers a mistake
     then: Words | None

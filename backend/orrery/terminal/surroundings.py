@@ -71,14 +71,14 @@ class TypedInput(LineInput):
 class _HostTools(Toolbox):
     """``on_host`` runs a program as a task of the host's shell process."""
 
-    on_host: Callable[[Shell, Io, str, Callable[[Process], Awaitable[int]]], Awaitable[int]] | None = None
+    on_host: Callable[[Shell, Io, list[str], Callable[[Process], Awaitable[int]]], Awaitable[int]] | None = None
 
     async def run(self, shell: Shell, words: list[str], io: Io, *, last: bool) -> int:
         run, name = partial(super().run, shell, words, io, last=last), words[0]
         is_inside = name in shell.functions or (name in BUILTINS and name != "sleep")
         if self.on_host is None or is_inside or name.rpartition("/")[2] in shell.context.commands:
             return await run()
-        return await self.on_host(shell, io, name, lambda process: run())
+        return await self.on_host(shell, io, words, lambda process: run())
 
 
 class HostSurroundings:
@@ -145,8 +145,9 @@ class HostSurroundings:
         command = self._state.commands.get(name)
         return self._services.config.client.name if command and command.on_client else shell.context.hostname
 
-    async def _on_host(self, shell: Shell, io: Io, name: str, work: Callable[[Process], Awaitable[int]]) -> int:
+    async def _on_host(self, shell: Shell, io: Io, words: list[str], work: Callable[[Process], Awaitable[int]]) -> int:
         """Runs a program as a task of its process. If the shell's host is gone, so is the rest of the line."""
+        name = words[0]
         kernel, host = self._services.kernel, self.host_of(shell, name)
         await shell.settle()
         try:
@@ -180,7 +181,7 @@ class HostSurroundings:
         if task.error is not None:
             raise task.error
         if self.command is not None and (task.result == 0 or not process.host.up):
-            self.command.note_success(name.rpartition("/")[2])
+            self.command.note_success(" ".join((name.rpartition("/")[2], *words[1:])))
         if task.result is None and not process.host.up:
             io.err(f"Connection to {host} closed by remote host.\n")
             raise Abort(KILLED)
@@ -217,7 +218,7 @@ class HostSurroundings:
                 io.err(f"{error}\n" if isinstance(error, InputError) else f"{name}: {error}\n")
                 return 2 if isinstance(error, UsageError) else 1
 
-        code = await self._on_host(shell, io, name, work)
+        code = await self._on_host(shell, io, [name, *words[1:]], work)
         if failures:
             raise failures[0]
         return code
@@ -242,7 +243,7 @@ class HostSurroundings:
                 raise UsageError(f"connect to host {name} port 22: Connection timed out") from None
             return 0
 
-        if code := await self._on_host(shell, io, "ssh", connect):
+        if code := await self._on_host(shell, io, ["ssh"], connect):
             return code
         there = shell.within(self.enter(host))
         command = ["-c", " ".join(options.rest[1:])] if options.rest[1:] else []

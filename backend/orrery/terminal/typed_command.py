@@ -9,15 +9,15 @@ MOST_FILES = 100  # a command that writes more counts as a change
 
 
 class TypedCommand:
-    """`status`: None while it runs. `is_of_person`: it was typed in a page. `succeeded`: the programs that have ended
-    with 0. `on_change` is called when one of them, or the command, has ended. `must_finish`: its session is not closed
-    for lack of an observer."""
+    """`status`: None while it runs. `is_of_person`: it was typed in a page. `succeeded`: the last program that has
+    ended with 0, with its arguments. `on_change` is called when a program has ended so, and when the command has ended.
+    `must_finish`: its session is not closed for lack of an observer."""
 
     def __init__(self, session: int, line: str, *, is_of_person: bool) -> None:
         self.session, self.line, self.is_of_person = session, line, is_of_person
         self.must_finish = False
         self.status: int | None = None
-        self.succeeded: dict[str, None] = {}
+        self.succeeded = ""
         self.on_change: list[Callable[[], object]] = []
         self._output: list[str] = []
         self._size = 0
@@ -45,9 +45,8 @@ class TypedCommand:
             self._before[files.host.name, path] = (files, _state_of(files, path))
 
     def note_success(self, program: str) -> None:
-        if program not in self.succeeded and len(self.succeeded) < MOST_FILES:
-            self.succeeded[program] = None
-            self._tell()
+        self.succeeded = program
+        self._tell()
 
     def end(self, status: int) -> None:
         self.status = status

@@ -27,6 +27,13 @@ describe('a timeline', () => {
     expect([99, 100, 199, 200, 299, 300].map((t) => state(timeline, t))).toEqual([null, 'running', 'running', 'crashed', 'crashed', null]);
   });
 
+  it('keeps the instant of a change that a batch lists after a later one', () => {
+    const timeline = new Timeline();
+    timeline.load(snapshot(100, [component('x')]), false);
+    timeline.extend(batch(300, [{ t_ns: 300, id: 'y', record: component('y') }, { t_ns: 200, id: 'x', record: component('x', 'crashed') }]));
+    expect(state(timeline, 200)).toBe('crashed');
+  });
+
   it('tells a cursor which records differ, forward and backward', () => {
     const timeline = new Timeline();
     timeline.load(snapshot(0, [component('x'), component('y')]), false);

@@ -73,7 +73,7 @@ export class Timeline {
   }
 
   extend(batch: Batch): void {
-    for (const change of batch.changes) this.change(change);
+    for (const change of [...batch.changes].sort((a, b) => a.t_ns - b.t_ns)) this.change(change);
     for (const message of batch.messages) this.messages.add(message);
     for (const outcome of batch.outcomes) this.messages.settle(outcome);
     for (const mark of batch.marks) this.mark(mark);

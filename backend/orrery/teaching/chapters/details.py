@@ -1,4 +1,4 @@
-"""What the picture of a chapter says besides the state of each Pod. It only reads the run."""
+"""What the picture of a task says besides the state of each Pod. It only reads the run."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from itertools import islice
@@ -123,7 +123,7 @@ def _configuration(sources: list[Stored], pods: list[Stored]) -> Iterator[Relate
 def _free_disks(volumes: list[Stored]) -> Iterator[RelatedObject]:
     for each, spec in ((each, each.document["spec"]) for each in volumes if "claimRef" not in each.document["spec"]):
         size, modes = dig(spec, "capacity", "storage", default=""), ",".join(spec.get("accessModes", ()))
-        yield _related(each, [size, modes, spec.get("storageClassName", "")], [])
+        yield _related(each, [f"{size} {modes}", f"StorageClass {spec.get('storageClassName') or '-'}"], [])
 
 
 def _access(accounts: list[Stored], bindings: list[Stored], roles: list[Stored]) -> Iterator[RelatedObject]:

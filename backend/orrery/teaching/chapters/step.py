@@ -15,6 +15,7 @@ from orrery.teaching.lessons.observations import Observer
 from orrery.terminal.typed_command import TypedCommand
 
 KEPT_COMMANDS = 20
+TRIES = 4  # commands, after which the student is offered to begin the step again
 _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 
 
@@ -78,7 +79,7 @@ class StepProgress:
             found=self._filled(step.found) if self.state == "working" and step.found else None,
             hints=tuple(map(self._filled, step.hints[: self.hints])), has_hint=self.has_hint,
             next_hint_solves=self.hints >= len(step.hints),
-            may_be_stuck=self.state == "working" and bool(self.hints or self.commands),
+            may_be_stuck=self.state == "working" and (bool(self.hints) or len(self.commands) >= TRIES),
             solution=self._lines(step.solution) if self.hints > len(step.hints) else (), remark=self._remark(),
             then=self._filled(step.then) if self.state == "done" and step.then else None,
         )

@@ -21,7 +21,25 @@ _OF_EXEC = {
         "The container has no file `{word}`.", "컨테이너에 `{word}` 파일이 없습니다.", word="{word}"
     ),
 }
+_OF_LINE = {
+    r"^(docker|podman)\b": localized(
+        "This course does not use `{word}`. In Kubernetes you start containers with kubectl.",
+        "이 코스에서는 `{word}` 명령을 쓰지 않습니다. 쿠버네티스에서는 kubectl로 컨테이너를 시작합니다.", word="{word}",
+    ),
+    r"\bcreate +(?:po|pods?)\b": localized(
+        "`kubectl create` cannot make a Pod from options, and did nothing. For a Pod, the verb is `run`.",
+        "`kubectl create`로는 옵션만으로 Pod를 만들 수 없어서 실행되지 않았습니다. Pod에는 `run` 동사를 씁니다.",
+    ),
+    r"^(?:(?! -- ).)* -([a-z][a-z-]{3,})=": localized(
+        "Long options begin with two dashes, so this did nothing. Write `--{word}`.",
+        "긴 옵션은 대시 두 개로 시작해야 해서 실행되지 않았습니다. `--{word}`처럼 쓰세요.", word="{word}",
+    ),
+}
 _ANSWERS = {
+    r"lowercase RFC 1123|DNS-1035 label": localized(
+        "Nothing was created: a name may have only small letters, digits and dashes.",
+        "만들어지지 않았습니다. 이름에는 영문 소문자, 숫자, 대시만 쓸 수 있습니다.",
+    ),
     r"(\S+): (?:command )?not found": localized(
         "The shell has no program `{word}`. Check its spelling.",
         "셸에 `{word}` 프로그램이 없습니다. 철자를 확인하세요.", word="{word}",
@@ -32,8 +50,8 @@ _ANSWERS = {
         word="{word}",
     ),
     r"unknown (?:shorthand )?flag: (?:'.' in )?(\S+)": localized(
-        "This command has no option `{word}`, and did nothing. Long options begin with two dashes.",
-        "이 명령에는 `{word}` 옵션이 없어서 실행되지 않았습니다. 긴 옵션은 대시 두 개로 시작합니다.", word="{word}",
+        "This command has no option `{word}`, and did nothing. Check its spelling.",
+        "이 명령에는 `{word}` 옵션이 없어서 실행되지 않았습니다. 철자를 확인하세요.", word="{word}",
     ),
     r'resource type ""': localized(
         "kubectl found an empty word in the list of kinds. Write no space after the comma.",
@@ -88,7 +106,7 @@ _ANSWERS = {
         "The cluster knows no field `{word}`, and refused the change. Check its spelling and its indentation.",
         "클러스터가 `{word}` 필드를 알지 못해 변경을 거부했습니다. 철자와 들여쓰기를 확인하세요.", word="{word}",
     ),
-    r"no name was specified|name may not be empty|expected '(?:logs|exec)|must be spec|needs an arg": localized(
+    r"no name was spec|name may not be empty|NAME is req|expected '(?:logs|exec)|must be spec|needs an arg": localized(
         "A part of this command is missing, so it did nothing. Add the name or the value, and run it again.",
         "명령의 일부가 빠져서 실행되지 않았습니다. 이름이나 값을 채워 다시 실행하세요.",
     ),
@@ -105,6 +123,9 @@ def answer_to(line: str, status: int | None, output: str) -> Words | None:
         return None
     if gap := GAP.search(line):
         return _with_word(_LEFT_GAP, gap[1])
+    for pattern, answer in _OF_LINE.items():
+        if found := re.search(pattern, line.strip()[:2000]):
+            return _with_word(answer, next(iter(found.groups()), ""))
     is_exec = "exec" in line.split()
     if is_exec and "--" not in line.split():
         return words(_NO_DASHES)

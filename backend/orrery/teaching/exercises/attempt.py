@@ -8,10 +8,21 @@ from orrery.kernel import MINUTE, SECOND
 from orrery.machinery.cel import CelError
 from orrery.machinery.resources import PODS
 from orrery.records.base import Words
-from orrery.records.exercises import Aid, Debrief, ExerciseRecord, GoalView, RepairStep, RuleView, Setback, WorkedPart
+from orrery.records.exercises import (
+    Aid,
+    Debrief,
+    ExerciseRecord,
+    GoalView,
+    PodDetail,
+    RepairStep,
+    RuleView,
+    Setback,
+    WorkedPart,
+)
 from orrery.records.stories import StoryLine
 from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
+from orrery.teaching.chapters.details import details_of
 from orrery.teaching.exercises.goals import GoalProgress, TrialOutcome
 from orrery.teaching.exercises.performing import Performer
 from orrery.teaching.exercises.student_actions import StudentActions
@@ -66,6 +77,8 @@ class ExerciseAttempt:
         self._tried_ns: dict[str, int] = {}
         run.projections.objects.watch(self._on_object)
         self._tick()
+        if self.details:
+            self._show_details()
 
     @property
     def passed_ns(self) -> int | None:
@@ -98,6 +111,11 @@ class ExerciseAttempt:
         """The aids and shortcuts that are allowed. A copy allows all shortcuts, but only the aids of its attempt."""
         aids = (*self.exercise.allow, *self.aids) if self.passed_at is None else AIDS
         return aids if self.is_open else tuple(dict.fromkeys((*aids, "faults", "repair", "images")))
+
+    @property
+    def details(self) -> tuple[PodDetail, ...]:
+        """What the picture adds."""
+        return ("disks",) if self.exercise.topic == "storage" else ()
 
     @property
     def hints_used(self) -> int:
@@ -182,6 +200,11 @@ class ExerciseAttempt:
     def _on_object(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         if (stored := after or before) is not None and stored.resource is PODS:
             self._pods_changed_ns = event.time_ns
+        if self.details:
+            self._show_details()
+
+    def _show_details(self) -> None:
+        self._run.store.touch(self._run.kernel.now_ns, "details", lambda: details_of(self.performer, self.details))
 
     def due_goal(self) -> Goal | None:
         """A goal that should be tried now: after each action, and after a failure when the Pods have changed."""

@@ -6,9 +6,8 @@ from typing import Any
 
 from orrery.machinery.cel import CelError
 from orrery.records.chapters import StepRequest
-from orrery.records.exercises import ExerciseRecord
+from orrery.records.exercises import ExerciseRecord, PodDetail
 from orrery.run.simulation import Simulation
-from orrery.teaching.chapters.details import details_of
 from orrery.teaching.chapters.step import StepProgress
 from orrery.teaching.exercises.attempt import AIDS, ExerciseAttempt
 from orrery.teaching.lessons.format import Exercise
@@ -22,7 +21,6 @@ class ChapterAttempt(ExerciseAttempt):
         self._steps: list[StepProgress] = []
         super().__init__(run, exercise, saved, ())
         run.terminal.on_command.append(self._on_command)
-        run.projections.objects.watch(lambda event, before, after: self._show_details())
 
     @property
     def current(self) -> StepProgress:
@@ -31,6 +29,10 @@ class ChapterAttempt(ExerciseAttempt):
     @property
     def allowed(self) -> tuple[Any, ...]:
         return (*AIDS, "faults", "repair", "images")
+
+    @property
+    def details(self) -> tuple[PodDetail, ...]:
+        return self.current.details if self._steps else ()
 
     @property
     def settles_ns(self) -> int:
@@ -88,10 +90,6 @@ class ChapterAttempt(ExerciseAttempt):
         super().show()
         self._run.store.touch(self._run.kernel.now_ns, f"chapter-step/{self.current.number}", self.current.record)
         self._show_details()
-
-    def _show_details(self) -> None:
-        now_ns = self._run.kernel.now_ns
-        self._run.store.touch(now_ns, "details", lambda: details_of(self.performer, self.current.details))
 
     def record(self) -> ExerciseRecord:
         place = {"step": self.current.number, "steps": len(self.exercise.steps)}

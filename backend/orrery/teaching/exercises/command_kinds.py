@@ -3,7 +3,7 @@
 import re
 
 # They change a machine otherwise than by writing a file in the shell.
-ACTING_PROGRAMS = frozenset((
+_ACTING_PROGRAMS = frozenset((
     "apt", "apt-get", "apt-mark", "crictl", "ctr", "docker", "dpkg", "etcdctl", "etcdutl", "halt", "ip", "iptables",
     "kill", "killall", "kubeadm", "minikube", "modprobe", "mount", "pkill", "poweroff", "reboot", "scp", "service",
     "shutdown", "swapoff", "swapon", "sysctl", "systemctl", "timedatectl", "umount",
@@ -19,6 +19,15 @@ _READS = re.compile(
     r"|apt-cache|apt +(list|policy|show)|apt-mark +showhold|dpkg +-l"
     r"|etcdctl .*\b(status|health|list|get))(\s.*|['\"]?)", re.DOTALL,
 )
+# Without its options, such a call only shows something.
+_SHOWS = re.compile(
+    r"\S+( (help|version|info|status|show|list|ls|stats)\b.*)?|ip \S+( (show|get|list)\b.*)?"
+    r"|service \S+ status|etcd(ctl|utl) .*\b(hashkv|version)\b.*"
+)
+_ACT_BY_OPTIONS = {
+    **dict.fromkeys(("halt", "poweroff", "reboot", "shutdown", "swapoff"), ""),
+    "iptables": r"(^| )-[ADFINPRX]", "swapon": r"^(-a|/)", "sysctl": r"=|-p|--system",
+}
 _QUOTED = re.compile(r"'[^']*'|\"[^\"$`]*\"")
 _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 _ONLY_LOOKS = re.compile(
@@ -32,6 +41,18 @@ def only_reads(line: str) -> bool:
     plain = line if "ssh" in line else _QUOTED.sub("''", line)  # ssh runs what is quoted
     commands = re.split(r"&&|\|\||[;|\n]", plain.rstrip("; "))
     return not _WRITES_A_SYSTEM_FILE.search(line) and all(_READS.fullmatch(each.strip()) for each in commands)
+
+
+def has_acted(call: str) -> bool:
+    """Whether a program that has succeeded with these arguments has changed a machine."""
+    program, *arguments = call[:2000].split() or [""]
+    options = [each for each in arguments if each.startswith("-")]
+    if program not in _ACTING_PROGRAMS or "--help" in options or "--version" in options:
+        return False
+    if program in _ACT_BY_OPTIONS:
+        return re.search(_ACT_BY_OPTIONS[program], " ".join(arguments)) is not None
+    bare = " ".join((program, *(each for each in arguments if each not in options)))
+    return not (only_reads(call) or only_reads(bare) or _SHOWS.fullmatch(bare))
 
 
 def only_looks(line: str) -> bool:

@@ -13,7 +13,7 @@ from orrery.records.exercises import StudentAction
 from orrery.run.actions.user_actions import WRITES
 from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
-from orrery.teaching.exercises.command_kinds import ACTING_PROGRAMS, only_looks, only_reads
+from orrery.teaching.exercises.command_kinds import has_acted, only_looks, only_reads
 from orrery.terminal.typed_command import TypedCommand
 
 KEPT = 200
@@ -109,8 +109,7 @@ class StudentActions:
 
     def _on_progress(self, command: TypedCommand) -> None:
         _, action = self._running[command.session]
-        has_acted = not ACTING_PROGRAMS.isdisjoint(command.succeeded) and not only_reads(command.line)
-        if has_acted or (command.status is not None and command.has_changed_files):
+        if has_acted(command.succeeded) or (command.status is not None and command.has_changed_files):
             self._keep(action)
         if command.status is not None:
             del self._running[command.session]

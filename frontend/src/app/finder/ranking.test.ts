@@ -11,5 +11,7 @@ it('needs every word, in any order and either language', () => expect([titles('w
 it('offers views and actions before anything is typed', () => expect(titles(' ')).toEqual(['Raft']));
 it('answers a question with the term, in either language', () => {
   const terms = [finding('term', 'Pod template'), finding('term', 'Pod', 'Pod (파드)'), finding('scene', 'What is a Pod made of')];
+  expect(['explain pods', '파드 뜻', 'what is a po'].map((search) => ranked(terms, search)[0]?.title)).toEqual(['Pod', 'Pod', 'Pod']);
+  expect(ranked([...terms, finding('concept', 'Ingress')], 'what is an ingress')[0]?.title).toBe('Ingress');
   expect(['what is a pod', 'What are Pods?', '파드가 뭐예요', '파드란'].map((search) => ranked(terms, search)[0]?.title)).toEqual(['Pod', 'Pod', 'Pod', 'Pod']);
 });

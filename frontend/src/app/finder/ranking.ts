@@ -16,13 +16,16 @@ export interface Finding {
   run: () => unknown;
 }
 
-const QUESTIONS = [/^what(?:'s| is| are| does)? (?:an? |the )?(.+?)(?: mean| do)?\??$/, /^(.+?)(?:이?란|[이가은는])? ?(?:뭐|뭔|무엇)\S*$/, /^(.+?)이?란\??$/];
+const QUESTIONS = [/^what(?:'s| is| are| does)? (?:an? |the )?(.+?)(?: mean| do)?\??$/, /^(.+?)(?:이?란|[이가은는])? ?(?:뭐|뭔|무엇)\S*$/, /^(.+?)이?란\??$/, /^(?:explain|define) (?:an? |the )?(.+)$/, /^(.+?)의? ?(?:뜻|의미|설명)\S*$/];
+const SHORT: Record<string, string> = { k8s: 'kubernetes', po: 'pod', svc: 'service', rs: 'replicaset', cm: 'configmap', ns: 'namespace', sa: 'serviceaccount', pv: 'persistentvolume', pvc: 'persistentvolumeclaim', pdb: 'poddisruptionbudget' };
 
-/** "what is a pod" and "파드가 뭐예요" ask for a term, also in the plural. Those come first. */
+/** "what is a pod" and "파드가 뭐예요" ask for a term, also in the plural. Those come first. What has no term may be something else. */
 function termsFor(all: readonly Finding[], search: string): Finding[] {
   const asked = QUESTIONS.map((form) => form.exec(wordsOf(search).join(' '))?.[1]).find(Boolean);
-  const terms = all.filter(({ kind }) => kind === 'term');
-  return asked ? [...new Set([asked.replace(/s$/, ''), asked].flatMap((name) => byGrade(terms, wordsOf(name))))] : [];
+  const names = asked ? [Object.hasOwn(SHORT, asked) ? SHORT[asked]! : asked.replace(/s$/, ''), asked] : [];
+  const among = (some: readonly Finding[]) => names.flatMap((name) => byGrade(some, wordsOf(name)));
+  const terms = among(all.filter(({ kind }) => kind === 'term'));
+  return terms.length > 0 ? terms : among(all.filter(({ kind }) => kind !== 'fault'));
 }
 
 /** First exact names, then names with all words, then descriptions. Without a search: views and actions. */

@@ -18,6 +18,8 @@
   const { figure, versions = [], label, most, isLow = false }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number; isLow?: boolean } = $props();
   /** The largest type of graphs on a projector, in rem. */
   const MOST_PRESENTED = 2.3;
+  /** A student's own screen is read from near. */
+  const LEAST_LOW = 0.85;
   const fit = new Fit();
   const across = $derived((versions.at(-1) ?? figure).across && !fit.upright);
   const fillsFrame = $derived(presentation.on && !fit.upright && (versions.at(-1) ?? figure).panels.every(({ body }) => body.form === 'graph'));
@@ -37,7 +39,7 @@
   {:else}<ListingView listing={body} versions={like(body, all)} />{/if}
 {/snippet}
 
-<Fitted content={figure} {label} most={most ?? (fillsFrame ? MOST_PRESENTED : undefined)} {shape} {fit} mayBeTall={presentation.on} tightest={1} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
+<Fitted content={figure} {label} most={most ?? (fillsFrame ? MOST_PRESENTED : undefined)} least={isLow ? LEAST_LOW : 1} {shape} {fit} mayBeTall={presentation.on} tightest={1} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
   <div class="panels flex middle" class:across>
     {#each places as { id, now, versions: all } (id)}
       {@const { body } = now ?? all.findLast(Boolean)!}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Draws its content with the largest type that fits, but never smaller than the page's text; then it scrolls. */
+  /** Draws its content with the largest type that fits, but never smaller than `least` rem; then it scrolls. */
   import { type Snippet, untrack } from 'svelte';
   import { presentation } from '../../settings/presentation.svelte';
   import { settings } from '../../settings/settings.svelte';
@@ -12,7 +12,7 @@
    * that is too wide is turned upright, until its shape or the room changes. `tightens`: whether content that scrolls should give something up,
    * up to `tightest` times. `load`: grows with what needs room; when it has shrunk, the content takes back what it gave up.
    * `mayBeTall`: a graph gets narrower and taller boxes, and bars get thicker, if the type is then no smaller. */
-  const { content, label, most = 1.7, shape, tightens, tightest = 2, load = 0, mayBeTall = false, fit = new Fit(), children }: { content: unknown; label: string; most?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; tightest?: number; load?: number; mayBeTall?: boolean; fit?: Fit; children: Snippet } = $props();
+  const { content, label, most = 1.7, least = 1, shape, tightens, tightest = 2, load = 0, mayBeTall = false, fit = new Fit(), children }: { content: unknown; label: string; most?: number; least?: number; shape?: string; tightens?: (room: HTMLElement) => boolean; tightest?: number; load?: number; mayBeTall?: boolean; fit?: Fit; children: Snippet } = $props();
   untrack(() => provideFit(fit));
   let room = $state<HTMLElement>();
   let width = $state(0);
@@ -75,7 +75,7 @@
 
   /** It begins at the present size, which is often still right: each try is a layout. */
   function largest(room: HTMLElement): number {
-    let [low, high] = [Math.ceil(settings.rem), Math.floor(settings.rem * most)];
+    let [low, high] = [Math.ceil(settings.rem * least), Math.floor(settings.rem * most)];
     for (let size = untrack(() => fit.em), tries = 0; low < high; tries += 1) {
       size = Math.min(high, Math.max(low + 1, tries < 2 ? size : Math.ceil((low + high) / 2)));
       if (fits(room, size)) low = size;

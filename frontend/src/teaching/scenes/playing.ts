@@ -28,8 +28,11 @@ export const playScene = (scene: string, title: string, presented: boolean): Pro
 export const playLive = (scene: string, title: string): Promise<void> => start(title, false, (opening) => opening.openLiveScene(scene));
 export const playLesson = (id: string, title: string | null, alone: boolean, number = 0, step: number | null = null): Promise<void> => start(title, true, (opening) => opening.openLesson({ action: 'start', id, alone, number, step }));
 
+/** A link to an exercise or to the course ends it; a reload there does not. */
 function keptLesson(): string {
   try {
+    const isLinked = (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined)?.type === 'navigate';
+    if (isLinked && (route.isExercises || route.view === 'course')) sessionStorage.removeItem(KEPT_LESSON);
     return sessionStorage.getItem(KEPT_LESSON) ?? '';
   } catch {
     return '';

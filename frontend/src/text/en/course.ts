@@ -67,7 +67,7 @@ export const course = {
   'course.carry': 'Continue on another device',
   'course.carryHow': 'A link or a file carries your finished chapters and your review. Open it on the other device: it is added to what is there. An unfinished chapter begins there at its first step.',
   'course.load': 'Open a file',
-  'course.loaded': 'Your progress is loaded: {count} finished {count|chapter|chapters}.',
+  'course.loaded': 'Your progress is loaded. The map shows it.',
   'course.unreadable': 'This is not a complete file or link with a course’s progress. Save it again on the other device.',
   'course.kept': 'This browser keeps your progress.',
   'course.notKept': 'This browser does not keep your progress: save it as a file or a link.',

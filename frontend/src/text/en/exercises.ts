@@ -10,6 +10,7 @@ export const exercises = {
   'exercise.topic.troubleshooting': 'Troubleshooting',
   'exercise.all': 'All exercises',
   'exercise.passedCount': '{passed} of {count} solved',
+  'exercise.level': 'Level {level}',
   'exercise.facts': 'Level {level} · {minutes} min',
   'exercise.card.working': 'Started, {earned}/{points}',
   'exercise.card.passed': 'Solved',

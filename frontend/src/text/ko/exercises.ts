@@ -10,6 +10,7 @@ export const exercises = {
   'exercise.topic.troubleshooting': '트러블슈팅',
   'exercise.all': '실습 목록',
   'exercise.passedCount': '{count}개 중 {passed}개 해결',
+  'exercise.level': '난이도 {level}',
   'exercise.facts': '난이도 {level} · {minutes}분',
   'exercise.card.working': '진행 중, {earned}/{points}',
   'exercise.card.passed': '해결',

@@ -41,9 +41,10 @@
   });
 
   const marks = $derived(player.focus?.marks.join(' ') ?? '');
-  const sinceNs = $derived(player.focus?.since_ns ?? (task ? Math.max(Math.min(task.changedNs, (store.second - TASK_LEAST_S) * 1e9), (store.second - TASK_RECENT_S) * 1e9) : (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9));
+  const sinceNs = $derived(player.focus?.since_ns ?? (task ? Math.max(Math.min(task.changedNs, (store.second - TASK_LEAST_S) * 1e9), (store.second - TASK_RECENT_S) * 1e9) : Math.max(exercise.record?.begun_ns ?? -Infinity, (Math.floor(store.second / 5) * 5 - RECENT_S) * 1e9)));
   const cardsInRow = $derived(Math.max(1, Math.floor((width / settings.rem - 4) / CARD_REM)));
-  const asked = $derived({ marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs, spreadNs: task ? (store.second - TASK_RECENT_S) * 1e9 : sinceNs, isNarrow: !!task && (task.hasRelated || [...tables.records.values()].some(({ role }) => role === 'claim')) });
+  const isLow = $derived((!!task || exercise.record?.state === 'copy') && !settings.upright);
+  const asked = $derived({ isLow, marks: marks ? marks.split(' ') : [], sinceNs, isStep: !!player.focus, namespace, opened, cardsInRow, changedNs: task?.changedNs, spreadNs: task ? (store.second - TASK_RECENT_S) * 1e9 : sinceNs, isNarrow: !!task && (task.hasRelated || [...tables.records.values()].some(({ role }) => role === 'claim')) });
   const inStep = $derived(player.focus ? store.stepTables.map(read) : []);
   const drawn = $derived(inStep.map((each) => pictureOf(each, asked)));
   const wanted = $derived({ ...asked, rollsOut: drawn.some(({ rollsOut }) => rollsOut) });
@@ -85,7 +86,7 @@
     {:else if map}
       {#await import('./MapView.svelte') then { default: MapView }}<MapView {map} />{/await}
     {:else}
-      <FigureView {figure} {versions} isLow={!!task && !settings.upright} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
+      <FigureView {figure} {versions} {isLow} label={t('view.applications')} most={shows === 'cards' ? 1 : player.focus ? undefined : 1.4} />
     {/if}
   </div>
 </div>

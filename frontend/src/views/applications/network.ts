@@ -35,8 +35,9 @@ function strangerBox(party: string): Box {
   return party.startsWith('host:') ? box(party, shortened(party.slice(5)), { address: party }) : box(party, party, { tone: 'unknown' });
 }
 
-/** `marks`: with requests on the screen, only marked Services are drawn although no request went through them. */
-export function networkGraph(deployed: Deployed, selection: Selection, traffic: readonly TrafficRecord[], marks: readonly string[]): Graph {
+/** `marks`: with requests on the screen, only marked Services are drawn although no request went through them.
+ * `isLow`: an Ingress lists its rules, and the Services behind it stand under its controller. */
+export function networkGraph(deployed: Deployed, selection: Selection, traffic: readonly TrafficRecord[], marks: readonly string[], isLow = false): Graph {
   const applicationsAt = (parties: string[]) => unique(parties.flatMap((party) => deployed.applicationAt.get(party) ?? []));
   const [callers, called] = [applicationsAt(traffic.map(({ client }) => client)), applicationsAt(traffic.map(({ server }) => server))];
   const applications = unique([...selection.applications, ...[...callers, ...called].filter((each) => !selection.applications.includes(each)).slice(-MOST_STRANGERS)]);
@@ -71,18 +72,20 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
   const balanced = services.filter(({ outside }) => outside);
   const entered = traffic.filter((way) => !isDirect(way));
   const storage = storageOf(selection.others, applications.flatMap(podsOf), drawing.places);
+  const isFolded = isLow && ingresses.length > 0;
+  const backs = [
+    ...services.filter((each) => !isInFront(each)).sort((a, b) => rank(a) - rank(b)).map(serviceBox),
+    ...absent.map((each) => objectBox(each, { round: true, missing: true, tone: 'bad', state: t('apps.absent'), address: '' })),
+  ];
 
   const columns = [
-    [...outsiders, ...clientColumn],
+    [...outsiders, ...clientColumn, ...(isFolded ? ingresses.map((each) => ingressBox(each, true)) : [])],
     unique([...balanced.map(({ outside }) => outside), ...entered.map(({ balancer }) => balancer)]).filter(Boolean).map((ip) => balancerBox(ip, balanced.find(({ outside }) => outside === ip)?.address)),
     unique(entered.map(({ node }) => node)).filter(Boolean).sort().slice(0, MOST_IN_COLUMN).map(nodeBox),
     services.filter(isInFront).map(serviceBox),
-    [...ingresses.filter((each) => !hasArrows(each)).map((each) => ingressBox(each, true)), ...proxyColumn],
-    [...(unserved.length > 0 ? [box(NO_CONTROLLER, t('apps.controller'), { symbol: 'gear', missing: true, tone: 'unknown' })] : []), ...ingresses.filter(hasArrows).map((each) => ingressBox(each, false))],
-    [
-      ...services.filter((each) => !isInFront(each)).sort((a, b) => rank(a) - rank(b)).map(serviceBox),
-      ...absent.map((each) => objectBox(each, { round: true, missing: true, tone: 'bad', state: t('apps.absent'), address: '' })),
-    ],
+    isFolded ? [...proxyColumn, ...backs] : [...ingresses.filter((each) => !hasArrows(each)).map((each) => ingressBox(each, true)), ...proxyColumn],
+    isFolded ? [] : [...(unserved.length > 0 ? [box(NO_CONTROLLER, t('apps.controller'), { symbol: 'gear', missing: true, tone: 'unknown' })] : []), ...ingresses.filter(hasArrows).map((each) => ingressBox(each, false))],
+    isFolded ? [] : backs,
     [
       ...serverColumn,
       ...selection.others.filter(({ role, gone_ns }) => role === 'policy' && gone_ns !== null).map((policy) => objectBox(policy)),
@@ -103,7 +106,7 @@ export function networkGraph(deployed: Deployed, selection: Selection, traffic: 
       .map((pod) => arrow(idOf(service), pod, isBusy(idOf(service)) ? { faint: true, head: false } : { tone: 'pink' }))),
     ...balanced.filter((service) => !isBusy(`balancer:${service.outside}`)).map((service) => arrow(`balancer:${service.outside}`, idOf(service), { tone: 'blue' })),
     ...unserved.slice(0, 1).map((ingress) => arrow(NO_CONTROLLER, idOf(ingress), { tone: 'wait', refused: true })),
-    ...ingresses.flatMap((ingress) => ingress.routes.map(({ service, rule }) => arrow(idOf(ingress), serviceAddress(`${ingress.namespace}/${service}`), { label: rule, tone: 'blue', dashed: !ingress.outside }))),
+    ...(isFolded ? [] : ingresses).flatMap((ingress) => ingress.routes.map(({ service, rule }) => arrow(idOf(ingress), serviceAddress(`${ingress.namespace}/${service}`), { label: rule, tone: 'blue', dashed: !ingress.outside }))),
   ];
   // A request that a policy keeps in never leaves its Pod.
   const kept = groupBy(traffic.filter(({ ended }) => ended === 'egress'), ({ client }) => placeOf(client));

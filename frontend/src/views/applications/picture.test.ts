@@ -54,6 +54,12 @@ test('requests for different paths have different colours, and their paths', () 
   expect(arrows.map(({ label, tone }) => [label, tone])).toEqual([['/\n200 OK', 'blue'], ['/cart\n200 OK', 'violet']]);
 });
 
+test('in a low room an Ingress takes no column of its own', () => {
+  const ingress = app('ingress', 'Ingress', 'web', { routes: [{ rule: 'shop.example.com/', service: 'db' }] });
+  const columns = (isLow: boolean) => draw([...db.records, service, ingress], [...db.pods, pod('guest')], [way('pod:guest')], { isLow }).graph.columns.filter((each) => each.length > 0).length;
+  expect([columns(false), columns(true)]).toEqual([4, 3]);
+});
+
 test('a dropped request ends at the border, which looks different once a rule admits something', () => {
   const drawn = (...policies: AppRecord[]) => draw([...db.records, service, ...policies], [...db.pods, pod('guest')], [way('pod:guest', { ended: 'ingress', result: 'dropped' })]).graph;
   const fence = (graph: Graph) => things(graph).find(({ id }) => id === graph.arrows.find(({ refused }) => refused)?.target);

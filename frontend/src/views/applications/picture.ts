@@ -41,6 +41,8 @@ export interface Wanted {
   spreadNs?: number;
   /** There is no room for a column of ReplicaSets. */
   isNarrow?: boolean;
+  /** Its room is wide and low. */
+  isLow?: boolean;
 }
 
 export interface Drawn {
@@ -62,7 +64,7 @@ function withNewPods(graph: Graph, { applications }: Selection, sinceNs: number)
   return { ...graph, columns: graph.columns.map((column) => column.map(marked)) };
 }
 
-export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
+export function pictureOf({ records, pods, traffic, needs = [], services = new Map() }: Tables, { marks, sinceNs, isStep = marks.length > 0, namespace, opened, cardsInRow, rollsOut = false, isNarrow = false, isLow = false, spreadNs = sinceNs, changedNs = isStep ? sinceNs : undefined }: Wanted): Drawn {
   const isScene = marks.length > 0;
   const goesOn = (way: TrafficRecord) => way.ended === 'ok' && traffic.some((each) => each.last_ns >= sinceNs && each.ended === 'ok' && each.client === way.client && each.service === way.service)
     && [...records.values()].some(({ address, endpoints }) => address === serviceAddress(way.service) && endpoints.some((uid) => way.server === `pod:${uid}`));
@@ -79,7 +81,7 @@ export function pictureOf({ records, pods, traffic, needs = [], services = new M
     if (space) return namespaceGraph(space, selection);
     const own = trafficOf(deployed, selection, ways);
     const hasNetwork = own.length > 0 || selection.others.some(({ role }) => role === 'service' || role === 'ingress' || role === 'policy');
-    return hasNetwork ? networkGraph(deployed, selection, own, marks) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection), isNarrow);
+    return hasNetwork ? networkGraph(deployed, selection, own, marks, isLow) : ownersGraph(selection, marks.some((mark) => mark.startsWith('host:')), rollsOut || hasRollout(selection), isNarrow);
   }
 
   const subjects = selectionOf(deployed, marks);

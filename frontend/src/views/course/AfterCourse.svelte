@@ -4,7 +4,7 @@
   import { t } from '../../text/index.svelte';
   import { attempts } from '../exercises/attempts.svelte';
 
-  const WAYS = [['lecture', '#/study/lecture', 'scenes'], ['exercises', '#/exercises', 'exercises']] as const;
+  const WAYS = [['lecture', '#/study/lecture', 'scenes'], ['exercises', '#/exercises/level-1', 'exercises']] as const;
 </script>
 
 <section class="grid gap-8 one-column" data-testid="after-course">

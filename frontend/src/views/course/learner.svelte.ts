@@ -32,7 +32,7 @@ class Learner {
   take(text: string): void {
     const read = readProgress(text);
     if (read) this.add(read);
-    toasts.say(read ? t('course.loaded', { count: read.done.length }) : t('course.unreadable'), !read);
+    toasts.say(read ? t('course.loaded') : t('course.unreadable'), !read);
     route.set({ view: 'course', choice: null }, route.view === 'course');
   }
 

@@ -1,4 +1,4 @@
-<!-- The exercises by topic, and the exams. `#/exercises/ID` shows one exam. -->
+<!-- The exercises by topic, and the exams. `#/exercises/ID` shows one exam, and `#/exercises/level-N` one level. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -19,6 +19,7 @@
 
   const cards = $derived(attempts.list?.exercises ?? []);
   const exam = $derived(attempts.list?.exams.find(({ id }) => id === route.part));
+  const level = $derived(Number(/^level-([1-3])$/.exec(route.part ?? '')?.[1] ?? 0));
   const passed = (some: typeof cards) => some.filter(({ state }) => state === 'passed').length;
   let handingIn = $state(false);
   let picker: HTMLInputElement;
@@ -53,6 +54,11 @@
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <Exam {exam} />
       <StudentIdentity />
+    {:else if level}
+      <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
+      <h2>{t('view.exercises')}: {t('exercise.level', { level })}</h2>
+      <StudentIdentity />
+      <Cards cards={cards.filter((card) => card.level === level)} />
     {:else}
       <header class="toolbar">
         <h2>{t('view.exercises')}</h2>

@@ -34,7 +34,7 @@
   import { metCount } from './progress';
   import Setback from './Setback.svelte';
 
-  attempts.beforeUndo = () => Promise.all(shells.list.map((shell) => shell.carry()));
+  attempts.carryTerminals = (isUndo) => Promise.all(shells.list.map((shell) => shell.carry(isUndo)));
   /** After a reload, the attempt's record comes a frame later than its run. */
   const SETTLES_MS = 150;
   const id = $derived(route.view === 'exercise' ? route.part : '');

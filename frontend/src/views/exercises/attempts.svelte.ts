@@ -24,7 +24,7 @@ class Attempts {
   /** Counts the times that a cluster has been entered from its beginning or from outside: its terminals are new then. */
   entries = $state(0);
   /** The terminals, once they are loaded, note what they take along. */
-  beforeUndo: () => Promise<unknown> = () => Promise.resolve();
+  carryTerminals: (isUndo: boolean) => Promise<unknown> = () => Promise.resolve();
   private prepared = { id: '', ms: 0 };
   private readonly fail = (sentence: string) => (this.problem = sentence);
 
@@ -119,7 +119,7 @@ class Attempts {
     access.following = false;
     try {
       if (!this.list) await this.load();
-      await (request.action === 'undo' ? this.beforeUndo() : undefined);
+      if (request.action === 'undo' || request.action === 'copy' || (request.action === 'open' && exercise.record?.state === 'copy')) await this.carryTerminals(request.action === 'undo');
       const reply = await attempt(api.exercise({ ...request, exam: this.examOf(request.exercise ?? '')?.id ?? '' }), say);
       if (!reply) return false;
       if (access.view.role === 'viewer') await attempt(access.load());

@@ -29,7 +29,7 @@ export const paragraphsOf = (text: string): string[] => text.split(/\n\s*\n/).ma
 
 export function blocksOf(text: string): Block[] {
   return text.split(/^```.*\n([^]*?)\n```[ \t]*$/m).flatMap((part, index): Block[] => (
-    index % 2 === 1 ? [{ kind: 'listing', text: part }] : paragraphsOf(part).map((each) => (each.startsWith('- ') ? { kind: 'list', items: each.split(/^- /m).slice(1).map((item) => item.trim()) } : { kind: 'paragraph', text: each }))
+    index % 2 === 1 ? [{ kind: 'listing', text: part }] : paragraphsOf(part.replace(/^(?![ -])(.*:)\n(?=- )/gm, '$1\n\n')).map((each) => (each.startsWith('- ') ? { kind: 'list', items: each.split(/^- /m).slice(1).map((item) => item.trim()) } : { kind: 'paragraph', text: each }))
   ));
 }
 

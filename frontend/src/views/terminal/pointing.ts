@@ -28,6 +28,7 @@ function point(addresses: readonly string[]): void {
   clearInterval(timer);
   if (selector) timer = setInterval(mark, AGAIN_MS);
   mark();
+  document.querySelector('.figure [data-pointed]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 }
 
 export const stopPointing = (): void => point([]);

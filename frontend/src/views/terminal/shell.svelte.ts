@@ -61,7 +61,8 @@ export class Shell {
   private branch = '';
   /** The session has not had a prompt yet. */
   private isNew = true;
-  /** The session's state before an undo, for the session in the next branch. */
+  private isUndone = false;
+  /** The session's state, for the session in the next branch. */
   private carried = '';
   private onCarried: (() => void) | undefined;
   private readonly notice = new CloseNotice((text) => this.screen.note(text, true));
@@ -138,8 +139,9 @@ export class Shell {
   }
 
   /** Asks for the session's host, directory, variables, aliases and history, which the next branch's session then gets. */
-  carry(): Promise<void> {
-    if (this.socket?.readyState !== WebSocket.OPEN) return Promise.resolve();
+  carry(isUndo: boolean): Promise<void> {
+    this.isUndone = isUndo;
+    if (this.socket?.readyState !== WebSocket.OPEN || (this.isNew && this.carried)) return Promise.resolve();
     this.send({ type: 'carry' });
     return new Promise((resolve) => setTimeout((this.onCarried = resolve), CARRY_MS));
   }
@@ -160,8 +162,8 @@ export class Shell {
     if (!this.opened || this.branch === currentBranch.id || currentBranch.id === PREPARED) return;
     this.forget();
     this.notice.clear();
-    if (this.carried) this.screen.note(t('terminal.undone'), true);
-    else this.announceMove();
+    if (!this.carried) this.announceMove();
+    else if (this.isUndone) this.screen.note(t('terminal.undone'), true);
     this.socket?.close();
     this.connect();
   }

@@ -57,6 +57,11 @@
     visibility: hidden;
   }
 
+  /* Names are typed from here, so l must differ from I. */
+  .task-picture :global(.fig-title) {
+    font-feature-settings: 'tnum' 1, 'cv11' 1, 'cv05' 1;
+  }
+
   .choice button {
     padding: 0 var(--space-8);
   }
@@ -74,11 +79,14 @@
   .compact :global(.fig-box[data-thing^='pod:'] .fig-title) {
     font-size: 1em;
     white-space: nowrap;
-    font-variant-ligatures: no-contextual;
   }
 
   .compact :global(.graph:not(.upright) > .gap:not(.empty-gap)) {
     padding-inline: 1em;
+  }
+
+  .compact :global(.applications) {
+    --label-width: 9em;
   }
 
   .compact :global(.figure-content) {

@@ -10,11 +10,14 @@ export interface Named { name: string; namespace: string }
 type Names = ReadonlyMap<string, Named>;
 
 const LONGEST_NAME = 32;
+const DISK = 'PersistentVolume';
 const typed = (text: string) => line(text, { mono: true });
+const withGap = (short: string, whole: string) => (short === whole || short.includes('…') ? short : short.replace(/-(?=[^-]*$)/, '…'));
 const boxesIn = (item: Box | Border): Box[] => (item.type === 'border' ? item.items.flatMap(boxesIn) : [item]);
 
 function relatedBox({ address, kind, name, lines, is_missing }: DetailsRecord['related'][number]): Box {
-  return box(address, shortened(name), { kind, lines: lines.map(typed), ...(is_missing ? { missing: true, tone: 'bad', state: t('apps.absent') } : { address, tone: 'violet' }) });
+  const look = kind === DISK ? { kind: t('apps.volume'), tone: 'orange' as const } : { kind, tone: 'violet' as const };
+  return box(address, shortened(name), { ...look, lines: lines.map(typed), ...(is_missing ? { missing: true, tone: 'bad', state: t('apps.absent') } : { address }) });
 }
 
 /** Each namespace is a border around what is in it. */
@@ -35,14 +38,16 @@ export function withDetails(graph: Graph, names: Names, details: DetailsRecord |
     if (item.type === 'border') return { ...item, note: [...(details?.lines[item.id] ?? []), localize(item.note)].filter(Boolean).join(', '), items: item.items.map((each) => detailed(each, item)) };
     drawn.add(item.id);
     const pod = item.id.startsWith('pod:') ? names.get(item.id) : undefined;
-    return { ...item, ...(pod && { kind: item.kind || (owner ? '' : 'Pod'), title: isUpright ? item.title : shortened(pod.name, LONGEST_NAME) }), lines: [...item.lines, ...(details?.lines[item.id] ?? []).filter((text) => !localize(owner?.title ?? '').endsWith(text)).map(typed)] };
+    return { ...item, ...(pod && { kind: item.kind || (owner ? '' : 'Pod'), title: isUpright || pod.name.length > LONGEST_NAME ? withGap(localize(item.title), pod.name) : pod.name }), lines: [...item.lines, ...(details?.lines[item.id] ?? []).filter((text) => !localize(owner?.title ?? '').endsWith(text)).map(typed)] };
   }
 
   const columns = graph.columns.map((column) => column.map((item) => detailed(item)));
   if (details?.namespaces.length) return byNamespace({ ...graph, columns }, names, details);
   const related = details?.related ?? [];
   for (const { address } of related) drawn.add(address);
-  const added = [...groupBy(related, ({ kind }) => kind === 'Role' || kind === 'ServiceAccount').values()].map((same) => same.map(relatedBox));
+  // The last column is that of the volumes.
+  columns.at(-1)?.push(...related.filter(({ kind }) => kind === DISK).map(relatedBox));
+  const added = [...groupBy(related.filter(({ kind }) => kind !== DISK), ({ kind }) => kind === 'Role' || kind === 'ServiceAccount').values()].map((same) => same.map(relatedBox));
   const arrows = related.flatMap(({ address, users }) => users.filter((user) => drawn.has(user)).map((user) => arrow(user, address, { tone: 'violet' })));
   return { ...graph, columns: [...columns, ...added], arrows: [...graph.arrows, ...arrows] };
 }

@@ -32,5 +32,6 @@ it('draws each namespace around what is in it, also an empty one', () => {
 it('reads terms, listings and lists', () => {
   expect(spansOf('[[pod|Pods]] `[[a]]` **Undo**').filter(({ text }) => text.trim())).toEqual([{ text: 'Pods', isCode: false, term: 'pod' }, { text: '[[a]]', isCode: true }, { text: 'Undo', isCode: false, isBold: true }]);
   expect(blocksOf('One\n\n```\n  a:\n\n- b\n```\n\n- c\n  d\n- e')).toEqual([{ kind: 'paragraph', text: 'One' }, { kind: 'listing', text: '  a:\n\n- b' }, { kind: 'list', items: ['c\n  d', 'e'] }]);
+  expect(blocksOf('Look:\n- a\n- b')).toEqual([{ kind: 'paragraph', text: 'Look:' }, { kind: 'list', items: ['a', 'b'] }]);
   expect(['kubectl get pods', 'ls', 'kubectl', 'shop'].map(isCommand)).toEqual([true, true, false, false]);
 });

@@ -21,6 +21,7 @@ Mistake = tuple[str, str]  # a place, and a sentence
 _VIRTUAL = ("*", "users", "groups", "uids", "userextras", "signers")  # resources that only RBAC knows
 _VERBS = (*CRUD_VERBS, "approve", "attest", "bind", "escalate", "impersonate", "proxy", "sign", "use")
 _REMEDY = " If a student may create it, list that under 'cheats' or 'solutions'"
+_STEP_REMEDY = " If a student may create it, list that under 'accepts' or 'mistakes'"
 
 
 class _PlacedWalk(NamedTuple):
@@ -59,7 +60,7 @@ def mistakes_of_exercise(exercise: Exercise, names: RunNames | None, *, is_solve
         walks += found
     tried = [each for _, each in models if isinstance(each, LessonAction) and each.may_fail]
     varied = {str(value) for values in (exercise.vary | exercise.variants).values() for value in values}
-    judge = _NameJudge(names, kinds, _words(tried) | varied, _REMEDY)
+    judge = _NameJudge(names, kinds, _words(tried) | varied, _STEP_REMEDY if exercise.steps else _REMEDY)
     judge.forbidden = [use for each in walks if each.place.startswith("never") for use in each.walk.uses
                        if use.is_presence]
     return judge.mistakes(walks)

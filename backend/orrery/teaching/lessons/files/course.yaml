@@ -226,6 +226,18 @@ glossary:
     sketch:
       en: "start > !end > *wait > start"
       ko: "시작 > !종료 > *대기 > 시작"
+  - id: image-pull
+    name: ImagePullBackOff
+    text:
+      en: >-
+        The node could not pull an image (`ErrImagePull`), and waits before it tries again. Usually the name or the tag
+        is wrong, and the Events say which.
+      ko: >-
+        노드가 이미지를 내려받지 못해(`ErrImagePull`) 다시 시도하기 전에 기다리는 상태입니다. 대개 이름이나 태그가 틀린
+        것이며 이벤트에 자세한 내용이 나옵니다.
+    sketch:
+      en: "pull > !not found > *wait > pull"
+      ko: "내려받기 > !실패 > *대기 > 내려받기"
   - id: manifest
     name: {en: Manifest, ko: 매니페스트 (Manifest)}
     text:

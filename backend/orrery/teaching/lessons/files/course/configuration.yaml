@@ -59,8 +59,8 @@ steps:
         The same image should serve in every country, so a setting such as the currency must stay outside it. A
         [[configmap]] is an object that holds settings as keys and values. `--from-literal` gives one such pair.
       ko: |
-        같은 이미지를 어느 나라에서나 쓰려면 통화 같은 설정은 이미지 밖에 있어야 합니다. [[configmap]]은 설정을 키와
-        값으로 담는 오브젝트입니다. `--from-literal`로 키와 값 한 쌍을 줍니다.
+        같은 이미지를 어느 나라에서나 쓰려면 화폐 단위 같은 설정은 이미지 밖에 있어야 합니다. [[configmap]]은 설정을
+        키와 값으로 담는 오브젝트입니다. `--from-literal`로 키와 값 한 쌍을 줍니다.
     task: {en: Create a ConfigMap with the name `settings`., ko: 이름이 `settings`인 ConfigMap을 만드세요.}
     type: [kubectl create configmap settings --from-literal=CURRENCY=EUR]
     until: objects['configmaps/settings'].data.CURRENCY == 'EUR'
@@ -157,6 +157,9 @@ steps:
           en: The Secret exists, but has another key or value. Press **Undo**, and use `password=tulip-42`.
           ko: Secret은 생겼지만 키나 값이 다릅니다. **되돌리기**를 누르고 `password=tulip-42`를 쓰세요.
         example: [kubectl create secret generic db-login --from-literal=pass=tulip-42]
+    then:
+      en: Its one key is `password`. `kubectl describe secret db-login` lists the keys, without their values.
+      ko: 키는 `password` 하나입니다. `kubectl describe secret db-login`은 값은 빼고 키만 보여 줍니다.
   - id: decode
     say:
       en: |
@@ -209,8 +212,9 @@ steps:
   - id: repair
     say:
       en: |
-        In a manifest, a container gets a variable from a Secret like this. The word `env` begins in the same column as
-        the word `image`; in `db.yaml`, after eight spaces.
+        In a manifest, a container gets a variable from a Secret like this. Put the variable's name in the place of
+        `THE_VARIABLE`, the Secret's name for `the-secret`, and one of its keys for `the-key`. The word `env` begins in
+        the same column as the word `image`; in `db.yaml`, after eight spaces.
 
         ```
         image: some-image
@@ -222,7 +226,8 @@ steps:
               key: the-key
         ```
       ko: |
-        매니페스트에서는 다음과 같이 Secret의 값을 컨테이너의 환경 변수로 줍니다. `env`는 `image`와 같은 칸에서
+        매니페스트에서는 다음과 같이 Secret의 값을 컨테이너의 환경 변수로 줍니다. `THE_VARIABLE` 자리에는 환경 변수
+        이름을, `the-secret`에는 Secret 이름을, `the-key`에는 그 Secret의 키를 씁니다. `env`는 `image`와 같은 칸에서
         시작합니다. `db.yaml`에서는 공백 여덟 칸 뒤입니다.
 
         ```
@@ -275,7 +280,8 @@ steps:
           objects['pods/' + pod].status.containerStatuses[0].state.waiting.reason == 'CreateContainerConfigError')
         say:
           en: The kubelet cannot find the Secret or the key that you named. They are `db-login` and `password`.
-          ko: 지정한 Secret이나 키를 kubelet이 찾지 못했습니다. 각각 `db-login`과 `password`입니다.
+          ko: >-
+            지정한 Secret이나 키를 kubelet이 찾지 못했습니다. Secret 이름은 `db-login`, 키는 `password`로 적어야 합니다.
         example:
           - kubectl delete secret db-login
           - kubectl create secret generic db-login --from-literal=password=x

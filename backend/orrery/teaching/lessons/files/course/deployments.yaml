@@ -136,7 +136,7 @@ steps:
   - id: scale
     say:
       en: A sale begins, and you expect more customers. Changing the number of replicas is called scaling.
-      ko: 할인 행사가 시작되어 손님이 늘어날 것입니다. 레플리카 수를 바꾸는 것을 스케일링이라고 합니다.
+      ko: 할인 행사가 시작되어 방문자가 늘어날 것입니다. 레플리카 수를 바꾸는 것을 스케일링이라고 합니다.
     task: {en: Scale the shop to five replicas., ko: 쇼핑몰의 레플리카를 다섯 개로 늘리세요.}
     type: [kubectl scale deployment shop --replicas=NUMBER]
     until: objects['deployments/shop'].spec.replicas == 5 && apps.shop.ready == 5
@@ -154,17 +154,19 @@ steps:
   - id: edit
     say:
       en: |
-        `kubectl edit` can change any field that may be changed. It opens the stored object in an editor, and sends it
-        back when you save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi. It
-        works for objects of every kind.
+        `kubectl edit` can change other fields too. It opens the stored object in an editor, and sends it back when you
+        save and quit. `KUBE_EDITOR=nano` in front chooses nano; without that you get the editor vi, which you leave by
+        typing `:q!` and Enter. The command works for objects of every kind.
 
         The first lines, with the long one under `annotations`, are Kubernetes' own notes. Scroll past them to `spec:`.
+        If the editor opens again, your text has a mistake. Correct it, or quit without a change to give up.
       ko: |
-        `kubectl edit`로는 바꿀 수 있는 모든 필드를 수정할 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고
-        종료하면 다시 보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다. 모든 종류의
-        오브젝트에 쓸 수 있습니다.
+        `kubectl edit`로는 다른 필드도 고칠 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고 종료하면 다시
+        보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다. vi에서는 `:q!`를 입력하고
+        Enter를 눌러 나옵니다. 이 명령은 모든 종류의 오브젝트에 쓸 수 있습니다.
 
-        `annotations` 아래의 긴 줄을 비롯한 앞부분은 쿠버네티스의 메모입니다. 지나쳐서 `spec:`까지 내려가세요.
+        `annotations` 아래의 긴 줄을 비롯한 앞부분은 쿠버네티스의 메모입니다. 지나쳐서 `spec:`까지 내려가세요. 편집기가
+        다시 열리면 내용에 실수가 있는 것입니다. 고치거나, 바꾸지 않고 종료해서 취소하세요.
     task:
       en: The sale is over. Under `spec:`, change `replicas` to 2. Then save and quit.
       ko: 행사가 끝났습니다. `spec:` 아래의 `replicas`를 2로 바꾼 뒤 저장하고 종료하세요.

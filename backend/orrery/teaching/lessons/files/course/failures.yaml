@@ -44,14 +44,15 @@ steps:
         harm's way.
 
         Each kubelet tells the control plane every ten seconds that its node is alive. A machine that loses its power
-        cannot report that: its messages just stop. So the picture shows a Pod's real state, and after `API:` what the
-        control plane believes.
+        cannot report that: its messages just stop. After a while the control plane marks the node as `NotReady`: not
+        working. The picture shows a Pod's real state, and after `API:` what the control plane believes.
       ko: |
         쇼핑몰의 레플리카는 하나이고 `${{ saved.node }}`에 있습니다. 방문자는 장애에 휘말리지 않도록 이번에는 `cp-1`에
         두었습니다.
 
         kubelet은 10초마다 노드가 살아 있다고 컨트롤 플레인에 알립니다. 전원이 나간 머신은 아무것도 알리지 못하고 그저
-        조용해집니다. 그래서 그림은 Pod의 실제 상태와 함께, 컨트롤 플레인이 알고 있는 상태를 `API:` 뒤에 보여 줍니다.
+        조용해집니다. 얼마 뒤 컨트롤 플레인은 그 노드를 동작하지 않는다는 뜻의 `NotReady`로 표시합니다. 그림은 Pod의
+        실제 상태와 함께, 컨트롤 플레인이 알고 있는 상태를 `API:` 뒤에 보여 줍니다.
     task:
       en: Switch that machine off; `ssh` runs a command on it. Then wait, or skip, until its node is `NotReady`.
       ko: >-
@@ -106,10 +107,11 @@ steps:
     then:
       en: |
         The control plane gave up the old Pod, which is called an [[eviction|eviction]], and the ReplicaSet made a new
-        one. Nobody had to act, but the shop was closed for six minutes.
+        one. Nobody had to act, but the shop was closed for six minutes. The old Pod is `Terminating`, or being deleted,
+        until its node answers again.
       ko: |
         컨트롤 플레인이 이전 Pod를 포기했고([[eviction]]), ReplicaSet이 새 Pod를 만들었습니다. 사람이 할 일은 없었지만
-        쇼핑몰은 6분 동안 닫혀 있었습니다.
+        쇼핑몰은 6분 동안 닫혀 있었습니다. 이전 Pod는 노드가 다시 응답할 때까지 삭제 중(`Terminating`)으로 남습니다.
   - id: replicas
     do: [{fault: restart-host, host: "${{ saved.node }}"}]
     begins: nodes[saved.node].ready && !has(objects['nodes/' + saved.node].spec.taints)
@@ -118,8 +120,8 @@ steps:
         The machine is switched on again. No Pod moves back to it: the scheduler only places new Pods. It prefers to put
         the replicas of a Deployment on different nodes.
       ko: |
-        머신을 다시 켰습니다. 스케줄러는 새 Pod만 배치하므로 Pod가 돌아오지는 않습니다. 스케줄러는 한 Deployment의
-        레플리카를 되도록 서로 다른 노드에 놓습니다.
+        머신을 다시 켰습니다. 스케줄러는 새 Pod만 배치하므로 Pod가 그 머신으로 돌아가지는 않습니다. 스케줄러는 한
+        Deployment의 레플리카를 되도록 서로 다른 노드에 놓습니다.
     task: {en: Give the shop a second replica., ko: 쇼핑몰에 두 번째 레플리카를 추가하세요.}
     until: apps.shop.ready == 2 && saved.node in apps.shop.nodes
     hints:
@@ -154,8 +156,12 @@ steps:
     until: "!nodes[saved.node].ready && apps.shop.ready == 1 && traffic.visitors.working"
     found: *requests
     then:
-      en: The second replica has turned a six-minute outage into less than a minute of partial failures.
-      ko: 레플리카 하나를 더 둔 덕분에 6분의 중단이 1분 미만의 부분 장애로 줄었습니다.
+      en: >-
+        The second replica has turned a six-minute outage into less than a minute of partial failures. Failed requests:
+        ${{ traffic.visitors.failed }}.
+      ko: >-
+        레플리카 하나를 더 둔 덕분에 6분의 중단이 1분 미만의 부분 장애로 줄었습니다. 실패한 요청은
+        ${{ traffic.visitors.failed }}개입니다.
   - id: drain
     show: nodes
     details: []
@@ -163,14 +169,14 @@ steps:
     begins: nodes[saved.node].ready && apps.shop.ready == 2
     say:
       en: |
-        The machine runs again, but needs a proper repair. For planned work, you first [[drain|drain]] the node: that
-        closes ("cordons") it for new Pods, and evicts those on it at once.
+        The machine runs again, but needs a proper repair. For planned work, you first [[drain|drain]] the node. That
+        closes it for new Pods, which is called cordoning, and evicts those on it at once.
 
         A few of Kubernetes' own Pods must run on every node; objects of the kind DaemonSet see to that.
         `--ignore-daemonsets` lets them stay.
       ko: |
-        머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 새 Pod가 오지 못하게
-        막고(cordon), 있던 Pod는 곧바로 축출하는 것입니다.
+        머신은 다시 켜졌지만 제대로 수리해야 합니다. 계획된 작업 전에는 노드를 [[drain]]합니다. 드레인은 먼저 새 Pod가
+        오지 못하게 노드를 막습니다. 이것을 cordon이라고 합니다. 그다음 있던 Pod를 곧바로 축출합니다.
 
         쿠버네티스 자체의 Pod 몇 개는 모든 노드에 있어야 하며 DaemonSet이라는 오브젝트가 이를 관리합니다.
         `--ignore-daemonsets`는 이들을 남겨 둡니다.
@@ -225,9 +231,9 @@ steps:
     question:
       ask:
         en: A shop has two replicas, and its budget demands two. You drain their node. What happens?
-        ko: 레플리카가 두 개이고 중단 예산도 두 개를 요구합니다. 그 노드를 드레인하면 어떻게 될까요?
+        ko: 쇼핑몰의 Pod 두 개가 한 노드에 있고 중단 예산은 두 개를 요구합니다. 그 노드를 드레인하면 어떻게 될까요?
       options:
-        - text: {en: The drain cannot evict either Pod, ko: 어느 Pod도 축출하지 못한다}
+        - text: {en: The drain evicts no Pod of the shop, ko: 쇼핑몰의 Pod는 축출하지 못한다}
           right: apps.shop.pods.all(pod, original['pods/' + pod]) && size(apps.shop.pods) == 2
         - text: {en: The drain starts a third Pod first, ko: 드레인이 세 번째 Pod를 먼저 시작한다}
           right: "!apps.shop.pods.all(pod, original['pods/' + pod])"
@@ -238,9 +244,12 @@ steps:
     type: ["kubectl drain ${{ saved.other }} --ignore-daemonsets --timeout=10s"]
     until: printed.contains('disruption budget')
     then:
-      en: Any eviction would leave one ready Pod, so each is refused. Without `--timeout`, the drain would try forever.
+      en: >-
+        Any eviction would leave the shop one ready Pod, so each is refused. The budget does not cover other Pods, such
+        as Kubernetes' own `coredns`. Without `--timeout`, the drain would try forever.
       ko: >-
-        하나라도 축출하면 준비된 Pod가 하나만 남으므로 모두 거부됩니다. `--timeout`이 없으면 드레인은 끝없이 시도합니다.
+        하나라도 축출하면 준비된 Pod가 하나만 남으므로 모두 거부됩니다. 쿠버네티스 자체의 `coredns` 같은 다른 Pod는 이
+        예산과 상관없이 축출됩니다. `--timeout`이 없으면 드레인은 끝없이 시도합니다.
   - id: repair
     say: {en: The maintenance cannot wait., ko: 정비를 미룰 수는 없습니다.}
     task:

@@ -27,8 +27,8 @@ steps:
         쇼핑몰이 실행 중입니다. 클러스터는 Pod와 노드를 비롯해 자신이 아는 모든 것을 기록해 둡니다. 이 기록을
         [[object]]라고 합니다. 오브젝트에는 이름과 [[kind]](예: Pod)가 있습니다.
 
-        kubectl은 컨트롤 플레인에서 모든 요청을 받는 [[api-server]]에서 오브젝트를 읽어 옵니다. `-o` 옵션은 출력 형식을
-        정하며, `-o wide`는 열을 더 보여 줍니다.
+        kubectl은 [[api-server]]에서 오브젝트를 읽어 옵니다. API 서버는 모든 요청을 받는 컨트롤 플레인의 창구입니다.
+        `-o` 옵션은 출력 형식을 정하며, `-o wide`는 열을 더 보여 줍니다.
     task: {en: Find the shop's node and its IP address., ko: 쇼핑몰의 노드와 IP 주소를 알아보세요.}
     type: [kubectl get pods -o wide]
     until: printed.contains(objects['pods/shop'].status.podIP)
@@ -99,12 +99,14 @@ steps:
         Read the Events from the top. First the [[scheduler|scheduler]], the part of the control plane that chooses
         nodes, assigned the Pod to a worker. Then the kubelet pulled the image, created the container and started it.
 
-        For long output, add `| less`: Space turns the page, `/` searches and `q` quits.
+        For several objects at once, describe leaves the Events out, so give a name. For long output, add `| less`:
+        Space turns the page, `/` searches and `q` quits.
       ko: |
         이벤트를 위에서부터 읽어 보세요. 먼저 컨트롤 플레인에서 노드 선택을 맡는 [[scheduler]]가 Pod를 워커에
         배정했습니다. 그다음 kubelet이 이미지를 내려받고, 컨테이너를 만들고, 시작했습니다.
 
-        출력이 길면 `| less`를 덧붙이세요. Space로 넘기고 `/`로 검색하고 `q`로 끝냅니다.
+        여러 오브젝트를 한꺼번에 보면 이벤트가 생략되므로 이름을 지정하세요. 출력이 길면 `| less`를 덧붙이세요. Space로
+        넘기고 `/`로 검색하고 `q`로 끝냅니다.
   - id: crash
     details: []
     do:
@@ -179,13 +181,21 @@ steps:
           why:
             en: The kubelet stops the old container first, and only then tries to pull the new image.
             ko: kubelet은 이전 컨테이너를 먼저 멈춘 다음에 새 이미지를 내려받으려고 합니다.
-    task: {en: Give the shop an image that does not exist., ko: 쇼핑몰의 이미지를 없는 것으로 바꾸세요.}
+    task: {en: Give the shop an image that does not exist., ko: 존재하지 않는 이미지로 바꾸세요.}
     type: [kubectl set image pod/shop shop=nginx:9.99]
     until: >-
       objects['pods/shop'].status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
     then:
-      en: kubectl answered `image updated`. That only means that the request was stored, not that it has worked.
-      ko: kubectl은 `image updated`라고 답했습니다. 요청이 저장되었다는 뜻일 뿐, 성공했다는 뜻은 아닙니다.
+      en: |
+        kubectl answered `image updated`. That only means that the request was stored, not that it has worked.
+
+        Besides `ErrImagePull`, you may see `CrashLoopBackOff` here: the old container has ended, and the kubelet waits
+        before its next start. So a status alone does not always name the cause.
+      ko: |
+        kubectl은 `image updated`라고 답했습니다. 요청이 저장되었다는 뜻일 뿐, 성공했다는 뜻은 아닙니다.
+
+        여기서는 `ErrImagePull` 말고 `CrashLoopBackOff`도 보일 수 있습니다. 이전 컨테이너가 끝나서 kubelet이 다음
+        시작까지 기다리기 때문입니다. 이처럼 상태만으로는 원인을 알 수 없을 때도 있습니다.
   - id: diagnose
     details: []
     say:
@@ -210,10 +220,9 @@ steps:
         example: [kubectl logs shop]
       - when: last.output.contains('RESTARTS')
         say:
-          en: The list shows that something is wrong with an image. `kubectl describe` says which one, and why.
+          en: The list shows only that something is wrong. `kubectl describe` says what, and why.
           ko: >-
-            목록은 이미지에 문제가 있다는 것만 보여 줍니다. 어느 이미지가 왜 문제인지는 `kubectl describe`가 알려
-            줍니다.
+            목록은 문제가 있다는 것만 보여 줍니다. 무엇이 왜 문제인지는 `kubectl describe`가 알려 줍니다.
         example: [kubectl get pods]
     then:
       en: The Events of the type `Warning` name the image that was not found.

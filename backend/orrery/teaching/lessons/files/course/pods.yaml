@@ -18,8 +18,9 @@ steps:
         You are going to open a web shop, and keep it running. [[kubernetes]] helps with that: you tell it which
         programs should run, and it finds machines for them.
 
-        Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. The picture shows your two worker
-        nodes, which will run the shop. They are still empty.
+        Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. Nodes that run your programs are
+        called workers. The picture shows your two, which are still empty. On a phone, tabs switch between text,
+        terminal and picture.
 
         This cluster is simulated and is yours alone, so you cannot break anything. **Undo** at the terminal takes back
         your last change, and the round arrow beside it begins the chapter again. Click an underlined word whenever you
@@ -28,8 +29,9 @@ steps:
         이 코스에서는 웹 쇼핑몰을 열고 계속 운영해 봅니다. [[kubernetes]]가 이 일을 돕습니다. 어떤 프로그램을 실행할지
         알려 주면 쿠버네티스가 실행할 머신을 찾아 줍니다.
 
-        머신 한 대를 [[node]], 머신 전체를 [[cluster]]라고 합니다. 그림에 쇼핑몰을 실행할 워커 노드 두 대가 보입니다.
-        아직은 비어 있습니다.
+        머신 한 대를 [[node]], 노드를 모두 묶은 것을 [[cluster]]라고 합니다. 사용자의 프로그램을 실행하는 노드는
+        워커라고 부릅니다. 그림에 아직 비어 있는 워커 두 대가 보입니다. 휴대폰에서는 탭으로 설명, 터미널, 그림을
+        오갑니다.
 
         이 클러스터는 혼자 쓰는 시뮬레이션이므로 무엇을 망가뜨려도 괜찮습니다. 터미널의 **되돌리기**는 마지막 변경을
         취소하고, 그 옆의 둥근 화살표는 이 장을 처음부터 다시 시작합니다. 밑줄 친 단어를 클릭하면 언제든 뜻을 볼 수
@@ -46,8 +48,8 @@ steps:
       en: List the nodes. Type this command in the terminal, or click it. Then press Enter.
       ko: 노드 목록을 보세요. 이 명령을 터미널에 입력하거나 클릭한 뒤 Enter를 누르세요.
     type: [kubectl get nodes]
-    until: printed.contains('cp-1') && printed.contains('worker-1') && printed.contains('Ready')
-    accepts: [[kubectl get node], [kubectl get no -o wide], [kubectl describe nodes]]
+    until: printed.contains('cp-1') && printed.contains('worker-1')
+    accepts: [[kubectl get node], [kubectl get no -o wide], [kubectl describe nodes], [kubectl get no -o name]]
     mistakes:
       - when: last.output.contains('No resources found')
         say:
@@ -120,7 +122,7 @@ steps:
         The control plane chose a worker. That node downloaded the image from a [[registry|registry]], a server that
         stores images, and started the container. The `1.27` after the colon is the image's [[tag|tag]]: its version.
       ko: |
-        컨트롤 플레인이 워커를 골랐습니다. 그 노드가 이미지를 보관하는 서버인 [[registry]]에서 이미지를 내려받아
+        컨트롤 플레인이 워커를 골랐습니다. 이미지는 [[registry]]라는 서버에 있습니다. 워커가 거기서 이미지를 내려받아
         컨테이너를 시작했습니다. 콜론 뒤의 `1.27`은 이미지의 버전을 나타내는 [[tag]]입니다.
   - id: list
     say:
@@ -146,10 +148,10 @@ steps:
 
         Point at the name `shop` in the terminal: the picture marks the Pod.
       ko: |
-        `READY` 열의 `1/1`은 Pod의 컨테이너 한 개 중 한 개가 일할 준비가 되었다는 뜻입니다. `RESTARTS` 열은 컨테이너를
-        다시 시작한 횟수입니다.
+        그림의 "실행 중"이 터미널에서는 `Running`입니다. `READY` 열의 `1/1`은 Pod의 컨테이너 한 개 중 한 개가 일할
+        준비가 되었다는 뜻입니다. `RESTARTS` 열은 컨테이너를 다시 시작한 횟수입니다.
 
-        터미널에서 `shop` 이름을 가리켜 보세요. 그림에서 그 Pod가 표시됩니다.
+        터미널의 `shop` 위에 마우스를 올려 보세요. 그림에서 그 Pod가 표시됩니다.
   - id: inside
     say:
       en: |
@@ -238,8 +240,8 @@ steps:
         Nothing replaces a single Pod. In chapter 4 you will meet something that does. The word `default` in kubectl's
         answer is the group that your Pods are in; chapter 11 explains it.
       ko: >-
-        단독으로 만든 Pod는 아무도 대신 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다. kubectl의 응답에
-        나온 `default`는 Pod가 속한 그룹의 이름이며 11장에서 설명합니다.
+        단독으로 만든 Pod는 삭제되면 아무도 다시 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다. kubectl의
+        응답에 나온 `default`는 Pod가 속한 그룹의 이름이며 11장에서 설명합니다.
   - id: repair
     do: [run: kubectl run shop --image=ngnix:1.27]
     begins: >-
@@ -248,13 +250,13 @@ steps:
       en: |
         A colleague has noticed that the shop is closed, and has started it again in a hurry. It does not run.
 
-        `ErrImagePull` means that the node could not download ("pull") the image. `ImagePullBackOff` means that it waits
+        `ErrImagePull` means that the node could not download ("pull") the image. [[image-pull]] means that it waits
         before it tries again.
       ko: |
         쇼핑몰이 닫힌 것을 본 동료가 급하게 다시 시작했는데 실행되지 않습니다.
 
-        `ErrImagePull`은 노드가 이미지를 내려받지(pull) 못했다는 뜻입니다. `ImagePullBackOff`는 다시 시도하기 전에
-        기다리는 중이라는 뜻입니다.
+        `ErrImagePull`은 노드가 이미지를 내려받지(pull) 못했다는 뜻입니다. [[image-pull]]는 다시 시도하기 전에 기다리는
+        중이라는 뜻입니다.
     task:
       en: Find the mistake in the picture. Then get a Pod `shop` running again, with the image `nginx:1.27`.
       ko: 그림에서 실수를 찾으세요. 그리고 `nginx:1.27` 이미지로 `shop` Pod가 다시 실행되게 하세요.

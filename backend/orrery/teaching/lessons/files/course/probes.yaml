@@ -58,7 +58,7 @@ steps:
         that, `shop.yaml` has a field `command`, which replaces the image's start command by one that sleeps first.
       ko: |
         쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. 이를 흉내 내려고 `shop.yaml`의 `command`
-        필드로 이미지의 시작 명령을 먼저 잠시 쉬는 명령으로 바꿔 두었습니다.
+        필드로 이미지의 시작 명령을 바꿔서, 10초 쉰 뒤에 nginx를 시작하게 해 두었습니다.
     question:
       ask:
         en: A rollout starts Pods whose program needs ten seconds. What do the visitors notice?
@@ -95,8 +95,8 @@ steps:
         ```
       ko: |
         이를 알려 주는 것이 kubelet이 컨테이너에 반복해서 하는 검사인 [[probe]]입니다. [[readiness]]가 있으면 검사가
-        성공하는 동안에만 Pod가 준비된 상태입니다. `readiness.yaml`은 2초마다 `/` 페이지를 요청하는 다음 줄을 쇼핑몰에
-        추가한 것입니다.
+        성공하는 동안에만 Pod가 준비된 상태입니다. `readiness.yaml`은 쇼핑몰에 아래 설정을 추가한 것입니다. 2초마다 첫
+        페이지(`/`)를 요청합니다.
 
         ```
         readinessProbe:
@@ -117,8 +117,8 @@ steps:
         있었습니다.
   - id: unready
     say:
-      en: The probe goes on for the Pod's whole life. Without its page, nginx answers it with an error.
-      ko: 프로브는 Pod가 살아 있는 동안 계속됩니다. 페이지 파일이 없으면 nginx는 프로브에 오류로 응답합니다.
+      en: The probe goes on for the Pod's whole life. Without its page, nginx answers with the error `403 Forbidden`.
+      ko: 프로브는 Pod가 살아 있는 동안 계속됩니다. 페이지 파일이 없으면 nginx는 `403 Forbidden` 오류로 응답합니다.
     question:
       ask:
         en: A Pod's readiness probe begins to fail. What happens?
@@ -140,8 +140,12 @@ steps:
     type: &remove [kubectl exec deployment/shop -- rm /usr/share/nginx/html/index.html]
     until: apps.shop.ready < 2 && apps.shop.running == 2
     then:
-      en: After three failed tests the Service left that Pod out. The visitors are served, but nobody repairs the Pod.
-      ko: 검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 방문자는 응답을 받지만 그 Pod는 아무도 고치지 않습니다.
+      en: >-
+        After three failed tests the Service left that Pod out. A red arrow shows requests from before that, and soon
+        disappears. The visitors are served, but nobody repairs the Pod.
+      ko: >-
+        검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 빨간 화살표는 그 전에 간 요청이며 곧 사라집니다. 방문자는
+        응답을 받지만 그 Pod는 아무도 고치지 않습니다.
   - id: events
     say:
       en: In `kubectl get pods` that Pod is `Running`, but `0/1` ready. Its Events say why.
@@ -209,7 +213,7 @@ steps:
       options:
         - text: {en: "Yes, it comes from the image again", ko: "네, 이미지에서 복원된다"}
           right: apps.shop.ready == 2
-        - text: {en: "No, a restart keeps the files as they are", ko: "아니요, 재시작해도 파일은 그대로다"}
+        - text: {en: "No, a restart keeps the files as they are", ko: "아니요, 재시작해도 삭제된 채로 남는다"}
           right: apps.shop.ready < 2
           why:
             en: A restart makes a new container from the image. All changes to the old one's own files are gone.
@@ -221,7 +225,7 @@ steps:
     until: apps.shop.restarts > 0 && apps.shop.ready == 2
     then:
       en: The readiness probe kept the visitors away, and the liveness probe had the container replaced.
-      ko: 준비성 프로브가 요청이 그 Pod로 가지 않게 하는 동안 활성 프로브가 컨테이너를 교체하게 했습니다.
+      ko: 준비성 프로브가 실패해 그 Pod로 가는 요청이 끊겼고, 활성 프로브가 실패해 컨테이너가 재시작되었습니다.
   - id: repair
     do:
       - run: >-

@@ -84,7 +84,8 @@ steps:
         워커마다 CPU가 네 개 있고 Pod들이 이를 나눠 씁니다. 컨테이너는 [[request]]으로 그중 일부를 예약할 수 있습니다.
         `1500m`은 1000분의 1500, 곧 CPU 한 개 반입니다.
 
-        그림은 노드마다 얼마가 요청되었는지 보여 줍니다. 그림에 없는 쿠버네티스 자체 Pod의 요청도 포함됩니다.
+        방문자가 보내는 요청과는 다른 것입니다. 그림은 노드마다 요청량의 합을 보여 줍니다. 그림에 없는 쿠버네티스 자체
+        Pod의 요청량도 포함됩니다.
     task: {en: Request one and a half CPUs for each Pod of the shop., ko: 쇼핑몰의 Pod마다 CPU 한 개 반을 요청하세요.}
     type: [kubectl set resources deployment shop --requests=cpu=1500m]
     until: >-
@@ -124,7 +125,8 @@ steps:
   - id: pending
     say:
       en: "The fifth Pod is `Pending`: it waits for a node. The scheduler writes its reason into an Event."
-      ko: 다섯 번째 Pod는 노드를 기다리는 `Pending` 상태입니다. 스케줄러는 그 이유를 이벤트에 남깁니다.
+      ko: >-
+        다섯 번째 Pod는 노드를 기다리는 `Pending` 상태(그림에서는 "대기")입니다. 스케줄러는 그 이유를 이벤트에 남깁니다.
     task: {en: Read why that Pod has no node., ko: 그 Pod에 노드가 없는 이유를 읽어 보세요.}
     until: printed.contains('Insufficient cpu')
     hints:
@@ -149,7 +151,7 @@ steps:
         부족(`Insufficient cpu`)입니다. 나머지 한 대인 `cp-1`에는 일반 Pod가 오지 못하게 하는 표시인 [[taint]]가
         있습니다.
 
-        레플리카를 줄이거나, 요청을 줄이거나, 노드를 늘리면 해결됩니다. 동료가 레플리카를 두 개로 되돌립니다.
+        레플리카를 줄이거나, 요청량을 줄이거나, 노드를 늘리면 해결됩니다. 동료가 레플리카를 두 개로 되돌립니다.
   - id: limit
     do: [scale: {name: shop, replicas: 2}]
     say:
@@ -157,12 +159,15 @@ steps:
         A request does not stop a container from using more. A [[limit|limit]] does. At its CPU limit, a container is
         only slowed down.
 
-        `report.yaml` is a Pod whose program needs 200 megabytes of memory. Its limit is `100Mi`, about half of that.
+        `report.yaml` is a Pod whose program needs 200 megabytes of memory. Its field `resources.limits.memory` allows
+        only `100Mi`; `Mi` is about a megabyte. For a Deployment, `kubectl set resources` sets limits with `--limits`.
       ko: |
-        요청은 컨테이너가 더 많이 쓰는 것을 막지 않습니다. 그것을 막는 것은 [[limit]]입니다. CPU 제한에 닿은 컨테이너는
-        느려질 뿐입니다.
+        리소스 요청은 컨테이너가 더 많이 쓰는 것을 막지 않습니다. 그것을 막는 것은 [[limit]]입니다. CPU 제한에 닿은
+        컨테이너는 느려질 뿐입니다.
 
-        `report.yaml`은 메모리 200메가바이트가 필요한 프로그램의 Pod입니다. 제한은 그 절반쯤인 `100Mi`입니다.
+        `report.yaml`은 메모리 200메가바이트가 필요한 프로그램의 Pod입니다. 그런데 `resources.limits.memory` 필드의
+        제한은 `100Mi`입니다. `Mi`는 약 1메가바이트입니다. Deployment의 제한은 `kubectl set resources`의 `--limits`로
+        정합니다.
     question:
       ask:
         en: A program needs more memory than its limit, and its node has plenty. What happens?
@@ -203,7 +208,9 @@ steps:
           disk: ssd
         ```
 
-        Nodes have labels too, but none has this one. `kubectl get nodes --show-labels` lists them.
+        Nodes have labels too, but none has this one, so the Pod's Event says "didn't match Pod's node
+        affinity/selector". Node affinity is a more general way to write such a wish. `kubectl get nodes --show-labels`
+        lists them.
       ko: |
         동료가 report를 없애고, 쇼핑몰 페이지의 캐시를 실행하는 `cache.yaml`을 적용했습니다. 빠른 디스크가 필요해서
         템플릿에 [[node-selector]]가 있습니다.
@@ -213,7 +220,9 @@ steps:
           disk: ssd
         ```
 
-        노드에도 레이블이 있지만 이 레이블을 가진 노드는 없습니다. `kubectl get nodes --show-labels`로 볼 수 있습니다.
+        노드에도 레이블이 있지만 이 레이블을 가진 노드는 없습니다. 그래서 Pod의 이벤트에 "didn't match Pod's node
+        affinity/selector"가 나옵니다. node affinity는 같은 조건을 더 일반적으로 적는 방법입니다. 노드의 레이블은
+        `kubectl get nodes --show-labels`로 볼 수 있습니다.
     task: {en: "`worker-2` has such a disk. Label it.", ko: "`worker-2`에 그런 디스크가 있습니다. 레이블을 붙이세요."}
     type: [kubectl label node NODE disk=ssd]
     until: apps.cache.nodes == ['worker-2'] && apps.cache.ready == 1

@@ -3,7 +3,7 @@ id: rollouts
 title: {en: Rollouts, ko: 롤아웃}
 task:
   en: Release a new version while customers shop, and take back a bad one.
-  ko: 손님이 있는 동안 새 버전을 배포하고, 잘못된 버전은 되돌립니다.
+  ko: 방문자가 있는 동안 새 버전을 배포하고, 잘못된 버전은 되돌립니다.
 topic: workloads
 level: 1
 minutes: 12
@@ -51,9 +51,11 @@ steps:
           right: traffic.visitors.failed > 3
           why:
             en: >-
-              That would close the shop for a while. With three replicas it starts a new Pod first, and then stops an
-              old one.
-            ko: 그러면 쇼핑몰이 한동안 닫힙니다. 레플리카가 세 개이면 새 Pod를 먼저 시작한 뒤에 이전 Pod를 멈춥니다.
+              Stopping all first would close the shop for a while. With three replicas it starts a new Pod first, and
+              then stops an old one.
+            ko: >-
+              모두 먼저 멈춘다면 쇼핑몰이 한동안 닫힐 것입니다. 레플리카가 세 개이면 새 Pod를 먼저 시작한 뒤에 이전
+              Pod를 멈춥니다.
         - text: {en: It changes the image inside each Pod, ko: 기존 Pod 안의 이미지를 바꾼다}
           right: apps.shop.pods.exists(pod, original['pods/' + pod])
           why:

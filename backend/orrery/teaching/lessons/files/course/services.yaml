@@ -48,6 +48,17 @@ steps:
     type: [kubectl get pods -l app=shop --show-labels]
     until: printed.contains('app=shop')
     accepts: [[kubectl get pods --show-labels]]
+    mistakes:
+      - when: last.output.contains('No resources found')
+        say:
+          en: No Pod has that label. Write `app=shop` after `-l`.
+          ko: 그 레이블이 있는 Pod는 없습니다. `-l` 뒤에 `app=shop`을 쓰세요.
+        example: [kubectl get pods -l app=shp]
+      - when: last.output.contains('RESTARTS')
+        say:
+          en: That list has no labels. Add `--show-labels`.
+          ko: 이 목록에는 레이블이 없습니다. `--show-labels`를 덧붙이세요.
+        example: [kubectl get pods -l app=shop]
     then:
       en: Kubernetes has added labels of its own, such as `pod-template-hash`. You can ignore those.
       ko: "`pod-template-hash` 같은 나머지는 쿠버네티스가 스스로 붙인 레이블입니다. 신경 쓰지 않아도 됩니다."
@@ -60,12 +71,12 @@ steps:
         `kubectl expose` makes a Service with the Deployment's selector. It needs the [[port|port]]: the number on which
         a program takes connections. For nginx that is 80.
       ko: |
-        손님이 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다. Service는
-        각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로 전달합니다.
+        방문자가 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다.
+        Service는 각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로 전달합니다.
 
         `kubectl expose`는 Deployment의 셀렉터로 Service를 만듭니다. 프로그램이 연결을 받는 번호인 [[port]]가 필요한데,
         nginx는 80번입니다.
-    task: {en: Create a Service for the shop., ko: 쇼핑몰의 Service를 만드세요.}
+    task: {en: Create a Service `shop` for the shop., ko: 이름이 `shop`인 쇼핑몰의 Service를 만드세요.}
     type: [kubectl expose deployment shop --port=80]
     until: >-
       objects['services/shop'].spec.selector == {'app': 'shop'}
@@ -77,6 +88,11 @@ steps:
           en: The Service exists, but nginx does not listen on that port. Press **Undo**, and use 80.
           ko: Service는 생겼지만 nginx는 그 포트를 쓰지 않습니다. **되돌리기**를 누르고 80을 쓰세요.
         example: [kubectl expose deployment shop --port=8080]
+      - when: last.output.matches('^service/.* (exposed|created)') && !('services/shop' in objects)
+        say:
+          en: That Service has another name. Press **Undo**, and call it `shop`.
+          ko: Service의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `shop`으로 하세요.
+        example: [kubectl expose deployment shop --port=80 --name=web]
       - when: last.output.contains('find port')
         say: {en: Nothing was created. Add `--port=80`., ko: 만들어지지 않았습니다. `--port=80`을 덧붙이세요.}
         example: [kubectl expose deployment shop]
@@ -86,22 +102,37 @@ steps:
         Pods can reach a Service by its name, as in `http://shop`. The image `orrery/visitors` plays your customers: it
         fetches an address every two seconds. With `kubectl run`, the words after `--` are given to the image's program.
       ko: |
-        Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 손님 역할을
+        Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 방문자 역할을
         합니다. 주소 하나를 2초마다 요청합니다. `kubectl run`에서 `--` 뒤의 단어는 이미지의 프로그램에 전달됩니다.
     task:
       en: Let the visitors in, and watch where their requests go.
-      ko: 방문자를 시작하고 요청이 어디로 가는지 지켜보세요.
+      ko: visitors Pod를 실행하고 요청이 어디로 가는지 지켜보세요.
     type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
     until: traffic.visitors.ok >= 6
+    mistakes:
+      - when: last.output.matches('^pod/.* created') && !('pods/visitors' in objects)
+        say:
+          en: That Pod has another name. Press **Undo**, and call it `visitors`.
+          ko: Pod의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `visitors`로 하세요.
+        example: ["kubectl run visitor --image=orrery/visitors -- http://shop"]
+      - when: traffic.visitors.failed > 0 && traffic.visitors.ok == 0
+        say:
+          en: The visitors ask for another address. Press **Undo**, and end the command with `http://shop`.
+          ko: 방문자가 다른 주소를 요청하고 있습니다. **되돌리기**를 누르고 명령 끝에 `http://shop`을 쓰세요.
+        example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
       en: |
-        `200 OK` is a web server's word for success, and `×3` counts requests. Each goes to a Pod that is chosen at
-        random, so the counts differ. A Service of this type, `ClusterIP`, works only inside the cluster; other types of
-        Service also let the outside in.
+        `200 OK` is a web server's word for success, and the number after `×` counts requests. Each goes to a Pod that
+        is chosen at random, so the counts may differ.
+
+        Services have types. Yours has the default type, `ClusterIP`, which works only inside the cluster. Other types
+        also let the outside in.
       ko: |
-        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×3`은 요청 횟수입니다. 요청은 무작위로 고른 Pod로 가므로 횟수는
-        고르지 않습니다. 이 유형(`ClusterIP`)의 Service는 클러스터 안에서만 쓸 수 있으며, 외부 접속을 받는 다른 유형의
-        Service도 있습니다.
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 요청 횟수입니다. 요청은 무작위로 전달되므로 Pod마다
+        횟수가 다를 수 있습니다.
+
+        Service에는 여러 유형이 있습니다. 지금 만든 것은 기본 유형인 `ClusterIP`로, 클러스터 안에서만 쓸 수 있습니다.
+        외부 접속을 받는 유형도 있습니다.
   - id: endpoints
     details: [labels, address]
     say:
@@ -151,6 +182,11 @@ steps:
     solution: ["kubectl label pod ${{ apps.shop.pods[0] }} app-"]
     accepts: [["kubectl label pod ${{ apps.shop.pods[1] }} app=old --overwrite"]]
     mistakes:
+      - when: last.output.contains('deployment.apps/') && last.line.contains('label')
+        say:
+          en: That changed the Deployment's own label, and not that of a Pod. Write `pod` and a Pod's name.
+          ko: Pod가 아니라 Deployment 자체의 레이블을 바꿨습니다. `pod`와 Pod 이름을 쓰세요.
+        example: [kubectl label deployment shop app-]
       - when: last.line.contains('delete') && last.ok
         say:
           en: That deleted the Pod, and it was replaced. This time keep the Pod, and remove only its label.
@@ -162,12 +198,12 @@ steps:
         its Pods. Your colleague will now delete the stray Pod.
       ko: |
         그 Pod는 계속 실행되지만 요청을 받지 않고 어디에도 속하지 않습니다. Service와 Pod를 잇는 것은 레이블뿐입니다.
-        남은 Pod는 동료가 삭제해 줍니다.
+        레이블을 뗀 Pod는 동료가 삭제해 줍니다.
   - id: break
     do: [run: "kubectl delete pods -l 'pod-template-hash,app!=shop'"]
     say:
-      en: Now make a typing error on the other side, in the Service's selector.
-      ko: 이번에는 반대쪽인 Service의 셀렉터에 오타를 내 봅시다.
+      en: Now make a typing error on the other side. `kubectl set selector` replaces a Service's whole selector.
+      ko: 이번에는 반대쪽인 Service의 셀렉터에 오타를 내 봅시다. `kubectl set selector`는 셀렉터 전체를 바꿉니다.
     question:
       ask:
         en: A Service's selector gets a label that no Pod has. What happens?
@@ -237,7 +273,7 @@ debrief:
     - When a Service does not answer, describe it. Without endpoints, check the selector and whether the Pods are ready.
       With endpoints, check `targetPort`.
   ko: |
-    - 레이블은 오브젝트에 붙이는 표시이고, 셀렉터는 자기 레이블을 모두 가진 오브젝트를 찾습니다.
+    - 레이블은 오브젝트에 붙이는 표시이고, 셀렉터는 거기 적힌 레이블을 모두 가진 오브젝트를 찾습니다.
     - Service는 셀렉터로 찾은 준비된 Pod들의 변하지 않는 이름과 주소입니다.
     - Service가 응답하지 않으면 describe로 보세요. 엔드포인트가 없으면 셀렉터와 Pod의 준비 상태를, 있으면 `targetPort`를
       확인합니다.

@@ -104,7 +104,8 @@ steps:
     say:
       en: |
         Data that must last needs storage outside the Pod. You ask for it with a [[claim]], or claim for short. kubectl
-        cannot write its manifest for you, so note the form of `claim.yaml`:
+        cannot write its manifest for you, so people copy one such as `claim.yaml`. The course map lets you come back to
+        it.
 
         ```
         apiVersion: v1
@@ -121,7 +122,8 @@ steps:
         `1Gi` is about a gigabyte. The access mode `ReadWriteOnce` means that one node at a time may use it.
       ko: |
         남아야 하는 데이터에는 Pod 밖의 저장 공간이 필요합니다. 저장 공간은 [[claim]], 줄여서 클레임으로 요청합니다.
-        클레임의 매니페스트는 kubectl이 만들어 주지 않으므로 `claim.yaml`의 형식을 기억해 두세요.
+        클레임의 매니페스트는 kubectl이 만들어 주지 않으므로 `claim.yaml` 같은 예를 복사해서 씁니다. 코스 지도에서
+        언제든 이 장으로 돌아와 볼 수 있습니다.
 
         ```
         apiVersion: v1
@@ -144,15 +146,16 @@ steps:
         The cluster has made a disk for it, which it knows as a [[persistent-volume]] ("Volume" in the picture). `Bound`
         means that claim and disk now belong together.
 
-        What kind of disk a claim gets is up to its [[storage-class]]. This claim names none, and got this cluster's
-        default. Not every cluster has one, and some classes make the disk only when a Pod uses the claim.
+        What kind of disk a claim gets is up to its [[storage-class]]. This claim names none in the field
+        `storageClassName`, and got this cluster's default. Not every cluster has one, and some classes make the disk
+        only when a Pod uses the claim.
       ko: |
         클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다(그림에서는
         "볼륨"). `Bound`는 클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
 
-        어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 클래스를 적지 않아 이 클러스터의
-        기본값을 받았습니다. 기본 클래스가 없는 클러스터도 있고, Pod가 클레임을 쓸 때에야 디스크를 만드는 클래스도
-        있습니다.
+        어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 `storageClassName` 필드에 클래스를
+        적지 않아 이 클러스터의 기본값을 받았습니다. 기본 클래스가 없는 클러스터도 있고, Pod가 클레임을 쓸 때에야
+        디스크를 만드는 클래스도 있습니다.
   - id: list
     say:
       en: These kinds have long names, so kubectl also knows them as `pvc` and `pv`.
@@ -171,7 +174,7 @@ steps:
     say:
       en: |
         A Pod uses storage as a [[volume|volume]]. `volumes` says where it comes from, and `volumeMounts` at which
-        folder the container sees it. `shop-with-volume.yaml` adds both to the template's `spec`:
+        folder the container sees it, or "mounts" it. `shop-with-volume.yaml` adds both to the template's `spec`:
 
         ```
         containers:
@@ -190,7 +193,7 @@ steps:
         order of an item's keys does not matter.
       ko: |
         Pod는 저장 공간을 [[volume]]으로 씁니다. `volumes`에는 어디에서 가져올지를, `volumeMounts`에는 컨테이너의 어느
-        디렉터리에 연결할지를 적습니다. `shop-with-volume.yaml`의 템플릿 `spec`에 둘 다 추가해 두었습니다.
+        디렉터리에 연결(마운트)할지를 적습니다. `shop-with-volume.yaml`의 템플릿 `spec`에 둘 다 추가해 두었습니다.
 
         ```
         containers:
@@ -213,7 +216,7 @@ steps:
       apps.shop.ready == 1 && size(apps.shop.pods) == 1
       && objects['pods/' + apps.shop.pods[0]].spec.volumes.exists(each, has(each.persistentVolumeClaim))
   - id: write-again
-    say: {en: The customer orders once more., ko: 손님이 다시 주문합니다.}
+    say: {en: The customer orders once more., ko: 방문자가 다시 주문합니다.}
     task: {en: Write the order again., ko: 주문을 다시 기록하세요.}
     type: *order
     until: files.shop['/srv/order'] != ''
@@ -274,15 +277,19 @@ steps:
     begins: "'persistentvolumeclaims/archive' in objects"
     say:
       en: |
-        Some disks are prepared by hand, such as the PersistentVolume `old-disk`. A claim is bound to one only if it
-        names the same class, asks for an access mode that the disk has, and for no more than its size.
+        Some disks are prepared by hand, such as the PersistentVolume `old-disk`, which is `Available`: no claim has it
+        yet. A claim is bound to one only if it names the same class, asks for an access mode that the disk has, and for
+        no more than its size.
 
-        A colleague wants that disk for old orders, and has applied `archive.yaml`. The claim stays `Pending`.
+        A colleague wants that disk for old orders, and has applied `archive.yaml`. The claim stays `Pending`. A waiting
+        claim cannot be corrected in place: it must be deleted and created again.
       ko: |
-        `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 클레임은 클래스가 같고, 디스크가
-        지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을 때만 바인딩됩니다.
+        `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 아직 클레임이 없으면 상태가
+        `Available`입니다. 클레임은 클래스가 같고, 디스크가 지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을
+        때만 바인딩됩니다.
 
-        동료가 이 디스크에 지난 주문을 보관하려고 `archive.yaml`을 적용했는데 클레임이 계속 `Pending`입니다.
+        동료가 이 디스크에 지난 주문을 보관하려고 `archive.yaml`을 적용했는데 클레임이 계속 `Pending`입니다. 대기 중인
+        클레임은 그 자리에서 고칠 수 없고, 삭제한 뒤 다시 만들어야 합니다.
     task:
       en: Get the claim `archive` bound to `old-disk`. Leave the disk as it is.
       ko: "`archive` 클레임이 `old-disk`에 바인딩되게 하세요. 디스크는 그대로 두세요."
@@ -293,11 +300,9 @@ steps:
       - en: Compare `kubectl get pv old-disk` with `cat archive.yaml`.
         ko: "`kubectl get pv old-disk` 출력과 `cat archive.yaml` 출력을 비교하세요."
       - en: >-
-          The claim asks for too much, and its size cannot be changed while it is pending. Correct the file, delete the
-          claim, and apply the file again.
+          The claim asks for too much. Correct the file, delete the claim, and apply the file again.
         ko: >-
-          클레임이 너무 큰 용량을 요청합니다. 대기 중에는 크기를 바꿀 수 없으므로 파일을 고치고, 클레임을 삭제한 뒤,
-          파일을 다시 적용하세요.
+          클레임이 너무 큰 용량을 요청합니다. 파일을 고치고, 클레임을 삭제한 뒤, 파일을 다시 적용하세요.
     solution: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl delete pvc archive, kubectl apply -f archive.yaml]
     accepts: [[sed -i s/5Gi/1Gi/ archive.yaml, kubectl replace --force -f archive.yaml]]
     mistakes:

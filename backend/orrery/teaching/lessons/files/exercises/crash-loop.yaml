@@ -16,14 +16,15 @@ task:
 
 
     Applications log in at the Service `${{ saved.app }}` as the user `postgres`, with the password in the Secret
-    `${{ saved.app }}-login`. That password must work, and no other. You can try it with `psql` in the Pod `client`; do
+    `${{ saved.app }}-login`. That password must work, and no other. You can try it with PostgreSQL's client `psql` in the Pod `client`; do
     not delete that Pod.
   ko: >-
     `${{ saved.app }}` Deployment는 PostgreSQL을 실행해야 하는데 Pod가 계속 재시작됩니다. 원인을 찾아 실행되게 하세요.
 
 
     애플리케이션은 `${{ saved.app }}` Service에 `postgres` 사용자로 접속하며 `${{ saved.app }}-login` Secret에 있는
-    비밀번호를 씁니다. 이 비밀번호로만 로그인할 수 있어야 합니다. `client` Pod에서 `psql` 명령으로 확인할 수 있습니다. 이 Pod는 삭제하지 마세요.
+    비밀번호를 씁니다. 이 비밀번호로만 로그인할 수 있어야 합니다. `client` Pod에서 PostgreSQL의
+    접속 프로그램인 `psql`로 확인할 수 있습니다. 이 Pod는 삭제하지 마세요.
 start:
   cluster: small
   do:
@@ -122,7 +123,7 @@ hints:
         The liveness probe asks port 3306, but PostgreSQL listens on 5432. Correct it with `kubectl edit deployment
         ${{ saved.app }}`.
       ko: >-
-        liveness 프로브는 3306번 포트를 검사하는데 PostgreSQL의 포트는 5432번입니다. `kubectl edit deployment
+        활성 프로브는 3306번 포트를 검사하는데 PostgreSQL의 포트는 5432번입니다. `kubectl edit deployment
         ${{ saved.app }}` 명령으로 수정하세요.
 worked:
   - say:
@@ -175,7 +176,7 @@ worked:
         The events say that the liveness probe, the kubelet's health check, fails at port 3306. So the kubelet restarts
         a healthy container.
       ko: >-
-        이벤트를 보면 kubelet의 상태 검사인 liveness 프로브가 3306번 포트에서 실패합니다. 그래서 kubelet이 정상인
+        이벤트를 보면 kubelet의 상태 검사인 활성 프로브가 3306번 포트에서 실패합니다. 그래서 kubelet이 정상인
         컨테이너를 재시작합니다.
     run: kubectl describe pods -l app=${{ saved.app }}
   - when: saved.fault == 'probe'
@@ -224,6 +225,6 @@ debrief:
   ko: >-
     ${{ {'password': 'PostgreSQL은 비밀번호가 없으면 데이터베이스를 만들지 않고 종료합니다. Secret은 Pod가 참조해야
     효과가 있습니다.', 'args': '컨테이너의 인자에 없는 프로그램이 적혀 있어 시작할 때마다 실패했습니다.', 'probe':
-    'PostgreSQL은 정상이었지만 liveness 프로브가 엉뚱한 포트를 검사해서 kubelet이 컨테이너를 중지했습니다.'
+    'PostgreSQL은 정상이었지만 활성 프로브가 엉뚱한 포트를 검사해서 kubelet이 컨테이너를 중지했습니다.'
     }[saved.fault] }} kubelet은 간격을 늘려 가며 컨테이너를 재시작합니다. CrashLoopBackOff는 이 대기 상태를 뜻할 뿐이고
     원인은 로그나 이벤트에 나옵니다.

@@ -18,11 +18,11 @@ task:
     Make sure that files written there from now on survive the deletion of the Pod, also if the next one runs on another
     node. 1Gi is enough. The Pod must keep its label `app=${{ saved.app }}`.
   ko: >-
-    `${{ saved.app }}` Deployment는 사용자의 파일을 `${{ saved.folder }}` 폴더에 보관합니다. 컨테이너가 재시작될 때는 파일이 남아
+    `${{ saved.app }}` Deployment는 사용자의 파일을 `${{ saved.folder }}` 디렉터리에 보관합니다. 컨테이너가 재시작될 때는 파일이 남아
     있었는데, 조금 전 Pod가 교체되자 모두 사라졌습니다.
 
 
-    앞으로 그 폴더에 쓰는 파일은 Pod가 삭제되어도, 다음 Pod가 다른 노드에서 실행되어도 남아 있게 하세요. 크기는 1Gi면 충분합니다. Pod의
+    앞으로 그 디렉터리에 쓰는 파일은 Pod가 삭제되어도, 다음 Pod가 다른 노드에서 실행되어도 남아 있게 하세요. 크기는 1Gi면 충분합니다. Pod의
     `app=${{ saved.app }}` 레이블은 유지해야 합니다.
 start:
   cluster: small
@@ -94,7 +94,7 @@ hints:
         What kind of volume is mounted at `${{ saved.folder }}`, and how long does it live? See `kubectl describe
         deployment ${{ saved.app }}`.
       ko: >-
-        `${{ saved.folder }}` 폴더에는 어떤 종류의 볼륨이 마운트되어 있고, 그 볼륨은 언제까지 유지되나요? `kubectl describe
+        `${{ saved.folder }}` 디렉터리에는 어떤 종류의 볼륨이 마운트되어 있고, 그 볼륨은 언제까지 유지되나요? `kubectl describe
         deployment ${{ saved.app }}` 출력을 보세요.
   - when: "!objects.exists(k, k.startsWith('persistentvolumeclaims/'))"
     text:
@@ -123,7 +123,7 @@ worked:
         Look at `Mounts` and `Volumes`. `${{ saved.folder }}` is the volume `files`, an `EmptyDir`, which is deleted
         with its Pod.
       ko: >-
-        `Mounts`와 `Volumes` 항목을 봅니다. `${{ saved.folder }}` 폴더는 `files` 볼륨이고, 이 볼륨은 Pod와 함께 삭제되는
+        `Mounts`와 `Volumes` 항목을 봅니다. `${{ saved.folder }}` 디렉터리는 `files` 볼륨이고, 이 볼륨은 Pod와 함께 삭제되는
         `EmptyDir`입니다.
     run: kubectl describe deployment ${{ saved.app }}
   - when: saved.fault == 'volume'
@@ -155,13 +155,13 @@ worked:
         Look at `Mounts` and `Volumes`. The volume `storage` has a claim, but `${{ saved.folder }}` is the volume
         `files`, an `EmptyDir`, which is deleted with its Pod.
       ko: >-
-        `Mounts`와 `Volumes` 항목을 봅니다. 클레임은 `storage` 볼륨에 있는데, `${{ saved.folder }}` 폴더에는 Pod와 함께
+        `Mounts`와 `Volumes` 항목을 봅니다. 클레임은 `storage` 볼륨에 있는데, `${{ saved.folder }}` 디렉터리에는 Pod와 함께
         삭제되는 `EmptyDir`인 `files` 볼륨이 마운트되어 있습니다.
     run: kubectl describe deployment ${{ saved.app }}
   - when: saved.fault == 'mount'
     say:
       en: Mount `storage` at that folder instead. You can make the same change with `kubectl edit`.
-      ko: 그 폴더에 `storage` 볼륨을 마운트합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
+      ko: 그 디렉터리에 `storage` 볼륨을 마운트합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
     run: >-
       kubectl patch deployment ${{ saved.app }} --type=json -p
       '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/name","value":"storage"}]'

@@ -99,7 +99,7 @@ goals:
     holds: 10s
     expected:
       en: a ready Pod that uses the claim, with the page `Welcome` in `/usr/share/nginx/html`
-      ko: 클레임을 쓰는 Pod가 Ready 상태이고 `/usr/share/nginx/html` 폴더에 `Welcome` 페이지가 있음
+      ko: 클레임을 쓰는 Pod가 Ready 상태이고 `/usr/share/nginx/html` 디렉터리에 `Welcome` 페이지가 있음
     found:
       en: "${{ apps[saved.app].ready }} ready; page: ${{ files[saved.app]['/usr/share/nginx/html/index.html'] }}"
       ko: "Ready ${{ apps[saved.app].ready }}개, 페이지: ${{ files[saved.app]['/usr/share/nginx/html/index.html'] }}"

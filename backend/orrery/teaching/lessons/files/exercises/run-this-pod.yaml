@@ -32,8 +32,8 @@ goals:
       en: a ready container of nginx 1.27 that runs nginx, not another command
       ko: nginx 1.27 컨테이너가 Ready 상태이고, 다른 명령이 아닌 nginx를 실행
     found:
-      en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, status ${{ objects['pods/' + saved.app].status.phase }}"
-      ko: "이미지 ${{ objects['pods/' + saved.app].spec.containers[0].image }}, 상태 ${{ objects['pods/' + saved.app].status.phase }}"
+      en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, ${{ apps[saved.app].ready }} ready"
+      ko: "이미지 ${{ objects['pods/' + saved.app].spec.containers[0].image }}, 준비된 Pod ${{ apps[saved.app].ready }}개"
 hints:
   - text:
       en: "`kubectl describe pod ${{ saved.app }}` ends with the Pod's events. What does the kubelet report?"
