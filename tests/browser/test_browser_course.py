@@ -120,4 +120,5 @@ def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/#/course")
     stage.part("after-exercises").click()
     stage.expect(lambda: "Make this Pod run" in stage.shown("exercises-view"))
-    assert "Level 2" not in stage.shown("exercises-view") and stage.part("lesson-notes").count() == 0
+    stage.keeps(lambda: "Level 2" not in stage.shown("exercises-view"), "only level 1 is listed")
+    stage.keeps(lambda: stage.part("lesson-notes").count() == 0, "the lesson has ended")

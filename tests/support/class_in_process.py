@@ -72,7 +72,7 @@ class ClassInProcess:
         state.teaching = state.teaching or Teaching(id="week", lesson=LESSON, alone=False, at=0)
         self.exam = next(iter(self.lessons.library.own()))
         self.exercises = ExerciseService(manager, self.lessons)
-        self.exercises.prepared.expect = self.exercises.prepared.expect_any = lambda *_: None  # they boot clusters
+        self.exercises.prepared.expect = self.exercises.prepared.expect_any = lambda *_, **__: None  # no clusters
         self.exercises.load()
         self._app = create_api(
             manager, hosts=HostNames("127.0.0.1"), people=self.people, kubeconfig=str.__add__,

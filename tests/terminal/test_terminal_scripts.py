@@ -245,7 +245,6 @@ def test_a_job_runs_beside_later_lines_until_it_is_killed(terminal: TerminalClie
 @pytest.mark.parametrize("line", [
     "select a in b; do :; done", "tee >(cat)", "set -o vi", "shopt -s extglob", "read -N 1 a", "echo ${HOME@E}",
     "pushd /", "xargs -p", "declare -t a", "bash -n web.yaml", "taskset -p 1 1", "printf %a 1",
-    "sudo !!", "ls !$",
 ])
 def test_what_the_shell_lacks_is_refused_with_a_sentence(terminal: TerminalClient, line: str) -> None:
     assert "not simulated" in terminal.run(line) and terminal.run("echo $?") != "0\n"

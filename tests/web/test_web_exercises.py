@@ -224,7 +224,8 @@ def test_a_chapter_is_listed_apart_and_only_its_student_takes_its_steps(server: 
     student, other = Student(server), Student(server)
     (course,), listed = student.get("courses").json(), student.get("exercises").json()
     assert [each["id"] for each in course["chapters"]] == [each["id"] for each in listed["chapters"]]
-    assert "pods" not in [each["id"] for each in listed["exercises"]] and "course" not in student.get("lessons").text
+    assert "pods" not in [each["id"] for each in listed["exercises"]]
+    assert course["id"] not in [each["id"] for each in student.get("lessons").json()["lessons"]]
     student.ask("open", exercise="pods").raise_for_status()
     other.branch = student.branch
     assert other.post("exercise/step", action="next", number=0).status_code in (403, 404)

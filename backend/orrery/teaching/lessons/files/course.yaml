@@ -175,7 +175,7 @@ glossary:
         The API server is the part of the control plane that checks and stores objects. kubectl and all parts of
         Kubernetes read and change objects only through it.
       ko: >-
-        API 서버는 컨트롤 플레인에서 오브젝트를 검사하고 저장하는 부분입니다. kubectl과 쿠버네티스의 모든 구성 요소는
+        API 서버는 컨트롤 플레인에서 오브젝트를 검사하고 저장하는 부분입니다. kubectl과 쿠버네티스의 모든 컴포넌트는
         API 서버를 통해서만 오브젝트를 읽고 바꿉니다.
     sketch:
       en: "kubectl, kubelet > *API server > objects"

@@ -27,7 +27,7 @@ parts:
         Any node that is left could run the Pod; now the question is which is best. A plugin is a part of the scheduler
         that rates one thing from 0 to 100, such as how much room a node has left.
       ko: >-
-        남은 노드는 모두 Pod를 실행할 수 있으므로 이제 가장 알맞은 노드를 찾습니다. 플러그인은 스케줄러의 구성 요소로,
+        남은 노드는 모두 Pod를 실행할 수 있으므로 이제 가장 알맞은 노드를 찾습니다. 플러그인은 스케줄러의 한 부분으로,
         노드의 여유 공간 같은 기준 하나를 0점에서 100점으로 평가합니다.
     - en: >-
         Each score is multiplied by its plugin's weight, so some count more than others. Unlike a failed filter, a low

@@ -143,7 +143,7 @@ steps:
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
     then:
       en: |
-        The cluster has made a disk for it, which it knows as a [[persistent-volume]] ("Volume" in the picture). `Bound`
+        The cluster has made a disk for it, which it knows as a [[persistent-volume]] (`Volume` in the picture). `Bound`
         means that claim and disk now belong together.
 
         What kind of disk a claim gets is up to its [[storage-class]]. This claim names none in the field
@@ -151,7 +151,7 @@ steps:
         only when a Pod uses the claim.
       ko: |
         클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다(그림에서는
-        "볼륨"). `Bound`는 클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
+        `볼륨`). `Bound`는 클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
 
         어떤 디스크를 받을지는 클레임의 [[storage-class]]가 정합니다. 이 클레임은 `storageClassName` 필드에 클래스를
         적지 않아 이 클러스터의 기본값을 받았습니다. 기본 클래스가 없는 클러스터도 있고, Pod가 클레임을 쓸 때에야

@@ -176,7 +176,7 @@ worked:
         The events say that the liveness probe, the kubelet's health check, fails at port 3306. So the kubelet restarts
         a healthy container.
       ko: >-
-        이벤트를 보면 kubelet의 상태 검사인 활성 프로브가 3306번 포트에서 실패합니다. 그래서 kubelet이 정상인
+        이벤트를 보면 kubelet의 헬스 체크인 활성 프로브가 3306번 포트에서 실패합니다. 그래서 kubelet이 정상인
         컨테이너를 재시작합니다.
     run: kubectl describe pods -l app=${{ saved.app }}
   - when: saved.fault == 'probe'

@@ -83,7 +83,7 @@ hints:
   - when: "!nodes[saved.node].ready"
     text:
       en: "`kubectl describe node ${{ saved.node }}` shows the node's conditions. What is the message of `Ready`?"
-      ko: "`kubectl describe node ${{ saved.node }}` 출력에 노드의 조건이 나옵니다. `Ready` 조건의 메시지는 무엇인가요?"
+      ko: "`kubectl describe node ${{ saved.node }}` 출력에 노드의 컨디션이 나옵니다. `Ready` 컨디션의 메시지는 무엇인가요?"
   - when: "!nodes[saved.node].ready"
     text:
       en: The container runtime reads the network's configuration from `/etc/cni/net.d`. Compare that folder with the one on `${{ saved.other }}`.
