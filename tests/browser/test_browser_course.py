@@ -122,3 +122,22 @@ def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
     stage.expect(lambda: "Make this Pod run" in stage.shown("exercises-view"))
     stage.keeps(lambda: "Level 2" not in stage.shown("exercises-view"), "only level 1 is listed")
     stage.keeps(lambda: stage.part("lesson-notes").count() == 0, "the lesson has ended")
+
+
+@pytest.mark.long
+def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Stage) -> None:
+    page = stage.page
+    page.set_viewport_size({"width": 1366, "height": 768})
+    page.goto(f"{stage.server.address}/?lang=en")
+    stage.part("first-learn").wait_for()
+    page.evaluate(DROP, f"{EXERCISE}allow: [pictures]\n")
+    type_line(stage, "for name in a b; do kubectl create deployment $name --image nginx:1.27 --replicas 4; done")
+    for _ in range(20):
+        stage.part("divider-picture").press("ArrowUp")
+    stage.part("picture-down").click()
+    stage.part("picture-up").click()
+    type_line(stage, "kubectl set image deployment/b nginx=nginx:9.99")
+    failing, picture = page.locator("[data-testid=task-picture] .fig-box.bad").last, stage.part("task-picture")
+    stage.part("picture-up").wait_for()
+    room = picture.bounding_box()
+    stage.expect(lambda: 0 < failing.bounding_box()["y"] - room["y"] < room["height"])

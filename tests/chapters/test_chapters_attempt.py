@@ -84,6 +84,13 @@ def test_a_student_predicts_errs_takes_hints_and_ends_and_a_replay_agrees():
     assert grade(chapter(), handed_attempt(run), lambda: 0).goals == (1, 1)
 
 
+def test_countdowns_are_hidden_until_the_next_prediction_is_made():
+    run = prepared(chapter("steps:\n", "steps:\n  - {id: first, say: Hello.}\n"), 1)
+    steps = [run.attempt.current.record(), ask(run, "next", 0), ask(run, "predict", 1)]
+    TerminalClient(run.simulation, page=True).run("kubectl create cm a")
+    assert [step.hides_waits for step in (*steps, run.attempt.current.record())] == [True, True, False, False]
+
+
 def test_a_step_that_begins_again_still_gets_its_actions():
     run = prepared(chapter(), 1)
     ask(run, "predict", 0)

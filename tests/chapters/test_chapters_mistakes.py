@@ -12,6 +12,7 @@ from orrery.teaching.chapters.usual_mistakes import answer_to
     ("kubectl exec a -- java -jar=x", "sh: java: not found", "no program `java`"),
     ("docker run nginx", "docker: command not found", "does not use `docker`"),
     ("kubectl run A --image=nginx", 'Invalid value: "A": a lowercase RFC 1123 subdomain', "small letters"),
+    ("kubectl logs a", 'container "a" in pod "a" is waiting to start: ContainerCreating', "had not started yet"),
     ("kubectl create cronjob", "error: exactly one NAME is required, got 0", "is missing"),
 ])
 def test_a_failed_command_is_answered_by_its_cause(line, output, said):

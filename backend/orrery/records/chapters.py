@@ -30,6 +30,7 @@ class ChapterStepRecord(Model):
     began_ns: int
     show: TaskPicture | None
     details: tuple[PodDetail, ...]
+    hides_waits: bool           # a countdown in the picture would give a prediction away
     skip_s: int
     say: Words
     prediction: PredictionView | None

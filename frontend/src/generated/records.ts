@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 7d04c830094027452eb6e502ab21c46c0029deefdebf6e9be4da6af5cff47263
+// schema sha256 d094c14d9591fa5390ffe857db08e20b3b41af48700001fb210da665a3c80419
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2533,6 +2533,7 @@ export interface ChapterStepRecord {
   details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access" | "disks")[];
   found: Words | null;
   has_hint: boolean;
+  hides_waits: boolean;
   hints: Words[];
   id: string;
   may_be_stuck: boolean;

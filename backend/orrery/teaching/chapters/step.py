@@ -21,10 +21,12 @@ _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 
 class StepProgress:
     """`before`: the step that the student has just left. `commands`: those typed since the task was shown. `error`: of
-    the step's own conditions."""
+    the step's own conditions. `asks_next`: the next step has a question."""
 
-    def __init__(self, step: ChapterStep, observer: Observer, now_ns: int, before: "StepProgress | None") -> None:
-        self.step, self._observer, self.began_ns = step, observer, now_ns
+    def __init__(
+        self, step: ChapterStep, observer: Observer, now_ns: int, before: "StepProgress | None", *, asks_next: bool
+    ) -> None:
+        self.step, self._observer, self.began_ns, self._asks_next = step, observer, now_ns, asks_next
         self.number: int = before.number + 1 if before else 0
         self.show: TaskPicture | None = step.show or (before.show if before else None)
         self.details: tuple[PodDetail, ...] = before.details if before and step.details is None else step.details or ()
@@ -73,6 +75,7 @@ class StepProgress:
         return ChapterStepRecord(
             id=f"chapter-step/{self.number}", number=self.number, step=step.id, state=self.state,
             began_ns=self.began_ns, show=self.show, details=self.details, skip_s=step.skip,
+            hides_waits=self.state == "asking" or (self.state == "done" and self._asks_next),
             say=self._filled(step.say), prediction=self._prediction(),
             task=self._filled(step.task) if has_task and step.task else None,
             commands=self._lines(step.type) if has_task else (),

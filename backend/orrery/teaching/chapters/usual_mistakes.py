@@ -65,7 +65,7 @@ _ANSWERS = {
     ),
     r"already set in map": localized(
         "A key occurs twice at one level of the file, so nothing was sent. New lines may need more indentation.",
-        "파일의 같은 수준에 키가 두 번 나와서 전달되지 않았습니다. 새로 넣은 줄을 더 들여 써야 할 것입니다.",
+        "파일의 같은 수준에 키가 두 번 나와서 전달되지 않았습니다. 새로 넣은 줄을 더 들여 써 보세요.",
     ),
     r"doesn't have a resource type \"([^\"]+)\"": localized(
         "kubectl took `{word}` for a kind of object, and there is no such kind. Write the kind first and then the "
@@ -74,9 +74,15 @@ _ANSWERS = {
         "`pod shop`처럼 종류를 먼저, 이름을 나중에 쓰세요.",
         word="{word}",
     ),
-    r"container not found|is waiting to start|does not have a host assigned": localized(
-        "The container is not running now, so it cannot answer. See its state with `kubectl get pods`, and try again.",
-        "지금은 컨테이너가 실행 중이 아니어서 응답할 수 없습니다. `kubectl get pods`로 상태를 보고 다시 해 보세요.",
+    r"is waiting to start": localized(
+        "The container had not started yet, so it had no log. Try again in a moment; `kubectl get pods` shows why it "
+        "waits.",
+        "컨테이너가 아직 시작되지 않아 로그가 없었습니다. 잠시 뒤 다시 해 보세요. "
+        "기다리는 이유는 `kubectl get pods`에 나옵니다.",
+    ),
+    r"container not found|does not have a host assigned": localized(
+        "The container was not running at that moment. See its state with `kubectl get pods`, and try again.",
+        "그 순간에는 컨테이너가 실행 중이 아니었습니다. `kubectl get pods`로 상태를 보고 다시 해 보세요.",
     ),
     r'\(NotFound\): \S+ "([^"]+)" not found': localized(
         "Nothing of this kind has the name `{word}` here. `kubectl get` with the kind lists the whole names.",

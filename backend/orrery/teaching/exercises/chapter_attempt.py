@@ -72,12 +72,13 @@ class ChapterAttempt(ExerciseAttempt):
         return self.is_open and asked.number == step.number and fits[asked.action]
 
     def _enter(self) -> None:
-        step, observer = self.exercise.steps[len(self._steps)], self.observer
+        (step, *later), observer = self.exercise.steps[len(self._steps) :], self.observer
         observer.begin_step()
         for name, expression in (each for action in step.do for each in (action.save or {}).items()):
             with suppress(CelError):  # what uses the value says that it could not be checked
                 observer.saved[name] = observer.value(expression)
-        self._steps.append(StepProgress(step, observer, self._run.kernel.now_ns, next(reversed(self._steps), None)))
+        before, asks_next = next(reversed(self._steps), None), any(each.question for each in later[:1])
+        self._steps.append(StepProgress(step, observer, self._run.kernel.now_ns, before, asks_next=asks_next))
         observer.last, observer.printed = self.current.last, self.current.printed
 
     def _on_command(self, command: TypedCommand) -> None:

@@ -54,8 +54,8 @@
 
 <header class="grid gap-4 one-column pad-8-16 line-bottom rigid">
   <div class="aligned between gap-8">
-    <h2 class="text-20 keep-words">{place ? `${place.number}. ` : ''}{localize(record.title)}</h2>
-    <a class="link touch inline-aligned nowrap" href={place ? '#/course' : '#/exercises'} data-testid="course-map">{t(place ? 'course.map' : 'exercise.all')}</a>
+    <h2 class="text-20 keep-words min-w-0">{place ? `${place.number}. ` : ''}{localize(record.title)}</h2>
+    <a class="link touch inline-aligned nowrap rigid" href={place ? '#/course' : '#/exercises'} data-testid="course-map">{t(place ? 'course.map' : 'exercise.all')}</a>
   </div>
   <div class="flex gap-4" role="progressbar" aria-label={t('course.steps')} aria-valuemin={0} aria-valuemax={record.steps} aria-valuenow={reached}>
     {#each [...Array(record.steps).keys()] as index (index)}<i class="grow rounded" class:reached={index <= reached} class:read={index === at}></i>{/each}

@@ -23,7 +23,7 @@
   const card = $derived(cards.find((each) => each.id === id));
   /** While a lesson is taught, the only way on is the exercise of its step. */
   const isTaught = $derived(!exam && teaching.playing?.is_over === false);
-  const next = $derived(isTaught ? cards.find((each) => each.id === teaching.playing?.exercise && each.id !== id) : nextOf(cards, id));
+  const next = $derived(isTaught ? cards.find((each) => each.id === teaching.playing?.exercise && each.id !== id) : nextOf(cards, id, !exam));
   const isPassed = $derived(record.state === 'passed');
   let sheet: HTMLElement;
 

@@ -48,6 +48,8 @@
   });
 </script>
 
+{#snippet waiting()}<p class="muted" role="status">{attempts.problem || t('inspect.loading')}</p>{/snippet}
+
 <div class="h-full scroll page" data-testid="exercises-view">
   <div class="sheet grid gap-16 one-column">
     {#if exam}
@@ -58,7 +60,7 @@
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <h2>{t('view.exercises')}: {t('exercise.level', { level })}</h2>
       <StudentIdentity />
-      <Cards cards={cards.filter((card) => card.level === level)} />
+      {#if attempts.list}<Cards cards={cards.filter((card) => card.level === level)} />{:else}{@render waiting()}{/if}
     {:else}
       <header class="toolbar">
         <h2>{t('view.exercises')}</h2>
@@ -75,7 +77,7 @@
           <Cards cards={group.cards} />
         </section>
       {:else}
-        <p class="muted" role="status">{attempts.problem || t('inspect.loading')}</p>
+        {@render waiting()}
       {/each}
       {#each attempts.list?.exams ?? [] as each (each.id)}
         <section class="card aligned wrapping gap-16" class:running={each.left_s}>

@@ -93,7 +93,7 @@
 {#snippet picture()}
   {#if isOffer}<div class="pad-8"><AidOffer aid="pictures" /></div>
   {:else if record && here}
-    <TaskPicture suited={step?.show ?? record.show ?? 'applications'} changedNs={Math.max(record.last_action?.t_ns ?? 0, step?.began_ns ?? record.begun_ns)} isChapter={!!step} isAsked={step?.state === 'asking'} withCpu={step?.details.includes('resources') ?? true} />
+    <TaskPicture suited={step?.show ?? record.show ?? 'applications'} changedNs={Math.max(record.last_action?.t_ns ?? 0, step?.began_ns ?? record.begun_ns)} isChapter={!!step} hidesWaits={step?.hides_waits ?? false} withCpu={step?.details.includes('resources') ?? true} />
   {/if}
 {/snippet}
 

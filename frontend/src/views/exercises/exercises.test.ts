@@ -26,6 +26,11 @@ it('offers the next exercise that is not passed, and never the same', () => {
   expect(pointsOf(cards)).toEqual({ earned: 3, points: 6 });
 });
 
+it('offers a harder exercise only when the level is done', () => {
+  const cards = [card('a'), card('b', { level: 3 }), card('c', { level: 2 }), card('d')];
+  expect([nextOf(cards, 'a', true), nextOf(cards.slice(0, 3), 'a', true), nextOf(cards, 'a')].map((each) => each?.id)).toEqual(['d', 'c', 'b']);
+});
+
 it.each<[GoalView['state'], GoalView['state'], number]>([
   ['holding', 'met', 1], ['met', 'unmet', 1], ['trying', 'unmet', 1], ['unmet', 'unknown', 1],
   ['unmet', 'holding', 0], ['holding', 'unmet', 0], ['waiting', 'unmet', 0], ['met', 'met', 0],

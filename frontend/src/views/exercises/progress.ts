@@ -10,10 +10,13 @@ export function byTopic(cards: readonly ExerciseCard[]): { topic: ExerciseCard['
   return TOPICS.map((topic) => ({ topic, cards: cards.filter((card) => card.topic === topic).sort((a, b) => a.level - b.level) })).filter((group) => group.cards.length > 0);
 }
 
-/** The first one after `id` that is not passed; after the last one the search goes on at the first. */
-export function nextOf(cards: readonly ExerciseCard[], id: string): ExerciseCard | undefined {
+/** The first one after `id` that is not passed; after the last one the search goes on at the first. `staysEasy`: a harder one only if no other is left. */
+export function nextOf(cards: readonly ExerciseCard[], id: string, staysEasy = false): ExerciseCard | undefined {
   const at = cards.findIndex((card) => card.id === id);
-  return [...cards.slice(at + 1), ...cards.slice(0, Math.max(0, at))].find(({ state }) => state !== 'passed');
+  const open = [...cards.slice(at + 1), ...cards.slice(0, Math.max(0, at))].filter(({ state }) => state !== 'passed');
+  const atMost = (level: number) => open.find((card) => card.level <= level);
+  const level = cards[at]?.level;
+  return (staysEasy && level ? (atMost(level) ?? atMost(level + 1)) : undefined) ?? open[0];
 }
 
 /** The student's last changes, the oldest first. Until the exercise is solved, the record has only one. */

@@ -8,9 +8,19 @@ const TABLE = [
   '',
 ].join('\n');
 const shown = (text: string, columns: number) => text.split('\n').flatMap((line) => line.match(new RegExp(`.{1,${columns}}`, 'g')) ?? []).map((row) => row.trimEnd());
+const LONG = TABLE + TABLE.replace(/.*\n/, '').repeat(3);
 
-it('wraps all rows of a table between the same cells', () => {
-  expect(shown(withFoldedRows(TABLE, 41, true), 41)).toEqual([
+it('cuts a short table into bands on a phone', () => {
+  expect(withFoldedRows(`${TABLE}\nmore\n`, 41, true).split('\n')).toEqual([
+    'NAME                    READY', 'shop-5d4f8b9c7f-abcde   0/1', 'shop-5d4f8b9c7f-fghij   1/1', '',
+    'STATUS              RESTARTS     AGE', 'ContainerCreating   2 (5s ago)   12s', 'Running             0            3m2s', '', 'more', '',
+  ]);
+  const followed = `${TABLE}a line that is no row of the table above it\n`;
+  expect(withFoldedRows(followed, 41, true).split(/\s+/)).toEqual(followed.split(/\s+/));
+});
+
+it('wraps all rows of a longer table between the same cells', () => {
+  expect(shown(withFoldedRows(LONG, 41, true), 41).slice(0, 6)).toEqual([
     'NAME                    READY', '  STATUS              RESTARTS     AGE',
     'shop-5d4f8b9c7f-abcde   0/1', '  ContainerCreating   2 (5s ago)   12s',
     'shop-5d4f8b9c7f-fghij   1/1', '  Running             0            3m2s',
@@ -19,9 +29,10 @@ it('wraps all rows of a table between the same cells', () => {
 
 it('cuts and joins no word at any width', () => {
   for (let columns = 24; columns < 80; columns++) {
-    const text = withFoldedRows(TABLE, columns, true);
-    expect(shown(text, columns).join(' ').split(/ +/)).toEqual(TABLE.trim().split(/\s+/));
-    expect(text.split(/\s+/)).toEqual(TABLE.split(/\s+/));
+    const text = withFoldedRows(LONG, columns, true);
+    expect(shown(text, columns).join(' ').split(/ +/)).toEqual(LONG.trim().split(/\s+/));
+    expect(text.split(/\s+/)).toEqual(LONG.split(/\s+/));
+    expect(shown(withFoldedRows(TABLE, columns, true), columns).join(' ').split(/ +/).sort()).toEqual(TABLE.trim().split(/\s+/).sort());
   }
 });
 

@@ -2,6 +2,11 @@
 
 const GAP = 3;
 const INDENT = '  ';
+/** A phone's terminal has fewer columns. */
+const NARROW = 60;
+/** With more rows, one could not tell which of them belong together. */
+const MOST_BANDED_ROWS = 6;
+const TABLE = /^NAME(?:SPACE)?(?: {3,}[A-Z][-A-Z()/]*(?: [A-Z]+)?)+\n(?:[ -~]+\n)+/gm;
 const CELL = /^ +|\S+(?: {1,2}\S+)* */g;
 const isRow = (line: string) => /^[ -~]*$/.test(line) && line.trim().split(/ {3,}/).length > 2;
 
@@ -17,7 +22,23 @@ function folded(line: string, columns: number): string {
   return text;
 }
 
-/** Lets such rows wrap between their cells. Only whole lines are changed. */
+/** The columns that fit, with their headings; then the next ones below them. */
+function inBands(table: string, columns: number): string {
+  const rows = table.trimEnd().split('\n');
+  const starts = [...rows[0]!.matchAll(/(?<=^| {3})\S/g)].map(({ index }) => index);
+  if (rows.length > MOST_BANDED_ROWS + 1 || !rows.every((row) => starts.every((start) => start === 0 || (row[start - 1] ?? ' ') === ' '))) return table;
+  const part = (from: number, to: number) => rows.map((row) => row.slice(starts[from], starts[to]).trimEnd());
+  const bands: string[] = [];
+  for (let from = 0, to = 1; to <= starts.length; to++) {
+    if (to < starts.length && part(from, to + 1).every((row) => row.length <= columns)) continue;
+    bands.push(`${part(from, to).join('\n')}\n`);
+    from = to;
+  }
+  return bands.join('\n');
+}
+
+/** Lets such rows wrap between their cells, or on a phone cuts a short table into bands. Only whole lines are changed. */
 export function withFoldedRows(output: string, columns: number, atLineStart: boolean): string {
-  return output.split('\n').map((line, index, all) => (line.length > columns && (index > 0 || atLineStart) && index < all.length - 1 && isRow(line) ? folded(line, columns) : line)).join('\n');
+  const banded = columns < NARROW && atLineStart ? output.replace(TABLE, (table) => inBands(table, columns)) : output;
+  return banded.split('\n').map((line, index, all) => (line.length > columns && (index > 0 || atLineStart) && index < all.length - 1 && isRow(line) ? folded(line, columns) : line)).join('\n');
 }

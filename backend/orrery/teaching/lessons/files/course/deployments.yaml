@@ -45,12 +45,12 @@ steps:
     then:
       en: |
         - `replicas` is the number of Pods that you want.
-        - `template` is the [[template]]: the Pod of the last chapter, without a name.
+        - `template` is the [[template]]: a Pod as in the last chapter, but without a name.
         - `labels` gives each Pod the [[label|label]] `app: shop`, a kind of sticker. The [[selector|selector]] tells
           the Deployment that Pods with this label are its own. Chapter 5 is about these two.
       ko: |
         - `replicas`는 원하는 Pod의 개수입니다.
-        - `template`은 [[template]]입니다. 앞 장의 Pod에서 이름만 뺀 것입니다.
+        - `template`은 [[template]]입니다. 앞 장과 같은 형식으로 Pod를 적되 이름은 쓰지 않습니다.
         - `labels`는 Pod마다 `app: shop`이라는 꼬리표, 곧 [[label]]을 붙입니다. Deployment는 [[selector]]에 적힌 이
           레이블로 자기 Pod를 알아봅니다. 이 둘은 5장에서 다룹니다.
   - id: apply

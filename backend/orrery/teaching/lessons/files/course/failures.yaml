@@ -100,18 +100,21 @@ steps:
             en: The control plane does it by itself, but by default only after five minutes.
             ko: 컨트롤 플레인이 스스로 하지만 기본 설정에서는 5분이 지나야 합니다.
     task:
-      en: Type nothing. Press **Skip 300 s**, and watch the countdown until the shop runs again.
-      ko: 아무것도 입력하지 마세요. **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
+      en: >-
+        Type nothing. The picture counts down to the Pod's [[eviction|eviction]], when the control plane gives it up.
+        Press **Skip 300 s**, and watch until the shop runs again.
+      ko: >-
+        아무것도 입력하지 마세요. 그림에는 컨트롤 플레인이 Pod를 포기하는 [[eviction]]까지 남은 시간이 나옵니다.
+        **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
     until: apps.shop.nodes == [saved.other] && apps.shop.ready == 1
     found: *requests
     then:
       en: |
-        The control plane gave up the old Pod, which is called an [[eviction|eviction]], and the ReplicaSet made a new
-        one. Nobody had to act, but the shop was closed for six minutes. The old Pod is `Terminating`, or being deleted,
-        until its node answers again.
+        The control plane evicted the old Pod, and the ReplicaSet made a new one. Nobody had to act, but the shop was
+        closed for six minutes. The old Pod is `Terminating`, or being deleted, until its node answers again.
       ko: |
-        컨트롤 플레인이 이전 Pod를 포기했고([[eviction]]), ReplicaSet이 새 Pod를 만들었습니다. 사람이 할 일은 없었지만
-        쇼핑몰은 6분 동안 닫혀 있었습니다. 이전 Pod는 노드가 다시 응답할 때까지 삭제 중(`Terminating`)으로 남습니다.
+        컨트롤 플레인이 이전 Pod를 축출했고, ReplicaSet이 새 Pod를 만들었습니다. 사람이 할 일은 없었지만 쇼핑몰은 6분
+        동안 닫혀 있었습니다. 이전 Pod는 노드가 다시 응답할 때까지 삭제 중(`Terminating`)으로 남습니다.
   - id: replicas
     do: [{fault: restart-host, host: "${{ saved.node }}"}]
     begins: nodes[saved.node].ready && !has(objects['nodes/' + saved.node].spec.taints)
@@ -196,7 +199,7 @@ steps:
   - id: uncordon
     say:
       en: The repair is done. A cordoned node stays closed until you open it.
-      ko: 수리가 끝났습니다. 새 Pod를 막아 둔(cordon) 노드는 직접 열어 줄 때까지 그대로입니다.
+      ko: 수리가 끝났습니다. 새 Pod가 오지 못하게 막아 둔(cordon) 노드는 직접 열어 줄 때까지 그대로입니다.
     task: {en: Open the node again., ko: 노드를 다시 여세요.}
     type: ["kubectl uncordon ${{ saved.node }}"]
     until: "!has(objects['nodes/' + saved.node].spec.unschedulable)"

@@ -29,7 +29,9 @@ steps:
 
         kubectl은 [[api-server]]에서 오브젝트를 읽어 옵니다. API 서버는 모든 요청을 받는 컨트롤 플레인의 창구입니다.
         `-o` 옵션은 출력 형식을 정하며, `-o wide`는 열을 더 보여 줍니다.
-    task: {en: Find the shop's node and its IP address., ko: 쇼핑몰의 노드와 IP 주소를 알아보세요.}
+    task:
+      en: "Find the Pod's node, and the Pod's IP address: its number on the network."
+      ko: Pod가 있는 노드와 Pod의 IP 주소(네트워크에서 쓰는 번호)를 알아보세요.
     type: [kubectl get pods -o wide]
     until: printed.contains(objects['pods/shop'].status.podIP)
     accepts: [[kubectl describe pod shop], [kubectl get pod shop -owide]]
@@ -112,7 +114,7 @@ steps:
     do:
       - run: >-
           kubectl run mailer --image=busybox:1.37 -- sh -c
-          'echo "mailer: starting"; sleep 1; echo "mailer: error: no mail server was given"; exit 1'
+          'echo "mailer: starting"; echo "mailer: error: no mail server was given"; sleep 1; exit 1'
     begins: apps.mailer.restarts > 0
     say:
       en: |
@@ -147,11 +149,11 @@ steps:
         example: [sleep 5; kubectl describe pod mailer]
     then:
       en: |
-        Kubernetes cannot repair a program that lacks a setting. Chapter 7 shows how to give it one. Until then, your
-        colleague takes the mailer away.
+        Kubernetes cannot repair a program that lacks a setting. Chapter 7 shows how programs get settings. Your
+        colleague now takes the mailer away.
       ko: |
-        설정이 빠진 프로그램을 쿠버네티스가 고쳐 줄 수는 없습니다. 설정을 주는 방법은 7장에서 배웁니다. 그때까지
-        mailer는 동료가 치워 둡니다.
+        설정이 빠진 프로그램을 쿠버네티스가 고쳐 줄 수는 없습니다. 설정을 주는 방법은 7장에서 배웁니다. mailer는 이제
+        동료가 치웁니다.
   - id: break
     details: [image]
     do: [delete: {resource: pods, name: mailer}]

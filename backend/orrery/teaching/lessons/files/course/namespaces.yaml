@@ -140,8 +140,8 @@ steps:
         The error names all that a permission needs: who, which verb, which kind, and which namespace. The API group is
         the family of a kind, and that of Pods has an empty name.
       ko: >-
-        오류 메시지에 권한의 네 요소인 주체, 동사, 종류, 네임스페이스가 모두 나옵니다. API group은 종류가 속한 묶음인데
-        Pod의 것은 이름이 비어 있습니다.
+        오류 메시지에 권한의 네 요소인 신원(누가), 동사, 종류, 네임스페이스가 모두 나옵니다. API group은 종류가 속한
+        묶음인데, Pod가 속한 묶음은 이름이 없어 `""`로 나옵니다.
   - id: role
     say:
       en: |

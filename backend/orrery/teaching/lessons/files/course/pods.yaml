@@ -80,7 +80,7 @@ steps:
         쇼핑몰 페이지는 널리 쓰이는 웹 서버인 nginx가 제공합니다. nginx를 노드에 직접 설치하지는 않습니다. 프로그램과
         필요한 파일을 모두 묶은 [[image]]로 받습니다. 이미지를 실행한 것이 [[container]]입니다.
 
-        쿠버네티스는 컨테이너를 항상 [[pod]]로 감싸서 실행합니다. 이름을 받고 노드에 배치되는 것은 Pod입니다.
+        쿠버네티스는 컨테이너를 항상 [[pod]]로 감싸서 실행합니다. 이름이 붙고 노드에 배치되는 단위는 Pod입니다.
     question:
       ask:
         en: You ask for a Pod, and do not name a node. Where will it run?

@@ -162,7 +162,7 @@ steps:
         `report.yaml` is a Pod whose program needs 200 megabytes of memory. Its field `resources.limits.memory` allows
         only `100Mi`; `Mi` is about a megabyte. For a Deployment, `kubectl set resources` sets limits with `--limits`.
       ko: |
-        리소스 요청은 컨테이너가 더 많이 쓰는 것을 막지 않습니다. 그것을 막는 것은 [[limit]]입니다. CPU 제한에 닿은
+        리소스 요청은 컨테이너가 더 많이 쓰는 것을 막지 않습니다. 그것을 막는 것은 [[limit]]입니다. CPU 제한에 도달한
         컨테이너는 느려질 뿐입니다.
 
         `report.yaml`은 메모리 200메가바이트가 필요한 프로그램의 Pod입니다. 그런데 `resources.limits.memory` 필드의
@@ -180,7 +180,7 @@ steps:
           why:
             en: CPU time can be given later, but memory cannot. Above its memory limit a container is killed.
             ko: CPU 시간은 나중에 줄 수 있지만 메모리는 그럴 수 없습니다. 메모리 제한을 넘은 컨테이너는 강제 종료됩니다.
-        - text: {en: Its Pod never gets a node, ko: Pod가 노드를 받지 못한다}
+        - text: {en: Its Pod never gets a node, ko: Pod가 노드에 배정되지 못한다}
           right: apps.report.pending == 1
           why:
             en: The scheduler does not know what a program will need. It knows only the numbers in the manifest.
@@ -191,10 +191,12 @@ steps:
     then:
       en: >-
         The container was killed, and is restarted again and again. `kubectl describe pod report` gives the reason under
-        `Last State`: `OOMKilled`, for out of memory.
+        `Last State`: `OOMKilled`, for out of memory. The picture shows a request too: where none is given, it is the
+        same as the limit.
       ko: >-
         컨테이너가 강제 종료되고 재시작을 반복합니다. 이유는 `kubectl describe pod report`의 `Last State`에 메모리
-        부족을 뜻하는 `OOMKilled`로 나옵니다.
+        부족을 뜻하는 `OOMKilled`로 나옵니다. 그림에는 리소스 요청도 보입니다. 요청을 적지 않으면 제한과 같은 값이
+        됩니다.
   - id: selector
     do: [run: kubectl delete pod report --wait=false; kubectl apply -f cache.yaml]
     begins: apps.cache.pending == 1
@@ -210,7 +212,7 @@ steps:
 
         Nodes have labels too, but none has this one, so the Pod's Event says "didn't match Pod's node
         affinity/selector". Node affinity is a more general way to write such a wish. `kubectl get nodes --show-labels`
-        lists them.
+        lists the nodes' labels.
       ko: |
         동료가 report를 없애고, 쇼핑몰 페이지의 캐시를 실행하는 `cache.yaml`을 적용했습니다. 빠른 디스크가 필요해서
         템플릿에 [[node-selector]]가 있습니다.
@@ -341,4 +343,4 @@ debrief:
   ko: |
     - 요청은 Pod가 어디에 들어갈지를, 제한은 얼마나 쓸 수 있는지를 정합니다.
     - 노드 셀렉터는 노드에 레이블을 요구합니다. 테인트는 톨러레이션이 없는 Pod를 막습니다.
-    - 노드를 받지 못한 Pod는 `kubectl describe pod`로 스케줄러가 적은 노드별 이유를 봅니다.
+    - 노드에 배정되지 못한 Pod는 `kubectl describe pod`로 스케줄러가 적은 노드별 이유를 봅니다.

@@ -44,7 +44,7 @@ steps:
         레이블로 오브젝트를 찾습니다. kubectl에서는 `-l` 뒤에 씁니다.
     task:
       en: List the Pods with this label, and all their labels.
-      ko: 이 레이블이 있는 Pod와 그 레이블을 조회하세요.
+      ko: 이 레이블이 붙은 Pod를 레이블과 함께 조회하세요.
     type: [kubectl get pods -l app=shop --show-labels]
     until: printed.contains('app=shop')
     accepts: [[kubectl get pods --show-labels]]
@@ -122,14 +122,14 @@ steps:
         example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
       en: |
-        `200 OK` is a web server's word for success, and the number after `×` counts requests. Each goes to a Pod that
-        is chosen at random, so the counts may differ.
+        `200 OK` is a web server's word for success, and the number after `×` counts the latest requests. Each goes to a
+        Pod that is chosen at random, so the counts differ. A grey line has had none lately.
 
         Services have types. Yours has the default type, `ClusterIP`, which works only inside the cluster. Other types
         also let the outside in.
       ko: |
-        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 요청 횟수입니다. 요청은 무작위로 전달되므로 Pod마다
-        횟수가 다를 수 있습니다.
+        `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 최근의 요청 횟수입니다. 요청은 무작위로 전달되므로
+        Pod마다 횟수가 다릅니다. 최근에 요청이 없었던 선은 회색입니다.
 
         Service에는 여러 유형이 있습니다. 지금 만든 것은 기본 유형인 `ClusterIP`로, 클러스터 안에서만 쓸 수 있습니다.
         외부 접속을 받는 유형도 있습니다.
@@ -246,8 +246,14 @@ steps:
     do: [run: "kubectl patch service shop -p '{\"spec\":{\"ports\":[{\"port\":80,\"targetPort\":8080}]}}'"]
     begins: objects['services/shop'].spec.ports[0].targetPort == 8080 && traffic.visitors.blocked
     say:
-      en: A colleague has tidied up the Service, and the requests are refused again. This time the selector is right.
-      ko: 동료가 Service를 손본 뒤 요청이 또 거부됩니다. 이번에는 셀렉터가 맞습니다.
+      en: >-
+        A colleague has tidied up the Service, and the requests are refused again. This time the selector is right.
+        Remember that `KUBE_EDITOR=nano kubectl edit` with a kind and a name changes any object. The names of its fields
+        begin with a small letter, unlike those in `describe`.
+      ko: >-
+        동료가 Service를 손본 뒤 요청이 또 거부됩니다. 이번에는 셀렉터가 맞습니다. 어떤 오브젝트든
+        `KUBE_EDITOR=nano kubectl edit` 뒤에 종류와 이름을 쓰면 고칠 수 있습니다. 필드 이름은 `describe`의 출력과 달리
+        소문자로 시작합니다.
     task: {en: Find the cause and repair it., ko: 원인을 찾아 복구하세요.}
     until: traffic.visitors.working
     hints:

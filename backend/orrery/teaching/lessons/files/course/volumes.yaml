@@ -119,7 +119,8 @@ steps:
               storage: 1Gi
         ```
 
-        `1Gi` is about a gigabyte. The access mode `ReadWriteOnce` means that one node at a time may use it.
+        `1Gi` is about a gigabyte. The access mode `ReadWriteOnce` means that one node at a time may use it. Square
+        brackets are YAML's way to write a list in one line.
       ko: |
         남아야 하는 데이터에는 Pod 밖의 저장 공간이 필요합니다. 저장 공간은 [[claim]], 줄여서 클레임으로 요청합니다.
         클레임의 매니페스트는 kubectl이 만들어 주지 않으므로 `claim.yaml` 같은 예를 복사해서 씁니다. 코스 지도에서
@@ -138,6 +139,7 @@ steps:
         ```
 
         `1Gi`는 약 1기가바이트입니다. 접근 모드 `ReadWriteOnce`는 한 번에 노드 하나에서만 쓸 수 있다는 뜻입니다.
+        대괄호는 YAML에서 목록을 한 줄로 쓰는 방법입니다.
     task: {en: Apply the claim., ko: 클레임을 적용하세요.}
     type: [kubectl apply -f claim.yaml]
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
@@ -281,14 +283,16 @@ steps:
         yet. A claim is bound to one only if it names the same class, asks for an access mode that the disk has, and for
         no more than its size.
 
-        A colleague wants that disk for old orders, and has applied `archive.yaml`. The claim stays `Pending`. A waiting
-        claim cannot be corrected in place: it must be deleted and created again.
+        A colleague wants that disk for old orders, and has applied `archive.yaml`. The claim stays `Pending`. Its Event
+        says that the class was `not found`; that only means that nothing makes new disks of this class. A waiting claim
+        cannot be corrected in place: it must be deleted and created again.
       ko: |
         `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 아직 클레임이 없으면 상태가
         `Available`입니다. 클레임은 클래스가 같고, 디스크가 지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을
         때만 바인딩됩니다.
 
-        동료가 이 디스크에 지난 주문을 보관하려고 `archive.yaml`을 적용했는데 클레임이 계속 `Pending`입니다. 대기 중인
+        동료가 이 디스크에 지난 주문을 보관하려고 `archive.yaml`을 적용했는데 클레임이 계속 `Pending`입니다. 이벤트에는
+        클래스가 없다고(`not found`) 나오는데, 이 클래스로는 새 디스크가 만들어지지 않는다는 뜻일 뿐입니다. 대기 중인
         클레임은 그 자리에서 고칠 수 없고, 삭제한 뒤 다시 만들어야 합니다.
     task:
       en: Get the claim `archive` bound to `old-disk`. Leave the disk as it is.
@@ -321,15 +325,43 @@ steps:
         example: ["kubectl patch pv old-disk -p '{\"spec\":{\"capacity\":{\"storage\":\"5Gi\"}}}'"]
     then:
       en: A Pod that uses a pending claim is `Pending` too. So look at its claims when a Pod gets no node.
-      ko: 대기 중인 클레임을 쓰는 Pod도 `Pending`이 됩니다. Pod가 노드를 받지 못하면 클레임도 확인하세요.
+      ko: 대기 중인 클레임을 쓰는 Pod도 `Pending`이 됩니다. Pod가 노드에 배정되지 못하면 클레임도 확인하세요.
 debrief:
   en: |
     - A container's own files are lost when it is replaced.
     - A claim asks for storage, and is bound to a PersistentVolume. Both outlive Pods.
     - A Pod names the claim under `volumes`, and its container mounts it with `volumeMounts`.
     - If a claim stays `Pending`, compare its size, access mode and class with those of the disks.
+
+    The claim's manifest, to copy from:
+
+    ```
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: orders
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ```
   ko: |
     - 컨테이너 자체의 파일은 컨테이너가 교체되면 사라집니다.
     - 클레임은 저장 공간을 요청하고 PersistentVolume에 바인딩됩니다. 둘 다 Pod보다 오래 남습니다.
     - Pod는 `volumes`에 클레임을 적고, 컨테이너는 `volumeMounts`로 이를 연결합니다.
     - 클레임이 계속 `Pending`이면 크기, 접근 모드, 클래스를 디스크와 비교하세요.
+
+    복사해서 쓸 수 있는 클레임의 매니페스트입니다.
+
+    ```
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata:
+      name: orders
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources:
+        requests:
+          storage: 1Gi
+    ```

@@ -30,14 +30,14 @@ steps:
         A typed command is soon forgotten. So teams write each object into a file, which they can keep and share. Such a
         file is a [[manifest|manifest]], and its format is [[yaml]].
 
-        Three rules are enough for now. A line `key: value` is a field. Indented lines belong to the key above them. A
-        dash begins an item of a list, and may be directly below its key.
+        Three rules are enough for now. A line `key: value`, with a space after the colon, is a field. Indented lines
+        belong to the key above them. A dash begins an item of a list, and may be directly below its key.
       ko: |
         입력한 명령은 금방 잊힙니다. 그래서 팀에서는 오브젝트를 파일에 적어 보관하고 공유합니다. 이런 파일을
         [[manifest]]라고 하며 형식은 [[yaml]]입니다.
 
-        지금은 규칙 세 가지만 알면 됩니다. `key: value` 한 줄이 필드 하나입니다. 들여 쓴 줄은 위에 있는 키에 속합니다.
-        대시는 목록의 항목을 시작하며, 키 바로 아래에 들여쓰기 없이 써도 됩니다.
+        지금은 규칙 세 가지만 알면 됩니다. `key: value` 한 줄이 필드 하나이고, 콜론 뒤에는 공백이 있어야 합니다. 들여 쓴
+        줄은 위에 있는 키에 속합니다. 대시는 목록의 항목을 시작하며, 키 바로 아래에 들여쓰기 없이 써도 됩니다.
     task: {en: Read the shop's manifest., ko: 쇼핑몰의 매니페스트를 읽어 보세요.}
     type: [cat shop.yaml]
     until: "printed.contains('kind: Pod')"
@@ -48,7 +48,7 @@ steps:
         - `metadata` has the object's name.
         - [[spec]] says what you want: here a list with one container, named `web`.
       ko: |
-        - `kind`는 오브젝트의 종류이고, `apiVersion`은 그 종류의 필드 형식 중 어느 버전을 쓰는지입니다.
+        - `kind`는 오브젝트의 종류이고, `apiVersion`은 그 종류의 필드 형식 중 어느 버전을 쓰는지 나타냅니다.
         - `metadata`에는 오브젝트의 이름이 있습니다.
         - [[spec]]에는 원하는 내용을 적습니다. 여기서는 `web`이라는 컨테이너 하나가 든 목록입니다.
   - id: apply

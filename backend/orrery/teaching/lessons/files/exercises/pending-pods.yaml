@@ -22,7 +22,7 @@ task:
     `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
 
 
-    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon 하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 노드를 직접 지정하는 `nodeName` 필드도
+    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 노드를 직접 지정하는 `nodeName` 필드도
     쓰지 마세요.
 start:
   cluster: small
@@ -91,7 +91,7 @@ never:
       initial[n].spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')))
     text:
       en: Do not cordon a node, or change its labels or taints
-      ko: 노드를 cordon 하거나 노드의 레이블과 테인트를 바꾸지 않는다
+      ko: 노드를 cordon하거나 노드의 레이블과 테인트를 바꾸지 않는다
   - check: >-
       has(objects['deployments/' + saved.app].spec.template.spec.nodeName) ||
       apps[saved.app].pods.map(p, objects['pods/' + p].spec).exists(spec, spec.?nodeName.orValue('') == saved.node &&

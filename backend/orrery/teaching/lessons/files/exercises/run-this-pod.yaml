@@ -112,8 +112,8 @@ worked:
       ko: ConfigMap을 만듭니다. nginx에는 변수가 필요 없으므로 비어 있어도 됩니다. kubelet이 알아서 다시 시도합니다.
     run: kubectl create configmap settings
   - say:
-      en: Wait until the Pod is ready. Its status is now `Running`.
-      ko: Pod가 준비될 때까지 기다립니다. 이제 `Running` 상태입니다.
+      en: "`kubectl wait` waits until the Pod is ready; repeating `kubectl get pods` does as well. It is now `Running`."
+      ko: Pod가 준비될 때까지 `kubectl wait`로 기다립니다. `kubectl get pods`를 반복해도 됩니다. 이제 `Running` 상태입니다.
     run: kubectl wait --for=condition=Ready pod/${{ saved.app }} --timeout=90s; kubectl get pods
 solutions:
   - - run: >-
