@@ -170,7 +170,8 @@ class Stage:
 
     def part(self, test_id: str) -> Any:
         """A part of the page. If it is in a menu, the menu is opened; by script, as a dialog may cover its button."""
-        is_tucked_away = test_id == "view-pictures" and self.page.locator("html[data-upright]").count() > 0
+        may_move = test_id in ("view-pictures", "view-objects")
+        is_tucked_away = may_move and self.page.locator("html[data-upright]").count() > 0
         for menu, items in MENUS.items():
             if test_id in items or (is_tucked_away and menu == "view-more"):
                 self.page.get_by_test_id(menu).evaluate("menu => menu.ariaExpanded === 'true' || menu.click()")

@@ -130,7 +130,7 @@ def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Sta
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{stage.server.address}/?lang=en")
     stage.part("first-learn").wait_for()
-    page.evaluate(DROP, f"{EXERCISE}allow: [pictures]\n")
+    page.evaluate(DROP, EXERCISE.replace("id: dropped", "id: pictured\nallow: [pictures]"))
     type_line(stage, "for name in a b; do kubectl create deployment $name --image nginx:1.27 --replicas 4; done")
     for _ in range(20):
         stage.part("divider-picture").press("ArrowUp")

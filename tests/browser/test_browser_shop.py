@@ -53,7 +53,9 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
     stage.expect(lambda: stage.page.locator("[data-watch]").count() == 5)
     stage.expect(lambda: "requests failed" in stage.part("lane-shop/cart").get_attribute("aria-label"))
-    stage.expect(lambda: (states_in(stage, "shop/cart"), states_in(stage, "shop/frontend")) == (["down"], ["failing"]))
+    # A single request may have failed earlier, just after the shop's start.
+    stage.expect(lambda: states_in(stage, "shop/cart") in (["down"], ["partly", "down"]))
+    stage.expect(lambda: states_in(stage, "shop/frontend") in (["failing"], ["partly", "failing"]))
     stage.expect(lambda: stage.violations() == [])
 
 

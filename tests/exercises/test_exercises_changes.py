@@ -14,6 +14,8 @@ def test_only_commands_that_have_changed_something_are_kept():
     changes = [
         f"kubectl label deployment {app} a=b", "echo a > /opt/note", "ssh worker-1 systemctl restart kubelet; false",
         "mv /opt/note /opt/other", "kubectl create namespace a", "V=restart; systemctl --quiet $V kubelet",
+        "kubectl run a --image=nginx:1.27; kubectl wait --for=condition=Ready pod/a", "kubectl exec a -- touch /srv/a",
+        "kubectl exec a -- sh -c 'echo a > /srv/b'",
     ]
     others = [
         f"kubectl scale deployment {app} --replicas=0", "kubectl create cm a --dry-run=server", "kubectl delete pod no",
@@ -21,6 +23,8 @@ def test_only_commands_that_have_changed_something_are_kept():
         "sed -i s/absent/x/ /etc/hosts", "systemctl status kubelet", "echo a > /dev/null",
         "systemctl --no-pager status kubelet", "alias; systemctl is-active kubelet", "S=status; systemctl $S kubelet",
         "systemctl", "ip -br addr", "iptables -t nat -L", "kubeadm --help", "sysctl net.ipv4.ip_forward",
+        "kubectl exec a -- ls /srv", "kubectl exec a -- rm /srv/nothing", "kubectl exec a -- sh -c 'ls > /dev/null'",
+        f"KUBE_EDITOR='sed -i s/replicas:.*/replicas:x/' kubectl edit deployment {app}",
     ]
     for line in (*others, *changes, *others):
         terminal.run(line)

@@ -40,8 +40,9 @@ class TypedCommand:
             self._size = len(self.output)
 
     def note_writing(self, files: MachineFiles, path: str) -> None:
-        """A file is about to be changed."""
-        if (files.host.name, path) not in self._before and len(self._before) < MOST_FILES and path[:5] != "/dev/":
+        """A file is about to be changed. A device, and the draft that a failed `kubectl edit` leaves, do not count."""
+        counts = not path.startswith(("/dev/", "/tmp/kubectl-edit-"))
+        if counts and (files.host.name, path) not in self._before and len(self._before) < MOST_FILES:
             self._before[files.host.name, path] = (files, _state_of(files, path))
 
     def note_success(self, program: str) -> None:

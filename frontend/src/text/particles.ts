@@ -21,6 +21,9 @@ function wordEnd(word: string, last: string): string {
   const lower = last.toLowerCase();
   // In Korean pronunciation, worker, scheduler and visitor end in a vowel.
   if (lower === 'r' && /[a-z]{3,}[eo]r$/i.test(word)) return '어';
+  // Shop and backup end in ㅂ, billing in ㅇ.
+  if (/[aeou]pp?$/i.test(word)) return '압';
+  if (/ing$/i.test(word)) return '잉';
   return LETTERS[lower] ?? last;
 }
 

@@ -105,6 +105,9 @@ describe('Korean particles', () => {
     ['kubelet', '이/가', 'kubelet이'],
     ['etcd(cp-3)', '이/가', 'etcd(cp-3)이'],
     ['scheduler', '이/가', 'scheduler가'],
+    ['shop', '을/를', 'shop을'],
+    ['billing', '은/는', 'billing은'],
+    ['ip', '을/를', 'ip를'],
     ['로드 밸런서', '으로/로', '로드 밸런서로'],
   ])('%s with %s is %s', (word, pair, expected) => expect(withParticle(word, pair)).toBe(expected));
 

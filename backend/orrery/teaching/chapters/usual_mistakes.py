@@ -75,10 +75,8 @@ _ANSWERS = {
         word="{word}",
     ),
     r"is waiting to start": localized(
-        "The container had not started yet, so it had no log. Try again in a moment; `kubectl get pods` shows why it "
-        "waits.",
-        "컨테이너가 아직 시작되지 않아 로그가 없었습니다. 잠시 뒤 다시 해 보세요. "
-        "기다리는 이유는 `kubectl get pods`에 나옵니다.",
+        "The container had not started yet. Try again in a moment; `kubectl get pods` shows why it waits.",
+        "컨테이너가 아직 시작되지 않았습니다. 잠시 뒤 다시 해 보세요. 기다리는 이유는 `kubectl get pods`에 나옵니다.",
     ),
     r"container not found|does not have a host assigned": localized(
         "The container was not running at that moment. See its state with `kubectl get pods`, and try again.",

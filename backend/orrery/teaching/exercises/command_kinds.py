@@ -28,6 +28,9 @@ _ACT_BY_OPTIONS = {
     **dict.fromkeys(("halt", "poweroff", "reboot", "shutdown", "swapoff"), ""),
     "iptables": r"(^| )-[ADFINPRX]", "swapon": r"^(-a|/)", "sysctl": r"=|-p|--system",
 }
+_CHANGES_A_CONTAINER = re.compile(
+    r"(k|kubectl) (.* )?exec (.* )?-- ((rm|mv|cp|touch|mkdir|kill|pkill|nginx -s) |(ba)?sh -c .*> */(?!dev/))"
+)
 _QUOTED = re.compile(r"'[^']*'|\"[^\"$`]*\"")
 _WRITES_A_SYSTEM_FILE = re.compile(r">\s*/(etc|var|usr|lib)/")
 _ONLY_LOOKS = re.compile(
@@ -44,7 +47,9 @@ def only_reads(line: str) -> bool:
 
 
 def has_acted(call: str) -> bool:
-    """Whether a program that has succeeded with these arguments has changed a machine."""
+    """Whether a program that has succeeded with these arguments has changed a machine or a container."""
+    if _CHANGES_A_CONTAINER.match(call[:2000]):
+        return True
     program, *arguments = call[:2000].split() or [""]
     options = [each for each in arguments if each.startswith("-")]
     if program not in _ACTING_PROGRAMS or "--help" in options or "--version" in options:

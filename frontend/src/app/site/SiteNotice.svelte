@@ -4,6 +4,7 @@
   import { dialogs } from '../../state/dialogs.svelte';
   import { toasts } from '../../state/toasts.svelte';
   import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
+  import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
   import { exercise } from '../../state/exercise.svelte';
@@ -57,7 +58,7 @@
   <p class="note low aligned gap-12 pad-6-16" class:wrapping={children} class:high={isAwaited} role="status" data-testid="site-loading">
     {#if site.missing}<span class="break-anywhere" data-testid="site-missing">{t('site.missing', { reason: downloadText(site.missing) })}</span>
     {:else if site.isBlocked}<span>{t('site.blocked')}</span>
-    {:else}<span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening ? t('site.opening') : ''}</span>{/if}
+    {:else}<span>{starting ?? t(now.phase === 'restoring' ? 'site.restoring' : 'site.starting')} {site.showsOpening && !route.isExercises ? t('site.opening') : ''}</span>{/if}
     <progress value={'share' in now ? now.share : undefined} aria-hidden="true"></progress>
     {@render children?.()}
   </p>

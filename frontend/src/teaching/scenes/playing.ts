@@ -32,7 +32,7 @@ export const playLesson = (id: string, title: string | null, alone: boolean, num
 function keptLesson(): string {
   try {
     const isLinked = (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming | undefined)?.type === 'navigate';
-    if (isLinked && (route.isExercises || route.view === 'course')) sessionStorage.removeItem(KEPT_LESSON);
+    if (isLinked && route.isExercises) sessionStorage.removeItem(KEPT_LESSON);
     return sessionStorage.getItem(KEPT_LESSON) ?? '';
   } catch {
     return '';

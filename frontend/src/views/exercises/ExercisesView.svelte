@@ -59,6 +59,7 @@
     {:else if level}
       <p><a class="link touch inline-aligned" href="#/exercises">{t('exercise.all')}</a></p>
       <h2>{t('view.exercises')}: {t('exercise.level', { level })}</h2>
+      {#if level === 1}<p class="muted leading-wide">{t('course.after.files')}</p>{/if}
       <StudentIdentity />
       {#if attempts.list}<Cards cards={cards.filter((card) => card.level === level)} />{:else}{@render waiting()}{/if}
     {:else}

@@ -70,7 +70,7 @@ class Attempts {
     await this.load();
     const isBegun = this.list?.exercises.some((card) => card.id === id && card.state !== 'new');
     this.show(id);
-    if (isBegun) toasts.say(t('exercise.begunBefore'));
+    if (isBegun) toasts.watch(t('exercise.begunBefore'));
   }
 
   async open(id: string, say: (sentence: string) => void = this.fail): Promise<void> {

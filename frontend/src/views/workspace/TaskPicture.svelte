@@ -35,12 +35,13 @@
     {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.6} isLow={!settings.upright} />
     {:else if shown === 'overview'}<OverviewView />
     {:else}{#await import('../../pictures/stage/Stage.svelte') then { default: Stage }}<Stage />{/await}{/if}
-    <Beyond {room} />
+    {#if !settings.upright}<Beyond {room} isOnEdges />{/if}
   </div>
   <div class="choice flex gap-4 pad-4-8 rigid" role="group" aria-label={t('picture.switch')}>
     {#each PICTURES as each (each)}
       <button class="button" aria-pressed={shown === each} aria-label={t(WORDS[each])} title={t(WORDS[each])} data-testid="task-picture-{each}" onmousedown={(event) => event.preventDefault()} onclick={() => (shown = each)}><Icon name={ICONS[each]} size={1.2} /></button>
     {/each}
+    {#if settings.upright}<span class="grow"></span><Beyond {room} isOnEdges={false} />{/if}
   </div>
 </section>
 
@@ -52,7 +53,6 @@
 
   .upright .choice {
     flex-direction: row;
-    justify-content: center;
   }
 
   .hides-waits :global(.countdown) {

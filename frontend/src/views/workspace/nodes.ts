@@ -35,7 +35,7 @@ function podsOn(node: string | null, { pods, changedNs, before }: NodeTables): B
 
 function nodeBorder(node: NodeRecord, tables: NodeTables, withCpu: boolean): Border {
   const isUp = tables.hosts.find(({ name }) => name === node.host)?.up ?? true;
-  const states = [!isUp && t('truth.hostDown'), node.ready === 'True' ? 'Ready' : 'NotReady', node.unschedulable && 'SchedulingDisabled'];
+  const states = [!isUp && t('workspace.machineOff'), node.ready !== 'True' ? 'NotReady' : isUp ? 'Ready' : 'API: Ready', node.unschedulable && 'SchedulingDisabled'];
   const share = Math.min(1, node.cpu_requested_milli / Math.max(1, node.cpu_milli));
   const cpu = box(`cpu of ${node.name}`, 'CPU', { share, lines: [line(t('workspace.cpu', { used: cores(node.cpu_requested_milli), all: cores(node.cpu_milli) }))] });
   const [pods, taints] = [podsOn(node.name, tables), node.taints.filter((taint) => !taint.includes('kubernetes.io/'))];

@@ -606,7 +606,7 @@ glossary:
         A ServiceAccount is the identity with which a program talks to the API server. A new one may do almost nothing
         until a role is bound to it.
       ko: >-
-        ServiceAccount는 프로그램이 API 서버에 접근할 때 쓰는 신원입니다. 새로 만든 계정은 롤을 바인딩하기 전에는 거의
+        ServiceAccount는 프로그램이 API 서버에 접근할 때 쓰는 신원입니다. 새로 만든 계정은 Role을 받기 전에는 거의
         아무것도 할 수 없습니다.
     sketch:
       en: "program > *ServiceAccount > API server"
@@ -618,7 +618,7 @@ glossary:
         A Role lists which verbs are allowed on which kinds, in one namespace. Roles only allow; whatever no role allows
         is forbidden.
       ko: >-
-        Role은 한 네임스페이스에서 어떤 종류에 어떤 동사를 허용할지 나열합니다. 롤은 허용만 하며, 어느 롤도 허용하지
+        Role은 한 네임스페이스에서 어떤 종류에 어떤 동사를 허용할지 나열합니다. Role은 허용만 하며, 어느 Role도 허용하지
         않은 것은 금지됩니다.
     sketch: "ServiceAccount > RoleBinding > *Role(list pods)"
   - id: role-binding
@@ -628,7 +628,7 @@ glossary:
         A RoleBinding gives a role to users or ServiceAccounts, in one namespace. This way of granting rights is called
         RBAC, role-based access control.
       ko: >-
-        RoleBinding은 한 네임스페이스에서 사용자나 ServiceAccount에 롤을 부여합니다. 이렇게 권한을 주는 방식을 RBAC(역할
+        RoleBinding은 한 네임스페이스에서 사용자나 ServiceAccount에 Role을 부여합니다. 이렇게 권한을 주는 방식을 RBAC(역할
         기반 접근 제어)라고 합니다.
     sketch: "ServiceAccount > *RoleBinding > Role"
   - id: eviction

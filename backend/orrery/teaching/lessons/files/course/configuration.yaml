@@ -213,8 +213,9 @@ steps:
     say:
       en: |
         In a manifest, a container gets a variable from a Secret like this. Put the variable's name in the place of
-        `THE_VARIABLE`, the Secret's name for `the-secret`, and one of its keys for `the-key`. The word `env` begins in
-        the same column as the word `image`; in `db.yaml`, after eight spaces.
+        `THE_VARIABLE`, the Secret's name for `the-secret`, and one of its keys for `the-key`. Your file has the line
+        `image` already, so add only those below it. The word `env` begins in the same column as the word `image`; in
+        `db.yaml`, after eight spaces.
 
         ```
         image: some-image
@@ -227,8 +228,8 @@ steps:
         ```
       ko: |
         매니페스트에서는 다음과 같이 Secret의 값을 컨테이너의 환경 변수로 줍니다. `THE_VARIABLE` 자리에는 환경 변수
-        이름을, `the-secret`에는 Secret 이름을, `the-key`에는 그 Secret의 키를 씁니다. `env`는 `image`와 같은 칸에서
-        시작합니다. `db.yaml`에서는 공백 여덟 칸 뒤입니다.
+        이름을, `the-secret`에는 Secret 이름을, `the-key`에는 그 Secret의 키를 씁니다. `image` 줄은 파일에 이미 있으므로
+        그 아래 줄만 추가합니다. `env`는 `image`와 같은 칸에서 시작합니다. `db.yaml`에서는 공백 여덟 칸 뒤입니다.
 
         ```
         image: some-image

@@ -56,10 +56,10 @@ steps:
   - id: apply
     say:
       en: >-
-        From now on the picture shows which object belongs to which, and not where the Pods run. The four small buttons
-        beside it choose another picture.
+        In this chapter the picture shows which object belongs to which, and not where the Pods run. The four small
+        buttons beside it choose another picture.
       ko: >-
-        이제부터 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다. 그림 옆의 작은
+        이 장에서 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다. 그림 옆의 작은
         버튼 네 개로 다른 그림을 고를 수 있습니다.
     task: {en: Apply the manifest., ko: 매니페스트를 적용하세요.}
     until: objects['deployments/shop'].status.readyReplicas == 3

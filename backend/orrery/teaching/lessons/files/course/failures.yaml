@@ -56,12 +56,13 @@ steps:
     task:
       en: Switch that machine off; `ssh` runs a command on it. Then wait, or skip, until its node is `NotReady`.
       ko: >-
-        그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감으세요.
+        그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감기를
+        누르세요.
     type: ["ssh ${{ saved.node }} poweroff"]
     until: "!nodes[saved.node].ready"
     found: &requests
-      en: "Failed requests: ${{ traffic.visitors.failed }}"
-      ko: "실패한 요청: ${{ traffic.visitors.failed }}개"
+      en: "Failed requests in this step: ${{ traffic.visitors.failed }}"
+      ko: "이 단계에서 실패한 요청: ${{ traffic.visitors.failed }}개"
     mistakes:
       - when: last.line.contains('poweroff') && !last.line.contains(saved.node)
         say:
@@ -104,8 +105,8 @@ steps:
         Type nothing. The picture counts down to the Pod's [[eviction|eviction]], when the control plane gives it up.
         Press **Skip 300 s**, and watch until the shop runs again.
       ko: >-
-        아무것도 입력하지 마세요. 그림에는 컨트롤 플레인이 Pod를 포기하는 [[eviction]]까지 남은 시간이 나옵니다.
-        **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
+        아무것도 입력하지 마세요. 컨트롤 플레인이 Pod를 포기하는 것을 [[eviction]]이라고 합니다. 그림에 그때까지 남은
+        시간이 나옵니다. **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
     until: apps.shop.nodes == [saved.other] && apps.shop.ready == 1
     found: *requests
     then:
@@ -163,7 +164,7 @@ steps:
         The second replica has turned a six-minute outage into less than a minute of partial failures. Failed requests:
         ${{ traffic.visitors.failed }}.
       ko: >-
-        레플리카 하나를 더 둔 덕분에 6분의 중단이 1분 미만의 부분 장애로 줄었습니다. 실패한 요청은
+        레플리카 하나를 더 둔 덕분에 6분간의 중단이 1분 미만의 부분 장애로 줄었습니다. 실패한 요청은
         ${{ traffic.visitors.failed }}개입니다.
   - id: drain
     show: nodes
@@ -283,8 +284,8 @@ steps:
             맡기세요.
         example: [kubectl delete pods -l app=shop]
     then:
-      en: The drain evicted one Pod at a time, and waited for its replacement. Two were always ready.
-      ko: 드레인은 Pod를 하나씩 축출하고 대체 Pod를 기다렸습니다. 두 개는 항상 준비되어 있었습니다.
+      en: The drain evicted a Pod only when the budget had room for that. Two were always ready.
+      ko: 드레인은 중단 예산에 여유가 있을 때만 Pod를 축출했습니다. 두 개는 항상 준비되어 있었습니다.
 debrief:
   en: |
     - A dead node is noticed after about 50 seconds, and its Pods are replaced five minutes later.

@@ -131,7 +131,7 @@ steps:
             ko: 네임스페이스 자체는 아무 권한도 주지 않습니다. 허용하지 않은 것은 금지됩니다.
         - text: {en: "No, somebody must allow that first", ko: "아니요, 먼저 허용해 줘야 한다"}
           right: "!can['system:serviceaccount:test:tester']['list pods test']"
-    task: {en: List the Pods as the tester., ko: tester의 이름으로 Pod를 조회하세요.}
+    task: {en: List the Pods as the tester., ko: tester의 신원으로 Pod를 조회하세요.}
     type: ["kubectl get pods -n test --as=system:serviceaccount:test:tester"]
     until: printed.contains('Forbidden') || printed.matches('(?m)^no\\b')
     accepts: [["kubectl auth can-i list pods -n test --as=system:serviceaccount:test:tester"]]
@@ -198,7 +198,7 @@ steps:
           ko: 관리자 자신이나 `test`에 대해 물었습니다. `-n default`와 `--as`를 모두 쓰세요.
         example: [kubectl auth can-i list pods -n default]
   - id: break
-    say: {en: Now take away one half of the permission., ko: 이번에는 권한을 이루는 둘 중 하나를 없애 봅시다.}
+    say: {en: Now take away one half of the permission., ko: 이번에는 Role과 RoleBinding 중 하나를 없애 봅시다.}
     task: {en: Delete the Role., ko: Role을 삭제하세요.}
     type: [kubectl delete role pod-access -n test]
     until: "!('roles/test/pod-access' in objects)"

@@ -146,12 +146,12 @@ steps:
         `1/1` under `READY` says that the Pod has one container, and that one is ready for work. `RESTARTS` counts how
         often a container was started again.
 
-        Point at the name `shop` in the terminal: the picture marks the Pod.
+        If you have a mouse, point at the name `shop` in the terminal: the picture marks the Pod.
       ko: |
         그림의 "실행 중"이 터미널에서는 `Running`입니다. `READY` 열의 `1/1`은 Pod의 컨테이너 한 개 중 한 개가 일할
         준비가 되었다는 뜻입니다. `RESTARTS` 열은 컨테이너를 다시 시작한 횟수입니다.
 
-        터미널의 `shop` 위에 마우스를 올려 보세요. 그림에서 그 Pod가 표시됩니다.
+        마우스가 있다면 터미널의 `shop` 위에 올려 보세요. 그림에서 그 Pod가 표시됩니다.
   - id: inside
     say:
       en: |

@@ -111,10 +111,12 @@ steps:
       apps.shop.ready == 2 && size(apps.shop.pods) == 2
       && apps.shop.pods.all(pod, has(objects['pods/' + pod].spec.containers[0].readinessProbe))
     then:
-      en: Each new Pod ran for ten seconds without being ready. Meanwhile it got no requests, and an old Pod stayed.
+      en: >-
+        Each new Pod ran for ten seconds without being ready. Meanwhile it got no requests, and an old Pod stayed. A
+        single request can still fail at the moment when an old Pod stops.
       ko: >-
         새 Pod는 10초 동안 실행 중이지만 준비되지 않은 상태였습니다. 그동안 요청을 받지 않았고 이전 Pod가 남아
-        있었습니다.
+        있었습니다. 이전 Pod가 멈추는 순간에는 그래도 요청 한두 개가 실패할 수 있습니다.
   - id: unready
     say:
       en: The probe goes on for the Pod's whole life. Without its page, nginx answers with the error `403 Forbidden`.

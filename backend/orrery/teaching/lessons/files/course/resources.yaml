@@ -84,8 +84,8 @@ steps:
         워커마다 CPU가 네 개 있고 Pod들이 이를 나눠 씁니다. 컨테이너는 [[request]]으로 그중 일부를 예약할 수 있습니다.
         `1500m`은 1000분의 1500, 곧 CPU 한 개 반입니다.
 
-        방문자가 보내는 요청과는 다른 것입니다. 그림은 노드마다 요청량의 합을 보여 줍니다. 그림에 없는 쿠버네티스 자체
-        Pod의 요청량도 포함됩니다.
+        리소스 요청은 방문자가 보내는 요청과 다른 것입니다. 그림은 노드마다 요청량의 합을 보여 줍니다. 그림에 없는
+        쿠버네티스 자체 Pod의 요청량도 포함됩니다.
     task: {en: Request one and a half CPUs for each Pod of the shop., ko: 쇼핑몰의 Pod마다 CPU 한 개 반을 요청하세요.}
     type: [kubectl set resources deployment shop --requests=cpu=1500m]
     until: >-
@@ -202,8 +202,9 @@ steps:
     begins: apps.cache.pending == 1
     say:
       en: |
-        Your colleague has removed the report, and has applied `cache.yaml`, which runs a cache for the shop's pages.
-        That needs a fast disk, so its template has a [[node-selector|node selector]].
+        Your colleague has removed the report, and has applied `cache.yaml`, which runs a cache: a program that keeps
+        copies of the shop's most wanted pages. That needs a fast disk, so its template has a
+        [[node-selector|node selector]].
 
         ```
         nodeSelector:
@@ -214,8 +215,8 @@ steps:
         affinity/selector". Node affinity is a more general way to write such a wish. `kubectl get nodes --show-labels`
         lists the nodes' labels.
       ko: |
-        동료가 report를 없애고, 쇼핑몰 페이지의 캐시를 실행하는 `cache.yaml`을 적용했습니다. 빠른 디스크가 필요해서
-        템플릿에 [[node-selector]]가 있습니다.
+        동료가 report를 없애고, 자주 찾는 페이지를 잠시 저장해 두는 프로그램인 캐시를 `cache.yaml`로 실행했습니다. 빠른
+        디스크가 필요해서 템플릿에 [[node-selector]]가 있습니다.
 
         ```
         nodeSelector:

@@ -92,11 +92,15 @@ steps:
         부분만 바꾸므로 같은 파일을 몇 번 적용해도 안전합니다.
   - id: status
     say:
-      en: "`-o yaml` shows an object as the cluster has stored it. That is long, so page through it with less."
-      ko: "`-o yaml`은 클러스터에 저장된 그대로의 오브젝트를 보여 줍니다. 길기 때문에 less로 넘겨 가며 봅니다."
+      en: >-
+        `-o yaml` shows an object as the cluster has stored it. That is long, so page through it with less: scroll or
+        press Space, and leave with `q` or the button **Quit**.
+      ko: >-
+        `-o yaml`은 클러스터에 저장된 그대로의 오브젝트를 보여 줍니다. 길기 때문에 less로 봅니다. 스크롤하거나 Space로
+        넘기고, `q`나 **종료** 버튼으로 나옵니다.
     task:
-      en: Look for the line `status:`. Press Space for the next page, and `q` when you have found it.
-      ko: "`status:` 줄을 찾아보세요. Space로 넘기고, 찾았으면 `q`를 누르세요."
+      en: Look for the line `status:`.
+      ko: "`status:` 줄을 찾아보세요."
     type: [kubectl get pod shop -o yaml | less]
     until: printed.contains('podIP')
     accepts: [[kubectl get pods -o yaml], [kubectl get pod shop -o json]]

@@ -185,4 +185,4 @@ debrief:
     a probe, the rollout would have stopped at the first new Pod.
   ko: >-
     준비성 프로브가 없으면 컨테이너가 실행되자마자 Pod가 Ready 상태가 되므로, Deployment는 정상 Pod를 모두 고장 난 Pod로 교체했습니다. 이전
-    ReplicaSet은 레플리카 0개로 남아 있고, 롤백은 그것을 다시 늘리는 일입니다. 프로브가 있었다면 롤아웃은 첫 번째 새 Pod에서 멈췄을 것입니다.
+    ReplicaSet은 레플리카 0개로 남아 있고, 되돌리기는 그것을 다시 늘리는 일입니다. 프로브가 있었다면 롤아웃은 첫 번째 새 Pod에서 멈췄을 것입니다.

@@ -67,8 +67,8 @@ goals:
       ko: ${{ size(apps[saved.app].pods) }}개 중 ${{ apps[saved.app].ready }}개 Ready
   - id: survives
     text:
-      en: A file survives the Pod's move to another node
-      ko: Pod가 다른 노드로 옮겨 가도 파일이 남는다
+      en: A new Pod on another node still has a file (tried on a copy of your cluster)
+      ko: 다른 노드에서 실행된 새 Pod에도 파일이 남아 있다(클러스터의 복사본에서 확인)
     needs: [runs]
     points: 3
     after:
@@ -86,8 +86,8 @@ goals:
         ${{ apps[saved.app].ready }} ready, on ${{ apps[saved.app].nodes }}; has the file: ${{
         files[saved.app][saved.folder + '/check.txt'] != '' }}
       ko: >-
-        Ready ${{ apps[saved.app].ready }}개, 노드: ${{ apps[saved.app].nodes }}, 파일 있음: ${{
-        files[saved.app][saved.folder + '/check.txt'] != '' }}
+        Ready ${{ apps[saved.app].ready }}개, 노드: ${{ apps[saved.app].nodes }}, 파일 ${{
+        files[saved.app][saved.folder + '/check.txt'] != '' ? '있음' : '없음' }}
 hints:
   - text:
       en: >-

@@ -98,8 +98,8 @@ never:
       !spec.tolerations.exists(t, t.?key.orValue('reserved') == 'reserved' &&
       (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == 'storage')))
     text:
-      en: Do not set `nodeName`, or bind Pods by hand
-      ko: "`nodeName` 필드를 쓰거나 Pod를 직접 바인딩하지 않는다"
+      en: Do not choose the Pods' node yourself, by `nodeName` or otherwise
+      ko: "`nodeName` 필드 등으로 Pod의 노드를 직접 지정하지 않는다"
 hints:
   - text:
       en: >-

@@ -1,6 +1,6 @@
 format: exercise/1
 id: run-this-pod
-title: {en: Make this Pod run, ko: Pod 실행시키기}
+title: {en: Make this Pod run, ko: Pod 실행하기}
 topic: workloads
 level: 1
 minutes: 3
