@@ -4,7 +4,9 @@ import svelte from 'eslint-plugin-svelte';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import typescript from 'typescript-eslint';
 
-const skipped = readFileSync(`${import.meta.dirname}/eslint-skipped.txt`, 'utf8').split('\n').filter((line) => line && !line.startsWith('#'));
+const skipped = readFileSync(`${import.meta.dirname}/eslint-skipped.txt`, 'utf8')
+  .split('\n')
+  .filter((line) => line && !line.startsWith('#'));
 
 export default defineConfig(
   globalIgnores(['src/generated', ...skipped]),

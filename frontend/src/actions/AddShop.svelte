@@ -6,4 +6,6 @@
   import { addShop } from './actions';
 </script>
 
-<button class="button" data-need="faults" disabled={store.restoring} data-testid="add-shop" onclick={addShop}><Icon name="applications" size={1.1} tone="brass" />{t('shop.add')}</button>
+<button class="button" data-need="faults" disabled={store.restoring} data-testid="add-shop" onclick={addShop}>
+  <Icon name="applications" size={1.1} tone="brass" />{t('shop.add')}
+</button>

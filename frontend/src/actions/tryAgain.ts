@@ -24,7 +24,8 @@ export async function tryAgain({ began_ns, hosts }: ConsequenceRecord, improveme
   const named = { apiVersion, kind, metadata: { namespace, name } };
   await run.control({ action: 'play' });
   const { results } = await run.apply(JSON.stringify({ ...named, spec }), JSON.stringify(named));
-  if (results[0]?.verb === 'failed') throw new Error(t('deploy.failed', { object: results[0].object, message: results[0].message }));
+  if (results[0]?.verb === 'failed')
+    throw new Error(t('deploy.failed', { object: results[0].object, message: results[0].message }));
   while (!isRolledOut(await read(), metadata.generation)) {
     if ((await nowOf(run)) > began_ns + LONGEST_ROLLOUT_NS) throw new Error(t('again.notReady', { name }));
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
@@ -34,7 +35,11 @@ export async function tryAgain({ began_ns, hosts }: ConsequenceRecord, improveme
 
 function isRolledOut({ metadata, spec, status }: Workload, before: number): boolean {
   const counts = [status.replicas, status.updatedReplicas, status.readyReplicas];
-  return metadata.generation > before && status.observedGeneration === metadata.generation && counts.every((count) => count === spec.replicas);
+  return (
+    metadata.generation > before &&
+    status.observedGeneration === metadata.generation &&
+    counts.every((count) => count === spec.replicas)
+  );
 }
 
 async function nowOf(run: Api): Promise<number> {

@@ -9,7 +9,14 @@
 </script>
 
 {#if store.isBehind || store.replayable !== null}
-  <button class="button small rigid" class:primary={store.isBehind} aria-label={words} title={store.isBehind ? t('animation.behindHint') : words} data-testid={store.isBehind ? 'catch-up' : 'show-again'} onclick={() => (store.isBehind ? store.backToLive() : store.showAgain())}>
+  <button
+    class="button small rigid"
+    class:primary={store.isBehind}
+    aria-label={words}
+    title={store.isBehind ? t('animation.behindHint') : words}
+    data-testid={store.isBehind ? 'catch-up' : 'show-again'}
+    onclick={() => (store.isBehind ? store.backToLive() : store.showAgain())}
+  >
     <Icon name={store.isBehind ? 'skip' : 'again'} fill={store.isBehind} size={1} />{#if !settings.phone}{words}{/if}
   </button>
 {/if}

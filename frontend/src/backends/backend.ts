@@ -5,7 +5,17 @@ import type { AccessView } from '../wire';
 
 /** In the place of a branch: the page shows a prepared step. */
 export const PREPARED = 'prepared';
-export const WITHOUT_CLASS: AccessView = { is_class: false, role: 'presenter', person: '', name: '', refusal: '', address: '', student_id: '', needs_code: false, has_listed_name: false };
+export const WITHOUT_CLASS: AccessView = {
+  is_class: false,
+  role: 'presenter',
+  person: '',
+  name: '',
+  refusal: '',
+  address: '',
+  student_id: '',
+  needs_code: false,
+  has_listed_name: false,
+};
 
 export interface Sent {
   method?: string;
@@ -30,7 +40,9 @@ export interface Backend {
 }
 
 type Pattern<Route> = Route extends `${infer Before}*${infer After}` ? `${Before}${string}${Pattern<After>}` : Route;
-type PathOf<Route, Method extends string> = Route extends `${Method} ${infer Path}` ? Path | `${Path}?${string}` : never;
+type PathOf<Route, Method extends string> = Route extends `${Method} ${infer Path}`
+  ? Path | `${Path}?${string}`
+  : never;
 /** The addresses that the server's table has for a method. */
 export type Address<Method extends 'GET' | 'POST'> = PathOf<Pattern<keyof typeof SCOPES>, Method>;
 export type Scope = (typeof SCOPES)[keyof typeof SCOPES];
@@ -42,7 +54,11 @@ export function scopeOf(address: string, { method = 'GET' }: Sent): Scope {
   return found?.[1] ?? 'server';
 }
 
-export const posting = (body: unknown): Sent => ({ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) });
+export const posting = (body: unknown): Sent => ({
+  method: 'POST',
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify(body),
+});
 
 /** The address for one of the server's paths. Behind a proxy the page may be below any path, and the server's paths are below it. */
 export const serverUrl = (path: string): string => `.${path}`;

@@ -7,7 +7,11 @@ import { SavedFile } from './file';
 
 export const DESK = '#/presenter';
 
-const { site: files, worker, saved: kind } = typeof document === 'undefined' ? ({} as DOMStringMap) : (document.body?.dataset ?? {});
+const {
+  site: files,
+  worker,
+  saved: kind,
+} = typeof document === 'undefined' ? ({} as DOMStringMap) : (document.body?.dataset ?? {});
 /** Null unless the page is a static site. */
 export const site = files ? new SiteLink(new URL(files, location.href).href, { isDesk: location.hash === DESK }) : null;
 /** Null unless the server has a class whose clusters run in their browsers. */

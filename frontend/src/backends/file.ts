@@ -22,11 +22,25 @@ export class SavedFile implements Backend {
 
   async fetch(path: string, { method = 'GET', body = 'null' }: Sent): Promise<Response> {
     const found = this.contents.answer(path.slice('/api'.length), JSON.parse(body));
-    return found ?? new Response(JSON.stringify({ error: { message: t(method === 'GET' ? 'saved.missing' : 'saved.needsServer') } }), { status: 404 });
+    return (
+      found ??
+      new Response(
+        JSON.stringify({ error: { message: t(method === 'GET' ? 'saved.missing' : 'saved.needsServer') } }),
+        { status: 404 },
+      )
+    );
   }
 
   socket(): PageSocket {
-    const socket = { readyState: OPEN, binaryType: 'arraybuffer', onopen: null, onmessage: null, onclose: null, send: () => undefined, close: () => void (socket.readyState = CLOSED) } as PageSocket & { readyState: number };
+    const socket = {
+      readyState: OPEN,
+      binaryType: 'arraybuffer',
+      onopen: null,
+      onmessage: null,
+      onclose: null,
+      send: () => undefined,
+      close: () => void (socket.readyState = CLOSED),
+    } as PageSocket & { readyState: number };
     queueMicrotask(() => {
       if (socket.readyState !== OPEN) return;
       socket.onopen?.(new Event('open'));

@@ -21,14 +21,32 @@
     <p class="muted">{troubleText(record)}</p>
   </section>
   <Facts>
-    <dt>{t('service.when')}</dt><dd class="mono">{second(record.from_ns)} – {record.until_ns === null ? '' : second(record.until_ns)}</dd>
-    <dt>{t('service.length')}</dt><dd data-testid="downtime-length">{record.until_ns === null ? t('story.soFar', { time: durationText(Math.max(0, store.second * 1e9 - record.from_ns)) }) : durationText(record.until_ns - record.from_ns)}</dd>
-    {#if record.failed > 0}<dt>{t('service.requests')}</dt><dd>{t('apps.failed', { count: record.failed })}</dd>{/if}
+    <dt>{t('service.when')}</dt>
+    <dd class="mono">{second(record.from_ns)} – {record.until_ns === null ? '' : second(record.until_ns)}</dd>
+    <dt>{t('service.length')}</dt>
+    <dd data-testid="downtime-length">
+      {record.until_ns === null
+        ? t('story.soFar', { time: durationText(Math.max(0, store.second * 1e9 - record.from_ns)) })
+        : durationText(record.until_ns - record.from_ns)}
+    </dd>
+    {#if record.failed > 0}<dt>{t('service.requests')}</dt>
+      <dd>{t('apps.failed', { count: record.failed })}</dd>{/if}
   </Facts>
   <WhyPart address={id.replace('/', ':')} state={record.until_ns} />
   <div class="flex wrapping gap-8">
-    {#if record.from_ns >= store.horizonNs}<button class="button" data-testid="downtime-begin" onclick={() => store.scrubTo(record.from_ns + Math.min(SHOWN_AFTER_NS, ((record.until_ns ?? Infinity) - record.from_ns) / 2))}>{t('service.toBeginning')}</button>{/if}
-    <button class="button" onclick={() => route.choose({ kind: 'object', id: `object/services/${record.service}` })}>{t('service.open')}</button>
+    {#if record.from_ns >= store.horizonNs}<button
+        class="button"
+        data-testid="downtime-begin"
+        onclick={() =>
+          store.scrubTo(
+            record.from_ns + Math.min(SHOWN_AFTER_NS, ((record.until_ns ?? Infinity) - record.from_ns) / 2),
+          )}
+      >
+        {t('service.toBeginning')}
+      </button>{/if}
+    <button class="button" onclick={() => route.choose({ kind: 'object', id: `object/services/${record.service}` })}>
+      {t('service.open')}
+    </button>
   </div>
 {:else}
   <p class="muted">{t('inspect.gone')}</p>

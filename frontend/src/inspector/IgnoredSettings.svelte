@@ -6,7 +6,9 @@
 </script>
 
 {#if names.length > 0}
-  <p class="notice keep-words" data-testid="ignored-settings"><b class="mono">{name}</b>: {t('inspect.ignored')} <span class="mono">{names.join(', ')}</span></p>
+  <p class="notice keep-words" data-testid="ignored-settings">
+    <b class="mono">{name}</b>: {t('inspect.ignored')} <span class="mono">{names.join(', ')}</span>
+  </p>
 {/if}
 
 <style>

@@ -25,7 +25,9 @@ test('each moment gets its time, in order, and then the screen catches up', () =
   expect(shown.length).toBeLessThan(42);
   expect(play(delay, moments, 10 * S)).toEqual([]);
   delay.replay(moments[0]!);
-  expect(new Set(play(delay, moments, 600 * S).filter(Boolean))).toEqual(new Set(moments.map(({ from_ns }) => from_ns)));
+  expect(new Set(play(delay, moments, 600 * S).filter(Boolean))).toEqual(
+    new Set(moments.map(({ from_ns }) => from_ns)),
+  );
 });
 
 test('catching up skips the rest of the flow, but not the next action', () => {
@@ -49,12 +51,19 @@ test('a later action ends the animation, unless it belongs to the command whose 
 test('an election is shown again from its fault, an eviction from its first message', () => {
   const fault = moment(S, { kind: 'fault', ms: 0 });
   const [vote, message] = [moment(2 * S, { kind: 'vote', flow: 2 }), moment(300 * S)];
-  expect([[fault], [fault, vote], [fault, message]].map(beginningOf)).toEqual([null, { flow: 2, from_ns: S }, { flow: 1, from_ns: 300 * S }]);
+  expect([[fault], [fault, vote], [fault, message]].map(beginningOf)).toEqual([
+    null,
+    { flow: 2, from_ns: S },
+    { flow: 1, from_ns: 300 * S },
+  ]);
 });
 
 test('a step goes to the end of one moment after the other, and what the cluster does by itself does not interrupt', () => {
   const [delay, moments] = [new Delay(), [moment(S, { source: 'kubectl' }), moment(2 * S)]];
   play(delay, moments, 3 * S, 2);
   play(delay, [...moments, moment(4 * S, { flow: 2 })], 5 * S, 1);
-  expect([1, 2, 3].map(() => delay.step(moments) && delay.ns)).toEqual([...moments.map(({ to_ns }) => to_ns - 1), false]);
+  expect([1, 2, 3].map(() => delay.step(moments) && delay.ns)).toEqual([
+    ...moments.map(({ to_ns }) => to_ns - 1),
+    false,
+  ]);
 });

@@ -20,7 +20,9 @@ export function leadingFlow(moments: readonly MomentRecord[]): number | null {
   for (const { flow, time_ns } of moments) if (!begins.has(flow)) begins.set(flow, time_ns);
   const [last, lastNs] = [...begins].at(-1) ?? [null, 0];
   const isCommand = (flow: number | null) => moments.find((each) => each.flow === flow)?.kind !== 'fault';
-  const withPod = moments.findLast(({ flow, pod, time_ns }) => pod && time_ns >= lastNs && lastNs - begins.get(flow)! < TOGETHER_NS);
+  const withPod = moments.findLast(
+    ({ flow, pod, time_ns }) => pod && time_ns >= lastNs && lastNs - begins.get(flow)! < TOGETHER_NS,
+  );
   return withPod && isCommand(last) ? withPod.flow : last;
 }
 
@@ -36,7 +38,8 @@ export function beginningOf(moments: readonly MomentRecord[]): Beginning | null 
   const at = moments.findIndex((each) => each.flow === flow && each.ms > 0);
   const [before, first] = [moments[at - 1], moments[at]];
   if (!first) return null;
-  const isCause = first.kind === 'vote' && before?.kind === 'fault' && first.time_ns - before.time_ns < ELECTS_WITHIN_NS;
+  const isCause =
+    first.kind === 'vote' && before?.kind === 'fault' && first.time_ns - before.time_ns < ELECTS_WITHIN_NS;
   return { flow: first.flow, from_ns: (isCause ? before : first).from_ns };
 }
 
@@ -44,7 +47,9 @@ export function beginningOf(moments: readonly MomentRecord[]): Beginning | null 
 export function momentAt(moments: readonly MomentRecord[], ns: number): MomentRecord | null {
   const at = moments.findLastIndex(({ from_ns }) => from_ns <= ns);
   const moment = moments[at];
-  return moment && moment.ms > 0 && ns < moment.to_ns && (ns > moment.from_ns || moments[at - 1]?.to_ns === ns) ? moment : null;
+  return moment && moment.ms > 0 && ns < moment.to_ns && (ns > moment.from_ns || moments[at - 1]?.to_ns === ns)
+    ? moment
+    : null;
 }
 
 /** The instant `wallMs` later. Between moments, `recorded` gives it. */
@@ -52,7 +57,11 @@ export function walkMoments(moments: readonly MomentRecord[], ns: number, wallMs
   const [first, second] = moments.filter(({ to_ns, ms }) => ms > 0 && to_ns > ns);
   if (!first) return recorded(ns, wallMs);
   const isPlaying = ns > first.from_ns;
-  const next = isPlaying ? ns + ((first.to_ns - first.from_ns) * wallMs) / first.ms : first.from_ns - ns < NEAR_NS ? Infinity : recorded(ns, wallMs);
+  const next = isPlaying
+    ? ns + ((first.to_ns - first.from_ns) * wallMs) / first.ms
+    : first.from_ns - ns < NEAR_NS
+      ? Infinity
+      : recorded(ns, wallMs);
   if (!isPlaying) return next < first.from_ns ? next : first.from_ns + 1;
   if (next < first.to_ns) return next;
   return second && second.from_ns - first.to_ns < NEAR_NS ? second.from_ns + 1 : first.to_ns;
@@ -74,7 +83,10 @@ export class Delay {
     const happened = all.filter(({ time_ns }) => time_ns <= liveNs);
     const leading = leadingFlow(happened);
     const flow = this.ns === null || isAction(happened, leading) ? leading : this.flow;
-    const moments = flow === this.skippedFlow || wallMs > HIDDEN_MS ? [] : happened.filter((each) => each.flow === flow && each.ms > 0 && each.from_ns >= this.doneNs);
+    const moments =
+      flow === this.skippedFlow || wallMs > HIDDEN_MS
+        ? []
+        : happened.filter((each) => each.flow === flow && each.ms > 0 && each.from_ns >= this.doneNs);
     const last = moments.at(-1);
     if (this.ns === null || flow !== this.flow || !last) {
       this.flow = flow;
@@ -84,7 +96,8 @@ export class Delay {
     const speed = 2 ** (this.gapMs / (this.ns < last.to_ns ? DOUBLES_MS : DOUBLES_AT_END_MS));
     const before = this.ns;
     this.ns = walkMoments(moments, before, wallMs, (ns, ms) => recorded(ns, ms * speed));
-    if (this.ns >= last.to_ns && (this.ns >= liveNs || (this.ns === before && wallMs > 0))) this.goOnAt(Math.max(liveNs, last.to_ns));
+    if (this.ns >= last.to_ns && (this.ns >= liveNs || (this.ns === before && wallMs > 0)))
+      this.goOnAt(Math.max(liveNs, last.to_ns));
   }
 
   /** Goes to the end of the moment that is being played, or else of the next. Returns false if there is none. */

@@ -33,8 +33,24 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-<div class="no-phone absolute centered" class:upright role="separator" tabindex="0" aria-orientation={upright ? 'vertical' : 'horizontal'} aria-label={label} aria-valuenow={Math.round(value)} aria-valuemin={least} aria-valuemax={most} data-testid={testid}
-  onpointerdown={begin} onpointermove={(event) => begun && move(begun.value + (placeOf(event) - begun.at) * perPixel)} onlostpointercapture={() => (begun = null)} onkeydown={byKey}><i class="rounded"></i></div>
+<div
+  class="no-phone absolute centered"
+  class:upright
+  role="separator"
+  tabindex="0"
+  aria-orientation={upright ? 'vertical' : 'horizontal'}
+  aria-label={label}
+  aria-valuenow={Math.round(value)}
+  aria-valuemin={least}
+  aria-valuemax={most}
+  data-testid={testid}
+  onpointerdown={begin}
+  onpointermove={(event) => begun && move(begun.value + (placeOf(event) - begun.at) * perPixel)}
+  onlostpointercapture={() => (begun = null)}
+  onkeydown={byKey}
+>
+  <i class="rounded"></i>
+</div>
 
 <style>
   div {

@@ -11,7 +11,8 @@
   setContext(KEY, true);
 
   function removeNames(root: HTMLElement): void {
-    for (const element of root.querySelectorAll('*')) for (const name of element.getAttributeNames()) if (name.startsWith('data-')) element.removeAttribute(name);
+    for (const element of root.querySelectorAll('*'))
+      for (const name of element.getAttributeNames()) if (name.startsWith('data-')) element.removeAttribute(name);
   }
 </script>
 

@@ -7,7 +7,9 @@ export const MOST_LETTERS = 20;
 /** Without their domains, and as short as they still differ. */
 export function titlesOf(hosts: readonly HostRecord[], most: number): Map<string, string> {
   const bare = hosts.map(({ name }) => (/^\d+\./.test(name) ? name : name.split('.')[0]!));
-  const tries = [most, 16, MOST_LETTERS, 28].filter((each) => each >= most).map((length) => bare.map((name) => middled(name, length)));
+  const tries = [most, 16, MOST_LETTERS, 28]
+    .filter((each) => each >= most)
+    .map((length) => bare.map((name) => middled(name, length)));
   const titles = tries.find((each) => new Set(each).size === each.length) ?? tries.at(-1)!;
   return new Map(hosts.map(({ name }, at) => [name, titles[at]!]));
 }
@@ -15,7 +17,8 @@ export function titlesOf(hosts: readonly HostRecord[], most: number): Map<string
 /** Without the words that all have at their beginning and end: "103" of "ip-10-0-103-217". */
 export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, string> {
   let all = [...titles.values()].map((title) => title.split('-'));
-  const isShared = (at: number) => all.length > 1 && all.every((words) => words.length > 1 && words.at(at) === all[0]!.at(at));
+  const isShared = (at: number) =>
+    all.length > 1 && all.every((words) => words.length > 1 && words.at(at) === all[0]!.at(at));
   while (isShared(0)) all = all.map((words) => words.slice(1));
   while (isShared(-1)) all = all.map((words) => words.slice(0, -1));
   return new Map([...titles.keys()].map((name, at) => [name, all[at]!.join('-')]));
@@ -25,5 +28,6 @@ export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, 
 export function titlerOf(hosts: readonly HostRecord[]): (name: string, most: number) => string {
   const bare = titlesOf(hosts, 28);
   const parts = distinctParts(bare);
-  return (name, most) => [name, bare.get(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
+  return (name, most) =>
+    [name, bare.get(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
 }

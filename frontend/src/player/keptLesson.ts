@@ -11,32 +11,46 @@ export interface KeptLesson {
 }
 
 const optionsOf = ({ steps }: LessonScript): Record<string, string[]> =>
-  Object.fromEntries(steps.flatMap(({ question }) => (question ? [[question.id, question.options.map(({ text }) => text.en)]] : [])));
+  Object.fromEntries(
+    steps.flatMap(({ question }) => (question ? [[question.id, question.options.map(({ text }) => text.en)]] : [])),
+  );
 
 export const keptOf = ({ script, state }: OwnPosition): KeptLesson => ({
-  id: script.lesson.id, steps: script.steps.length, options: optionsOf(script), state: { ...state, showing: { ...state.showing, step: null } },
+  id: script.lesson.id,
+  steps: script.steps.length,
+  options: optionsOf(script),
+  state: { ...state, showing: { ...state.showing, step: null } },
 });
 
 /** The link to the kept step, if the lesson has only gained openings, summaries and detours since: links count without those. */
 function linkOf({ steps, state }: KeptLesson, script: LessonScript): Command | undefined {
-  const links = script.links.flatMap((own, number) => own.map((_, step): Command => ({ action: 'start', number, step })));
+  const links = script.links.flatMap((own, number) =>
+    own.map((_, step): Command => ({ action: 'start', number, step })),
+  );
   return script.steps.length !== steps && links.length === steps ? links[state.at] : undefined;
 }
 
 /** The command that shows the kept step again. */
-export const resumption = (kept: KeptLesson, script: LessonScript): Command => linkOf(kept, script) ?? { action: 'resume' };
+export const resumption = (kept: KeptLesson, script: LessonScript): Command =>
+  linkOf(kept, script) ?? { action: 'resume' };
 
 /** Votes follow their options; those whose options are unknown are dropped. Tables are tried again if the options have changed. */
 export function restored(kept: KeptLesson, script: LessonScript): Position {
   const { steps, state, options = {} } = kept;
   // Tables are kept by their sections, which have other numbers now.
-  if (linkOf(kept, script)) return restored({ ...kept, steps: script.steps.length, state: { ...state, at: 0, guesses: {}, results: {}, lastedS: {} } }, script);
+  if (linkOf(kept, script))
+    return restored(
+      { ...kept, steps: script.steps.length, state: { ...state, at: 0, guesses: {}, results: {}, lastedS: {} } },
+      script,
+    );
   if (script.steps.length !== steps) return newPosition(state.alone);
   const now = optionsOf(script);
   if (JSON.stringify(now) === JSON.stringify(options)) return { ...newPosition(state.alone), ...state };
   const ballots = Object.entries(state.ballots).flatMap(([id, ballot]) => {
     const from = now[id]?.map((text) => options[id]?.indexOf(text) ?? -1) ?? [-1];
-    return from.includes(-1) || new Set(from).size !== options[id]!.length ? [] : [[id, reordered(ballot, from)] as const];
+    return from.includes(-1) || new Set(from).size !== options[id]!.length
+      ? []
+      : [[id, reordered(ballot, from)] as const];
   });
   return { ...state, ballots: Object.fromEntries(ballots), results: {}, lastedS: {} };
 }

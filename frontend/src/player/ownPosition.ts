@@ -42,17 +42,36 @@ export type Command =
   | { action: 'tried'; section: number; results: boolean[]; lastedS: number[]; problem: Words | null };
 
 /** `refuse`: the command does not fit this step. */
-export type Effect = { kind: 'show' | 'stop' | 'refuse' } | { kind: 'live'; t_ns: number | null } | { kind: 'try'; section: number };
+export type Effect =
+  { kind: 'show' | 'stop' | 'refuse' } | { kind: 'live'; t_ns: number | null } | { kind: 'try'; section: number };
 
 const showingOf = (move: number, detour: Detour | null, fromMs: number | null) => ({
-  move, detour, fromMs, plays: true, step: null as Extract<Command, { action: 'ready' }>['step'] | null, problem: null as Words | null,
-  waits: false, trying: [] as number[], isGoingLive: false, live: '', isOver: false,
+  move,
+  detour,
+  fromMs,
+  plays: true,
+  step: null as Extract<Command, { action: 'ready' }>['step'] | null,
+  problem: null as Words | null,
+  waits: false,
+  trying: [] as number[],
+  isGoingLive: false,
+  live: '',
+  isOver: false,
 });
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 export const hasVotes = ({ rounds, own }: Ballot): boolean => own !== null || sum(rounds.flat()) > 0;
 export const stepsOf = ({ captions, first }: ScriptSection): number => captions - first;
-export const newPosition = (alone: boolean): Position => ({ at: 0, alone, clockS: null, ballots: {}, guesses: {}, results: {}, lastedS: {}, showing: showingOf(0, null, 0) });
+export const newPosition = (alone: boolean): Position => ({
+  at: 0,
+  alone,
+  clockS: null,
+  ballots: {},
+  guesses: {},
+  results: {},
+  lastedS: {},
+  showing: showingOf(0, null, 0),
+});
 
 export class OwnPosition {
   constructor(
@@ -91,10 +110,13 @@ export class OwnPosition {
     const [branch, isAsked] = [step.branches[number] ?? null, step.question?.phase === 'voting'];
     const only = (fits: unknown, act: () => unknown): Effect | null => (fits ? (act(), null) : { kind: 'refuse' });
     switch (command.action) {
-      case 'start': case 'part': case 'restart': {
+      case 'start':
+      case 'part':
+      case 'restart': {
         const part = command.action === 'restart' ? step.part : number;
         const linked = command.action === 'start' ? (command.step ?? null) : null;
-        if (linked === null) return script.lesson.parts[part] ? this.go(script.lesson.parts[part].first) : { kind: 'refuse' };
+        if (linked === null)
+          return script.lesson.parts[part] ? this.go(script.lesson.parts[part].first) : { kind: 'refuse' };
         const link = script.links[part]?.[linked];
         return link ? this.go(link.at, false, this.detourTo(link.section, link.step)) : { kind: 'refuse' };
       }
@@ -102,33 +124,79 @@ export class OwnPosition {
         const detour = this.detourTo(script.detours[step.part]![number]?.section ?? null, 0);
         return detour ? this.show(detour) : { kind: 'refuse' };
       }
-      case 'resume': return this.go(state.at, true);
-      case 'end': return { kind: 'stop' };
-      case 'next': return showing.isOver ? { kind: 'stop' } : this.next(nowS);
-      case 'previous': case 'return': return this.back(command.action === 'return');
-      case 'seek': return only(!showing.live, () => this.seek(command.ms ?? null, command.plays ?? false));
-      case 'leave': return only(!showing.live && (!showing.problem || showing.step), () => Object.assign(showing, { isGoingLive: true, problem: null })) ?? { kind: 'live', t_ns: command.t_ns ?? null };
-      case 'visit': return this.show({ section: command.section, step: 0, isRow: false });
-      case 'again': return only(isAsked && ballot.rounds.length < 2, () => Object.assign(ballot, { isClosed: false, own: null, rounds: [ballot.rounds[0]!, ballot.rounds[0]!.map(() => 0)] }));
-      case 'reset': return only(isAsked, () => delete state.ballots[step.question!.id]);
-      case 'hands': return only(isAsked, () => ballot.rounds.splice(-1, 1, step.question!.options.map((_, at) => Math.max(0, command.hands?.[at] ?? 0))));
-      case 'vote': return only(isAsked && !ballot.isClosed, () => (ballot.own = number));
-      case 'branch': case 'look':
-        return branch !== null && (command.action === 'look') === !!step.table ? this.show({ section: script.sections[branch]!, step: 0, isRow: !!step.table }) : { kind: 'refuse' };
-      case 'try': return step.table && branch !== null ? this.tryRow(branch) : { kind: 'refuse' };
-      case 'guess': return only(step.table && branch !== null, () => this.guess(`${branch} ${column}`));
+      case 'resume':
+        return this.go(state.at, true);
+      case 'end':
+        return { kind: 'stop' };
+      case 'next':
+        return showing.isOver ? { kind: 'stop' } : this.next(nowS);
+      case 'previous':
+      case 'return':
+        return this.back(command.action === 'return');
+      case 'seek':
+        return only(!showing.live, () => this.seek(command.ms ?? null, command.plays ?? false));
+      case 'leave':
+        return (
+          only(!showing.live && (!showing.problem || showing.step), () =>
+            Object.assign(showing, { isGoingLive: true, problem: null }),
+          ) ?? { kind: 'live', t_ns: command.t_ns ?? null }
+        );
+      case 'visit':
+        return this.show({ section: command.section, step: 0, isRow: false });
+      case 'again':
+        return only(isAsked && ballot.rounds.length < 2, () =>
+          Object.assign(ballot, {
+            isClosed: false,
+            own: null,
+            rounds: [ballot.rounds[0]!, ballot.rounds[0]!.map(() => 0)],
+          }),
+        );
+      case 'reset':
+        return only(isAsked, () => delete state.ballots[step.question!.id]);
+      case 'hands':
+        return only(isAsked, () =>
+          ballot.rounds.splice(
+            -1,
+            1,
+            step.question!.options.map((_, at) => Math.max(0, command.hands?.[at] ?? 0)),
+          ),
+        );
+      case 'vote':
+        return only(isAsked && !ballot.isClosed, () => (ballot.own = number));
+      case 'branch':
+      case 'look':
+        return branch !== null && (command.action === 'look') === !!step.table
+          ? this.show({ section: script.sections[branch]!, step: 0, isRow: !!step.table })
+          : { kind: 'refuse' };
+      case 'try':
+        return step.table && branch !== null ? this.tryRow(branch) : { kind: 'refuse' };
+      case 'guess':
+        return only(step.table && branch !== null, () => this.guess(`${branch} ${column}`));
       case 'ready':
         showing.step = command.step;
         if (step.question && !isAsked && !showing.detour) ballot.right = command.step.results[step.question.id]!;
         if (step.exercise) this.startClock(nowS);
         return only(true, () => this.play());
-      case 'failed': return only(true, () => Object.assign(showing, { problem: command.problem, isGoingLive: false }));
-      case 'played': return only(true, () => (showing.waits = true));
-      case 'went-live': return only(true, () => Object.assign(showing, { live: command.branch, isGoingLive: false, isOver: false }));
+      case 'failed':
+        return only(true, () => Object.assign(showing, { problem: command.problem, isGoingLive: false }));
+      case 'played':
+        return only(true, () => (showing.waits = true));
+      case 'went-live':
+        return only(true, () => Object.assign(showing, { live: command.branch, isGoingLive: false, isOver: false }));
       case 'tried':
-        if (command.results.length > 0) [state.results[command.section], state.lastedS[command.section]] = [command.results, command.lastedS];
-        return only(true, () => step.branches.includes(command.section) && Object.assign(showing, { trying: showing.trying.filter((each) => each !== command.section), problem: command.problem ?? showing.problem }));
-      default: return { kind: 'refuse' };
+        if (command.results.length > 0)
+          [state.results[command.section], state.lastedS[command.section]] = [command.results, command.lastedS];
+        return only(
+          true,
+          () =>
+            step.branches.includes(command.section) &&
+            Object.assign(showing, {
+              trying: showing.trying.filter((each) => each !== command.section),
+              problem: command.problem ?? showing.problem,
+            }),
+        );
+      default:
+        return { kind: 'refuse' };
     }
   }
 
@@ -140,18 +208,26 @@ export class OwnPosition {
     if (this.isPreparing) return null;
     this.startClock(nowS);
     if (showing.step && !showing.waits) return (this.seek(null, false), null);
-    if (detour) return showing.step && detour.step + 1 < stepsOf(detour.section) ? this.show({ ...detour, step: detour.step + 1 }) : this.back(true);
+    if (detour)
+      return showing.step && detour.step + 1 < stepsOf(detour.section)
+        ? this.show({ ...detour, step: detour.step + 1 })
+        : this.back(true);
     if (!showing.step) return this.goOrEnd(script.steps.findIndex(({ section }) => section > step.section));
     if (step.question?.phase === 'voting' && !ballot.isClosed) {
       ballot.isClosed = true;
       if (hasVotes(ballot) && !state.alone) return null;
     }
     const left = (step.table ? step.branches : []).filter((section) => !state.results[section!]) as number[];
-    return left.length > 0 && !showing.problem ? this.tryRow(left.find((section) => !showing.trying.includes(section)) ?? left[0]!) : this.goOrEnd(state.at + 1);
+    return left.length > 0 && !showing.problem
+      ? this.tryRow(left.find((section) => !showing.trying.includes(section)) ?? left[0]!)
+      : this.goOrEnd(state.at + 1);
   }
 
   private back(isReturn: boolean): Effect {
-    const { at, showing: { live, isGoingLive, detour } } = this.state;
+    const {
+      at,
+      showing: { live, isGoingLive, detour },
+    } = this.state;
     if (live || isGoingLive) return this.show(detour, true);
     if (detour && detour.step > 0 && !isReturn) return this.show({ ...detour, step: detour.step - 1 }, true);
     return this.go(detour || isReturn ? at : Math.max(0, at - 1), true);
@@ -206,6 +282,7 @@ export class OwnPosition {
 
   /** The parts before the first one count as taught. */
   private startClock(nowS: number): void {
-    this.state.clockS ??= nowS - 60 * sum(this.script.lesson.parts.slice(0, this.step.part).map(({ minutes }) => minutes));
+    this.state.clockS ??=
+      nowS - 60 * sum(this.script.lesson.parts.slice(0, this.step.part).map(({ minutes }) => minutes));
   }
 }

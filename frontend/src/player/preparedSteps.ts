@@ -21,10 +21,12 @@ function fileOf<T>(key: string, name: string): Promise<T> {
   return file as Promise<T>;
 }
 
-const upTo = <T>({ key, step }: StepAddress, ending: string) => Promise.all(Array.from({ length: step + 1 }, (_, at) => fileOf<T>(key, `${at}${ending}`)));
+const upTo = <T>({ key, step }: StepAddress, ending: string) =>
+  Promise.all(Array.from({ length: step + 1 }, (_, at) => fileOf<T>(key, `${at}${ending}`)));
 
 export const stepAt = ({ key, step }: StepAddress): Promise<PreparedStep> => fileOf(key, `${step}`);
 /** A step with all of its section before it. */
 export const stepsUpTo = (address: StepAddress): Promise<PreparedStep[]> => upTo(address, '');
 /** What the page may ask about them. */
-export const detailsUpTo = async (address: StepAddress): Promise<Answers> => new Answers((await upTo<Entry[]>(address, '-details')).flat());
+export const detailsUpTo = async (address: StepAddress): Promise<Answers> =>
+  new Answers((await upTo<Entry[]>(address, '-details')).flat());

@@ -9,8 +9,21 @@ const keyOf = (record: SceneRecord) => `${record.scene} ${record.state} ${store.
 
 /** Recordings from before figures have terminals instead. */
 function showOf({ show, terminals }: SceneRecord): SceneRecord['show'] {
-  const panels: Figure['panels'] = terminals.map(({ host, line: command, output }) => ({ title: host, body: { form: 'listing', command, marked: [], lines: output.trimEnd().split('\n').map((text) => ({ text, tone: 'plain', mono: false, struck: false, address: '' })) } }));
-  return show?.view === 'terminal' && panels.length > 0 ? { ...show, view: 'pictures', figure: { across: false, panels } } : show;
+  const panels: Figure['panels'] = terminals.map(({ host, line: command, output }) => ({
+    title: host,
+    body: {
+      form: 'listing',
+      command,
+      marked: [],
+      lines: output
+        .trimEnd()
+        .split('\n')
+        .map((text) => ({ text, tone: 'plain', mono: false, struck: false, address: '' })),
+    },
+  }));
+  return show?.view === 'terminal' && panels.length > 0
+    ? { ...show, view: 'pictures', figure: { across: false, panels } }
+    : show;
 }
 
 class RunCaptions implements Source {
@@ -27,7 +40,20 @@ class RunCaptions implements Source {
     if (!record || (record.state !== 'playing' && keyOf(record) === this.closed)) return null;
     const { scene, title, step, steps, say, waits, state, reason, interrupted } = record;
     const show = showOf(record);
-    return { id: `${scene} ${step}`, scene, title, number: Math.min(step, steps - 1), count: steps, say, show, figures: show?.figure ? [show.figure] : [], waits, state, problem: reason, isChanged: interrupted };
+    return {
+      id: `${scene} ${step}`,
+      scene,
+      title,
+      number: Math.min(step, steps - 1),
+      count: steps,
+      say,
+      show,
+      figures: show?.figure ? [show.figure] : [],
+      waits,
+      state,
+      problem: reason,
+      isChanged: interrupted,
+    };
   });
 
   constructor() {
@@ -37,7 +63,11 @@ class RunCaptions implements Source {
   async next(): Promise<unknown> {
     const { record } = this;
     if (store.live && record?.state !== 'playing') return this.close();
-    if (store.live) return Promise.all([store.pace.paused && api.control({ action: 'play' }), record?.waits ? api.sceneNext() : store.pace.paused || api.sceneHurry()]);
+    if (store.live)
+      return Promise.all([
+        store.pace.paused && api.control({ action: 'play' }),
+        record?.waits ? api.sceneNext() : store.pace.paused || api.sceneHurry(),
+      ]);
     const [now, after] = await this.around(1);
     if (now && now.toNs < Infinity && store.ns < lastInstant(now)) return this.show(now);
     return after && after.toNs < Infinity ? this.play(after) : this.comeBack();
@@ -89,7 +119,10 @@ class RunCaptions implements Source {
   /** The passage on the screen, and the one before or after it. A page that was opened later fetches the earlier ones. */
   private async around(by: -1 | 1): Promise<[Passage | undefined, Passage | undefined]> {
     const { pinned } = this;
-    const find = (passages: Passage[]) => passages.findLastIndex(({ fromNs, record }) => (pinned ? fromNs <= pinned.fromNs && record.step === pinned.record.step : fromNs <= store.ns));
+    const find = (passages: Passage[]) =>
+      passages.findLastIndex(({ fromNs, record }) =>
+        pinned ? fromNs <= pinned.fromNs && record.step === pinned.record.step : fromNs <= store.ns,
+      );
     const passages = passagesOf(await store.recording.history('scene', (versions) => find(passagesOf(versions)) > 1));
     return [passages[find(passages)], passages[find(passages) + by]];
   }
@@ -98,7 +131,8 @@ class RunCaptions implements Source {
   private follow(ns: number): void {
     const { pinned } = this;
     if (this.closed && store.live && this.record?.state === 'playing') this.closed = '';
-    if (pinned && store.live) this.comeBack().catch(() => undefined); // the clock shows that it is still paused
+    if (pinned && store.live)
+      this.comeBack().catch(() => undefined); // the clock shows that it is still paused
     else if (pinned && (ns < pinned.fromNs - 1 || ns > pinned.toNs)) this.pinned = null;
   }
 }

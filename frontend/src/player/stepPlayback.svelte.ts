@@ -17,7 +17,10 @@ export class StepPlayback {
     const ms = store.live ? this.ms : msAt(this.step, store.ns);
     return this.step.figures.findLastIndex(({ at_ms }) => at_ms <= ms);
   });
-  readonly show: SceneFocus = $derived.by(() => ({ ...this.step.show, figure: this.step.figures[this.version]?.figure ?? null }));
+  readonly show: SceneFocus = $derived.by(() => ({
+    ...this.step.show,
+    figure: this.step.figures[this.version]?.figure ?? null,
+  }));
   private details: Promise<Answers> | undefined;
 
   /** `steps`: of its section, up to this one. */
@@ -31,7 +34,13 @@ export class StepPlayback {
   /** Puts it on the screen. `ms`: null for its end. */
   seek(ms: number | null, plays: boolean): void {
     const name = `${this.address.key}/${this.address.step}`;
-    if (store.prepared !== name || currentBranch.id !== PREPARED) store.showPrepared(name, this.steps[0]!.snapshot!, this.steps.flatMap(({ batches }) => batches), this.step.from_ns);
+    if (store.prepared !== name || currentBranch.id !== PREPARED)
+      store.showPrepared(
+        name,
+        this.steps[0]!.snapshot!,
+        this.steps.flatMap(({ batches }) => batches),
+        this.step.from_ns,
+      );
     [this.ms, this.plays] = [Math.min(ms ?? Infinity, this.step.duration_ms), plays];
     store.jumpWith((wallMs) => this.advance(wallMs));
   }

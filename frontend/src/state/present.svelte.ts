@@ -10,7 +10,9 @@ class Present {
   });
 
   all<T extends RecordType>(type: T): RecordOf<T>[] {
-    return this.records ? this.records.filter((each): each is RecordOf<T> => each.type === type) : [...store.table(type).values()];
+    return this.records
+      ? this.records.filter((each): each is RecordOf<T> => each.type === type)
+      : [...store.table(type).values()];
   }
 }
 

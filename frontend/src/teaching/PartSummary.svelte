@@ -11,7 +11,9 @@
   <div class="summary column" data-testid="part-summary">
     <h2 class="text-brass">{localize(part.title)}</h2>
     <ol class="column">
-      {#each part.summary as statement, index (index)}<li class="flex"><b class="text-brass rigid">{index + 1}</b><span>{localize(statement)}</span></li>{/each}
+      {#each part.summary as statement, index (index)}<li class="flex">
+          <b class="text-brass rigid">{index + 1}</b><span>{localize(statement)}</span>
+        </li>{/each}
     </ol>
   </div>
 </Fitted>

@@ -36,10 +36,22 @@
 </script>
 
 {#if isLate || isGoingLive}
-  <p class="now absolute aligned gap-12 pad-6-16 on-card border rounded weight-600" role="status" data-testid="lesson-preparing">{t(isLate ? 'teach.preparing' : 'teach.goingLive')}<progress aria-hidden="true"></progress></p>
+  <p
+    class="now absolute aligned gap-12 pad-6-16 on-card border rounded weight-600"
+    role="status"
+    data-testid="lesson-preparing"
+  >
+    {t(isLate ? 'teach.preparing' : 'teach.goingLive')}<progress aria-hidden="true"></progress>
+  </p>
 {/if}
 {#if prepared && prepared.done < prepared.all && prepared.all > 1}
-  <progress class="all absolute" value={prepared.done / prepared.all} title={t('teach.prepared', { ...prepared })} aria-label={t('teach.prepared', { ...prepared })} data-testid="lesson-prepared"></progress>
+  <progress
+    class="all absolute"
+    value={prepared.done / prepared.all}
+    title={t('teach.prepared', { ...prepared })}
+    aria-label={t('teach.prepared', { ...prepared })}
+    data-testid="lesson-prepared"
+  ></progress>
 {/if}
 
 <style>

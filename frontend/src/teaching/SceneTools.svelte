@@ -26,7 +26,15 @@
   const isLive = $derived(player.source === runCaptions);
   const playing = $derived(step.state === 'playing');
   const need = $derived(isLive && access.may('server') ? 'act' : undefined);
-  const next = $derived(runCaptions.pinned || (isLive && !need) ? 'scene.next' : !store.live && isLive ? 'scene.return' : step.waits || (isLive && store.pace.paused) ? 'scene.continue' : 'scene.hurry');
+  const next = $derived(
+    runCaptions.pinned || (isLive && !need)
+      ? 'scene.next'
+      : !store.live && isLive
+        ? 'scene.return'
+        : step.waits || (isLive && store.pace.paused)
+          ? 'scene.continue'
+          : 'scene.hurry',
+  );
   const scenes = new Loader<SceneView[]>();
   const following = $derived(sceneAfter(scenes.value ?? [], step.scene));
   const start = (id: string) => (isLive ? playLive(id, '') : playScene(id, '', !teaching.playsOn));
@@ -44,23 +52,77 @@
     return () => clearTimeout(timer);
   });
   $effect(() => {
-    player.afterEnd = step.state === 'done' ? (presentation.on && following && !isLive ? () => start(following.id) : close) : null;
+    player.afterEnd =
+      step.state === 'done' ? (presentation.on && following && !isLive ? () => start(following.id) : close) : null;
     return () => (player.afterEnd = null);
   });
 </script>
 
 {#if presentation.hasControls || settings.phone || !playing}
   <div class="tools flex wrapping items-center gap-8 on-bar" class:floating={presentation.on && playing} data-stays>
-    {#if playing && !isLive && lessonSource.playback && presentation.hasControls}<div class="scrubber"><Scrubber playback={lessonSource.playback} /></div>{/if}
-    <button class="button" data-need={need} disabled={step.number === 0} aria-label={t('scene.previous')} title={t('scene.key.previous')} data-testid="scene-previous" onclick={() => attempt(player.move(-1))}><Icon name="back" fill size={1} /></button>
+    {#if playing && !isLive && lessonSource.playback && presentation.hasControls}<div class="scrubber">
+        <Scrubber playback={lessonSource.playback} />
+      </div>{/if}
+    <button
+      class="button"
+      data-need={need}
+      disabled={step.number === 0}
+      aria-label={t('scene.previous')}
+      title={t('scene.key.previous')}
+      data-testid="scene-previous"
+      onclick={() => attempt(player.move(-1))}
+    >
+      <Icon name="back" fill size={1} />
+    </button>
     {#if playing || (isLive && !store.live)}
-      <button class="button" data-need={need} class:primary={next !== 'scene.hurry'} title={t('scene.key.next')} data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'} onclick={() => attempt(player.move(1))}>{t(next)}<Icon name="step" fill size={1} /></button>
+      <button
+        class="button"
+        data-need={need}
+        class:primary={next !== 'scene.hurry'}
+        title={t('scene.key.next')}
+        data-testid={next === 'scene.hurry' ? 'scene-hurry' : 'scene-next'}
+        onclick={() => attempt(player.move(1))}
+      >
+        {t(next)}<Icon name="step" fill size={1} />
+      </button>
     {:else if access.may('server')}
-      <button class="button" data-need={need} class:primary={step.state === 'failed'} data-testid="scene-again" onclick={() => start(step.scene)}><Icon name="restart" fill size={1} />{t('scenes.again')}</button>
-      {#if following}<button class="button" data-need={need} class:primary={step.state === 'done'} title={localize(following.title)} data-testid="scene-following" onclick={() => start(following.id)}>{t('scene.following')}<Icon name="step" fill size={1} /></button>{/if}
-      {#if isLive && runCaptions.home}<button class="button" data-testid="scene-home" onclick={() => runCaptions.goHome()}>{t('scene.home')}</button>{/if}
+      <button
+        class="button"
+        data-need={need}
+        class:primary={step.state === 'failed'}
+        data-testid="scene-again"
+        onclick={() => start(step.scene)}
+      >
+        <Icon name="restart" fill size={1} />{t('scenes.again')}
+      </button>
+      {#if following}<button
+          class="button"
+          data-need={need}
+          class:primary={step.state === 'done'}
+          title={localize(following.title)}
+          data-testid="scene-following"
+          onclick={() => start(following.id)}
+        >
+          {t('scene.following')}<Icon name="step" fill size={1} />
+        </button>{/if}
+      {#if isLive && runCaptions.home}<button
+          class="button"
+          data-testid="scene-home"
+          onclick={() => runCaptions.goHome()}
+        >
+          {t('scene.home')}
+        </button>{/if}
     {/if}
-    <button class="button" data-need={playing && isLive ? 'act' : undefined} aria-label={t(playing ? 'scene.stop' : 'toast.close')} title={t(playing ? 'scene.stop' : 'toast.close')} data-testid={playing ? 'scene-stop' : 'scene-close'} onclick={close}><Icon name="cross" size={1} /></button>
+    <button
+      class="button"
+      data-need={playing && isLive ? 'act' : undefined}
+      aria-label={t(playing ? 'scene.stop' : 'toast.close')}
+      title={t(playing ? 'scene.stop' : 'toast.close')}
+      data-testid={playing ? 'scene-stop' : 'scene-close'}
+      onclick={close}
+    >
+      <Icon name="cross" size={1} />
+    </button>
   </div>
 {/if}
 

@@ -10,8 +10,26 @@
 </script>
 
 {#if playback.step.duration_ms > 500}
-  <button class="button rigid" aria-label={t('teach.repeat')} title={t('teach.repeat')} data-testid="step-repeat" onclick={() => teaching.send('seek', { ms: 0, plays: true })}><Icon name="again" size={1.1} /></button>
-  <input class="min-w-0" type="range" max={playback.step.duration_ms} value={playback.ms} aria-label={t('teach.scrub')} title={t('teach.scrub')} data-testid="step-scrubber" oninput={(event) => playback.seek(msOf(event), false)} onchange={(event) => teaching.send('seek', { ms: msOf(event) })} />
+  <button
+    class="button rigid"
+    aria-label={t('teach.repeat')}
+    title={t('teach.repeat')}
+    data-testid="step-repeat"
+    onclick={() => teaching.send('seek', { ms: 0, plays: true })}
+  >
+    <Icon name="again" size={1.1} />
+  </button>
+  <input
+    class="min-w-0"
+    type="range"
+    max={playback.step.duration_ms}
+    value={playback.ms}
+    aria-label={t('teach.scrub')}
+    title={t('teach.scrub')}
+    data-testid="step-scrubber"
+    oninput={(event) => playback.seek(msOf(event), false)}
+    onchange={(event) => teaching.send('seek', { ms: msOf(event) })}
+  />
 {/if}
 
 <style>

@@ -28,9 +28,13 @@ export function serveDesk(): void {
 export function watchOpener(): () => void {
   const tell = (asked?: LessonRequest) => (opener as Window | null)?.postMessage({ asked }, origin());
   const take = ({ source, origin: from, data }: MessageEvent<{ playing: PlayingLesson | null }>) => {
-    if (source === opener && ['*', from].includes(origin())) teaching.own = data.playing && { playing: data.playing, send: async (asked) => tell(asked as LessonRequest) };
+    if (source === opener && ['*', from].includes(origin()))
+      teaching.own = data.playing && { playing: data.playing, send: async (asked) => tell(asked as LessonRequest) };
   };
-  const timer = setInterval(() => ((opener as Window | null)?.closed === false ? tell() : (teaching.own = null)), ASK_MS);
+  const timer = setInterval(
+    () => ((opener as Window | null)?.closed === false ? tell() : (teaching.own = null)),
+    ASK_MS,
+  );
   addEventListener('message', take);
   tell();
   return () => {

@@ -7,9 +7,20 @@ declare const orreryExported: (reply: string) => void;
 async function make(kind: string, id: string): Promise<string> {
   const { lesson } = await api.script(id);
   if (kind === 'handout') return (await import('./handout')).makeHandout(lesson);
-  return (await (await import('./saved/making/lesson')).makeLessonFile(lesson, { signal: new AbortController().signal, progress: () => undefined })).html;
+  return (
+    await (
+      await import('./saved/making/lesson')
+    ).makeLessonFile(lesson, { signal: new AbortController().signal, progress: () => undefined })
+  ).html;
 }
 
 export async function exportLesson(kind: string, id: string): Promise<void> {
-  orreryExported(JSON.stringify(await make(kind, id).then((html) => ({ html }), (error: unknown) => ({ problem: String((error as Error).message) }))));
+  orreryExported(
+    JSON.stringify(
+      await make(kind, id).then(
+        (html) => ({ html }),
+        (error: unknown) => ({ problem: String((error as Error).message) }),
+      ),
+    ),
+  );
 }

@@ -27,11 +27,15 @@ interface Position {
   problem?: Words;
 }
 
-const stepOf = ({ lesson, step, shown, is_live }: PlayingLesson) => `${lesson.id} ${step} ${shown.key}/${shown.step} ${is_live}`;
+const stepOf = ({ lesson, step, shown, is_live }: PlayingLesson) =>
+  `${lesson.id} ${step} ${shown.key}/${shown.step} ${is_live}`;
 const moveOf = (playing: PlayingLesson) => `${stepOf(playing)} ${playing.shown.move}`;
 
 async function loadPicture({ show }: PreparedStep): Promise<void> {
-  await Promise.all([player.loadView(parseAddress(`#/${show.view || 'stage'}`).view), show.view === 'pictures/keywords' && loadKeywords()]);
+  await Promise.all([
+    player.loadView(parseAddress(`#/${show.view || 'stage'}`).view),
+    show.view === 'pictures/keywords' && loadKeywords(),
+  ]);
 }
 
 class LessonSource implements Source {
@@ -47,19 +51,32 @@ class LessonSource implements Source {
   /** Whether the lesson is on the screen; a student may be in a branch of their own. */
   readonly isHere = $derived.by(() => {
     const { playing, problem } = this.position ?? {};
-    return !!playing && (playing.is_live ? currentBranch.id === playing.branch : currentBranch.id === PREPARED || !!problem);
+    return (
+      !!playing && (playing.is_live ? currentBranch.id === playing.branch : currentBranch.id === PREPARED || !!problem)
+    );
   });
   readonly playback = $derived(this.isHere ? this.position!.playback : null);
   readonly step = $derived.by((): Step | null => {
     if (!this.position || !this.isHere) return null;
-    const { playback, position: { playing, problem } } = this;
+    const {
+      playback,
+      position: { playing, problem },
+    } = this;
     const { lesson } = playing;
     const failure = playing.problem ?? problem ?? null;
     return {
-      id: stepOf(playing), scene: lesson.scene, title: lesson.title, number: playing.step, count: lesson.steps,
-      say: playing.away ? (playback?.step.say ?? playing.away) : playing.caption, show: playback?.show ?? null,
-      figures: playback?.step.figures.map(({ figure }) => figure) ?? [], waits: (playback?.isAtEnd ?? true) && !this.isFetching && !playing.is_preparing,
-      state: problem ? 'failed' : playing.is_over && lesson.scene ? 'done' : 'playing', problem: failure, isChanged: playing.is_live,
+      id: stepOf(playing),
+      scene: lesson.scene,
+      title: lesson.title,
+      number: playing.step,
+      count: lesson.steps,
+      say: playing.away ? (playback?.step.say ?? playing.away) : playing.caption,
+      show: playback?.show ?? null,
+      figures: playback?.step.figures.map(({ figure }) => figure) ?? [],
+      waits: (playback?.isAtEnd ?? true) && !this.isFetching && !playing.is_preparing,
+      state: problem ? 'failed' : playing.is_over && lesson.scene ? 'done' : 'playing',
+      problem: failure,
+      isChanged: playing.is_live,
     };
   });
 
@@ -82,7 +99,8 @@ class LessonSource implements Source {
   async follow(playing: PlayingLesson | null, comesAlong: boolean): Promise<void> {
     const move = playing && comesAlong ? moveOf(playing) : '';
     if (!playing || !comesAlong) [this.position, this.isFetching] = [playing && { playing, playback: null }, false];
-    else if (move === this.move && this.position && moveOf(this.position.playing) === move) this.position = { ...this.position, playing };
+    else if (move === this.move && this.position && moveOf(this.position.playing) === move)
+      this.position = { ...this.position, playing };
     if (move === this.move) return;
     this.move = move;
     if (!playing || !comesAlong) return;
@@ -111,7 +129,10 @@ class LessonSource implements Source {
   }
 
   private show(position: Position): void {
-    const { playing: { shown, branch, waits }, playback } = position;
+    const {
+      playing: { shown, branch, waits },
+      playback,
+    } = position;
     const hasJoined = this.position?.playing.shown.move === shown.move || (!this.position && waits);
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
@@ -122,7 +143,10 @@ class LessonSource implements Source {
     playback.seek(hasJoined && waits ? null : shown.from_ms, shown.plays);
     setTimeout(() => {
       backend.warmUp?.();
-      for (const each of shown.ahead) stepsUpTo(each).then((steps) => loadPicture(steps.at(-1)!)).catch(() => undefined); // it is told when it is needed
+      for (const each of shown.ahead)
+        stepsUpTo(each)
+          .then((steps) => loadPicture(steps.at(-1)!))
+          .catch(() => undefined); // it is told when it is needed
     }, 300);
   }
 
@@ -160,7 +184,12 @@ class LessonSource implements Source {
     const asked = (playback && (await teaching.request({ action: 'leave', t_ns }))) ?? teaching.playing;
     for (let playing = teaching.playing; playing && asked; playing = teaching.playing) {
       if (playing.is_live && store.run?.branch === playing.branch) return playing.branch;
-      if (!playing.is_live && (playback !== this.playback || (!playing.is_preparing && (playing.problem || playing.shown.move > asked.shown.move)))) break;
+      if (
+        !playing.is_live &&
+        (playback !== this.playback ||
+          (!playing.is_preparing && (playing.problem || playing.shown.move > asked.shown.move)))
+      )
+        break;
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
     return '';
@@ -169,7 +198,7 @@ class LessonSource implements Source {
   /** The paused copy of the step, for what the recording cannot answer; "" if this person has none. */
   async copy(): Promise<string> {
     if (teaching.own) return access.may('present') ? ((await teaching.own.copy?.()) ?? '') : '';
-    for (const { playback } = this; playback === this.playback && store.lesson; ) {
+    for (const { playback } = this; playback === this.playback && store.lesson;) {
       if (store.lesson.branch) return store.lesson.branch;
       await new Promise((resolve) => setTimeout(resolve, 100));
     }

@@ -43,7 +43,8 @@ export class OwnLesson implements LessonOfPage {
   }
 
   async send(command: Command): Promise<void> {
-    if (command.action === 'detour' && command.id) this.apply({ action: 'visit', section: (await api.script(`scene-${command.id}`)).sections[0]! });
+    if (command.action === 'detour' && command.id)
+      this.apply({ action: 'visit', section: (await api.script(`scene-${command.id}`)).sections[0]! });
     else if (command.action === 'boot') this.apply({ action: 'visit', section: await api.boot(command.text ?? '') });
     else this.apply(command);
   }
@@ -70,7 +71,9 @@ export class OwnLesson implements LessonOfPage {
   /** Unless another step is shown by then. */
   private answer(work: Promise<Command>): void {
     const { showing } = this.position.state;
-    void work.catch((error: unknown): Command => ({ action: 'failed', problem: problemOf(error) })).then((command) => showing === this.position.state.showing && this.apply(command));
+    void work
+      .catch((error: unknown): Command => ({ action: 'failed', problem: problemOf(error) }))
+      .then((command) => showing === this.position.state.showing && this.apply(command));
   }
 
   private async goLive(t_ns: number | null): Promise<Command> {
@@ -84,9 +87,18 @@ export class OwnLesson implements LessonOfPage {
     const row = this.position.script.sections[section]!;
     const { showing } = this.position.state;
     const columns = row.places.slice(row.first + 1);
-    const found = ({ results, lasted_s }: PreparedStep) => ({ results: columns.map((place) => results[place]![0]!), lastedS: columns.map((place) => lasted_s[place] ?? 0), problem: null });
-    const tried = await stepAt({ key: row.key, step: stepsOf(row) - 1 }).then(found, (error: unknown) => ({ results: [], lastedS: [], problem: problemOf(error) }));
-    if (teaching.own === this || showing === this.position.state.showing) this.apply({ action: 'tried', section, ...tried });
+    const found = ({ results, lasted_s }: PreparedStep) => ({
+      results: columns.map((place) => results[place]![0]!),
+      lastedS: columns.map((place) => lasted_s[place] ?? 0),
+      problem: null,
+    });
+    const tried = await stepAt({ key: row.key, step: stepsOf(row) - 1 }).then(found, (error: unknown) => ({
+      results: [],
+      lastedS: [],
+      problem: problemOf(error),
+    }));
+    if (teaching.own === this || showing === this.position.state.showing)
+      this.apply({ action: 'tried', section, ...tried });
   }
 
   private stop(): void {

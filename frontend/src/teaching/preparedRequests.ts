@@ -21,14 +21,24 @@ export function askPrepared(address: string, request: Sent): Promise<Response> {
 async function answer(address: string, request: Sent): Promise<Response> {
   const { playback } = lessonSource;
   const [scope, body] = [scopeOf(address, request), JSON.parse(request.body ?? '{}') as object];
-  const inBranch = (branch: string) => backend.fetch(`${address}${address.includes('?') ? '&' : '?'}branch=${branch}`, request);
-  if (playback && NEW_BRANCHES.includes(address)) return backend.fetch(address, posting({ ...body, t_ns: Math.round(store.ns), run: playback.step.run }));
+  const inBranch = (branch: string) =>
+    backend.fetch(`${address}${address.includes('?') ? '&' : '?'}branch=${branch}`, request);
+  if (playback && NEW_BRANCHES.includes(address))
+    return backend.fetch(address, posting({ ...body, t_ns: Math.round(store.ns), run: playback.step.run }));
   if (['fixed', 'class', 'server'].includes(scope)) return backend.fetch(address, request);
   if (!playback) return refusal(new Error(t('teach.preparing')));
-  if (scope === 'change') return lessonSource.goLive().then((branch) => (branch ? inBranch(branch) : refusal(new Error(t('teach.notLive')))), refusal);
+  if (scope === 'change')
+    return lessonSource
+      .goLive()
+      .then((branch) => (branch ? inBranch(branch) : refusal(new Error(t('teach.notLive')))), refusal);
   if (address === '/api/control') {
     const { action } = body as ControlRequest;
-    if (action === 'play' || action === 'pause') await teaching.request({ action: 'seek', ms: playback.isAtEnd && action === 'play' ? 0 : Math.round(playback.ms), plays: action === 'play' });
+    if (action === 'play' || action === 'pause')
+      await teaching.request({
+        action: 'seek',
+        ms: playback.isAtEnd && action === 'play' ? 0 : Math.round(playback.ms),
+        plays: action === 'play',
+      });
     if (action === 'step' || action === 'skip') await teaching.request({ action: 'seek' });
     return reply(200, store.pace);
   }

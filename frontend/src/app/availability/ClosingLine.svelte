@@ -15,7 +15,16 @@
   let isTrying = $state(false);
 
   // The animation of the user's next action needs the room.
-  $effect(() => void (store.moment?.source === 'kubectl' && record && record.tone !== 'bad' && record.began_ns < store.moment.time_ns && dismissClosingLine()));
+  $effect(
+    () =>
+      void (
+        store.moment?.source === 'kubectl' &&
+        record &&
+        record.tone !== 'bad' &&
+        record.began_ns < store.moment.time_ns &&
+        dismissClosingLine()
+      ),
+  );
 
   async function again(crash: ConsequenceRecord, improvement: Improvement): Promise<void> {
     isTrying = true;
@@ -26,11 +35,31 @@
 
 {#if record}
   {@const { improvement } = record}
-  <section class="closing aligned gap-4-8 line-top on-bar" class:wrapping={settings.upright} aria-label={t('again.label')} data-testid="closing-line" data-tone={record.tone}>
-    {#if !settings.phone}<Icon name={ICONS[record.tone]} size={1.5} tone={record.tone === 'bad' ? 'red-ink' : record.tone === 'ok' ? 'ok' : 'amber'} />{/if}
-    <p class="weight-650 leading-tight keep-words" class:text-20={!settings.phone} role="status">{localize(record.text)}</p>
+  <section
+    class="closing aligned gap-4-8 line-top on-bar"
+    class:wrapping={settings.upright}
+    aria-label={t('again.label')}
+    data-testid="closing-line"
+    data-tone={record.tone}
+  >
+    {#if !settings.phone}<Icon
+        name={ICONS[record.tone]}
+        size={1.5}
+        tone={record.tone === 'bad' ? 'red-ink' : record.tone === 'ok' ? 'ok' : 'amber'}
+      />{/if}
+    <p class="weight-650 leading-tight keep-words" class:text-20={!settings.phone} role="status">
+      {localize(record.text)}
+    </p>
     {#if improvement && record.began_ns > store.horizonNs}
-      <button class="button rigid" data-need="branch" disabled={isTrying} data-testid="try-again" onclick={() => again(record, improvement)}><Icon name="branch" size={1.1} tone="brass" />{localize(improvement.label)}</button>
+      <button
+        class="button rigid"
+        data-need="branch"
+        disabled={isTrying}
+        data-testid="try-again"
+        onclick={() => again(record, improvement)}
+      >
+        <Icon name="branch" size={1.1} tone="brass" />{localize(improvement.label)}
+      </button>
     {/if}
     <IconButton icon="cross" label={t('toast.close')} data-testid="closing-dismiss" onclick={dismissClosingLine} />
   </section>

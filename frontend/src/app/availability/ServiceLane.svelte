@@ -24,25 +24,49 @@
   /** The longest of its texts that fits. */
   function wordsOf(downtime: DowntimeRecord, pixels = Infinity): string {
     const time = secondsText((downtime.until_ns ?? lane.toNs) - downtime.from_ns);
-    const parts = [troubleText(downtime), time, ...(downtime.failed > 0 ? [t('service.failed', { count: downtime.failed })] : [])];
-    return [parts.join(' · '), parts.slice(0, 2).join(' · '), time].find((text) => widthOf(text) * settings.rem * LETTER_REM < pixels) ?? '';
+    const parts = [
+      troubleText(downtime),
+      time,
+      ...(downtime.failed > 0 ? [t('service.failed', { count: downtime.failed })] : []),
+    ];
+    return (
+      [parts.join(' · '), parts.slice(0, 2).join(' · '), time].find(
+        (text) => widthOf(text) * settings.rem * LETTER_REM < pixels,
+      ) ?? ''
+    );
   }
 
   /** A key opens the latest outage. */
   function open(event: MouseEvent): void {
     const { x, width } = track!.getBoundingClientRect();
     const isPointed = event.detail > 0 && event.clientX >= x;
-    const downtime = isPointed ? downtimeAt(lane, instantAt(window, (event.clientX - x) / width), NEAR * (window.toNs - window.fromNs)) : lane.downtimes.at(-1);
+    const downtime = isPointed
+      ? downtimeAt(lane, instantAt(window, (event.clientX - x) / width), NEAR * (window.toNs - window.fromNs))
+      : lane.downtimes.at(-1);
     if (lane.isEarlier) store.goTo(earlier.parent);
     else if (downtime && store.ns < (downtime.until_ns ?? Infinity)) store.backToLive();
-    route.choose(downtime ? { kind: 'downtime', id: downtime.id } : { kind: 'object', id: `object/services/${lane.service}` });
+    route.choose(
+      downtime ? { kind: 'downtime', id: downtime.id } : { kind: 'object', id: `object/services/${lane.service}` },
+    );
   }
 </script>
 
-<svelte:element this={isStill ? 'div' : 'button'} role={isStill ? 'img' : undefined} class="lane grid items-center" class:earlier={lane.isEarlier} aria-label={[name, ...lane.downtimes.slice(-1).map((each) => wordsOf(each))].join(': ')} data-testid="lane-{lane.isEarlier ? 'earlier-' : ''}{lane.service}" onclick={isStill ? undefined : open}>
+<svelte:element
+  this={isStill ? 'div' : 'button'}
+  role={isStill ? 'img' : undefined}
+  class="lane grid items-center"
+  class:earlier={lane.isEarlier}
+  aria-label={[name, ...lane.downtimes.slice(-1).map((each) => wordsOf(each))].join(': ')}
+  data-testid="lane-{lane.isEarlier ? 'earlier-' : ''}{lane.service}"
+  onclick={isStill ? undefined : open}
+>
   <span class="name clip weight-600">{name}</span>
   <span class="track relative rounded-small on-card" bind:this={track} bind:clientWidth={width}>
-    <i class="up absolute rounded-small" style:left="{pixelOf(lane.fromNs)}px" style:width="{pixelOf(lane.toNs) - pixelOf(lane.fromNs)}px"></i>
+    <i
+      class="up absolute rounded-small"
+      style:left="{pixelOf(lane.fromNs)}px"
+      style:width="{pixelOf(lane.toNs) - pixelOf(lane.fromNs)}px"
+    ></i>
     {#each lane.downtimes as downtime (downtime.id)}
       {@const pixels = pixelOf(downtime.until_ns ?? lane.toNs) - pixelOf(downtime.from_ns)}
       <span
@@ -53,8 +77,10 @@
         style:width="{pixels}px"
         title={wordsOf(downtime)}
         data-testid="downtime"
-        data-state={downtime.is_starting ? 'starting' : downtime.state}>{wordsOf(downtime, pixels)}</span
+        data-state={downtime.is_starting ? 'starting' : downtime.state}
       >
+        {wordsOf(downtime, pixels)}
+      </span>
     {/each}
     {#if !store.live}<i class="head absolute" style:left="{pixelOf(store.ns)}px"></i>{/if}
   </span>

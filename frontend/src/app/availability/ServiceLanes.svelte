@@ -16,17 +16,37 @@
   const room = $derived(isCramped ? 1 : 4);
   /** While an animation is behind the run, the records do not tell yet when an outage ends. */
   const knownNs = $derived(store.live && store.isBehind ? store.ns : store.endNs);
-  const all = $derived(lanesOf({ services: present.all('availability'), downtimes: present.all('downtime'), endNs: knownNs }, timeZoom.window, room));
+  const all = $derived(
+    lanesOf(
+      { services: present.all('availability'), downtimes: present.all('downtime'), endNs: knownNs },
+      timeZoom.window,
+      room,
+    ),
+  );
   const own = $derived(isCramped && !earlier.run ? all.filter(hasTrouble) : all);
-  const before = $derived(earlier.run ? lanesOf(earlier.run, timeZoom.window, room, true).filter(({ downtimes }) => downtimes.some(({ state }) => state === 'down')).slice(0, 1) : []);
+  const before = $derived(
+    earlier.run
+      ? lanesOf(earlier.run, timeZoom.window, room, true)
+          .filter(({ downtimes }) => downtimes.some(({ state }) => state === 'down'))
+          .slice(0, 1)
+      : [],
+  );
   const rows = $derived(room + before.length);
 
   $effect(() => earlier.follow());
 </script>
 
 {#if own.length > 0}
-  <section class="lanes grid" style:--rows={own.length > room && !isCramped ? rows + 0.4 : rows} aria-label={t('service.lanes')} data-testid="service-lanes">
-    {#each [...before, ...own] as lane (`${lane.isEarlier} ${lane.service}`)}<ServiceLane {lane} window={timeZoom.window} />{/each}
+  <section
+    class="lanes grid"
+    style:--rows={own.length > room && !isCramped ? rows + 0.4 : rows}
+    aria-label={t('service.lanes')}
+    data-testid="service-lanes"
+  >
+    {#each [...before, ...own] as lane (`${lane.isEarlier} ${lane.service}`)}<ServiceLane
+        {lane}
+        window={timeZoom.window}
+      />{/each}
   </section>
 {/if}
 

@@ -8,7 +8,11 @@
   import ServiceLane from './ServiceLane.svelte';
 
   const MOST = 3;
-  const read = (from: Pick<typeof store, 'table'>, endNs: number) => ({ services: [...from.table('availability').values()], downtimes: [...from.table('downtime').values()], endNs });
+  const read = (from: Pick<typeof store, 'table'>, endNs: number) => ({
+    services: [...from.table('availability').values()],
+    downtimes: [...from.table('downtime').values()],
+    endNs,
+  });
   const step = $derived(lessonSource.playback?.step);
   const last = $derived(store.stepTables.at(-1));
   /** Known from the step's end, so that the picture keeps its size when an outage begins. */
@@ -34,7 +38,11 @@
 {#if outages && crowdedIn !== occasion}
   <section class="lanes grid pad-4-8" aria-label={t('service.lanes')} data-testid="step-lanes" {@attach watchPicture}>
     {#each outages.lanes as lane (lane.service)}
-      {@const sofar = now.find(({ service }) => service === lane.service) ?? { ...lane, toNs: lane.fromNs, downtimes: [] }}
+      {@const sofar = now.find(({ service }) => service === lane.service) ?? {
+        ...lane,
+        toNs: lane.fromNs,
+        downtimes: [],
+      }}
       <ServiceLane lane={{ ...sofar, name: `Service ${lane.name}` }} window={outages.window} isStill />
     {/each}
   </section>

@@ -10,7 +10,9 @@ const AFTER_NS = 20e9;
 class Earlier {
   /** Null unless a Service was down there after the fork. */
   run = $state.raw<RunAvailability | null>(null);
-  readonly parent = $derived(store.branches.find(({ id, state }) => id === store.branch?.parent && state === 'ready')?.id ?? '');
+  readonly parent = $derived(
+    store.branches.find(({ id, state }) => id === store.branch?.parent && state === 'ready')?.id ?? '',
+  );
   private readonly forkedNs = $derived(store.branch?.forked_ns ?? null);
 
   /** For an effect. It asks again as long as an outage lasts there. */
@@ -34,7 +36,9 @@ class Earlier {
 }
 
 function troubleIn(records: readonly AnyRecord[], fromNs: number, nowNs: number): RunAvailability | null {
-  const downtimes = records.filter((each) => each.type === 'downtime').filter(({ from_ns, is_starting }) => from_ns >= fromNs && !is_starting);
+  const downtimes = records
+    .filter((each) => each.type === 'downtime')
+    .filter(({ from_ns, is_starting }) => from_ns >= fromNs && !is_starting);
   if (!downtimes.some(({ state }) => state === 'down')) return null;
   const endNs = Math.min(nowNs, Math.max(...downtimes.map(({ until_ns }) => (until_ns ?? nowNs) + AFTER_NS)));
   return { services: records.filter((each) => each.type === 'availability'), downtimes, endNs };

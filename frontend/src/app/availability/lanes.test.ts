@@ -2,10 +2,18 @@ import { expect, it } from 'vitest';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
 import { downtimeAt, lanesOf, outagesOfStep } from './lanes';
 
-const service = (key: string, ...needs: string[]) => ({ service: key, needs, because: '', created_ns: 0, state: 'up' }) as unknown as AvailabilityRecord;
-const downtime = (key: string, from_ns: number, until_ns: number | null, fields = {}) => ({ service: key, from_ns, until_ns, because: '', is_starting: false, ...fields }) as DowntimeRecord;
-const services = [service('shop/cart'), service('kube-system/kube-dns'), service('shop/api', 'shop/cart'), service('shop/web', 'shop/api')];
-const lanes = (downtimes: DowntimeRecord[], room = 4) => lanesOf({ services, downtimes, endNs: 100 }, { fromNs: 10, toNs: 120 }, room);
+const service = (key: string, ...needs: string[]) =>
+  ({ service: key, needs, because: '', created_ns: 0, state: 'up' }) as unknown as AvailabilityRecord;
+const downtime = (key: string, from_ns: number, until_ns: number | null, fields = {}) =>
+  ({ service: key, from_ns, until_ns, because: '', is_starting: false, ...fields }) as DowntimeRecord;
+const services = [
+  service('shop/cart'),
+  service('kube-system/kube-dns'),
+  service('shop/api', 'shop/cart'),
+  service('shop/web', 'shop/api'),
+];
+const lanes = (downtimes: DowntimeRecord[], room = 4) =>
+  lanesOf({ services, downtimes, endNs: 100 }, { fromNs: 10, toNs: 120 }, room);
 const names = (...given: Parameters<typeof lanes>) => lanes(...given).map(({ service }) => service.split('/')[1]);
 
 it('has a lane for each Service of the users, callers first', () => {
@@ -33,6 +41,15 @@ it('finds the outage under a click, or a short one near it', () => {
 
 it('gives a step the lanes of its own outages, but not of earlier ones, very short ones or those of add-ons', () => {
   const inStep = (...downtimes: DowntimeRecord[]) => outagesOfStep({ services, downtimes, endNs: 100e9 }, 50e9, 3);
-  expect(inStep(downtime('shop/api', 2e9, 9e9), downtime('shop/web', 60e9, 60.5e9), downtime('kube-system/kube-dns', 60e9, null))).toBeNull();
-  expect(inStep(downtime('shop/cart', 40e9, null))).toMatchObject({ lanes: [{ name: 'cart' }], window: { fromNs: 34e9, toNs: 100e9 } });
+  expect(
+    inStep(
+      downtime('shop/api', 2e9, 9e9),
+      downtime('shop/web', 60e9, 60.5e9),
+      downtime('kube-system/kube-dns', 60e9, null),
+    ),
+  ).toBeNull();
+  expect(inStep(downtime('shop/cart', 40e9, null))).toMatchObject({
+    lanes: [{ name: 'cart' }],
+    window: { fromNs: 34e9, toNs: 100e9 },
+  });
 });

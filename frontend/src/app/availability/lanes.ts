@@ -27,28 +27,60 @@ const SHORTEST_IN_STEP_NS = 1e9;
 const BEFORE_OUTAGE = 0.1;
 
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
-const urgency = (lane: Lane) => Number(hasTrouble(lane)) + (lane.downtimes.at(-1)?.until_ns === null ? 1 + Number(lane.downtimes.at(-1)!.state === 'down' && !lane.downtimes.at(-1)!.is_starting) : 0);
+const urgency = (lane: Lane) =>
+  Number(hasTrouble(lane)) +
+  (lane.downtimes.at(-1)?.until_ns === null
+    ? 1 + Number(lane.downtimes.at(-1)!.state === 'down' && !lane.downtimes.at(-1)!.is_starting)
+    : 0);
 
 /** A lane begins when its Service is first up, unless that is still to come. With more than `room`, those with trouble come first, and its cause before all. */
-export function lanesOf({ services, downtimes, endNs }: RunAvailability, window: Window, room: number, isEarlier = false): Lane[] {
-  const seen = downtimes.filter(({ until_ns, is_starting }) => until_ns === null || (!is_starting && until_ns >= window.fromNs)).sort((a, b) => a.from_ns - b.from_ns);
+export function lanesOf(
+  { services, downtimes, endNs }: RunAvailability,
+  window: Window,
+  room: number,
+  isEarlier = false,
+): Lane[] {
+  const seen = downtimes
+    .filter(({ until_ns, is_starting }) => until_ns === null || (!is_starting && until_ns >= window.fromNs))
+    .sort((a, b) => a.from_ns - b.from_ns);
   const byService = groupBy(seen, ({ service }) => service);
   const reasons = new Set(seen.filter(({ service }) => isOwn(service)).map(({ because }) => because));
-  const starts = groupBy(downtimes.filter(({ is_starting }) => is_starting), ({ service }) => service);
+  const starts = groupBy(
+    downtimes.filter(({ is_starting }) => is_starting),
+    ({ service }) => service,
+  );
   const own = inCallOrder(services);
-  const lanes = [...own, ...services.filter((each) => reasons.has(each.service) && !own.includes(each))].map(({ service, created_ns }) => (
-    { service, name: nameAmong(service, own), fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)), toNs: endNs, downtimes: byService.get(service) ?? [], isEarlier }
-  ));
+  const lanes = [...own, ...services.filter((each) => reasons.has(each.service) && !own.includes(each))].map(
+    ({ service, created_ns }) => ({
+      service,
+      name: nameAmong(service, own),
+      fromNs: Math.max(created_ns, ...(starts.get(service) ?? []).map(({ until_ns }) => until_ns ?? endNs)),
+      toNs: endNs,
+      downtimes: byService.get(service) ?? [],
+      isEarlier,
+    }),
+  );
   return (lanes.length > room ? lanes.sort((a, b) => urgency(b) - urgency(a)) : lanes).slice(0, MOST_LANES);
 }
 
 /** The lanes of the users' Services that had an outage from `fromNs` on, and a window that has all of these outages. Null: there was none. */
-export function outagesOfStep(run: RunAvailability, fromNs: number, most: number): { lanes: Lane[]; window: Window } | null {
-  const counts = ({ service, is_starting, is_erring, from_ns, until_ns }: DowntimeRecord) => isOwn(service) && !is_starting && !is_erring && (until_ns === null || until_ns > fromNs) && (until_ns ?? run.endNs) - from_ns >= SHORTEST_IN_STEP_NS;
+export function outagesOfStep(
+  run: RunAvailability,
+  fromNs: number,
+  most: number,
+): { lanes: Lane[]; window: Window } | null {
+  const counts = ({ service, is_starting, is_erring, from_ns, until_ns }: DowntimeRecord) =>
+    isOwn(service) &&
+    !is_starting &&
+    !is_erring &&
+    (until_ns === null || until_ns > fromNs) &&
+    (until_ns ?? run.endNs) - from_ns >= SHORTEST_IN_STEP_NS;
   const downtimes = run.downtimes.filter(counts);
   const beginNs = Math.min(fromNs, ...downtimes.map(({ from_ns }) => from_ns));
   const window = { fromNs: beginNs - (run.endNs - beginNs) * BEFORE_OUTAGE, toNs: run.endNs };
-  const lanes = lanesOf({ ...run, downtimes }, window, most).filter(hasTrouble).slice(0, most);
+  const lanes = lanesOf({ ...run, downtimes }, window, most)
+    .filter(hasTrouble)
+    .slice(0, most);
   return lanes.length > 0 ? { lanes, window } : null;
 }
 

@@ -16,6 +16,7 @@ function lineKey(): string {
 const isFree = () => route.isCluster && !player.on && !store.prepared && access.may('why');
 
 export const hasLanes = (): boolean => isFree() && present.all('availability').some(({ service }) => isOwn(service));
-export const mayHaveStepLanes = (): boolean => !!store.prepared && !!player.focus && (store.stepTables.at(-1)?.table('downtime').size ?? 0) > 0;
+export const mayHaveStepLanes = (): boolean =>
+  !!store.prepared && !!player.focus && (store.stepTables.at(-1)?.table('downtime').size ?? 0) > 0;
 export const hasClosingLine = (): boolean => isFree() && ![dismissed, ''].includes(lineKey());
 export const dismissClosingLine = (): void => void (dismissed = lineKey());

@@ -9,9 +9,15 @@ const ignore = () => undefined;
 const tell = (message: FromCheck) => postMessage(message);
 
 async function check(files: string, body: string): Promise<void> {
-  const { python, openAllPacks, undoing } = await startPython(files, { loaded: ignore, retrying: ignore, blocked: ignore });
+  const { python, openAllPacks, undoing } = await startPython(files, {
+    loaded: ignore,
+    retrying: ignore,
+    blocked: ignore,
+  });
   openAllPacks(); // undoing would close them again
-  (python.pyimport(CHECKS) as { answer(...given: unknown[]): void }).answer(body, undoing, (line: string) => tell({ line }));
+  (python.pyimport(CHECKS) as { answer(...given: unknown[]): void }).answer(body, undoing, (line: string) =>
+    tell({ line }),
+  );
   tell({ isOver: true });
 }
 

@@ -14,7 +14,8 @@ export class SiteBackend implements Backend {
   constructor(private readonly worker: SiteLink) {}
 
   async fetch(address: string, request: Sent): Promise<Response> {
-    if (address === '/api/check') return (await import('./checking')).checkInWorker(this.worker.files, request.body ?? '');
+    if (address === '/api/check')
+      return (await import('./checking')).checkInWorker(this.worker.files, request.body ?? '');
     return (await this.fromFiles(address, request)) ?? this.worker.fetch(address, request);
   }
 
@@ -33,12 +34,20 @@ export class SiteBackend implements Backend {
 
   private async fromFiles(address: string, request: Sent): Promise<Response | undefined> {
     const [path = '', query] = address.split('?');
-    const isList = ['/api/lessons', '/api/courses'].includes(path) && request.method !== 'POST' && this.worker.state.phase !== 'live'; // people can add to them
+    const isList =
+      ['/api/lessons', '/api/courses'].includes(path) &&
+      request.method !== 'POST' &&
+      this.worker.state.phase !== 'live'; // people can add to them
     if (path === '/api/access') return new Response(JSON.stringify(WITHOUT_CLASS));
     if (isList || scopeOf(address, request) === 'fixed') return this.file(`${path}.json`);
     if (!/^\/api\/(lesson\/(script|prepare)|prepared\/.*)$/.test(path)) return undefined;
-    const lessons: Lessons = await (this.lessons ??= this.file('/api/prepared.json').then((file) => (file?.json() as Promise<Lessons>) ?? {}).catch(() => ({})));
-    const id = new URLSearchParams(query).get('id') ?? (JSON.parse(request.body ?? '{}') as { id?: string }).id ?? Object.keys(lessons).find((each) => lessons[each]!.includes(path.split('/')[3]!));
+    const lessons: Lessons = await (this.lessons ??= this.file('/api/prepared.json')
+      .then((file) => (file?.json() as Promise<Lessons>) ?? {})
+      .catch(() => ({})));
+    const id =
+      new URLSearchParams(query).get('id') ??
+      (JSON.parse(request.body ?? '{}') as { id?: string }).id ??
+      Object.keys(lessons).find((each) => lessons[each]!.includes(path.split('/')[3]!));
     if (!id || !Object.hasOwn(lessons, id)) return undefined;
     if (path === '/api/lesson/prepare') return new Response('{"done": 1, "all": 1}');
     if (path === '/api/lesson/script') return this.file(`${path}/${id}.json`);

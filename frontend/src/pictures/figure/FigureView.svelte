@@ -15,19 +15,51 @@
   import Unseen from '../../parts/Unseen.svelte';
 
   /** `versions`: all that it will have within the step. `isLow`: its room is wide and low, so it is never turned upright. */
-  const { figure, versions = [], label, most, isLow = false }: { figure: Figure; versions?: readonly Figure[] | undefined; label: string; most?: number; isLow?: boolean } = $props();
+  const {
+    figure,
+    versions = [],
+    label,
+    most,
+    isLow = false,
+  }: {
+    figure: Figure;
+    versions?: readonly Figure[] | undefined;
+    label: string;
+    most?: number;
+    isLow?: boolean;
+  } = $props();
   /** The largest type of graphs on a projector, in rem. */
   const MOST_PRESENTED = 2.3;
   /** A student's own screen is read from near. */
   const LEAST_LOW = 0.85;
   const fit = new Fit();
   const across = $derived((versions.at(-1) ?? figure).across && !fit.upright);
-  const fillsFrame = $derived(presentation.on && !fit.upright && (versions.at(-1) ?? figure).panels.every(({ body }) => body.form === 'graph'));
-  const shape = $derived(presentation.on || isLow ? undefined : (versions.at(-1) ?? figure).panels.map(({ body }) => (body.form === 'graph' ? body.columns.length : '')).join(''));
+  const fillsFrame = $derived(
+    presentation.on && !fit.upright && (versions.at(-1) ?? figure).panels.every(({ body }) => body.form === 'graph'),
+  );
+  const shape = $derived(
+    presentation.on || isLow
+      ? undefined
+      : (versions.at(-1) ?? figure).panels
+          .map(({ body }) => (body.form === 'graph' ? body.columns.length : ''))
+          .join(''),
+  );
   /** A panel is known by its form, and its place among those of that form. */
-  const named = ({ panels }: Figure) => panels.map((panel, at) => ({ ...panel, id: `${panel.body.form} ${panels.slice(0, at).filter(({ body }) => body.form === panel.body.form).length}` }));
-  const like = <T extends Panel['body']>({ form }: T, all: (Panel['body'] | undefined)[]) => all.map((each) => (each?.form === form ? (each as T) : undefined));
-  const places = $derived(placesOf(named(figure), fit.reserved(versions).map(named), ({ id }) => id, ({ id }) => id));
+  const named = ({ panels }: Figure) =>
+    panels.map((panel, at) => ({
+      ...panel,
+      id: `${panel.body.form} ${panels.slice(0, at).filter(({ body }) => body.form === panel.body.form).length}`,
+    }));
+  const like = <T extends Panel['body']>({ form }: T, all: (Panel['body'] | undefined)[]) =>
+    all.map((each) => (each?.form === form ? (each as T) : undefined));
+  const places = $derived(
+    placesOf(
+      named(figure),
+      fit.reserved(versions).map(named),
+      ({ id }) => id,
+      ({ id }) => id,
+    ),
+  );
 </script>
 
 {#snippet content(body: Panel['body'], all: (Panel['body'] | undefined)[])}
@@ -39,13 +71,25 @@
   {:else}<ListingView listing={body} versions={like(body, all)} />{/if}
 {/snippet}
 
-<Fitted content={figure} {label} most={most ?? (fillsFrame ? MOST_PRESENTED : undefined)} least={isLow ? LEAST_LOW : 1} {shape} {fit} mayBeTall={presentation.on} tightest={1} tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}>
+<Fitted
+  content={figure}
+  {label}
+  most={most ?? (fillsFrame ? MOST_PRESENTED : undefined)}
+  least={isLow ? LEAST_LOW : 1}
+  {shape}
+  {fit}
+  mayBeTall={presentation.on}
+  tightest={1}
+  tightens={(room) => fit.upright && room.scrollWidth > room.clientWidth}
+>
   <div class="panels flex middle" class:across>
     {#each places as { id, now, versions: all } (id)}
       {@const { body } = now ?? all.findLast(Boolean)!}
       {@const bodies = all.map((each) => each?.body)}
       <div class="panel grid {body.form}-panel" class:titled={[now, ...all].some((each) => each?.title)}>
-        <Reserved now={now?.title} versions={all.map((each) => each?.title)}>{#snippet children(title)}<h2 class="muted weight-600">{localize(title)}</h2>{/snippet}</Reserved>
+        <Reserved now={now?.title} versions={all.map((each) => each?.title)}>
+          {#snippet children(title)}<h2 class="muted weight-600">{localize(title)}</h2>{/snippet}
+        </Reserved>
         {#if now}{@render content(body, bodies)}{:else}<Unseen>{@render content(body, bodies)}</Unseen>{/if}
       </div>
     {/each}

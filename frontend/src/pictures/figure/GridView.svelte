@@ -10,24 +10,61 @@
 
   const { grid, versions }: { grid: Grid; versions: readonly (Grid | undefined)[] } = $props();
   const fit = useFit();
-  const byIndex = <T,>(of: (each: Grid) => readonly T[] | undefined) => placesOf(of(grid) ?? [], versions.map((each) => each && of(each)), (_, index) => `${index}`);
-  const hasFewColumns = $derived(!fit.upright && [grid, ...versions].every((each) => !each || each.rows.every(({ cells }) => cells.length <= 4)));
+  const byIndex = <T,>(of: (each: Grid) => readonly T[] | undefined) =>
+    placesOf(
+      of(grid) ?? [],
+      versions.map((each) => each && of(each)),
+      (_, index) => `${index}`,
+    );
+  const hasFewColumns = $derived(
+    !fit.upright && [grid, ...versions].every((each) => !each || each.rows.every(({ cells }) => cells.length <= 4)),
+  );
 </script>
 
 <div class="grid content-start table-room">
-  <table class:narrow-table={fit.upright} class:turned-heads={fit.upright && fit.tightness > 0} class:long-meters={hasFewColumns}>
+  <table
+    class:narrow-table={fit.upright}
+    class:turned-heads={fit.upright && fit.tightness > 0}
+    class:long-meters={hasFewColumns}
+  >
     {#if [grid, ...versions].some((each) => each?.heads.some(Boolean))}
       <thead>
-        <tr>{#each byIndex(({ heads }) => heads) as head, index (index)}<svelte:element this={head.now ? 'th' : 'td'} class="muted weight-500"><Reserved now={head.now} versions={head.versions}>{#snippet children(text)}<span>{localize(text)}</span>{/snippet}</Reserved></svelte:element>{/each}</tr>
+        <tr>
+          {#each byIndex(({ heads }) => heads) as head, index (index)}<svelte:element
+              this={head.now ? 'th' : 'td'}
+              class="muted weight-500"
+            >
+              <Reserved now={head.now} versions={head.versions}>
+                {#snippet children(text)}<span>{localize(text)}</span>{/snippet}
+              </Reserved>
+            </svelte:element>{/each}
+        </tr>
       </thead>
     {/if}
     <tbody>
       {#each byIndex(({ rows }) => rows) as { now: row }, index (index)}
-        <tr class:framed={row && row.tone !== 'plain'} class:muted={row?.faint} style:--frame={hueOf(row?.tone ?? 'plain')} data-thing={row && `row ${index}`}>
+        <tr
+          class:framed={row && row.tone !== 'plain'}
+          class:muted={row?.faint}
+          style:--frame={hueOf(row?.tone ?? 'plain')}
+          data-thing={row && `row ${index}`}
+        >
           {#each byIndex(({ rows }) => rows[index]?.cells) as { now, versions: all }, at (at)}
-            <td class:first={at === 0} class:tinted-cell={at > 0 && now?.share === null && now.tone !== 'plain' && !row?.faint} style:--hue={hueOf(!now || now.tone === 'plain' ? 'blue' : now.tone)}>
+            <td
+              class:first={at === 0}
+              class:tinted-cell={at > 0 && now?.share === null && now.tone !== 'plain' && !row?.faint}
+              style:--hue={hueOf(!now || now.tone === 'plain' ? 'blue' : now.tone)}
+            >
               <Reserved {now} versions={all}>
-                {#snippet children({ text, tone, share, mono })}<div class="column items-center middle" class:sign={!text}><LineView line={line(text, { tone, mono })} />{#if share !== null}<i class="fig-meter" style:--share="{share * 100}%"></i>{/if}</div>{/snippet}
+                {#snippet children({ text, tone, share, mono })}<div
+                    class="column items-center middle"
+                    class:sign={!text}
+                  >
+                    <LineView line={line(text, { tone, mono })} />{#if share !== null}<i
+                        class="fig-meter"
+                        style:--share="{share * 100}%"
+                      ></i>{/if}
+                  </div>{/snippet}
               </Reserved>
             </td>
           {/each}

@@ -15,8 +15,14 @@
   {@const border = [place.now, ...place.versions.toReversed()].find((each) => each?.type === 'border')}
   {#if versions.length > 0}
     <div class="stack grid" data-place={JSON.stringify([...new Set(place.versions.map((each) => each?.id))])}>
-      <Reserved now={boxOf(place.now)} versions={place.versions.map(boxOf)}>{#snippet children(box)}<BoxView {box} />{/snippet}</Reserved>
-      {#if border}<BorderView {border} versions={place.versions.map((each) => (each?.type === 'border' ? each : undefined))} isAbsent={border !== place.now} />{/if}
+      <Reserved now={boxOf(place.now)} versions={place.versions.map(boxOf)}>
+        {#snippet children(box)}<BoxView {box} />{/snippet}
+      </Reserved>
+      {#if border}<BorderView
+          {border}
+          versions={place.versions.map((each) => (each?.type === 'border' ? each : undefined))}
+          isAbsent={border !== place.now}
+        />{/if}
     </div>
   {:else if border}<BorderView {border} />
   {:else}<BoxView box={boxOf(place.now)!} />{/if}

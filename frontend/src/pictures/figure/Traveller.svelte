@@ -5,7 +5,12 @@
   import type { Point } from './geometry';
   import { hueOf, type Tone } from './tones';
 
-  const { points, beat, tone, faint = false }: { points: readonly Point[]; beat: number; tone: Tone; faint?: boolean } = $props();
+  const {
+    points,
+    beat,
+    tone,
+    faint = false,
+  }: { points: readonly Point[]; beat: number; tone: Tone; faint?: boolean } = $props();
   const TRAVEL_MS = 600;
   let dot = $state<HTMLElement>();
   let travelled = untrack(() => beat);
@@ -13,8 +18,19 @@
   function travel(element: HTMLElement): void {
     if (reducedMotion() || points.length < 2 || element.getAnimations().length > 0) return;
     let length = 0;
-    const stops = points.map((point, at) => (length += Math.hypot(point.x - (points[at - 1] ?? point).x, point.y - (points[at - 1] ?? point).y)));
-    if (length > 0) element.animate(points.map(({ x, y }, at) => ({ translate: `${x}px ${y}px`, offset: stops[at]! / length, opacity: faint ? 0.5 : 1 })), TRAVEL_MS);
+    const stops = points.map(
+      (point, at) =>
+        (length += Math.hypot(point.x - (points[at - 1] ?? point).x, point.y - (points[at - 1] ?? point).y)),
+    );
+    if (length > 0)
+      element.animate(
+        points.map(({ x, y }, at) => ({
+          translate: `${x}px ${y}px`,
+          offset: stops[at]! / length,
+          opacity: faint ? 0.5 : 1,
+        })),
+        TRAVEL_MS,
+      );
   }
 
   $effect(() => {
@@ -23,7 +39,8 @@
   });
 </script>
 
-<i class="absolute circle no-pointer" class:faint style:background={hueOf(tone)} data-testid="traveller" bind:this={dot}></i>
+<i class="absolute circle no-pointer" class:faint style:background={hueOf(tone)} data-testid="traveller" bind:this={dot}
+></i>
 
 <style>
   i {

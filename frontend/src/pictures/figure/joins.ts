@@ -7,7 +7,10 @@ export type Joins = Record<'before' | 'after' | 'within', ReadonlySet<string>>;
 
 const KEY = Symbol('joins');
 
-export const idsOf = (item: Box | Border): string[] => [item.id, ...(item.type === 'border' ? item.items.flatMap(idsOf) : [])];
+export const idsOf = (item: Box | Border): string[] => [
+  item.id,
+  ...(item.type === 'border' ? item.items.flatMap(idsOf) : []),
+];
 export const provideJoins = (read: () => Joins): unknown => setContext(KEY, read);
 /** Undefined outside a graph. */
 export const useJoins = (): (() => Joins) | undefined => getContext(KEY);

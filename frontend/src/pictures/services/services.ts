@@ -16,14 +16,18 @@ export const isOwn = (key: string): boolean => !ADDON_NAMESPACES.test(key.slice(
 /** With its namespace, if another Service has the same name. */
 export function nameAmong(key: string, services: readonly AvailabilityRecord[]): string {
   const name = key.slice(key.indexOf('/'));
-  return services.some(({ service }) => service !== key && service.endsWith(name)) ? middled(key, MOST_LETTERS) : serviceName(key);
+  return services.some(({ service }) => service !== key && service.endsWith(name))
+    ? middled(key, MOST_LETTERS)
+    : serviceName(key);
 }
 
 /** A Service comes before those that it needs. One of an add-on is among them while it is the reason of another's trouble. */
 export function inCallOrder(records: Iterable<AvailabilityRecord>): AvailabilityRecord[] {
   const all = [...records].sort((a, b) => a.created_ns - b.created_ns || a.service.localeCompare(b.service));
   const reasons = new Set(all.filter(({ service }) => isOwn(service)).map(({ because }) => because));
-  const left = new Map(all.filter(({ service }) => isOwn(service) || reasons.has(service)).map((each) => [each.service, each]));
+  const left = new Map(
+    all.filter(({ service }) => isOwn(service) || reasons.has(service)).map((each) => [each.service, each]),
+  );
   const ordered: AvailabilityRecord[] = [];
   const add = (key: string) => {
     const record = left.get(key);
@@ -44,12 +48,19 @@ export function toneOf({ state, is_starting }: Standing): Tone {
 /** "down", "fails because of cart". */
 export function troubleText({ state, because, is_starting, is_erring }: Standing): string {
   if (is_erring) return t('service.erring');
-  if (because) return t(state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing', { name: serviceName(because) });
+  if (because)
+    return t(state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing', {
+      name: serviceName(because),
+    });
   return t(state === 'partly' ? 'service.partly' : is_starting ? 'service.starting' : 'service.down');
 }
 
 /** "2 of 3", "2 of 2, but needs cart". */
 export function standingText({ state, because, working, endpoints, is_starting }: AvailabilityRecord): string {
   if (state === 'down') return t(is_starting ? 'service.starting' : 'service.noPod');
-  return t(because ? 'service.butNeeds' : 'service.working', { healthy: working, count: endpoints, name: serviceName(because) });
+  return t(because ? 'service.butNeeds' : 'service.working', {
+    healthy: working,
+    count: endpoints,
+    name: serviceName(because),
+  });
 }

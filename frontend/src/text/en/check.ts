@@ -1,13 +1,15 @@
 export const check = {
   'check.title': 'What would break your application?',
-  'check.intro': 'Orrery puts your manifests on a simulated cluster. It loses each node and each zone, drains, upgrades and rolls out, and shows which Services go down, why, and which patch helps.',
+  'check.intro':
+    'Orrery puts your manifests on a simulated cluster. It loses each node and each zone, drains, upgrades and rolls out, and shows which Services go down, why, and which patch helps.',
   'check.drop': 'Drop manifests, a folder, or the dump of a cluster',
   'check.chooseFiles': 'Choose files',
   'check.chooseFolder': 'Choose a folder',
   'check.example': 'Try the demo shop',
   'check.shop': 'The demo shop',
   'check.staysHere': 'Nothing leaves this browser. The values of Secrets are replaced while they are read.',
-  'check.goesToServer': 'The files go to this Orrery server. It keeps their objects only in the runs that you watch. The values of Secrets are replaced while they are read.',
+  'check.goesToServer':
+    'The files go to this Orrery server. It keeps their objects only in the runs that you watch. The values of Secrets are replaced while they are read.',
   'check.export': 'For a chart, save the output of helm template. A running cluster is exported like this:',
   'check.onlyPresenter': 'In a class only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
@@ -40,12 +42,14 @@ export const check = {
   'check.note': 'note',
   'check.accepted': 'accepted',
   'check.details': 'Finding',
-  'check.allClear': 'No failure that was tried has shown a problem that the manifests could prevent. That holds under the assumptions on this page.',
+  'check.allClear':
+    'No failure that was tried has shown a problem that the manifests could prevent. That holds under the assumptions on this page.',
   'check.seeBelow': 'No workload became ready. The reasons are under Not checked.',
   'check.cell.ok': 'The Service answered all requests in every failure of this kind that was tried.',
   'check.cell.not-tried': 'No failure of this kind was tried for this Service.',
   'check.cell.unknown': 'It needs a Service that could not be checked, so the result is not known.',
-  'check.cell.unavoidable': 'Until Kubernetes notices that a node is dead, it still sends requests to its Pods. No manifest can prevent that, so it is not a finding.',
+  'check.cell.unavoidable':
+    'Until Kubernetes notices that a node is dead, it still sends requests to its Pods. No manifest can prevent that, so it is not a finding.',
   'check.cell.other': 'This outage has no finding of its own. Watch it to see its cause.',
   'check.fixLater': 'Fixes are tried after all failures.',
   'check.atItsWorst': 'The same cause is at its worst in another failure:',

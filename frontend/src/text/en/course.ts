@@ -40,12 +40,14 @@ export const course = {
   'course.right': 'Right:',
   'course.wrong': 'Your answer was:',
   'course.answer': 'The right answer:',
-  'course.undecided': 'Your commands led to another result than any of these answers, so this prediction does not count.',
+  'course.undecided':
+    'Your commands led to another result than any of these answers, so this prediction does not count.',
   'course.try': 'Try it',
   'course.done': 'Done',
   'course.solution': 'Solution',
   'course.preparing': 'Watch the picture for a moment …',
-  'course.gap': 'The word in capitals is a gap. After the click, type its value where the cursor is, or click a name in the terminal.',
+  'course.gap':
+    'The word in capitals is a gap. After the click, type its value where the cursor is, or click a name in the terminal.',
   'course.stuck': 'If it does not work any more:',
   'course.repeat': 'Begin this step again',
   'course.readOn': 'Done. Tap here to read on.',
@@ -64,14 +66,17 @@ export const course = {
   'course.after': 'After the course',
   'course.after.lecture': 'The lecture: how Kubernetes works inside',
   'course.after.lecture.text': 'About an hour, with pictures and predictions',
-  'course.after.files': 'Unless a task names a file, change the objects themselves: the files in the terminal are only examples. The course map leads back to what you want to copy.',
+  'course.after.files':
+    'Unless a task names a file, change the objects themselves: the files in the terminal are only examples. The course map leads back to what you want to copy.',
   'course.after.exercises': 'Exercises',
   'course.after.exercises.text': 'Repair broken clusters. Begin with level 1.',
   'course.carry': 'Continue on another device',
-  'course.carryHow': 'A link or a file carries your finished chapters and your review. Open it on the other device: it is added to what is there. An unfinished chapter begins there at its first step.',
+  'course.carryHow':
+    'A link or a file carries your finished chapters and your review. Open it on the other device: it is added to what is there. An unfinished chapter begins there at its first step.',
   'course.load': 'Open a file',
   'course.loaded': 'Your progress is loaded. The map shows it.',
-  'course.unreadable': 'This is not a complete file or link with a course’s progress. Save it again on the other device.',
+  'course.unreadable':
+    'This is not a complete file or link with a course’s progress. Save it again on the other device.',
   'course.kept': 'This browser keeps your progress.',
   'course.notKept': 'This browser does not keep your progress: save it as a file or a link.',
 } as const;

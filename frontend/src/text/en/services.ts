@@ -21,6 +21,7 @@ export const services = {
   'service.toBeginning': 'Go to its beginning',
   'service.open': 'Open the Service',
   'again.label': 'What it means for the applications',
-  'again.notReady': '{name} did not become ready after the change, so the crash was not repeated. Its Pods’ “Why?” tells the reason.',
+  'again.notReady':
+    '{name} did not become ready after the change, so the crash was not repeated. Its Pods’ “Why?” tells the reason.',
   'shop.add': 'Add a demo shop',
 } as const;

@@ -1,13 +1,15 @@
 export const check = {
   'check.title': '내 애플리케이션은 무엇에 무너질까요?',
-  'check.intro': '매니페스트를 시뮬레이션 클러스터에 올린 뒤 노드와 존의 손실, 드레인, 업그레이드, 롤아웃을 시도합니다. 어떤 Service가 왜 중단되는지, 어떤 패치가 도움이 되는지 보여 줍니다.',
+  'check.intro':
+    '매니페스트를 시뮬레이션 클러스터에 올린 뒤 노드와 존의 손실, 드레인, 업그레이드, 롤아웃을 시도합니다. 어떤 Service가 왜 중단되는지, 어떤 패치가 도움이 되는지 보여 줍니다.',
   'check.drop': '매니페스트, 폴더 또는 클러스터 덤프를 끌어다 놓으세요',
   'check.chooseFiles': '파일 선택',
   'check.chooseFolder': '폴더 선택',
   'check.example': '데모 쇼핑몰로 해 보기',
   'check.shop': '데모 쇼핑몰',
   'check.staysHere': '파일은 이 브라우저 밖으로 나가지 않습니다. Secret의 값은 읽을 때 임시 값으로 바꿉니다.',
-  'check.goesToServer': '파일은 이 Orrery 서버로 전송됩니다. 오브젝트는 재생해서 본 실행에만 저장됩니다. Secret의 값은 읽을 때 임시 값으로 바꿉니다.',
+  'check.goesToServer':
+    '파일은 이 Orrery 서버로 전송됩니다. 오브젝트는 재생해서 본 실행에만 저장됩니다. Secret의 값은 읽을 때 임시 값으로 바꿉니다.',
   'check.export': '차트는 helm template의 출력을 저장해서 쓰세요. 실행 중인 클러스터는 다음과 같이 내보냅니다.',
   'check.onlyPresenter': '수업 중에는 발표자만 파일을 검사할 수 있습니다. 내 컴퓨터에서는 orrery check를 쓰세요.',
   'check.noFiles': '폴더에 .yaml, .yml, .json 파일이 없습니다.',
@@ -40,12 +42,14 @@ export const check = {
   'check.note': '참고',
   'check.accepted': '감수함',
   'check.details': '발견된 문제',
-  'check.allClear': '시도한 장애에서는 매니페스트로 막을 수 있는 문제가 나오지 않았습니다. 이 페이지에 적힌 가정 아래에서의 결과입니다.',
+  'check.allClear':
+    '시도한 장애에서는 매니페스트로 막을 수 있는 문제가 나오지 않았습니다. 이 페이지에 적힌 가정 아래에서의 결과입니다.',
   'check.seeBelow': '준비된 워크로드가 없습니다. 이유는 ‘검사하지 않음’에 있습니다.',
   'check.cell.ok': '시도한 이 종류의 장애에서 Service가 모든 요청에 응답했습니다.',
   'check.cell.not-tried': '이 Service에는 이 종류의 장애를 시도하지 않았습니다.',
   'check.cell.unknown': '검사하지 못한 Service에 의존하므로 결과를 알 수 없습니다.',
-  'check.cell.unavoidable': '쿠버네티스가 죽은 노드를 알아챌 때까지는 그 노드의 Pod에도 요청이 갑니다. 매니페스트로 막을 수 없으므로 문제로 세지 않습니다.',
+  'check.cell.unavoidable':
+    '쿠버네티스가 죽은 노드를 알아챌 때까지는 그 노드의 Pod에도 요청이 갑니다. 매니페스트로 막을 수 없으므로 문제로 세지 않습니다.',
   'check.cell.other': '이 중단에는 따로 발견된 문제가 없습니다. 재생해서 원인을 확인하세요.',
   'check.fixLater': '해결책은 모든 장애를 시도한 뒤에 시도합니다.',
   'check.atItsWorst': '같은 원인이 다른 장애에서 가장 크게 나타납니다.',

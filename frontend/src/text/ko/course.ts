@@ -45,7 +45,8 @@ export const course = {
   'course.done': '완료',
   'course.solution': '풀이',
   'course.preparing': '잠시 그림을 지켜보세요 …',
-  'course.gap': '명령 안의 대문자 단어는 빈칸입니다. 명령을 클릭한 뒤 커서 자리에 값을 입력하거나 터미널에서 이름을 클릭하세요.',
+  'course.gap':
+    '명령 안의 대문자 단어는 빈칸입니다. 명령을 클릭한 뒤 커서 자리에 값을 입력하거나 터미널에서 이름을 클릭하세요.',
   'course.stuck': '더 이상 진행되지 않으면:',
   'course.repeat': '이 단계 다시 시작',
   'course.readOn': '완료. 여기를 눌러 이어서 읽으세요.',
@@ -64,11 +65,13 @@ export const course = {
   'course.after': '코스를 마친 뒤',
   'course.after.lecture': '강의: 쿠버네티스의 내부 구조',
   'course.after.lecture.text': '그림과 예상 문제로 약 한 시간',
-  'course.after.files': '과제에 파일 이름이 없으면 오브젝트를 직접 고치세요. 터미널에 있는 파일은 예시일 뿐입니다. 복사해 쓸 내용은 코스 지도에서 해당 장을 열어 찾으세요.',
+  'course.after.files':
+    '과제에 파일 이름이 없으면 오브젝트를 직접 고치세요. 터미널에 있는 파일은 예시일 뿐입니다. 복사해 쓸 내용은 코스 지도에서 해당 장을 열어 찾으세요.',
   'course.after.exercises': '실습',
   'course.after.exercises.text': '고장 난 클러스터를 복구합니다. 난이도 1부터 시작하세요.',
   'course.carry': '다른 기기에서 이어 하기',
-  'course.carryHow': '링크나 파일에 완료한 장과 복습 문제가 담깁니다. 다른 기기에서 열면 그 기기의 진도에 합쳐집니다. 진행 중인 장은 그 기기에서 첫 단계부터 시작합니다.',
+  'course.carryHow':
+    '링크나 파일에 완료한 장과 복습 문제가 담깁니다. 다른 기기에서 열면 그 기기의 진도에 합쳐집니다. 진행 중인 장은 그 기기에서 첫 단계부터 시작합니다.',
   'course.load': '파일 열기',
   'course.loaded': '진도를 불러왔습니다. 코스 지도에서 볼 수 있습니다.',
   'course.unreadable': '코스 진도가 담긴 온전한 파일이나 링크가 아닙니다. 원래 기기에서 다시 저장하세요.',

@@ -21,6 +21,7 @@ export const services = {
   'service.toBeginning': '시작 시점으로 이동',
   'service.open': '서비스 열기',
   'again.label': '애플리케이션에 미친 영향',
-  'again.notReady': '변경 후 {name}(이/가) 준비되지 않아 장애를 다시 일으키지 않았습니다. 이유는 해당 Pod의 “왜?”에서 확인하세요.',
+  'again.notReady':
+    '변경 후 {name}(이/가) 준비되지 않아 장애를 다시 일으키지 않았습니다. 이유는 해당 Pod의 “왜?”에서 확인하세요.',
   'shop.add': '데모 쇼핑몰 추가',
 } as const;

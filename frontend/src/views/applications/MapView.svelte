@@ -21,31 +21,73 @@
   const joined = $derived([...new Set(ends.flat())].sort());
   const isLow = $derived(!fit.upright && fit.tightness > 0);
   const least = $derived(fit.upright ? inOneColumn(joined, ends) : layered(joined, ends, undefined, fit.tightness));
-  const layout = $derived(fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }, fit.tightness));
+  const layout = $derived(
+    fit.upright ? least : layered(joined, ends, { w: width / fit.em, h: height / fit.em }, fit.tightness),
+  );
   const ways = $derived(layout.ways.map((way) => way.map(({ x, y }) => ({ x: x * fit.em, y: y * fit.em }))));
   const bend = $derived(fit.upright ? undefined : 'x');
   const places = $derived(JSON.parse(placesText) as ApplicationMap['places']);
 </script>
 
-<Fitted content={placesText + endsText} label={t('view.applications')} most={1.4} {fit} tightens={(room) => !fit.upright && (fit.tightness === 0 || room.scrollWidth > room.clientWidth)} tightest={2} load={places.length}>
-  <div class="room relative" class:low={isLow} style:min-width="{least.w}em" style:min-height="{least.h}em" data-testid="application-map" bind:clientWidth={width} bind:clientHeight={height}>
+<Fitted
+  content={placesText + endsText}
+  label={t('view.applications')}
+  most={1.4}
+  {fit}
+  tightens={(room) => !fit.upright && (fit.tightness === 0 || room.scrollWidth > room.clientWidth)}
+  tightest={2}
+  load={places.length}
+>
+  <div
+    class="room relative"
+    class:low={isLow}
+    style:min-width="{least.w}em"
+    style:min-height="{least.h}em"
+    data-testid="application-map"
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+  >
     <div class="map absolute" style:width="{layout.w}em" style:height="{layout.h}em">
       <svg class="fig-lines cover h-full w-full no-pointer" aria-hidden="true">
         {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
-          <ArrowLine arrow={arrow(source, target, { tone: isBroken ? 'bad' : count > 0 ? 'pink' : 'plain', dashed: count === 0 })} points={ways[at]!} {bend} />
+          <ArrowLine
+            arrow={arrow(source, target, {
+              tone: isBroken ? 'bad' : count > 0 ? 'pink' : 'plain',
+              dashed: count === 0,
+            })}
+            points={ways[at]!}
+            {bend}
+          />
         {/each}
       </svg>
       {#each map.roads as { source, target, count, isBroken }, at (`${source} ${target}`)}
-        {#if count > 0}<Traveller points={alongPath(ways[at]!, bend)} beat={count} tone={isBroken ? 'bad' : 'pink'} />{/if}
+        {#if count > 0}<Traveller
+            points={alongPath(ways[at]!, bend)}
+            beat={count}
+            tone={isBroken ? 'bad' : 'pink'}
+          />{/if}
       {/each}
       {#each places as box (box.id)}
         {@const rect = layout.rects.get(box.id)}
-        {#if rect}<div class="place grid absolute" style:left="{rect.x}em" style:top="{rect.y}em" style:width="{rect.w}em" style:height="{rect.h}em"><BoxView {box} /></div>{/if}
+        {#if rect}<div
+            class="place grid absolute"
+            style:left="{rect.x}em"
+            style:top="{rect.y}em"
+            style:width="{rect.w}em"
+            style:height="{rect.h}em"
+          >
+            <BoxView {box} />
+          </div>{/if}
       {/each}
     </div>
   </div>
   <div class="loose flex wrapping middle">
-    {#each places.filter(({ id }) => !layout.rects.has(id)) as box (box.id)}<div class="place grid" style:min-width="{PLACE.w}em"><BoxView {box} /></div>{/each}
+    {#each places.filter(({ id }) => !layout.rects.has(id)) as box (box.id)}<div
+        class="place grid"
+        style:min-width="{PLACE.w}em"
+      >
+        <BoxView {box} />
+      </div>{/each}
   </div>
 </Fitted>
 

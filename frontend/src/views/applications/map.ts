@@ -34,39 +34,90 @@ const WORST_FIRST = ['down', 'failing', 'partly', 'up'];
 const keyOf = ({ namespace, name }: AppRecord) => `${namespace}/${name}`;
 
 /** A Service is drawn as the applications behind it, or as a junction if there is none. Null: nothing is joined, or there is too much. */
-export function mapOf({ applicationAt }: Deployed, { applications, others }: Selection, { needs, services, traffic }: Relations): ApplicationMap | null {
+export function mapOf(
+  { applicationAt }: Deployed,
+  { applications, others }: Selection,
+  { needs, services, traffic }: Relations,
+): ApplicationMap | null {
   if (applications.length > MOST_PLACES) return null;
   const listed = others.filter(({ role }) => role === 'service');
-  const behind = new Map(listed.map((service) => [keyOf(service), applications.filter((each) => concerns(service, each) || (podsOf(each).length === 0 && keyOf(service) === `${each.namespace}/${each.name}`))]));
-  const targetsOf = (key: string) => (behind.get(key)?.length ? behind.get(key)!.map((each) => each.key) : behind.has(key) ? [serviceAddress(key)] : []);
+  const behind = new Map(
+    listed.map((service) => [
+      keyOf(service),
+      applications.filter(
+        (each) =>
+          concerns(service, each) || (podsOf(each).length === 0 && keyOf(service) === `${each.namespace}/${each.name}`),
+      ),
+    ]),
+  );
+  const targetsOf = (key: string) =>
+    behind.get(key)?.length ? behind.get(key)!.map((each) => each.key) : behind.has(key) ? [serviceAddress(key)] : [];
   const chosen = new Set(applications);
-  const partyOf = (address: string) => (chosen.has(applicationAt.get(address)!) ? applicationAt.get(address)!.key : address.startsWith('host:') ? address : '');
+  const partyOf = (address: string) =>
+    chosen.has(applicationAt.get(address)!)
+      ? applicationAt.get(address)!.key
+      : address.startsWith('host:')
+        ? address
+        : '';
   const ingresses = others.filter(({ role }) => role === 'ingress');
-  const toService = (source: string, key: string, count: number) => targetsOf(key).map((target) => ({ source, target, count, isBroken: isDown(services.get(`availability/${key}`)) }));
+  const toService = (source: string, key: string, count: number) =>
+    targetsOf(key).map((target) => ({ source, target, count, isBroken: isDown(services.get(`availability/${key}`)) }));
   const found = [
     ...needs.flatMap(({ namespace, pods, services: named }) => {
-      const source = applications.find((each) => each.namespace === namespace && podsOf(each).some(({ owner, uid }) => (owner ?? uid) === pods));
+      const source = applications.find(
+        (each) => each.namespace === namespace && podsOf(each).some(({ owner, uid }) => (owner ?? uid) === pods),
+      );
       return source ? named.flatMap((key) => toService(source.key, key, 0)) : [];
     }),
-    ...ingresses.flatMap((ingress) => listed.filter((service) => leadsTo(ingress, service)).flatMap((service) => toService(idOf(ingress), keyOf(service), 0))),
-    ...traffic.filter(({ protocol }) => protocol === 'traffic').flatMap(({ client, service, server, count }) => (
-      service ? toService(partyOf(client), service, count) : [{ source: partyOf(client), target: partyOf(server), count, isBroken: false }]
-    )),
+    ...ingresses.flatMap((ingress) =>
+      listed
+        .filter((service) => leadsTo(ingress, service))
+        .flatMap((service) => toService(idOf(ingress), keyOf(service), 0)),
+    ),
+    ...traffic
+      .filter(({ protocol }) => protocol === 'traffic')
+      .flatMap(({ client, service, server, count }) =>
+        service
+          ? toService(partyOf(client), service, count)
+          : [{ source: partyOf(client), target: partyOf(server), count, isBroken: false }],
+      ),
   ].filter(({ source, target }) => source && target && source !== target);
-  const roads = [...groupBy(found, ({ source, target }) => `${source} ${target}`).values()].map((same) => (
-    { ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0), isBroken: same.some(({ isBroken }) => isBroken) }
-  ));
+  const roads = [...groupBy(found, ({ source, target }) => `${source} ${target}`).values()].map((same) => ({
+    ...same[0]!,
+    count: same.reduce((sum, { count }) => sum + count, 0),
+    isBroken: same.some(({ isBroken }) => isBroken),
+  }));
   const ends = new Set(roads.flatMap(({ source, target }) => [source, target]));
-  const standingOf = (keys: string[]) => keys.flatMap((key) => services.get(`availability/${key}`) ?? []).sort((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state))[0];
+  const standingOf = (keys: string[]) =>
+    keys
+      .flatMap((key) => services.get(`availability/${key}`) ?? [])
+      .sort((a, b) => WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state))[0];
   const places = [
-    ...[...ends].filter((id) => id.startsWith('host:')).map((id) => box(id, shortened(id.slice('host:'.length), MOST_LETTERS), { symbol: 'node', round: true, tone: 'pink', address: id })),
-    ...ingresses.map((ingress) => objectBox(ingress, { title: shortened(ingress.name, MOST_LETTERS - 3), symbol: 'globe' })),
-    ...applications.flatMap((each) => placeOf(each, standingOf([...behind].filter(([, all]) => all.includes(each)).map(([key]) => key)))),
-    ...listed.filter((each) => behind.get(keyOf(each))!.length === 0).map((each) => objectBox(each, { title: shortened(each.name, MOST_LETTERS - 3), round: true })),
+    ...[...ends]
+      .filter((id) => id.startsWith('host:'))
+      .map((id) =>
+        box(id, shortened(id.slice('host:'.length), MOST_LETTERS), {
+          symbol: 'node',
+          round: true,
+          tone: 'pink',
+          address: id,
+        }),
+      ),
+    ...ingresses.map((ingress) =>
+      objectBox(ingress, { title: shortened(ingress.name, MOST_LETTERS - 3), symbol: 'globe' }),
+    ),
+    ...applications.flatMap((each) =>
+      placeOf(each, standingOf([...behind].filter(([, all]) => all.includes(each)).map(([key]) => key))),
+    ),
+    ...listed
+      .filter((each) => behind.get(keyOf(each))!.length === 0)
+      .map((each) => objectBox(each, { title: shortened(each.name, MOST_LETTERS - 3), round: true })),
   ].map((place) => ({ ...place, kind: place.state ? '' : place.kind }));
   const ids = new Set(places.map(({ id }) => id));
   const drawn = roads.filter(({ source, target }) => ids.has(source) && ids.has(target));
-  return drawn.length > 0 && drawn.length <= MOST_ROADS && places.length <= MOST_PLACES ? { places, roads: drawn } : null;
+  return drawn.length > 0 && drawn.length <= MOST_ROADS && places.length <= MOST_PLACES
+    ? { places, roads: drawn }
+    : null;
 }
 
 const isDown = (service: AvailabilityRecord | undefined) => service !== undefined && toneOf(service) === 'bad';

@@ -19,10 +19,22 @@
   const headline = $derived.by(() => {
     if (!report || checking.isOutdated) return name;
     const count = report.findings.filter(({ accepted }) => !accepted).length;
-    const key = report.workloads === 0 ? 'check.nothing' : count === 0 ? 'check.foundNone' : count === 1 ? 'check.foundOne' : 'check.found';
+    const key =
+      report.workloads === 0
+        ? 'check.nothing'
+        : count === 0
+          ? 'check.foundNone'
+          : count === 1
+            ? 'check.foundOne'
+            : 'check.found';
     return t(key, { name, count, failures: report.failures });
   });
-  const patches = $derived(applied.map(({ fix }) => fix.text).filter(Boolean).join('---\n'));
+  const patches = $derived(
+    applied
+      .map(({ fix }) => fix.text)
+      .filter(Boolean)
+      .join('---\n'),
+  );
 
   function drop(event: DragEvent): void {
     if (!event.dataTransfer?.files.length || !access.may('present')) return;
@@ -44,31 +56,61 @@
         <div class="min-w-0">
           <h2 class="text-24 break-anywhere" data-testid="check-headline">{headline}</h2>
           {#if report && !checking.isOutdated}
-            <p class="muted">{t('check.scope', { workloads: report.workloads, nodes: report.nodes, placements: report.placements })}
-              {#if report.unchecked.length > 0}<b class="text-amber">{t('check.leftOut', { count: report.unchecked.length })}</b>{/if}</p>
+            <p class="muted">
+              {t('check.scope', { workloads: report.workloads, nodes: report.nodes, placements: report.placements })}
+              {#if report.unchecked.length > 0}<b class="text-amber">
+                  {t('check.leftOut', { count: report.unchecked.length })}
+                </b>{/if}
+            </p>
           {/if}
         </div>
         <div class="toolbar">
           {#if progress !== null}
-            <span class="muted" data-testid="check-progress">{localize(progress) || t('check.starting')}</span><progress aria-label={t('view.check')}></progress>
+            <span class="muted" data-testid="check-progress">{localize(progress) || t('check.starting')}</span><progress
+              aria-label={t('view.check')}
+            ></progress>
             <button class="button" onclick={() => checking.stop()} data-testid="check-stop">{t('check.stop')}</button>
           {:else if !isWhole}
             <span class="text-amber" role="status">{t('check.unfinished')}</span>
-            <button class="button" onclick={() => checking.check(applied)} data-testid="check-again"><Icon name="again" size={1} />{t('check.again')}</button>
+            <button class="button" onclick={() => checking.check(applied)} data-testid="check-again">
+              <Icon name="again" size={1} />{t('check.again')}
+            </button>
           {/if}
-          <button class="button" onclick={() => checking.begin(null)} data-testid="check-other"><Icon name="file" size={1} />{t('check.other')}</button>
+          <button class="button" onclick={() => checking.begin(null)} data-testid="check-other">
+            <Icon name="file" size={1} />{t('check.other')}
+          </button>
         </div>
       </header>
-      {#if checking.error}<p class="notice red" role="alert" data-testid="check-error">{localize(checking.error)}</p>{/if}
+      {#if checking.error}<p class="notice red" role="alert" data-testid="check-error">
+          {localize(checking.error)}
+        </p>{/if}
       {#if applied.length > 0}
         <div class="notice brass aligned wrapping gap-4-8" data-testid="check-applied">
-          <span class="grow said">{t('check.applied', { fixes: applied.map(({ subject, fix }) => `${nameAmong(subject, [])}: ${localize(fix.title)}`).join(' · ') })}</span>
-          {#if patches}<button class="button small" onclick={() => download('fixes.yaml', 'application/yaml', patches)} data-testid="check-save"><Icon name="save" size={1} />{t('check.save')}</button>{/if}
-          <button class="button small" onclick={() => checking.check(applied.slice(0, -1))} data-testid="check-undo"><Icon name="undo" size={1} />{t('check.undo')}</button>
+          <span class="grow said">
+            {t('check.applied', {
+              fixes: applied.map(({ subject, fix }) => `${nameAmong(subject, [])}: ${localize(fix.title)}`).join(' · '),
+            })}
+          </span>
+          {#if patches}<button
+              class="button small"
+              onclick={() => download('fixes.yaml', 'application/yaml', patches)}
+              data-testid="check-save"
+            >
+              <Icon name="save" size={1} />{t('check.save')}
+            </button>{/if}
+          <button class="button small" onclick={() => checking.check(applied.slice(0, -1))} data-testid="check-undo">
+            <Icon name="undo" size={1} />{t('check.undo')}
+          </button>
         </div>
       {/if}
       {#if report && shown}
-        <div class="parts grid items-start gap-16" class:outdated={checking.isOutdated} inert={checking.isOutdated} data-testid="check-report" data-final={isWhole}>
+        <div
+          class="parts grid items-start gap-16"
+          class:outdated={checking.isOutdated}
+          inert={checking.isOutdated}
+          data-testid="check-report"
+          data-final={isWhole}
+        >
           <div class="column min-w-0 gap-16">
             <FailureGrid {report} {shown} />
             <FindingList {report} {shown} />
@@ -77,10 +119,16 @@
           <div class="column min-w-0 gap-8 break-anywhere">
             {#if report.unchecked.length > 0}
               <h3 class="text-18">{t('check.notChecked')}</h3>
-              <ul class="column gap-4" data-testid="check-unchecked">{#each report.unchecked as { subject, reason }, at (at)}<li><b>{localize(subject)}</b>: {localize(reason)}</li>{/each}</ul>
+              <ul class="column gap-4" data-testid="check-unchecked">
+                {#each report.unchecked as { subject, reason }, at (at)}<li>
+                    <b>{localize(subject)}</b>: {localize(reason)}
+                  </li>{/each}
+              </ul>
             {/if}
             <h3 class="text-18">{t('check.assumed')}</h3>
-            <ul class="column gap-4 muted">{#each report.assumptions as text, at (at)}<li>{localize(text)}</li>{/each}</ul>
+            <ul class="column gap-4 muted">
+              {#each report.assumptions as text, at (at)}<li>{localize(text)}</li>{/each}
+            </ul>
           </div>
         </div>
       {/if}

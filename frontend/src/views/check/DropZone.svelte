@@ -5,7 +5,8 @@
   import { checking } from './checking.svelte';
   import { chosenIn } from './files';
 
-  const EXPORT = 'kubectl get nodes,ns,pods,deploy,rs,sts,ds,svc,cm,pdb,hpa,pv,pvc,sc,quota,limits,priorityclasses,mutatingwebhookconfigurations,validatingwebhookconfigurations -A -o json > cluster.json';
+  const EXPORT =
+    'kubectl get nodes,ns,pods,deploy,rs,sts,ds,svc,cm,pdb,hpa,pv,pvc,sc,quota,limits,priorityclasses,mutatingwebhookconfigurations,validatingwebhookconfigurations -A -o json > cluster.json';
   let [files, folder] = $state<HTMLInputElement[]>([]);
 
   function choose({ currentTarget: field }: { currentTarget: HTMLInputElement }): void {
@@ -23,7 +24,13 @@
     <div class="toolbar middle">
       <button class="button primary" onclick={() => files?.click()}>{t('check.chooseFiles')}</button>
       <button class="button" onclick={() => folder?.click()}>{t('check.chooseFolder')}</button>
-      <button class="button" onclick={() => checking.begin({ name: 'shop', files: [], is_example: true })} data-testid="check-example">{t('check.example')}</button>
+      <button
+        class="button"
+        onclick={() => checking.begin({ name: 'shop', files: [], is_example: true })}
+        data-testid="check-example"
+      >
+        {t('check.example')}
+      </button>
     </div>
     <p class="muted">{t(backend.runsHere('main') ? 'check.staysHere' : 'check.goesToServer')}</p>
     <input hidden type="file" multiple bind:this={files} onchange={choose} data-testid="check-files" />

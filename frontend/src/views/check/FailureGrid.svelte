@@ -15,22 +15,44 @@
 {:else}
   <table class="w-full" style:--longest={longest} data-testid="check-grid">
     <thead>
-      <tr><td class="name corner"></td>{#each report.kinds as kind, column (column)}<th class="muted weight-500" scope="col">{localize(kind)}</th>{/each}</tr>
+      <tr>
+        <td class="name corner"></td>{#each report.kinds as kind, column (column)}<th
+            class="muted weight-500"
+            scope="col"
+          >
+            {localize(kind)}
+          </th>{/each}
+      </tr>
     </thead>
     <tbody>
       {#each report.rows as { service, cells, problem } (service)}
         <tr>
-          <th class="name text-start text-18 break-anywhere leading-tight" scope="row">{nameAmong(service, services)}</th>
-          {#if problem}<td class="left-out muted text-center rounded break-anywhere" colspan={report.kinds.length}>{t('check.because', { reason: localize(problem) })}</td>{/if}
+          <th class="name text-start text-18 break-anywhere leading-tight" scope="row">
+            {nameAmong(service, services)}
+          </th>
+          {#if problem}<td class="left-out muted text-center rounded break-anywhere" colspan={report.kinds.length}>
+              {t('check.because', { reason: localize(problem) })}
+            </td>{/if}
           {#each cells as { effect, finding }, column (column)}
             <td>
               <button
-                class="w-full h-full column middle items-center text-center rounded hue leading-tight" style:--hue={hueOf(effect)} data-state={effect.state} data-testid="check-cell-{service}-{column}"
-                class:related={finding > 0 && finding === shown.finding?.number} aria-pressed={shown.place?.service === service && shown.place.column === column}
-                title="{localize(effect.label)} {localize(effect.length)}" onclick={() => (checking.chosen = { service, column })}
+                class="w-full h-full column middle items-center text-center rounded hue leading-tight"
+                style:--hue={hueOf(effect)}
+                data-state={effect.state}
+                data-testid="check-cell-{service}-{column}"
+                class:related={finding > 0 && finding === shown.finding?.number}
+                aria-pressed={shown.place?.service === service && shown.place.column === column}
+                title="{localize(effect.label)} {localize(effect.length)}"
+                onclick={() => (checking.chosen = { service, column })}
               >
-                {#if effect.state === 'ok'}<Icon name="tick" size={1.1} /><span class="sr">{localize(effect.label)}</span>
-                {:else}<span class="label max-w-full overflow-hidden break-anywhere">{localize(effect.label)}</span><b class="length">{localize(effect.length)}</b>{/if}
+                {#if effect.state === 'ok'}<Icon name="tick" size={1.1} /><span class="sr">
+                    {localize(effect.label)}
+                  </span>
+                {:else}<span class="label max-w-full overflow-hidden break-anywhere">{localize(effect.label)}</span><b
+                    class="length"
+                  >
+                    {localize(effect.length)}
+                  </b>{/if}
               </button>
             </td>
           {/each}

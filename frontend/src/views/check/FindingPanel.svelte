@@ -22,7 +22,8 @@
   const minutes = (ns: number) => `${Math.floor(ns / 60e9)}:${String(Math.floor(ns / 1e9) % 60).padStart(2, '0')}`;
 
   $effect(() => {
-    if (checking.chosen && panel && getComputedStyle(panel).position !== 'sticky') panel.scrollIntoView({ block: 'start' });
+    if (checking.chosen && panel && getComputedStyle(panel).position !== 'sticky')
+      panel.scrollIntoView({ block: 'start' });
   });
 </script>
 
@@ -31,13 +32,23 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
     <div class="column gap-12 min-h-0 scroll break-anywhere" tabindex="0">
       {#if place}
-        <p><b>{nameAmong(place.service, [])}</b> · {localize(place.cell.watch?.title ?? report.kinds[place.column]!)} · <b class="hue" style:--hue={hueOf(place.cell.effect)}>{localize(place.cell.effect.label)} {localize(place.cell.effect.length)}</b></p>
+        <p>
+          <b>{nameAmong(place.service, [])}</b> · {localize(place.cell.watch?.title ?? report.kinds[place.column]!)} ·
+          <b class="hue" style:--hue={hueOf(place.cell.effect)}>
+            {localize(place.cell.effect.label)}
+            {localize(place.cell.effect.length)}
+          </b>
+        </p>
       {/if}
       {#if finding}
         {#if !isTold}<p class="muted">{t('check.atItsWorst')}</p>{/if}
         <div>
           <h3 class="text-20">{nameAmong(finding.subject, [])}: {localize(finding.title)}</h3>
-          <p><b class="hue" style:--hue={findingHue(finding)}>{t(`check.${finding.accepted ? 'accepted' : finding.severity}`)}</b> <span class="mono muted">{finding.place}</span></p>
+          <p>
+            <b class="hue" style:--hue={findingHue(finding)}>
+              {t(`check.${finding.accepted ? 'accepted' : finding.severity}`)}
+            </b> <span class="mono muted">{finding.place}</span>
+          </p>
         </div>
         <p>{localize(finding.sentence)}</p>
         {#if finding.accepted}<p class="notice">{finding.accepted}</p>
@@ -47,7 +58,10 @@
         {#if finding.story.length > 0 && finding.watch && isTold}
           <h4>{t('check.story', { failure: localize(finding.watch.title) })}</h4>
           <dl class="grid gap-4-8">
-            {#each finding.story as { at_ns, text }, at (at)}<dt class="mono muted text-end nowrap">{at_ns === null ? '…' : minutes(at_ns)}</dt><dd>{localize(text)}</dd>{/each}
+            {#each finding.story as { at_ns, text }, at (at)}<dt class="mono muted text-end nowrap">
+                {at_ns === null ? '…' : minutes(at_ns)}
+              </dt>
+              <dd>{localize(text)}</dd>{/each}
           </dl>
         {/if}
       {:else}
@@ -57,10 +71,24 @@
   {/key}
   {#if watch || finding?.fix}
     <div class="toolbar rigid on-card">
-      {#if watch}<button class="button grow" disabled={checking.isOpening} onclick={() => checking.watch(watch)} data-testid="check-watch"><Icon name="play" size={0.9} fill />{t(checking.isOpening ? 'check.opening' : 'check.watch')}</button>{/if}
+      {#if watch}<button
+          class="button grow"
+          disabled={checking.isOpening}
+          onclick={() => checking.watch(watch)}
+          data-testid="check-watch"
+        >
+          <Icon name="play" size={0.9} fill />{t(checking.isOpening ? 'check.opening' : 'check.watch')}
+        </button>{/if}
       {#if finding?.fix}
         {@const fixable = { ...finding, fix: finding.fix }}
-        <button class="button primary grow" disabled={checking.isOpening} onclick={() => checking.check([...checking.applied, fixable])} data-testid="check-apply">{t('check.apply')}</button>
+        <button
+          class="button primary grow"
+          disabled={checking.isOpening}
+          onclick={() => checking.check([...checking.applied, fixable])}
+          data-testid="check-apply"
+        >
+          {t('check.apply')}
+        </button>
       {/if}
     </div>
   {/if}

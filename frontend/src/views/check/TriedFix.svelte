@@ -14,12 +14,20 @@
 <h4>{t('check.fix', { title: localize(fix.title) })}</h4>
 {#each bars as { effect, title }, at (at)}
   <div class="column gap-2" style:--hue={hueOf(effect)}>
-    <p class="flex between gap-8"><span class="muted">{title}</span><b class="hue nowrap">{localize(effect.label)} {localize(effect.length)}</b></p>
+    <p class="flex between gap-8">
+      <span class="muted">{title}</span><b class="hue nowrap">{localize(effect.label)} {localize(effect.length)}</b>
+    </p>
     <div class="bar rounded-small overflow-hidden"><div class="h-full" style:width="{shares[at]! * 100}%"></div></div>
   </div>
 {/each}
 {#if fix.diff.length > 0}
-  <pre class="mono rigid border rounded on-ground pad-8-12 leading-tight" data-testid="check-diff">{#each fix.diff as line, at (at)}<span class="block" class:text-ok={line.startsWith('+')} class:text-red={line.startsWith('-')}>{line}</span>{/each}</pre>
+  <pre
+    class="mono rigid border rounded on-ground pad-8-12 leading-tight"
+    data-testid="check-diff">{#each fix.diff as line, at (at)}<span
+        class="block"
+        class:text-ok={line.startsWith('+')}
+        class:text-red={line.startsWith('-')}>{line}</span
+      >{/each}</pre>
 {/if}
 
 <style>

@@ -9,7 +9,7 @@ export async function* linesOf(response: Response, signal: AbortSignal): AsyncGe
   const cancel = () => void reader.cancel().catch(() => undefined);
   signal.addEventListener('abort', cancel);
   try {
-    for (let rest = ''; !signal.aborted; ) {
+    for (let rest = ''; !signal.aborted;) {
       const { done, value } = await reader.read();
       if (done) return;
       const lines = (rest + decoder.decode(value, { stream: true })).split('\n');

@@ -4,23 +4,41 @@ import { linesOf } from './answers';
 import { isRead, readChosen } from './files';
 import { nameAmong, sharesOf } from './report';
 
-const effect = (state: EffectView['state'], span_ns: number | null): EffectView => ({ state, span_ns, label: '', length: '' });
+const effect = (state: EffectView['state'], span_ns: number | null): EffectView => ({
+  state,
+  span_ns,
+  label: '',
+  length: '',
+});
 
 it('of a folder only manifests are read, and no logs or events', () => {
-  const paths = ['notes.txt', 'dump/pods.json', 'dump/a.YML', 'dump/web/logs.txt', 'dump/events.json', 'dump/logs/a.json', 'dump/.git/a.yaml'];
+  const paths = [
+    'notes.txt',
+    'dump/pods.json',
+    'dump/a.YML',
+    'dump/web/logs.txt',
+    'dump/events.json',
+    'dump/logs/a.json',
+    'dump/.git/a.yaml',
+  ];
   expect(paths.filter(isRead)).toEqual(paths.slice(0, 3));
 });
 
 it('files are read in the order of their paths, and named after their folder', async () => {
-  const { name, files } = await readChosen(['shop/b.yaml', 'shop/a.yaml'].map((path) => ({ path, file: new Blob([`\ufeff${path}`]) })));
+  const { name, files } = await readChosen(
+    ['shop/b.yaml', 'shop/a.yaml'].map((path) => ({ path, file: new Blob([`\ufeff${path}`]) })),
+  );
   expect([name, files.map(({ text }) => text)]).toEqual(['shop/', ['shop/a.yaml', 'shop/b.yaml']]);
 });
 
 it('a line may arrive in pieces, also inside a character', async () => {
   const bytes = new TextEncoder().encode('{"type": "progress", "text": "배치"}\n{"type": "error", "text": "b"}\n');
-  const body = new ReadableStream({ start: (stream) => (bytes.forEach((byte) => stream.enqueue(Uint8Array.of(byte))), stream.close()) });
+  const body = new ReadableStream({
+    start: (stream) => (bytes.forEach((byte) => stream.enqueue(Uint8Array.of(byte))), stream.close()),
+  });
   const texts = [];
-  for await (const line of linesOf(new Response(body), new AbortController().signal)) texts.push('text' in line && line.text);
+  for await (const line of linesOf(new Response(body), new AbortController().signal))
+    texts.push('text' in line && line.text);
   expect(texts).toEqual(['배치', 'b']);
 });
 

@@ -13,12 +13,15 @@ export interface ChosenFile {
   file: Blob;
 }
 
-const isLeftOut = (name: string) => name.startsWith('.') || ['logs', 'events', 'events.json', 'node_modules'].includes(name);
+const isLeftOut = (name: string) =>
+  name.startsWith('.') || ['logs', 'events', 'events.json', 'node_modules'].includes(name);
 const isInFolder = (path: string) => path.includes('/');
 
-export const isRead = (path: string): boolean => !isInFolder(path) || (/\.(ya?ml|json)$/i.test(path) && !path.split('/').slice(1).some(isLeftOut));
+export const isRead = (path: string): boolean =>
+  !isInFolder(path) || (/\.(ya?ml|json)$/i.test(path) && !path.split('/').slice(1).some(isLeftOut));
 
-export const chosenIn = (files: FileList): ChosenFile[] => [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
+export const chosenIn = (files: FileList): ChosenFile[] =>
+  [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 
 /** Must be called during the event. */
 export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenFile[]> {
@@ -28,8 +31,13 @@ export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenF
   for (const entry of entries) {
     const path = entry.fullPath.slice(1);
     if (found.length > MOST_FILES) break;
-    if (entry.isDirectory) entries.push(...(await childrenOf(entry as FileSystemDirectoryEntry)).filter(({ name }) => !isLeftOut(name)));
-    else if (isRead(path)) found.push({ path, file: await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)) });
+    if (entry.isDirectory)
+      entries.push(...(await childrenOf(entry as FileSystemDirectoryEntry)).filter(({ name }) => !isLeftOut(name)));
+    else if (isRead(path))
+      found.push({
+        path,
+        file: await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
+      });
   }
   return found;
 }
@@ -47,12 +55,15 @@ async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemE
 export async function readChosen(chosen: ChosenFile[]): Promise<{ name: string; files: DroppedFile[] }> {
   const read = chosen.filter(({ path }) => isRead(path)).sort((one, other) => (one.path < other.path ? -1 : 1));
   if (read.length === 0) throw new Error(t('check.noFiles'));
-  if (read.length > MOST_FILES || read.reduce((sum, { file }) => sum + file.size, 0) > MOST_MIB * 2 ** 20) throw new Error(t('check.tooLarge', { most: MOST_MIB, files: MOST_FILES }));
-  const files = await Promise.all(read.map(async ({ path, file }) => {
-    const text = await readTextFile(file);
-    if (text === undefined) throw new Error(t('check.notText', { name: path }));
-    return { name: path, text, is_found: isInFolder(path) };
-  }));
+  if (read.length > MOST_FILES || read.reduce((sum, { file }) => sum + file.size, 0) > MOST_MIB * 2 ** 20)
+    throw new Error(t('check.tooLarge', { most: MOST_MIB, files: MOST_FILES }));
+  const files = await Promise.all(
+    read.map(async ({ path, file }) => {
+      const text = await readTextFile(file);
+      if (text === undefined) throw new Error(t('check.notText', { name: path }));
+      return { name: path, text, is_found: isInFolder(path) };
+    }),
+  );
   const [first = '', ...others] = new Set(read.map(({ path }) => path.replace(/\/.*/, '/')));
   return { name: others.length > 0 ? t('check.andMore', { name: first, count: others.length }) : first, files };
 }

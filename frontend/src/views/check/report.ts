@@ -2,11 +2,21 @@
 import type { CheckCellView, CheckReportView, EffectView, FindingView } from '../../wire';
 import type { Chosen } from './checking.svelte';
 
-const EFFECT_HUES: Record<EffectView['state'], string> = { ok: 'ok', ends: 'ok', 'not-tried': 'muted', unknown: 'muted', partly: 'amber', stuck: 'violet', needs: 'red-ink', down: 'red-ink' };
+const EFFECT_HUES: Record<EffectView['state'], string> = {
+  ok: 'ok',
+  ends: 'ok',
+  'not-tried': 'muted',
+  unknown: 'muted',
+  partly: 'amber',
+  stuck: 'violet',
+  needs: 'red-ink',
+  down: 'red-ink',
+};
 const SEVERITY_HUES: Record<FindingView['severity'], string> = { error: 'red-ink', warning: 'amber', note: 'blue' };
 
 export const hueOf = ({ state }: EffectView): string => `var(--${EFFECT_HUES[state]})`;
-export const findingHue = ({ severity, accepted }: FindingView): string => `var(--${accepted ? 'muted' : SEVERITY_HUES[severity]})`;
+export const findingHue = ({ severity, accepted }: FindingView): string =>
+  `var(--${accepted ? 'muted' : SEVERITY_HUES[severity]})`;
 
 /** The last part of "namespace/name" or "namespace/Kind/name"; with the namespace if `others` have another one. */
 export function nameAmong(key: string, others: readonly string[]): string {
@@ -32,7 +42,8 @@ export function shownIn({ rows, findings }: CheckReportView, chosen: Chosen | nu
     const cell = rows.find(({ service }) => service === chosen.service)?.cells[chosen.column];
     if (cell) return { finding: findings.find(({ number }) => number === cell.finding), place: { ...chosen, cell } };
   }
-  const isChosen = ({ cause, subject }: FindingView) => chosen !== null && 'cause' in chosen && cause === chosen.cause && subject === chosen.subject;
+  const isChosen = ({ cause, subject }: FindingView) =>
+    chosen !== null && 'cause' in chosen && cause === chosen.cause && subject === chosen.subject;
   return { finding: findings.find(isChosen) ?? findings[0] };
 }
 
@@ -40,5 +51,7 @@ export function shownIn({ rows, findings }: CheckReportView, chosen: Chosen | nu
 export function sharesOf(effects: readonly EffectView[]): number[] {
   const longest = Math.max(1, ...effects.map(({ span_ns }) => span_ns ?? 0));
   const most = effects.some(({ span_ns }) => span_ns === null) ? 0.3 : 0.75;
-  return effects.map(({ state, span_ns }) => (state === 'ok' ? 0 : span_ns === null ? 1 : Math.max(0.02, (most * span_ns) / longest)));
+  return effects.map(({ state, span_ns }) =>
+    state === 'ok' ? 0 : span_ns === null ? 1 : Math.max(0.02, (most * span_ns) / longest),
+  );
 }

@@ -16,7 +16,13 @@
 
   async function copyLink(): Promise<void> {
     const link = `${location.origin}${location.pathname}#/course/progress/${codeOf(learner.progress)}`;
-    if (await attempt(copyText(link).then(() => true), (sentence) => (said = sentence))) said = t('exercise.linkCopied');
+    if (
+      await attempt(
+        copyText(link).then(() => true),
+        (sentence) => (said = sentence),
+      )
+    )
+      said = t('exercise.linkCopied');
   }
 
   async function load(): Promise<void> {
@@ -34,7 +40,13 @@
   {#snippet actions()}
     <button class="button" onclick={() => (open = false)}>{t('share.close')}</button>
     <button class="button" onclick={() => picker.click()}>{t('course.load')}</button>
-    <button class="button" data-testid="progress-file" onclick={() => download('orrery-progress.json', 'application/json', JSON.stringify(learner.progress))}>{t('exercise.file')}</button>
+    <button
+      class="button"
+      data-testid="progress-file"
+      onclick={() => download('orrery-progress.json', 'application/json', JSON.stringify(learner.progress))}
+    >
+      {t('exercise.file')}
+    </button>
     <button class="button primary" data-testid="progress-link" onclick={copyLink}>{t('exercise.link')}</button>
   {/snippet}
 </Dialog>

@@ -40,7 +40,8 @@
   let seen = -1;
   $effect(() => {
     void news;
-    if (seen === at) void tick().then(() => [...sheet.querySelectorAll('[data-newest]')].at(-1)?.scrollIntoView({ block: 'nearest' }));
+    if (seen === at)
+      void tick().then(() => [...sheet.querySelectorAll('[data-newest]')].at(-1)?.scrollIntoView({ block: 'nearest' }));
     else sheet.scrollTo(0, 0);
     seen = at;
   });
@@ -55,33 +56,93 @@
 <header class="grid gap-4 one-column pad-8-16 line-bottom rigid">
   <div class="aligned between gap-8">
     <h2 class="text-20 keep-words min-w-0">{place ? `${place.number}. ` : ''}{localize(record.title)}</h2>
-    <a class="link touch inline-aligned nowrap rigid" href={place ? '#/course' : '#/exercises'} data-testid="course-map">{t(place ? 'course.map' : 'exercise.all')}</a>
+    <a
+      class="link touch inline-aligned nowrap rigid"
+      href={place ? '#/course' : '#/exercises'}
+      data-testid="course-map"
+    >
+      {t(place ? 'course.map' : 'exercise.all')}
+    </a>
   </div>
-  <div class="flex gap-4" role="progressbar" aria-label={t('course.steps')} aria-valuemin={0} aria-valuemax={record.steps} aria-valuenow={reached}>
-    {#each [...Array(record.steps).keys()] as index (index)}<i class="grow rounded" class:reached={index <= reached} class:read={index === at}></i>{/each}
+  <div
+    class="flex gap-4"
+    role="progressbar"
+    aria-label={t('course.steps')}
+    aria-valuemin={0}
+    aria-valuemax={record.steps}
+    aria-valuenow={reached}
+  >
+    {#each [...Array(record.steps).keys()] as index (index)}<i
+        class="grow rounded"
+        class:reached={index <= reached}
+        class:read={index === at}
+      ></i>{/each}
   </div>
 </header>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<article class="grid grow min-h-0 content-start gap-16 one-column pad-16 scroll" tabindex="0" aria-label={t('course.text')} data-testid="chapter" data-step={step?.step ?? 'end'} data-state={step?.state ?? 'end'} bind:this={sheet}>
+<article
+  class="grid grow min-h-0 content-start gap-16 one-column pad-16 scroll"
+  tabindex="0"
+  aria-label={t('course.text')}
+  data-testid="chapter"
+  data-step={step?.step ?? 'end'}
+  data-state={step?.state ?? 'end'}
+  bind:this={sheet}
+>
   {#if step}
-    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} onrepeat={acts && (record.last_action?.t_ns ?? 0) > step.began_ns && (step.remark || store.second * 1e9 - record.last_action!.t_ns > STUCK_NS) ? () => attempts.repeatFrom(record.exercise, step.began_ns) : undefined} />
+    <Step
+      {step}
+      onpredict={acts ? (option) => ask('predict', option) : undefined}
+      onrepeat={acts &&
+      (record.last_action?.t_ns ?? 0) > step.began_ns &&
+      (step.remark || store.second * 1e9 - record.last_action!.t_ns > STUCK_NS)
+        ? () => attempts.repeatFrom(record.exercise, step.began_ns)
+        : undefined}
+    />
   {:else if record.debrief}
-    <p class="tinted rounded aligned gap-8 pad-8-12" style:--hue="var(--ok)" role="status"><Icon name="tick" size={1.5} tone="ok" /><b class="text-20">{t('course.finished')}</b></p>
+    <p class="tinted rounded aligned gap-8 pad-8-12" style:--hue="var(--ok)" role="status">
+      <Icon name="tick" size={1.5} tone="ok" /><b class="text-20">{t('course.finished')}</b>
+    </p>
     <Paragraphs text={record.debrief.text} />
     {#if isOwn}<Review />{/if}
     {#if place && !place.next}<AfterCourse />{/if}
   {/if}
 </article>
 <footer class="flex gap-8 pad-6-8 line-top rigid">
-  <button class="button" disabled={at === 0} aria-label={t('course.back')} title={t('course.back')} data-testid="step-back" onclick={() => (at -= 1)}><Icon name="chevron" turn={90} /></button>
+  <button
+    class="button"
+    disabled={at === 0}
+    aria-label={t('course.back')}
+    title={t('course.back')}
+    data-testid="step-back"
+    onclick={() => (at -= 1)}
+  >
+    <Icon name="chevron" turn={90} />
+  </button>
   {#if acts && current.has_hint}
-    <button class="button" data-testid="next-hint" onmousedown={(event) => event.preventDefault()} onclick={() => ask('hint')}><Icon name="hint" tone="brass" />{t(current.next_hint_solves ? 'exercise.showSolution' : 'course.hint')}</button>
+    <button
+      class="button"
+      data-testid="next-hint"
+      onmousedown={(event) => event.preventDefault()}
+      onclick={() => ask('hint')}
+    >
+      <Icon name="hint" tone="brass" />{t(current.next_hint_solves ? 'exercise.showSolution' : 'course.hint')}
+    </button>
   {/if}
   {#if step}
-    <button class="button primary push-end next" disabled={at === reached && (!acts || step.state !== 'done' || exercise.moving)} data-testid="step-next" onclick={() => (at < reached ? (at += 1) : ask('next'))}>{t('course.next')}</button>
+    <button
+      class="button primary push-end next"
+      disabled={at === reached && (!acts || step.state !== 'done' || exercise.moving)}
+      data-testid="step-next"
+      onclick={() => (at < reached ? (at += 1) : ask('next'))}
+    >
+      {t('course.next')}
+    </button>
   {:else if place?.next && isOwn}
     {@const { id, title } = place.next}
-    <button class="button primary grow min-w-0" data-testid="next-chapter" onclick={() => attempts.show(id)}>{t('course.nextChapter')}<span class="clip weight-400">{localize(title)}</span></button>
+    <button class="button primary grow min-w-0" data-testid="next-chapter" onclick={() => attempts.show(id)}>
+      {t('course.nextChapter')}<span class="clip weight-400">{localize(title)}</span>
+    </button>
   {/if}
 </footer>
 

@@ -23,19 +23,46 @@
       <h2>{localize(course.title)}</h2>
       <p class="muted text-18 leading-wide keep-words">{localize(course.text)}</p>
     </div>
-    {#if next}<a class="button primary text-18" href="#/exercise/{next.id}" data-testid="course-go"><Icon name="play" fill size={1} />{t(done > 0 || begun(next.id) ? 'course.continue' : 'course.begin', { number: course.chapters.indexOf(next) + 1 })}</a>{/if}
+    {#if next}<a class="button primary text-18" href="#/exercise/{next.id}" data-testid="course-go">
+        <Icon name="play" fill size={1} />{t(done > 0 || begun(next.id) ? 'course.continue' : 'course.begin', {
+          number: course.chapters.indexOf(next) + 1,
+        })}
+      </a>{/if}
   </div>
-  <div class="aligned gap-12"><div class="grow"><Meter share={done / course.chapters.length} hue="ok" /></div><span class="muted nowrap" data-testid="course-count">{t('course.count', { done, count: course.chapters.length })}</span></div>
+  <div class="aligned gap-12">
+    <div class="grow"><Meter share={done / course.chapters.length} hue="ok" /></div>
+    <span class="muted nowrap" data-testid="course-count">
+      {t('course.count', { done, count: course.chapters.length })}
+    </span>
+  </div>
   <ol class="grid gap-8 tiles">
     {#each course.chapters as { id, title, text, minutes }, index (id)}
       {@const card = isDone(id) ? undefined : begun(id)}
       <li class="grid">
-        <a class="boxed hoverable flex gap-12 pad-8-12 text-ink" class:winning={id === next?.id} href="#/exercise/{id}" style:--hue="var(--{isDone(id) ? 'ok' : card || id === next?.id ? 'brass' : 'muted'})" data-testid="chapter-{id}" data-state={isDone(id) ? 'done' : card ? 'working' : 'new'}>
-          <span class="disc hue weight-650">{#if isDone(id)}<Icon name="tick" size={1} />{:else}{index + 1}{/if}</span>
+        <a
+          class="boxed hoverable flex gap-12 pad-8-12 text-ink"
+          class:winning={id === next?.id}
+          href="#/exercise/{id}"
+          style:--hue="var(--{isDone(id) ? 'ok' : card || id === next?.id ? 'brass' : 'muted'})"
+          data-testid="chapter-{id}"
+          data-state={isDone(id) ? 'done' : card ? 'working' : 'new'}
+        >
+          <span class="disc hue weight-650">
+            {#if isDone(id)}<Icon name="tick" size={1} />{:else}{index + 1}{/if}
+          </span>
           <span class="grid min-w-0 gap-2 content-start keep-words">
             <b class="weight-600 text-18">{localize(title)}</b>
             <span class="leading-wide"><Marked {text} /></span>
-            <span class="muted">{t('course.minutes', { minutes })} {#if isDone(id) || card || id === next?.id}· <b class="hue weight-600">{isDone(id) ? t('course.done') : card ? t('course.tasks', { done: card.earned, count: card.points }) : t('course.comesNext')}</b>{/if}</span>
+            <span class="muted">
+              {t('course.minutes', { minutes })}
+              {#if isDone(id) || card || id === next?.id}· <b class="hue weight-600">
+                  {isDone(id)
+                    ? t('course.done')
+                    : card
+                      ? t('course.tasks', { done: card.earned, count: card.points })
+                      : t('course.comesNext')}
+                </b>{/if}
+            </span>
           </span>
         </a>
       </li>

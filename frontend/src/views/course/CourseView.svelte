@@ -16,7 +16,9 @@
 
   const LINKED = 'progress/';
   let carrying = $state(false);
-  const terms = $derived([...courses.terms.values()].sort((a, b) => localize(a.name).localeCompare(localize(b.name), settings.language)));
+  const terms = $derived(
+    [...courses.terms.values()].sort((a, b) => localize(a.name).localeCompare(localize(b.name), settings.language)),
+  );
 
   $effect(() => {
     const { part } = route;
@@ -35,13 +37,27 @@
 <div class="h-full scroll page" data-testid="course-view">
   <div class="sheet grid gap-24 one-column">
     <Review />
-    {#each courses.list as course (course.id)}<CourseMap {course} />{:else}<p class="muted" role="status">{courses.problem || t('inspect.loading')}</p>{/each}
+    {#each courses.list as course (course.id)}<CourseMap {course} />{:else}<p class="muted" role="status">
+        {courses.problem || t('inspect.loading')}
+      </p>{/each}
     {#if courses.list.length > 0}
-      <p class="toolbar"><button class="button" data-testid="course-carry" onclick={() => (carrying = true)}><Icon name="share" size={1.1} />{t('course.carry')}</button><span class={learner.isKept ? 'muted' : 'text-amber'}>{t(learner.isKept ? 'course.kept' : 'course.notKept')}</span></p>
+      <p class="toolbar">
+        <button class="button" data-testid="course-carry" onclick={() => (carrying = true)}>
+          <Icon name="share" size={1.1} />{t('course.carry')}
+        </button><span class={learner.isKept ? 'muted' : 'text-amber'}>
+          {t(learner.isKept ? 'course.kept' : 'course.notKept')}
+        </span>
+      </p>
       <AfterCourse />
       <section class="grid gap-8 one-column" data-testid="glossary">
         <h3>{t('course.glossary')}</h3>
-        <ul class="flex wrapping gap-6">{#each terms as { id, name } (id)}<li><button class="button" data-testid="term-{id}" onclick={() => (dialogs.term = id)}>{localize(name)}</button></li>{/each}</ul>
+        <ul class="flex wrapping gap-6">
+          {#each terms as { id, name } (id)}<li>
+              <button class="button" data-testid="term-{id}" onclick={() => (dialogs.term = id)}>
+                {localize(name)}
+              </button>
+            </li>{/each}
+        </ul>
       </section>
     {/if}
   </div>

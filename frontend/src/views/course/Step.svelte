@@ -9,7 +9,15 @@
   import Commands from '../workspace/Commands.svelte';
   import Choices from './Choices.svelte';
 
-  const { step, onpredict, onrepeat }: { step: ChapterStepRecord; onpredict?: ((option: number) => void) | undefined; onrepeat?: (() => void) | undefined } = $props();
+  const {
+    step,
+    onpredict,
+    onrepeat,
+  }: {
+    step: ChapterStepRecord;
+    onpredict?: ((option: number) => void) | undefined;
+    onrepeat?: (() => void) | undefined;
+  } = $props();
   const isDone = $derived(step.state === 'done');
 </script>
 
@@ -27,8 +35,15 @@
 {#if step.state === 'preparing'}<p class="muted text-18" role="status">{t('course.preparing')}</p>{/if}
 {#if !isDone}{@render prediction()}{/if}
 {#if step.task}
-  <section class="task grid gap-8 one-column pad-8-12 rounded on-card" style:--hue="var(--{isDone ? 'ok' : 'brass'})" data-testid="step-task" data-newest={(!isDone && step.prediction !== null) || undefined}>
-    <h3 class="aligned gap-6 hue text-16">{#if isDone}<Icon name="tick" />{/if}{t(isDone ? 'course.done' : 'course.try')}</h3>
+  <section
+    class="task grid gap-8 one-column pad-8-12 rounded on-card"
+    style:--hue="var(--{isDone ? 'ok' : 'brass'})"
+    data-testid="step-task"
+    data-newest={(!isDone && step.prediction !== null) || undefined}
+  >
+    <h3 class="aligned gap-6 hue text-16">
+      {#if isDone}<Icon name="tick" />{/if}{t(isDone ? 'course.done' : 'course.try')}
+    </h3>
     <div class="grid gap-8 one-column weight-600"><Paragraphs text={step.task} /></div>
     <Commands lines={step.commands} />
     {#if !isDone && step.commands.some((line) => GAP.test(line))}<p class="muted">{t('course.gap')}</p>{/if}
@@ -38,11 +53,15 @@
 <div class="grid gap-12 one-column" aria-live="polite">
   {#if isDone}
     {#if step.prediction || step.then}
-      <div class="grid gap-12 one-column" data-newest data-testid="step-then">{@render prediction()}{#if step.then}<Paragraphs text={step.then} />{/if}</div>
+      <div class="grid gap-12 one-column" data-newest data-testid="step-then">
+        {@render prediction()}{#if step.then}<Paragraphs text={step.then} />{/if}
+      </div>
     {/if}
   {:else}
     {#each step.hints as hint, index (index)}
-      <div class="notice brass grid gap-4 one-column" data-testid="hint" data-newest><b>{t('exercise.hint', { number: index + 1 })}</b><Paragraphs text={hint} /></div>
+      <div class="notice brass grid gap-4 one-column" data-testid="hint" data-newest>
+        <b>{t('exercise.hint', { number: index + 1 })}</b><Paragraphs text={hint} />
+      </div>
     {/each}
     {#if step.solution.length > 0}
       <div class="notice brass grid gap-6 one-column" data-testid="step-solution" data-newest>
@@ -50,10 +69,19 @@
         <Commands lines={step.solution} />
       </div>
     {/if}
-    {#if step.remark}<div class="notice grid gap-4 one-column" style:--hue="var(--amber)" data-testid="step-remark" data-newest><Paragraphs text={step.remark} /></div>{/if}
+    {#if step.remark}<div
+        class="notice grid gap-4 one-column"
+        style:--hue="var(--amber)"
+        data-testid="step-remark"
+        data-newest
+      >
+        <Paragraphs text={step.remark} />
+      </div>{/if}
   {/if}
 </div>
-{#if onrepeat && step.may_be_stuck}<p class="muted">{t('course.stuck')} <button class="link" data-testid="step-repeat" onclick={onrepeat}>{t('course.repeat')}</button></p>{/if}
+{#if onrepeat && step.may_be_stuck}<p class="muted">
+    {t('course.stuck')} <button class="link" data-testid="step-repeat" onclick={onrepeat}>{t('course.repeat')}</button>
+  </p>{/if}
 
 <style>
   .task {

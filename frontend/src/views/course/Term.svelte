@@ -9,7 +9,14 @@
   void courses.need();
 </script>
 
-{#if term}<button class="weight-650" title={t('course.whatIs')} data-testid="term-{id}" onclick={() => (dialogs.term = id)}>{words || localize(term.name).replace(/ \(.*/, '')}</button>{:else}<b>{words || id}</b>{/if}
+{#if term}<button
+    class="weight-650"
+    title={t('course.whatIs')}
+    data-testid="term-{id}"
+    onclick={() => (dialogs.term = id)}
+  >
+    {words || localize(term.name).replace(/ \(.*/, '')}
+  </button>{:else}<b>{words || id}</b>{/if}
 
 <style>
   button,

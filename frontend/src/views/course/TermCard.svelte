@@ -11,8 +11,18 @@
 </script>
 
 <div class="grid gap-8 one-column" data-testid="term-card">
-  <p class="text-18 leading-wide keep-words">{#each spansOf(localize(term.text)) as span, index (index)}{#if span.isCode}<code class="mono">{span.text}</code>{:else}{span.text || span.term}{/if}{/each}</p>
-  {#if sketch}<div class="sketch on-ground rounded"><FigureView figure={{ across: false, panels: [{ title: '', body: graphOf(sketch) }] }} label={t('course.sketch', { name: localize(term.name) })} most={1.15} /></div>{/if}
+  <p class="text-18 leading-wide keep-words">
+    {#each spansOf(localize(term.text)) as span, index (index)}{#if span.isCode}<code class="mono">
+          {span.text}
+        </code>{:else}{span.text || span.term}{/if}{/each}
+  </p>
+  {#if sketch}<div class="sketch on-ground rounded">
+      <FigureView
+        figure={{ across: false, panels: [{ title: '', body: graphOf(sketch) }] }}
+        label={t('course.sketch', { name: localize(term.name) })}
+        most={1.15}
+      />
+    </div>{/if}
 </div>
 
 <style>

@@ -2,12 +2,29 @@ import { expect, it } from 'vitest';
 import { codeOf, dueIn, merged, type Missed, NOTHING, readProgress } from './progress';
 import { graphOf } from './sketch';
 
-const missed = (fields: Partial<Missed> = {}): Missed => ({ chapter: 'pods', step: 'run', right: 1, done: 1, ms: 1000, isLearnt: false, ...fields });
+const missed = (fields: Partial<Missed> = {}): Missed => ({
+  chapter: 'pods',
+  step: 'run',
+  right: 1,
+  done: 1,
+  ms: 1000,
+  isLearnt: false,
+  ...fields,
+});
 const progress = { ...NOTHING, done: ['pods'], missed: [missed()] };
 
 it('reads a link and a file, and nothing else', () => {
-  expect([codeOf(progress), `\ufeff${JSON.stringify(progress, null, 1)}\r\n`].map(readProgress)).toEqual([progress, progress]);
-  const wrong = ['', 'null', codeOf(progress).slice(0, -9), JSON.stringify({ ...progress, done: ['<b>'] }), JSON.stringify({ ...progress, missed: [null] })];
+  expect([codeOf(progress), `\ufeff${JSON.stringify(progress, null, 1)}\r\n`].map(readProgress)).toEqual([
+    progress,
+    progress,
+  ]);
+  const wrong = [
+    '',
+    'null',
+    codeOf(progress).slice(0, -9),
+    JSON.stringify({ ...progress, done: ['<b>'] }),
+    JSON.stringify({ ...progress, missed: [null] }),
+  ];
   expect(wrong.map(readProgress)).toEqual(wrong.map(() => null));
 });
 
@@ -17,7 +34,13 @@ it('keeps the chapters of both devices, and the later answer', () => {
 });
 
 it('asks again after the next chapter, a night or the last chapter, until the answer is right', () => {
-  const due = [dueIn(progress, 2000, false), dueIn({ ...progress, done: ['pods', 'yaml'] }, 2000, false), dueIn(progress, 1e9, false), dueIn(progress, 2000, true), dueIn({ ...progress, missed: [missed({ isLearnt: true })] }, 1e9, true)];
+  const due = [
+    dueIn(progress, 2000, false),
+    dueIn({ ...progress, done: ['pods', 'yaml'] }, 2000, false),
+    dueIn(progress, 1e9, false),
+    dueIn(progress, 2000, true),
+    dueIn({ ...progress, missed: [missed({ isLearnt: true })] }, 1e9, true),
+  ];
   expect(due.map((each) => each.length)).toEqual([0, 1, 1, 1, 0]);
 });
 

@@ -7,7 +7,9 @@ class Courses {
   list = $state.raw<readonly CourseView[]>([]);
   problem = $state('');
   /** A lecturer's term hides the built-in one with the same id. */
-  readonly terms: ReadonlyMap<string, TermView> = $derived(new Map(this.list.toReversed().flatMap(({ glossary }) => glossary.map((term) => [term.id, term]))));
+  readonly terms: ReadonlyMap<string, TermView> = $derived(
+    new Map(this.list.toReversed().flatMap(({ glossary }) => glossary.map((term) => [term.id, term]))),
+  );
   private loading: Promise<void> | undefined;
 
   async load(): Promise<void> {
@@ -21,7 +23,9 @@ class Courses {
     return (this.loading ??= this.load());
   }
 
-  placeOf(chapter: string): { course: CourseView; chapter: CourseChapter; number: number; next: CourseChapter | undefined } | undefined {
+  placeOf(
+    chapter: string,
+  ): { course: CourseView; chapter: CourseChapter; number: number; next: CourseChapter | undefined } | undefined {
     const course = this.list.find(({ chapters }) => chapters.some(({ id }) => id === chapter));
     const at = course?.chapters.findIndex(({ id }) => id === chapter) ?? 0;
     return course && { course, chapter: course.chapters[at]!, number: at + 1, next: course.chapters[at + 1] };

@@ -21,11 +21,19 @@ class Learner {
   miss(chapter: string, step: string, right: number): void {
     const { done, missed } = this.progress;
     if (missed.some((each) => isSame(each, { chapter, step }))) return;
-    this.add({ missed: [{ chapter, step, right, done: done.length + Number(!done.includes(chapter)), ms: Date.now(), isLearnt: false }] });
+    this.add({
+      missed: [
+        { chapter, step, right, done: done.length + Number(!done.includes(chapter)), ms: Date.now(), isLearnt: false },
+      ],
+    });
   }
 
   review(missed: Missed, isRight: boolean): void {
-    this.add({ missed: [{ ...missed, done: this.progress.done.length, ms: Math.max(Date.now(), missed.ms + 1), isLearnt: isRight }] });
+    this.add({
+      missed: [
+        { ...missed, done: this.progress.done.length, ms: Math.max(Date.now(), missed.ms + 1), isLearnt: isRight },
+      ],
+    });
   }
 
   /** Adds the progress in a file's text or a link's code, and shows the map. */

@@ -4,7 +4,10 @@ import { arrow, border, box } from '../../pictures/figure/make';
 import type { Border, Box, Graph } from '../../wire';
 
 export function graphOf(sketch: string): Graph {
-  const tokens = sketch.split(/([(),>|])/).map((token) => token.trim()).filter(Boolean);
+  const tokens = sketch
+    .split(/([(),>|])/)
+    .map((token) => token.trim())
+    .filter(Boolean);
   let count = 0;
 
   function things(): (Box | Border)[] {

@@ -11,18 +11,34 @@
   const STILL_ERRING_S = 5;
   const fit = useFit();
   let width = $state(0);
-  const count = $derived([...store.table('traffic').values()].reduce((sum, way) => sum + (way.service === service ? way.count : 0), 0));
-  const downtime = $derived([...store.table('downtime').values()].find((each) => each.service === service && (each.until_ns === null || (each.is_erring && store.second - each.until_ns / 1e9 < STILL_ERRING_S))));
+  const count = $derived(
+    [...store.table('traffic').values()].reduce((sum, way) => sum + (way.service === service ? way.count : 0), 0),
+  );
+  const downtime = $derived(
+    [...store.table('downtime').values()].find(
+      (each) =>
+        each.service === service &&
+        (each.until_ns === null || (each.is_erring && store.second - each.until_ns / 1e9 < STILL_ERRING_S)),
+    ),
+  );
   const [failed, trouble] = $derived([downtime?.failed ?? 0, downtime?.state]);
   const tone = $derived(failed > 0 && trouble !== 'partly' ? 'bad' : count > 0 ? 'pink' : 'plain');
-  const points = $derived([{ x: 0, y: 0 }, { x: width, y: 0 }]);
+  const points = $derived([
+    { x: 0, y: 0 },
+    { x: width, y: 0 },
+  ]);
 </script>
 
 <div class="call relative" data-testid="calls-{service}" data-failed={failed} bind:clientWidth={width}>
   <svg class="fig-lines absolute" width="1" height="1" aria-hidden="true">
-    {#if width > 0}<ArrowLine arrow={arrow('', service, { tone, dashed: count === 0, refused: failed > 0 && trouble === 'down' })} {points} />{/if}
+    {#if width > 0}<ArrowLine
+        arrow={arrow('', service, { tone, dashed: count === 0, refused: failed > 0 && trouble === 'down' })}
+        {points}
+      />{/if}
   </svg>
-  {#if failed > 0 && !fit.upright}<span class="absolute nowrap weight-600 text-red">{t('apps.failed', { count: failed })}</span>{/if}
+  {#if failed > 0 && !fit.upright}<span class="absolute nowrap weight-600 text-red">
+      {t('apps.failed', { count: failed })}
+    </span>{/if}
   <Traveller {points} beat={count} {tone} />
 </div>
 

@@ -15,16 +15,28 @@
   const { root, isElecting }: { root: HTMLElement; isElecting: boolean } = $props();
   const STAYS_MS = 4000;
   /** Without and with a leader; without and with waiting writes. Those that went to the old leader wait for their timeout. */
-  const WRITES = [['election.noWrites', 'election.waiting'], ['election.writes', 'election.newWrites']] as const;
+  const WRITES = [
+    ['election.noWrites', 'election.waiting'],
+    ['election.writes', 'election.newWrites'],
+  ] as const;
   let isOpen = $state(false);
   const members = $derived(membersOf(store.table('raft').values(), store.table('component'), store.table('host')));
   const leader = $derived(isElecting ? undefined : leaderOf(members));
-  const votes = $derived(members.filter(({ up, raft }) => up && raft.counting).map(({ raft }) => raft).sort((a, b) => b.counting!.term - a.counting!.term)[0]);
+  const votes = $derived(
+    members
+      .filter(({ up, raft }) => up && raft.counting)
+      .map(({ raft }) => raft)
+      .sort((a, b) => b.counting!.term - a.counting!.term)[0],
+  );
   const waiting = $derived(store.table('waiting-writes').get('waiting-writes')?.count ?? 0);
   const sentence = $derived.by(() => {
     if (!votes?.counting || (isElecting && votes.role === 'leader')) return t('election.timers');
     const count = Object.values(votes.ballots).filter((vote) => vote === 'granted').length;
-    return t(leader ? 'election.won' : votes.counting.pre ? 'election.asks' : 'election.stands', { name: memberHost(votes.member), count, needed: votes.counting.needed });
+    return t(leader ? 'election.won' : votes.counting.pre ? 'election.asks' : 'election.stands', {
+      name: memberHost(votes.member),
+      count,
+      needed: votes.counting.needed,
+    });
   });
 
   $effect(() => {
@@ -42,7 +54,12 @@
 </script>
 
 {#if isOpen}
-  <section class="election absolute grid on-ground rounded-card" aria-label={t('view.raft')} data-testid="election" transition:fromEtcd>
+  <section
+    class="election absolute grid on-ground rounded-card"
+    aria-label={t('view.raft')}
+    data-testid="election"
+    transition:fromEtcd
+  >
     <div class="aligned gap-8">
       <Icon name="etcd" tone="green" />
       <b class="grow leading-tight keep-words" role="status">{t('election.title', { sentence })}</b>

@@ -20,8 +20,15 @@
     {@const { points, refusal } = marks.get(chips[0]!.address) ?? {}}
     <div class="group relative" class:framed={chips.length > 1}>
       <Chips chips={chips.map(marked)} />
-      {#if points !== undefined}<b class="points absolute centered on-card no-pointer" data-testid="points">{points}</b>{/if}
-      {#if refusal && localize(chips[0]!.text).length >= WORD_LETTERS}<b class="points refusal absolute clip on-card no-pointer" data-testid="refusal">{localize(refusal)}</b>{/if}
+      {#if points !== undefined}<b class="points absolute centered on-card no-pointer" data-testid="points">
+          {points}
+        </b>{/if}
+      {#if refusal && localize(chips[0]!.text).length >= WORD_LETTERS}<b
+          class="points refusal absolute clip on-card no-pointer"
+          data-testid="refusal"
+        >
+          {localize(refusal)}
+        </b>{/if}
     </div>
   {/each}
 </div>

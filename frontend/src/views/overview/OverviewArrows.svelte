@@ -14,7 +14,12 @@
   import { API, type Course, courseOf, type Exchange, type Plan, sidesOf } from './arrows';
 
   /** `root`: has the boxes. `watchers`: the roles whose standing watches are drawn. */
-  const { root, exchanges, watchers, isFlat }: { root: HTMLElement; exchanges: readonly Exchange[]; watchers: readonly string[]; isFlat: boolean } = $props();
+  const {
+    root,
+    exchanges,
+    watchers,
+    isFlat,
+  }: { root: HTMLElement; exchanges: readonly Exchange[]; watchers: readonly string[]; isFlat: boolean } = $props();
   const [NUMBER_EM, LETTER_EM] = [3, 0.53];
   const fit = useFit();
   let courses = $state.raw(new Map<string, Course | null>());
@@ -29,11 +34,22 @@
   }
 
   function measure(): void {
-    const things = new Map([...root.querySelectorAll<HTMLElement>('[data-thing]')].map((thing) => [thing.dataset['thing'], thing]));
-    const plan: Plan = { rectOf: (id) => (things.has(id) ? rectIn(things.get(id)!, root) : undefined), em: fit.em, upright: fit.upright, isFlat };
+    const things = new Map(
+      [...root.querySelectorAll<HTMLElement>('[data-thing]')].map((thing) => [thing.dataset['thing'], thing]),
+    );
+    const plan: Plan = {
+      rectOf: (id) => (things.has(id) ? rectIn(things.get(id)!, root) : undefined),
+      em: fit.em,
+      upright: fit.upright,
+      isFlat,
+    };
     courses = new Map(exchanges.map((each) => [keyOf(each), courseOf(each.arrow, each.ends, plan)]));
     const taken = new Set(exchanges.flatMap(({ ends }) => ends.flat()));
-    standing = watchers.filter((role) => !taken.has(role)).flatMap((role) => courseOf(sidesOf(API, role), [[API, role]], plan)?.lines.map((points) => ({ role, points })) ?? []);
+    standing = watchers
+      .filter((role) => !taken.has(role))
+      .flatMap(
+        (role) => courseOf(sidesOf(API, role), [[API, role]], plan)?.lines.map((points) => ({ role, points })) ?? [],
+      );
   }
 
   $effect(() => {
@@ -47,14 +63,28 @@
     {#each standing as { role, points } (role)}<path d={pathOf(points)} data-watch={role} />{/each}
   </g>
   {#each exchanges as each (keyOf(each))}
-    {#each courses.get(keyOf(each))?.lines ?? [] as points, index (index)}<ArrowLine arrow={each.arrow} {points} />{/each}
+    {#each courses.get(keyOf(each))?.lines ?? [] as points, index (index)}<ArrowLine
+        arrow={each.arrow}
+        {points}
+      />{/each}
   {/each}
 </svg>
-{#each standing.filter(({ role }) => role.includes('/')) as { role, points } (role)}<Traveller points={points.toReversed()} beat={beatOf(role)} tone="blue" faint />{/each}
+{#each standing.filter(({ role }) => role.includes('/')) as { role, points } (role)}<Traveller
+    points={points.toReversed()}
+    beat={beatOf(role)}
+    tone="blue"
+    faint
+  />{/each}
 {#each exchanges as each (keyOf(each))}
   {@const course = courses.get(keyOf(each))}
   {#if course}
-    <div class="fig-loose" style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y * 100}%)" class:wide={isFlat || /manager|workers/.test(keyOf(each))} data-testid="hop-{keyOf(each)}">
+    <div
+      class="fig-loose"
+      style:translate="calc({course.label.x}px - {course.align.x * 100}%) calc({course.label.y}px - {course.align.y *
+        100}%)"
+      class:wide={isFlat || /manager|workers/.test(keyOf(each))}
+      data-testid="hop-{keyOf(each)}"
+    >
       <ArrowLabel arrow={{ ...each.arrow, label: labelOf(each, course) }} />
       <Opener address="event:{each.event}" name="{each.arrow.number} {localize(each.arrow.label)}" />
     </div>

@@ -14,7 +14,9 @@
     {#if isCalled}<CallLine {service} />{:else if at > 0}<i class="apart"></i>{/if}
     <BoxView {box} />
   {/each}
-  {#if chain.chips.length > 0}<span class="name muted nowrap">{t('service.all')}</span><Chips chips={chain.chips} />{/if}
+  {#if chain.chips.length > 0}<span class="name muted nowrap">{t('service.all')}</span><Chips
+      chips={chain.chips}
+    />{/if}
 </div>
 
 <style>

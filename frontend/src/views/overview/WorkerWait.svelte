@@ -6,7 +6,11 @@
 
   const { host }: { host: string } = $props();
   const wait = $derived.by(() => {
-    const here = [...store.table('wait').values()].filter(({ address, kind }) => address === `host:${host}` || (kind === 'eviction' && store.table('pod').get(address.replace(':', '/'))?.node === host));
+    const here = [...store.table('wait').values()].filter(
+      ({ address, kind }) =>
+        address === `host:${host}` ||
+        (kind === 'eviction' && store.table('pod').get(address.replace(':', '/'))?.node === host),
+    );
     return here.sort((a, b) => a.due_ns - b.due_ns)[0];
   });
 </script>

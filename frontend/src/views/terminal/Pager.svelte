@@ -12,9 +12,22 @@
   const pages = (count: number) => () => sheet.scrollBy(0, count * (sheet.clientHeight - line()));
   const lines = (count: number) => () => sheet.scrollBy(0, count * line());
   const KEYS: Record<string, () => unknown> = {
-    ' ': pages(1), f: pages(1), b: pages(-1), d: pages(0.5), u: pages(-0.5), j: lines(1), Enter: lines(1), k: lines(-1),
-    g: () => sheet.scrollTo(0, 0), G: () => sheet.scrollTo(0, sheet.scrollHeight), n: () => go(1), N: () => go(-1),
-    '/': () => field.select(), q: () => paging.quit(), Q: () => paging.quit(), Escape: () => paging.quit(),
+    ' ': pages(1),
+    f: pages(1),
+    b: pages(-1),
+    d: pages(0.5),
+    u: pages(-0.5),
+    j: lines(1),
+    Enter: lines(1),
+    k: lines(-1),
+    g: () => sheet.scrollTo(0, 0),
+    G: () => sheet.scrollTo(0, sheet.scrollHeight),
+    n: () => go(1),
+    N: () => go(-1),
+    '/': () => field.select(),
+    q: () => paging.quit(),
+    Q: () => paging.quit(),
+    Escape: () => paging.quit(),
   };
 
   onMount(() => sheet.focus());
@@ -37,7 +50,10 @@
     if (typed === paging.query) return go(1);
     paging.query = typed;
     await tick();
-    paging.at = Math.max(0, [...sheet.querySelectorAll('mark')].findIndex(({ offsetTop }) => offsetTop >= sheet.scrollTop));
+    paging.at = Math.max(
+      0,
+      [...sheet.querySelectorAll('mark')].findIndex(({ offsetTop }) => offsetTop >= sheet.scrollTop),
+    );
     await reveal();
   }
 
@@ -55,12 +71,34 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="file-editor column cover on-ground" onkeydown={keys} data-testid="pager">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre class="grow min-h-0 scroll mono relative pad-4-16" tabindex="0" role="region" aria-label={t('pager.text')} bind:this={sheet}>{#each paging.pieces as piece, index (index)}{#if index % 2}<mark aria-current={index === 2 * paging.at + 1 || undefined}>{piece}</mark>{:else}{piece}{/if}{/each}</pre>
+  <pre
+    class="grow min-h-0 scroll mono relative pad-4-16"
+    tabindex="0"
+    role="region"
+    aria-label={t('pager.text')}
+    bind:this={sheet}>{#each paging.pieces as piece, index (index)}{#if index % 2}<mark
+          aria-current={index === 2 * paging.at + 1 || undefined}>{piece}</mark
+        >{:else}{piece}{/if}{/each}</pre>
   <form class="aligned wrapping gap-8 pad-4-8 on-bar line-top rigid" onsubmit={search}>
-    <input class="mono grow min-w-0" aria-label={t('pager.search')} placeholder="/ {t('pager.search')}" maxlength="200" autocapitalize="off" spellcheck="false" data-testid="pager-search" bind:this={field} bind:value={typed} />
-    <span class="muted" role="status">{paging.query ? (paging.count ? `${paging.at + 1}/${paging.count}` : t('pager.none')) : ''} {paging.isCut ? t('pager.cut') : ''}</span>
+    <input
+      class="mono grow min-w-0"
+      aria-label={t('pager.search')}
+      placeholder="/ {t('pager.search')}"
+      maxlength="200"
+      autocapitalize="off"
+      spellcheck="false"
+      data-testid="pager-search"
+      bind:this={field}
+      bind:value={typed}
+    />
+    <span class="muted" role="status">
+      {paging.query ? (paging.count ? `${paging.at + 1}/${paging.count}` : t('pager.none')) : ''}
+      {paging.isCut ? t('pager.cut') : ''}
+    </span>
     <span class="muted no-phone">{t('pager.keys')}</span>
-    <button type="button" class="button small" data-testid="pager-quit" onclick={() => paging.quit()}>{t('editor.quit')}</button>
+    <button type="button" class="button small" data-testid="pager-quit" onclick={() => paging.quit()}>
+      {t('editor.quit')}
+    </button>
   </form>
 </div>
 

@@ -19,8 +19,19 @@ it('leaves the cursor in the gap of an offered command', () => {
 });
 
 it('finds whole names, and takes the kind before a slash', () => {
-  const known = [['web', 'Service'], ['web', 'Deployment'], ['web-1', 'Pod']].map(([name, kind]) => ({ name: name!, kind: kind!, address: kind! }));
-  expect(namesIn('deployment.apps/web "web" web-1 web-12', known).map(({ at, addresses }) => [at, ...addresses])).toEqual([[16, 'Deployment'], [21, 'Service', 'Deployment'], [26, 'Pod']]);
+  const known = [
+    ['web', 'Service'],
+    ['web', 'Deployment'],
+    ['web-1', 'Pod'],
+  ].map(([name, kind]) => ({ name: name!, kind: kind!, address: kind! }));
+  expect(
+    namesIn('deployment.apps/web "web" web-1 web-12', known).map(({ at, addresses }) => [at, ...addresses]),
+  ).toEqual([
+    [16, 'Deployment'],
+    [21, 'Service', 'Deployment'],
+    [26, 'Pod'],
+  ]);
 });
 
-it('shows the beginning of what watch has printed', () => expect(screenOf('a\nbbbbb\nc', 3, 4, false)).toBe('\x1b[H\x1b[Ja\r\nbbbbb'));
+it('shows the beginning of what watch has printed', () =>
+  expect(screenOf('a\nbbbbb\nc', 3, 4, false)).toBe('\x1b[H\x1b[Ja\r\nbbbbb'));

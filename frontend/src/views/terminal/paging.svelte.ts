@@ -13,7 +13,10 @@ export class Paging {
   readonly pieces = $derived.by(() => {
     const { text, query } = this;
     if (!query) return [text];
-    const pattern = new RegExp(query.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), query === query.toLowerCase() ? 'gi' : 'g');
+    const pattern = new RegExp(
+      query.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'),
+      query === query.toLowerCase() ? 'gi' : 'g',
+    );
     const pieces: string[] = [];
     let from = 0;
     for (const { 0: found, index } of text.matchAll(pattern)) {

@@ -14,7 +14,10 @@ export class Screen {
   private atLineStart = true;
   private isFilled = false;
 
-  constructor(private readonly term: Terminal, private readonly editor: Editor) {}
+  constructor(
+    private readonly term: Terminal,
+    private readonly editor: Editor,
+  ) {}
 
   write(text: string): void {
     this.term.write(text);
@@ -64,7 +67,13 @@ export class Screen {
   }
 
   private columns(items: readonly string[]): string {
-    const names = items.map((item) => item.replace(/(.)\/$/, '$1/').split('/').slice(item.endsWith('/') ? -2 : -1).join('/'));
+    const names = items.map((item) =>
+      item
+        .replace(/(.)\/$/, '$1/')
+        .split('/')
+        .slice(item.endsWith('/') ? -2 : -1)
+        .join('/'),
+    );
     const wide = Math.max(...names.map(width)) + 2;
     const each = Math.max(1, Math.floor(this.term.cols / wide));
     let text = '';

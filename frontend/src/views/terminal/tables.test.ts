@@ -7,13 +7,25 @@ const TABLE = [
   'shop-5d4f8b9c7f-fghij   1/1     Running             0            3m2s',
   '',
 ].join('\n');
-const shown = (text: string, columns: number) => text.split('\n').flatMap((line) => line.match(new RegExp(`.{1,${columns}}`, 'g')) ?? []).map((row) => row.trimEnd());
+const shown = (text: string, columns: number) =>
+  text
+    .split('\n')
+    .flatMap((line) => line.match(new RegExp(`.{1,${columns}}`, 'g')) ?? [])
+    .map((row) => row.trimEnd());
 const LONG = TABLE + TABLE.replace(/.*\n/, '').repeat(3);
 
 it('cuts a short table into bands on a phone', () => {
   expect(withFoldedRows(`${TABLE}\nmore\n`, 41, true).split('\n')).toEqual([
-    'NAME                    READY', 'shop-5d4f8b9c7f-abcde   0/1', 'shop-5d4f8b9c7f-fghij   1/1', '',
-    'STATUS              RESTARTS     AGE', 'ContainerCreating   2 (5s ago)   12s', 'Running             0            3m2s', '', 'more', '',
+    'NAME                    READY',
+    'shop-5d4f8b9c7f-abcde   0/1',
+    'shop-5d4f8b9c7f-fghij   1/1',
+    '',
+    'STATUS              RESTARTS     AGE',
+    'ContainerCreating   2 (5s ago)   12s',
+    'Running             0            3m2s',
+    '',
+    'more',
+    '',
   ]);
   const followed = `${TABLE}a line that is no row of the table above it\n`;
   expect(withFoldedRows(followed, 41, true).split(/\s+/)).toEqual(followed.split(/\s+/));
@@ -21,9 +33,12 @@ it('cuts a short table into bands on a phone', () => {
 
 it('wraps all rows of a longer table between the same cells', () => {
   expect(shown(withFoldedRows(LONG, 41, true), 41).slice(0, 6)).toEqual([
-    'NAME                    READY', '  STATUS              RESTARTS     AGE',
-    'shop-5d4f8b9c7f-abcde   0/1', '  ContainerCreating   2 (5s ago)   12s',
-    'shop-5d4f8b9c7f-fghij   1/1', '  Running             0            3m2s',
+    'NAME                    READY',
+    '  STATUS              RESTARTS     AGE',
+    'shop-5d4f8b9c7f-abcde   0/1',
+    '  ContainerCreating   2 (5s ago)   12s',
+    'shop-5d4f8b9c7f-fghij   1/1',
+    '  Running             0            3m2s',
   ]);
 });
 
@@ -32,12 +47,18 @@ it('cuts and joins no word at any width', () => {
     const text = withFoldedRows(LONG, columns, true);
     expect(shown(text, columns).join(' ').split(/ +/)).toEqual(LONG.trim().split(/\s+/));
     expect(text.split(/\s+/)).toEqual(LONG.split(/\s+/));
-    expect(shown(withFoldedRows(TABLE, columns, true), columns).join(' ').split(/ +/).sort()).toEqual(TABLE.trim().split(/\s+/).sort());
+    expect(
+      shown(withFoldedRows(TABLE, columns, true), columns)
+        .join(' ')
+        .split(/ +/)
+        .sort(),
+    ).toEqual(TABLE.trim().split(/\s+/).sort());
   }
 });
 
 it('leaves sentences and parts of lines as they are', () => {
   const row = TABLE.split('\n')[1]!;
-  for (const text of ['Error from server (NotFound): pods "a" not found, and more\n', row]) expect(withFoldedRows(text, 41, true)).toBe(text);
+  for (const text of ['Error from server (NotFound): pods "a" not found, and more\n', row])
+    expect(withFoldedRows(text, 41, true)).toBe(text);
   expect(withFoldedRows(`${row}\n`, 41, false)).toBe(`${row}\n`);
 });

@@ -15,7 +15,8 @@ function folded(line: string, columns: number): string {
   let text = '';
   for (const cell of line.match(CELL) ?? []) {
     const [left, needed] = [columns - (text.length % columns), Math.max(cell.trimEnd().length, cell.length - GAP)];
-    if (text && needed + INDENT.length <= columns && (needed > left || left === columns)) text += ' '.repeat(left % columns) + INDENT;
+    if (text && needed + INDENT.length <= columns && (needed > left || left === columns))
+      text += ' '.repeat(left % columns) + INDENT;
     const room = columns - (text.length % columns);
     text += needed <= room ? cell.slice(0, room) : cell;
   }
@@ -26,7 +27,11 @@ function folded(line: string, columns: number): string {
 function inBands(table: string, columns: number): string {
   const rows = table.trimEnd().split('\n');
   const starts = [...rows[0]!.matchAll(/(?<=^| {3})\S/g)].map(({ index }) => index);
-  if (rows.length > MOST_BANDED_ROWS + 1 || !rows.every((row) => starts.every((start) => start === 0 || (row[start - 1] ?? ' ') === ' '))) return table;
+  if (
+    rows.length > MOST_BANDED_ROWS + 1 ||
+    !rows.every((row) => starts.every((start) => start === 0 || (row[start - 1] ?? ' ') === ' '))
+  )
+    return table;
   const part = (from: number, to: number) => rows.map((row) => row.slice(starts[from], starts[to]).trimEnd());
   const bands: string[] = [];
   for (let from = 0, to = 1; to <= starts.length; to++) {
@@ -40,5 +45,12 @@ function inBands(table: string, columns: number): string {
 /** Lets such rows wrap between their cells, or on a phone cuts a short table into bands. Only whole lines are changed. */
 export function withFoldedRows(output: string, columns: number, atLineStart: boolean): string {
   const banded = columns < NARROW && atLineStart ? output.replace(TABLE, (table) => inBands(table, columns)) : output;
-  return banded.split('\n').map((line, index, all) => (line.length > columns && (index > 0 || atLineStart) && index < all.length - 1 && isRow(line) ? folded(line, columns) : line)).join('\n');
+  return banded
+    .split('\n')
+    .map((line, index, all) =>
+      line.length > columns && (index > 0 || atLineStart) && index < all.length - 1 && isRow(line)
+        ? folded(line, columns)
+        : line,
+    )
+    .join('\n');
 }

@@ -12,10 +12,22 @@
   /** Many Pods share one box, as chips. */
   const FAILING = '.fig-box.bad:not(.removed), .fig-box:has(.fig-chip[data-tone=bad]:not(.fig-struck))';
   const EDGES = [
-    { name: 'down', x: 0, y: 1, turn: 0, hidden: (figure: Element) => figure.scrollHeight - figure.clientHeight - figure.scrollTop },
+    {
+      name: 'down',
+      x: 0,
+      y: 1,
+      turn: 0,
+      hidden: (figure: Element) => figure.scrollHeight - figure.clientHeight - figure.scrollTop,
+    },
     { name: 'left', x: -1, y: 0, turn: 90, hidden: (figure: Element) => figure.scrollLeft },
     { name: 'up', x: 0, y: -1, turn: 180, hidden: (figure: Element) => figure.scrollTop },
-    { name: 'right', x: 1, y: 0, turn: 270, hidden: (figure: Element) => figure.scrollWidth - figure.clientWidth - figure.scrollLeft },
+    {
+      name: 'right',
+      x: 1,
+      y: 0,
+      turn: 270,
+      hidden: (figure: Element) => figure.scrollWidth - figure.clientWidth - figure.scrollLeft,
+    },
   ] as const;
   let open = $state.raw<(typeof EDGES)[number][]>([]);
   const scrolling = () => room?.querySelector('.figure.scroll');
@@ -24,7 +36,9 @@
   function look(): void {
     const figure = scrolling();
     const boxes = [...(figure?.querySelectorAll<HTMLElement>(FAILING) ?? [])];
-    boxes.findLast((box) => !failing.includes(box.dataset['thing']))?.scrollIntoView({ block: 'center', inline: 'nearest' });
+    boxes
+      .findLast((box) => !failing.includes(box.dataset['thing']))
+      ?.scrollIntoView({ block: 'center', inline: 'nearest' });
     failing = boxes.map((box) => box.dataset['thing']);
     open = EDGES.filter((edge) => figure && edge.hidden(figure) > MARGIN);
   }
@@ -42,7 +56,17 @@
 </script>
 
 {#each open as edge (edge.name)}
-  <button class="button primary" class:on-edge={isOnEdges} style:--x={edge.x} style:--y={edge.y} aria-label={t('workspace.beyond')} title={t('workspace.beyond')} data-testid="picture-{edge.name}" onmousedown={(event) => event.preventDefault()} onclick={() => go(edge)}>
+  <button
+    class="button primary"
+    class:on-edge={isOnEdges}
+    style:--x={edge.x}
+    style:--y={edge.y}
+    aria-label={t('workspace.beyond')}
+    title={t('workspace.beyond')}
+    data-testid="picture-{edge.name}"
+    onmousedown={(event) => event.preventDefault()}
+    onclick={() => go(edge)}
+  >
     <Icon name="chevron" turn={edge.turn} />
   </button>
 {/each}

@@ -10,8 +10,18 @@
 </script>
 
 {#each lines as line, index (index)}
-  <button class="flex items-start gap-8 pad-6-8 on-ground border rounded hoverable text-start" title={t('workspace.insert')} data-testid="command" onmousedown={(event) => event.preventDefault()} onclick={() => workspace.insert(line, true)}>
-    <code class="mono grow min-w-0 break-anywhere">{#each line.split(GAP) as part, at (at)}{#if at % 2}<b class="text-brass">{part}</b>{:else}<Unbroken text={part} />{/if}{/each}</code>
+  <button
+    class="flex items-start gap-8 pad-6-8 on-ground border rounded hoverable text-start"
+    title={t('workspace.insert')}
+    data-testid="command"
+    onmousedown={(event) => event.preventDefault()}
+    onclick={() => workspace.insert(line, true)}
+  >
+    <code class="mono grow min-w-0 break-anywhere">
+      {#each line.split(GAP) as part, at (at)}{#if at % 2}<b class="text-brass">{part}</b>{:else}<Unbroken
+            text={part}
+          />{/if}{/each}
+    </code>
     <Icon name="terminal" size={1.1} tone="muted" />
   </button>
 {/each}

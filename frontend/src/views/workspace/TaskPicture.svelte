@@ -13,33 +13,94 @@
   import { nodesGraph } from './nodes';
 
   type Picture = NonNullable<ExerciseRecord['show']>;
-  const { suited, changedNs, isChapter, withCpu = false, hidesWaits = false }: { suited: Picture; changedNs: number; isChapter: boolean; withCpu?: boolean; hidesWaits?: boolean } = $props();
+  const {
+    suited,
+    changedNs,
+    isChapter,
+    withCpu = false,
+    hidesWaits = false,
+  }: { suited: Picture; changedNs: number; isChapter: boolean; withCpu?: boolean; hidesWaits?: boolean } = $props();
   const ICONS = { applications: 'applications', nodes: 'node', overview: 'overview', machines: 'stage' } as const;
-  const WORDS = { applications: 'view.applications', nodes: 'workspace.nodes', overview: 'view.overview', machines: 'view.stage' } as const;
+  const WORDS = {
+    applications: 'view.applications',
+    nodes: 'workspace.nodes',
+    overview: 'view.overview',
+    machines: 'view.stage',
+  } as const;
   const PICTURES = Object.keys(ICONS) as Picture[];
   /** The student's choice lasts until the task suits another picture. */
   let shown = $derived(suited);
   let room = $state<HTMLElement>();
   const details = $derived(store.table('details').get('details'));
-  const names = $derived(new Map<string, Named>([...[...store.table('app').values()].map((each) => [each.address, each] as const), ...[...store.table('pod').values()].map((pod) => [`pod:${pod.uid}`, pod] as const)]));
+  const names = $derived(
+    new Map<string, Named>([
+      ...[...store.table('app').values()].map((each) => [each.address, each] as const),
+      ...[...store.table('pod').values()].map((pod) => [`pod:${pod.uid}`, pod] as const),
+    ]),
+  );
   const isSideBySide = $derived(settings.upright && shown === 'applications');
   const decorate = (graph: Graph) => withDetails(graph, names, details, isSideBySide);
   const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);
   // Records change all the time, but seldom in what is drawn here.
-  const nodesText = $derived(shown === 'nodes' ? JSON.stringify(decorate(nodesGraph({ nodes: [...store.table('node').values()], hosts: [...store.table('host').values()], pods: [...store.table('pod').values()], changedNs, before }, withCpu))) : '');
+  const nodesText = $derived(
+    shown === 'nodes'
+      ? JSON.stringify(
+          decorate(
+            nodesGraph(
+              {
+                nodes: [...store.table('node').values()],
+                hosts: [...store.table('host').values()],
+                pods: [...store.table('pod').values()],
+                changedNs,
+                before,
+              },
+              withCpu,
+            ),
+          ),
+        )
+      : '',
+  );
 </script>
 
-<section class="task-picture flex grow min-h-0" class:upright={settings.upright} class:hides-waits={hidesWaits} aria-label={t('workspace.picture')} data-testid="task-picture" data-shows={shown}>
-  <div class="grow min-w-0 min-h-0 relative" class:compact={(shown === 'applications' && !isSideBySide) || shown === 'nodes'} bind:this={room}>
-    {#if shown === 'applications'}<ApplicationsView task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }} />
-    {:else if shown === 'nodes'}<FigureView figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }} label={t('workspace.nodes')} most={1.6} isLow={!settings.upright} />
+<section
+  class="task-picture flex grow min-h-0"
+  class:upright={settings.upright}
+  class:hides-waits={hidesWaits}
+  aria-label={t('workspace.picture')}
+  data-testid="task-picture"
+  data-shows={shown}
+>
+  <div
+    class="grow min-w-0 min-h-0 relative"
+    class:compact={(shown === 'applications' && !isSideBySide) || shown === 'nodes'}
+    bind:this={room}
+  >
+    {#if shown === 'applications'}<ApplicationsView
+        task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }}
+      />
+    {:else if shown === 'nodes'}<FigureView
+        figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }}
+        label={t('workspace.nodes')}
+        most={1.6}
+        isLow={!settings.upright}
+      />
     {:else if shown === 'overview'}<OverviewView />
     {:else}{#await import('../../pictures/stage/Stage.svelte') then { default: Stage }}<Stage />{/await}{/if}
     {#if !settings.upright}<Beyond {room} isOnEdges />{/if}
   </div>
   <div class="choice flex gap-4 pad-4-8 rigid" role="group" aria-label={t('picture.switch')}>
     {#each PICTURES as each (each)}
-      <button class="button" aria-pressed={shown === each} aria-label={t(WORDS[each])} title={t(WORDS[each])} data-testid="task-picture-{each}" onmousedown={(event) => event.preventDefault()} onclick={() => (shown = each)}><Icon name={ICONS[each]} size={1.2} /></button>
+      <button
+        class="button"
+        aria-pressed={shown === each}
+        aria-label={t(WORDS[each])}
+        title={t(WORDS[each])}
+        data-testid="task-picture-{each}"
+        onmousedown={(event) => event.preventDefault()}
+        onclick={() => (shown = each)}
+      >
+        <Icon name={ICONS[each]} size={1.2} />
+      </button>
     {/each}
     {#if settings.upright}<span class="grow"></span><Beyond {room} isOnEdges={false} />{/if}
   </div>
@@ -61,7 +122,10 @@
 
   /* Names are typed from here, so l must differ from I. */
   .task-picture :global(.fig-title) {
-    font-feature-settings: 'tnum' 1, 'cv11' 1, 'cv05' 1;
+    font-feature-settings:
+      'tnum' 1,
+      'cv11' 1,
+      'cv05' 1;
   }
 
   .choice button {

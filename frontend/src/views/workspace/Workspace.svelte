@@ -30,22 +30,51 @@
 {#if settings.phone}
   <div class="column grow min-h-0">
     <div class="aligned between gap-8 pad-0-8 line-bottom on-bar rigid">
-      <Tabs label={t('view.exercise')} tabs={areas} selected={area} nameOf={(each) => (each === 'task' ? textName : t(each === 'terminal' ? 'view.terminal' : 'workspace.picture'))} onselect={(each) => (workspace.area = each)} testid="lab-tab" />
+      <Tabs
+        label={t('view.exercise')}
+        tabs={areas}
+        selected={area}
+        nameOf={(each) => (each === 'task' ? textName : t(each === 'terminal' ? 'view.terminal' : 'workspace.picture'))}
+        onselect={(each) => (workspace.area = each)}
+        testid="lab-tab"
+      />
       {@render status()}
     </div>
     {@render notes()}
     <div class="column grow min-h-0" class:away={area !== 'task'}>{@render text()}</div>
     <!-- A terminal that is not shown would open the phone's keyboard. -->
-    {#if area !== 'task'}<div class="column grow min-h-0">{@render (area === 'picture' ? picture : terminal)?.()}</div>{/if}
+    {#if area !== 'task'}<div class="column grow min-h-0">
+        {@render (area === 'picture' ? picture : terminal)?.()}
+      </div>{/if}
   </div>
 {:else}
   <div class="flex grow min-h-0" bind:clientWidth={width} bind:clientHeight={height}>
     <div class="column rigid min-h-0 line-right on-bar" style:width="{workspace.shares.text}%">{@render text()}</div>
     <div class="column grow min-w-0 relative">
-      <Divider upright label={t('workspace.textWidth')} value={workspace.shares.text} {...SHARES.text} perPixel={100 / width} onmove={(share) => workspace.divide('text', share)} testid="divider-text" />
-      {#if picture}<div class="column rigid min-h-0 overflow-hidden line-bottom" style:height={isDivided ? `${workspace.shares.picture}%` : undefined}>{@render picture()}</div>{/if}
+      <Divider
+        upright
+        label={t('workspace.textWidth')}
+        value={workspace.shares.text}
+        {...SHARES.text}
+        perPixel={100 / width}
+        onmove={(share) => workspace.divide('text', share)}
+        testid="divider-text"
+      />
+      {#if picture}<div
+          class="column rigid min-h-0 overflow-hidden line-bottom"
+          style:height={isDivided ? `${workspace.shares.picture}%` : undefined}
+        >
+          {@render picture()}
+        </div>{/if}
       <div class="column grow min-h-0 relative">
-        {#if isDivided}<Divider label={t('workspace.pictureHeight')} value={workspace.shares.picture} {...SHARES.picture} perPixel={100 / height} onmove={(share) => workspace.divide('picture', share)} testid="divider-picture" />{/if}
+        {#if isDivided}<Divider
+            label={t('workspace.pictureHeight')}
+            value={workspace.shares.picture}
+            {...SHARES.picture}
+            perPixel={100 / height}
+            onmove={(share) => workspace.divide('picture', share)}
+            testid="divider-picture"
+          />{/if}
         {@render notes()}
         {@render terminal()}
       </div>

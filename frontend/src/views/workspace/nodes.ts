@@ -25,31 +25,64 @@ const cores = (milli: number) => String(milli / 1000);
 function podsOn(node: string | null, { pods, changedNs, before }: NodeTables): Box[] {
   const isHere = (pod: PodRecord) => isOwn(pod) && pod.node === node;
   const here = pods.filter(isHere).sort((a, b) => a.created_ns - b.created_ns || a.name.localeCompare(b.name));
-  if (here.length > MOST_PODS) return [box(`pods on ${node}`, `Pod ×${here.length}`, { chips: chipsOf(here, MOST_CHIPS, false) })];
-  const gone = before.filter((pod) => isHere(pod) && !pods.some(({ uid }) => uid === pod.uid)).slice(0, MOST_PODS - here.length);
+  if (here.length > MOST_PODS)
+    return [box(`pods on ${node}`, `Pod ×${here.length}`, { chips: chipsOf(here, MOST_CHIPS, false) })];
+  const gone = before
+    .filter((pod) => isHere(pod) && !pods.some(({ uid }) => uid === pod.uid))
+    .slice(0, MOST_PODS - here.length);
   return [
-    ...gone.map(({ uid, name }) => box(`pod:${uid}`, name, { kind: 'Pod', state: t('apps.deleted'), tone: 'bad', ...REMOVED })),
+    ...gone.map(({ uid, name }) =>
+      box(`pod:${uid}`, name, { kind: 'Pod', state: t('apps.deleted'), tone: 'bad', ...REMOVED }),
+    ),
     ...here.map((pod) => ({ ...livePodBox(pod), kind: 'Pod', added: pod.created_ns >= changedNs })),
   ];
 }
 
 function nodeBorder(node: NodeRecord, tables: NodeTables, withCpu: boolean): Border {
   const isUp = tables.hosts.find(({ name }) => name === node.host)?.up ?? true;
-  const states = [!isUp && t('workspace.machineOff'), node.ready !== 'True' ? 'NotReady' : isUp ? 'Ready' : 'API: Ready', node.unschedulable && 'SchedulingDisabled'];
+  const states = [
+    !isUp && t('workspace.machineOff'),
+    node.ready !== 'True' ? 'NotReady' : isUp ? 'Ready' : 'API: Ready',
+    node.unschedulable && 'SchedulingDisabled',
+  ];
   const share = Math.min(1, node.cpu_requested_milli / Math.max(1, node.cpu_milli));
-  const cpu = box(`cpu of ${node.name}`, 'CPU', { share, lines: [line(t('workspace.cpu', { used: cores(node.cpu_requested_milli), all: cores(node.cpu_milli) }))] });
+  const cpu = box(`cpu of ${node.name}`, 'CPU', {
+    share,
+    lines: [line(t('workspace.cpu', { used: cores(node.cpu_requested_milli), all: cores(node.cpu_milli) }))],
+  });
   const [pods, taints] = [podsOn(node.name, tables), node.taints.filter((taint) => !taint.includes('kubernetes.io/'))];
-  const items = [...(withCpu ? [cpu] : []), ...(pods.length > 0 ? pods : [box(`no pod on ${node.name}`, t('workspace.noPod'), { missing: true, faint: true })])];
-  return border(`host:${node.name}`, `${t('apps.node')} ${node.name}`, items, { address: `host:${node.name}`, note: taints.map((taint) => t('workspace.taint', { taint })).join(', '), state: states.filter(Boolean).join(', '), tone: !isUp || node.ready !== 'True' ? 'bad' : node.unschedulable ? 'wait' : 'plain' });
+  const items = [
+    ...(withCpu ? [cpu] : []),
+    ...(pods.length > 0 ? pods : [box(`no pod on ${node.name}`, t('workspace.noPod'), { missing: true, faint: true })]),
+  ];
+  return border(`host:${node.name}`, `${t('apps.node')} ${node.name}`, items, {
+    address: `host:${node.name}`,
+    note: taints.map((taint) => t('workspace.taint', { taint })).join(', '),
+    state: states.filter(Boolean).join(', '),
+    tone: !isUp || node.ready !== 'True' ? 'bad' : node.unschedulable ? 'wait' : 'plain',
+  });
 }
 
 /** A control-plane node is drawn only while it is in trouble, or has such a Pod. */
 export function nodesGraph(tables: NodeTables, withCpu: boolean): Graph {
-  const isPlane = (node: NodeRecord) => tables.hosts.some(({ name, role }) => name === node.host && role === 'control-plane');
-  const nodes = tables.nodes.filter((node) => !isPlane(node) || node.ready !== 'True' || podsOn(node.name, tables).length > 0).sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const isPlane = (node: NodeRecord) =>
+    tables.hosts.some(({ name, role }) => name === node.host && role === 'control-plane');
+  const nodes = tables.nodes
+    .filter((node) => !isPlane(node) || node.ready !== 'True' || podsOn(node.name, tables).length > 0)
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const waiting = podsOn(null, tables);
-  const borders = [...(waiting.length > 0 ? [border('no node', t('workspace.noNode'), waiting, { dashed: true, tone: 'wait' })] : []), ...nodes.slice(0, MOST_NODES).map((node) => nodeBorder(node, tables, withCpu))];
-  const left = nodes.length > MOST_NODES ? [box('left', t('apps.left', { count: nodes.length - MOST_NODES }), { faint: true })] : [];
+  const borders = [
+    ...(waiting.length > 0 ? [border('no node', t('workspace.noNode'), waiting, { dashed: true, tone: 'wait' })] : []),
+    ...nodes.slice(0, MOST_NODES).map((node) => nodeBorder(node, tables, withCpu)),
+  ];
+  const left =
+    nodes.length > MOST_NODES
+      ? [box('left', t('apps.left', { count: nodes.length - MOST_NODES }), { faint: true })]
+      : [];
   const all = [...borders, ...left];
-  return { form: 'graph', columns: all.slice(0, IN_ROW).map((_, column) => all.filter((__, at) => at % IN_ROW === column)), arrows: [] };
+  return {
+    form: 'graph',
+    columns: all.slice(0, IN_ROW).map((_, column) => all.filter((__, at) => at % IN_ROW === column)),
+    arrows: [],
+  };
 }

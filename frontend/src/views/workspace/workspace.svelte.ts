@@ -5,14 +5,19 @@ import { shells } from '../terminal/shells.svelte';
 
 export type Area = 'task' | 'terminal' | 'picture';
 /** In per cent: of the width for the text, and of the height for the picture. */
-export const SHARES = { text: { least: 20, most: 60, usual: 32 }, picture: { least: 10, most: 80, usual: 50 } } as const;
+export const SHARES = {
+  text: { least: 20, most: 60, usual: 32 },
+  picture: { least: 10, most: 80, usual: 50 },
+} as const;
 type Divided = keyof typeof SHARES;
 
 const KEY = 'orrery-workspace';
 
 function keptShare(name: Divided): number {
   const found = (keptValue(KEY) as Partial<Record<Divided, unknown>> | null)?.[name];
-  return typeof found === 'number' && found >= SHARES[name].least && found <= SHARES[name].most ? found : SHARES[name].usual;
+  return typeof found === 'number' && found >= SHARES[name].least && found <= SHARES[name].most
+    ? found
+    : SHARES[name].usual;
 }
 
 class Workspace {

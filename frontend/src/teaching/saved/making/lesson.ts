@@ -8,15 +8,36 @@ import { Draft, type Made, type Making } from './draft';
 const MOST_MB = 100;
 
 export async function makeLessonFile({ id, title, parts }: LessonView, { signal, progress }: Making): Promise<Made> {
-  const draft = await Draft.begin(signal, parts.reduce((sum, { minutes }) => sum + minutes, 0));
-  const [script] = await Promise.all([api.script(id), api.prepare(id, 0), draft.copy('/faults', '/atlas', '/keywords')]);
-  await draft.add([[`/lesson/script?id=${id}`, 200, script], ['/contents/lesson', 200, script.lesson]]);
-  const steps = new Map(script.sections.flatMap((section) => Array.from({ length: section.captions - section.first }, (_, step) => [`${section.key}/${step}`, section.title] as const)));
+  const draft = await Draft.begin(
+    signal,
+    parts.reduce((sum, { minutes }) => sum + minutes, 0),
+  );
+  const [script] = await Promise.all([
+    api.script(id),
+    api.prepare(id, 0),
+    draft.copy('/faults', '/atlas', '/keywords'),
+  ]);
+  await draft.add([
+    [`/lesson/script?id=${id}`, 200, script],
+    ['/contents/lesson', 200, script.lesson],
+  ]);
+  const steps = new Map(
+    script.sections.flatMap((section) =>
+      Array.from(
+        { length: section.captions - section.first },
+        (_, step) => [`${section.key}/${step}`, section.title] as const,
+      ),
+    ),
+  );
   let done = 0;
   for (const [path, section] of steps) {
-    const fits = await draft.addPrepared(path, MOST_MB * 1e6 - draft.omissions.limitBytes + draft.room).catch((error: unknown) => {
-      throw error instanceof ApiError && error.status ? new Error(t('saved.sectionFailed', { title: localize(section), reason: error.message })) : error;
-    });
+    const fits = await draft
+      .addPrepared(path, MOST_MB * 1e6 - draft.omissions.limitBytes + draft.room)
+      .catch((error: unknown) => {
+        throw error instanceof ApiError && error.status
+          ? new Error(t('saved.sectionFailed', { title: localize(section), reason: error.message }))
+          : error;
+      });
     if (!fits) throw new Error(t('saved.tooLarge', { size: MOST_MB }));
     progress((0.9 * (done += 1)) / steps.size);
   }

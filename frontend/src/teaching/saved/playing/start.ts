@@ -27,8 +27,15 @@ export async function openSaved(file: SavedFile): Promise<void> {
   file.contents = {
     answer(address, body) {
       const step = prepared.get(address);
-      const found = address === '/access' ? ([200, WITHOUT_CLASS] as const) : player ? player.answer(address, body) : contents.answer(address, 0);
-      return step ? new Response(bytesOf(step)) : found && new Response(JSON.stringify(found[1] ?? null), { status: found[0] });
+      const found =
+        address === '/access'
+          ? ([200, WITHOUT_CLASS] as const)
+          : player
+            ? player.answer(address, body)
+            : contents.answer(address, 0);
+      return step
+        ? new Response(bytesOf(step))
+        : found && new Response(JSON.stringify(found[1] ?? null), { status: found[0] });
     },
     begin: (send) => player?.begin(send),
   };

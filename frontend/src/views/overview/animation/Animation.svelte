@@ -16,7 +16,19 @@
   import { cardWay, type Layout, pointAlong, type Title, wayOf } from './ways';
 
   /** `root`: has the boxes. `moments`: those that have begun, `coming`: the others of this instant. `isOn`: it has not ended. */
-  const { root, moments, coming, isOn, isFlat }: { root: HTMLElement; moments: readonly MomentRecord[]; coming: readonly MomentRecord[]; isOn: boolean; isFlat: boolean } = $props();
+  const {
+    root,
+    moments,
+    coming,
+    isOn,
+    isFlat,
+  }: {
+    root: HTMLElement;
+    moments: readonly MomentRecord[];
+    coming: readonly MomentRecord[];
+    isOn: boolean;
+    isFlat: boolean;
+  } = $props();
   /** The share of a moment in which things travel. Then they change. */
   const TRAVELS = 0.75;
   const fit = useFit();
@@ -25,33 +37,54 @@
   let room = $state.raw({ w: 0, h: 0 });
   const size = $state({ w: 0, h: 0 });
   const { moment } = $derived(store);
-  const progress = $derived(!moment || reducedMotion() ? 1 : (store.ns - moment.from_ns) / (moment.to_ns - moment.from_ns));
+  const progress = $derived(
+    !moment || reducedMotion() ? 1 : (store.ns - moment.from_ns) / (moment.to_ns - moment.from_ns),
+  );
   const travelled = $derived((1 - Math.cos(Math.PI * Math.min(1, progress / TRAVELS))) / 2);
   const hasArrived = $derived(travelled >= 1);
-  const layout = $derived<Layout>({ rectOf: (id) => rects.get(id), em: fit.em, upright: fit.upright, isFlat, size, room });
+  const layout = $derived<Layout>({
+    rectOf: (id) => rects.get(id),
+    em: fit.em,
+    upright: fit.upright,
+    isFlat,
+    size,
+    room,
+  });
   const ofPod = $derived(moments.findLast(({ pod, subject, kind }) => pod || (subject && kind === 'message')));
   const card = $derived(isOn && (!ofPod?.is_last || ofPod === moment) ? cardOf(moments) : null);
   const movesCard = $derived(!!moment && card?.moved === moment);
   const way = $derived(card ? cardWay(card, layout) : []);
-  const cardAt = $derived(card?.place === 'etcd' && (!movesCard || hasArrived) ? undefined : pointAlong(way, movesCard ? travelled : 1));
+  const cardAt = $derived(
+    card?.place === 'etcd' && (!movesCard || hasArrived) ? undefined : pointAlong(way, movesCard ? travelled : 1),
+  );
   const dotWay = $derived(moment?.source && (!movesCard || moment.protocol === 'cri') ? wayOf(moment, layout) : []);
   const dotAt = $derived(hasArrived ? undefined : pointAlong(dotWay, travelled));
   const entry = $derived(moments.findLast((each) => each.kind === 'stored' && (each !== moment || hasArrived)));
   const etcd = $derived(rects.get('etcd'));
   const decision = $derived(decisionOf(moments));
-  const isDeciding = $derived(isOn && !decision.some(({ kind }) => kind === 'bound') && (decision.some(({ kind }) => kind === 'choice') || decision[0]?.time_ns === moment?.time_ns));
+  const isDeciding = $derived(
+    isOn &&
+      !decision.some(({ kind }) => kind === 'bound') &&
+      (decision.some(({ kind }) => kind === 'choice') || decision[0]?.time_ns === moment?.time_ns),
+  );
 
   function titleOf(frame: HTMLElement): Title {
     const head = frame.querySelector<HTMLElement>('.top .head')!;
     const [name, state] = head.querySelectorAll<HTMLElement>(':scope > :not(button)');
     const { y, h } = rectIn(head, root);
-    return { y: y - rectIn(frame, root).y, h, spareEm: state ? 0 : (frame.offsetWidth - name!.offsetWidth) / fit.em - 2 };
+    return {
+      y: y - rectIn(frame, root).y,
+      h,
+      spareEm: state ? 0 : (frame.offsetWidth - name!.offsetWidth) / fit.em - 2,
+    };
   }
 
   function measure(): void {
     const things = [...root.querySelectorAll<HTMLElement>('[data-thing]')].filter((thing) => !thing.closest('.unseen'));
     rects = new Map(things.map((thing) => [thing.dataset['thing']!, rectIn(thing, root)]));
-    titles = new Map(things.filter((thing) => thing.dataset['host']).map((frame) => [frame.dataset['host']!, titleOf(frame)]));
+    titles = new Map(
+      things.filter((thing) => thing.dataset['host']).map((frame) => [frame.dataset['host']!, titleOf(frame)]),
+    );
     room = { w: root.offsetWidth, h: root.offsetHeight };
   }
 
@@ -68,24 +101,60 @@
   });
 </script>
 
-<div class="animation cover no-pointer" data-testid="animation" data-moment={moment?.kind ?? ''} data-at={moment?.from_ns} aria-hidden={isOn}>
+<div
+  class="animation cover no-pointer"
+  data-testid="animation"
+  data-moment={moment?.kind ?? ''}
+  data-at={moment?.from_ns}
+  aria-hidden={isOn}
+>
   {#if decision.length > 0}<Decision {decision} {coming} {rects} {titles} {progress} isOpen={isDeciding} />{/if}
   {#if entry && etcd && (isOn || !isFlat)}
-    <div class="entry fig-loose column items-center nowrap" class:new={entry === moment} style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y + etcd.h + (isFlat ? 0 : fit.em * 0.4)}px" style:min-width="{etcd.w}px" data-testid="etcd-entry">
+    <div
+      class="entry fig-loose column items-center nowrap"
+      class:new={entry === moment}
+      style:translate="calc({Math.min(etcd.x + etcd.w, room.w)}px - 100%) {etcd.y +
+        etcd.h +
+        (isFlat ? 0 : fit.em * 0.4)}px"
+      style:min-width="{etcd.w}px"
+      data-testid="etcd-entry"
+    >
       <b>{entry.subject}</b>{localize(entry.label)}
     </div>
   {/if}
   {#if dotAt && moment}
-    <i class="dot fig-loose circle" style:translate="{dotAt.x}px {dotAt.y}px" style:--hue={hueOf(moment.tone === 'bad' ? 'bad' : (PROTOCOLS[moment.protocol].colour.slice(2) as Tone))} data-testid="message-dot"></i>
+    <i
+      class="dot fig-loose circle"
+      style:translate="{dotAt.x}px {dotAt.y}px"
+      style:--hue={hueOf(moment.tone === 'bad' ? 'bad' : (PROTOCOLS[moment.protocol].colour.slice(2) as Tone))}
+      data-testid="message-dot"
+    ></i>
   {/if}
   {#if card}
-    <div class="followed fig-loose" class:unseen={!cardAt} data-waits={card.place === 'waiting' || (movesCard && !hasArrived && card.last === 'waiting') || undefined} style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`} bind:offsetWidth={size.w} bind:offsetHeight={size.h}>
-      <ObjectCard {card} roomEm={(rects.get('slot')?.w ?? (rects.get(`host:${card.node}`)?.w ?? room.w) - fit.em) / fit.em} filled={travelled} isOnNode={card.place === 'node' && (!movesCard || hasArrived)} />
+    <div
+      class="followed fig-loose"
+      class:unseen={!cardAt}
+      data-waits={card.place === 'waiting' || (movesCard && !hasArrived && card.last === 'waiting') || undefined}
+      style:translate={cardAt && `calc(${cardAt.x}px - 50%) calc(${cardAt.y}px - 50%)`}
+      bind:offsetWidth={size.w}
+      bind:offsetHeight={size.h}
+    >
+      <ObjectCard
+        {card}
+        roomEm={(rects.get('slot')?.w ?? (rects.get(`host:${card.node}`)?.w ?? room.w) - fit.em) / fit.em}
+        filled={travelled}
+        isOnNode={card.place === 'node' && (!movesCard || hasArrived)}
+      />
     </div>
   {/if}
   {#if player.on && moment && isDeciding && !moment.source && !fit.upright}
     {@const workers = [...rects].find(([id]) => id.startsWith('host:'))?.[1]}
-    <b class="phase fig-loose fig-label" style:translate="calc({room.w / 2}px - 50%) calc({workers?.y ?? 0}px - 100% - 0.3em)">{localize(moment.sentence)}</b>
+    <b
+      class="phase fig-loose fig-label"
+      style:translate="calc({room.w / 2}px - 50%) calc({workers?.y ?? 0}px - 100% - 0.3em)"
+    >
+      {localize(moment.sentence)}
+    </b>
   {/if}
 </div>
 

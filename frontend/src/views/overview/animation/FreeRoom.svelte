@@ -10,8 +10,18 @@
     const record = store.timeline.at(`node/${node}`, asks.time_ns);
     if (record?.type !== 'node') return undefined;
     const both = [
-      { all: record.cpu_milli / 1000, used: record.cpu_requested_milli / 1000, asked: asks.cpu_milli / 1000, key: 'animation.freeCpu' as const },
-      { all: record.memory_bytes / GI, used: record.memory_requested_bytes / GI, asked: asks.memory_bytes / GI, key: 'animation.freeMemory' as const },
+      {
+        all: record.cpu_milli / 1000,
+        used: record.cpu_requested_milli / 1000,
+        asked: asks.cpu_milli / 1000,
+        key: 'animation.freeCpu' as const,
+      },
+      {
+        all: record.memory_bytes / GI,
+        used: record.memory_requested_bytes / GI,
+        asked: asks.memory_bytes / GI,
+        key: 'animation.freeMemory' as const,
+      },
     ].filter(({ all, asked }) => all > 0 && asked > 0);
     return both.find(({ all, used, asked }) => used + asked > all) ?? both[0];
   });
@@ -24,7 +34,12 @@
     <div class="meter relative">
       <i class="all absolute" style:width="{all * scale}%"></i>
       <i class="used absolute" style:width="{used * scale}%"></i>
-      <i class="asked absolute" class:over={used + asked > all} style:left="{used * scale}%" style:width="{asked * scale}%"></i>
+      <i
+        class="asked absolute"
+        class:over={used + asked > all}
+        style:left="{used * scale}%"
+        style:width="{asked * scale}%"
+      ></i>
     </div>
     <span class="muted">{t(key, { amount: Number(Math.max(0, all - used).toFixed(2)) })}</span>
   </div>

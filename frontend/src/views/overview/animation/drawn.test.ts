@@ -22,7 +22,13 @@ const WAY = [
 
 test('the Pod is one card from its request to its node', () => {
   const cards = WAY.map((_, at) => cardOf(WAY.slice(0, at + 1))!);
-  expect(cards.map(({ place }) => place)).toEqual([WAY[0], 'etcd', ...Array<string>(7).fill('waiting'), 'node', 'node']);
+  expect(cards.map(({ place }) => place)).toEqual([
+    WAY[0],
+    'etcd',
+    ...Array<string>(7).fill('waiting'),
+    'node',
+    'node',
+  ]);
   expect(cards.map(({ label }) => label).slice(-4)).toEqual(['needs 2 CPU', 'needs 2 CPU', '', '10.244.1.2']);
   expect(Object.keys(cards.at(-1)!.stages)).toEqual(['sandbox']);
   expect(cardOf([moment(1, { kind: 'stored', subject: 'Node w1' })])).toBeNull();
@@ -30,12 +36,20 @@ test('the Pod is one card from its request to its node', () => {
 
 test('each node has its result', () => {
   const verdicts = verdictsOf(decisionOf(WAY));
-  expect([...verdicts].map(([node, each]) => [node, each.refusal, totalOf(each), each.wins])).toEqual([['w2', 'taint', 0, null], ['w0', null, 400, null], ['w1', null, 414, 'highest score']]);
+  expect([...verdicts].map(([node, each]) => [node, each.refusal, totalOf(each), each.wins])).toEqual([
+    ['w2', 'taint', 0, null],
+    ['w0', null, 400, null],
+    ['w1', null, 414, 'highest score'],
+  ]);
 });
 
 test('workers that are chips are crossed out or get their scores, as long as the decision is played', () => {
   const decision = WAY.slice(3, 7).map((each) => ({ ...each, time_ns: 4 }));
-  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({ 'host:w0': { points: 400 }, 'host:w1': { points: 414 }, 'host:w2': { tone: 'bad', refusal: 'taint' } });
+  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({
+    'host:w0': { points: 400 },
+    'host:w1': { points: 414 },
+    'host:w2': { tone: 'bad', refusal: 'taint' },
+  });
   expect(marksOf(decision, WAY[9]!).size).toBe(0);
 });
 
@@ -46,6 +60,10 @@ test('a lot passes all tied nodes and ends at the winner', () => {
 });
 
 test('a point moves evenly along a way with corners', () => {
-  const way = [{ x: 0, y: 0 }, { x: 0, y: 10 }, { x: 30, y: 10 }];
+  const way = [
+    { x: 0, y: 0 },
+    { x: 0, y: 10 },
+    { x: 30, y: 10 },
+  ];
   expect([0, 0.5, 1].map((share) => pointAlong(way, share))).toEqual([way[0], { x: 10, y: 10 }, way[2]]);
 });

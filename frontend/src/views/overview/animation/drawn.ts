@@ -35,7 +35,8 @@ export interface Verdict {
 function placeAfter(moment: MomentRecord, place: Place | undefined): Place | null {
   const { kind, subject, pod, target, protocol } = moment;
   if (kind === 'message' && subject && !pod) return moment;
-  if (kind === 'stored') return typeof place === 'object' || (!place && pod && !moment.is_last && !moment.node) ? 'etcd' : null;
+  if (kind === 'stored')
+    return typeof place === 'object' || (!place && pod && !moment.is_last && !moment.node) ? 'etcd' : null;
   if (!pod) return null;
   if (kind === 'asks' || (protocol === 'watch' && target === SCHEDULER)) return 'waiting';
   return kind === 'bound' || protocol === 'watch' || protocol === 'cri' ? 'node' : null;
@@ -44,12 +45,18 @@ function placeAfter(moment: MomentRecord, place: Place | undefined): Place | nul
 function cardAfter(card: Card | null, moment: MomentRecord): Card | null {
   const { subject, pod, node, kind } = moment;
   const place = placeAfter(moment, card?.place);
-  if (place && (typeof place === 'object' || !card)) card = { subject, place, last: null, moved: moment, pod, node, label: '', stages: {} };
-  else if (place && card && place !== card.place) card = { ...card, subject, place, last: card.place, moved: moment, pod, node };
+  if (place && (typeof place === 'object' || !card))
+    card = { subject, place, last: null, moved: moment, pod, node, label: '', stages: {} };
+  else if (place && card && place !== card.place)
+    card = { ...card, subject, place, last: card.place, moved: moment, pod, node };
   if (!card || !pod) return card;
   const stage = STAGES.find((each) => each === kind);
   const hasLabel = stage || moment.is_last || ['asks', 'preemption', 'bound'].includes(kind);
-  return { ...card, label: hasLabel ? moment.label : card.label, stages: stage ? { ...card.stages, [stage]: moment } : card.stages };
+  return {
+    ...card,
+    label: hasLabel ? moment.label : card.label,
+    stages: stage ? { ...card.stages, [stage]: moment } : card.stages,
+  };
 }
 
 export const cardOf = (moments: readonly MomentRecord[]): Card | null => moments.reduce(cardAfter, null);
@@ -63,7 +70,9 @@ export function decisionOf(moments: readonly MomentRecord[]): MomentRecord[] {
 /** By node. */
 export function verdictsOf(decision: readonly MomentRecord[]): Map<string, Verdict> {
   const verdicts = new Map<string, Verdict>();
-  const of = (node: string) => verdicts.get(node) ?? verdicts.set(node, { refusal: null, evicts: null, fits: false, scores: [], wins: null }).get(node)!;
+  const of = (node: string) =>
+    verdicts.get(node) ??
+    verdicts.set(node, { refusal: null, evicts: null, fits: false, scores: [], wins: null }).get(node)!;
   for (const moment of decision) {
     const { kind, label, tone } = moment;
     if (kind === 'choice') of(moment.node).wins = label;

@@ -2,10 +2,19 @@
 import { readTextFile } from '../../../model/textFile';
 
 /** A command in the terminal waits for the file at `url`. `sources`: the addresses to ask, in turn. */
-export interface Wanted { type: 'download'; id: number; url: string; sources: string[]; most_bytes: number }
+export interface Wanted {
+  type: 'download';
+  id: number;
+  url: string;
+  sources: string[];
+  most_bytes: number;
+}
 
 /** `status`: of a server that has answered with an error. */
-export interface Failure { problem: 'refused' | 'status' | 'tooLarge' | 'binary'; status?: number }
+export interface Failure {
+  problem: 'refused' | 'status' | 'tooLarge' | 'binary';
+  status?: number;
+}
 export type Outcome = { text: string } | Failure;
 
 const LONGEST_MS = 30_000;
@@ -21,7 +30,12 @@ export async function textOf(file: Blob, mostBytes: number): Promise<Outcome> {
 export async function fetched(source: string, mostBytes: number, stop: AbortSignal): Promise<Outcome> {
   try {
     const signal = AbortSignal.any([stop, AbortSignal.timeout(LONGEST_MS)]);
-    const response = await fetch(source, { credentials: 'omit', referrerPolicy: 'no-referrer', cache: 'no-cache', signal });
+    const response = await fetch(source, {
+      credentials: 'omit',
+      referrerPolicy: 'no-referrer',
+      cache: 'no-cache',
+      signal,
+    });
     if (!response.ok) return { problem: 'status', status: response.status };
     const [reader, pieces] = [response.body?.getReader(), [] as BlobPart[]];
     for (let size = 0, piece = await reader?.read(); piece?.value; piece = await reader?.read()) {
