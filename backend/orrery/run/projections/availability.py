@@ -26,6 +26,7 @@ from orrery.run.record_store import RecordStore
 DOWNTIMES_KEPT = 400  # of those that are over
 ERRORS_APART_NS = 10 * SECOND  # failed requests that are nearer to each other share a stretch of the lane
 TIMEOUT_NS = 35 * SECOND  # so long after a downtime, its requests may still fail
+ROUTES_LAG_NS = 3 * SECOND  # so long after a Service has started, kube-proxy may not have written its rules yet
 INSTALLS_NS = 60 * SECOND  # so long after its creation, a Service that waits for a new one has not failed
 NEEDS, NEEDS_NOT = "orrery.dev/needs", "orrery.dev/does-not-need"  # annotations: "namespace/name", with commas
 DNS = "kube-system/kube-dns"  # a Pod that needs a Service by its name needs this one too
@@ -214,7 +215,7 @@ class Availability:
     def _after_downtime(self, t_ns: int, service: _Service) -> Downtime:
         """What a request that fails while the Service is up belongs to."""
         last = service.last
-        if last is None or t_ns - (last.until_ns or 0) > (ERRORS_APART_NS if last.is_erring else TIMEOUT_NS):
+        if last is None or t_ns - (last.until_ns or 0) > _aftermath_ns(last):
             self._count += 1
             last = service.last = Downtime(self._count, service.key, "partly", "", False, t_ns, is_erring=True)
             self.downtimes[last.number] = last
@@ -293,7 +294,7 @@ class Availability:
         if t_ns == downtime.from_ns:  # a state between two changes of one instant
             del self.downtimes[downtime.number]
         else:
-            service.last = None if downtime.is_starting else downtime
+            service.last = downtime
             self._keep(t_ns, downtime)
         self.on_downtime(downtime)
 
@@ -326,6 +327,11 @@ class Availability:
             working=sum(service.works.values()), needs=service.needs,
             endpoints=sum(not each.is_terminating or uid in service.works for uid, each in service.endpoints.items()),
         )
+
+
+def _aftermath_ns(downtime: Downtime) -> int:
+    """For how long after its end a failed request still belongs to it."""
+    return ERRORS_APART_NS if downtime.is_erring else ROUTES_LAG_NS if downtime.is_starting else TIMEOUT_NS
 
 
 def _services_named(text: str) -> tuple[str, ...]:
