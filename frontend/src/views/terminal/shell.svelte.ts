@@ -91,6 +91,7 @@ export class Shell {
   /** Moves the terminal to an element of the page; it keeps its text. */
   async show(place: HTMLElement, focus: boolean): Promise<void> {
     await document.fonts.load(`${settings.rem}px "JetBrains Mono Variable"`).catch(() => undefined);
+    if (this.closed) return; // while the font was loading: xterm cannot open a terminal that is disposed
     place.append(this.element);
     if (!this.opened) {
       this.opened = true;

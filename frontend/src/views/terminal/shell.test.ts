@@ -2,6 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { Shell } from './shell.svelte';
 
+const open = vi.hoisted(() => vi.fn());
 const written = vi.hoisted((): string[] => []);
 vi.mock('@xterm/addon-fit', () => ({ FitAddon: class {} }));
 vi.mock('@xterm/xterm', () => ({
@@ -11,7 +12,8 @@ vi.mock('@xterm/xterm', () => ({
     registerLinkProvider = vi.fn();
     onData = vi.fn();
     attachCustomKeyEventHandler = vi.fn();
-    open = vi.fn();
+    open = open;
+    dispose = vi.fn();
     write = (text: string) => written.push(text);
   },
 }));
@@ -23,11 +25,22 @@ vi.mock('../../backends/current', () => ({ backend: { socket: (path: string) => 
 vi.mock('../../settings/settings.svelte', () => ({ settings: { rem: 16, language: 'en' } }));
 vi.mock('../../state/store.svelte', () => ({ store: {} }));
 vi.mock('../../text/index.svelte', () => ({ t: (key: string) => key }));
+vi.mock('./pointing', () => ({ pointer: vi.fn(), stopPointing: vi.fn() }));
 vi.mock('./theme', () => ({ terminalTheme: () => ({}) }));
 
 afterEach(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
+});
+
+it('is not opened if it was closed while its font was loading', async () => {
+  vi.stubGlobal('getComputedStyle', () => ({ getPropertyValue: () => '' }));
+  vi.stubGlobal('document', { createElement: () => ({ remove: vi.fn() }), fonts: { load: async () => [] } });
+  const [shell, append] = [new Shell(1), vi.fn()];
+  const shown = shell.show({ append } as unknown as HTMLElement, false);
+  shell.dispose();
+  await shown;
+  expect([open.mock.calls, append.mock.calls]).toEqual([[], []]);
 });
 
 it('says once why its connection has ended, until it has had a prompt again', async () => {
