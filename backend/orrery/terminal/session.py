@@ -7,9 +7,10 @@ wait, or are read by the running command.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+import types
+from collections.abc import Callable, Generator, Mapping
 from contextlib import suppress
-from typing import Literal, Protocol
+from typing import Any, Literal, Protocol
 
 from orrery.kernel import SECOND, Kernel, Queue, RpcError, Task, TimeoutExpired, localized
 from orrery.terminal.carried_session import MAX_HISTORY, MAX_SHELLS, CarriedSession, CarriedShell
@@ -184,8 +185,15 @@ class TerminalSession:
             del self.settings.history[:-MAX_HISTORY]
             self._hosts.command = TypedCommand(self.number, whole, is_of_person=self.editor is not None)
             self.on_command(self._hosts.command)
-            self._driver = self._kernel.start_task(self._drive(whole), f"terminal {self.number}", None, self._ended)
+            self._driver = self._kernel.start_task(self._start(whole), f"terminal {self.number}", None, self._ended)
         self._prompt("busy" if self._driver is not None else "more" if self._pending else "ready")
+
+    @types.coroutine
+    def _start(self, text: str) -> Generator[Any, None, None]:
+        """A generator, because a run may end between a line and its first step: Python would then warn about a
+        coroutine that was never awaited."""
+        drive: Any = self._drive(text)
+        yield from drive
 
     async def _drive(self, text: str) -> None:
         """Each command runs in the shell that the one before it has left: after `ssh`, on another host."""
