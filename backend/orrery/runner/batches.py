@@ -2,7 +2,8 @@
 
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
-from time import monotonic, time_ns
+from math import inf
+from time import time_ns
 from typing import NamedTuple
 
 from orrery.records.frames import Batch, RecordSnapshot
@@ -27,13 +28,15 @@ class BatchSender:
     """Makes a run's batches and snapshots. A batch has the pace, the digest and the list of branches only if they have
     changed. Without a `recorder` the run's past cannot be shown."""
 
-    def __init__(self, run: Simulation, info: Callable[[], RunInfo], pace: Callable[[], Pace]) -> None:
-        self._kernel, self._store, self._info, self._pace = run.kernel, run.store, info, pace
+    def __init__(
+        self, run: Simulation, info: Callable[[], RunInfo], pace: Callable[[], Pace], clock: Callable[[], float]
+    ) -> None:
+        self._kernel, self._store, self._info, self._pace, self._clock = run.kernel, run.store, info, pace, clock
         self.listeners: list[Callable[[SentBatch], object]] = []
         self.recorder: Recorder | None = None
-        self.first_seq = self._seq = 0  # the number that this process began with, and that of the last batch
+        self.first_seq = self.seq = 0  # the number that this process began with, and that of the last batch
         self._sent_pace: Pace | None = None
-        self._digest, self._digest_at_s = "", 0.0
+        self._digest, self._digest_at_s = "", -inf
         self._branches: tuple[BranchView, ...] = ()
         self._branches_changed = False
         self._marker: StepMarker | None = None
@@ -68,7 +71,7 @@ class BatchSender:
 
     def continue_recording(self, recorder: Recorder) -> None:
         """Records from now on, with numbers after all those of an earlier process of this run."""
-        self._seq = self.first_seq = time_ns() // 1_000_000
+        self.seq = self.first_seq = time_ns() // 1_000_000
         self.record(recorder)
 
     def marking_steps(self) -> AbstractContextManager[None]:
@@ -90,21 +93,21 @@ class BatchSender:
 
     def _state(self, pace: Pace) -> RecordSnapshot:
         return RecordSnapshot(
-            seq=self._seq, run=self._info(), now_ns=self._kernel.now_ns, records=tuple(self._store.records.values()),
+            seq=self.seq, run=self._info(), now_ns=self._kernel.now_ns, records=tuple(self._store.records.values()),
             messages=tuple(view(event) for event in self._store.in_flight.values()), marks=(), pace=pace,
         )
 
     def _send(self, changes: Changes, segment: PlaybackSegment | None = None) -> None:
         pace, now_ns = self._pace(), self._kernel.now_ns
-        self._seq += 1
+        self.seq += 1
         batch = Batch(
-            seq=self._seq, stretch=segment or PlaybackSegment(from_ns=now_ns, to_ns=now_ns, wall_ms=0.0),
+            seq=self.seq, stretch=segment or PlaybackSegment(from_ns=now_ns, to_ns=now_ns, wall_ms=0.0),
             changes=tuple(changes.changes), messages=tuple(changes.messages), outcomes=tuple(changes.outcomes),
             marks=tuple(changes.marks), pace=pace if pace != self._sent_pace else None, digest=self._new_digest(),
             branches=self._branches if self._branches_changed else None,
         )
         self._sent_pace, self._branches_changed = pace, False
-        sent = SentBatch(self._seq, to_json(batch, self._store.guard))
+        sent = SentBatch(self.seq, to_json(batch, self._store.guard))
         for listener in list(self.listeners):
             listener(sent)
         if self.recorder is not None:
@@ -113,7 +116,7 @@ class BatchSender:
                 self.begin_chapter()
 
     def _new_digest(self) -> str | None:
-        if monotonic() - self._digest_at_s < DIGEST_EVERY_S:
+        if self._clock() - self._digest_at_s < DIGEST_EVERY_S:
             return None
-        earlier, self._digest, self._digest_at_s = self._digest, self._kernel.trace.digest()[:12], monotonic()
+        earlier, self._digest, self._digest_at_s = self._digest, self._kernel.trace.digest()[:12], self._clock()
         return self._digest if self._digest != earlier else None

@@ -8,7 +8,6 @@ import secrets
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import contextmanager, nullcontext
 from math import inf
-from time import monotonic
 from typing import Any
 
 import orrery
@@ -25,6 +24,7 @@ from orrery.runner.batches import BatchSender
 from orrery.runner.collector import RunMemory
 from orrery.runner.promises import WallTimers
 from orrery.runner.protocol import CLIENT_S, RunSettings
+from orrery.runner.run_clock import RunClock
 from orrery.teaching.exercises.attempt import SETTLE_S
 from orrery.teaching.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
@@ -46,7 +46,8 @@ _AFTER_THE_END = (
 class Audience:
     """Counts the pages that show a run and the requests that wait for its clock, and knows when it was last used."""
 
-    def __init__(self) -> None:
+    def __init__(self, clock: Callable[[], float]) -> None:
+        self._clock = clock
         self.viewers = self._hidden_viewers = self._animating_viewers = self.waiting_requests = 0
         self._client_s = self._acted_s = -inf
 
@@ -61,7 +62,7 @@ class Audience:
 
     def is_present(self, after_action_s: float) -> bool:
         """Whether a page shows the run, a real client uses it, or somebody has acted within that time."""
-        now_s = monotonic()
+        now_s = self._clock()
         return self.viewers > 0 or now_s - self._client_s < CLIENT_S or now_s - self._acted_s < after_action_s
 
     def count_viewers(self, viewers: int, hidden: int = 0, animating: int = 0) -> None:
@@ -69,11 +70,11 @@ class Audience:
         self.viewers, self._hidden_viewers, self._animating_viewers = viewers, hidden, animating
 
     def note_client(self) -> None:
-        self._client_s = monotonic()
+        self._client_s = self._clock()
 
     def note_action(self) -> None:
         """Notes that somebody acts or controls the clock. Without a page that is a script, and so a real client."""
-        self._acted_s = monotonic()
+        self._acted_s = self._clock()
         if not self.viewers:
             self.note_client()
 
@@ -90,24 +91,25 @@ class Audience:
 
 
 class LiveRun(Simulation):
-    """A simulation that viewers watch. `clock` limits the computing time of a frame."""
+    """A simulation that viewers watch."""
 
     def __init__(
         self, seed: int, config: ClusterConfig, *, epoch_s: int, on_line: Callable[[bytes], object] | None = None,
-        clock: Callable[[], float] = monotonic,
+        clock: RunClock | None = None,
     ) -> None:
         super().__init__(seed, config, epoch_s=epoch_s, on_line=on_line)
         _ = self.history  # keeps events from now on
         self.id = secrets.token_hex(6)
+        self.clock = clock or RunClock()
         self.begun_ns = self.kernel.now_ns
         self.settings = RunSettings()
         self.exercise = ExerciseRun(self, self._begin_attempt)
         self.memory = RunMemory(self.kernel)
-        self.pace = PaceController(self.kernel, self.store, self.projections, clock)
+        self.pace = PaceController(self.kernel, self.store, self.projections, self.clock.look_s)
         self.pace.is_acting = lambda: self.trials.is_busy
-        self.timers = WallTimers(monotonic)
-        self.audience = Audience()
-        self.batches = BatchSender(self, self.info, self.pace_view)
+        self.timers = WallTimers(self.clock.now_s)
+        self.audience = Audience(self.clock.now_s)
+        self.batches = BatchSender(self, self.info, self.pace_view, self.clock.now_s)
         self.player: ScenePlayer | None = None
         self.is_poked = False  # the next frame should come at once
         self._left: tuple[object, ...] = ()
@@ -208,6 +210,11 @@ class LiveRun(Simulation):
                 self.batches.send(segment)
             self.batches.send_rest()
 
+    def tick(self, wall_s: float) -> None:
+        """Holds the run's clock, moves it forward by one frame, and plays that frame."""
+        self.clock.advance(wall_s)
+        self.play(wall_s)
+
     def replay(
         self, inputs: Iterable[Input], until_ns: int, until_steps: int | None = None, *, sending: bool = True
     ) -> Generator[int, None, None]:
@@ -232,8 +239,9 @@ class LiveRun(Simulation):
         # Coroutines that wait for answers would do more if they ended, so they are kept.
         self._left += (self.timers, self.pace.patience, self.player)
         self.id = secrets.token_hex(6)
-        self.timers = WallTimers(monotonic)
-        self.pace.patience = Patience(monotonic)
+        self.clock.release()
+        self.timers = WallTimers(self.clock.now_s)
+        self.pace.patience = Patience(self.clock.look_s)
         self.pace.after_slice = lambda: False
         self.pace.pause()
         self.pace.focus = self.player = None

@@ -95,14 +95,15 @@ def _tell_whether_free(run: LiveRun, call: OpenCall) -> None:
 
 def _play_scene(run: LiveRun, call: OpenCall) -> None:
     run.audience.note_action()
-    _play(run, call, ScenePlayer(SCENES[call.arguments["id"]], run, presented=call.arguments["presented"]))
+    scene = SCENES[call.arguments["id"]]
+    _play(run, call, ScenePlayer(scene, run, run.clock.now_s, presented=call.arguments["presented"]))
 
 
 def _prepare_section(run: LiveRun, call: OpenCall) -> None:
     """Plays a section of a lesson up to its first caption."""
     section = Section.model_validate_json(call.arguments["section"])
     run.pace.mode, run.pace.factor = "cinematic", 1.0
-    _play(run, call, ScenePlayer(scene_of(section), run, presented=True, held_at=section.first))
+    _play(run, call, ScenePlayer(scene_of(section), run, run.clock.now_s, presented=True, held_at=section.first))
 
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:

@@ -36,7 +36,7 @@ class PlayingRun:
 
     def wait_s(self) -> float:
         run = self.run
-        if run.is_poked or run.runs_ahead:
+        if run.is_poked or (run.runs_ahead and not run.clock.is_held):
             return 0.0
         between_s = frame_s(run, monotonic() - self._asked_s) if run.pace.running and self._is_awake else IDLE_S
         left_s, next_s = between_s - (monotonic() - self._last_s), run.timers.next_s()
@@ -94,7 +94,9 @@ class PlayingRun:
 
     def _make_frame(self) -> None:
         run, kernel, pace, now_s = self.run, self.run.kernel, self.run.pace, monotonic()
-        if self._is_awake:
+        if run.clock.is_held:
+            run.batches.send_rest()
+        elif self._is_awake:
             passed_s = min(now_s - self._last_s, LONGEST_S + CALM_S * run.settings.saves_cpu)
             run.store.guard.call_always("a frame", run.play, passed_s, otherwise=None)
         self._last_s, digest = now_s, self.tell_state()

@@ -35,7 +35,7 @@ from orrery.runner.pipe import ProcessPipe, RunPipe
 from orrery.runner.playing import PlayingRun
 from orrery.runner.protocol import Kind, Messages, pack
 from orrery.runner.run_folder import Journal
-from orrery.runner.section_recorder import RecordingCluster, record_section
+from orrery.runner.section_recorder import boot_to_record, record_section
 from orrery.runner.step_limit import begin_step, end_on_limit
 from orrery.teaching.exercises.performing import ActionFailed
 from orrery.teaching.lessons.outline import Section
@@ -60,7 +60,7 @@ class RunProcess:
         self._server: CallServer
         self._left: list[CallServer] = []
         self._run: LiveRun | None = None
-        self._to_record: RecordingCluster | None = None
+        self._to_record: LiveRun | None = None
         self._is_opened = False
         self._job: Iterator[object] | None = None  # long work for a call; the run does not play meanwhile
         self._playing: PlayingRun | None = None
@@ -122,7 +122,7 @@ class RunProcess:
     # -- preparing a section or an exercise
 
     def _boot_to_record(self, call: OpenCall) -> None:
-        self._to_record = RecordingCluster(call.arguments["seed"], default_config())
+        self._to_record = boot_to_record(call.arguments["seed"], default_config())
         call.end()
 
     def _boot(self, call: OpenCall) -> None:
@@ -200,7 +200,7 @@ class RunProcess:
             self._playing.release()
 
 
-def _record(call: OpenCall, booted: RecordingCluster | None) -> Iterator[None]:
+def _record(call: OpenCall, booted: LiveRun | None) -> Iterator[None]:
     """Records a section; the call's items are its files."""
     if call.arguments["in_background"] and hasattr(os, "nice"):
         os.nice(BACKGROUND_NICENESS)

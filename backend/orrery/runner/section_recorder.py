@@ -24,6 +24,7 @@ from orrery.run.documents import RunDocument, document_of
 from orrery.run.frames import to_json
 from orrery.runner.api.details import DetailCollector, Json
 from orrery.runner.live_run import LiveRun
+from orrery.runner.run_clock import RunClock
 from orrery.runner.step_times import StepTimes
 from orrery.runner.still_figures import shortened
 from orrery.teaching.lessons.outline import Section
@@ -31,7 +32,6 @@ from orrery.teaching.lessons.playing import scene_of
 from orrery.teaching.scenes import ScenePlayer
 
 FRAME_S = 0.05
-LOOK_S = 1e-4  # how far the clock moves when it is read; with this a frame ends after a fixed number of slices
 MOST_BYTES = 200 << 20  # of the batches of one section, before compression
 DETAIL_BYTES: dict[DetailKind, int] = {
     "stories": 500_000, "flows": 400_000, "objects": 600_000, "lists": 200_000, "messages": 400_000, "events": 50_000,
@@ -66,24 +66,18 @@ class SectionFile(NamedTuple):
     data: bytes
 
 
-class RecordingCluster:
-    """A booted cluster with a clock that depends only on how often it is read. Raises BootFailure."""
-
-    def __init__(self, seed: int, config: ClusterConfig) -> None:
-        self.now_s = 0.0
-        self.run = LiveRun(seed, config, epoch_s=DEFAULT_EPOCH_S, clock=self._read)
-        self.run.id = ""
-
-    def _read(self) -> float:
-        self.now_s += LOOK_S
-        return self.now_s
+def boot_to_record(seed: int, config: ClusterConfig) -> LiveRun:
+    """A cluster whose clock is held. Raises BootFailure."""
+    run = LiveRun(seed, config, epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
+    run.id = ""
+    return run
 
 
-def record_section(section: Section, seed: int, booted: RecordingCluster | None = None) -> Iterator[SectionFile | None]:
+def record_section(section: Section, seed: int, booted: LiveRun | None = None) -> Iterator[SectionFile | None]:
     """The files of a section as they are made; None in between, so that the caller can do other work. `booted`: the
     section's cluster with this seed, if the caller has it already."""
     try:
-        recorder = _SectionRecorder(section, booted or RecordingCluster(seed, section.config()))
+        recorder = _SectionRecorder(section, booted or boot_to_record(seed, section.config()))
     except BootFailure as error:
         yield SectionFile(SUMMARY, SectionSummary(problem=words(error_message(error))).model_dump_json().encode())
     else:
@@ -91,10 +85,10 @@ def record_section(section: Section, seed: int, booted: RecordingCluster | None 
 
 
 class _SectionRecorder:
-    def __init__(self, section: Section, cluster: RecordingCluster) -> None:
-        self._section, self._cluster, self._run = section, cluster, cluster.run
-        self._player = cluster.run.player = ScenePlayer(
-            scene_of(section), cluster.run, lambda: cluster.now_s, presented=True, held_at=section.first
+    def __init__(self, section: Section, run: LiveRun) -> None:
+        self._section, self._run = section, run
+        self._player = run.player = ScenePlayer(
+            scene_of(section), run, run.clock.now_s, presented=True, held_at=section.first
         )
         self._batches: list[Json] = []
         self._figures: list[tuple[int, SceneFocus]] = []  # with the number of batches before each
@@ -125,8 +119,7 @@ class _SectionRecorder:
             yield from self._details(start, f"{number}-details")
 
     def _play_frame(self) -> None:
-        self._cluster.now_s += FRAME_S
-        self._run.play(FRAME_S)
+        self._run.tick(FRAME_S)
         picture = self._player.picture
         if picture is not None and (not self._figures or self._figures[-1][1] != picture):
             self._figures.append((len(self._batches), picture))

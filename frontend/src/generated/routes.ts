@@ -95,6 +95,7 @@ export const SCOPES = {
   'POST /api/scene/next': 'clock',
   'POST /api/scene/hurry': 'clock',
   'POST /api/scene/stop': 'clock',
+  'POST /api/clock': 'clock',
   'POST /api/fault': 'change',
   'POST /api/chaos': 'change',
   'POST /api/apply': 'change',

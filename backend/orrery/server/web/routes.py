@@ -117,6 +117,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "GET /api/run/file": RouteRule(Need.LOOK, READ, has_whole_run=True),
     # Actions in a run
     **_all(Need.ACT, CLOCK, "POST", "/api/control /api/try /api/scene/next /api/scene/hurry /api/scene/stop"),
+    "POST /api/clock": RouteRule(Need.PRESENT, CLOCK, is_logged=False),  # for tests
     **_all(Need.ACT, CHANGE, "POST", """
         /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
         /api/shop

@@ -7,6 +7,7 @@ from orrery.run.documents import RunDocument
 from orrery.run.frames import to_json
 from orrery.runner.demo import begin_with_shop
 from orrery.runner.live_run import LiveRun
+from orrery.runner.run_clock import RunClock
 
 SECONDS = 20
 FRAME_S = 0.1
@@ -15,7 +16,7 @@ FRAME_S = 0.1
 def opening(document: RunDocument, *, demo: bool = False) -> bytes:
     """JSON: the frames of the page's websocket in steps of `frame_ms`. The first step has a snapshot, whose run has no
     id. Raises BootFailure."""
-    run = LiveRun(document.seed, document.cluster(), epoch_s=DEFAULT_EPOCH_S)
+    run = LiveRun(document.seed, document.cluster(), epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
     run.id = ""
     if demo:
         begin_with_shop(run)
@@ -24,6 +25,6 @@ def opening(document: RunDocument, *, demo: bool = False) -> bytes:
     steps = [[to_json(run.snapshot(), run.store.guard).decode()]]
     run.batches.listeners.append(lambda batch: steps[-1].append(batch.text.decode()))
     for _ in range(round(SECONDS / FRAME_S)):
-        run.play(FRAME_S)
+        run.tick(FRAME_S)
         steps.append([])
     return orjson.dumps({"frame_ms": round(FRAME_S * 1000), "steps": steps})

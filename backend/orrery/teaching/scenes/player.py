@@ -8,7 +8,6 @@ When a scene ends, its faults are undone. If it failed or was stopped, its objec
 until the next scene.
 """
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 
@@ -50,7 +49,7 @@ class ScenePlayer:
     stays there until `next`."""
 
     def __init__(
-        self, scene: Scene, run: PlayableRun, clock: Callable[[], float] = time.monotonic, *, presented: bool = False,
+        self, scene: Scene, run: PlayableRun, clock: Callable[[], float], *, presented: bool = False,
         animated: bool = True, held_at: int | None = None,
     ) -> None:
         self.scene = scene

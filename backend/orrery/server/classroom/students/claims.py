@@ -6,7 +6,7 @@ replays have taken the least time is next. A replay that does not finish refutes
 
 import asyncio
 import logging
-import time
+import math
 from collections import defaultdict
 from contextlib import suppress
 from dataclasses import dataclass
@@ -35,20 +35,25 @@ class _Tries:
     next_s: float = 0.0
 
 
+def _now_s() -> float:
+    """The clock that the replays' time-outs read."""
+    return asyncio.get_running_loop().time()
+
+
 class ClaimChecker:
     def __init__(self, manager: RunManager, service: ExerciseService) -> None:
         self._manager, self._service = manager, service
         self._tries = WeakKeyDictionary[AttemptResult, _Tries]()
-        self._used_s, self._used_since_s = defaultdict[str, float](float), time.monotonic()
+        self._used_s, self._used_since_s = defaultdict[str, float](float), -math.inf
 
     async def run(self) -> None:
         await asyncio.gather(self._check_all(is_long=False), self._check_all(is_long=True))
 
     async def _check_all(self, *, is_long: bool) -> None:
         while True:
-            if time.monotonic() - self._used_since_s >= BUDGET_EVERY_S:
+            if _now_s() - self._used_since_s >= BUDGET_EVERY_S:
                 self._used_s.clear()
-                self._used_since_s = time.monotonic()
+                self._used_since_s = _now_s()
             due = [
                 (attempt, result) for attempt in self._service.attempts for result in attempt.results
                 if result.is_open and self._is_due(attempt, result, is_long=is_long)
@@ -61,7 +66,7 @@ class ClaimChecker:
     def _is_due(self, attempt: KeptAttempt, result: AttemptResult, *, is_long: bool) -> bool:
         tries = self._tries.setdefault(result, _Tries())
         is_first = result.check == "waiting"
-        may_repeat = tries.failures < MOST_FAILURES and time.monotonic() >= tries.next_s and self._has_budget(attempt)
+        may_repeat = tries.failures < MOST_FAILURES and _now_s() >= tries.next_s and self._has_budget(attempt)
         return tries.is_long == is_long and (is_first or may_repeat)
 
     def _has_budget(self, attempt: KeptAttempt) -> bool:
@@ -69,9 +74,9 @@ class ClaimChecker:
 
     async def _check(self, attempt: KeptAttempt, result: AttemptResult) -> None:
         if self._has_budget(attempt):
-            begun_s = time.monotonic()
+            begun_s = _now_s()
             await self._replay(attempt, result)
-            self._used_s[attempt.key.student] += time.monotonic() - begun_s
+            self._used_s[attempt.key.student] += _now_s() - begun_s
         else:
             result.check = "unchecked"
         if (current := self._service.attempts.get(attempt.key)) is not None:
@@ -115,7 +120,7 @@ class ClaimChecker:
         tries = self._tries[result]
         tries.failures += 1
         if not repeats:
-            result.check, tries.next_s = "unchecked", time.monotonic() + RETRY_S
+            result.check, tries.next_s = "unchecked", _now_s() + RETRY_S
             log.warning(
                 "The attempt of student %d at %s could not be checked: %s.", attempt.label.number,
                 attempt.key.exercise, reason,
