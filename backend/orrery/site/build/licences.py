@@ -9,19 +9,21 @@ from pathlib import Path
 from orrery.site.build.parts import SiteParts
 
 OF_THE_PAGE = "build/licences.md"  # in the static folder; the bundler writes it
+OWN_NAMES = ("orrery-k8s", "orrery")  # an environment that an earlier release has made has the second
 NAMES = ("licen", "copying", "notice", "authors")
 OF_KUBERNETES = (
     "## Kubernetes\n\nThe schemas of its API and their descriptions are Copyright The Kubernetes Authors, under the "
-    "Apache License 2.0. Its text is above, under orrery."
+    "Apache License 2.0. Its text is above, under Orrery."
 )
 OF_THE_WORKER = (  # the bundler lists only the page's libraries
-    "## crc-32\n\nCopyright SheetJS LLC, under the Apache License 2.0. Its text is above, under orrery."
+    "## crc-32\n\nCopyright SheetJS LLC, under the Apache License 2.0. Its text is above, under Orrery."
 )
 
 
 def licences(parts: SiteParts, static: Path) -> str:
     wheels = sorted(distributions(path=[str(parts.wheels)]), key=lambda each: each.name)
-    sections = [*map(_of_distribution, (distribution("orrery"), distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
+    own = next(found for name in OWN_NAMES for found in distributions(name=name))
+    sections = [*map(_of_distribution, (own, distribution("pyyaml"), *wheels)), _of_pyodide(parts)]
     sections += [OF_KUBERNETES, OF_THE_WORKER]
     return "\n\n".join((*sections, (static / OF_THE_PAGE).read_text(encoding="utf-8")))
 
