@@ -1,5 +1,7 @@
 """Programs and plugins written for an earlier release can still import the names that they use."""
 
+import re
+from collections.abc import Iterator
 from importlib import import_module
 from inspect import signature
 from pathlib import Path
@@ -28,20 +30,29 @@ def released(section: str) -> dict[str, list[str]]:
     return names
 
 
-@pytest.mark.parametrize(("command", "words"), released("Commands").items())
-def test_every_released_command_has_its_options(command: str, words: list[str]) -> None:
-    found: click.Command | None = application
-    for name in command.split()[1:]:
-        assert isinstance(found, click.Group)
-        found = found.get_command(click.Context(found), name)
-    assert found is not None
-    known = {word for each in found.params for word in (*each.opts, str(each.name).upper())}
-    assert set(words) <= known
+def commands(command: click.Command, name: str) -> Iterator[tuple[str, list[str]]]:
+    """Each command with its options and arguments. A group without any is left out."""
+    words = [
+        word for each in command.params
+        for word in ((*each.opts, *each.secondary_opts) if isinstance(each, click.Option) else [str(each.name).upper()])
+    ]
+    if words or not isinstance(command, click.Group):
+        yield name, sorted(words)
+    if isinstance(command, click.Group):
+        context = click.Context(command)
+        for part in command.list_commands(context):
+            yield from commands(command.get_command(context, part), f"{name} {part}")
 
 
-def test_every_released_route_exists() -> None:
+def test_the_page_lists_exactly_the_commands_and_options_that_exist() -> None:
+    listed = {command: sorted(words) for command, words in released("Commands").items()}
+    assert listed == dict(commands(application, "orrery"))
+
+
+def test_the_page_lists_exactly_the_routes_that_exist() -> None:
     listed = {f"{method} {path}" for method, paths in released("HTTP routes").items() for path in paths}
-    assert len(listed) > 50 and listed <= set(ROUTES)
+    not_promised = re.findall(r"not promised: `(.+?)`", DOCS)
+    assert sorted([*listed, *not_promised]) == sorted(ROUTES)
 
 
 @pytest.mark.parametrize(("module", "names"), released("Python").items())
