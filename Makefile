@@ -4,35 +4,47 @@ VENV := .venv
 BIN  := $(VENV)/bin
 PY   := $(BIN)/python
 NPM  := $(PY) hatch_build.py npm
-# The first of these that is Python 3.11 or newer makes the environment; `make PYTHON=...` chooses another. The system's
+# The first of these that is Python 3.11 to 3.14 makes the environment; `make PYTHON=...` chooses another. The system's
 # own comes first: distributions build theirs to be fast, and a simulation is as fast as its Python.
 PYTHON ?= $(shell for p in /usr/bin/python3 python3 python3.14 python3.13 python3.12 python3.11; do \
-    $$p -c 'import sys, ensurepip, venv; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && { echo $$p; break; }; done)
+    $$p -c 'import sys, ensurepip, venv; sys.exit(not 11 <= sys.version_info.minor <= 14)' 2>/dev/null && { echo $$p; break; }; done)
 
 PACKAGE  := pyproject.toml hatch_build.py $(wildcard backend/orrery/machinery/extract.py)
 FRONTEND := $(shell find frontend -name node_modules -prune -o -type f -print)
 TESTS    ?= tests
+# The tests of a file often share a cluster, so one worker runs them in order.
+PYTEST   := $(BIN)/pytest --quiet -n auto --maxprocesses 8 --dist loadfile --no-loadscope-reorder
 
 # Without its compiled modules at hand, every start of a server takes seconds longer.
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run test setup check check-python check-frontend test-python test-long test-share test-frontend test-browser pythons \
-        kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants mutants-random equivalence atlas frames film docs pictures lock lowest browser clean
+.PHONY: help run test test-integration test-long test-share test-python test-frontend test-browser setup check check-python \
+        check-frontend pythons kubectl clients fix types bench bench-release bench-browser bench-scheduler chaos mutants \
+        mutants-random equivalence atlas frames film docs pictures lock wheels lowest browser clean
 
 help: ## list these commands
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 run: $(VENV)/run.stamp ## install what is needed, start the server with the demo shop, open it in a browser (ARGS="--port 8001")
 	$(BIN)/orrery serve --open --demo $(ARGS)
 
-test: setup browser ## set everything up and run all tests but the long ones
-	$(MAKE) --no-print-directory -j 2 check test-frontend pythons kubectl
-	$(PY) tests/run.py $(ARGS)
+test: setup ## the unit tests, and the main job end to end (TESTS=tests/raft for one folder)
+	$(PYTEST) -m "not (integration or long)" $(TESTS) $(ARGS)
+
+test-integration: setup browser pythons kubectl ## the tests with browsers, real clients, the site and whole clusters
+	$(PYTEST) -m "integration and not long" $(TESTS) $(ARGS)
+
+# Long tests are too uneven to be dealt out by file.
+test-long: setup browser pythons kubectl ## the sweeps over all content (SHARE=3 for one share)
+	$(PYTEST) --dist worksteal -m long $(if $(SHARE),--share $(SHARE)) $(TESTS) $(ARGS)
+
+test-share: ## the share of the long tests that tests/share.txt names, as CI runs it
+	$(MAKE) --no-print-directory test-long SHARE=$$(cat tests/share.txt)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
-check: check-python check-frontend ## lint, layers and types, Python and TypeScript
+check: check-python check-frontend ## format, lint, layers and types, Python and TypeScript
 
 check-python: $(VENV)/dev.stamp
 	$(BIN)/ruff check .
@@ -48,14 +60,8 @@ pythons: $(VENV)/dev.stamp ## an environment for each other Python that is insta
 kubectl: $(VENV)/dev.stamp
 	@$(PY) tests/support/real_tools.py
 
-test-python: pythons kubectl ## pytest without the browser (TESTS=tests/raft for one layer)
-	$(BIN)/pytest -n auto --dist loadfile -m "not long" --ignore=tests/browser $(TESTS)
-
-test-long: browser pythons kubectl ## the tests that `make test` leaves out, and the browser tests against a static site
-	$(if $(filter tests,$(TESTS)),$(PY) tests/run.py --long,$(BIN)/pytest -m long $(TESTS)) $(ARGS)
-
-test-share: browser pythons kubectl ## this commit's share of the long tests, as CI runs it
-	$(PY) tests/run.py --long --share $(ARGS)
+test-python: pythons kubectl ## both tiers without the browser (TESTS=tests/raft for one folder)
+	$(PYTEST) -m "not (long or vitest)" --ignore=tests/browser $(TESTS) $(ARGS)
 
 clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for some)
 	$(PY) tests/clients/commands.py $(FILES)
@@ -65,10 +71,11 @@ test-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## vit
 	$(NPM) run test
 
 test-browser: browser kubectl ## the page in a real Chromium (ARGS=--screenshots keeps pictures in artifacts/)
-	$(BIN)/pytest $(ARGS) tests/browser
+	$(PYTEST) -m "not long" tests/browser $(ARGS)
 
-fix: $(VENV)/dev.stamp ## fix what ruff can fix
+fix: setup ## fix what ruff and Prettier can fix
 	$(BIN)/ruff check --fix .
+	$(NPM) run format
 
 types: setup ## TypeScript types of the records, and the table of routes
 	mkdir -p build
@@ -76,8 +83,9 @@ types: setup ## TypeScript types of the records, and the table of routes
 	$(NPM) run types
 	$(PY) -m orrery.server.web.routes > frontend/src/generated/routes.ts
 
-bench: $(VENV)/dev.stamp ## measure, as ratios side by side
+bench: setup ## measure, as ratios side by side
 	$(BIN)/orrery bench
+	$(NPM) run bench
 
 bench-release: $(VENV)/dev.stamp ## run the first release and today's code in turns, and compare (ARGS="cluster api" for some)
 	$(PY) tests/compat/release_speed.py $(ARGS)
@@ -129,6 +137,16 @@ lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	        pyproject.toml --output-file requirements/$$name.txt || exit 1; done
 	$(NPM) update --package-lock-only --ignore-scripts --no-audit --no-fund
 	$(PY) tests/site/site_locks.py
+	$(MAKE) --no-print-directory wheels
+
+# yattag has no wheel at all, and needs no compiler.
+wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform and Python that the README names
+	$(BIN)/pip install --quiet uv
+	for platform in x86_64-manylinux_2_28 aarch64-manylinux_2_28 x86_64-apple-darwin aarch64-apple-darwin; do \
+	    for version in 3.11 3.12 3.13 3.14; do echo "$$platform, Python $$version"; for lock in run dev; do \
+	        $(BIN)/uv pip install --quiet --dry-run --target build/wheels --python $(PY) --python-platform $$platform \
+	            --python-version $$version --only-binary :all: --no-binary yattag --no-deps \
+	            -r requirements/$$lock.txt || exit 1; done; done; done
 
 lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pyproject.toml allows
 	$(BIN)/pip install --quiet uv
@@ -136,7 +154,7 @@ lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pypr
 	$(BIN)/uv pip install --quiet --python build/lowest --resolution lowest-direct --only-binary :all: -r pyproject.toml
 	PYTHONPATH=backend:tests/support build/lowest/bin/python tests/compat/lowest_versions.py $(PY)
 
-browser: $(VENV)/dev.stamp
+browser: $(VENV)/dev.stamp ## download a Chromium for the tests, unless one is installed
 	@for b in chromium-headless-shell chromium chromium-browser google-chrome google-chrome-stable; do \
 	    command -v $$b >/dev/null && exit 0; done; $(BIN)/playwright install chromium
 
@@ -147,14 +165,18 @@ clean: ## forget everything that was built or installed here
 # ---- set-up ----------------------------------------------------------------------------------------------------------
 
 $(PY):
-	@[ -n "$(PYTHON)" ] || { echo "Orrery needs Python 3.11 or newer with its 'venv' and found none: install one (on Debian or Ubuntu 'sudo apt-get install python3-venv'), or name it with 'make PYTHON=/path/to/python3 ...'." >&2; exit 1; }
+	@[ -n "$(PYTHON)" ] || { echo "Orrery needs Python 3.11 to 3.14 with its 'venv' and found none: install one (on Debian or Ubuntu 'sudo apt-get install python3-venv'), or name it with 'make PYTHON=/path/to/python3 ...'." >&2; exit 1; }
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv': on Debian or Ubuntu run 'sudo apt-get install python3-venv', then make again." >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)
+
+# An environment that an earlier release has made has the same files under the distribution name "orrery".
+REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist-info),$(BIN)/pip uninstall --quiet --yes orrery)
 
 # The lock files list every package, so pip resolves nothing (--no-deps). Debian's pip would otherwise refuse a locked
 # package with extras as soon as a newer release of it exists.
 # Running needs the locked dependencies; the package itself is built in an isolated environment, which brings Node.
 $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
+	@$(REMOVE_OLD_NAME)
 	@[ -e $(VENV)/dev.stamp ] || $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
 	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; making the browser bundle takes about half a minute, once."; $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --editable .; }
 	@[ ! -e $(VENV)/dev.stamp ] || $(MAKE) --no-print-directory $(VENV)/dev.stamp
@@ -162,10 +184,12 @@ $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
 
 # Developing has the build's requirements at hand (Node too), so that the build needs no environment of its own.
 $(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
-	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/dev.txt
+	@$(REMOVE_OLD_NAME)
+	@echo "Installing Orrery and what its tests need; this takes about two minutes, once."
+	$(BIN)/pip install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt
 	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .
 	@touch $@
 
-frontend/node_modules/.package-lock.json: frontend/package-lock.json $(VENV)/dev.stamp
-	$(NPM) ci --include=dev
+frontend/node_modules/.package-lock.json: frontend/package-lock.json | $(VENV)/dev.stamp
+	$(NPM) ci --include=dev --ignore-scripts --no-audit --no-fund
 	@touch $@

@@ -5,7 +5,8 @@ export default defineConfig({
   plugins: [svelte()],
   test: {
     environment: 'node',
-    testTimeout: 30_000, // a busy machine
+    testTimeout: 300_000, // it only ends a test that hangs
+    hookTimeout: 300_000,
     include: ['src/**/*.test.ts', 'tests/**/*.test.ts'],
   },
 });

@@ -1,6 +1,7 @@
 """Settings for all tests: Hypothesis uses the same examples every time, and prints how to reproduce a failure."""
 
 import gc
+import logging
 import signal
 import sys
 from collections.abc import Iterator
@@ -9,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
+from hypothesis.internal.conjecture import providers
 
 sys.path.insert(0, str(Path(__file__).parent / "support"))
 
@@ -18,10 +20,10 @@ import selection
 from live_server import LiveServer
 
 from orrery.machinery.workloads import pod_specs
-from orrery.runner.collector import collect_rarely
 
 pytest_plugins = ["pytester"]
 CACHED = type(cache(len))
+GC_THRESHOLDS = (70_000, 20, 2)  # a test process holds several clusters, so a collection costs more than in a run
 
 settings.register_profile(
     "orrery",
@@ -31,7 +33,9 @@ settings.register_profile(
     suppress_health_check=[HealthCheck.too_slow],
 )
 settings.load_profile("orrery")
-collect_rarely()
+# Hypothesis would take constants from all modules that have been imported, so earlier tests would change its examples.
+providers._get_local_constants = lambda: providers._local_constants
+gc.set_threshold(*GC_THRESHOLDS)
 programs.extend_path()
 # A job in the background ignores Ctrl-C, and so would the programs that tests stop with it.
 if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
@@ -60,6 +64,15 @@ def _cached_clusters_end_with_their_file(request: pytest.FixtureRequest) -> Iter
 def _shared_specs_stay_unchanged() -> Iterator[None]:
     yield
     pod_specs.check()
+
+
+@pytest.fixture(autouse=True)
+def _settings_of_the_process_are_restored() -> Iterator[None]:
+    """Commands set up the collector and the logs of their process; `caplog` would then miss lines in later tests."""
+    yield
+    gc.set_threshold(*GC_THRESHOLDS)
+    for log in map(logging.getLogger, ("orrery.access", "orrery.run")):
+        log.handlers, log.propagate, log.disabled = [], True, False
 
 
 @pytest.fixture(scope="module")

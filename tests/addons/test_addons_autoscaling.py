@@ -7,6 +7,8 @@ import pytest
 from addons_lab import small
 from terminal_client import TerminalClient
 
+pytestmark = pytest.mark.integration
+
 RELEASES = "https://github.com/kubernetes-sigs/metrics-server/releases"
 LOAD = "while sleep 0.01; do wget -q -O- http://php-apache; done"
 

@@ -2,9 +2,12 @@
 
 import re
 
+import pytest
 from addons_lab import run_pods, small
 
 from orrery.images.addons import documents
+
+pytestmark = pytest.mark.integration
 
 
 def test_it_shows_objects_with_the_rights_of_whoever_signed_in() -> None:

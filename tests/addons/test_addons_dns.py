@@ -9,6 +9,8 @@ from terminal_client import TerminalClient
 
 from orrery.images.addons.proportional_autoscaler import replicas
 
+pytestmark = pytest.mark.integration
+
 SERVICES = """
 apiVersion: v1
 kind: Service

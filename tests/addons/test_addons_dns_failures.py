@@ -9,6 +9,8 @@ from terminal_client import TerminalClient
 
 from orrery.kernel import SECOND
 
+pytestmark = pytest.mark.integration
+
 NAME = "kubernetes.default.svc.cluster.local"
 CLUSTER = "kubernetes cluster.local in-addr.arpa {\nfallthrough in-addr.arpa\n}"
 NO_EGRESS = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed, namespace: default}, "

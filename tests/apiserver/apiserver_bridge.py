@@ -22,6 +22,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
+from waiting import HANG_S
 
 from orrery.kernel import MILLISECOND
 from orrery.machinery.encoding.bodies import encode_body, encode_watched
@@ -136,7 +137,7 @@ class _Handler(BaseHTTPRequestHandler):
         answers: queue.Queue[Any] = queue.Queue()
         watch = query.get("watch", "") in ("true", "1")
         self.owner.post(request, answers, watch=watch)
-        response: ApiResponse = answers.get(timeout=70)
+        response: ApiResponse = answers.get(timeout=HANG_S)
         if not watch or not response.ok:
             self._answer(response)
             return

@@ -14,6 +14,8 @@ from apiserver_lab import CONFIGMAPS, PODS, Lab, config_map, pod
 
 from orrery.kernel import MILLISECOND, RpcError, StreamEnded, sleep
 
+pytestmark = pytest.mark.integration
+
 PATH = f"{CONFIGMAPS}/settings"
 MERGE = "application/merge-patch+json"
 

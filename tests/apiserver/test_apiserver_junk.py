@@ -15,6 +15,8 @@ from orrery.kernel import RandomStream
 from orrery.machinery.objects import deep_copy
 from orrery.machinery.resources import RESOURCES, by_kind
 
+pytestmark = pytest.mark.integration
+
 JUNK: tuple[Any, ...] = (
     None, "", "abc", "10.96.0.300", "../../x", "a" * 300, "-1", "\u0000", "é", -1, 0, 1, 1.5, 2**31, 2**63, True,
     [], {}, [None], [[]], [{}], {"": ""}, {"a": None}, {"$patch": "delete"}, {"$patch": 7}, ["None"], ["abc"], "None",

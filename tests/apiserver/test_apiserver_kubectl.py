@@ -9,8 +9,9 @@ from collections.abc import Iterator
 import pytest
 from apiserver_bridge import Bridge
 from apiserver_lab import Lab
+from waiting import HANG_S
 
-pytestmark = pytest.mark.clients
+pytestmark = [pytest.mark.integration, pytest.mark.clients]
 needs_kubectl = pytest.mark.needs("kubectl")
 
 WEB = """
@@ -41,7 +42,7 @@ def bridge(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Bridge]:
 def kubectl(bridge: Bridge, *words: str, text: str | None = None, code: int = 0) -> str:
     environment = {**os.environ, "KUBECONFIG": str(bridge.kubeconfig), "HOME": str(bridge.kubeconfig.parent)}
     done = subprocess.run(
-        ["kubectl", *words], input=text, capture_output=True, text=True, timeout=60, env=environment, check=False
+        ["kubectl", *words], input=text, capture_output=True, text=True, timeout=HANG_S, env=environment, check=False
     )
     assert done.returncode == code, done.stdout + done.stderr
     return done.stdout + done.stderr

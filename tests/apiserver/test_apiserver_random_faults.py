@@ -18,6 +18,8 @@ from orrery.etcd.requests.kv import Compare
 from orrery.kernel import MILLISECOND, SECOND, RandomStream, RpcError, sleep
 from orrery.machinery.wire import ApiRequest, StatusError
 
+pytestmark = pytest.mark.integration
+
 PATH = f"{CONFIGMAPS}/settings"
 KEY = "/registry/configmaps/default/settings"
 LOAD_S = 5

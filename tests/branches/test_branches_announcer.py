@@ -3,17 +3,16 @@
 import asyncio
 from pathlib import Path
 
-import pytest
+from waiting import skip_time
 
 from orrery.runner.protocol import RunSettings
 from orrery.runner.run_folder import RunFolder
-from orrery.server.branches.announcer import Announcer
+from orrery.server.branches.announcer import LATER_S, Announcer
 from orrery.server.branches.branch import MAIN, Branch, BranchOrigin
 from orrery.server.branches.run_process import ProcessLink
 
 
-def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.server.branches.announcer.LATER_S", 0.0)
+def test_other_runs_hear_of_several_changes_together(tmp_path: Path) -> None:
     told: list[str] = []
     names = (MAIN, *(f"b{n}" for n in range(40)))
     branches = {name: Branch(name, name, RunFolder(tmp_path), 1, BranchOrigin()) for name in names}
@@ -34,7 +33,7 @@ def test_other_runs_hear_of_several_changes_together(tmp_path: Path, monkeypatch
             branches["b9"].rename(name)
             announcer.announce()
         assert told == [MAIN, "b2", "b9"] * 2
-        await asyncio.sleep(0.01)
+        await skip_time(LATER_S)
         assert told[6:] == list(branches)
 
     asyncio.run(run())

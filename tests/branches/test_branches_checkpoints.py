@@ -8,6 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from waiting import HANG_S, until_async
 
 from orrery.cluster import parse
 from orrery.kernel import SECOND
@@ -15,6 +16,8 @@ from orrery.runner.checkpoints import Checkpoint
 from orrery.server.branches.branch import Branch, BranchOrigin
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
+
+pytestmark = pytest.mark.integration
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 POD = (
@@ -32,8 +35,7 @@ def test_checkpoints_and_repeated_runs_have_the_same_digest(tmp_path: Path) -> N
             waiting = [asyncio.ensure_future(main.connection.request("POST", "/apply", "", asked)) for _ in range(3)]
             terminal = main.connection.call("terminal", {"language": "en", "host": ""})
             terminal.send(json.dumps({"type": "line", "text": "kubectl get pods -w", "columns": 80}))
-            while main.now_ns < main.begun_ns + 200 * SECOND:
-                await asyncio.sleep(0.05)
+            await until_async(lambda: main.now_ns >= main.begun_ns + 200 * SECOND)
             assert all(json.loads(reply.body)["results"] for reply in await asyncio.gather(*waiting))
             t_ns = main.now_ns - 20 * SECOND
             quick = manager.fork("main", t_ns, "quick")
@@ -49,7 +51,7 @@ def test_checkpoints_and_repeated_runs_have_the_same_digest(tmp_path: Path) -> N
         finally:
             manager.close()
 
-    asyncio.run(asyncio.wait_for(run(), 120))
+    asyncio.run(asyncio.wait_for(run(), HANG_S))
 
 
 @pytest.mark.long
@@ -64,8 +66,7 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
         try:
             main = await manager.begin()
             await main.connection.request("POST", "/control", "", b'{"action":"mode","mode":"fastest"}')
-            while main.now_ns < main.begun_ns + 20 * SECOND:
-                await asyncio.sleep(0.01)
+            await until_async(lambda: main.now_ns >= main.begun_ns + 20 * SECOND)
             t_ns = main.begun_ns + 20 * SECOND
             own = await made(manager.fork("main", t_ns, "own"))
             digest = (await made(manager.fork(own.id, t_ns - SECOND, "before"))).digest
@@ -78,7 +79,7 @@ def test_a_branch_keeps_its_past_when_a_new_main_run_begins(tmp_path: Path) -> N
         finally:
             manager.close()
 
-    asyncio.run(asyncio.wait_for(run(), 120))
+    asyncio.run(asyncio.wait_for(run(), HANG_S))
 
 
 def test_a_checkpoint_that_does_not_answer_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -4,11 +4,11 @@ import asyncio
 import os
 import subprocess
 import sys
-from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from waiting import until_async
 
 from orrery.cluster import parse
 from orrery.run.documents import new_run
@@ -33,12 +33,6 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
     monkeypatch.setattr(memory.psutil, "virtual_memory", lambda: found)
     monkeypatch.setattr(memory, "CONTAINERS", [(tmp_path, *names) for _, *names in memory.CONTAINERS])
     return found
-
-
-async def until(reached: Callable[[], object]) -> None:
-    async with asyncio.timeout(120):
-        while not reached():
-            await asyncio.sleep(0.01)
 
 
 @pytest.mark.usefixtures("machine")
@@ -169,21 +163,22 @@ def test_all_branches_of_a_class_share_the_memory_for_checkpoints(tmp_path: Path
     manager.close()
 
 
+@pytest.mark.integration
 def test_a_run_is_stopped_at_its_memory_limit_and_continues_from_before(tmp_path: Path) -> None:
     async def run() -> None:
         manager = RunManager(7, SMALL, RunStore(tmp_path), "real-time", checkpoint_memory=GIB, run_memory=256 * MIB)
         try:
             main = await manager.begin()
-            await until(lambda: main.now_ns > main.begun_ns + 1)
+            await until_async(lambda: main.now_ns > main.begun_ns + 1)
             greedy = manager.fork(MAIN, main.now_ns, "greedy")
-            await until(lambda: greedy.state == "ready")
+            await until_async(lambda: greedy.state == "ready")
             before_ns, digest, process = greedy.now_ns, greedy.digest, main.process
             greedy.connection.write(b"\xc6\x1f\x00\x00\x00" + bytes(256 * MIB))  # the beginning of a huge message
-            await until(lambda: greedy.state == "failed")
+            await until_async(lambda: greedy.state == "failed")
             assert "needed more than 256Mi of memory" in greedy.status.message
             assert main.process is process and (await main.connection.request("GET", "/info")).status == 200
             again = manager.fork(greedy.id, before_ns, "again")
-            await until(lambda: again.state == "ready")
+            await until_async(lambda: again.state == "ready")
             assert again.digest == digest
             assert again.process is not None and again.process.came_from_checkpoint, "from that of main"
         finally:
@@ -193,7 +188,8 @@ def test_a_run_is_stopped_at_its_memory_limit_and_continues_from_before(tmp_path
 
 
 ORPHANS = """
-import ctypes, os, time, psutil
+import ctypes, os, psutil
+from waiting import until
 from orrery.server.branches.run_process import RunProcesses
 ctypes.CDLL(None).prctl(36, 1)  # PR_SET_CHILD_SUBREAPER: it inherits orphans, as process 1 does
 me = psutil.Process()
@@ -201,14 +197,12 @@ os.getpid, getpid = lambda: 1, os.getpid
 RunProcesses().close()
 os.getpid = getpid
 os.system("sleep 0.1 & sleep 0.1 &")
-for _ in range(1000):
-    if not me.children():
-        break
-    time.sleep(0.01)
+until(lambda: not me.children())
 print([child.status() for child in me.children()])
 """
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(not sys.platform.startswith("linux"), reason="containers are Linux")
 def test_the_first_process_of_a_container_leaves_no_zombies() -> None:
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}

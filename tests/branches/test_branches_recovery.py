@@ -11,6 +11,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from waiting import HANG_S, until_async
 
 from orrery.cluster import load, parse
 from orrery.run.documents import new_run
@@ -22,14 +23,9 @@ from orrery.server.branches.recovery import TRIES, Recovery
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
 
+pytestmark = pytest.mark.integration
+
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
-WAIT_S = 60.0
-
-
-async def until(reached: Callable[[], object]) -> None:
-    async with asyncio.timeout(WAIT_S):
-        while not reached():
-            await asyncio.sleep(0.01)
 
 
 async def crash_host(branch: Branch, host: str) -> None:
@@ -59,7 +55,7 @@ def test_kills_from_outside_cost_no_action(tmp_path: Path) -> None:
             process = main.process
             assert process is not None
             os.kill(process.number, signal.SIGKILL)
-            await until(lambda ended=process: main.process is not ended and main.state != "making")  # type: ignore[misc]
+            await until_async(lambda ended=process: main.process is not ended and main.state != "making")  # type: ignore[misc]
         assert main.state == "ready" and "was replayed and continues" in main.status.message
         assert b'"inputs":2,' in (await main.connection.request("GET", "/run")).body
 
@@ -79,9 +75,9 @@ def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch:
         for process in (main.process, first):
             os.kill(process.number, signal.SIGSTOP)
         with pytest.raises(RunLost):
-            await asyncio.wait_for(main.connection.request("GET", "/run"), WAIT_S)
+            await asyncio.wait_for(main.connection.request("GET", "/run"), HANG_S)
         assert told[-2:] == [True, False]
-        await until(lambda: main.state == "ready")
+        await until_async(lambda: main.state == "ready")
         assert "did not answer" in main.status.message
         assert b'"inputs":1,' in (await main.connection.request("GET", "/run")).body
 
@@ -103,8 +99,8 @@ def test_a_silent_process_that_computes_is_not_ended(monkeypatch: pytest.MonkeyP
     async def watch(process: int) -> None:
         watching = watchdog.Watchdog(lambda: None, lambda: None)
         watching.begin(process)
-        await until(lambda: watching.is_silent)
-        await asyncio.sleep(0.2)
+        await until_async(lambda: watching.is_silent)
+        await until_async(lambda: watching._looks > watchdog.SILENT + 3 * watchdog.IDLE or watching.has_ended_it)
         assert not watching.has_ended_it
         watching.hear()
         assert not watching.is_silent
@@ -136,13 +132,13 @@ def test_a_run_continues_while_the_disk_is_full_and_is_saved_afterwards(
         assert main.process is not None
         before = resource.prlimit(main.process.number, resource.RLIMIT_FSIZE, (0, resource.RLIM_INFINITY))
         await crash_host(main, "worker-1")
-        await until(lambda: main.status.problem)
+        await until_async(lambda: main.status.problem)
         (view,) = manager.views()
         assert view.state == "ready" and "cannot be saved: File too large" in str(view.message)
         reached_ns = main.now_ns
-        await until(lambda: main.now_ns > reached_ns)
+        await until_async(lambda: main.now_ns > reached_ns)
         resource.prlimit(main.process.number, resource.RLIMIT_FSIZE, before)
-        await until(lambda: not main.status.problem)
+        await until_async(lambda: not main.status.problem)
         assert [item.kind for item in main.folder.document().inputs] == ["fault"]
 
     play(tmp_path, act)
@@ -152,16 +148,16 @@ def test_a_run_continues_while_the_disk_is_full_and_is_saved_afterwards(
 def test_a_branch_that_nobody_uses_makes_room_for_another_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async def act(manager: RunManager, main: Branch) -> None:
         first = manager.fork("main", main.now_ns, "first")
-        await until(lambda: first.state == "ready")
-        await until(lambda: first.is_unused)
+        await until_async(lambda: first.state == "ready")
+        await until_async(lambda: first.is_unused)
         digest = first.digest
         monkeypatch.setattr("orrery.server.branches.memory.BRANCH_BYTES", 1 << 60)
         second = manager.fork("main", main.now_ns, "second")
         assert first.state == "stored" and first.process is None
-        await until(lambda: second.is_unused)
+        await until_async(lambda: second.is_unused)
         with pytest.raises(LookupError, match="not ready yet"):
             manager.find(first.id)
-        await until(lambda: first.state == "ready")
+        await until_async(lambda: first.state == "ready")
         assert first.digest == digest
 
     play(tmp_path, act)

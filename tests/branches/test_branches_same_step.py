@@ -5,6 +5,7 @@ import os
 from pathlib import Path
 
 import pytest
+from waiting import until_async
 
 from orrery.cluster import default_config, parse
 from orrery.kernel import SECOND, Input, Kernel
@@ -107,10 +108,10 @@ def test_an_action_that_ends_the_process_each_time_is_left_out(tmp_path: Path, m
         try:
             main = await manager.begin()
             await main.connection.request("POST", "/fault", "", b'{"fault":"crash-host","host":"worker-1"}')
-            async with asyncio.timeout(180):
-                while not (main.state == "ready" and "left out" in main.status.message):
-                    assert main.state != "failed", main.status.message
-                    await asyncio.sleep(0.05)
+            await until_async(
+                lambda: main.state == "failed" or (main.state == "ready" and "left out" in main.status.message)
+            )
+            assert main.state == "ready", main.status.message
             assert b'"inputs":0,' in (await main.connection.request("GET", "/run")).body
         finally:
             manager.close()

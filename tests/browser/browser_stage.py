@@ -1,14 +1,19 @@
 """The page in a browser, with helpers that read it and act as a user would."""
 
 import json
-import time
+import math
 import zlib
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
-from live_server import ROOT, PageApi
-from playwright.sync_api import Page
+from live_server import MOST_AT_ONCE_S, ROOT, PageApi
+from page_time import PageTime
+from playwright.sync_api import Browser, BrowserType, Locator, Page
 from shared_site import SharedSite
+from waiting import HANG_S, Description, until
+
+from orrery.bench.chromium import ARGUMENTS
 
 ARTIFACTS = ROOT / "artifacts"
 
@@ -83,10 +88,38 @@ def frame_in(payload: str | bytes) -> dict[str, Any]:
     return frame_in(frame["text"]) if frame.get("kind") == "text" else frame
 
 
+def launch(browsers: BrowserType, path: str, *arguments: str) -> Browser:
+    """A Chromium in which Playwright waits as long as the other tests do."""
+    browser = browsers.launch(executable_path=path, args=[*ARGUMENTS, *arguments], timeout=HANG_S * 1000)
+
+    def patient(make: Callable[..., Any], **options: Any) -> Any:
+        made = make(**options)
+        getattr(made, "context", made).set_default_timeout(HANG_S * 1000)
+        return made
+
+    browser.new_context, browser.new_page = partial(patient, browser.new_context), partial(patient, browser.new_page)
+    return browser
+
+
 def connect(page: Page, server: PageApi | None) -> None:
     """Call it before the page opens the server's address."""
     if isinstance(server, SharedSite):
         server.lend_worker(page)
+
+
+def point_at(control: Locator) -> Locator:
+    """Brings up a control that is shown only for a few seconds after the pointer has moved, and keeps it there."""
+    mouse = control.page.mouse
+
+    def is_under_pointer() -> bool:
+        mouse.move(600, 300)
+        mouse.move(640, 304, steps=2)
+        for box in control.evaluate_all("all => all.map((each) => each.getBoundingClientRect().toJSON())"):
+            mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+        return control.evaluate_all("all => all.some((each) => each.matches(':hover'))")
+
+    until(is_under_pointer, f"the pointer is on {control}")
+    return control
 
 
 class Stage:
@@ -97,6 +130,7 @@ class Stage:
         page.add_init_script(f"{{ {FEWER_FRAMES} }}")
         self.page = page
         self.server = server
+        self.time = PageTime(page, server)
         self._screenshots = screenshots
         self.errors: list[str] = []
         # The page handles refused requests itself, so the browser's own console errors about them are ignored.
@@ -108,13 +142,18 @@ class Stage:
 
     def _on_frame(self, payload: str | bytes) -> None:
         """Keeps every message that the server sent to the page."""
-        for message in frame_in(payload).get("messages", []):
+        frame = frame_in(payload)
+        self.time.seq = frame.get("seq", self.time.seq)
+        for message in frame.get("messages", []):
             self.messages[message["id"]] = message
 
-    def open(self, route: str = "stage", *, language: str = "en", theme: str = "dark") -> None:
+    def open(self, route: str = "stage", *, language: str = "en", theme: str = "dark", held: bool = False) -> None:
+        """`held`: from now on, time passes only while the test waits (see `page_time`)."""
+        if held:
+            self.time.hold()
         self.page.goto(f"{self.server.address}/?lang={language}&theme={theme}#/{route}")
-        self.page.get_by_test_id("narration").wait_for()
-        self.wait("the cluster is drawn", lambda: self.page.locator("main [data-component]").count() > 15)
+        components = self.page.locator("main [data-component]")
+        self._wait_for_page("the cluster is drawn", lambda: self.part("narration").count() and components.count() > 15)
 
     def save_screenshots(self, name: str) -> None:
         """Saves screenshots if they were requested; taking them is slow and delays the page's frames."""
@@ -146,10 +185,11 @@ class Stage:
             elif not is_so:
                 self.part(button).evaluate("button => button.click()")
         self.expect(lambda: self.appearance() == (theme, language))
-        self.page.wait_for_timeout(320)  # the colours fade
+        self.time.settle()
 
     def violations(self, part: str = "html") -> list[str]:
         """What axe finds against WCAG 2.2 AA in the elements of a selector."""
+        self.time.settle()
         if not self.page.evaluate("() => 'axe' in window"):
             self.page.evaluate(f"() => {{ {AXE.read_text()} }}")
         found: list[str] = self.page.evaluate(WCAG, part)
@@ -162,7 +202,7 @@ class Stage:
 
     def go(self, view: str) -> None:
         """Opens a view with the navigation."""
-        self.page.locator("dialog[open]").wait_for(state="hidden")  # a menu would close with it
+        self.wait("no dialog is open", lambda: not self.page.locator("dialog[open]").count())  # a menu would close too
         entry, switch = SWITCHED.get(view, (view, ""))
         self.part(f"view-{entry}").click()
         if switch:
@@ -177,17 +217,9 @@ class Stage:
                 self.page.get_by_test_id(menu).evaluate("menu => menu.ariaExpanded === 'true' || menu.click()")
         return self.page.get_by_test_id(test_id)
 
-    def wait(self, what: str, reached: Callable[[], Any], limit_s: float = 30.0) -> Any:
+    def wait(self, what: Description, reached: Callable[[], Any]) -> Any:
         """Waits until the condition is true; `what` describes it in the error message."""
-        end_s = time.monotonic() + limit_s
-        while True:
-            found = reached()
-            if found:
-                return found
-            if time.monotonic() > end_s:
-                self._take_screenshots("failed")
-                raise AssertionError(f"not seen within {limit_s} s: {what}; said: {self.shown('narration')!r}")
-            self.page.wait_for_timeout(50)
+        return until(reached, lambda: self._failure(what), self.time.between_looks)
 
     def expect(self, reached: Callable[[], Any], what: str = "the condition in the calling line") -> None:
         """Use it instead of `assert` for what the page shows: on a busy machine that may come a few frames later."""
@@ -196,18 +228,52 @@ class Stage:
     def keeps(self, holds: Callable[[], Any], what: str, for_ms: int = 300) -> None:
         """The condition is true now, and still after some time."""
         assert holds(), what
-        self.page.wait_for_timeout(for_ms)
+        self.time.let_pass(for_ms)
         assert holds(), what
 
-    def at_rest(self, read: Callable[[], Any], for_ms: int = 500) -> Any:
-        """The value that `read` gives, once it has stayed the same for some time."""
+    def at_rest(self, read: Callable[[], Any]) -> Any:
+        """The value that `read` gives, once loading and drawing no longer change it."""
 
         def unchanged() -> list[Any]:
+            self.time.settle()
             before = read()
-            self.page.wait_for_timeout(for_ms)
+            self.time.settle()
             return [before] if read() == before else []
 
         return self.wait("the page comes to rest", unchanged)[0]
+
+    def advance(self, virtual_s: float) -> None:
+        """Lets virtual time pass at once, and waits until the page shows that instant."""
+        for begin_s in range(0, math.ceil(virtual_s), MOST_AT_ONCE_S):
+            now_ns = self.time.move_run(virtual_s=min(MOST_AT_ONCE_S, virtual_s - begin_s))["now_ns"]
+        self._show(now_ns)
+
+    def advance_until(self, what: str, reached: Callable[[], Any], step_s: float = 1) -> Any:
+        """Like `wait`, but virtual time passes as fast as the page can follow."""
+        return until(reached, lambda: self._failure(what), lambda: self.advance(step_s))
+
+    def pause(self) -> int:
+        """Pauses the run, and waits until the page shows the instant, which it returns."""
+        self.control(action="pause")
+        return self.show_pause()
+
+    def show_pause(self) -> int:
+        """Waits until the run has paused and the page shows the instant, which it returns."""
+        now_ns = self.wait("the run has paused", lambda: (run := self.time.move_run())["is_paused"] and run)["now_ns"]
+        self._show(now_ns)
+        button = self.part("play-pause")
+        self._wait_for_page("the page shows the pause", lambda: button.get_attribute("data-paused") == "true")
+        return now_ns
+
+    def _show(self, now_ns: int) -> None:
+        self._wait_for_page(f"the page shows the instant {now_ns}", lambda: self.now_ns() >= now_ns)
+
+    def _wait_for_page(self, what: str, reached: Callable[[], Any]) -> None:
+        until(reached, lambda: self._failure(what), lambda: self.time.between_looks(with_run=False))
+
+    def _failure(self, what: Description) -> str:
+        self.page.screenshot(path=ARTIFACTS / "failed.png")
+        return f"{what() if callable(what) else what}; said: {self.shown('narration')!r}"
 
     def narration(self) -> str:
         text: str = self.part("narration").inner_text()
@@ -253,6 +319,11 @@ class Stage:
         pods = self.pods(prefix)
         return len(pods) == count and all(word in pod["said"] for pod in pods)
 
+    def run_deployment(self) -> None:
+        """Clicks *Run a Deployment*, and skips to where its three Pods run."""
+        self.part("run-deployment").click()
+        self.advance_until("the Pods are running", lambda: self.run_all("web-", 3))
+
     def now_ns(self) -> int:
         """The virtual time that the clock shows."""
         return int(float(self.part("clock").get_attribute("data-ns") or 0))
@@ -262,6 +333,13 @@ class Stage:
         text = self.text("rate") if self.part("rate").count() else ""
         return float(text.strip("×").replace(",", "")) if text.startswith("×") else 0.0
 
+    def step(self) -> int:
+        """Clicks *Step* in a paused run, and returns the instant at which the step has ended."""
+        before_ns = self.time.move_run()["now_ns"]
+        self.part("step").click()
+        self.wait("a step moves the clock forward", lambda: self.time.move_run()["now_ns"] > before_ns)
+        return self.show_pause()
+
     def stop_at_a_message(self) -> Any:
         """Pauses while a message of the focused flow is in flight, and returns the element that tracks it."""
         moving = self.page.locator("[data-message][data-focused='true']")
@@ -269,13 +347,9 @@ class Stage:
         if pause.get_attribute("data-paused") != "true":
             self.wait("a message moves", moving.count)
             pause.click()
-        self.wait("the clock is paused", lambda: pause.get_attribute("data-paused") == "true")
-        self.at_rest(self.now_ns, 300)
-        for _ in range(20):
-            if moving.count():
-                break
-            self.part("step").click()
-            self.page.wait_for_timeout(400)
+        self.show_pause()
+        while not moving.count():
+            self.step()
         return moving.first
 
     def term(self, component: str) -> int:

@@ -10,13 +10,15 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-from browser_stage import ARTIFACTS, Stage
+from browser_stage import ARTIFACTS, Stage, launch
 from live_server import ROOT, LiveServer, PageApi
-from playwright.sync_api import Browser, sync_playwright
+from playwright.sync_api import Browser, Playwright, expect, sync_playwright
+from programs import lacks
 from shared_site import SharedSite
 from static_host import hosted
+from waiting import HANG_S
 
-from orrery.bench.chromium import ARGUMENTS, BROWSERS
+from orrery.bench.chromium import BROWSERS
 from orrery.cli.application import run as orrery
 
 HEADLESS = "chromium-headless-shell"  # without toolbars, a page opens with half the work
@@ -25,40 +27,25 @@ PREPARED = "first-deployment"  # on the site that tests share; its worker simula
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--screenshots", action="store_true", help="keep pictures of what is seen in artifacts/")
-    parser.addoption("--site", action="store_true", help="run the browser tests against a static site, not a server")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "needs_server(reason): --site skips this test")
-    config.addinivalue_line("markers", "site_sample: `make test` runs it against a site, `make test-long` a server")
+    config.addinivalue_line("markers", "needs_server(reason): it has no second, long case on a static site")
+    config.addinivalue_line("markers", "site_sample: its case on a server is the long one, not that on a static site")
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    if "shared_server" in metafunc.fixturenames:
-        if metafunc.config.getoption("--site", default=False):
-            metafunc.parametrize("shared_server", ["site"], indirect=True)
-        elif metafunc.definition.get_closest_marker("site_sample"):
-            both = [pytest.param("server", marks=pytest.mark.long), "site"]
-            metafunc.parametrize("shared_server", both, indirect=True)
+    """A test runs against a server, and among the long tests again against a static site."""
+    marks = {mark.name for mark in metafunc.definition.iter_markers()}
+    long = pytest.mark.long(is_sample=True)
+    for name in ("shared_server", "own_address"):
+        if name in metafunc.fixturenames and "needs_server" not in marks:
+            usual, other = ("site", "server") if "site_sample" in marks else ("server", "site")
+            second = pytest.param(other, marks=() if "long" in marks else long)
+            metafunc.parametrize(name, [usual, second], indirect=True, scope="function")
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    for item in items:
-        if Path(item.path).parent == Path(__file__).parent:
-            item.add_marker(pytest.mark.browser)
-            if item.config.getoption("--site", default=False) and (reason := _why_not_on_site(item)):
-                item.add_marker(pytest.mark.skip(reason=reason))
-
-
-def _why_not_on_site(item: pytest.Item) -> str:
-    if marker := item.get_closest_marker("needs_server"):
-        return f"needs a server: {marker.args[0]}"
-    if not {"shared_server", "own_address"} & set(item.fixturenames):
-        return "the same without --site: it has its own server (for a class, a proxy, a restart) or site, or needs none"
-    return ""
-
-
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def bundle() -> None:
     """Builds the browser bundle if it is missing; only one of the parallel test processes does so."""
     ARTIFACTS.mkdir(exist_ok=True)
@@ -68,43 +55,62 @@ def bundle() -> None:
             subprocess.run([sys.executable, "hatch_build.py", "npm", "run", "build"], cwd=ROOT, check=True)
 
 
-@pytest.fixture(scope="session")
-def headless() -> str | None:
-    """The installed browser; None: Playwright's own."""
-    return next((path for name in (HEADLESS, *BROWSERS) if (path := shutil.which(name))), None)
+@pytest.fixture(scope="package")
+def playwright() -> Iterator[Playwright]:
+    with sync_playwright() as started:
+        yield started
 
 
-@pytest.fixture(scope="session")
-def chromium(bundle: None, headless: str | None) -> Iterator[Browser]:
-    with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=headless, args=ARGUMENTS)
+@pytest.fixture(scope="package")
+def headless(playwright: Playwright) -> str:
+    """The path of an installed Chromium, or of the one that `make browser` has downloaded."""
+    found = filter(None, map(shutil.which, (HEADLESS, *BROWSERS, playwright.chromium.executable_path)))
+    return next(found, None) or lacks("Chromium", "install it, or run `make browser`")
+
+
+@pytest.fixture(scope="package")
+def chromium(playwright: Playwright, headless: str, bundle: None) -> Iterator[Browser]:
+    expect.set_options(timeout=HANG_S * 1000)
+    with launch(playwright.chromium, headless) as browser:
         yield browser
-        browser.close()
 
 
-@pytest.fixture(scope="session")
-def live_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
+@pytest.fixture(scope="package")
+def running_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
     """One server for all tests: starting a new run is faster than starting a new server."""
     server = LiveServer(tmp_path_factory.mktemp("server"))
     yield server
     server.close()
 
 
-@pytest.fixture(scope="session")
-def site_folder(tmp_path_factory: pytest.TempPathFactory, bundle: None) -> Path:
-    folder = tmp_path_factory.mktemp("host") / "course"
-    assert orrery(["site", str(folder), "--seed", "7", "--empty", "--prepare", PREPARED]) == 0
-    return folder
+@pytest.fixture
+def live_server(running_server: LiveServer) -> Iterator[LiveServer]:
+    """Its runs are paused after the test, so that they take no CPU time from the following ones."""
+    yield running_server
+    running_server.pause_all()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
+def site_folder(tmp_path_factory: pytest.TempPathFactory, worker_id: str, bundle: None) -> Path:
+    """The first of the parallel test processes that needs it builds it for all."""
+    shared = tmp_path_factory.getbasetemp()
+    host = (shared if worker_id == "master" else shared.parent) / "host"
+    host.mkdir(exist_ok=True)
+    with (host / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (host / "course" / "index.html").exists():
+            assert orrery(["site", str(host / "course"), "--seed", "7", "--empty", "--prepare", PREPARED]) == 0
+    return host / "course"
+
+
+@pytest.fixture(scope="package")
 def site_address(site_folder: Path) -> Iterator[str]:
     """A page that opens it starts a Python of its own."""
     with hosted(site_folder) as address:
         yield address
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="package")
 def shared_site(chromium: Browser, site_folder: Path, site_address: str) -> Iterator[SharedSite]:
     with closing(SharedSite(chromium, site_folder, site_address)) as site:
         yield site
@@ -124,8 +130,8 @@ def shared_server(request: pytest.FixtureRequest) -> PageApi:
 
 @pytest.fixture
 def own_address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
-    """For a test that cannot share: the address of a new server, or with --site that of the site."""
-    if request.config.getoption("--site", default=False):
+    """For a test that cannot share: the address of a new server, or that of the site."""
+    if getattr(request, "param", "") == "site":
         yield request.getfixturevalue("site_address")
     else:
         with closing(LiveServer(tmp_path, "--no-data", "--checkpoint-memory", "300Mi")) as server:

@@ -7,7 +7,6 @@ import re
 import shutil
 import signal
 import subprocess
-import time
 import urllib.request
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -15,11 +14,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import programs
+from waiting import HANG_S, until
 from websockets.sync.client import connect
 
 from orrery.bench.ports import free_port
 
-WAIT_S = 180
 WIDTH, HEIGHT = 1280, 800
 ENTER = "\ue007"
 
@@ -47,14 +46,6 @@ class Window(NamedTuple):
         self.perform([{"type": "key", "id": "keyboard", "actions": presses}])
 
 
-def until(reached: Callable[[], Any], what: Callable[[], str]) -> Any:
-    end_s = time.monotonic() + WAIT_S
-    while not (found := reached()):
-        assert time.monotonic() < end_s, f"not seen within {WAIT_S} s: {what()}"
-        time.sleep(0.3)
-    return found
-
-
 @contextmanager
 def _running(command: list[str], folder: Path) -> Iterator[Path]:
     """Gives its log. The browser keeps its files in the folder."""
@@ -80,7 +71,7 @@ def firefox(folder: Path) -> Iterator[Window]:
 
             def ask(method: str, **params: object) -> Any:
                 socket.send(json.dumps({"id": next(numbers), "method": method, "params": params}))
-                answer = json.loads(socket.recv(WAIT_S))
+                answer = json.loads(socket.recv(HANG_S))
                 assert answer["type"] == "success", answer
                 return answer["result"]
 
@@ -108,7 +99,7 @@ def webkit(folder: Path) -> Iterator[Window]:
 
     def ask(path: str, body: object = None) -> Any:
         data = None if body is None else json.dumps(body).encode()
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}{path}", data, timeout=WAIT_S) as answer:
+        with urllib.request.urlopen(f"http://127.0.0.1:{port}{path}", data, timeout=HANG_S) as answer:
             return json.load(answer)["value"]
 
     def listens() -> Any:

@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from programs import program
+from waiting import HANG_S, until
 
-import classroom
 from orrery.bench.ports import free_port
 
 
@@ -29,11 +29,11 @@ def running_nginx(folder: Path, port: int, settings: str) -> Iterator[None]:
             return probe.connect_ex(("127.0.0.1", port)) == 0
 
     try:
-        classroom.until(listens)
+        until(listens)
         yield
     finally:
         process.terminate()
-        process.wait(30)
+        process.wait(HANG_S)
 
 
 @contextmanager

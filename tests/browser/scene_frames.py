@@ -20,13 +20,13 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
 
 from live_server import ROOT, LiveServer, PageApi
 from playwright.sync_api import Browser, Page
+from waiting import HANG_S
 
 from orrery.bench.chromium import chromium
 
 MEASURES = Path(__file__).with_name("frame_measures.js").read_text()
 MOST_WORDS, MOST_CONTROLS, MOST_SMALL = 70, 4, 0.02
 PER_SHEET = 12
-PATIENCE_MS = 240_000
 # The state of a step, once it is on the screen.
 ARRIVED = """(step) => {
   const scene = document.querySelector('[data-testid=scene]');
@@ -40,10 +40,12 @@ SETTLED = """async () => {
   const frame = () => new Promise(requestAnimationFrame);
   for (let calm = 0; calm < 3; calm += 1) {
     await frame();
-    const loads = document.querySelector('main .empty, main .figure:not([style])');
+    const notes = [...document.querySelectorAll('main .empty')];
+    const loads = notes.some((note) => note.textContent.includes('…'))
+      || document.querySelector('main .figure:not([style])');
     if (loads || document.fonts.status !== 'loaded') calm = -1;
-    if (performance.now() > window.settledBy) return;
   }
+  return true;
 }"""
 
 
@@ -65,7 +67,7 @@ class Frame:
 
 def open_page(browser: Browser, size: tuple[int, int] = (1280, 720)) -> Page:
     page = browser.new_page(viewport={"width": size[0], "height": size[1]}, reduced_motion="reduce", bypass_csp=True)
-    page.set_default_timeout(PATIENCE_MS)
+    page.set_default_timeout(HANG_S * 1000)
     return page
 
 
@@ -102,13 +104,14 @@ def arrive(page: Page, step: int) -> None:
 
 
 def page_through(page: Page, plays_ms: int = 0) -> Iterator[int]:
-    """Goes through a lesson or scene with Page Down, and stops at the end of each step, which plays for some time."""
+    """Goes through a lesson or scene with Page Down, and stops at the end of each step,
+    after `plays_ms` of Playwright's clock."""
     steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
     for step in range(steps):
         if page.wait_for_function(ARRIVED, arg=step, polling=30).json_value() == "failed":
             raise AssertionError(f"{page.url}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
         if plays_ms and page.evaluate(ARRIVED, step) == "plays":
-            page.wait_for_timeout(plays_ms)
+            page.clock.run_for(plays_ms)
         page.evaluate(FINISH)
         page.locator("[data-testid=scene][data-waits=true]").wait_for()
         for row in page.locator("[data-testid^=row-]:not(:has([data-result]))").element_handles():
@@ -123,8 +126,7 @@ def _measured(page: Page, scene: str, step: int, languages: Sequence[str]) -> It
     for language in languages if step % 2 == 0 else languages[::-1]:
         if page.evaluate("document.documentElement.lang") != language:
             page.keyboard.press("l")
-        page.evaluate("window.settledBy = performance.now() + 5000")
-        page.evaluate(SETTLED)
+        page.wait_for_function(SETTLED)
         caption = page.get_by_test_id("scene-say").inner_text()
         yield Frame(scene, step + 1, language, caption, **page.evaluate(MEASURES))
 

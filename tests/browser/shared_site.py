@@ -18,11 +18,10 @@ from typing import Any, ClassVar
 
 from live_server import PageApi
 from playwright.sync_api import Browser, BrowserContext, Page
+from waiting import HANG_S
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.server import ServerConnection, serve
 
-START_S = 180
-ANSWER_S = 120
 RELAY = Path(__file__).with_name("site_relay.js")
 
 KEEP_WORKER = """
@@ -88,8 +87,7 @@ class SharedSite(PageApi):
             self._start()
         try:
             yield
-            for branch in self.get("/api/branches")[1]:  # they would slow down tests with a server
-                self.post(f"/api/control?branch={branch['id']}", {"action": "pause"})
+            self.pause_all()  # they would slow down the following tests
             self._page.evaluate("0")  # delivers its console's messages
             assert not self._problems, "\n".join([*self._problems, "The console:", *self._said])
         except BaseException:
@@ -105,7 +103,7 @@ class SharedSite(PageApi):
         with self._borrow(replies.put) as send:
             send({"kind": "request", "id": "", "method": method, "address": path, "body": body})
             try:
-                reply = replies.get(timeout=ANSWER_S)
+                reply = replies.get(timeout=HANG_S)
             except queue.Empty:
                 raise AssertionError(f"the worker does not answer {path}: {self._problems}") from None
         return reply["status"], json.loads(base64.b64decode(reply["body"]))
@@ -129,10 +127,10 @@ class SharedSite(PageApi):
         page.add_init_script(KEEP_WORKER)
         page.goto(f"{self.address}/")
         page.locator("[data-testid=site-loading]").wait_for()
-        page.locator("[data-testid=site-loading]").wait_for(state="detached", timeout=START_S * 1000)
+        page.locator("[data-testid=site-loading]").wait_for(state="detached")
         assert page.evaluate("siteState") == {"phase": "live"}, problems
         page.evaluate("relay => lend(relay)", self._relay("lend"))
-        self._worker = self._lenders.get(timeout=ANSWER_S)
+        self._worker = self._lenders.get(timeout=HANG_S)
 
     def _stop(self) -> None:
         if self._page is not None:

@@ -5,7 +5,7 @@ from typing import Any
 
 from browser_stage import Stage
 from playwright.sync_api import Browser, Page
-from shared_site import START_S, SharedSite
+from shared_site import SharedSite
 
 # On a site it asks as the presenter's window does.
 ASK = """async ([method, address, body]) => {
@@ -25,7 +25,6 @@ def ask_from(page: Page, method: str, path: str, body: str | None = None) -> Any
 def visitor(chromium: Browser, address: str, lender: SharedSite | None = None, **options: Any) -> Stage:
     """A request to another address is one of its errors."""
     context = chromium.new_context(locale="en-US", reduced_motion="reduce", **options)
-    context.set_default_timeout(START_S * 1000)
     stage = Stage(context.new_page(), lender, False)
     own = (address, "blob:", "data:")
     context.on("request", lambda asked: asked.url.startswith(own) or stage.errors.append(asked.url))

@@ -10,8 +10,11 @@ from browser_stage import Stage
 from live_server import LiveServer
 from playwright.sync_api import Browser
 from real_tools import tools
+from waiting import HANG_S
 
 from orrery.server.web.routes import ROUTES, Need
+
+pytestmark = pytest.mark.integration
 
 Enter = Callable[..., Stage]
 
@@ -117,11 +120,11 @@ def test_a_class_follows_the_presenter_and_a_student_makes_a_branch(
     viewer.part("own-branch").click()
     viewer.part("own-branch-name").fill("Minji")
     viewer.part("own-branch-go").click()
-    viewer.wait("the branch is on the screen", lambda: "branch=b" in viewer.page.url, 60)
+    viewer.wait("the branch is on the screen", lambda: "branch=b" in viewer.page.url)
     viewer.go("stage")
     viewer.wait("a participant can act there", viewer.part("run-deployment").count)
     viewer.part("run-deployment").click()
-    viewer.wait("the Pods appear in the branch", lambda: len(viewer.pods("web-")) == 3, 60)
+    viewer.wait("the Pods appear in the branch", lambda: len(viewer.pods("web-")) == 3)
     viewer.page.reload()
     viewer.wait("the page stays in the branch", lambda: len(viewer.pods("web-")) == 3)
     viewer.expect(lambda: viewer.part("follow").get_attribute("aria-pressed") == "false")
@@ -136,9 +139,9 @@ def use_kubectl(student: Stage, kubeconfig: Path) -> None:
         student.part("kubeconfig").click()
     download.value.save_as(kubeconfig)
     command = [str(tools("1.37") / "kubectl"), "--kubeconfig", str(kubeconfig), "run", "mine", "--image=nginx:1.27"]
-    created = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+    created = subprocess.run(command, capture_output=True, text=True, timeout=HANG_S, check=False)
     assert created.stdout == "pod/mine created\n", created.stderr
-    student.wait("the Pod of kubectl appears", lambda: student.pods("mine"), 60)
+    student.wait("the Pod of kubectl appears", lambda: student.pods("mine"))
 
 
 def test_the_private_address_is_gone_from_the_page_and_works_once(classroom: LiveServer) -> None:

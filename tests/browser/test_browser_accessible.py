@@ -4,9 +4,11 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 import pytest
-from browser_stage import VIEWS, Stage
+from browser_stage import VIEWS, Stage, point_at
 from playwright.sync_api import Error as PlaywrightError
 from samples import one_in
+
+pytestmark = pytest.mark.integration
 
 TYPE_PX = "() => parseFloat(getComputedStyle(document.documentElement).fontSize)"
 
@@ -23,7 +25,6 @@ def _opened(stage: Stage) -> Iterator[str]:
         stage.go(view)
         stage.part(button).click()
         stage.part(part).wait_for()
-        page.wait_for_timeout(150)
         yield part
         if part.endswith(("drawer", "list")):
             stage.part(button).click()
@@ -45,17 +46,14 @@ def test_every_view_dialog_and_menu_passes_wcag(stage: Stage, theme: str, langua
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.emulate_media(reduced_motion="reduce")  # colours must not be measured while they fade in
     stage.open()
-    stage.server.real_time(10)
-    stage.part("run-deployment").click()
-    stage.wait("the Deployment is running", lambda: stage.run_all("web-", 3), 60)
+    stage.run_deployment()
     stage.server.post("/api/fault", {"fault": "crash-process", "component": "cp-2/etcd"})
     stage.wait("etcd on cp-2 is shown as crashed", lambda: stage.state("cp-2/etcd") == "crashed")
-    stage.control(action="pause")
+    stage.pause()
     wrong: list[str] = []
     stage.set_appearance((1280, 720), theme, language)
     for number, view in enumerate(VIEWS):
         stage.go(view)
-        stage.page.wait_for_timeout(350)
         part = "main" if number else "html"  # the frame around the views is always the same
         wrong += [f"{theme} {view}: {line}" for line in stage.violations(part)]
     for part in _opened(stage):
@@ -72,16 +70,13 @@ def test_a_presented_scene_and_a_phone_pass_wcag(stage: Stage) -> None:
         stage.set_appearance((390, 844), theme, "en")
         for address in ("", "?host=worker-1", "pictures", "objects", "terminal"):
             stage.page.evaluate("address => location.hash = `#/${address}`", address)
-            stage.page.wait_for_timeout(350)
             wrong += [f"{theme} phone #/{address}: {line}" for line in stage.violations()]
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.evaluate("location.hash = '#/present/who-may'")
-    stage.page.locator("[data-testid=scene][data-waits=true]").wait_for(timeout=90_000)
-    for number, theme in enumerate(("dark", "light")):
+    stage.page.locator("[data-testid=scene][data-waits=true]").wait_for()
+    for theme in ("dark", "light"):
         stage.page.keyboard.press("t")
-        stage.page.wait_for_timeout(350)
-        stage.page.mouse.move(300 + 50 * number, 300, steps=3)
-        stage.part("present-controls").wait_for()
+        point_at(stage.part("present-controls"))
         stage.expect(lambda theme=theme: stage.appearance()[0] == theme)
         wrong += [f"{theme} presenting: {line}" for line in stage.violations()]
     assert wrong == [], "\n".join(wrong)
@@ -91,10 +86,10 @@ def test_a_presenter_can_work_without_a_mouse(stage: Stage) -> None:
     stage.open()
     keys = stage.page.keyboard
     keys.press(" ")
-    stage.wait("the clock is paused", lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
-    before_ns = stage.now_ns()
+    before_ns = stage.show_pause()
     keys.press("PageDown")
     stage.wait("a step moves the clock forward", lambda: stage.now_ns() > before_ns)
+    stage.show_pause()
     keys.press("PageUp")
     stage.wait("the step is undone", lambda: stage.part("back-to-live").count() == 1)
     keys.press("End")

@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+pytestmark = pytest.mark.integration
+
 POD = """{apiVersion: v1, kind: Pod, metadata: {name: %s},
 spec: {containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: %s}}}]}}"""
 # Notes for each moment what it shows at its end, and the places of the Pod and the message.
@@ -30,10 +32,10 @@ WATCH = """() => {
 
 
 def watch(stage, factor):
-    stage.open()
+    stage.open(held=True)
     stage.go("overview")
     stage.control(action="factor", factor=factor)
-    stage.part("animation").wait_for(state="attached")
+    stage.expect(stage.part("animation").count)
     stage.page.evaluate(WATCH)
 
 
@@ -42,7 +44,7 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     stage.page.emulate_media(reduced_motion=motion)
     watch(stage, 3)
     stage.apply(POD % ("web", 1))
-    stage.part("show-again").wait_for()
+    stage.expect(stage.part("show-again").is_visible)
     stage.wait("all was played", lambda: "Running" in stage.page.evaluate("played.at(-1).text"))
     played = stage.page.evaluate("played")
     last = {each["moment"]: each for each in played}
@@ -57,26 +59,30 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     else:
         assert sum(len(each["places"]) > 2 for each in played) >= 4
     stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("animation"))
+    stage.time.release()
     stage.expect(lambda: stage.violations() == [])
 
 
 def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
     watch(stage, 1)
     stage.apply(POD % ("huge", 9))
-    stage.part("behind").wait_for()
+    stage.expect(stage.part("behind").is_visible)
     stage.part("play-pause").click()
+    stage.expect(lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
     at = stage.at_rest(lambda: stage.part("clock").get_attribute("data-ns"))
     stage.keeps(lambda: stage.part("clock").get_attribute("data-ns") == at and stage.shown("behind"), "it is paused")
     stage.page.keyboard.press("End")
     stage.expect(lambda: "too little CPU" in stage.shown("verdict-worker-1") and stage.part("behind").count() == 0)
     stage.part("show-again").click()
-    stage.part("followed").wait_for()
+    stage.expect(stage.part("followed").is_visible)
     stage.part("catch-up").click()
     stage.page.reload()
+    stage.expect(stage.part("show-again").is_visible)
     stage.part("show-again").click()
-    stage.part("followed").wait_for()
+    stage.expect(stage.part("followed").is_visible)
     stage.page.keyboard.press("End")
     stage.part("play-pause").click()
+    stage.time.release()
     stage.server.post("/api/delete", {"resource": "pods", "namespace": "default", "name": "huge"})
     stage.expect(lambda: "delete Pod" in stage.narration())
 
@@ -85,7 +91,7 @@ def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
 def test_only_views_with_travelling_messages_slow_commands_down(stage):
     told = []
     stage.page.on("websocket", lambda socket: socket.on("framesent", lambda frame: told.append(json.loads(frame))))
-    stage.open()
+    stage.open(held=True)
     for view, animates in (("terminal", True), ("stage", False), ("overview", True)):
         stage.go(view)
         stage.wait(view, lambda wanted=animates: [each["animates"] for each in told if "seen" in each][-1] is wanted)

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 DEPLOYMENT = """
 apiVersion: apps/v1
 kind: Deployment

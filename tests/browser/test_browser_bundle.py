@@ -2,9 +2,12 @@
 
 import json
 
+import pytest
 from live_server import ROOT
 
 from orrery.bench.bundle import LIMIT_KIB, first_screen, first_screen_kib
+
+pytestmark = pytest.mark.integration
 
 BUILD = ROOT / "static" / "build"
 

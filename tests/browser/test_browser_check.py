@@ -3,6 +3,8 @@
 import pytest
 from own_applications import service, text_of, workload
 
+pytestmark = pytest.mark.integration
+
 SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys"}, "stringData": {"a": "plum-orchard-77"}}
 DROP = """(text) => {
   const dataTransfer = new DataTransfer();
@@ -20,10 +22,9 @@ def drop(stage, text):
 
 
 def report_is_whole(stage):
-    stage.wait("the check ends", lambda: stage.page.locator("[data-final=true]").count(), 240)
+    stage.wait("the check ends", lambda: stage.page.locator("[data-final=true]").count())
 
 
-@pytest.mark.site_sample
 def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     sent = []
     stage.page.on("request", lambda request: sent.append(request.post_data or ""))
@@ -34,7 +35,7 @@ def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     stage.expect(lambda: "+   replicas: 2" in stage.text("check-diff") and "cart.yaml:" in stage.text("check-panel"))
     assert stage.violations("main") == []
     stage.part("check-apply").click()
-    stage.wait("the next check shows the fix", lambda: cell.get_attribute("data-state") == "partly", 120)
+    stage.wait("the next check shows the fix", lambda: cell.get_attribute("data-state") == "partly")
     with stage.page.expect_download() as saved:
         stage.part("check-save").click()
     assert "replicas: 2" in saved.value.path().read_text()
@@ -49,9 +50,9 @@ def test_a_cell_plays_its_failure(stage):
     stage.part("check-cell-default/cart-0").click()
     stage.part("check-watch").click()
     said = "because cart has one replica"
-    stage.wait("the outage is on the screen", lambda: said in stage.page.locator("main").inner_text(), 150)
+    stage.wait("the outage is on the screen", lambda: said in stage.page.locator("main").inner_text())
 
 
 def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):
     drop(stage, "kind: Service\nspec: [\n")
-    stage.wait("the error", lambda: "cart.yaml: line" in stage.shown("check-error"), 90)
+    stage.wait("the error", lambda: "cart.yaml: line" in stage.shown("check-error"))

@@ -8,12 +8,10 @@ from browser_stage import Stage
 import classroom
 from classroom import Member
 from orrery.bench.large_class import CHOOSE_BROWSER
-from orrery.cli.commands.serve import _worker_files
 from orrery.teaching.exercises.hand_in import LONGEST_NS
 from orrery.teaching.exercises.library import built_in_exercise
 
 pytestmark = pytest.mark.long
-START_S = 180
 ANDROID = "Mozilla/5.0 (Android 10; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0"
 FOUR_CORES_ON_HTTP = """
 delete Navigator.prototype.deviceMemory;
@@ -27,7 +25,6 @@ for (const name of ['pagehide', 'visibilitychange']) addEventListener(name, (it)
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory, bundle):
-    _worker_files()  # the first time takes longer than a test waits for a server
     live = classroom.start(tmp_path_factory.mktemp("class"), "--in-browser")
     yield live
     live.close()
@@ -42,7 +39,6 @@ def student_at(chromium, server, address: str, script: str = CHOOSE_BROWSER, **o
     """`script`: runs before the page."""
     context = chromium.new_context(locale="en-US", viewport={"width": 1280, "height": 720}, **options)
     context.add_init_script(script)
-    context.set_default_timeout(START_S * 1000)
     student = Stage(context.new_page(), server, False)
     student.page.goto(f"{server.address}/{address}")
     return student
@@ -74,11 +70,11 @@ def test_an_exercise_runs_in_the_browser_moves_and_is_checked(chromium, server, 
     move(student, "now runs on the server")
     student.expect(lambda: row_of(presenter)["branch"] and "seen=yes" in student.shown("exercise-undo"))
     move(student, "now runs in this browser")
-    student.page.wait_for_timeout(1000)
+    student.time.let_pass(1000)
     student.page.reload()
     type_line(student, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
-    student.wait("it is solved", lambda: "seen=yes" in student.shown("repair"), START_S)
-    student.wait("it is checked", lambda: (row := row_of(presenter))["is_passed"] and not row["check"], START_S)
+    student.wait("it is solved", lambda: "seen=yes" in student.shown("repair"))
+    student.wait("it is checked", lambda: (row := row_of(presenter))["is_passed"] and not row["check"])
     student.part("all-exercises").first.click()
     student.expect(lambda: student.part("exercise-run-this-pod").get_attribute("data-state") == "passed")
     assert student.errors == []
@@ -93,7 +89,7 @@ def test_a_branch_of_ones_own_runs_in_the_browser_and_moves(chromium, server, pr
     student.part("own-branch-name").fill("Team Falcon")
     student.part("own-branch-go").click()
     student.part("run-deployment").click()
-    student.wait("a Pod is drawn", student.page.locator("[data-testid^=pod-web]").count, START_S)
+    student.wait("a Pod is drawn", student.page.locator("[data-testid^=pod-web]").count)
     assert "Team Falcon" not in names()
     move(student, "now runs on the server")
     student.expect(lambda: "Team Falcon" in names() and student.page.locator("[data-testid^=pod-web]").count())

@@ -10,6 +10,8 @@ from playwright.sync_api import Browser, expect
 
 import classroom
 
+pytestmark = pytest.mark.integration
+
 EXAM = """\
 format: lesson/1
 title: Midterm
@@ -34,7 +36,6 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
     laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
     phone = chromium.new_page(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
     try:
-        expect.set_options(timeout=60_000)
         desk = laptop.new_page()
         secret = {"secret": classroom.secret_of(server)}
         assert laptop.request.post(f"{server.address}/api/access/presenter", data=secret).ok
@@ -87,7 +88,6 @@ def test_a_vote_counts_once_its_student_has_entered_the_code(chromium: Browser, 
     laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
     phone = chromium.new_page(viewport={"width": 390, "height": 844}, reduced_motion="reduce")
     try:
-        expect.set_options(timeout=60_000)
         secret = {"secret": classroom.secret_of(server)}
         assert laptop.request.post(f"{server.address}/api/access/presenter", data=secret).ok
         desk = laptop.new_page()
@@ -142,7 +142,6 @@ def test_a_student_gets_back_to_their_task_after_a_new_code_and_sees_it_solved(c
         page.get_by_test_id("lab").wait_for()
 
     try:
-        expect.set_options(timeout=60_000)
         presenter = classroom.Member(server, presents=True).http
         listed = presenter.post("/api/class/list", content="id,name\n0071,Hana\n")
         page.goto(f"{server.address}/#/exercise/held")

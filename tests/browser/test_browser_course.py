@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 EXERCISE = """\
 format: exercise/1
 id: dropped
@@ -95,7 +97,7 @@ def test_a_link_carries_the_progress_and_a_wrong_prediction_comes_back_on_a_phon
 def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_through_an_undo(stage: Stage) -> None:
     page = stage.page
     page.goto(f"{stage.server.address}/?lang=en#/study/raft")
-    stage.part("lesson-notes").wait_for(timeout=120_000)
+    stage.part("lesson-notes").wait_for()
     page.evaluate(DROP, EXERCISE)
     stage.expect(lambda: "A dropped exercise" in stage.shown("lab") and stage.part("scene").count() == 0)
     for line in ("kubectl create configmap b", "ssh worker-1", "cd /etc; X=kept", "seq 300 | less"):
@@ -116,7 +118,7 @@ def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_thr
 @pytest.mark.long
 def test_a_link_to_the_course_ends_the_lesson_of_its_tab(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en#/study/raft")
-    stage.part("lesson-notes").wait_for(timeout=120_000)
+    stage.part("lesson-notes").wait_for()
     stage.page.goto(f"{stage.server.address}/#/course")
     stage.part("after-exercises").click()
     stage.expect(lambda: "Make this Pod run" in stage.shown("exercises-view"))

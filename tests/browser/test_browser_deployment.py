@@ -7,6 +7,9 @@ from typing import Any
 
 import pytest
 from browser_stage import Stage
+from waiting import HANG_S
+
+pytestmark = pytest.mark.integration
 
 DEPLOYMENT = """
 apiVersion: apps/v1
@@ -78,7 +81,7 @@ RECORD = """
 
 
 def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> None:
-    stage.open(language="ko")
+    stage.open(language="ko", held=True)
     stage.wait("the run is live", lambda: stage.messages)  # a site's opening has other messages with the same ids
     stage.part("speed-mode").select_option("messages")
     stage.record(RECORD)
@@ -88,8 +91,8 @@ def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> No
     stage.save_screenshots("1-deployment-pending")
     stage.wait("a Pod is starting", lambda: any("시작 중" in pod["said"] for pod in stage.pods("web-")))
     stage.save_screenshots("1-deployment-starting")
-    stage.wait("all three Pods are running", lambda: stage.run_all("web-", 3, "실행 중"), 90)
-    stage.page.wait_for_timeout(600)  # the Pods move to their places
+    stage.wait("all three Pods are running", lambda: stage.run_all("web-", 3, "실행 중"))
+    stage.time.let_pass(600)  # the Pods move to their places
     stage.expect(lambda: stage.page.evaluate("() => window.seen.said.length") >= 6, "the narration follows the events")
     seen = stage.page.evaluate("() => window.seen")
     stage.save_screenshots("1-deployment-running")
@@ -166,11 +169,11 @@ def _check_truth(stage: Stage, hops: list[dict[str, Any]], flow: int, calm: int)
 
 
 def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage: Stage) -> None:
-    stage.open()
+    stage.open(held=True)
     stage.part("run-deployment").click()
     stage.wait("the banner follows the story", lambda: "ReplicaSet controller had 0 of 3 Pods" in stage.narration())
-    stage.control(action="factor", factor=4)
-    stage.wait("the story is complete", lambda: "reported 3 Pods Ready" in stage.text("inspector"), 60)
+    stage.time.release()
+    stage.advance_until("the story is complete", lambda: "reported 3 Pods Ready" in stage.text("inspector"))
     lines = stage.part("story-line")
     stage.expect(lambda: lines.count() <= 10 and "applied Deployment web" in lines.first.inner_text())
     lines.filter(has_text="created 3 Pods").get_by_role("button").click()
@@ -194,7 +197,7 @@ def test_pasted_yaml_creates_a_deployment_and_invalid_yaml_shows_an_error(stage:
     stage.part("yaml-text").fill(DEPLOYMENT.replace("NAME", "pasted"))
     stage.part("yaml-apply").click()
     stage.wait("the dialog closes", lambda: not stage.part("yaml-dialog").is_visible())
-    stage.wait("its Pod is running", lambda: stage.run_all("pasted-", 1), 60)
+    stage.advance_until("its Pod is running", lambda: stage.run_all("pasted-", 1))
 
 
 @pytest.mark.needs("kubectl")
@@ -206,8 +209,8 @@ def test_a_deployment_applied_with_real_kubectl_is_shown_on_the_stage(stage: Sta
     file.write_text(DEPLOYMENT.replace("NAME", "visitor"))
     answer = subprocess.run(
         ["kubectl", "--kubeconfig", str(stage.server.kubeconfig), "apply", "-f", str(file)], check=True,
-        capture_output=True, text=True, timeout=60,
+        capture_output=True, text=True, timeout=HANG_S,
     )
     assert answer.stdout == "deployment.apps/visitor created\n"
-    stage.wait("its Pod is running", lambda: stage.run_all("visitor-", 1), 60)
+    stage.advance_until("its Pod is running", lambda: stage.run_all("visitor-", 1))
     assert any(sent["source"] == "client/kubectl" and "visitor" in sent["label"] for sent in stage.messages.values())

@@ -6,11 +6,11 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from browser_stage import Stage
+from browser_stage import Stage, launch
 from chart_certificates import certificate, private_key
 from test_browser_terminal import printed, type_line
 
-from orrery.bench.chromium import ARGUMENTS
+pytestmark = pytest.mark.integration
 
 NOTE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: %s}\n"
 EXAMPLES = "/kubernetes/website/main/content/en/examples"
@@ -48,10 +48,10 @@ def sites(tmp_path):
 @pytest.fixture
 def stage(chromium, headless, sites, own_address):
     rules = f"--host-resolver-rules=MAP * 127.0.0.1:{sites.server_port}, EXCLUDE 127.0.0.1"
-    browser = chromium.browser_type.launch(executable_path=headless, args=[*ARGUMENTS, rules, "--no-proxy-server"])
+    browser = launch(chromium.browser_type, headless, rules, "--no-proxy-server")
     stage = Stage(browser.new_page(ignore_https_errors=True), None, False)
     stage.page.goto(f"{own_address}?lang=en#/terminal")
-    stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage), 180)
+    stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
     yield stage
     browser.close()
 

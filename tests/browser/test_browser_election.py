@@ -2,10 +2,12 @@
 
 import pytest
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.long
 def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
-    stage.open()
+    stage.open(held=True)
     leader = stage.wait("etcd has a leader", stage.leader)
     stage.go("overview")
     stage.page.evaluate("""() => {
@@ -18,7 +20,7 @@ def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     seen = "\n".join(stage.page.evaluate("[...seen]"))
     told = ("the election timers run out", "asks for votes: 1 of 2", "is the leader, with 2 votes")
     stage.expect(lambda: 0 <= seen.find(told[0]) < seen.find(told[1]) < seen.find(told[2]))
-    stage.part("election").wait_for(state="detached")
+    stage.expect(lambda: not stage.part("election").count())
     stage.part("show-again").click()
     stage.expect(lambda: told[0] in stage.shown("election"), "it begins before the votes")
     stage.page.keyboard.press("End")

@@ -8,6 +8,8 @@ from browser_stage import Stage
 from live_server import LiveServer
 from playwright.sync_api import Browser
 
+pytestmark = pytest.mark.integration
+
 
 def begin(student: Stage) -> str:
     """Opens the first exercise from the list, and returns the name of its Pod."""

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 NODE = """apiVersion: v1
 kind: Node
 metadata: {{name: {name}}}
@@ -52,7 +54,7 @@ def test_decisions_for_a_cluster_file_are_compared_after_a_change(stage: Stage) 
     stage.part("weight-ImageLocality").focus()
     for _ in range(9):
         stage.page.keyboard.press("ArrowRight")
-    stage.wait("the two decisions differ", lambda: "differ" in stage.text("explain-differs"), 60)
+    stage.wait("the two decisions differ", lambda: "differ" in stage.text("explain-differs"))
     stage.wait("another node is chosen now", lambda: "now chosen" in stage.text("pair-warm"))
     stage.expect(lambda: stage.part("pair-shut").get_attribute("data-differs") == "false")
     stage.save_screenshots("8-explain-compare")

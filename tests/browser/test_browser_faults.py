@@ -2,24 +2,18 @@
 
 import re
 
+import pytest
 from browser_stage import Stage
+
+pytestmark = pytest.mark.integration
 
 PATIENT = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: patient}\n"
 HOPELESS = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: hopeless}\n"
 
 
-def run_a_deployment(stage: Stage) -> None:
-    """Starts three Pods in fastest mode."""
-    stage.control(action="mode", mode="fastest")
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
-    stage.page.wait_for_timeout(500)
-    stage.control(action="mode", mode="cinematic")
-
-
 def test_etcd_elects_a_new_leader_and_recovers_from_a_lost_quorum(stage: Stage) -> None:
-    stage.open()
-    run_a_deployment(stage)
+    stage.open(held=True)
+    stage.run_deployment()
     stage.control(action="factor", factor=4)
     first = stage.wait("there is a leader", stage.leader)
     term = stage.term(first)
@@ -28,13 +22,13 @@ def test_etcd_elects_a_new_leader_and_recovers_from_a_lost_quorum(stage: Stage) 
     stage.expect(lambda: stage.state(first) == "crashed" and "crashed" in stage.text("inspector-state"))
     stage.expect(lambda: stage.part("action-crash-host").count() == 1 and stage.part("action-break-gpu").count() == 0)
     stage.apply(PATIENT)
-    second = stage.wait("there is a new leader", lambda: (leader := stage.leader()) and leader != first and leader, 60)
+    second = stage.wait("there is a new leader", lambda: (leader := stage.leader()) and leader != first and leader)
     higher = stage.term(second)
     assert higher > term
     stage.go("raft")
     card = stage.part(f"raft-{second}")
     stage.wait("the Raft view agrees", lambda: "leader" in card.inner_text() and f"term {higher}" in card.inner_text())
-    stage.wait("the write that waited has succeeded", lambda: not stage.part("yaml-dialog").is_visible(), 60)
+    stage.wait("the write that waited has succeeded", lambda: not stage.part("yaml-dialog").is_visible())
     stage.save_screenshots("2-raft-elected")
     stage.go("objects")
     stage.wait("the ConfigMap exists", lambda: stage.part("object-configmaps-patient").count())
@@ -53,7 +47,7 @@ def lose_the_quorum(stage: Stage, first: str, second: str) -> None:
     stage.control(action="mode", mode="real-time")
     stage.control(action="factor", factor=10)
     stage.apply(HOPELESS)
-    stage.wait("the write is refused", stage.part("yaml-error").count, 40)
+    stage.wait("the write is refused", stage.part("yaml-error").count)
     refusal = stage.text("yaml-error")
     # either etcd reports that it has no leader, or the load balancer already considers all API servers unhealthy
     assert "hopeless" in refusal and re.search("etcdserver|Unable to connect", refusal), refusal
@@ -75,8 +69,8 @@ def lose_the_quorum(stage: Stage, first: str, second: str) -> None:
 
 
 def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
-    stage.open()
-    run_a_deployment(stage)
+    stage.open(held=True)
+    stage.run_deployment()
     worker = stage.pods("web-")[0]["node"]
     before = {pod["name"] for pod in stage.pods("web-")}
     stage.act_on_host(worker, "crash-host")
@@ -85,7 +79,6 @@ def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
     stage.wait("the clock runs fast", lambda: stage.rate() > 10)
     stage.wait("its node is not ready", lambda: state.inner_text().strip() == "NotReady")
     stage.save_screenshots("3-worker-not-ready")
-    stage.control(action="factor", factor=4)
 
     def replaced() -> bool:
         fresh = [pod for pod in stage.pods("web-") if pod["node"] != worker]
@@ -93,23 +86,22 @@ def test_the_pods_of_a_crashed_worker_are_replaced(stage: Stage) -> None:
 
     stage.wait("the Pods are evicted", lambda: any(
         pod["name"] in before and "Running" not in pod["said"] for pod in stage.pods("web-")))
-    stage.wait("three Pods are running on other nodes", replaced, 120)
+    stage.advance_until("three Pods are running on other nodes", replaced)
     stage.save_screenshots("3-worker-replaced")
     stage.act_on_host(worker, "restart-host")
-    stage.wait("its node is ready again", lambda: state.inner_text().strip() == "Ready")
+    stage.advance_until("its node is ready again", lambda: state.inner_text().strip() == "Ready")
 
 
 def test_a_reset_slider_repairs_its_fault_and_disk_faults_can_be_undone(stage: Stage) -> None:
     stage.server.real_time()
-    stage.open()
+    stage.open(held=True)
     stage.page.keyboard.press("x")
     stage.part("fault-target").select_option("cp-2")
     stage.part("slide-skew-clock").focus()
     stage.page.keyboard.press("ArrowRight")
     stage.wait("the clock of cp-2 is marked as wrong", stage.part("ail-skew-cp-2").count)
     stage.wait("the timeline marks the fault", stage.part("mark-fault").count)
-    fault_ns = stage.now_ns()  # the timeline leaves out a mark that is too close to the next one
-    stage.wait("two seconds have passed", lambda: stage.now_ns() > fault_ns + 2_000_000_000)
+    stage.advance(2)  # the timeline leaves out a mark that is too close to the next one
     stage.page.keyboard.press("ArrowLeft")
     stage.wait("the narration reports the repair", lambda: "The clock of cp-2 is right again" in stage.narration())
     stage.wait("the clock of cp-2 is right again", lambda: not stage.part("ail-skew-cp-2").count())

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 TITLE = "똠얌꿍 가게"  # its first syllable is in CP949, but not in EUC-KR
 LESSON = f"format: lesson/1\r\ntitle: {TITLE}\r\nparts: [{{title: 시작, minutes: 1, steps: [say: 안녕하세요]}}]\r\n"
 

@@ -15,6 +15,8 @@ from static_host import hosted
 import classroom
 from orrery.cli.application import run as orrery
 
+pytestmark = pytest.mark.integration
+
 FILM = Path(__file__).with_name("film.js").read_text()
 SMALL = str(Path(__file__).parents[1] / "classroom" / "transcripts" / "lesson.yaml")
 STEP_MS = 1200  # of each step, before it is skipped to its end
@@ -40,10 +42,11 @@ def faults_in(film, server, lesson):
 def filmed(chromium, server, lesson):
     page = open_page(chromium)
     page.emulate_media(reduced_motion="no-preference")
+    page.clock.install()
     page.goto(f"{server.address}/?lang=en#/teach/{lesson}")
     page.evaluate(FILM)
     for _ in page_through(page, STEP_MS):
-        page.wait_for_timeout(250)
+        page.clock.run_for(250)
     film = page.evaluate("window.film")
     page.close()
     return film
@@ -102,9 +105,9 @@ def test_the_lecture_is_taught_to_a_phone_through_a_crash(chromium, tmp_path):
             server.process.wait()
             server = classroom.start(tmp_path, earlier=server)
             page.goto(f"{server.address}/?lang=en&again#present={classroom.secret_of(server)}")
-            expect(page.get_by_test_id("vote-count")).to_contain_text("1 vote", timeout=60_000)
+            expect(page.get_by_test_id("vote-count")).to_contain_text("1 vote")
             page.keyboard.press("PageDown")
-            expect(phone.get_by_test_id("votes-1-0")).to_contain_text("1", timeout=60_000)
+            expect(phone.get_by_test_id("votes-1-0")).to_contain_text("1")
     finally:
         server.close()
 

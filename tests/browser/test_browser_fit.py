@@ -8,6 +8,8 @@ import pytest
 from browser_stage import Stage
 from live_server import LiveServer
 
+pytestmark = pytest.mark.integration
+
 PROBLEMS = Path(__file__).with_name("fit_measures.js").read_text()
 SIZES = ((1024, 600), (1280, 720), (1920, 1080), (390, 844))
 NAME = "recommendation-service-of-the-shop"
@@ -37,10 +39,10 @@ def check_all_sizes(stage, sizes=SIZES, more=lambda: True):
     for size in sizes:
         for language in ("en", "ko") if size == SIZES[0] else ("ko" if size == SIZES[-1] else "en",):
             stage.set_appearance(size, "dark", language)
-            try:
-                stage.wait("all fits", lambda: stage.page.evaluate(PROBLEMS) == [] and more(), 5)
-            except AssertionError:
-                pytest.fail(f"{size} {language}: {stage.page.evaluate(PROBLEMS)[:8]}")
+            stage.wait(
+                lambda shown=(size, language): f"all fits {shown}: {stage.page.evaluate(PROBLEMS)[:8]}",
+                lambda: stage.page.evaluate(PROBLEMS) == [] and more(),
+            )
 
 
 @pytest.mark.long
@@ -61,7 +63,7 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         assert server.post("/api/apply", {"text": application(NAME, pods)})[0] == 200
         stage.page.goto(f"{server.address}/?lang=en&theme=dark")
         stage.part("first-dismiss").click()
-        stage.wait("all Pods run", lambda: f"{pods} of {pods}" in stage.shown("service-row"), 150)
+        stage.wait("all Pods run", lambda: f"{pods} of {pods}" in stage.shown("service-row"))
         server.real_time()
         assert server.post("/api/fault", {"fault": "crash-host", "host": host_name(workers - 1)})[0] == 200
         stage.part("closing-line").wait_for()

@@ -6,6 +6,8 @@ from live_server import PageApi
 from playwright.sync_api import Browser, expect
 from scene_frames import MEASURES, faults_of, open_page, present
 
+pytestmark = pytest.mark.integration
+
 # The size of every text and its contrast with the background, which is computed from all layers behind the text.
 MEASURED = """
 () => {

@@ -6,18 +6,21 @@ from typing import Any
 
 import pytest
 from browser_stage import Stage, frame_in
+from page_time import TICK_MS
 
 from orrery.bench.browser_speed import deployment
 from orrery.kernel import SECOND
 from orrery.run.documents import read_run
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 WITNESS = """
 window.seen = [];
 window.orreryObserver = (what, message, ns) => window.seen.push({...message, what, ns});
 """
 FACTOR = 6
-LATE_NS = round(1.5 * FACTOR * SECOND)  # how far the page may lag behind the server
+LATE_NS = round(2 * TICK_MS / 1000 * FACTOR * SECOND)  # how far the page may lag behind the server
 
 
 def trace_of(stage: Stage) -> dict[str, dict[int, dict[str, Any]]]:
@@ -65,14 +68,13 @@ def test_drawn_messages_are_in_the_trace_and_the_focused_flow_is_drawn_completel
     told = ServerFrames()
     stage.page.on("websocket", lambda socket: socket.on("framereceived", told.take))
     stage.page.add_init_script(WITNESS)
-    stage.open()
+    stage.open(held=True)
     stage.control(action="mode", mode="real-time")
     stage.control(action="factor", factor=FACTOR)
     for replicas in (3, 1):
-        assert stage.server.post("/api/apply", {"text": deployment("web", replicas)})[0] == 200
-        stage.wait(f"{replicas} Pods are running", lambda replicas=replicas: stage.run_all("web-", replicas), 120)
-    stage.control(action="pause")
-    stage.at_rest(stage.now_ns, 1_500)
+        stage.apply(deployment("web", replicas))
+        stage.wait(f"{replicas} Pods are running", lambda replicas=replicas: stage.run_all("web-", replicas))
+    stage.pause()
     seen: list[dict[str, Any]] = stage.page.evaluate("() => window.seen")
     trace = trace_of(stage)
     for entry in seen:

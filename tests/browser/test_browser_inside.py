@@ -4,6 +4,8 @@ import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
+pytestmark = pytest.mark.integration
+
 MANIFEST = """
 apiVersion: v1
 kind: Service
@@ -72,7 +74,7 @@ def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
     stage.open()
     stage.server.real_time(10)
     stage.apply(MANIFEST)
-    stage.wait("the Pod is running", lambda: stage.run_all("web", 1), 60)
+    stage.wait("the Pod is running", lambda: stage.run_all("web", 1))
     uid = stage.part("pod-web").get_attribute("data-pod")
     opened = {**SAYS, f"pod:{uid}": "10.244."}
     for name, word in LEADS.items():
@@ -84,7 +86,7 @@ def test_every_card_shows_the_inside_of_its_component(stage: Stage) -> None:
         for what, word in shown.items():
             _open(stage, what)
             stage.wait(f"{what} says {word}", lambda word=word: word in stage.text("inside"))  # type: ignore[misc]
-            stage.page.wait_for_timeout(350)
+            stage.time.settle()
             wrong += [f"{theme} {what}: {line}" for line in stage.page.evaluate(CHECK, RULES)]
             wrong += [f"{theme} {what}: {line}" for line in stage.page.evaluate(SMALL)]
     assert wrong == [], "\n".join(wrong)
@@ -95,12 +97,12 @@ def test_the_inside_of_a_component_is_shown_as_it_was_in_the_past(stage: Stage) 
     stage.open()
     stage.server.real_time(10)
     stage.apply(MANIFEST)
-    stage.wait("the Pod is running", lambda: stage.run_all("web", 1), 60)
+    stage.wait("the Pod is running", lambda: stage.run_all("web", 1))
     uid = stage.part("pod-web").get_attribute("data-pod")
     _open(stage, f"pod:{uid}")
     stage.wait("its container is running", lambda: "running" in stage.text("container-web"))
     stage.save_screenshots("8-inside-pod")
-    stage.control(action="pause")
+    stage.pause()
     stage.part("previous-milestone").click()
     stage.part("previous-milestone").click()
     stage.wait("the Pod does not exist yet", lambda: "does not exist at this moment" in stage.text("opened"))

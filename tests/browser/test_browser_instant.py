@@ -1,6 +1,9 @@
 """At a past time, lists and the inspector hide later events or say that they have not happened yet."""
 
+import pytest
 from browser_stage import Stage
+
+pytestmark = pytest.mark.integration
 
 # The last row of a list that has already happened at the time on the screen.
 LAST = """
@@ -14,11 +17,9 @@ def _last(stage: Stage, path: str) -> int:
 
 
 def test_events_logs_and_responses_match_the_time_on_the_screen(stage: Stage) -> None:
-    stage.server.real_time(10)
     stage.open()
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
-    stage.control(action="pause")
+    stage.run_deployment()
+    stage.pause()
     stage.go("events")
     stage.part("event").wait_for()
     stage.part("previous-milestone").click()
@@ -31,7 +32,7 @@ def test_events_logs_and_responses_match_the_time_on_the_screen(stage: Stage) ->
     stage.part("events-protocol-api").click()
     stage.part("events-text").fill("POST")
     stage.wait("the list shows requests", lambda: (stage.page.evaluate(LAST, "event") or "").startswith("event-"))
-    last = stage.at_rest(lambda: stage.page.evaluate(LAST, "event"), 600)
+    last = stage.at_rest(lambda: stage.page.evaluate(LAST, "event"))
     stage.page.locator(f"#{last}").click()
     stage.wait("the response has not happened yet", lambda: "has not happened yet" in stage.text("inspector-answer"))
     answer = stage.part("inspector-answer").locator("[data-event]").get_attribute("data-event")

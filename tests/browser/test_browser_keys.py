@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 
 def press(stage: Stage, *keys: str) -> None:
     for key in keys:
@@ -29,11 +31,8 @@ def check_clicker_keys(stage: Stage) -> None:
 def a_lecture(stage: Stage) -> None:
     """A paused run with some messages to step through."""
     stage.open()
-    stage.control(action="mode", mode="fastest")
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
-    stage.control(action="pause")
-    stage.at_rest(stage.now_ns, 1000)
+    stage.run_deployment()
+    stage.pause()
 
 
 @pytest.mark.long
@@ -63,11 +62,12 @@ def test_a_clicker_works_after_a_click_on_the_timeline_a_select_or_a_checkbox(st
 
 def test_arrow_keys_move_the_focused_timeline(stage: Stage) -> None:
     stage.open()
-    stage.control(action="pause")
-    stage.at_rest(stage.now_ns, 1000)
+    stage.advance(20)
+    stage.pause()
     bar = stage.part("time-bar")
     bar.click()
-    past_ns = stage.wait("the past is shown", stage.now_ns)
+    stage.part("back-to-live").wait_for()
+    past_ns = stage.at_rest(stage.now_ns)
     press(stage, "ArrowLeft")
     shown_s = float(bar.get_attribute("aria-valuemax")) - float(bar.get_attribute("aria-valuemin"))
     stepped_ns = stage.wait("the clock has moved back", lambda: past_ns - stage.now_ns())
@@ -87,8 +87,7 @@ def test_a_select_reached_by_keyboard_keeps_its_own_keys(stage: Stage) -> None:
 
 @pytest.mark.long
 def test_the_timeline_is_zoomed_with_the_documented_keys(stage: Stage) -> None:
-    stage.control(action="mode", mode="fastest")
-    stage.wait("some minutes have passed", lambda: stage.server.get("/api/recording")[1]["now_ns"] > 400e9, 60)
+    stage.server.advance(400)
     stage.control(action="pause")
     stage.open()
     bar = stage.part("time-bar")
@@ -121,8 +120,7 @@ def test_hosts_are_split_into_groups_by_keyboard(stage: Stage) -> None:
     stage.part("split").focus()
     press(stage, "Enter")
     stage.wait("the hosts are split", stage.part("broken-partition").count)
-    stage.server.real_time(10)
-    stage.wait("the majority has a leader", lambda: stage.leader() in ("cp-2/etcd", "cp-3/etcd"), 60)
+    stage.advance_until("the majority has a leader", lambda: stage.leader() in ("cp-2/etcd", "cp-3/etcd"))
     stage.save_screenshots("8-split")
     press(stage, "Control+z")
     stage.wait("the hosts are connected again", lambda: not stage.part("broken-partition").count())
@@ -148,7 +146,7 @@ def test_a_step_back_names_the_message_that_arrived(stage: Stage) -> None:
         before_ns = stage.now_ns()
         press(stage, "PageUp")
         stage.wait("the clock steps back", lambda before_ns=before_ns: stage.now_ns() < before_ns)
-        stage.at_rest(stage.now_ns, 300)
+        stage.at_rest(stage.now_ns)
         said.add(stage.narration())
     assert not any("Paused" in each for each in said), said
 

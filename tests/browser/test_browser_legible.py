@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import VIEWS, Stage
 
+pytestmark = pytest.mark.integration
+
 # Every text on the page with its drawn size: the font size times the scale of the elements around it.
 TEXTS = """
 () => {
@@ -82,12 +84,10 @@ WINDOWS = [(1280, 720, "en", 13.0), (1280, 720, "ko", 13.0), (1024, 768, "en", 1
 @pytest.mark.long
 def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage) -> None:
     stage.open()
-    stage.server.real_time(5)
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
+    stage.run_deployment()
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-2"})
     stage.part("play-pause").click()
-    stage.wait("the clock is paused", lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
+    stage.show_pause()
     wrong: list[str] = []
     for width, height, language, least_px in WINDOWS:
         stage.set_appearance((width, height), "dark", language)
@@ -105,12 +105,8 @@ def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage)
 
 
 def check(stage: Stage, where: str, least_px: float) -> list[str]:
-    """Faults that remain once everything has moved to its place, for which it has two seconds."""
-    for _ in range(10):
-        stage.page.wait_for_timeout(200)
-        if not (wrong := faults(stage, where, least_px)):
-            break
-    return wrong
+    """Faults that remain once everything has moved to its place."""
+    return stage.at_rest(lambda: faults(stage, where, least_px))
 
 
 def faults(stage: Stage, where: str, least_px: float) -> list[str]:

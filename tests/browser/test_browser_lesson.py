@@ -3,11 +3,14 @@
 from pathlib import Path
 from xml.etree import ElementTree
 
-from browser_stage import Stage
+import pytest
+from browser_stage import Stage, point_at
 from playwright.sync_api import Browser, expect
 from scene_frames import arrive
 
 import classroom
+
+pytestmark = pytest.mark.integration
 
 PHONE = {"width": 390, "height": 844}
 MOST_BYTES = 400_000
@@ -17,8 +20,6 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
     server = classroom.start(tmp_path)
     try:
         laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
-        laptop.set_default_timeout(90_000)
-        expect.set_options(timeout=60_000)
         projector = Stage(laptop.new_page(), server, False)
         page = projector.page
         page.goto(f"{server.address}/?lang=en#present={classroom.secret_of(server)}")
@@ -65,8 +66,7 @@ def test_a_class_votes_twice_and_the_run_answers(chromium: Browser, tmp_path: Pa
         assert projector.violations() == Stage(desk, server, False).violations() == []
 
         for kind in ("SVG", "PNG"):
-            page.mouse.move(600 + len(kind) + ord(kind[0]), 300, steps=2)
-            page.get_by_test_id("present-save").click()
+            point_at(page.get_by_test_id("present-save")).click()
             with page.expect_download() as saved:
                 page.get_by_text(f"Save the picture as {kind}").click()
             saved.value.save_as(tmp_path / kind)
@@ -81,7 +81,6 @@ def test_hands_are_counted_and_a_step_is_whole_after_going_back_or_a_detour(
     chromium: Browser, own_address: str
 ) -> None:
     laptop = chromium.new_context(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
-    laptop.set_default_timeout(90_000)
     page = laptop.new_page()
     page.goto(f"{own_address}?lang=en#/teach/raft")
     arrive(page, 0)
@@ -100,14 +99,12 @@ def test_hands_are_counted_and_a_step_is_whole_after_going_back_or_a_detour(
     for step in (2, 3, 4):
         page.keyboard.press("PageDown")
         arrive(page, step)
-    page.mouse.move(520, 220, steps=3)
-    page.get_by_test_id("instead-2").click()
+    point_at(page.get_by_test_id("instead-2")).click()
     page.get_by_test_id("lesson-away").wait_for()
     page.keyboard.press("q")
     arrive(page, 4)
     expect(page.get_by_test_id("raft-view")).to_contain_text("vote?")
 
-    page.mouse.move(600, 300, steps=3)
-    page.get_by_test_id("present-save").focus()
+    point_at(page.get_by_test_id("present-save")).focus()
     page.keyboard.press("PageDown")
     expect(page.get_by_test_id("present-controls")).to_have_count(0)

@@ -7,6 +7,8 @@ import pytest
 from browser_stage import Stage
 from playwright.sync_api import WebSocketRoute
 
+pytestmark = pytest.mark.integration
+
 BIG = (
     "apiVersion: v1\nkind: Pod\nmetadata: {name: big}\nspec:\n  containers:\n  - name: c\n    image: nginx:1.27\n"
     "    resources: {requests: {cpu: '100'}}\n"
@@ -39,9 +41,8 @@ MATRIX = """
 @pytest.mark.long
 def test_a_decision_shows_filter_results_scores_and_the_chosen_node(stage: Stage) -> None:
     stage.open()
-    stage.control(action="factor", factor=4)
     stage.apply(ASKING)
-    stage.wait("the Pod is running", lambda: stage.run_all("asking", 1), 60)
+    stage.advance_until("the Pod is running", lambda: stage.run_all("asking", 1))
     node = stage.wait("the Pod is shown on its node", lambda: stage.pods("asking")[0]["node"])
     stage.part("pod-asking").click()
     stage.part("open-decision").click()
@@ -93,16 +94,14 @@ def test_an_unschedulable_pod_shows_the_reason_for_each_node(stage: Stage) -> No
 
 
 def test_the_clock_pauses_steps_and_changes_speed_and_a_message_is_inspected(stage: Stage) -> None:
-    stage.open()
+    stage.open(held=True)
     stage.apply(SMALL)
+    stage.wait("the dialog closes", lambda: not stage.part("yaml-dialog").is_visible())
     stage.wait("a message moves", lambda: stage.page.locator(FOCUSED).count())
     pause = stage.part("play-pause")
     pause.click()
-    stage.wait("the clock is paused", lambda: pause.get_attribute("data-paused") == "true")
-    at_ns = stage.at_rest(stage.now_ns)
-    stage.part("step").click()
-    stage.wait("a step moves the clock forward", lambda: stage.now_ns() > at_ns)
-    stage.at_rest(stage.now_ns)
+    at_ns = stage.show_pause()
+    assert stage.step() > at_ns
     stage.keeps(lambda: pause.get_attribute("data-paused") == "true", "it pauses after one step")
     _read_a_message(stage)
     pause.click()
@@ -145,12 +144,10 @@ def _read_a_message(stage: Stage) -> None:
 @pytest.mark.long
 def test_the_timeline_shows_the_past_and_returns_to_live(stage: Stage) -> None:
     stage.open()
-    stage.control(action="mode", mode="fastest")
-    stage.page.wait_for_timeout(500)
+    stage.advance(30)
     stage.apply(SMALL)
-    stage.wait("the Pod is running", lambda: stage.run_all("small", 1), 60)
-    stage.control(action="pause")
-    now_ns = stage.at_rest(stage.now_ns, 600)
+    stage.advance_until("the Pod is running", lambda: stage.run_all("small", 1))
+    now_ns = stage.pause()
     bar = stage.part("time-bar")
     box = bar.bounding_box()
     middle = box["y"] + box["height"] / 2
@@ -182,14 +179,14 @@ def test_a_dropped_connection_is_reopened_without_losing_changes(stage: Stage) -
 
     stage.page.route_web_socket(re.compile("/ws$"), carry)
     stage.open()
-    stage.control(action="mode", mode="fastest")
+    stage.server.real_time()
     lines[0].close(code=1012)
     stage.wait("the lost connection is reported", lambda: stage.part("connection-lost").count())
     stage.save_screenshots("5-connection-lost")
     stage.server.post("/api/apply", {"text": SMALL})
     stage.wait("the connection is back", lambda: not stage.part("connection-lost").count())
     assert len(lines) == 4
-    stage.wait("the Pod created meanwhile is running", lambda: stage.run_all("small", 1))
+    stage.advance_until("the Pod created meanwhile is running", lambda: stage.run_all("small", 1))
 
 
 def test_language_theme_and_run_can_be_changed(stage: Stage) -> None:

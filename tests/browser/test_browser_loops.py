@@ -4,6 +4,8 @@ import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
+pytestmark = pytest.mark.integration
+
 WORK = """
 apiVersion: v1
 kind: ReplicationController
@@ -59,7 +61,7 @@ def _pod(stage: Stage, prefix: str) -> str:
 def _acts(stage: Stage, loop: str, action: str) -> None:
     """Waits until the open card shows the three steps of a loop, each with a text, and this action."""
     steps = stage.part(f"loop-{loop}").locator(".act", has_text=action).first.locator(".step > span")
-    stage.wait(f"{loop}: {action}", lambda: action in "".join(steps.all_inner_texts()[2:]), 60)
+    stage.wait(f"{loop}: {action}", lambda: action in "".join(steps.all_inner_texts()[2:]))
     labels = steps.locator("b").all_inner_texts()
     assert len(labels) == 3
     stage.expect(lambda: all(
@@ -74,7 +76,7 @@ def test_the_loops_of_the_controller_manager_and_of_pods_show_their_steps(stage:
     storage, snapshots = ((ROOT / "examples" / name).read_text() for name in ("storage.yaml", "snapshots.yaml"))
     for text in (storage, snapshots, CLAIM.replace("SIZE", "1Gi"), WORK):
         _apply(stage, text)
-    stage.wait("the driver runs", lambda: stage.run_all("csi-provisioner", 1) and stage.run_all("snapshots", 1), 60)
+    stage.wait("the driver runs", lambda: stage.run_all("csi-provisioner", 1) and stage.run_all("snapshots", 1))
     resizer, snapshotter = _pod(stage, "csi-provisioner"), _pod(stage, "snapshots")
     leader = stage.page.locator("[data-testid$='/kube-controller-manager']", has_text="leader")
     manager = f"component:{leader.get_attribute('data-component')}"

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 # Records what is animated on the stage in each frame, from the first one that shows the cluster.
 WATCH = """
 () => {
@@ -20,33 +22,31 @@ WATCH = """
   look();
 }
 """
-# Records for a while where on its link each message is drawn, and whether the link is highlighted.
+# Records where on its link each message is drawn, and whether the link is highlighted.
 HOPS = """
-() => new Promise((done) => {
-  const found = {places: [], lit: 0};
-  const end = performance.now() + 2500;
+() => {
+  const found = window.hops = {places: [], lit: 0};
   const look = () => {
     for (const one of document.querySelectorAll('[data-message][data-being=moving]')) {
       if (!found.places.includes(one.spot.u)) found.places.push(one.spot.u);
       if (one.spot.lit) found.lit += 1;
     }
-    if (performance.now() < end) requestAnimationFrame(look);
-    else done(found);
+    requestAnimationFrame(look);
   };
   look();
-})
+}
 """
 
 
 @pytest.mark.long
-def test_loading_and_reduced_motion_show_no_animations(stage: Stage) -> None:
+def test_nothing_is_animated_while_the_page_loads(stage: Stage) -> None:
     stage.server.real_time(10)
     stage.page.add_init_script(f"({WATCH})()")
     stage.open()
     moves = "() => !document.querySelector('.world.calm')"
     stage.wait("animations are allowed after loading", lambda: stage.page.evaluate(moves))
     stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
+    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3))
     assert stage.page.evaluate("() => window.seen.later"), "a new Pod is animated"
     stage.page.reload()
     stage.wait("the Pods are shown", lambda: stage.run_all("web-", 3))
@@ -54,12 +54,20 @@ def test_loading_and_reduced_motion_show_no_animations(stage: Stage) -> None:
     seen = stage.page.evaluate("() => window.seen")
     assert seen["frames"] > 0 and seen["calm"] == [], "nothing is animated while the page loads"
 
-    stage.control(action="mode", mode="cinematic")
-    stage.part("run-deployment").click()
-    assert len(stage.page.evaluate(HOPS)["places"]) > 3, "messages move"
+
+
+@pytest.mark.long
+def test_with_reduced_motion_a_message_stays_on_its_highlighted_link(stage: Stage) -> None:
+    def hops_of_a_deployment() -> dict:
+        stage.part("run-deployment").click()
+        stage.time.let_pass(300)
+        stage.page.evaluate(HOPS)
+        stage.time.let_pass(2500)
+        return stage.page.evaluate("window.hops")
+
+    stage.open(held=True)
+    assert len(hops_of_a_deployment()["places"]) > 3, "messages move"
     stage.page.emulate_media(reduced_motion="reduce")
-    stage.part("run-deployment").click()
-    stage.page.wait_for_timeout(300)
-    hops = stage.page.evaluate(HOPS)
+    hops = hops_of_a_deployment()
     assert hops["places"] == [0.5], "each message stays in the middle of its link"
     assert hops["lit"] > 0, "the links of messages are highlighted"

@@ -6,6 +6,8 @@ from browser_stage import Stage
 from orrery.cluster import parse
 from orrery.run.documents import new_run, to_text
 
+pytestmark = pytest.mark.integration
+
 WEB = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop}\nspec:\n  replicas: 1\n"
     "  selector: {matchLabels: {app: shop}}\n  template:\n    metadata: {labels: {app: shop}}\n"
@@ -36,7 +38,7 @@ def test_an_object_is_found_edited_and_applied_and_its_history_is_shown(stage: S
     assert stage.server.post("/api/apply", {"text": WEB})[0] == 200
     stage.part("objects-search").fill("deploy shop")
     stage.part("object-deployments-shop").click()
-    stage.wait("the Deployment is ready", lambda: "1/1 ready" in stage.text("object-detail"), 60)
+    stage.wait("the Deployment is ready", lambda: "1/1 ready" in stage.text("object-detail"))
     stage.expect(
         lambda: "SuccessfulCreate" in stage.text("object-detail") or "ScalingReplicaSet" in stage.text("object-events")
     )
@@ -52,7 +54,7 @@ def test_an_object_is_found_edited_and_applied_and_its_history_is_shown(stage: S
     stage.wait("the changes are shown before they are applied", lambda: stage.part("object-apply").count())
     stage.save_screenshots("6-object-difference")
     stage.part("object-apply").click()
-    stage.wait("the change is applied", lambda: "2/2 ready" in stage.text("object-detail"), 60)
+    stage.wait("the change is applied", lambda: "2/2 ready" in stage.text("object-detail"))
     stage.part("object-tab-history").click()
     stage.wait("the history names who wrote each version", lambda: "kubectl-apply" in stage.text("object-history"))
     stage.wait("changed lines are marked", lambda: stage.page.locator("[data-testid='diff'] .cm-changedLine").count())
@@ -64,7 +66,7 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     run = to_text(new_run(7, parse(SMALL), 1_700_000_000))
     branch = stage.server.post("/api/open", {"text": run})[1]["id"]
     real_time = {"action": "mode", "mode": "real-time"}
-    stage.wait("the run is open", lambda: stage.server.post(f"/api/control?branch={branch}", real_time)[0] == 200, 60)
+    stage.wait("the run is open", lambda: stage.server.post(f"/api/control?branch={branch}", real_time)[0] == 200)
     stage.server.post(f"/api/control?branch={branch}", {"action": "play"})
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en&branch={branch}#/objects")
@@ -72,9 +74,9 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     stage.expect(lambda: not stage.shown("run-budget"))
     unplaced = WEB.replace("replicas: 1", "replicas: 1000000").replace("spec: {c", "spec: {schedulerName: none, c")
     assert stage.server.post(f"/api/apply?branch={branch}", {"text": unplaced})[0] == 200
-    stage.wait("the notice names the limit", lambda: "this run may have 50" in stage.shown("run-budget"), 60)
+    stage.wait("the notice names the limit", lambda: "this run may have 50" in stage.shown("run-budget"))
     stage.part("object-deployments-shop").click()
-    stage.wait("the refusal is shown", lambda: "orrery-budget" in stage.shown("object-standing"), 60)
+    stage.wait("the refusal is shown", lambda: "orrery-budget" in stage.shown("object-standing"))
     count = stage.part("object-standing").get_by_role("cell", name="1000000", exact=True).first
     lines, notice, search = count.evaluate(LINES), stage.part("run-budget"), stage.part("objects-search")
     is_above = notice.bounding_box()["y"] + notice.bounding_box()["height"] <= search.bounding_box()["y"]

@@ -1,11 +1,12 @@
 """The past is shown, played backward and branched, and a run can be shared as a link or a file."""
 
 import json
-import time
 from pathlib import Path
 
 import pytest
 from browser_stage import Stage
+
+pytestmark = pytest.mark.integration
 
 
 def _ns(stage: Stage) -> float:
@@ -17,8 +18,7 @@ def _host_up(stage: Stage, host: str) -> str | None:
 
 
 def test_the_past_is_shown_as_it_was_and_can_be_branched(stage: Stage) -> None:
-    stage.server.real_time(10)
-    time.sleep(3)
+    stage.server.advance(30)
     stage.server.real_time()
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-4"})
     stage.open()
@@ -39,7 +39,7 @@ def test_the_past_is_shown_as_it_was_and_can_be_branched(stage: Stage) -> None:
     stage.save_screenshots("6-past")
 
     stage.part("branch-here").click()
-    stage.wait("the branch is shown", lambda: stage.part("back-to-live").count() == 0, 60)
+    stage.wait("the branch is shown", lambda: stage.part("back-to-live").count() == 0)
     stage.wait("the branch starts at the time that was shown", lambda: abs(_ns(stage) - past_ns) < 1e6)
     assert _host_up(stage, "worker-4") == "true"
     stage.part("branches").click()
@@ -64,7 +64,7 @@ def test_a_run_opened_from_a_link_has_the_same_digest(stage: Stage) -> None:
     stage.page.goto("about:blank")
     stage.page.goto(link)
     stage.part("run-info").wait_for()
-    stage.wait("the run is opened", lambda: stage.part("branches").inner_text().strip() != "main", 60)
+    stage.wait("the run is opened", lambda: stage.part("branches").inner_text().strip() != "main")
     stage.wait("the digest is equal", lambda: digest.startswith(stage.text("run-info").rpartition("· ")[2].strip()))
     assert stage.errors == []
 
@@ -85,8 +85,8 @@ def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Pa
     stage.page.locator("[data-testid='share-dialog'] input[type=file]").set_input_files(file)
     stage.wait("the file is loaded", lambda: stage.part("share-text").input_value())
     stage.part("share-go").click()
-    stage.wait("the run is opened", lambda: not stage.part("share-dialog").is_visible(), 60)
-    stage.wait("the digest is equal", lambda: digest.startswith(stage.text("run-info").rpartition("· ")[2].strip()), 60)
+    stage.wait("the run is opened", lambda: not stage.part("share-dialog").is_visible())
+    stage.wait("the digest is equal", lambda: digest.startswith(stage.text("run-info").rpartition("· ")[2].strip()))
     assert _host_up(stage, "worker-4") == "false"
 
 
@@ -94,7 +94,7 @@ def test_a_run_opened_from_a_file_has_the_same_digest(stage: Stage, tmp_path: Pa
 @pytest.mark.needs_server("real clients")
 def test_an_opened_run_accepts_clients(stage: Stage) -> None:
     stage.server.post("/api/open", {"text": json.dumps(stage.server.get("/api/run/file")[1])})
-    stage.wait("the run is opened", lambda: stage.server.get("/api/branches")[1][1]["state"] == "ready", 60)
+    stage.wait("the run is opened", lambda: stage.server.get("/api/branches")[1][1]["state"] == "ready")
     stage.open()
     stage.part("branches").click()
     first, second = (stage.page.locator(f"[data-testid='branch']:nth-of-type({n})") for n in (1, 2))
@@ -110,18 +110,16 @@ def test_an_opened_run_accepts_clients(stage: Stage) -> None:
 @pytest.mark.long
 def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
     stage.open()
-    stage.control(action="mode", mode="fastest")
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
-    stage.wait("a minute has passed", lambda: stage.now_ns() > 60e9, 60)
-    stage.control(action="pause")
+    stage.run_deployment()
+    stage.advance(60)
+    stage.pause()
     stage.page.evaluate("() => { location.hash = '#/stage?object=object/deployments/default/web'; }")
     bar = stage.part("time-bar").bounding_box()
     stage.page.mouse.click(bar["x"] + bar["width"] * 0.88, bar["y"] + bar["height"] / 2)
     stage.wait("the past is shown", stage.part("back-to-live").count)
     stage.part("action-scale-up").click()
-    stage.wait("a branch is created", lambda: len(stage.server.get("/api/branches")[1]) == 2, 60)
-    stage.wait("the branch has one more Pod", lambda: len(stage.pods("web-")) == 4, 120)
+    stage.wait("a branch is created", lambda: len(stage.server.get("/api/branches")[1]) == 2)
+    stage.advance_until("the branch has one more Pod", lambda: len(stage.pods("web-")) == 4)
     _, live = stage.server.get("/api/object?resource=deployments&namespace=default&name=web")
     assert live["object"]["spec"]["replicas"] == 3
 
@@ -131,7 +129,7 @@ def test_scaling_in_the_past_does_not_change_the_live_run(stage: Stage) -> None:
 def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage) -> None:
     stage.open()
     stage.control(action="mode", mode="fastest")
-    stage.wait("minutes have passed", lambda: stage.now_ns() > 300e9, 120)
+    stage.wait("minutes have passed", lambda: stage.now_ns() > 300e9)
     stage.control(action="mode", mode="real-time")
     bar = stage.part("time-bar").bounding_box()
     stage.page.mouse.click(bar["x"] + bar["width"] * 0.88, bar["y"] + bar["height"] / 2)
@@ -146,7 +144,7 @@ def test_an_action_in_the_recent_past_does_not_repeat_the_whole_run(stage: Stage
         }"""
     )
     stage.part("run-deployment").click()
-    stage.wait("the Pods appear in the new branch", lambda: len(stage.pods("web-")) == 3, 60)
+    stage.wait("the Pods appear in the new branch", lambda: len(stage.pods("web-")) == 3)
     stage.expect(lambda: "branch=b" in stage.page.url)
     progress = stage.page.evaluate("() => window.progress")
     assert all(share == 0 or share > 0.5 for share in progress), f"it was repeated from the beginning: {progress}"

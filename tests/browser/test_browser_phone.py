@@ -11,6 +11,8 @@ from live_server import LiveServer, PageApi
 from playwright.sync_api import Browser
 from scene_frames import arrive
 
+pytestmark = pytest.mark.integration
+
 MEASURES = (Path(__file__).parent / "phone_measures.js").read_text()
 RESTRICTED = """
 delete Navigator.prototype.clipboard;
@@ -44,8 +46,7 @@ def phone_of(chromium: Browser, server: PageApi) -> Iterator[Stage]:
 
 
 def faults(phone: Stage, where: str) -> list[str]:
-    phone.page.wait_for_timeout(250)
-    return [f"{where}: {line}" for line in phone.page.evaluate(MEASURES)]
+    return [f"{where}: {line}" for line in phone.at_rest(lambda: phone.page.evaluate(MEASURES))]
 
 
 @pytest.mark.long
@@ -104,7 +105,7 @@ def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: 
             presenter.page.evaluate("location.hash = '#/pictures/request'")
             phone.wait("the phone shows the same picture", lambda: phone.page.url.endswith("#/pictures/request"))
             presenter.page.evaluate("location.hash = '#/present/who-may'")
-            presenter.page.locator("[data-testid=scene][data-waits=true]").wait_for(timeout=90_000)
+            presenter.page.locator("[data-testid=scene][data-waits=true]").wait_for()
             phone.wait("and the same caption", lambda: phone.shown("scene-say") == presenter.text("scene-say"))
             phone.expect(lambda: phone.part("scene").get_by_role("button").count() == 0)
             phone.expect(lambda: faults(phone, "following") == [])
@@ -119,7 +120,7 @@ def test_a_student_follows_looks_around_and_types_in_their_own_branch(chromium: 
             phone.part("own-branch").tap()
             phone.part("own-branch-name").fill("Minji")
             phone.part("own-branch-go").tap()
-            phone.part("view-terminal").tap(timeout=60_000)
+            phone.part("view-terminal").tap()
             _type_with_extra_keys(phone)
     finally:
         presenter.page.close()

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 JOB = """
 apiVersion: batch/v1
 kind: Job
@@ -38,11 +40,12 @@ WATCH_COUNTS = """
 @pytest.mark.long
 def test_a_job_covers_no_text_on_its_way_and_the_atlas_leads_to_its_request(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
-    stage.open()
+    stage.open(held=True)
     stage.record(WATCH_COUNTS)
     stage.apply(JOB)
-    stage.wait("the Job has a Pod", lambda: stage.pods("report"), 60)
+    stage.wait("the Job has a Pod", lambda: stage.pods("report"))
     assert stage.page.evaluate("window.covering") < 128
+    stage.time.release()
     stage.go("atlas")
     stage.part("step-of-CM-13").click()
     stage.wait("the controller is named", lambda: "job controller: create 1" in stage.shown("step-reaction"))

@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 
 def middle(stage: Stage, test_id: str) -> tuple[float, float]:
     box = stage.part(test_id).bounding_box()
@@ -68,7 +70,7 @@ def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
 
 @pytest.mark.long
 def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage) -> None:
-    stage.open()
+    stage.open(held=True)
     stage.control(action="mode", mode="cinematic", every_message=True)
     stage.part("run-deployment").click()
     moving = stage.stop_at_a_message()
@@ -76,7 +78,7 @@ def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage
 
     def menu_at(x: float, y: float) -> str:
         stage.page.mouse.click(x, y, button="right")
-        stage.part("menu").wait_for(timeout=3000)
+        stage.part("menu").wait_for()
         said: str = stage.text("menu")
         stage.page.keyboard.press("Escape")
         return said
@@ -91,8 +93,8 @@ def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage
         [worker["x"], worker["x"] + worker["width"], worker["y"] - 12],
     )
     assert "Cut link" in menu_at(wire, worker["y"] - 12)
-    stage.part("play-pause").click()
-    stage.control(action="mode", mode="fastest")
+    stage.time.release()
+    stage.advance(5)
     stage.go("objects")
     row = stage.part("object-deployments-web")
     row.wait_for()

@@ -4,6 +4,8 @@ import pytest
 from browser_stage import Stage
 from live_server import ROOT
 
+pytestmark = pytest.mark.integration
+
 OBJECTS = """
 apiVersion: v1
 kind: Pod

@@ -1,7 +1,9 @@
 """A presenter steps through a scene and shows the lecture's sixteen messages of creating a Pod."""
 
 import pytest
-from browser_stage import Stage
+from browser_stage import Stage, point_at
+
+pytestmark = pytest.mark.integration
 
 POD = """
 apiVersion: v1
@@ -24,17 +26,17 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.open()
     stage.go("scenes")
     stage.part("present-first-deployment").click()
-    first = stage.wait("the first caption", lambda: caption(stage), 60)
+    first = stage.wait("the first caption", lambda: caption(stage))
     stage.expect(lambda: not stage.part("narration").count(), "the bars are gone")
     stage.expect(lambda: not stage.page.locator("nav").count(), "the bars are gone")
-    stage.wait("the step waits", lambda: waits(stage), 60)
+    stage.wait("the step waits", lambda: waits(stage))
     stage.expect(lambda: "201 Created" in stage.text("hop-kube-apiserver>kubectl"), "the messages of the step stay")
     view, box = stage.part("figure").bounding_box(), stage.part("scene").bounding_box()
     assert view["width"] == 1920 and view["y"] + view["height"] <= box["y"] + 1, "the caption is below the picture"
     stage.wait("the controls have gone", lambda: not stage.page.locator("button:visible").count())
 
     stage.page.keyboard.press("PageDown")
-    second = stage.wait("the next caption", lambda: caption(stage) != first and waits(stage) and caption(stage), 60)
+    second = stage.wait("the next caption", lambda: caption(stage) != first and waits(stage) and caption(stage))
     stage.page.keyboard.press("PageUp")
     stage.wait("the first caption is replayed", lambda: caption(stage) == first)
     stage.keeps(lambda: caption(stage) == first, "the replay stops at the end of its step", 600)
@@ -43,26 +45,20 @@ def test_a_clicker_steps_through_a_scene_forward_and_back(stage: Stage) -> None:
     stage.wait("the second caption is shown again", lambda: caption(stage) == second and waits(stage))
 
     stage.page.reload()
-    stage.wait("the second caption is shown after a reload", lambda: caption(stage) == second and waits(stage), 60)
+    stage.wait("the second caption is shown after a reload", lambda: caption(stage) == second and waits(stage))
     stage.page.keyboard.press("PageUp")
     stage.wait("the reloaded page can replay the first caption", lambda: caption(stage) == first)
     stage.page.keyboard.press("PageDown")
     stage.wait("the second caption is shown again", lambda: caption(stage) == second and waits(stage))
-    move_pointer(stage)
-    stage.part("scene-stop").click()
+    point_at(stage.part("scene-stop")).click()
     stage.wait("the scene is closed", lambda: not stage.part("scene").count() and stage.part("narration").is_visible())
-
-
-def move_pointer(stage: Stage) -> None:
-    stage.page.mouse.move(600, 20)
-    stage.page.mouse.move(640, 24, steps=3)
 
 
 @pytest.mark.long
 def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en#/present/first-deployment")
-    first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage), 90)
-    move_pointer(stage)
+    first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage))
+    point_at(stage.part("present-controls"))
     stage.part("open-host:worker-2").click()
     stage.part("action-crash-host").click()
     worker = stage.page.locator("[data-host='worker-2']")
@@ -77,8 +73,8 @@ def test_a_scene_plays_on_ones_own_cluster_and_can_be_stepped_back(stage: Stage)
     stage.open()
     stage.go("scenes")
     stage.part("live-first-deployment").click()
-    first = stage.wait("the first caption", lambda: "kubectl" in caption(stage) and caption(stage), 60)
-    stage.wait("the second one", lambda: caption(stage) != first, 90)
+    first = stage.wait("the first caption", lambda: "kubectl" in caption(stage) and caption(stage))
+    stage.wait("the second one", lambda: caption(stage) != first)
     stage.page.keyboard.press("PageUp")
     stage.expect(lambda: caption(stage) == first)
     assert [row["name"] for row in stage.server.get("/api/objects")[1]["rows"] if row["kind"] == "Deployment"][1:]
@@ -87,11 +83,11 @@ def test_a_scene_plays_on_ones_own_cluster_and_can_be_stepped_back(stage: Stage)
 def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.address}/?lang=en")
     stage.part("overview").wait_for()
-    stage.control(action="mode", mode="fastest")
+    stage.server.real_time()
     stage.apply(POD)
     pod = stage.page.locator("main [data-pod]", has_text="nginx")
-    stage.wait("the Pod runs", lambda: pod.count() and "Running" in pod.first.inner_text(), 60)
-    stage.control(action="pause")
+    stage.advance_until("the Pod runs", lambda: pod.count() and "Running" in pod.first.inner_text())
+    stage.pause()
     pod.first.get_by_role("button").click()
     for address in ("#/stage", "#/applications", "#/"):
         stage.page.keyboard.press("v")
@@ -100,7 +96,7 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
         before_ns = stage.now_ns()
         stage.page.keyboard.press("Shift+ArrowLeft")
         stage.wait("an earlier instant", lambda was=before_ns: stage.now_ns() < was or not pod.count())
-        stage.at_rest(stage.now_ns, 200)
+        stage.at_rest(stage.now_ns)
     for address in ("#/stage", "#/applications"):
         stage.page.keyboard.press("v")
         stage.wait(f"{address} is without it", lambda at=address: f"{at}?" in stage.page.url and not pod.count())
@@ -108,11 +104,11 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
 
 @pytest.mark.long
 def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: Stage) -> None:
-    stage.open()
-    stage.control(action="mode", mode="fastest")
+    stage.open(held=True)
     stage.apply(POD)
-    stage.wait("a Pod named nginx exists", lambda: stage.run_all("nginx", 1), 60)
+    stage.advance_until("a Pod named nginx exists", lambda: stage.run_all("nginx", 1))
     stage.part("create-pod").click()
+    stage.expect(stage.part("lesson").count)
     lit = [0]
 
     def at() -> int:
@@ -121,7 +117,7 @@ def test_one_button_creates_a_pod_and_highlights_the_lectures_messages(stage: St
             lit.append(number)
         return number
 
-    stage.wait("a node is chosen", lambda: at() >= 8, 60)
+    stage.wait("a node is chosen", lambda: at() >= 8)
     assert lit == sorted(lit) and len(lit) >= 7, "the messages are highlighted in order"
     stage.expect(lambda: "nginx-2" in stage.text("lesson"))
     stage.part("lesson-close").click()

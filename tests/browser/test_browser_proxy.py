@@ -58,12 +58,10 @@ def test_a_class_works_behind_nginx(chromium: Browser, tmp_path: Path, removes_p
         made = chromium.new_context(
             viewport={"width": width, "height": height}, reduced_motion="reduce", ignore_https_errors=True
         )
-        made.set_default_timeout(90_000)
         made.on("request", lambda request: loaded.append(request.url))
         made.on("response", lambda answer: answer.status < 400 or failed.append(f"{answer.status} {answer.url}"))
         return made
 
-    expect.set_options(timeout=60_000)
     server = LiveServer(tmp_path, *arguments, "--checkpoint-memory", "300Mi")
     with closing(server), nginx(tmp_path, port, server, removes_path=removes_path):
         laptop = device(1280, 720)

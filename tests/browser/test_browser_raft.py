@@ -6,6 +6,8 @@ from typing import Any
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 # Records in each frame which kinds of messages are drawn and the least remaining share of a timer.
 WATCH = """
 () => {
@@ -24,15 +26,15 @@ WATCH = """
 
 @pytest.mark.long
 def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None:
-    stage.open()
+    stage.open(held=True)
     stage.go("raft")
     leader = stage.page.locator("[data-testid^='raft-'][data-role='leader'][data-up='true']")
-    leader.wait_for()
+    stage.expect(leader.count)
     first = leader.get_attribute("data-testid")
     stage.record(WATCH)
     leader.click()
     stage.part("menu-crash-process").click()
-    stage.wait("a new leader exists", lambda: leader.count() == 1 and leader.get_attribute("data-testid") != first, 60)
+    stage.wait("a new leader exists", lambda: leader.count() == 1 and leader.get_attribute("data-testid") != first)
     seen: dict[str, Any] = stage.page.evaluate("window.seenOnTheRing")
     assert "ask" in seen["looks"] and "granted" in seen["looks"]
     assert seen["least"] < 0.2, "no election timer came close to expiring"
@@ -44,6 +46,7 @@ def test_an_election_is_seen_on_the_ring_and_in_the_charts(stage: Stage) -> None
     stage.part("invariant-LeaderCompleteness").click()
     stage.expect(lambda: "checks" in stage.text("invariant-more"))
     stage.save_screenshots("raft-view")
+    stage.time.release()
     stage.go("charts")
     stage.wait("the charts are drawn", lambda: stage.page.locator("[data-testid^='chart-'] canvas").count() == 12)
     stage.wait("the charts have values", lambda: "–" not in stage.text("chart-raft"))
@@ -77,7 +80,7 @@ def test_clusters_of_one_to_seven_members_are_compared_while_members_fail(stage:
     stage.part("open-sizes").click()
     stage.part("size-7").wait_for()
     stage.expect(lambda: stage.page.url.endswith("#/raft/sizes"))
-    stage.wait("all clusters have lost their quorum", lambda: stage.page.locator("[data-over='true']").count() == 7, 60)
+    stage.wait("all clusters have lost their quorum", lambda: stage.page.locator("[data-over='true']").count() == 7)
     results = stage.page.locator("[data-testid^='size-'] .result b").all_inner_texts()
     assert results == ["0", "0", "1", "1", "2", "2", "3"]
     stage.save_screenshots("raft-sizes")

@@ -11,6 +11,8 @@ from browser_stage import Stage
 from live_server import LiveServer
 from playwright.sync_api import Browser
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.long
 def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_path: Path) -> None:
@@ -20,12 +22,12 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
         killed.real_time(10)
         live.open()
         live.part("run-deployment").click()
-        live.wait("the Pods are running", lambda: live.run_all("web-", 3), 60)
+        live.wait("the Pods are running", lambda: live.run_all("web-", 3))
         killed.real_time()
         past.open()
         past.part("previous-milestone").click()
         past.wait("the past is shown", past.part("back-to-live").count)
-        seen_ns, before_ns = past.at_rest(past.now_ns, 1000), live.now_ns()
+        seen_ns, before_ns = past.at_rest(past.now_ns), live.now_ns()
     finally:
         killed.process.kill()
         killed.process.wait()
@@ -34,11 +36,11 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
     again = LiveServer(tmp_path, earlier=killed)
     try:
         for stage in (live, past):
-            stage.wait("the run continues", lambda at=stage: "continues where it was" in at.shown("run-change"), 120)
+            stage.wait("the run continues", lambda at=stage: "continues where it was" in at.shown("run-change"))
         assert past.now_ns() == seen_ns, "who looks at the past keeps their place"
         assert live.run_all("web-", 3) and live.now_ns() >= before_ns
         live.act("cp-1/kubelet", "crash-process")
-        live.wait("people can act again", lambda: live.state("cp-1/kubelet") != "running", 30)
+        live.wait("people can act again", lambda: live.state("cp-1/kubelet") != "running")
     finally:
         live.page.close()
         past.page.close()
@@ -81,11 +83,11 @@ def test_a_new_run_asks_first_and_the_earlier_one_can_be_opened_and_deleted(stag
     stage.wait("it says who else watches", lambda: "1 other page" in stage.text("run-warning"))
     stage.save_screenshots("runs")
     stage.part("run-begin").click()
-    stage.wait("the new run is shown", lambda: "seed 8" in stage.text("run-info"), 60)
+    stage.wait("the new run is shown", lambda: "seed 8" in stage.text("run-info"))
 
     other.wait("the other page says so", lambda: "A new run has begun" in other.text("run-change"))
     other.part("run-earlier").click()
-    other.wait("the earlier run continues there", lambda: "seed 7" in other.text("run-info"), 60)
+    other.wait("the earlier run continues there", lambda: "seed 7" in other.text("run-info"))
     branch = next(each for each in stage.server.get("/api/branches")[1] if each["id"] != "main")
     other.expect(lambda: f"branch={branch['id']}" in other.page.url)
     other.page.close()

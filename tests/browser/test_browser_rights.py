@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.long
 def test_a_question_is_answered_and_the_request_is_watched(stage: Stage) -> None:

@@ -7,8 +7,11 @@ from pathlib import Path
 import pytest
 from browser_stage import Stage
 from playwright.sync_api import Browser
+from waiting import until
 
 import classroom
+
+pytestmark = pytest.mark.integration
 
 MARKUP = "</script><img src=x onerror=alert(1)><!--"
 POD = json.dumps({
@@ -49,17 +52,19 @@ parts:
 
 
 def save(stage: Stage, button: str, folder: Path) -> Path:
-    with stage.page.expect_download(timeout=300_000) as saved:
+    with stage.page.expect_download() as saved:
         stage.part(button).click()
     saved.value.save_as(folder / "saved.html")
     return folder / "saved.html"
 
 
-def opened(chromium: Browser, file: Path) -> Stage:
+def opened(chromium: Browser, file: Path, *, held: bool = False) -> Stage:
     context = chromium.new_context(locale="en-US", offline=True, viewport={"width": 1280, "height": 720})
     stage = Stage(context.new_page(), None, False)
     context.on("request", lambda asked: asked.url.startswith((file.as_uri(), "data:", "blob:")) or stage.errors.append(
         asked.url))
+    if held:
+        stage.time.hold()
     stage.page.goto(file.as_uri())
     return stage
 
@@ -69,16 +74,17 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
     stage.server.real_time(5)
     assert stage.server.post("/api/apply", {"text": POD})[0] == 200
     stage.expect(lambda: stage.run_all("solo", 1))
-    stage.control(action="pause")
+    stage.pause()
     message = next(each for each in stage.messages.values() if each["label"] == "POST pods solo")
     stage.part("share").click()
     digest = stage.text("share-digest")
     path = save(stage, "share-page", tmp_path)
     assert path.stat().st_size < 5_000_000 and "onerror" not in path.read_text()
 
-    file = opened(chromium, path)
-    began_ns = file.now_ns()
+    file = opened(chromium, path, held=True)
+    began_ns = file.wait("the clock is shown", lambda: file.part("clock").count() and file.now_ns())
     file.expect(lambda: file.now_ns() > began_ns, "it plays by itself")
+    file.time.release()
     file.page.keyboard.press("End")
     file.go("stage")
     file.part("pod-solo").click()
@@ -108,7 +114,7 @@ def test_a_run_plays_from_its_file_and_can_be_inspected(stage: Stage, chromium: 
 def test_the_captions_of_a_scene_play_and_can_be_stepped(stage: Stage, chromium: Browser, tmp_path: Path) -> None:
     stage.open()
     branch = stage.server.post("/api/scene", {"id": "rest-api", "presented": True})[1]["id"]
-    stage.wait("it is played", lambda: stage.server.post(f"/api/scene/rehearse?branch={branch}", {})[1]["is_over"], 120)
+    stage.wait("it is played", lambda: stage.server.post(f"/api/scene/rehearse?branch={branch}", {})[1]["is_over"])
     stage.expect(lambda: stage.part("scene").get_attribute("data-waits") == "true")
     last = stage.at_rest(lambda: stage.text("scene-say"))
     stage.part("share").click()
@@ -117,9 +123,9 @@ def test_the_captions_of_a_scene_play_and_can_be_stepped(stage: Stage, chromium:
     def step() -> int:
         return int(file.part("scene").get_attribute("data-step") or 0)
 
-    file.wait("the first caption stays", lambda: file.part("scene").get_attribute("data-waits") == "true", 60)
+    file.wait("the first caption stays", lambda: file.part("scene").get_attribute("data-waits") == "true")
     file.keeps(lambda: step() == 0, "it can be read", 1500)
-    file.wait("the next one follows", lambda: step() == 1, 60)
+    file.wait("the next one follows", lambda: step() == 1)
     file.wait("the clicker reaches the end", lambda: file.shown("scene-say") == last or file.page.keyboard.press(
         "PageDown"))
     before = step()
@@ -139,7 +145,7 @@ def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_p
         if key:
             file.page.keyboard.press(key)
         waits = partial(file.part("scene").get_attribute, "data-waits")
-        file.wait(caption, lambda: (file.shown("scene-say"), waits()) == (caption, "true"), 90)
+        file.wait(caption, lambda: (file.shown("scene-say"), waits()) == (caption, "true"))
 
     file.part("saved-teach").click()
     arrive("A Pod runs.")
@@ -181,7 +187,7 @@ def test_a_viewer_of_a_class_saves_the_run(chromium: Browser, tmp_path: Path) ->
         file = opened(chromium, save(viewer, "share-page", tmp_path))
         file.expect(lambda: file.page.locator("main [data-component]").count() > 5)
         http = classroom.Member(server).http
-        answers = classroom.until(lambda: http.post("/api/answers", json={"paths": ["/run/file"]}).json())
+        answers = until(lambda: http.post("/api/answers", json={"paths": ["/run/file"]}).json())
         assert answers[0][0] == 404, "the bulk route is no way around the rules for a run's document"
         assert file.errors == []
     finally:

@@ -2,6 +2,9 @@
 
 import pytest
 from browser_stage import Stage
+from scene_frames import page_through
+
+pytestmark = pytest.mark.integration
 
 BARS = ":is(header, nav, footer, main > .head) :is(button, a, select, [role=slider]):not(.mark):visible"
 
@@ -66,7 +69,7 @@ def test_the_search_finds_views_objects_actions_pictures_concepts_and_scenes(sta
     choose(stage, "repair everything", "action")
     stage.wait("etcd runs again", lambda: stage.state("cp-2/etcd") == "running")
     choose(stage, "who-may", "scene")
-    stage.part("scene").wait_for(timeout=60_000)
+    stage.part("scene").wait_for()
     stage.expect(lambda: stage.part("first-visit").count() == 0)
 
 
@@ -74,13 +77,9 @@ def test_the_end_of_a_scene_leads_to_the_next_one(stage: Stage) -> None:
     scenes = stage.server.get("/api/scenes")[1]
     at = next(number for number, scene in enumerate(scenes) if scene["id"] == "who-may")
     stage.page.goto(f"{stage.server.address}/?lang=en#/present/who-may")
-    stage.part("scene").wait_for(timeout=60_000)
-
-    def has_ended() -> bool:
-        stage.page.wait_for_timeout(200)
-        return bool(stage.part("scene-following").count() or stage.page.keyboard.press("PageDown"))
-
-    stage.wait("the scene has ended", has_ended, 90)
+    for _ in page_through(stage.page):
+        pass
+    stage.page.keyboard.press("PageDown")
     stage.expect(lambda: stage.part("scene-following").get_attribute("title") == scenes[at + 1]["title"]["en"])
     stage.part("scene-following").click()
-    stage.page.locator("[data-testid=scene][data-state=playing]").wait_for(timeout=60_000)
+    stage.page.locator("[data-testid=scene][data-state=playing]").wait_for()

@@ -5,7 +5,10 @@ from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
+import pytest
 from browser_stage import Stage
+
+pytestmark = pytest.mark.integration
 
 SOLO = "apiVersion: v1\nkind: Pod\nmetadata: {name: solo}\nspec:\n  containers: [{name: c, image: 'nginx:1.27'}]\n"
 
@@ -31,11 +34,11 @@ def test_the_lectures_sixteen_messages_are_shown_live_and_exported(stage: Stage)
     stage.go("sequence")
     stage.server.real_time()
     _, reply = stage.server.post("/api/apply", {"text": SOLO})
-    stage.wait("all sixteen have happened", lambda: _reached(stage) == 16, 60)
+    stage.advance_until("all sixteen have happened", lambda: _reached(stage) == 16)
     stage.expect(
         lambda: stage.part("sequence-view").get_attribute("data-flow") == str(reply["flow"]), "the flow in focus"
     )
-    stage.control(action="pause")
+    stage.pause()
     _, told = stage.server.get(f"/api/sequence/{reply['flow']}")
     event = {step["number"]: step["event"] for step in told["pods"][0]["steps"]}
     _follow_sideways(stage, told)

@@ -9,6 +9,8 @@ from static_host import hosted
 
 from orrery.cli.application import run as orrery
 
+pytestmark = pytest.mark.integration
+
 # Counts the dots that begin to travel.
 COUNT_TRAVELS = """() => {
   const animate = Element.prototype.animate;
@@ -24,13 +26,13 @@ def is_up(stage):
     return all(count in stage.shown("service-row") for count in ("visitors", "3 of 3", "2 of 2", "1 of 1"))
 
 
-def add_shop(stage):
-    stage.open()
+def add_shop(stage, *, held=False):
+    stage.open(held=held)
     stage.go("overview")
     stage.wait("the standing watches are drawn", lambda: stage.page.locator("[data-watch]").count() == 6)
-    stage.server.real_time(10)
+    stage.server.real_time()
     stage.part("add-shop").click()
-    stage.wait("the shop is up", lambda: is_up(stage), 90)
+    stage.advance_until("the shop is up", lambda: is_up(stage))
 
 
 def states_in(stage, lane):
@@ -42,8 +44,7 @@ def states_in(stage, lane):
 
 
 def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
-    add_shop(stage)
-    stage.server.real_time()
+    add_shop(stage, held=True)
     stage.page.evaluate(COUNT_TRAVELS)
     stage.wait("requests travel", lambda: stage.page.evaluate("travels") > 2)
 
@@ -53,9 +54,9 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
     stage.expect(lambda: stage.page.locator("[data-watch]").count() == 5)
     stage.expect(lambda: "requests failed" in stage.part("lane-shop/cart").get_attribute("aria-label"))
-    # A single request may have failed earlier, just after the shop's start.
-    stage.expect(lambda: states_in(stage, "shop/cart") in (["down"], ["partly", "down"]))
-    stage.expect(lambda: states_in(stage, "shop/frontend") in (["failing"], ["partly", "failing"]))
+    stage.expect(lambda: states_in(stage, "shop/cart") == ["down"])
+    stage.expect(lambda: states_in(stage, "shop/frontend") == ["failing"])
+    stage.time.release()
     stage.expect(lambda: stage.violations() == [])
 
 
@@ -65,9 +66,7 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.part("closing-line").wait_for()
-    stage.control(action="mode", mode="fastest")
-    stage.wait("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 150)
-    stage.server.real_time()
+    stage.advance_until("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 10)
     stage.part("lane-shop/frontend").get_by_test_id("downtime").click()
     stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
     stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why") and "needs cart" in stage.shown("why"))
@@ -82,7 +81,7 @@ def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.part("try-again").click()
-    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"), 90)
+    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"))
     stage.expect(lambda: states_in(stage, "earlier-shop/cart") == ["down"])
     stage.expect(lambda: states_in(stage, "shop/cart") == ["partly"])
 
@@ -109,6 +108,6 @@ def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
         stage = Stage(chromium.new_page(), None, False)
         stage.page.goto(f"{address}?lang=en")
         stage.expect(lambda: is_up(stage))
-        stage.part("first-explore").click(timeout=120_000)
-        stage.part("first-crash").click(timeout=120_000)
-        stage.wait("it is live", lambda: "because cart has one replica" in stage.shown("closing-line"), 120)
+        stage.part("first-explore").click()
+        stage.part("first-crash").click()
+        stage.wait("it is live", lambda: "because cart has one replica" in stage.shown("closing-line"))

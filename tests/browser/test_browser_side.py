@@ -3,6 +3,8 @@
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 
 def test_the_inspector_is_beside_the_view_and_first_explains_the_component(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
@@ -28,4 +30,4 @@ def test_a_worker_is_cordoned_and_uncordoned_from_its_menu(stage: Stage) -> None
     for action, word in (("cordon", "cordoned"), ("uncordon", "Ready")):
         stage.part("host-worker-1").locator("button.title").click(button="right")
         stage.part(f"menu-{action}").click()
-        stage.wait(f"the node is {word}", lambda word=word: state.inner_text().strip() == word, 60)  # type: ignore[misc]
+        stage.wait(f"the node is {word}", lambda word=word: state.inner_text().strip() == word)  # type: ignore[misc]

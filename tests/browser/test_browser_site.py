@@ -4,10 +4,11 @@ import json
 
 import pytest
 from browser_stage import Stage
-from shared_site import START_S
 from site_visits import until_live, visitor
 
 from orrery.cli.application import run as orrery
+
+pytestmark = pytest.mark.integration
 
 
 def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, site, site_address, tmp_path, capsys):
@@ -34,10 +35,10 @@ def test_an_exercise_is_solved_on_a_phone_and_graded_outside(chromium, site, sit
 def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, site_address, capsys):
     stage = visitor(chromium, site_address)
     stage.page.goto(f"{site_address}#/stage")
-    stage.wait("the recording is shown", lambda: stage.page.locator("main [data-component]").count() > 15, START_S)
+    stage.wait("the recording is shown", lambda: stage.page.locator("main [data-component]").count() > 15)
     until_live(stage)
     stage.part("run-deployment").click()
-    stage.wait("a Pod is drawn", stage.page.locator("[data-testid^=pod-web]").count, START_S)
+    stage.wait("a Pod is drawn", stage.page.locator("[data-testid^=pod-web]").count)
     stage.page.evaluate("navigator.serviceWorker.ready.then(() => true)")
     stage.page.context.set_offline(True)
     stage.page.reload()
@@ -52,7 +53,7 @@ def test_a_run_continues_offline_and_has_the_digest_of_cpython(chromium, site_ad
 
     other = Stage(stage.page.context.new_page(), None, False)
     other.page.goto(site_address)
-    stage.wait("the first tab stops", lambda: "another tab" in stage.shown("site-ended"), START_S)
+    stage.wait("the first tab stops", lambda: "another tab" in stage.shown("site-ended"))
     assert stage.errors == []
 
 
@@ -67,9 +68,9 @@ def test_an_embedded_scene_waits_for_a_click_and_gives_the_keys_back(chromium, s
 
     def has_keys() -> bool:
         stage.page.keyboard.press("PageDown")
-        stage.page.wait_for_timeout(300)
+        stage.time.let_pass(300)
         return stage.page.evaluate("document.activeElement.tagName") != "IFRAME"
 
-    stage.wait("the slides have the keys", has_keys, START_S)
+    stage.wait("the slides have the keys", has_keys)
     stage.expect(lambda: frame.get_by_test_id("scene").get_attribute("data-state") == "done")
     assert stage.errors == []

@@ -6,6 +6,8 @@ import pytest
 from browser_stage import ARTIFACTS
 from other_browsers import Window, firefox, webkit
 
+pytestmark = pytest.mark.integration
+
 TERMINAL = "(document.querySelector('.xterm-rows')?.innerText.replaceAll('\\xa0', ' ') ?? '')"
 NOTE = "(document.querySelector('[data-testid=site-ended], [data-testid=site-unsaved]')?.innerText ?? '')"
 PODS = "[...document.querySelectorAll('[data-testid^=pod-hello]')]"

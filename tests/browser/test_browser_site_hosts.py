@@ -10,10 +10,12 @@ from pathlib import Path
 import pytest
 from real_nginx import hosted_by_nginx
 from samples import one_in
-from shared_site import START_S
 from site_visits import until_live, visitor
+from waiting import HANG_S
 
 from orrery.server.web.page import bundle, static_folder
+
+pytestmark = pytest.mark.integration
 
 WASM = "pyodide.asm.wasm"
 
@@ -76,7 +78,7 @@ def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, 
     with faulty_host(site_folder, name, [fault]) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
-        stage.wait("the start ends", lambda: stage.shown("site-ended"), START_S)
+        stage.wait("the start ends", lambda: stage.shown("site-ended"))
         stage.expect(lambda: told in stage.shown("site-ended") and "Try again" in stage.shown("site-ended"))
 
 
@@ -89,7 +91,7 @@ def test_a_start_ends_if_the_browser_cannot_compile_python(chromium, site_folder
         stage = visitor(chromium, address, service_workers="block")
         stage.page.context.route("**/pyodide.js", without_webassembly)
         stage.page.goto(address)
-        stage.wait("the start ends", lambda: "too new" in stage.shown("site-ended"), START_S)
+        stage.wait("the start ends", lambda: "too new" in stage.shown("site-ended"))
 
 
 @pytest.mark.long
@@ -97,13 +99,13 @@ def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder)
     is_over = threading.Event()
 
     def stalled(data: bytes) -> tuple[str, bytes]:
-        is_over.wait(START_S)
+        is_over.wait(HANG_S)
         return broken_off(data)
 
     with faulty_host(site_folder, WASM, [stalled, broken_off, without_type]) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
-        stage.wait("it says so", lambda: f"{WASM}: no data arrives" in stage.shown("site-missing"), START_S)
+        stage.wait("it says so", lambda: f"{WASM}: no data arrives" in stage.shown("site-missing"))
         until_live(stage)
         is_over.set()
 
@@ -137,7 +139,7 @@ def test_a_first_file_that_never_arrives_is_noticed(chromium, site_folder, name,
     is_over = threading.Event()
 
     def never(data: bytes) -> tuple[str, bytes]:
-        is_over.wait(START_S * is_stalled)
+        is_over.wait(HANG_S * is_stalled)
         return "text/css", b""
 
     file = Path(bundle(static_folder())["styles"][0]).name if name == "style sheet" else name

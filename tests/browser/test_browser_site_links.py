@@ -6,11 +6,12 @@ import shutil
 
 import pytest
 from browser_stage import Stage
-from shared_site import START_S
 from site_visits import ask_from, until_live, visitor
 from static_host import hosted
 
 from orrery.cli.application import run as orrery
+
+pytestmark = pytest.mark.integration
 
 
 def follow(chromium, address: str, link: str) -> Stage:
@@ -56,7 +57,7 @@ def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, s
 
 def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/1/2")
-    stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"), START_S)
+    stage.wait("the step is shown", lambda: "Goal 2" in stage.shown("scene-say"))
     assert stage.errors == []
 
 
@@ -64,9 +65,9 @@ def test_a_link_opens_a_step_of_a_lesson(chromium, site_address):
 def test_links_open_a_part_of_a_lesson_and_a_step_of_a_detour(chromium, site_address):
     stage = follow(chromium, site_address, "#/study/lecture/6")
     first = str(ask_from(stage.page, "GET", "/api/lessons")["lessons"][0]["parts"][5]["first"])
-    stage.wait("another part is shown", lambda: stage.part("scene").get_attribute("data-step") == first, START_S)
+    stage.wait("another part is shown", lambda: stage.part("scene").get_attribute("data-step") == first)
     stage.page.evaluate("location.hash = '#/study/lecture/5/9'")
-    stage.wait("a step of a detour is shown", lambda: "runs as Pods" in stage.shown("scene-say"), START_S)
+    stage.wait("a step of a detour is shown", lambda: "runs as Pods" in stage.shown("scene-say"))
     stage.wait("it has its own notes", lambda: "static Pod" in stage.shown("lesson-notes"))
     assert stage.errors == []
 
@@ -74,7 +75,7 @@ def test_links_open_a_part_of_a_lesson_and_a_step_of_a_detour(chromium, site_add
 @pytest.mark.long
 def test_a_link_opens_a_configured_cluster(chromium, site_address):
     stage = follow(chromium, site_address, "#cluster={apiVersion: orrery.dev/v1, kind: Cluster, workers: 2}")
-    stage.wait("its branch is shown", lambda: "branch=" in stage.page.url, START_S)
+    stage.wait("its branch is shown", lambda: "branch=" in stage.page.url)
     stage.go("stage")
     stage.expect(lambda: stage.page.locator("[data-testid^=host-worker-][data-up]").count() == 2)
     assert stage.errors == []
@@ -87,7 +88,7 @@ def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, li
     served.open()
     live_server.real_time(5)
     served.part("run-deployment").click()
-    served.wait("the Pods run", lambda: served.run_all("web-", 3), 60)
+    served.wait("the Pods run", lambda: served.run_all("web-", 3))
     served.control(action="pause")
     link, digest = share(served)
 
@@ -100,13 +101,13 @@ def test_a_run_has_the_same_digest_from_a_server_to_a_site_and_back(chromium, li
     stage.act_on_host("worker-4", "crash-host")
     stage.expect(lambda: stage.part("host-worker-4").get_attribute("data-up") == "false")
     stage.part("play-pause").click()
-    stage.at_rest(stage.now_ns)
+    stage.expect(lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
     link, later = share(stage)
     assert link.startswith(f"{site_address}#") and later != digest
 
     served.page.goto("about:blank")
     served.page.goto(link.replace(site_address, f"{live_server.address}/"))
-    served.page.get_by_text("Its replay matches the saved run").wait_for(timeout=START_S * 1000)
+    served.page.get_by_text("Its replay matches the saved run").wait_for()
     assert shown_run(served)["digest"] == later
     assert stage.errors == served.errors == []
 
@@ -123,7 +124,6 @@ def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site
 
     live_server.begin_again()
     served = Stage(chromium.new_page(viewport={"width": 1600, "height": 900}, locale="en-US"), live_server, False)
-    served.page.set_default_timeout(START_S * 1000)
     served.page.goto(f"{live_server.address}/#/exercise/run-this-pod")
     pod = served.part("task").get_by_role("button").first.inner_text()
     served.page.locator("[data-testid=lab][aria-busy=false]").wait_for()
@@ -180,7 +180,7 @@ def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, 
         assert any(url.endswith(".js") for url in asked), "the page loads a part after the update"
         assert versions() == {old}
 
-        stage.page.wait_for_timeout(2000)  # the last second may not be kept
+        stage.time.let_pass(2000)  # the last second may not be kept
         stage.page.reload()
         until_live(stage)
         assert "hello" in json.dumps(shown_run(stage)["inputs"])

@@ -3,10 +3,11 @@
 import json
 
 import pytest
-from shared_site import START_S
 from site_visits import ask_from, until_live, visitor
 
 from orrery.cli.application import run as orrery
+
+pytestmark = pytest.mark.integration
 
 WITH_SNAPSHOT = """async (change) => {
   const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
@@ -31,7 +32,7 @@ class Visits:
     def reload(self, change=""):
         """Whether Python has started from the snapshot."""
         page = self.stage.page
-        self.stage.wait("a snapshot is kept", lambda: page.evaluate(WITH_SNAPSHOT, ""), START_S)
+        self.stage.wait("a snapshot is kept", lambda: page.evaluate(WITH_SNAPSHOT, ""))
         page.evaluate(WITH_SNAPSHOT, change)
         self._asked.clear()
         page.reload()
@@ -49,7 +50,7 @@ def test_a_run_from_a_snapshot_has_the_digest_of_cpython(chromium, site_address,
     assert visits.reload()
     assert visits.run_id() == first
     stage.part("run-deployment").click()
-    stage.wait("a Pod is drawn", stage.page.locator("[data-testid^=pod-web]").count, START_S)
+    stage.wait("a Pod is drawn", stage.page.locator("[data-testid^=pod-web]").count)
     stage.part("share").click()
     with stage.page.expect_download() as saved:
         stage.part("share-file").click()
@@ -73,6 +74,6 @@ def test_the_snapshot_follows_a_new_run(chromium, site_address):
     first = visits.run_id()
     ask_from(visits.stage.page, "POST", "/api/run", '{"seed": 5}')
     second = visits.run_id()
-    visits.stage.page.wait_for_timeout(2000)  # until its files are kept
+    visits.stage.time.let_pass(2000)  # until its files are kept
     assert [visits.reload(), visits.reload(), visits.run_id()] == [True, True, second] and second != first
     assert visits.stage.errors == []

@@ -5,6 +5,8 @@ import json
 import pytest
 from site_visits import visitor
 
+pytestmark = pytest.mark.integration
+
 EXERCISE = "#/exercise/run-this-pod"
 SAFARI = (
     "Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 "

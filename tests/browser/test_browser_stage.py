@@ -7,6 +7,8 @@ from browser_stage import Stage
 
 from orrery.bench.browser_speed import deployment
 
+pytestmark = pytest.mark.integration
+
 # For each drawn message, its positions along the link (0 to 1), frame by frame.
 SHARES = """
 () => {
@@ -57,7 +59,7 @@ def test_cards_are_opened_and_closed_by_pointer_keys_and_buttons(stage: Stage) -
     stage.page.mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] - 20)
     for _ in range(8):
         stage.page.mouse.wheel(0, -120)
-        stage.page.wait_for_timeout(40)
+        stage.time.settle()
     stage.wait("zooming in further opens the card", lambda: "open=host:worker-2" in stage.page.url)
     stage.page.keyboard.press("0")
     stage.wait("the whole cluster is shown again", lambda: opened.count() == 0 and zoom() == 1)
@@ -65,13 +67,12 @@ def test_cards_are_opened_and_closed_by_pointer_keys_and_buttons(stage: Stage) -
 
 @pytest.mark.long
 def test_messages_move_back_to_their_sender_when_time_runs_backward(stage: Stage) -> None:
-    stage.open()
+    stage.open(held=True)
     stage.control(action="factor", factor=4)
     stage.apply(POD)
-    stage.wait("the Pod is running", lambda: stage.run_all("once", 1), 60)
+    stage.wait("the Pod is running", lambda: stage.run_all("once", 1))
     stage.part("play-pause").click()
-    stage.wait("the clock is paused", lambda: stage.part("play-pause").get_attribute("data-paused") == "true")
-    at_ns = stage.now_ns()
+    at_ns = stage.show_pause()
     stage.record(SHARES)
     stage.page.keyboard.press("r")
     stage.wait("earlier times are shown", lambda: stage.now_ns() < at_ns)
@@ -80,17 +81,18 @@ def test_messages_move_back_to_their_sender_when_time_runs_backward(stage: Stage
         tracks: list[list[float]] = list(stage.page.evaluate("() => Object.values(window.shares)"))
         return sum(track[0] - track[-1] > 0.5 for track in tracks if len(track) > 3)
 
-    stage.wait("messages move back to their senders", lambda: went_back() >= 4, 60)
+    stage.wait("messages move back to their senders", lambda: went_back() >= 4)
 
 
 @pytest.mark.long
 def test_a_small_screen_shows_the_whole_decision_and_leads_to_the_rules_of_a_proxy(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
-    stage.open()
+    stage.open(held=True)
     stage.part("run-deployment").click()
-    stage.part("decision-summary").wait_for(timeout=60_000)
+    stage.expect(stage.part("decision-summary").is_visible)
     panel, decision = stage.part("inspector").bounding_box(), stage.part("decision-summary").bounding_box()
     assert decision["y"] + decision["height"] < panel["y"] + panel["height"], "the story leaves room for it"
+    stage.time.release()
     stage.part("component-worker-1/kube-proxy").click()
     stage.part("look-inside").click()
     stage.part("proxy-costs").wait_for()
@@ -131,6 +133,6 @@ def test_the_control_plane_makes_room_for_the_workers_and_eight_pods_keep_their_
     eight = deployment("web", 8).replace("spec: {containers", "spec: {nodeName: worker-2, containers")
     assert stage.server.post("/api/apply", {"text": eight})[0] == 200
     names = stage.page.locator("[data-testid^='pod-web-'] .app")
-    stage.wait("eight Pods have their names", lambda: names.all_inner_texts() == ["web"] * 8, 60)
+    stage.wait("eight Pods have their names", lambda: names.all_inner_texts() == ["web"] * 8)
     stage.page.set_viewport_size({"width": 390, "height": 844})
     stage.wait("the stage fits a phone", lambda: 380 < stage.page.locator(".world").bounding_box()["width"] < 391)

@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 from browser_stage import Stage
 
+pytestmark = pytest.mark.integration
+
 
 def printed(stage: Stage) -> str:
     """The text in the terminal, row by row."""
@@ -51,10 +53,8 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
 @pytest.mark.long
 def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stage) -> None:
     stage.open()
-    stage.control(action="mode", mode="fastest")
-    stage.part("run-deployment").click()
-    stage.wait("the Pods are running", lambda: stage.run_all("web-", 3), 60)
-    stage.control(action="pause")
+    stage.run_deployment()
+    stage.pause()
     stage.part("time-bar").focus()
     stage.page.keyboard.press("Home")
     stage.wait("the Pods do not exist yet", lambda: stage.pods("web-") == [])
@@ -64,7 +64,7 @@ def test_a_command_typed_in_the_past_branches_the_run_and_acts_there(stage: Stag
     stage.page.locator(".xterm-helper-textarea").focus()
     type_line(stage, "kubectl get deployments")
     stage.wait("the terminal says that the run is replayed", lambda: "Replaying the run" in printed(stage))
-    stage.wait("kubectl finds no Deployments", lambda: "No resources found in default namespace." in printed(stage), 60)
+    stage.wait("kubectl finds no Deployments", lambda: "No resources found in default namespace." in printed(stage))
     _, branches = stage.server.get("/api/branches")
     stage.expect(lambda: len(branches) == 2 and f"branch={branches[1]['id']}" in stage.page.url)
     _, live = stage.server.get("/api/object?resource=deployments&namespace=default&name=web")

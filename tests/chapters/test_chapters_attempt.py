@@ -59,6 +59,7 @@ def ask(run, action, number, option=0):
     return run.attempt.current.record()
 
 
+@pytest.mark.integration
 def test_a_student_predicts_errs_takes_hints_and_ends_and_a_replay_agrees():
     run = prepared(chapter(), 1)
     attempt, terminal = run.attempt, TerminalClient(run.simulation, page=True)
@@ -84,6 +85,7 @@ def test_a_student_predicts_errs_takes_hints_and_ends_and_a_replay_agrees():
     assert grade(chapter(), handed_attempt(run), lambda: 0).goals == (1, 1)
 
 
+@pytest.mark.integration
 def test_countdowns_are_hidden_until_the_next_prediction_is_made():
     run = prepared(chapter("steps:\n", "steps:\n  - {id: first, say: Hello.}\n"), 1)
     steps = [run.attempt.current.record(), ask(run, "next", 0), ask(run, "predict", 1)]
@@ -91,6 +93,7 @@ def test_countdowns_are_hidden_until_the_next_prediction_is_made():
     assert [step.hides_waits for step in (*steps, run.attempt.current.record())] == [True, True, False, False]
 
 
+@pytest.mark.integration
 def test_a_step_that_begins_again_still_gets_its_actions():
     run = prepared(chapter(), 1)
     ask(run, "predict", 0)
@@ -103,6 +106,7 @@ def test_a_step_that_begins_again_still_gets_its_actions():
     assert again.attempt.current.state == "working"
 
 
+@pytest.mark.integration
 def test_the_check_finds_each_kind_of_mistake():
     wrong = chapter(
         "[[kubectl create cm a]]", "[[kubectl create cm c]]", "example: [kubectl create configmap b]", "example: [ls]",

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from pydantic import BaseModel
-from samples import one_of, turn
+from samples import one_of
 
 from orrery.teaching.chapters.library import built_in_chapters, built_in_course
 from orrery.teaching.chapters.terms import TERM, unknown_terms
@@ -41,10 +41,11 @@ def test_there_are_twelve_chapters_with_the_same_rhythm_in_both_languages():
         assert single == [], chapter.id
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", one_of(IDS))
 def test_a_chapter_plays_with_its_solutions_and_usual_mistakes(name):
     chapter = next(each for each in built_in_chapters() if each.id == name)
-    played = play_ways(chapter, turn())
+    played = play_ways(chapter, 1)
     assert played.is_solved and [*played.mistakes, *wrong_expressions(chapter, [played])] == []
 
 

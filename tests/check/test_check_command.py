@@ -26,6 +26,7 @@ def orrery_check(*arguments, text="", folder=ROOT, **environment):
     )
 
 
+@pytest.mark.integration
 def test_the_readme_shows_real_output():
     (shown,) = blocks_of(ROOT / "README.md", "output")
     (command,) = (each for each in blocks_of(ROOT / "README.md", "sh") if each.startswith("orrery check"))
@@ -33,6 +34,7 @@ def test_the_readme_shows_real_output():
     assert [line for line in shown.splitlines() if line not in ("", "...") and line not in printed] == []
 
 
+@pytest.mark.integration
 def test_the_same_input_gives_the_same_report_and_exit_code_1():
     one, other = (orrery_check("-", "--quick", "-o", "json", "--jobs", n, text=CART, PYTHONHASHSEED=n) for n in "12")
     assert one.stdout == other.stdout and one.returncode == 1
@@ -40,6 +42,7 @@ def test_the_same_input_gives_the_same_report_and_exit_code_1():
     assert (finding["cause"], finding["file"], finding["line"]) == ("one-replica", "stdin", REPLICAS_LINE)
 
 
+@pytest.mark.integration
 def test_a_warning_counts_only_if_it_is_chosen():
     text = text_of(
         workload("web", 2, container={"lifecycle": None}, pod=spread("web")), service("web"),

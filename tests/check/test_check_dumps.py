@@ -11,6 +11,8 @@ from orrery.check.input.reading import UnusableInput
 from orrery.cli.own_files import read_application
 from orrery.kernel import MINUTE
 
+pytestmark = pytest.mark.integration
+
 
 def named(objects, kind):
     return [each for each in objects if each["kind"] == kind]

@@ -42,6 +42,7 @@ def calls(name):
     return {"env": [{"name": "BACKEND", "value": f"http://{name}"}]}
 
 
+@pytest.mark.integration
 def test_what_no_manifest_can_prevent_is_shown_but_is_no_finding():
     report = checked(*sound("web"))
     effects = effects_of(report, "web")
@@ -50,6 +51,7 @@ def test_what_no_manifest_can_prevent_is_shown_but_is_no_finding():
     assert [effects[kind].state for kind in ("drain", "upgrade", "rollout")] == ["ok"] * 3
 
 
+@pytest.mark.integration
 def test_a_service_is_never_green_while_one_that_it_needs_is_down():
     report = checked(*sound("web", **calls("api")), *sound("api", **calls("cart")), workload("cart"), service("cart"))
     assert causes_in(report) == [("one-replica", "cart")]
@@ -59,6 +61,7 @@ def test_a_service_is_never_green_while_one_that_it_needs_is_down():
         assert effect.state == "needs" and effect.span_ns > 5 * MINUTE
 
 
+@pytest.mark.integration
 def test_a_fix_does_what_the_report_says():
     objects = [workload("cart"), service("cart")]
     (finding,) = checked(*objects, fixes=5).findings
@@ -86,6 +89,7 @@ def test_each_kind_of_fix_is_found(cause, objects, nodes, added):
     assert added in "\n".join((fix.fix.title, *fix.fix.diff)) and fix.before != fix.after
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("in_place", one_in(2, [False, True]))
 def test_an_upgrade_is_also_tried_in_the_order_that_is_worst_for_a_slow_service(in_place):
     probe = {"readinessProbe": {"tcpSocket": {"port": 8080}, "initialDelaySeconds": 90}}
@@ -99,6 +103,7 @@ def test_an_upgrade_is_also_tried_in_the_order_that_is_worst_for_a_slow_service(
     assert in_place or finding.occasion.failure.id == "upgrade/w0,w3"
 
 
+@pytest.mark.integration
 def test_an_upgrade_moves_each_pod_once_and_its_beginning_has_a_name():
     nodes = {"workers": [{"name": f"w{number}"} for number in range(3)]}
     settled = first_placement(prepared(workload("web", 6), service("web"), nodes=nodes))
@@ -110,6 +115,7 @@ def test_an_upgrade_moves_each_pod_once_and_its_beginning_has_a_name():
     assert [step.node.endswith("-new") for step in steps if step.kind == "placed"] == [True] * 6
 
 
+@pytest.mark.integration
 def test_data_is_never_given_a_second_replica():
     database = workload("db", container={"image": "bitnami/postgresql:16"})
     report = checked(database, service("db"), CLAIM, WITH_DISK, service("notes"), fixes=5)
@@ -131,6 +137,7 @@ def test_a_database_is_also_known_in_an_image_of_ones_own(name, container, keeps
     assert keeps_data(workload(name, container=container)) == keeps
 
 
+@pytest.mark.integration
 def test_a_workload_that_was_never_ready_is_not_checked_and_neither_is_what_needs_it():
     broken = workload("cart", container={"image": "busybox", "command": ["false"]})
     report = checked(broken, service("cart"), *sound("web", **calls("cart")), quick=True)
@@ -140,6 +147,7 @@ def test_a_workload_that_was_never_ready_is_not_checked_and_neither_is_what_need
     assert report.is_sampled and any("sample" in each for each in report.assumptions)
 
 
+@pytest.mark.integration
 def test_settings_give_start_up_times_and_dependencies_and_accept_outages():
     report = checked(
         workload("cart"), service("cart"), *sound("web"),
@@ -150,6 +158,7 @@ def test_settings_give_start_up_times_and_dependencies_and_accept_outages():
     assert [each.accepted for each in report.findings] == ["a cache"] and not report.fails(["note"])
 
 
+@pytest.mark.integration
 def test_untidy_manifests_run_with_placeholders_and_a_probe_on_an_undeclared_port():
     web, *others = sound(
         "web", readinessProbe={"httpGet": {"port": 13133}}, envFrom=[{"configMapRef": {"name": "options"}}],
@@ -188,6 +197,7 @@ def test_a_database_is_known_by_any_part_of_its_repository_but_not_by_its_regist
     assert keeps_data(workload("orders", container={"image": image})) == keeps
 
 
+@pytest.mark.integration
 def test_a_service_is_needed_through_its_alias_and_an_ephemeral_volume_ties_no_pod():
     alias = {**service("alias"), "spec": {"type": "ExternalName", "externalName": "db.default.svc.cluster.local"}}
     scratch = {"name": "d", "ephemeral": {"volumeClaimTemplate": {"spec": CLAIM["spec"]}}}
@@ -197,6 +207,7 @@ def test_a_service_is_needed_through_its_alias_and_an_ephemeral_volume_ties_no_p
     assert layout.workloads["default/Deployment/web"].allowed == (*layout.nodes,)
 
 
+@pytest.mark.integration
 def test_a_misspelled_field_and_a_repeated_object_are_named():
     report = checked(workload("web", 3), workload("web", replica=2), nodes={"workers": [{"name": "w"}]}, quick=True)
     (finding,) = (each for each in report.findings if each.cause == "unknown-field")
@@ -204,6 +215,7 @@ def test_a_misspelled_field_and_a_repeated_object_are_named():
     assert any("more than once" in each and "web" in each for each in report.assumptions)
 
 
+@pytest.mark.integration
 def test_a_fix_is_not_blamed_for_an_outage_with_another_cause_and_can_be_checked_from_its_file():
     web = workload("web", 2, pod=spread("web"), container={"lifecycle": None, "readinessProbe": None})
     objects = web, service("web"), settings(startup={"web": "30s"})

@@ -5,7 +5,9 @@
 
 import pytest
 from own_applications import OUTAGES, causes_in, checked, fixed_objects, has_its_cause, outage
-from samples import one_in
+from samples import one_of
+
+pytestmark = pytest.mark.integration
 
 NAMES = sorted(file.stem for file in OUTAGES.glob("*.yaml"))
 MISSED = {
@@ -20,7 +22,7 @@ def test_there_are_thirty_and_few_are_missed():
     assert len(MISSED) <= 3 and {*MISSED} <= {*NAMES}
 
 
-@pytest.mark.parametrize("name", one_in(15, NAMES))
+@pytest.mark.parametrize("name", one_of(sorted(NAMES, key=MISSED.__contains__)))
 def test_the_broken_input_gets_its_cause_and_the_fixed_one_does_not(name):
     case = outage(name)
     broken = checked(*case["objects"], nodes=case.get("cluster"), placements=3)

@@ -53,6 +53,7 @@ def test_an_error_of_our_own_is_one_sentence(monkeypatch):
     assert last["type"] == "error" and "KeyError('a bug')" in last["text"]["en"]
 
 
+@pytest.mark.integration
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux keeps this limit")
 def test_a_check_of_a_server_has_a_limit_of_memory():
     file = {"name": "a.json", "text": f"[{'[],' * 4_000_000}[]]", "is_found": False}

@@ -12,6 +12,8 @@ from samples import one_in
 from orrery.check.checking import first_placement
 from orrery.kernel import SECOND
 
+pytestmark = pytest.mark.integration
+
 NODES = {"workers": [{"name": f"w{number}", "zone": f"z{number % 2}"} for number in range(3)]}
 PROBED_S = 5
 LUCK_NS = (PROBED_S + 1) * SECOND  # probes come at random times, so a shorter outage may not happen at all

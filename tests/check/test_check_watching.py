@@ -14,6 +14,8 @@ from orrery.machinery.objects import pod_is_ready, uid_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.runner.live_run import LiveRun
 
+pytestmark = pytest.mark.integration
+
 TWO_NODES = {"workers": [{"name": "w1"}, {"name": "w2"}]}
 SLOW = {"readinessProbe": {"httpGet": {"port": 8080}, "initialDelaySeconds": 20, "periodSeconds": 2}}
 

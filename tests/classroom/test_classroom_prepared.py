@@ -9,6 +9,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from waiting import HANG_S
 
 from orrery.cli.application import run as orrery
 from orrery.records.prepared import PreparedStep
@@ -19,6 +20,8 @@ from orrery.server.classroom.preparing import Preparer
 from orrery.server.classroom.section_cache import SectionCache, key_of
 from orrery.teaching.lessons.outline import Outline
 from orrery.teaching.lessons.reading import read
+
+pytestmark = pytest.mark.integration
 
 TEXT = Path(__file__).with_name("transcripts").joinpath("lesson.yaml").read_text()
 SHORT = "{format: lesson/1, title: Short, parts: [{title: One, minutes: 1, steps: [%s]}]}"
@@ -109,7 +112,7 @@ def test_an_unexpected_error_answers_whoever_waits_for_a_step(tmp_path):
 
     async def wait():
         preparer = Preparer(SimpleNamespace(seed=1, processes=SimpleNamespace(start=start)), SectionCache(tmp_path))
-        await asyncio.wait_for(preparer.file(preparer.key_of(section_of()), "0"), 5)
+        await asyncio.wait_for(preparer.file(preparer.key_of(section_of()), "0"), HANG_S)
 
     with pytest.raises(Refusal):
         asyncio.run(wait())

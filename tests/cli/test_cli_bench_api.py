@@ -9,6 +9,8 @@ import pytest
 from orrery.bench import api_speed, etcd_speed
 from orrery.bench.measure import beside_baseline, read_baseline
 
+pytestmark = pytest.mark.integration
+
 
 def test_every_figure_is_measured_and_has_its_counterpart(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("PODS_STORED", "READS", "LISTS", "CREATED", "PATCHES", "WATCHERS", "CHANGES"):

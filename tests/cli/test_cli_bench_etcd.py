@@ -9,6 +9,8 @@ from orrery.bench.etcd_speed import BASELINE, FIGURES, raft_tests_beside_target
 from orrery.bench.measure import read_baseline
 from orrery.simtest.mutants import MUTANTS
 
+pytestmark = pytest.mark.integration
+
 
 def test_the_baseline_has_every_figure() -> None:
     figures = read_baseline(BASELINE)["figures"]

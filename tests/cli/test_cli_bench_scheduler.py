@@ -23,6 +23,7 @@ def test_the_required_speeds_are_the_published_ones() -> None:
     assert {workload.name: workload.floor for workload in WORKLOADS} == FLOORS
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("workload", WORKLOADS, ids=lambda workload: workload.name)
 def test_every_measured_pod_passes_through_the_whole_scheduling_path(workload: Workload) -> None:
     small = workload.scaled(SMALL)
@@ -39,6 +40,7 @@ def test_the_decisions_of_every_workload_can_be_measured_separately(workload: Wo
     assert scheduler_decisions.pods_a_second(workload.scaled(SMALL), 10, ALL_NODES) > 0
 
 
+@pytest.mark.integration
 def test_a_workload_is_printed_beside_its_required_speed() -> None:
     asked = ["bench", "scheduler", "--workload", "SchedulingBasic", "--scale", str(SMALL)]
     ran = CliRunner().invoke(application, asked)

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from waiting import HANG_S
 
 from orrery.bench.ports import free_port
 from orrery.cli import application
@@ -119,6 +120,6 @@ def test_a_full_disk_and_a_closed_output_leave_no_traceback() -> None:
     for where, code in (("> /dev/full", 2), (">&-", 0), ("| head -c1", 0)):
         done = subprocess.run(
             ["sh", "-c", f'"$0" -m orrery.cli --help {where}', sys.executable], env=os.environ, capture_output=True,
-            text=True, timeout=60, check=False,
+            text=True, timeout=HANG_S, check=False,
         )
         assert (done.returncode, done.stderr.count("\n")) == (code, 1 if code else 0), done.stderr

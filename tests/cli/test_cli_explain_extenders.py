@@ -3,16 +3,19 @@
 import json
 import socket
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
+import pytest
 from click.testing import CliRunner
+from waiting import HANG_S
 
 from orrery.cli.application import application
+
+pytestmark = pytest.mark.integration
 
 NODES_AND_POD = """
 apiVersion: v1
@@ -106,9 +109,13 @@ def test_an_extender_that_fails_or_answers_nonsense_or_is_unreachable_is_named(t
 
 
 def test_an_extender_that_hangs_times_out(tmp_path: Path) -> None:
+    has_given_up = threading.Event()
+
     def slow(path: str, body: Any) -> tuple[int, bytes]:
-        time.sleep(1)
+        has_given_up.wait(HANG_S)
         return 200, b"{}"
 
     with service(slow) as url:
-        assert "context deadline exceeded" in explained(tmp_path, url, "100ms")["why"]
+        why = explained(tmp_path, url, "100ms")["why"]
+        has_given_up.set()
+    assert "context deadline exceeded" in why

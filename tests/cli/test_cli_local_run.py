@@ -7,6 +7,8 @@ from orrery.cluster import default_config
 from orrery.kernel import DEFAULT_EPOCH_S, SECOND
 from orrery.run.documents import RunError, new_run, read_run, to_text
 
+pytestmark = pytest.mark.integration
+
 
 def begun() -> tuple[LocalRun, list[bytes]]:
     run, lines = LocalRun(), list[bytes]()

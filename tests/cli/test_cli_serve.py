@@ -6,14 +6,16 @@ import asyncio
 import json
 import signal
 import ssl
-import time
 from pathlib import Path
 
+import pytest
 import websockets
 from live_server import LiveServer
+from waiting import HANG_S
+
+pytestmark = pytest.mark.integration
 
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
-SOON_S = 8.0  # normally two seconds; a test machine may be busy
 
 
 def test_it_exits_promptly_while_pages_terminals_and_watches_are_open(tmp_path: Path) -> None:
@@ -23,7 +25,7 @@ def test_it_exits_promptly_while_pages_terminals_and_watches_are_open(tmp_path: 
     tls = ssl.create_default_context()
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
 
-    async def stay() -> float:
+    async def stay() -> None:
         address = f"ws://127.0.0.1:{server.port}/ws"
         async with (
             websockets.connect(address, origin=server.address, max_size=None) as page,  # type: ignore[arg-type]
@@ -37,13 +39,11 @@ def test_it_exits_promptly_while_pages_terminals_and_watches_are_open(tmp_path: 
             head = f"GET /api/v1/pods?watch=true HTTP/1.1\r\nhost: localhost\r\nauthorization: Bearer {token}\r\n\r\n"
             asking.write(head.encode())
             assert b"200" in await watch.readline()
-            begun_s = time.monotonic()
             server.process.send_signal(signal.SIGTERM)
-            await asyncio.to_thread(server.process.wait, 60)
-            return time.monotonic() - begun_s
+            await asyncio.to_thread(server.process.wait, HANG_S)
 
     try:
-        assert asyncio.run(stay()) < SOON_S
+        asyncio.run(stay())
         assert server.process.returncode == 0
         assert "Traceback" not in server.log.read_text()
     finally:

@@ -10,10 +10,12 @@ import httpx
 import psutil
 import pytest
 from live_server import ROOT
+from waiting import HANG_S, until
 
-from classroom import until
 from orrery.bench.ports import free_port
 from orrery.cli.application import run as orrery
+
+pytestmark = pytest.mark.integration
 
 
 @contextmanager
@@ -36,7 +38,7 @@ def started(command, folder, **variables):
         yield process, f"http://127.0.0.1:{port}"
     finally:
         os.killpg(process.pid, signal.SIGTERM)
-        process.wait(30)
+        process.wait(HANG_S)
 
 
 @pytest.mark.parametrize("more", ["", "--class --host 127.0.0.1"])
@@ -52,7 +54,7 @@ def test_make_run_opens_the_page_and_for_a_class_its_private_address(tmp_path, m
         shown = until(lambda: opened.exists() and opened.read_text().strip())
         assert shown.startswith(address) and ("#present=" in shown) == bool(more)
         assert until(lambda: shown.rstrip("/") in (tmp_path / "log").read_text())
-        assert httpx.get(shown, timeout=60).status_code == 200
+        assert httpx.get(shown, timeout=HANG_S).status_code == 200
         shop = {"resource": "deployments", "namespace": "shop", "name": "frontend"}
         assert httpx.get(f"{address}/api/object", params=shop).json()["object"]["status"]["readyReplicas"] == 3
         sockets = (each for child in psutil.Process(process.pid).children(True) for each in child.net_connections())
@@ -70,7 +72,7 @@ def test_an_installed_package_serves_its_page(tmp_path):
     def serve(arguments):
         return [tmp_path / "lib" / "bin" / "orrery", "serve", *arguments.split()]
 
-    with started(serve, tmp_path, **variables) as (_, address), httpx.Client(base_url=address, timeout=60) as page:
+    with started(serve, tmp_path, **variables) as (_, address), httpx.Client(base_url=address, timeout=HANG_S) as page:
         script = page.get("/").text.partition('type="module"')[2].partition('src="')[2].partition('"')[0]
         assert script.endswith(".js") and page.get(script).status_code == 200
         assert len(page.get("/api/objects?resource=nodes").json()["rows"]) > 3

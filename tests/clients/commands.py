@@ -19,7 +19,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -28,10 +27,9 @@ sys.path[:0] = [str(Path(__file__).parents[1] / "support"), str(Path(__file__).p
 
 from live_server import LiveServer  # noqa: E402
 from real_tools import PACKAGES, tools  # noqa: E402
+from waiting import HANG_S, let_pass, until  # noqa: E402
 
 FILES = sorted((Path(__file__).parent / "commands").glob("*.txt"))
-COMMAND_S = 200
-REPEAT_S = 60
 PACE = 5.0  # virtual seconds a second
 
 
@@ -64,20 +62,23 @@ class Shell:
 
     def problem(self, command: Command) -> str:
         """What is wrong with the result of a command; "" if it is as expected."""
-        end_s = time.monotonic() + (REPEAT_S if command.repeats else 0)
-        while (problem := self._try(command)) and time.monotonic() < end_s:
-            time.sleep(0.5)
-        return problem
+        if not command.repeats:
+            return self._try(command)
+        try:
+            until(lambda: not self._try(command), lambda: self._try(command), lambda: let_pass(0.5))
+        except AssertionError as error:
+            return str(error)
+        return ""
 
     def _try(self, command: Command) -> str:
         try:
             done = subprocess.run(
                 ["bash", "-o", "pipefail", "-c", command.text], cwd=self._folder, env=self._environment, text=True,
-                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=COMMAND_S,
+                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=HANG_S,
                 check=False,
             )
         except subprocess.TimeoutExpired:
-            return f"no end within {COMMAND_S} s"
+            return f"no end within {HANG_S} s"
         output = " ".join(done.stdout.split())
         if (done.returncode != 0) != command.fails:
             return f"exit code {done.returncode}: {output[:500]}"

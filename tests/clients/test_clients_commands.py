@@ -4,7 +4,7 @@ import pytest
 from commands import FILES, PACKAGES, play, read
 from live_server import LiveServer
 
-pytestmark = pytest.mark.clients
+pytestmark = [pytest.mark.integration, pytest.mark.clients]
 SAMPLE = [("1.32", "6-nodes"), ("1.37", "5-access"), ("1.37", "8-helm")]
 
 

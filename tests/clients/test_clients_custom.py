@@ -1,6 +1,5 @@
 """The CronTab example of Kubernetes' documentation, with real kubectl and the Python client `kubernetes`."""
 
-import time
 
 import pytest
 import yaml
@@ -8,8 +7,9 @@ from kubernetes import client, config, watch
 from kubernetes.client.exceptions import ApiException
 from live_server import LiveServer
 from test_clients_kubectl import Kubectl
+from waiting import until
 
-pytestmark = pytest.mark.clients
+pytestmark = [pytest.mark.integration, pytest.mark.clients]
 needs_kubectl = pytest.mark.needs("kubectl")
 
 DEFINITION = r"""
@@ -82,13 +82,15 @@ def test_the_python_client_works_with_a_custom_resource(server: LiveServer) -> N
     where = {"group": "python.example.com", "version": "v1", "namespace": "default", "plural": "crontabs"}
     objects = client.CustomObjectsApi(api)
     body = {"apiVersion": "python.example.com/v1", "kind": "CronTab", "metadata": {"name": "a"}, "spec": {}}
-    for _ in range(100):
+
+    def created() -> dict | None:
         try:
-            made = objects.create_namespaced_custom_object(**where, body=body)
-            break
+            return objects.create_namespaced_custom_object(**where, body=body)
         except ApiException as error:  # the kind is served a moment after its definition was accepted
             assert error.status == 404
-            time.sleep(0.1)
+            return None
+
+    made = until(created)
     assert made["spec"] == {"replicas": 1, "most": 10}
     version = made["metadata"]["resourceVersion"]
     objects.patch_namespaced_custom_object_status(**where, name="a", body={"status": {"replicas": 1}})

@@ -23,6 +23,7 @@ from manual import BLOCK, BY_REAL_CLIENTS, GUIDES, MANUAL, PRINTS, ROOT, blocks_
 from manual_session import type_example
 from real_tools import tools
 from samples import one_in
+from waiting import HANG_S
 
 from orrery.bench.ports import free_port
 from orrery.cluster import parse
@@ -32,7 +33,10 @@ from orrery.images.apps.defined import DefinedImages
 from orrery.machinery.yaml import parse_yaml
 from orrery.run.script import read_script
 
+pytestmark = pytest.mark.integration
+
 LISTS = "compatibility.md"  # its `text` blocks list names
+CHECKED_WITH_OUTPUT = "orrery check examples/bookshop.yaml --fail-on never\n"  # by test_check_command.py
 CHANGE_ORRERY = ("add-a-controller.md", "add-an-image.md", "add-a-tool.md")
 LONG = (
     "dropped-requests.md", "extend-the-api.md", "helm.md", "ingress.md", "load-and-failures.md", "monitoring.md",
@@ -89,7 +93,7 @@ def blocks(language: str) -> list[object]:
     """The manual's examples in that language, each with its page, as parameters of a test."""
     found = []
     for page in MANUAL:
-        texts = blocks_of(page, language)
+        texts = [text for text in blocks_of(page, language) if text != CHECKED_WITH_OUTPUT]
         if language != "sh" and page.name in (LISTS, *CHANGE_ORRERY):
             continue
         is_example = page in GUIDES and language in ("sh", "text")
@@ -182,7 +186,7 @@ def test_a_shell_command_works(page: Path, text: str, server: LiveServer, member
     endless = r"^(kubectl (?:port-forward .*|.* --watch$|logs .* --follow))(?: +#.*)?$"
     text = re.sub(endless, r"{ timeout 5 \1 || test $? = 124; }", text, flags=re.MULTILINE)
     done = subprocess.run(
-        ["bash", "-c", PREAMBLE + text], cwd=folder, env=environment, capture_output=True, text=True, timeout=170,
+        ["bash", "-c", PREAMBLE + text], cwd=folder, env=environment, capture_output=True, text=True, timeout=HANG_S,
         check=False,
     )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]

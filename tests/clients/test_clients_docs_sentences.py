@@ -24,6 +24,8 @@ from orrery.terminal.commands import COMMANDS
 from orrery.userland.shell.builtins import BUILTINS
 from orrery.userland.tools.table import TOOLS
 
+pytestmark = pytest.mark.integration
+
 READ_ONLY = ("docker", "make", "orrery", "pip", "ray")
 
 NEITHER = {

@@ -12,12 +12,14 @@ import grpc
 import pytest
 from aetcd.rpc import rpc_pb2
 from etcd_pair import Pair
-from etcd_sides import OurEtcd, wait_until
+from etcd_sides import OurEtcd
+from waiting import HANG_S, until
 
 from orrery.etcd_api.concurrency import ELECTION, LOCK
 from orrery.etcd_api.methods import METHODS
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("etcd", "etcdctl"),
 ]
@@ -36,7 +38,7 @@ class Wire:
 
     def ask(self, method: str, request: bytes, side: int = 0, metadata: Any = ()) -> bytes:
         call = self.sides[side].unary_unary(method)
-        answer: bytes = call(request, timeout=10, metadata=metadata)
+        answer: bytes = call(request, timeout=HANG_S, metadata=metadata)
         return answer
 
     def errors(self, method: str, request: bytes, metadata: Any = ()) -> list[Answer]:
@@ -157,7 +159,7 @@ def test_the_lock_and_election_services_behave_like_etcds(wire: Wire) -> None:
         with pytest.raises(grpc.FutureTimeoutError):
             waiting.result(0.3)
         wire.ask(unlock, LOCK["UnlockRequest"](key=lease_suffixes.key).SerializeToString(), side)
-        theirs = LOCK["LockResponse"].FromString(waiting.result(10))
+        theirs = LOCK["LockResponse"].FromString(waiting.result(HANG_S))
         assert theirs.key.startswith(b"/g/l/") and theirs.key != lease_suffixes.key
 
         asked = ELECTION["CampaignRequest"](name=b"/g/e", value=b"me").SerializeToString()
@@ -195,7 +197,7 @@ def our_etcd() -> Iterator[OurEtcd]:
 def _answers(etcd: OurEtcd) -> bool:
     with grpc.insecure_channel(f"127.0.0.1:{etcd.ports[0]}") as channel:
         asked = rpc_pb2.RangeRequest(key=b"a").SerializeToString()
-        return bool(channel.unary_unary(f"{KV}/Range")(asked, timeout=10, wait_for_ready=True))
+        return bool(channel.unary_unary(f"{KV}/Range")(asked, timeout=HANG_S, wait_for_ready=True))
 
 
 def test_random_bytes_on_the_port_do_not_stop_the_member(our_etcd: OurEtcd) -> None:
@@ -228,7 +230,7 @@ def test_random_requests_to_every_method_get_an_answer_or_an_error(our_etcd: Our
                 except grpc.RpcError as error:
                     assert "Unexpected" not in error.details() and "Exception" not in error.details(), error
     assert _answers(our_etcd)
-    wait_until(lambda: our_etcd.do(lambda: not our_etcd.calls._listeners))  # no call is left open
+    until(lambda: our_etcd.do(lambda: not our_etcd.calls._listeners))  # no call is left open
     assert not our_etcd.kernel.faults.bugs
 
 

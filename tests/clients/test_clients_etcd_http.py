@@ -9,8 +9,10 @@ import socket
 import pytest
 from etcd_http import asked
 from etcd_pair import Pair
+from waiting import HANG_S
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("etcd", "etcdctl"),
 ]
@@ -68,7 +70,7 @@ def test_metrics_have_the_same_types_and_labels(pair: Pair) -> None:
 def test_a_connection_with_another_protocol_is_closed(pair: Pair) -> None:
     for side in pair.sides:
         host, _, port = pair.endpoints(side, "1").partition(":")
-        with socket.create_connection((host, int(port)), timeout=10) as connection:
+        with socket.create_connection((host, int(port)), timeout=HANG_S) as connection:
             connection.sendall(b"EHLO there\r\n\r\n")
             try:
                 assert connection.recv(100) == b""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import queue
 import threading
-import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -13,6 +12,9 @@ import pytest
 from aetcd.rpc import rpc_pb2, rpc_pb2_grpc
 from etcd_sides import OurEtcd
 from real_etcd import RealEtcd
+from waiting import let_pass, until
+
+pytestmark = pytest.mark.integration
 
 QUIET_S = 0.4
 ALL = {"key": b"\0", "range_end": b"\0"}
@@ -43,14 +45,13 @@ class Watcher:
         while len(self._heard) != seen:
             seen = len(self._heard)
             self.kv.Range(rpc_pb2.RangeRequest(key=b"x"))
-            time.sleep(QUIET_S)
+            let_pass(QUIET_S)
 
     def _ask(self, request: Any) -> None:
         """Send a request and wait for a response."""
-        count, deadline = len(self._heard), time.monotonic() + 10
+        count = len(self._heard)
         self._requests.put(request)
-        while len(self._heard) == count and time.monotonic() < deadline:
-            time.sleep(0.005)
+        until(lambda: len(self._heard) > count)
 
     def create(self, **fields: Any) -> None:
         self._ask(rpc_pb2.WatchRequest(create_request=rpc_pb2.WatchCreateRequest(**fields)))

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 import re
-import time
 
 import pytest
 from etcd_masks import lease_suffixes, rows, sizes, timeouts
 from etcd_pair import Pair
-from etcd_sides import wait_until
 from etcd_tools import must
+from waiting import let_pass, until
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("etcd", "etcdctl"),
 ]
@@ -111,7 +111,7 @@ def test_leases_are_granted_renewed_revoked_and_expire(pair: Pair) -> None:
     ):
         pair.same("lease", *words.split(), mask=mask_ttl)
     pair.same("get", "/l/a", "-w", "json", mask=mask_ttl)
-    wait_until(lambda: all(said.out == "" for said in pair.both("get", "/l/short")))
+    until(lambda: all(said.out == "" for said in pair.both("get", "/l/short")))
     assert pair.same("lease", "list", mask=lambda text: "\n".join(sorted(text.splitlines()))).out.count("LEASE") == 1
     pair.same("lease", "revoke", "LEASE2")
     assert pair.same("lease", "list").out == "found 0 leases\n"
@@ -169,7 +169,7 @@ def test_members_are_added_updated_and_removed(pair: Pair) -> None:
     nowhere = "http://127.0.0.1:1"
     words = ("member", "add", "new", f"--peer-urls={nowhere}", "--learner")
     pair.learn("NEW1", "Member +([0-9a-f]+)", *words, mask=_added)
-    time.sleep(1.1)  # the id of a new member depends on its addresses and the current second
+    let_pass(1.1)  # the id of a new member depends on its addresses and the current second
     for words in (
         "member list", "member list -w table", "member promote NEW1", f"member add other --peer-urls={nowhere}",
         "member add other --peer-urls=http://127.0.0.1:2 --learner", "member add bad --peer-urls=nonsense",
@@ -206,7 +206,7 @@ def test_a_learner_joins_refuses_most_requests_and_is_promoted(pair: Pair) -> No
     )), roles="4", mask=lambda text: _refused(sizes(timeouts(text))))
     for branch in ("put /learnt 2", "get /learnt"):
         assert "not supported for learner" in pair.same("txn", stdin=f"\n{branch}\n\n\n", roles="4").err
-    silent = pair.watch("watch", "/learnt", "--rev", "2", lines=0, roles="4", meanwhile=lambda: time.sleep(1))
+    silent = pair.watch("watch", "/learnt", "--rev", "2", lines=0, roles="4", meanwhile=lambda: let_pass(1))
     assert silent.out == ""  # etcdctl keeps retrying, and is refused
     pair.same("move-leader", "M4", roles="1")
     assert pair.same("member", "promote", "M4").out == "Member M4 promoted in cluster CLUSTER\n"

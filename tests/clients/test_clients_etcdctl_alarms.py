@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 
 import grpc
@@ -11,8 +10,10 @@ from aetcd.rpc import rpc_pb2
 from etcd_http import asked
 from etcd_masks import sizes
 from etcd_pair import Pair
+from waiting import HANG_S, let_pass
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("etcd", "etcdctl"),
 ]
@@ -50,7 +51,7 @@ def test_a_cluster_with_a_corrupt_member_refuses_requests(pair: Pair) -> None:
     for side in pair.sides:
         with grpc.insecure_channel(pair.endpoints(side, "1")) as channel:
             activate = rpc_pb2.AlarmRequest(action=1, memberID=pair.id_of(side, "M2"), alarm=2)
-            channel.unary_unary("/etcdserverpb.Maintenance/Alarm")(activate.SerializeToString(), timeout=10)
+            channel.unary_unary("/etcdserverpb.Maintenance/Alarm")(activate.SerializeToString(), timeout=HANG_S)
     assert pair.same("alarm", "list", mask=sizes).out == "memberID:M2 alarm:CORRUPT"
     _ask_all(pair)
     assert "corrupt cluster" in pair.same("put", "/a", "1").err
@@ -61,7 +62,7 @@ def test_a_cluster_with_a_corrupt_member_refuses_requests(pair: Pair) -> None:
 def test_a_full_cluster_refuses_until_it_is_compacted_defragmented_and_disarmed(pair: Pair) -> None:
     pair.first_leads()
     assert pair.same("put", "/big", stdin=BIG, roles="1").out == "OK\n"
-    time.sleep(0.3)  # etcd learns how large its file is when it commits, ten times a second
+    let_pass(0.3)  # etcd learns how large its file is when it commits, ten times a second
     refused = pair.same("put", "/bigger", stdin=BIG, roles="1")
     assert refused.code == 1 and "database space exceeded" in refused.err
     _ask_all(pair)
@@ -83,10 +84,10 @@ def test_defragmenting_one_member_leaves_the_others_full(pair: Pair) -> None:
     for key in ("/big", "/bigger"):
         pair.same("del", key)
     pair.same("compaction", str(pair.revision()), "--physical")
-    time.sleep(0.3)
+    let_pass(0.3)
     for words in ("defrag", "alarm disarm"):
         pair.same(*words.split(), roles="1")
-    time.sleep(0.3)
+    let_pass(0.3)
     assert pair.same("put", "/big", stdin=BIG, roles="1").out == "OK\n"  # the leader has space
     pair.until("M3 alarm:NOSPACE", "alarm", "list")
     told = pair.same("alarm", "list", mask=sizes)

@@ -7,6 +7,7 @@ from etcd_masks import lease_suffixes, sizes, timeouts
 from etcd_pair import Pair
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("etcd", "etcdctl"),
 ]

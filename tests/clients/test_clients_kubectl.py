@@ -1,14 +1,16 @@
 """Common commands of real kubectl against a running server; skipped where kubectl is not installed."""
 
 import json
+import re
 import subprocess
-import time
 from pathlib import Path
 
 import pytest
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("kubectl"),
 ]
@@ -125,13 +127,14 @@ def test_a_watch_streams_pod_changes(kubectl: Kubectl, server: LiveServer, tmp_p
         watching = subprocess.Popen(
             ["kubectl", "--kubeconfig", str(server.kubeconfig), "get", "pods", "--watch"], stdout=file,
         )
-        time.sleep(1.0)
+        kubectl.ok("run", "first", "--image=nginx:1.27")
+        until(lambda: "first" in out.read_text(), "the watch has begun")
         kubectl.ok("run", "seen", "--image=nginx:1.27")
         kubectl.ok("wait", "--for=condition=Ready", "pod/seen", "--timeout=60s")
-        kubectl.ok("delete", "pod", "seen")
-        time.sleep(1.0)
+        kubectl.ok("delete", "pod", "seen", "first")
+        until(lambda: re.search(r"(?m)^seen .*Terminating", out.read_text()))
         watching.terminate()
-        watching.wait(10)
+        watching.wait(HANG_S)
     states = [line.split()[2] for line in out.read_text().splitlines() if line.startswith("seen")]
     assert states[0] == "Pending" and "ContainerCreating" in states and "Running" in states
     assert "Terminating" in states

@@ -6,6 +6,7 @@ from live_server import ROOT, LiveServer
 from test_clients_kubectl import Kubectl
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("kubectl"),
 ]

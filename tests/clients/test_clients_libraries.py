@@ -3,7 +3,6 @@
 import os
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -18,10 +17,11 @@ from lightkube.models.meta_v1 import ObjectMeta
 from lightkube.resources.apiextensions_v1 import CustomResourceDefinition
 from lightkube.types import PatchType
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 
-pytestmark = pytest.mark.clients
+pytestmark = [pytest.mark.integration, pytest.mark.clients]
 
 GARDENS: dict[str, Any] = {
     "apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -58,21 +58,20 @@ def client(server: LiveServer) -> Iterator[Client]:
     server.real_time(5)
     client = Client(config=KubeConfig.from_file(str(server.kubeconfig)), namespace="default")
     client.create(CustomResourceDefinition.from_dict(GARDENS))
-    until(lambda: [*client.list(Garden)] == [])
+    until_served(lambda: [*client.list(Garden)] == [])
     yield client
     client.delete(CustomResourceDefinition, "gardens.example.com")
 
 
-def until(reached: Callable[[], bool], limit_s: float = 60.0) -> None:
-    end_s = time.monotonic() + limit_s
-    while True:
+def until_served(reached: Callable[[], bool]) -> None:
+    """The API server refuses requests for a kind or an object that it does not have yet."""
+    def look() -> bool:
         try:
-            if reached():
-                return
+            return reached()
         except ApiError:
-            pass
-        assert time.monotonic() < end_s
-        time.sleep(0.2)
+            return False
+
+    until(look)
 
 
 def garden(name: str, size: int) -> GenericNamespacedResource:
@@ -99,7 +98,7 @@ def test_kr8s_finds_and_changes_objects(client: Client, server: LiveServer) -> N
     found = [*kr8s.get("gardens.example.com", label_selector={"season": "spring"}, api=api)]
     assert [each.raw["spec"] for each in found] == [{"size": 8}]
     made.delete()
-    until(lambda: not made.exists())
+    until_served(lambda: not made.exists())
 
 
 def test_kr8s_forwards_a_port(server: LiveServer) -> None:
@@ -108,8 +107,8 @@ def test_kr8s_forwards_a_port(server: LiveServer) -> None:
     manifest = {"metadata": {"name": "forwarded"}, "spec": {"containers": [container]}}
     pod = Pod(manifest, api=kr8s.api(kubeconfig=str(server.kubeconfig)))
     pod.create()
-    pod.wait("condition=Ready", timeout=60)
-    with pod.portforward(80, free_port()) as port, urlopen(f"http://127.0.0.1:{port}", timeout=30) as answer:
+    pod.wait("condition=Ready", timeout=HANG_S)
+    with pod.portforward(80, free_port()) as port, urlopen(f"http://127.0.0.1:{port}", timeout=HANG_S) as answer:
         assert b"Welcome to nginx" in answer.read()
 
 
@@ -122,9 +121,9 @@ def test_an_operator_written_with_kopf_reconciles(client: Client, server: LiveSe
     )
     try:
         client.create(garden("kept", 3))
-        until(lambda: (client.get(Garden, "kept").status or {}).get("trees") == 6)
+        until_served(lambda: (client.get(Garden, "kept").status or {}).get("trees") == 6)
         client.delete(Garden, "kept")
-        until(lambda: "kept" not in [each.metadata.name for each in client.list(Garden)])
+        until_served(lambda: "kept" not in [each.metadata.name for each in client.list(Garden)])
     finally:
         operator.terminate()
         operator.wait(30)

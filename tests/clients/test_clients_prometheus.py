@@ -2,17 +2,17 @@
 
 import json
 import subprocess
-import time
 import urllib.request
 from collections.abc import Callable, Iterator
 from urllib.parse import urlencode
 
 import pytest
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 
-pytestmark = [pytest.mark.clients, pytest.mark.needs("prometheus", "promtool")]
+pytestmark = [pytest.mark.integration, pytest.mark.clients, pytest.mark.needs("prometheus", "promtool")]
 JOBS = {
     "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "cadvisor", "kube-proxy",
     "coredns",
@@ -25,14 +25,6 @@ ODD_NAMES = {
     "kubeproxy_sync_proxy_rules_no_local_endpoints_total",
 }
 Query = Callable[[str], dict[str, float]]
-
-
-def until(is_done: Callable[[], object], what: str) -> None:
-    for _ in range(600):
-        if is_done():
-            return
-        time.sleep(0.1)
-    raise AssertionError(f"never happened: {what}")
 
 
 @pytest.fixture(scope="module")
@@ -72,7 +64,7 @@ def query(server: LiveServer, tmp_path_factory: pytest.TempPathFactory) -> Itera
             assert process.poll() is None, (folder / "log").read_text()
             url = f"http://{address}/api/v1/query?{urlencode({'query': expression})}"
             try:
-                with urllib.request.urlopen(url, timeout=60) as answer:
+                with urllib.request.urlopen(url, timeout=HANG_S) as answer:
                     series = json.load(answer)["data"]["result"]
             except OSError:  # it is still starting
                 return False
@@ -112,7 +104,7 @@ def test_promtool_accepts_every_page(server: LiveServer) -> None:
     }
     assert set(paths) == JOBS
     for path in ("/metrics", *paths.values()):
-        with urllib.request.urlopen(f"{server.address}{path}", timeout=60) as answer:
+        with urllib.request.urlopen(f"{server.address}{path}", timeout=HANG_S) as answer:
             page = answer.read()
         done = subprocess.run(["promtool", "check", "metrics"], input=page, capture_output=True, check=False)
         remarks = (done.stdout + done.stderr).decode().splitlines()

@@ -4,17 +4,17 @@ import http.client
 import os
 import socket
 import subprocess
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from kubectls import KUBECTLS
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 
-pytestmark = [pytest.mark.clients, pytest.mark.needs("kubectl")]
+pytestmark = [pytest.mark.integration, pytest.mark.clients, pytest.mark.needs("kubectl")]
 
 ETCDCTL = (
     "etcdctl", "--endpoints=https://127.0.0.1:2379", "--cacert=/etc/kubernetes/pki/etcd/ca.crt",
@@ -28,7 +28,7 @@ class Kubectl:
 
     def run(self, *arguments: str, given: bytes = b"") -> tuple[int, bytes, str]:
         """Exit code, output and errors."""
-        ended = subprocess.run([*self._begin, *arguments], input=given, capture_output=True, timeout=60, check=False)
+        ended = subprocess.run([*self._begin, *arguments], input=given, capture_output=True, timeout=HANG_S)
         return ended.returncode, ended.stdout, ended.stderr.decode()
 
     def start(self, *arguments: str) -> subprocess.Popen[bytes]:
@@ -83,19 +83,19 @@ def test_port_forward_reaches_the_server_in_a_pod(kubectl: Kubectl) -> None:
     port = free_port()
     forwarding = kubectl.start("port-forward", "pod/web", f"{port}:80")
     assert forwarding.stdout is not None and b"Forwarding from" in forwarding.stdout.readline()
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=HANG_S)
     for path, status in (("/", 200), ("/missing", 404), ("/", 200)):
         connection.request("GET", path)
         response = connection.getresponse()
         assert (response.status, response.getheader("server")) == (status, "nginx")
         response.read()
     connection.close()
-    with socket.create_connection(("127.0.0.1", port), timeout=30) as half:
+    with socket.create_connection(("127.0.0.1", port), timeout=HANG_S) as half:
         half.sendall(b"GET / HTTP/1.1\r\nHost: web\r\n\r\n")
         half.shutdown(socket.SHUT_WR)
         assert half.makefile("rb").read().startswith(b"HTTP/1.1 200"), "the answer comes, and then the end"
     forwarding.terminate()
-    forwarding.communicate(timeout=10)
+    forwarding.communicate(timeout=HANG_S)
 
 
 def test_debug_adds_a_container_to_a_pod(kubectl: Kubectl) -> None:
@@ -124,9 +124,13 @@ def test_run_attaches_to_the_new_pod_and_deletes_it(kubectl: Kubectl) -> None:
 
 def test_the_command_ends_when_its_client_disconnects_abruptly(kubectl: Kubectl) -> None:
     client = kubectl.start("exec", "-i", "box", "--", "sh", "-c", "while true; do date >> /tmp/alive; sleep 1; done")
-    time.sleep(2)
+    until(lambda: kubectl.run("exec", "box", "--", "cat", "/tmp/alive")[1])
     client.kill()
-    client.communicate(timeout=10)
-    time.sleep(1)
-    sizes = [kubectl.run("exec", "box", "--", "sh", "-c", "wc -c < /tmp/alive")[1] for _ in range(2)]
-    assert sizes[0] == sizes[1] and int(sizes[0]) > 0
+    client.communicate(timeout=HANG_S)
+
+    def has_stopped() -> bool:
+        twice = "wc -c < /tmp/alive; sleep 3; wc -c < /tmp/alive"
+        before, after = kubectl.run("exec", "box", "--", "sh", "-c", twice)[1].split()
+        return before == after
+
+    until(has_stopped)

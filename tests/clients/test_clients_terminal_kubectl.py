@@ -15,6 +15,7 @@ from side_by_side import KUBECTL, Said, SideBySide
 from orrery.cluster.config import default_config
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("kubectl"),
 ]

@@ -12,6 +12,7 @@ from side_by_side import SideBySide
 from orrery.cluster.config import default_config
 
 pytestmark = [
+    pytest.mark.integration,
     pytest.mark.clients,
     pytest.mark.needs("kubectl"),
 ]

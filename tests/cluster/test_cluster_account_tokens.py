@@ -7,6 +7,8 @@ from terminal_client import fresh
 
 from orrery.machinery.pki import tokens
 
+pytestmark = pytest.mark.integration
+
 FOLDER = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 

@@ -25,6 +25,7 @@ exemptions: {namespaces: [kube-system]}
 """
 
 
+@pytest.mark.integration
 def test_a_webhook_judges_the_images_of_pods(tmp_path: Path) -> None:
     (tmp_path / "plugins.yaml").write_text(FILE.format(images=kubeconfig(tmp_path, "images")))
     (tmp_path / "pods.yaml").write_text(PODS)

@@ -12,6 +12,8 @@ from orrery.kernel import MILLISECOND, SECOND, Kernel
 from orrery.machinery.objects import labels_of, name_of
 from orrery.machinery.resources import LEASES, NODES
 
+pytestmark = pytest.mark.integration
+
 
 def test_the_default_cluster_boots_within_seconds() -> None:
     lab = booted(ClusterLab)

@@ -15,6 +15,8 @@ from orrery.kernel import SECOND
 from orrery.machinery.workloads.job_indexes import parse_indexes
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\n"
 SMALL = f"{CLUSTER}controlPlanes: 1\nworkers: 1\nbudget: {{pods: 50, objects: 1000}}\n"
 HUGE = 2_000_000_000

@@ -48,6 +48,7 @@ def condition(terminal: TerminalClient, name: str) -> str:
     return terminal.run(f"kubectl get csr {name} --no-headers").split()[-1]
 
 
+@pytest.mark.integration
 def test_an_approved_request_gets_a_certificate_of_the_clusters_authority(terminal: TerminalClient) -> None:
     ask(terminal, "jane", CLIENT, "jane", "developers")
     assert condition(terminal, "jane") == "Pending"

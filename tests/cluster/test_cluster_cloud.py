@@ -67,6 +67,7 @@ def test_a_load_balancer_uses_healthy_nodes_and_goes_with_its_service() -> None:
     assert {"deleted the route", "updated it to nodes: 2, ports: 1", "deleted the load balancer"} <= acts
 
 
+@pytest.mark.integration
 def test_a_load_balancer_reports_changes_and_goes_even_without_its_finalizer() -> None:
     config = default_config().replace(workers=worker_hosts(1), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))
@@ -96,6 +97,7 @@ def test_a_load_balancer_reports_changes_and_goes_even_without_its_finalizer() -
     lab.until(lambda: not lab.cluster.pods.balancers, 5)
 
 
+@pytest.mark.integration
 def test_the_cloud_does_not_remove_a_taint_that_was_added_meanwhile() -> None:
     lab = ClusterLab(default_config().replace(workers=worker_hosts(1), control_planes=control_plane_hosts(1)))
     seen = lab.ask(lambda api: api.get(NODES, "worker-1"))
@@ -105,6 +107,7 @@ def test_the_cloud_does_not_remove_a_taint_that_was_added_meanwhile() -> None:
         lab.ask(lambda api: set_taints(api, seen, [SHUTDOWN]))
 
 
+@pytest.mark.integration
 def test_a_stopped_machine_is_reported_once_and_then_polled_quietly() -> None:
     config = default_config().replace(workers=worker_hosts(2), control_planes=control_plane_hosts(1))
     lab = ClusterLab(config.replace(cloud=CloudConfig()))
@@ -120,6 +123,7 @@ def test_a_stopped_machine_is_reported_once_and_then_polled_quietly() -> None:
     assert acts == [["added the taint node.cloudprovider.kubernetes.io/shutdown"]]
 
 
+@pytest.mark.integration
 def test_without_a_cloud_the_address_stays_pending() -> None:
     lab = ClusterLab(default_config().replace(workers=worker_hosts(1), control_planes=control_plane_hosts(1)))
     lab.ask(lambda api: api.create(SERVICES, kube.service("web", type="LoadBalancer", ports=[{"port": 80}])))

@@ -57,6 +57,7 @@ def lab() -> Lab:
     return Lab()
 
 
+@pytest.mark.integration
 def test_each_change_of_a_service_has_its_event(lab: Lab) -> None:
     lab.balancer("foreign", loadBalancerClass="example.com/own")
     lab.balancer("web")
@@ -96,6 +97,7 @@ def test_rare_changes_of_a_service(before: dict[str, Any], after: dict[str, Any]
     assert _change(old, new) == event
 
 
+@pytest.mark.integration
 def test_labels_and_addresses_of_a_node_are_restored(lab: Lab) -> None:
     before = lab.node("worker-1")
     assert labels_of(before)["failure-domain.beta.kubernetes.io/zone"] == labels_of(before)[ZONE]
@@ -107,6 +109,7 @@ def test_labels_and_addresses_of_a_node_are_restored(lab: Lab) -> None:
     lab.until(lambda: lab.node("worker-1")["status"]["addresses"] == before["status"]["addresses"], 300, 10)
 
 
+@pytest.mark.integration
 def test_a_failed_load_balancer_is_retried_after_five_seconds_and_then_up_to_five_minutes(lab: Lab) -> None:
     tries: list[int] = []
     lab.kernel.trace.subscribe(lambda event: tries.append(lab.kernel.now_ns) if event.TYPE == "WorkChanged" and (
@@ -142,6 +145,7 @@ def test_a_node_is_found_by_its_provider_id_rather_than_its_name(lab: Lab) -> No
     assert {"alias", "lost"} & {*map(name_of, lab.objects(NODES))} == {"alias"}
 
 
+@pytest.mark.integration
 def test_what_fails_while_the_cloud_is_down_is_done_afterwards() -> None:
     lab = Lab()
     for name in ("kept", "deleted", "forced"):
@@ -162,6 +166,7 @@ def test_what_fails_while_the_cloud_is_down_is_done_afterwards() -> None:
     lab.until(lambda: [each.nodes for each in lab.cluster.pods.balancers.values()] == [("worker-1",)], 30)
 
 
+@pytest.mark.integration
 def test_a_new_manager_deletes_the_routes_of_nodes_that_are_gone() -> None:
     lab = Lab()
     manager = lab.kernel.hosts[lab.cluster.config.control_planes[0].name].processes["cloud-controller-manager"]

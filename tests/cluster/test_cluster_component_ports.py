@@ -9,6 +9,8 @@ from terminal_client import TerminalClient, fresh
 from orrery.cluster import default_config, parse
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 READER = (
     "kubectl create clusterrole reader --verb=get --non-resource-url=/metrics,/metrics/resources,/configz",
     "kubectl create clusterrolebinding reader --clusterrole=reader --serviceaccount=default:default",

@@ -12,6 +12,8 @@ from orrery.cluster.config import worker_hosts
 from orrery.machinery.objects import annotations_of, condition_is_true, name_of, node_name_of
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, EVENTS, NAMESPACES, NODES, PODS
 
+pytestmark = pytest.mark.integration
+
 CONTROL_PLANES = ["cp-1", "cp-2", "cp-3"]
 WORKERS = ["worker-1", "worker-2", "worker-3", "worker-4"]
 TAINT = "node-role.kubernetes.io/control-plane"

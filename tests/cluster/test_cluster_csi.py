@@ -20,6 +20,8 @@ from orrery.machinery.resources import (
     VOLUMEATTACHMENTS,
 )
 
+pytestmark = pytest.mark.integration
+
 UP = ["CreateVolume", "ControllerPublishVolume", "NodeStageVolume", "NodePublishVolume"]
 DOWN = ["NodeUnpublishVolume", "NodeUnstageVolume", "ControllerUnpublishVolume", "DeleteVolume"]
 

@@ -7,6 +7,8 @@ from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests, state
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = """
 apiVersion: orrery.dev/v1
 kind: Cluster

@@ -7,6 +7,8 @@ from test_cluster_gateway import apply, with_example
 
 from orrery.machinery.pki import x509
 
+pytestmark = pytest.mark.integration
+
 CERTIFIED = """apiVersion: v1
 kind: Pod
 metadata: {name: certified}

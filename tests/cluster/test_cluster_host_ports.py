@@ -1,6 +1,9 @@
 """A hostPort, seen from another machine."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 POD = """{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {nodeName: worker-1,
  containers: [{name: web, image: nginx, ports: [{containerPort: 80, hostPort: 8088}]}]}}"""

@@ -1,10 +1,13 @@
 """The ConfigMaps that nodes and aggregated API servers read when they join."""
 
+import pytest
 import yaml
 from terminal_client import TerminalClient
 
 from orrery.cluster import parse
 from orrery.run.simulation import Simulation
+
+pytestmark = pytest.mark.integration
 
 CLUSTER = """\
 apiVersion: orrery.dev/v1

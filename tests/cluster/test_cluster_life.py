@@ -11,6 +11,8 @@ from orrery.machinery.objects import find_condition, name_of
 from orrery.machinery.resources import CONFIGMAPS, EVENTS, NODES, PODS
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 
 def config_map(name: str) -> dict[str, object]:
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "default"}}

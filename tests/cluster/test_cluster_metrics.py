@@ -5,6 +5,8 @@ import re
 import pytest
 from terminal_client import fresh
 
+pytestmark = pytest.mark.integration
+
 SERIES = {
     "kube-apiserver": (
         "aggregator_unavailable_apiservice", "apiserver_client_certificate_expiration_seconds_bucket",

@@ -2,11 +2,14 @@
 
 from typing import Any
 
+import pytest
 from cluster_lab import ClusterLab, deployment
 
 from orrery.cluster import default_config
 from orrery.machinery.objects import condition_is_true, find_condition, name_of
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, Resource
+
+pytestmark = pytest.mark.integration
 
 
 def test_components_repair_statuses_with_missing_fields() -> None:

@@ -13,6 +13,8 @@ from orrery.machinery.objects import Document, dig, find_condition, name_of, nod
 from orrery.machinery.resources import EVENTS, PODDISRUPTIONBUDGETS, PODS, PRIORITYCLASSES
 from orrery.scheduler.events import SchedulingDecision
 
+pytestmark = pytest.mark.integration
+
 
 class FullNodesLab(ClusterLab):
     """Two workers with 4 CPUs each, and on each of them one Pod that uses them all."""

@@ -19,6 +19,8 @@ from orrery.machinery.objects import condition_is_true, name_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 STEPS = 14
 SANDBOXES = "/var/lib/containerd/sandboxes/"
 ADDRESSES = "/var/lib/cni/networks/"

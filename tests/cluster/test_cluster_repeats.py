@@ -14,6 +14,8 @@ from orrery.cluster import build, default_config
 from orrery.kernel import SECOND, Input, Kernel
 from orrery.machinery.resources import DEPLOYMENTS
 
+pytestmark = pytest.mark.integration
+
 BACKEND = Path(__file__).resolve().parents[2] / "backend"
 
 

@@ -1,6 +1,9 @@
 """The API server refuses a resize that can never fit on the Pod's node."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 
 def test_a_resize_beyond_the_node_is_forbidden() -> None:

@@ -16,6 +16,8 @@ from orrery.run.simulation import Simulation
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import api, manifests, state
 
+pytestmark = pytest.mark.integration
+
 EXAMPLE = Path(__file__).parents[2] / "examples" / "second-scheduler.yaml"
 Objects = list[dict[str, Any]]
 

@@ -60,6 +60,7 @@ def _until_ready(lab: Lab, name: str) -> Object:
     return lab.get(VOLUMESNAPSHOTS, name, "default")
 
 
+@pytest.mark.integration
 def test_a_snapshot_becomes_a_new_volume_with_the_old_data(lab: Lab) -> None:
     _snapshot(lab, "monday", {"persistentVolumeClaimName": "source"})
     ready = _until_ready(lab, "monday")
@@ -141,6 +142,7 @@ def test_a_snapshot_that_fails_is_tried_again_after_growing_delays(lab: Lab) -> 
     assert [round((after - before) / SECOND) for before, after in pairwise(tries)][-3:] == [4, 8, 16]
 
 
+@pytest.mark.integration
 def test_contents_that_do_not_fit_their_snapshots(lab: Lab) -> None:
     with pytest.raises(StatusError, match="exactly one of volumeSnapshotContentName and persistentVolumeClaimName"):
         _snapshot(lab, "nothing", {})
@@ -167,6 +169,7 @@ def test_contents_that_do_not_fit_their_snapshots(lab: Lab) -> None:
     _until_ready(lab, "rightful")
 
 
+@pytest.mark.integration
 def test_a_claim_waits_for_its_source_and_keeps_its_mode(lab: Lab) -> None:
     origin = {"apiGroup": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot", "name": "late"}
     clone = {"kind": "PersistentVolumeClaim", "name": "source"}
@@ -187,6 +190,7 @@ def test_a_claim_waits_for_its_source_and_keeps_its_mode(lab: Lab) -> None:
     assert _event(lab, "late", "SnapshotDeletePending") == "Snapshot is being used to restore a PVC"
 
 
+@pytest.mark.integration
 def test_a_driver_that_is_gone_and_a_claim_that_cannot_be_released(lab: Lab) -> None:
     def contents_events() -> set[str]:
         return {each["reason"] for each in lab.objects(EVENTS, "default") if name_of(each).startswith("snapcontent-")}

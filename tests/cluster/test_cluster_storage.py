@@ -25,6 +25,8 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.wire import ApiRequest
 
+pytestmark = pytest.mark.integration
+
 EXAMPLE = Path(__file__).parents[2] / "examples" / "storage.yaml"
 ZONE = "topology.kubernetes.io/zone"
 Object = dict[str, Any]

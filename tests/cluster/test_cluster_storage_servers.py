@@ -12,6 +12,8 @@ from orrery.cluster.config import control_plane_hosts
 from orrery.machinery.resources import EVENTS, NODES, PODS, SERVICES
 from orrery.machinery.wire import ApiRequest
 
+pytestmark = pytest.mark.integration
+
 ISCSI = {"targetPortal": "10.0.0.9:3260", "iqn": "iqn.2001-04.com.example:disk", "lun": 0}
 FC = {"targetWWNs": ["500a0982991b8dc5"], "lun": 2}
 

@@ -25,6 +25,8 @@ from orrery.machinery.objects import condition_is_true, dig, find_condition
 from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, JOBS, NODES, PODS
 from orrery.machinery.time import parse_time
 
+pytestmark = pytest.mark.integration
+
 Write = tuple[float, dict[str, Any] | None]
 STUCK = "deployments/default/stuck"
 LOST = "worker-2"

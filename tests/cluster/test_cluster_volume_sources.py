@@ -62,6 +62,7 @@ def log_of(lab: Lab, namespace: str, pod: str, container: str) -> str:
     return str(lab.ask(lambda api: api.request(request)).body)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("name", "source", "is_claimed", "expected"), [
     ("empty", {"emptyDir": {}}, False, "2000 2777"),
     ("host", {"hostPath": {"path": "/srv/inline"}}, False, "0 755"),
@@ -102,6 +103,7 @@ def test_the_policy_of_a_csi_driver_decides_about_the_group(
     assert lab.output(name).split()[0] == group
 
 
+@pytest.mark.integration
 def test_a_csi_driver_gets_what_its_object_asks_for(lab: Lab) -> None:
     inline = {"csi": {"driver": DRIVER, "volumeAttributes": {"size": "1"}, "nodePublishSecretRef": {"name": "key"}}}
     set_driver(lab)
@@ -168,6 +170,7 @@ def test_a_token_belongs_to_the_user_or_group_of_its_pod(
     assert lab.output(name) == f"{expected}\n"
 
 
+@pytest.mark.integration
 def test_a_reboot_empties_only_volumes_in_memory(lab: Lab) -> None:
     for name, medium in (("on-disk", ""), ("in-memory", "Memory")):
         lab.start(name, 4, {"emptyDir": {"medium": medium}}, "echo start >> log; cat log")
@@ -178,6 +181,7 @@ def test_a_reboot_empties_only_volumes_in_memory(lab: Lab) -> None:
     assert (lab.output("on-disk"), lab.output("in-memory")) == ("start\nstart\n", "start\n")
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("name", "policy", "source", "phase", "message"), [
     ("recycled", "Recycle", {"nfs": {"server": "10.0.0.9", "path": "/old"}}, "Available", "Volume recycled"),
     ("no-recycler", "Recycle", {"fc": {"wwids": ["7"]}}, "Failed", "No recycler plugin found for the volume!"),
@@ -199,6 +203,7 @@ def test_a_volume_without_a_provisioner_is_reclaimed_by_the_controller(
         assert lab.output("successor") == "" and f"recycler-for-{name}" not in map(name_of, lab.pods())
 
 
+@pytest.mark.integration
 def test_a_volume_for_one_pod_is_not_mounted_for_a_second_one_on_its_node(lab: Lab) -> None:
     source = lab.claim("single", {"hostPath": {"path": "/srv/single"}}, "ReadWriteOncePod")
     lab.start("owner", 1, source)
@@ -217,6 +222,7 @@ def test_a_persistent_volume_can_add_a_group_and_be_read_only(lab: Lab) -> None:
     assert "1234" in output and "Read-only file system" in output and "10.0.0.9:/team on /data type nfs4 (ro" in output
 
 
+@pytest.mark.integration
 def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab: Lab) -> None:
     lab.make(kube.thing("ConfigMap", "binary", binaryData={"raw": base64.b64encode(b"\xff\x00a").decode()}))
     mounts = [{"name": "binary", "mountPath": "/binary"}, {"name": "memory", "mountPath": "/memory"},
@@ -236,6 +242,7 @@ def test_binary_data_sub_paths_memory_and_a_volume_that_no_container_mounts(lab:
     fails(lab, "escape", "unable to provision SubPath `logs/../..`: must not contain '..'")
 
 
+@pytest.mark.integration
 def test_who_sees_a_mount_below_a_volume_and_who_may_write_there(lab: Lab) -> None:
     def start(name: str, script: str, *, privileged: bool = False, **mount: Any) -> None:
         main = kube.container(image="busybox", command=["sh", "-c", f"cd /mnt; {script}; sleep inf"],
@@ -261,6 +268,7 @@ def test_who_sees_a_mount_below_a_volume_and_who_may_write_there(lab: Lab) -> No
     }
 
 
+@pytest.mark.integration
 def test_a_daemon_set_installs_a_flex_driver(lab: Lab) -> None:
     lab.make(*({**each, "metadata": {**each["metadata"], "namespace": "default"}}
                for each in yaml.safe_load_all((EXAMPLES / "flexvolume.yaml").read_text())))
@@ -304,6 +312,7 @@ esac
 """
 
 
+@pytest.mark.integration
 def test_the_controller_manager_attaches_a_flex_volume_to_one_node_at_a_time(lab: Lab) -> None:
     def install(node: str) -> None:
         files, path = node_files(lab, node), f"{FLEX_DRIVERS}/acme~disk/disk"
@@ -352,6 +361,7 @@ def test_a_flex_driver_can_be_installed_in_the_terminal() -> None:
     assert terminal.run("kubectl logs user").strip() == "user"
 
 
+@pytest.mark.integration
 def test_files_of_a_server_that_is_gone_wait_until_it_is_back(lab: Lab) -> None:
     lab.make(kube.thing("Service", "nfs", spec={"selector": {"app": "nfs"}, "ports": [{"port": 2049}]}))
     ip = lab.ask(lambda api: api.get(SERVICES, "nfs", "default"))["spec"]["clusterIP"]

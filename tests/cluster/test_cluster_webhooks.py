@@ -22,6 +22,8 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = """
 apiVersion: orrery.dev/v1
 kind: Cluster

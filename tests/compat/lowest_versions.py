@@ -18,6 +18,7 @@ import grpc
 import yaml
 from aetcd import rpc
 from live_server import LiveServer
+from waiting import HANG_S
 from websockets.sync.client import connect
 
 from orrery.bench.ports import free_port
@@ -25,12 +26,12 @@ from orrery.bench.ports import free_port
 
 def use_page(server: LiveServer) -> None:
     for path, expected in (("/", b"<title>"), ("/static/favicon.svg", b"<svg"), ("/api/access/code.svg", b"<svg")):
-        assert expected in urllib.request.urlopen(server.address + path, timeout=60).read(), path
+        assert expected in urllib.request.urlopen(server.address + path, timeout=HANG_S).read(), path
     assert server.post("/api/control", {"action": "dance"})[0] in (400, 422)
     server.real_time()
     with connect(f"ws://127.0.0.1:{server.port}/ws", max_size=None) as socket:
         socket.send(json.dumps({"type": "hello", "run": None, "seq": 0, "branch": "main"}))
-        assert json.loads(socket.recv(60))["type"]
+        assert json.loads(socket.recv(HANG_S))["type"]
 
 
 def use_kubernetes(server: LiveServer) -> None:
@@ -39,16 +40,17 @@ def use_kubernetes(server: LiveServer) -> None:
     headers = {"authorization": f"Bearer {config['users'][0]['user']['token']}"}
     tls = ssl.create_default_context(cadata=base64.b64decode(cluster["certificate-authority-data"]).decode())
     request = urllib.request.Request(f"{cluster['server']}/api/v1/nodes", headers=headers)
-    assert json.load(urllib.request.urlopen(request, context=tls, timeout=60))["items"]
+    assert json.load(urllib.request.urlopen(request, context=tls, timeout=HANG_S))["items"]
     forward = f"wss://127.0.0.1:{server.kube_port}/api/v1/namespaces/kube-system/pods/etcd-cp-1/portforward?ports=2381"
-    with connect(forward, ssl=tls, additional_headers=headers, open_timeout=60) as socket:
+    with connect(forward, ssl=tls, additional_headers=headers, open_timeout=HANG_S) as socket:
         socket.send(b"\0GET /health HTTP/1.0\r\n\r\n")
         assert b'"health":"true"' in b"".join(socket)
 
 
 def use_etcd(port: int) -> None:
     with grpc.insecure_channel(f"127.0.0.1:{port}", options=[("grpc.enable_http_proxy", 0)]) as channel:
-        assert rpc.KVStub(channel).Range(rpc.RangeRequest(key=b"/registry/namespaces/default"), timeout=60).count == 1
+        asked = rpc.RangeRequest(key=b"/registry/namespaces/default")
+        assert rpc.KVStub(channel).Range(asked, timeout=HANG_S).count == 1
 
 
 def main(locked_python: str) -> None:

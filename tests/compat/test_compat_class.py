@@ -9,14 +9,18 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import SimpleNamespace
 
+import pytest
 from live_server import LiveServer
+from waiting import HANG_S, until
 from websockets.sync.client import ClientConnection, connect
 
 import classroom
-from classroom import Member, until
+from classroom import Member
 from orrery.bench.ports import free_port
 from orrery.server.classroom.teaching import ClassroomFile
 from orrery.server.classroom.views import class_view, presenter_view
+
+pytestmark = pytest.mark.integration
 
 SAMPLES = Path(__file__).with_name("94ab0748")
 COMMAND = ("--config", str(SAMPLES / "cluster.yaml"), "--lesson", str(SAMPLES / "week.yaml"))
@@ -105,6 +109,6 @@ def test_the_killed_class_continues_and_a_copy_of_its_data_has_everything(tmp_pa
             assert presenter.http.get("/api/object", params=asked).is_success
         presenter.http.post("/api/control", json={"action": "mode", "mode": "real-time"}).raise_for_status()
         with typed(presenter, "main", "kubectl wait --for=condition=Ready pod/own; kubectl logs own") as terminal:
-            assert any("ready to serve" in terminal.recv(60) for _ in range(20)), "the run defines its image"
+            assert any("ready to serve" in terminal.recv(HANG_S) for _ in range(20)), "the run defines its image"
     finally:
         server.close()

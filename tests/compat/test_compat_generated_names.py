@@ -92,12 +92,14 @@ def outcome(run):
 EXPECTED = {"db": {"typed", "requested"}, "made": {"db-https", "by-address", "by-port"}, "edited": ("ClientIP", 4)}
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("form", [lambda saved: saved, without_references])
 def test_the_same_release_replaces_nothing(first, saved, form):
     assert outcome(first) == EXPECTED
     assert replayed(form(saved)).kernel.trace.digest() == saved.digest
 
 
+@pytest.mark.integration
 def test_names_addresses_ports_and_edits_are_followed(first, saved, monkeypatch):
     add_a_random_draw(monkeypatch)
     run = replayed(saved)
@@ -109,6 +111,7 @@ def test_names_addresses_ports_and_edits_are_followed(first, saved, monkeypatch)
     assert min(web, key=lambda each: each.created_ns).created_ns < max(each.created_ns for each in web) - 10**9
 
 
+@pytest.mark.integration
 def test_without_references_a_name_is_found_by_its_prefix_and_owner(saved, monkeypatch):
     add_a_random_draw(monkeypatch)
     found = outcome(replayed(without_references(saved)))
@@ -116,6 +119,7 @@ def test_without_references_a_name_is_found_by_its_prefix_and_owner(saved, monke
     assert found["made"] == {"db-https", "by-address"}
 
 
+@pytest.mark.integration
 def test_references_that_cannot_be_read_do_not_lose_the_input(saved):
     damaged = tuple(
         each.model_copy(update={"payload": each.payload | {"refers_to": {"words": 7}}}) for each in saved.inputs

@@ -12,6 +12,8 @@ from orrery.cli.application import run as orrery
 from orrery.run.documents import read_run
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 SAMPLES = Path(__file__).with_name("94ab0748")
 
 

@@ -22,6 +22,8 @@ from orrery.machinery.cel.functions import _moment
 from orrery.machinery.cel.values import CelError, Timestamp
 from orrery.machinery.portable import formatted_time, gzipped, is_printable
 
+pytestmark = pytest.mark.integration
+
 EXPECTED = {
     "gzip": "1f8b0800000000000203cb2f2a4a2daa0400b31c887006000000",
     "CEL's sum": 0.9999999999999999,

@@ -11,6 +11,8 @@ import pytest
 from pythons import ROOT, environment, installed
 from samples import one_in
 
+pytestmark = pytest.mark.integration
+
 OTHERS = installed()
 
 

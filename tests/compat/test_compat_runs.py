@@ -19,6 +19,8 @@ from orrery.run.documents import RunDocument, difference, document_of, read_run,
 from orrery.runner.live_run import LiveRun
 from orrery.runner.run_folder import RunFolder
 
+pytestmark = pytest.mark.integration
+
 HERE = Path(__file__).parent
 SAMPLES = ("default.json", "default.link", "class.json", "real-clients.json", "every_input.json")
 

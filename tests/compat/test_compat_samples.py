@@ -5,13 +5,13 @@ Digests are not compared, because a later release may simulate something differe
 
 import json
 import tarfile
-import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import pytest
 from live_server import LiveServer
+from waiting import until
 
 from orrery.cluster import default_config
 from orrery.run.documents import RunDocument, read_run
@@ -20,6 +20,8 @@ from orrery.runner.live_run import LiveRun
 from orrery.runner.recording_files import chapters_in, last_state
 from orrery.runner.refusals import HttpReply
 from orrery.server.branches.run_store import RunStore
+
+pytestmark = pytest.mark.integration
 
 SAMPLES = Path(__file__).with_name("68e007bd")
 THIRD = "Monday's lecture 월요일"
@@ -133,10 +135,7 @@ def opened(server: LiveServer, branch: str) -> Get:
         assert status == 200, answer
         return answer
 
-    for _ in range(3000):
-        if server.get(f"/api/info?branch={branch}")[0] == 200:
-            break
-        time.sleep(0.1)
+    until(lambda: server.get(f"/api/info?branch={branch}")[0] == 200)
     chapters = get("/recording")["chapters"]
     assert len(chapters) > 1 and all(get(f"/recording/{each['number']}")["snapshot"]["records"] for each in chapters)
     return get

@@ -10,6 +10,8 @@ from every_input import digest
 
 from orrery.kernel import Part, TraceEvent
 
+pytestmark = pytest.mark.integration
+
 HERE = Path(__file__).parent
 STAMP = ["id", "time_ns", "flow", "parent", "source"]
 

@@ -34,6 +34,8 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
 CONTROL_PLANE = ("lb", "cp-1", "cp-2", "cp-3")
 

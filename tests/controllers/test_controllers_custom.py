@@ -11,6 +11,8 @@ from orrery.machinery.objects import name_of, uid_of
 from orrery.machinery.resources import CONFIGMAPS, CUSTOMRESOURCEDEFINITIONS, NAMESPACES, Resource
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: [{name: worker-1}]}"
 DEFINITION: dict[str, Any] = {
     "metadata": {"name": "gardens.example.com"},

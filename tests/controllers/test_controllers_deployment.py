@@ -16,6 +16,8 @@ from orrery.kernel import MILLISECOND, sleep
 from orrery.machinery.objects import annotations_of, controller_of, labels_of, name_of, uid_of
 from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS
 
+pytestmark = pytest.mark.integration
+
 
 def lab_of(
     replicas: int, *, seed: int = 1, ready_after_s: float = 1, gone_after_s: float = 1, **spec: Any

@@ -28,6 +28,8 @@ from orrery.machinery.resources import (
 )
 from orrery.machinery.workloads.resource_claims import FINALIZER, device_of, results_of
 
+pytestmark = pytest.mark.integration
+
 EXAMPLE = Path(__file__).parents[2] / "examples/gpu.yaml"
 DRIVER, CLASS = "gpu.orrery.dev", "gpu.orrery.dev"
 

@@ -39,6 +39,7 @@ def status_of(lab: ClusterLab) -> Document:
     return status
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("spec", "desired", "allowed"),
     [
@@ -78,6 +79,7 @@ def test_an_evicted_pod_counts_as_disrupted_until_it_is_replaced(lab: ClusterLab
     assert len(lab.running()) >= 3
 
 
+@pytest.mark.integration
 def test_the_disruption_target_condition_is_reset_if_the_pod_is_not_deleted(lab: ClusterLab) -> None:
     pod = next(pod for pod in lab.pods() if "deletionTimestamp" not in pod["metadata"])
     event_messages = {"type": "DisruptionTarget", "status": "True", "reason": "PreemptionByScheduler",

@@ -17,6 +17,8 @@ from orrery.machinery.objects import name_of
 from orrery.machinery.resources import DEPLOYMENTS, PODS
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 REPLICAS = 6
 MOST = 8  # replicas
 IMAGES = (OLD, "nginx:1.26", NEW)

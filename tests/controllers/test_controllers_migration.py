@@ -16,6 +16,8 @@ from orrery.machinery.objects import condition_is_true, conditions_of
 from orrery.machinery.pki import p256, x509
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, PODCERTIFICATEREQUESTS, STORAGEVERSIONMIGRATIONS
 
+pytestmark = pytest.mark.integration
+
 GARDENS = "gardens.example.com"
 
 

@@ -51,6 +51,7 @@ def cidrs(world: World) -> dict[str, list[str]]:
     return {name_of(node): cidrs_of(node) for node in world.objects(NODES)}
 
 
+@pytest.mark.integration
 def test_new_nodes_get_a_free_subnet_and_existing_subnets_are_kept() -> None:
     world = booted(World)
     before = cidrs(world)
@@ -85,6 +86,7 @@ def test_a_node_without_a_free_subnet_waits_until_another_node_is_deleted() -> N
     assert cidrs(world)["late"] == freed
 
 
+@pytest.mark.integration
 def test_with_dual_stack_a_node_gets_a_subnet_of_each_family_but_not_that_of_services() -> None:
     world = World(pod_subnet_ipv6="fd00::/56", service_subnet_ipv6="fd00::/112")
     create(world, "new")
@@ -94,6 +96,7 @@ def test_with_dual_stack_a_node_gets_a_subnet_of_each_family_but_not_that_of_ser
     assert ipv4 not in others and ipv6 not in (*others, "fd00::/64")
 
 
+@pytest.mark.integration
 def test_a_new_leader_allocates_no_subnet_twice() -> None:
     world = booted(World)
     create(world, "new-1")

@@ -10,6 +10,8 @@ from controllers_lab import OLD, Ownership, World
 from orrery.machinery.objects import Document, controller_of, name_of, owner_reference, owners_of, uid_of
 from orrery.machinery.resources import CLUSTERROLES, CONFIGMAPS, DEPLOYMENTS, PODS, REPLICASETS
 
+pytestmark = pytest.mark.integration
+
 
 def config_map(name: str, *owners: Document) -> Document:
     metadata: Document = {"name": name, "namespace": "default"}

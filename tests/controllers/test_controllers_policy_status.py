@@ -2,10 +2,13 @@
 
 from typing import Any
 
+import pytest
 from cluster_lab import ClusterLab
 
 from orrery.cluster import parse
 from orrery.machinery.resources import CUSTOMRESOURCEDEFINITIONS, VALIDATINGADMISSIONPOLICIES
+
+pytestmark = pytest.mark.integration
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: [{name: worker-1}]}"
 SPEC = {"type": "object", "properties": {"trees": {"type": "integer"}}}

@@ -25,6 +25,7 @@ def lab_of(replicas: int, **options: Any) -> RolloutLab:
     return lab
 
 
+@pytest.mark.integration
 def test_pods_are_created_from_the_template_with_the_replica_set_as_controller() -> None:
     lab = lab_of(3)
     web = lab.get(REPLICASETS)
@@ -42,6 +43,7 @@ def test_pods_are_created_from_the_template_with_the_replica_set_as_controller()
     assert sorted(lab.messages("SuccessfulCreate")) == sorted(f"Created pod: {name_of(one)}" for one in lab.pods())
 
 
+@pytest.mark.integration
 def test_no_surplus_pod_is_created_when_syncs_are_frequent() -> None:
     lab = RolloutLab(kinds=(ReplicaSetController,))
     lab.apply(replica_set(12))
@@ -70,6 +72,7 @@ def poke(lab: RolloutLab, word: str) -> None:
         lab.change({"metadata": {"labels": {"touched": f"{word}-{number}"}}}, REPLICASETS)
 
 
+@pytest.mark.integration
 def test_a_sync_waits_until_the_cache_has_seen_the_controllers_own_writes(monkeypatch: pytest.MonkeyPatch) -> None:
     lab = RolloutLab(kinds=(ReplicaSetController,))
     delay_the_cache(monkeypatch)
@@ -111,6 +114,7 @@ def test_a_failure_that_affects_all_pods_is_tried_once_and_reported() -> None:
     assert status["replicas"] == 0
 
 
+@pytest.mark.integration
 def test_slow_start_doubles_its_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     asked_ns: dict[int, int] = {}
     create = ApiClient.create
@@ -206,6 +210,7 @@ def test_a_pod_becomes_available_after_min_ready_seconds() -> None:
     assert lab.get(REPLICASETS)["status"]["availableReplicas"] == 2, "each Pod is checked again at its own time"
 
 
+@pytest.mark.integration
 def test_creation_of_pods_continues_after_a_crash() -> None:
     lab = RolloutLab(kinds=(ReplicaSetController,))
     lab.apply(replica_set(40))
@@ -218,6 +223,7 @@ def test_creation_of_pods_continues_after_a_crash() -> None:
     assert lab.bounds.most == 40
 
 
+@pytest.mark.integration
 def test_an_idle_replica_set_is_not_written() -> None:
     lab = lab_of(3)
     before = lab.get(REPLICASETS)["metadata"]["resourceVersion"]

@@ -26,6 +26,8 @@ from orrery.records.base import Words
 from orrery.records.interiors import InteriorRecord, LoopsPart, LoopView
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 HERE = Path(__file__).parent
 EXAMPLES = HERE.parents[1] / "examples"
 

@@ -15,6 +15,8 @@ from orrery.machinery.objects import annotations_of, find_condition, meta, name_
 from orrery.machinery.resources import DEPLOYMENTS, PODS, REPLICASETS
 from orrery.machinery.time import parse_time
 
+pytestmark = pytest.mark.integration
+
 
 def rolling(surge: int | str, unavailable: int | str) -> dict[str, Any]:
     return {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}}

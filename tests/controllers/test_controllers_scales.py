@@ -10,6 +10,8 @@ from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 DEFINITION = """
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

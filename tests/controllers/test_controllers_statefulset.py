@@ -48,6 +48,7 @@ def settled(lab: RolloutLab, **wanted: str) -> bool:
     return images(lab) == names and all(condition_is_true(pod, "Ready") for pod in lab.list(PODS))
 
 
+@pytest.mark.integration
 def test_pods_start_in_order_with_stable_names_and_claims() -> None:
     lab = lab_of()
     assert lab.messages("SuccessfulCreate") == [
@@ -91,6 +92,7 @@ def test_a_deleted_pod_returns_with_its_name_and_claim() -> None:
     assert len(lab.list(PERSISTENTVOLUMECLAIMS)) == 3
 
 
+@pytest.mark.integration
 def test_an_update_replaces_one_pod_at_a_time_from_the_last() -> None:
     lab = lab_of()
     lab.bounds.begin()
@@ -105,6 +107,7 @@ def test_an_update_replaces_one_pod_at_a_time_from_the_last() -> None:
     assert sorted(one["revision"] for one in lab.list(CONTROLLERREVISIONS)) == [1, 2]
 
 
+@pytest.mark.integration
 def test_a_partition_keeps_the_pods_before_it() -> None:
     strategy = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
     lab = lab_of(updateStrategy=strategy)
@@ -116,6 +119,7 @@ def test_a_partition_keeps_the_pods_before_it() -> None:
     assert status(lab)["currentRevision"] != status(lab)["updateRevision"]
 
 
+@pytest.mark.integration
 def test_on_delete_changes_only_pods_that_somebody_deletes() -> None:
     lab = lab_of(updateStrategy={"type": "OnDelete"})
     renew(lab, "nginx:2")
@@ -129,6 +133,7 @@ def test_on_delete_changes_only_pods_that_somebody_deletes() -> None:
     lab.until(lambda: status(lab)["currentRevision"] == status(lab)["updateRevision"], 30)
 
 
+@pytest.mark.integration
 def test_parallel_pods_start_and_stop_at_once() -> None:
     lab = lab_of(4, podManagementPolicy="Parallel")
     created = [pod["metadata"]["creationTimestamp"] for pod in lab.pods()]
@@ -143,6 +148,7 @@ def test_parallel_pods_start_and_stop_at_once() -> None:
     lab.until(lambda: not lab.list(PODS), 5)
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("policy", "after_scaling", "after_deletion"),
     [

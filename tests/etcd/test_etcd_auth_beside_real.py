@@ -41,6 +41,8 @@ from orrery.etcd.requests.kv import FROM_KEY, DeleteRange, Put, Range, Txn
 from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.server.request_validation import check
 
+pytestmark = pytest.mark.integration
+
 USERS = ["root", "ann", "bob"]
 ROLES = ["root", "reader", "writer"]
 

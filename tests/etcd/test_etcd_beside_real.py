@@ -16,6 +16,8 @@ from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.requests.maintenance import HashKv, HashKvResponse
 from orrery.etcd.server.request_validation import check
 
+pytestmark = pytest.mark.integration
+
 KEYS = [b"a", b"ab", b"b", b"c", b"d/1", b"d/2"]
 ENDS = [None, None, None, b"b", b"c", b"d0", FROM_KEY]
 LEASES = [7, 8, 0x7FFF_FFFF_FFFF_FFFF]

@@ -8,6 +8,8 @@ from etcd_cluster import Cluster, error_message
 from orrery.etcd.events import RaftSnapshotInstalled
 from orrery.etcd.server.applier import SHORTENED_EVERY
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize("whole_cluster", [False, True], ids=["leader", "everybody"])
 def test_an_acknowledged_write_survives_a_power_cut_at_any_instant(whole_cluster: bool) -> None:

@@ -7,6 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+from waiting import HANG_S
+
+pytestmark = pytest.mark.integration
+
 HERE = Path(__file__).parent
 SCENARIO = """
 from faulty_cluster import cluster_after_faults
@@ -18,7 +23,7 @@ def digest(hash_seed: str) -> str:
     path = os.pathsep.join([str(HERE), str(HERE.parents[1] / "backend")])
     environment = {**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": path}
     done = subprocess.run(
-        [sys.executable, "-c", SCENARIO], env=environment, capture_output=True, text=True, check=True, timeout=60
+        [sys.executable, "-c", SCENARIO], env=environment, capture_output=True, text=True, check=True, timeout=HANG_S
     )
     return done.stdout.strip()
 

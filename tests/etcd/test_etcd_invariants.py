@@ -12,6 +12,8 @@ from orrery.raft.checkers import ELECTION_SAFETY, PROPERTIES
 from orrery.raft.leader import Leader
 from orrery.raft.node import Raft
 
+pytestmark = pytest.mark.integration
+
 
 def replay(cluster: Cluster) -> RaftInvariants:
     invariants = RaftInvariants()

@@ -140,6 +140,7 @@ def test_a_removed_member_stops_and_cannot_rejoin() -> None:
     cluster.no_bugs()
 
 
+@pytest.mark.integration
 def test_a_member_removed_while_it_was_down_cannot_rejoin() -> None:
     cluster, leader = running_cluster(members=4)
     gone = next(host for host in cluster.hosts if host != leader)
@@ -224,6 +225,7 @@ def test_a_member_that_was_not_added_cannot_join() -> None:
     cluster.no_bugs()
 
 
+@pytest.mark.integration
 def test_the_member_list_survives_a_restart_of_all_members() -> None:
     cluster, leader = running_cluster(snapshot_entries=15)
     added = add_member(cluster, leader)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -27,6 +28,8 @@ from orrery.etcd.requests.header import Secret
 from orrery.etcd.requests.kv import FROM_KEY, Compaction, Compare, DeleteRange, Put, Range, Txn
 from orrery.etcd.requests.lease import LeaseGrant, LeaseRevoke
 from orrery.etcd.server.request_validation import check
+
+pytestmark = pytest.mark.integration
 
 KEYS = st.sampled_from([b"a", b"b", b"b/1", b"b/2", b"c"])
 ENDS = st.sampled_from([None, None, b"b", b"b0", b"d", FROM_KEY])

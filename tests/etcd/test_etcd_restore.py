@@ -19,6 +19,8 @@ from orrery.etcd.requests.kv import FROM_KEY, KeyValue
 from orrery.kernel import Address
 from orrery.machinery.etcd_ports import CLIENT_PORT
 
+pytestmark = pytest.mark.integration
+
 
 def initial_cluster(cluster: Cluster, token: str = "restored") -> InitialCluster:
     return InitialCluster.parse(",".join(f"{host}=https://{host}:2380" for host in cluster.hosts), token)

@@ -29,6 +29,8 @@ from orrery.etcd.requests.log import Command
 from orrery.etcd.requests.maintenance import RaisedAlarm
 from orrery.etcd.server.membership import initial_member
 
+pytestmark = pytest.mark.integration
+
 MEMBERS = tuple(initial_member(f"cp-{number}", f"10.0.0.{10 + number}") for number in (1, 2, 3))
 LEASE = 0x0102030405060708
 

@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from exercise_lab import types
+from waiting import until_async
 
 from orrery.records.browser_work import AttemptReport, AttemptReportRequest
 from orrery.server.branches.run_manager import RunManager
@@ -86,7 +87,7 @@ class Class:
         body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
         reply = await branch.connection.request("POST", "/scale", body=body)
         assert reply.status < 300, reply
-        await until(lambda: len(self.exercises.attempts.get(key).progress.met) == replicas)
+        await until_async(lambda: len(self.exercises.attempts.get(key).progress.met) == replicas)
 
     async def report(self, handed, progress, student="ann", holder="laptop", *, takes=False, **more) -> None:
         report = AttemptReport(attempt=handed.model_dump_json(), progress=progress.model_dump_json(), **more)
@@ -97,7 +98,7 @@ class Class:
 
     async def checked(self, student="ann"):
         async with self.checking():
-            await until(lambda: self.row(student).check != "waiting")
+            await until_async(lambda: self.row(student).check != "waiting")
         return self.row(student)
 
 
@@ -121,10 +122,3 @@ async def a_class(folder: Path, lesson=LESSON) -> AsyncIterator[Class]:
     finally:
         made.exercises.prepared.close()
         made.manager.close()
-
-
-async def until(found):
-    async with asyncio.timeout(90):
-        while not (value := found()):
-            await asyncio.sleep(0.02)
-    return value

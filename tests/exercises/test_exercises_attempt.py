@@ -17,6 +17,7 @@ from orrery.teaching.lessons.reading import LessonError
 from orrery.teaching.scenes.terminal import type_line
 
 
+@pytest.mark.integration
 def test_a_student_gets_hints_sees_the_copy_that_failed_and_passes():
     run = ExerciseRun(Simulation(3, cluster_of("small")))
     assert run.simulation.history
@@ -125,6 +126,7 @@ def test_lines_that_only_read_are_no_changes():
     assert not [line for line in changes if only_reads(line)]
 
 
+@pytest.mark.integration
 def test_a_trial_on_a_replay_lets_the_students_command_go_on():
     waits = exercise('after: [{fault: crash-host, host: "${{ saved.each }}"}]', "after: [{run: sleep 20}]")
     run = prepared(waits, 5)

@@ -11,6 +11,8 @@ from orrery.server.classroom.students import hand_ins
 from orrery.server.classroom.students.kept import AttemptKey
 from orrery.teaching.exercises.hand_in import HandIn
 
+pytestmark = pytest.mark.integration
+
 KEY = AttemptKey("ann", "scale")
 
 

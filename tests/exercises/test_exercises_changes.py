@@ -1,9 +1,12 @@
 """What Undo offers, the worked solution, and the moment at which a copy opens."""
 
+import pytest
 from exercise_lab import SOLUTION, exercise, mistakes_in, types
 from terminal_client import TerminalClient
 
 from orrery.teaching.exercises.checking import prepared
+
+pytestmark = pytest.mark.integration
 
 WORKED = f"worked:\n  - {{say: Scale it., run: '{SOLUTION}'}}\n  - {{when: 'false', say: Never.}}\ndebrief"
 

@@ -2,9 +2,12 @@
 
 from pathlib import Path
 
+import pytest
 from click.testing import CliRunner
 
 from orrery.cli.commands.lesson import check
+
+pytestmark = pytest.mark.integration
 
 EXERCISE = """format: exercise/1
 id: a

@@ -5,9 +5,11 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from class_lab import a_class, played, until
+from class_lab import a_class, played
 from other_release import without_references
+from waiting import skip_time, until_async
 
+from orrery.server.classroom.students.claims import BUDGET_EVERY_S, BUDGET_S, SHORT_S
 from orrery.teaching.exercises.hand_in import LONGEST_NS
 
 
@@ -32,6 +34,7 @@ async def solved(seed):
     return played()[2][1]
 
 
+@pytest.mark.integration
 def test_a_claimed_goal_is_met_only_when_the_replay_meets_it(tmp_path):
     async def work():
         _, half, whole = played()
@@ -51,13 +54,14 @@ def test_a_claimed_goal_is_met_only_when_the_replay_meets_it(tmp_path):
     asyncio.run(work())
 
 
+@pytest.mark.integration
 def test_a_report_of_24_hours_holds_up_nobody(tmp_path):
     async def work():
         begun, _, whole = played()
         async with a_class(tmp_path) as room, room.checking():
             await room.report(begun[0].model_copy(update={"until_ns": LONGEST_NS}), whole[1], "bob")
             await room.report(*whole)
-            await until(lambda: room.row().check == "")
+            await until_async(lambda: room.row().check == "")
             assert room.row().is_passed and (room.row("bob").check, room.row("bob").met) == ("waiting", ())
 
     asyncio.run(work())
@@ -73,15 +77,21 @@ def test_students_take_turns(tmp_path):
             for student, seed in (("bob", 1), ("bob", 2), ("bob", 3), ("ann", 10), ("cat", 20)):
                 await claim(room, student, seed)
             async with room.checking():
-                await until(lambda: len(seeds) == 5)
+                await until_async(lambda: len(seeds) == 5)
             assert seeds[1:3] == [10, 20]
 
     asyncio.run(work())
 
 
-def test_a_slow_replay_gives_way_and_ends_as_not_checked_at_the_budget(tmp_path, monkeypatch):
+@pytest.mark.integration
+def test_a_slow_replay_gives_way_and_ends_as_not_checked_at_the_budget(tmp_path):
+    spent_s = iter((SHORT_S, BUDGET_S))
+
     async def endless_for_bob(seed):
-        return await (solved(seed) if seed == 10 else asyncio.Future())
+        if seed == 10:
+            return await solved(seed)
+        await skip_time(next(spent_s))
+        return await asyncio.Future()
 
     async def work():
         async with a_class(tmp_path) as room:
@@ -94,12 +104,10 @@ def test_a_slow_replay_gives_way_and_ends_as_not_checked_at_the_budget(tmp_path,
             assert (await room.checked("bob")).check == "unchecked" and sorted(seeds) == [1, 1, 10]
 
             replay_with(room, solved)
-            monkeypatch.setattr("orrery.server.classroom.students.claims.BUDGET_EVERY_S", 0.0)
             async with room.checking():
-                await until(lambda: room.row("bob").is_passed)
+                await skip_time(BUDGET_EVERY_S)
+                await until_async(lambda: room.row("bob").is_passed)
 
-    for name, seconds in {"SHORT_S": 0.05, "LONG_S": 2.0, "BUDGET_S": 2.0, "LOOK_S": 0.01, "RETRY_S": 0.0}.items():
-        monkeypatch.setattr(f"orrery.server.classroom.students.claims.{name}", seconds)
     asyncio.run(work())
 
 
@@ -120,7 +128,7 @@ def test_a_replay_that_fails_is_repeated_and_never_counts_as_not_solved(tmp_path
         async with a_class(tmp_path) as later:
             replay_with(later, solved)
             async with later.checking():
-                await until(lambda: later.row().is_passed)
+                await until_async(lambda: later.row().is_passed)
 
     asyncio.run(work())
 
@@ -156,6 +164,7 @@ def test_what_an_earlier_release_has_not_confirmed_is_checked(tmp_path, replicas
     asyncio.run(work())
 
 
+@pytest.mark.integration
 def test_a_name_from_another_release_that_the_replay_cannot_follow_refutes_nothing(tmp_path):
     async def work():
         handed, progress = played()[1]

@@ -73,12 +73,14 @@ def rows(file):
     return list(csv.reader(Path(file).read_text(encoding="utf-8-sig").splitlines()))
 
 
+@pytest.mark.integration
 def test_the_best_of_several_attempts_counts():
     (begun, _), (half, _), _ = played()
     assert orrery(["grade", write("ann", begun, half, begun), "--lesson", "scale.yaml"]) == 0
     assert rows("grades.csv")[1] == ["ann", "ann", "1", "0", "1", "0", "0", ""]
 
 
+@pytest.mark.integration
 def test_a_file_with_200_endless_attempts_ends_at_its_limit(capsys):
     endless = played()[0][0].model_copy(update={"until_ns": LONGEST_NS})
     assert orrery(["grade", write("bob", *[endless] * 200), "--lesson", "scale.yaml", "--cpu-minutes", "0.02"]) == 1

@@ -13,6 +13,8 @@ from orrery.run.documents import to_code, to_text
 from orrery.teaching.exercises.checking import prepared
 from orrery.teaching.exercises.hand_in import HandIn, handed_attempt
 
+pytestmark = pytest.mark.integration
+
 
 def test_only_actions_earn_points(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)

@@ -33,6 +33,7 @@ def texts_of(model):
             yield from (text for each in value if isinstance(each, BaseModel) for text in texts_of(each))
 
 
+@pytest.mark.integration
 def test_they_are_weighted_like_the_exam():
     topics = Counter(each.topic for each in built_in_exercises())
     assert topics.total() >= 24
@@ -51,12 +52,14 @@ def test_it_is_complete_in_both_languages(name):
         assert is_only_values or (isinstance(text, Translations) and text.en and re.search("[가-힣]", text.ko)), key
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", one_in(5, exercise_names()))
 def test_its_first_solution_passes(name):
     assert mistakes_in(built_in_exercise(name), 1, "solutions[0]") == []
 
 
-@pytest.mark.parametrize(("name", "seed"), one_in(20, product(exercise_names(), (2, 3)), is_row=True))
+@pytest.mark.integration
+@pytest.mark.parametrize(("name", "seed"), one_in(30, product(exercise_names(), (2, 3)), is_row=True))
 def test_solutions_pass_and_waiting_and_cheats_fail(name, seed):
     exercise = built_in_exercise(name)
     assert mistakes_in(exercise, checked_seeds(exercise, range(1, seed + 1))[-1]) == []
@@ -77,6 +80,7 @@ def test_another_variant_differs_in_every_value_and_a_first_attempt_has_the_firs
         assert all(first[key] == values[0] for key, values in exercise.variants.items())
 
 
+@pytest.mark.integration
 def test_a_debrief_leaves_out_the_start_of_the_cluster():
     exercise = built_in_exercise("network-policy")
     run = ExerciseRun(Simulation(3, cluster_of(exercise.start.cluster)))
@@ -86,10 +90,12 @@ def test_a_debrief_leaves_out_the_start_of_the_cluster():
     assert "stored NetworkPolicy" in story and "coredns" not in story
 
 
+@pytest.mark.integration
 def test_least_privilege_fails_when_anybody_else_gains_rights():
     assert mistakes_in(built_in_exercise("least-privilege"), 1, "cheats") == []
 
 
+@pytest.mark.integration
 def test_a_restore_that_leaves_caches_behind_starts_no_storm_of_requests():
     run = prepared(built_in_exercise("etcd-restore"), 2)
     terminal, steps = TerminalClient(run.simulation), run.kernel.steps

@@ -15,6 +15,8 @@ from orrery.teaching.exercises.hand_in import handed_attempt
 from orrery.teaching.exercises.library import built_in_exercise
 from orrery.teaching.lessons.reading import read
 
+pytestmark = pytest.mark.integration
+
 TEXT = """
 format: exercise/1
 id: marks

@@ -5,8 +5,9 @@ import json
 import time
 
 import pytest
-from class_lab import a_class, anywhere, running, until
+from class_lab import a_class, anywhere, running
 from samples import one_in
+from waiting import until_async
 
 from orrery.kernel import SECOND
 from orrery.server.classroom.students import hand_ins
@@ -17,6 +18,8 @@ from orrery.server.classroom.students.settling import AttemptSettler
 from orrery.teaching.exercises.attempt import settling_ns
 from orrery.teaching.exercises.grading import grade
 from orrery.teaching.lessons.reading import read
+
+pytestmark = pytest.mark.integration
 
 TEXT = """
 format: exercise/1
@@ -44,7 +47,7 @@ async def answer(room, replicas=1, *, in_exam=True):
     body = json.dumps({"namespace": "default", "name": "web", "replicas": replicas}).encode()
     assert (await branch.connection.request("POST", "/scale", body=body)).status == 200
     answered_ns = branch.now_ns
-    await until(lambda: branch.now_ns > answered_ns + 5e8)
+    await until_async(lambda: branch.now_ns > answered_ns + 5e8)
     return branch
 
 
@@ -60,7 +63,7 @@ def sitting(room):
 
 async def settle(room):
     async with running(AttemptSettler(room.manager, room.exercises).run()):
-        await until(lambda: not any(each.progress.settles_ns for each in room.exercises.attempts))
+        await until_async(lambda: not any(each.progress.settles_ns for each in room.exercises.attempts))
 
 
 @pytest.mark.long
@@ -129,7 +132,7 @@ def test_a_replay_that_fails_is_no_silent_zero(tmp_path, monkeypatch, caplog):
             await room.exams.close(room.exam, ["ann"])
             monkeypatch.setattr(room.exercises.prepared, "replayed_progress", fail)
             async with running(AttemptSettler(room.manager, room.exercises).run()):
-                await until(lambda: sitting(room) == (0, "unchecked"))
+                await until_async(lambda: sitting(room) == (0, "unchecked"))
             assert caplog.text.count("its process has ended") == 1
         async with a_class(tmp_path, SLOW) as later:
             await settle(later)

@@ -9,6 +9,8 @@ from orrery.cli import lesson_check
 from orrery.teaching.lessons import checking
 from orrery.teaching.lessons.reading import read
 
+pytestmark = pytest.mark.integration
+
 LESSON = """\
 format: lesson/1
 title: T

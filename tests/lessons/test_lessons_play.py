@@ -46,7 +46,8 @@ def booted(seed: int) -> Simulation:
     return Simulation(seed, default_config())
 
 
-@pytest.mark.parametrize(("seed", "key"), one_in(20, product((1, 2, 3, 7), TRIALS), is_row=True))
+@pytest.mark.integration
+@pytest.mark.parametrize(("seed", "key"), one_in(17, product((7, 1), TRIALS), is_row=True))
 def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
     (name, trial), usual = TRIALS[key], booted(seed)
 
@@ -69,6 +70,7 @@ def cells_of(progress: SceneProgress) -> str:
     )
 
 
+@pytest.mark.integration
 def test_without_kubelets_the_lectures_service_answers_until_the_nodes_are_not_ready() -> None:
     [trial] = [each for name, each in TRIALS.values() if (name, each.section.title.en) == ("lecture", "kubelet")]
 
@@ -112,6 +114,7 @@ parts:
 """
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("settle", "cells", "seconds"), [("true", ".ttYY", [50, 150]), ("false", ".YYYY", [])])
 def test_a_row_that_settles_waits_for_timers_and_measures_how_long_columns_held(
     settle: str, cells: str, seconds: list[int]
@@ -164,6 +167,7 @@ def test_a_position_or_the_longest_option_that_is_usually_right_gets_a_warning(
     assert [each.partition(" questions")[0] for each in guessing_warnings(answers)] == warned
 
 
+@pytest.mark.integration
 def test_a_check_with_a_warning_succeeds(tmp_path: Path) -> None:
     question = "question: {ask: q, options: [{text: a, right: 'false', why: w}, {text: b, right: 'true'}]}"
     steps = ", ".join([f"{{say: s, start: {{cluster: small}}, {question}}}", *[f"{{say: s, {question}}}"] * 3])

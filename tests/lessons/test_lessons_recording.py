@@ -13,6 +13,8 @@ from orrery.teaching.lessons.recording import lesson_text
 from orrery.teaching.scenes import manifests, state, terminal
 from orrery.teaching.scenes.scene_run import SceneContext
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.long
 def test_a_recording_plays_with_another_seed() -> None:

@@ -31,6 +31,7 @@ def config_map(lab: KubeletLab, name: str, **data: str) -> None:
     lab.do(lab.api.create(CONFIGMAPS, {"metadata": {"name": name, "namespace": "default"}, "data": data}))
 
 
+@pytest.mark.integration
 def test_variables_come_from_the_pod_config_maps_and_secrets(lab: KubeletLab) -> None:
     config_map(lab, "level", how="very", other="1")
     secret = {"metadata": {"name": "key", "namespace": "default"}, "stringData": {"word": "open"}}
@@ -72,6 +73,7 @@ def test_a_container_waits_for_the_sources_of_its_variables(lab: KubeletLab, sou
     assert f"Failed: Error: {message}" in lab.events(name)
 
 
+@pytest.mark.integration
 def test_a_container_starts_once_its_config_map_has_the_key(lab: KubeletLab) -> None:
     reference = {"configMapKeyRef": {"name": "late", "key": "k"}}
     lab.pod("patient", shell("echo $K; sleep 600", env=[{"name": "K", "valueFrom": reference}]))
@@ -85,6 +87,7 @@ def test_a_container_starts_once_its_config_map_has_the_key(lab: KubeletLab) -> 
     assert printed(lab, "patient") == "now\n"
 
 
+@pytest.mark.integration
 def test_a_pre_stop_sleep_delays_the_stop_within_the_grace_period(lab: KubeletLab) -> None:
     hook = {"preStop": {"exec": {"command": ["sh", "-c", "sleep 10"]}}}
     lab.pod("slow", {"name": "main", "image": "nginx", "lifecycle": hook}, terminationGracePeriodSeconds=30)
@@ -111,6 +114,7 @@ def test_a_post_start_hook_runs_and_a_failing_one_kills_the_container(lab: Kubel
     assert "FailedPostStartHook: PostStartHook failed" in events and "Killing: FailedPostStartHook" in events
 
 
+@pytest.mark.integration
 def test_a_probe_that_exceeds_its_timeout_fails(lab: KubeletLab) -> None:
     check = {"exec": {"command": ["sh", "-c", "sleep 5"]}, "timeoutSeconds": 2, "periodSeconds": 5}
     lab.pod("late", {"name": "main", "image": "nginx", "readinessProbe": check})
@@ -120,6 +124,7 @@ def test_a_probe_that_exceeds_its_timeout_fails(lab: KubeletLab) -> None:
     assert message in lab.events("late")
 
 
+@pytest.mark.integration
 def test_the_documented_liveness_example_is_restarted(lab: KubeletLab) -> None:
     script = "touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600"
     check = {"exec": {"command": ["cat", "/tmp/healthy"]}, "initialDelaySeconds": 5, "periodSeconds": 5}
@@ -165,6 +170,7 @@ def test_a_web_server_serves_files_written_by_an_init_container(lab: KubeletLab)
     assert answer is not None and answer.text == "work\n"
 
 
+@pytest.mark.integration
 def test_a_running_container_sees_changes_of_its_config_map(lab: KubeletLab) -> None:
     config_map(lab, "sport", sport="football", old="1")
     mounts = [{"name": "c", "mountPath": "/etc/config"}, {"name": "c", "mountPath": "/etc/one", "subPath": "sport"}]
@@ -173,10 +179,10 @@ def test_a_running_container_sees_changes_of_its_config_map(lab: KubeletLab) -> 
     lab.until("reader", "Running")
     assert printed(lab, "reader").startswith("footballfootballold\nsport\n")
     lab.do(lab.api.patch(CONFIGMAPS, "sport", {"data": {"sport": "cricket", "old": None}}, "default", type="merge"))
-    lab.run(80)
+    lab.run(100)
     assert printed(lab, "reader").endswith("cricketfootballsport\n"), "a subPath mount is not updated"
     lab.do(lab.api.delete(CONFIGMAPS, "sport", "default"))
-    lab.run(80)
+    lab.run(100)
     assert printed(lab, "reader").endswith("cricketfootballsport\n"), "the existing mount is kept"
 
 
@@ -246,6 +252,7 @@ def test_downward_api_files_contain_the_pods_name_and_limits(lab: KubeletLab) ->
     assert printed(lab, "aware") == "aware 64\n"
 
 
+@pytest.mark.integration
 def test_the_downward_api_has_the_annotations_that_the_kubelet_adds(lab: KubeletLab) -> None:
     items = [{"path": "all", "fieldRef": {"fieldPath": "metadata.annotations"}}]
     path = "metadata.annotations['kubernetes.io/config.seen']"
@@ -272,6 +279,7 @@ def test_containers_of_a_pod_share_its_volumes(lab: KubeletLab) -> None:
         "line 3\nline 4\nline 5\n" in printed(lab, "two", "tail")
 
 
+@pytest.mark.integration
 def test_a_container_that_exceeds_its_memory_limit_is_killed(lab: KubeletLab) -> None:
     def stress(size: str) -> dict[str, Any]:
         return {

@@ -8,6 +8,8 @@ from kubelet_lab import KubeletLab
 from orrery.machinery.resources import PODS
 from orrery.machinery.wire import StatusError
 
+pytestmark = pytest.mark.integration
+
 
 def debug(lab: KubeletLab, *containers: dict[str, Any]) -> Any:
     patch = {"spec": {"ephemeralContainers": list(containers)}}

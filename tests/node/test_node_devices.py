@@ -33,6 +33,7 @@ def amounts(lab: KubeletLab) -> tuple[str, str]:
     return status["capacity"]["orrery.dev/gpu"], status["allocatable"]["orrery.dev/gpu"]
 
 
+@pytest.mark.integration
 def test_each_container_gets_a_device_of_its_own(lab: KubeletLab) -> None:
     assert amounts(lab) == ("2", "2")
     seen = set()
@@ -60,6 +61,7 @@ def test_devices_are_free_again_when_an_init_container_or_a_pod_has_ended(lab: K
         lab.until(name, "Completed", 20)
 
 
+@pytest.mark.integration
 def test_a_pod_shows_the_health_of_its_device_and_has_it_after_a_reboot() -> None:
     lab = with_plugin()
     lab.pod("user", user())

@@ -75,6 +75,7 @@ def test_the_message_names_the_threshold_and_the_container() -> None:
     )
 
 
+@pytest.mark.integration
 def test_under_memory_pressure_the_worst_pod_is_evicted(lab: KubeletLab) -> None:
     modest = script("sleep 3600", resources={"requests": {"memory": "64Mi"}})
     lab.pod("modest", modest)
@@ -101,6 +102,7 @@ def test_the_kernel_kills_a_program_if_the_memory_runs_out_at_once(lab: KubeletL
     assert any(line.startswith("SystemOOM: System OOM encountered, victim") for line in lab.events("worker-1"))
 
 
+@pytest.mark.integration
 def test_a_full_disk_costs_unused_images_first_then_pods(lab: KubeletLab) -> None:
     lab.pod("old", kube.container("main", image="mysql:8"))
     lab.until("old", "Error")
@@ -116,6 +118,7 @@ def test_a_full_disk_costs_unused_images_first_then_pods(lab: KubeletLab) -> Non
     assert lab.word("reader") == "Running"
 
 
+@pytest.mark.integration
 def test_a_pod_that_writes_more_than_its_limit_is_evicted(lab: KubeletLab) -> None:
     volume = {"name": "cache", "emptyDir": {"sizeLimit": "100Mi"}}
     mount = [{"name": "cache", "mountPath": "/cache"}]
@@ -128,6 +131,7 @@ def test_a_pod_that_writes_more_than_its_limit_is_evicted(lab: KubeletLab) -> No
     assert condition(lab, "DiskPressure") == "False"
 
 
+@pytest.mark.integration
 def test_a_disk_that_something_else_fills_leaves_the_node_without_pods(lab: KubeletLab) -> None:
     lab.pod("victim", script("sleep 3600"))
     lab.until("victim", "Running")
@@ -137,6 +141,7 @@ def test_a_disk_that_something_else_fills_leaves_the_node_without_pods(lab: Kube
     assert condition(lab, "DiskPressure") == "True"
 
 
+@pytest.mark.integration
 def test_many_files_are_a_shortage_too() -> None:
     lab = KubeletLab(storage="5Gi", eviction_hard={"nodefs.inodesFree": "68%"})  # of 327680, 78643 are the system's
     lab.pod("calm", script("sleep 999"))
@@ -195,6 +200,7 @@ def test_a_size_limit_of_zero_is_no_limit() -> None:
     lab.until("writer", "Running")
 
 
+@pytest.mark.integration
 def test_unsafe_kernel_parameters_must_be_allowed() -> None:
     context = {"sysctls": [{"name": "net.core.somaxconn", "value": "1024"}]}
     for allowed, word in ((), "SysctlForbidden"), (("net.core.*",), "Running"):
@@ -245,6 +251,7 @@ def test_pods_are_evicted_before_they_use_reserved_memory() -> None:
     assert f"was using {notes['offending_containers_usage']}," in event["message"]
 
 
+@pytest.mark.integration
 def test_pods_are_evicted_while_the_api_server_is_down() -> None:
     lab = KubeletLab(eviction_hard={"pid.available": "32640"})
     lab.pod("forks", script("sleep 40; for i in $(seq 25); do sleep 999 & done; wait"))
@@ -270,6 +277,7 @@ def test_the_thresholds_0_and_100_percent_turn_a_signal_off() -> None:
         assert KubeletConfig("a", "", eviction_hard={"memory.available": threshold}).allocatable["memory"] == 8192 * MIB
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("soft", "reason"), [("5%", None), ("50%", "Evicted")])
 def test_after_deleting_images_a_soft_threshold_counts_without_its_grace_period(
     soft: str, reason: str | None, monkeypatch: pytest.MonkeyPatch

@@ -1,9 +1,12 @@
 """An image of the cluster's catalogue can be a slow server that sometimes fails."""
 
+import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster.load import parse
 from orrery.run.simulation import Simulation
+
+pytestmark = pytest.mark.integration
 
 CONFIG = """
 apiVersion: orrery.dev/v1

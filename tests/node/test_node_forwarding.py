@@ -62,6 +62,7 @@ def test_redis_answers_commands_that_arrive_in_any_pieces() -> None:
     assert exchange("cache", 6379, GET) == {CLOSE: b""}
 
 
+@pytest.mark.integration
 def test_a_client_that_ends_its_input_gets_its_answers_and_then_the_end() -> None:
     assert exchange("cache", 6379, b"ping\r\n") == {STDIN: b"+PONG\r\n"}
     assert exchange("cache", 6379, b"ping\r\n", ends=True) == {STDIN: b"+PONG\r\n", CLOSE: b""}

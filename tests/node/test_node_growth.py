@@ -88,6 +88,7 @@ def exhaustion(script: str, memory: ProgramMemory | None = None) -> list[str]:
     return reasons
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("name", GROWING)
 def test_whatever_grows_exhausts_the_memory_before_it_takes_much(name: str) -> None:
     tracemalloc.start()
@@ -115,6 +116,7 @@ def test_the_containers_of_a_node_share_a_limit_that_spares_small_ones() -> None
     assert exhaustion(KIB_4, ProgramMemory(of_machine=lambda: MAX_OF_MACHINE + 1)) == []
 
 
+@pytest.mark.integration
 def test_a_file_has_its_whole_size_and_a_folder_becomes_full() -> None:
     lab = ShellLab()
     lab.run(large(18) + "for i in 1 2 3 4; do echo -n $a >> /tmp/f; done")
@@ -165,6 +167,7 @@ def test_a_container_that_grows_is_oomkilled_and_its_neighbour_is_not(
     assert lab.container(f"beside-{name}")["restartCount"] == 0
 
 
+@pytest.mark.integration
 def test_files_that_grow_have_the_symptom_of_their_medium(lab: KubeletLab) -> None:
     mounts, begin = [{"name": "v", "mountPath": "/v"}], large(18)
     lab.pod("disk", shell(begin + "for i in $(seq 9); do echo $a >> /v/f; done; sleep 999", volumeMounts=mounts),

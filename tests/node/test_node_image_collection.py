@@ -8,6 +8,8 @@ from kubelet_lab import KubeletLab
 
 from orrery.kernel import MINUTE
 
+pytestmark = pytest.mark.integration
+
 USED, OLD, NEW = "nginx:1.27", "mysql:8", "httpd:2.4"
 
 

@@ -135,6 +135,7 @@ def test_a_changed_image_restarts_the_container(lab: KubeletLab, policy: str) ->
     assert lab.reasons("web").count("BackOff") == 0
 
 
+@pytest.mark.integration
 def test_the_image_can_be_changed_again_and_again(lab: KubeletLab) -> None:
     lab.pod("web", nginx())
     lab.until("web", "Running")
@@ -182,6 +183,7 @@ def test_a_second_deletion_can_shorten_the_grace_period(lab: KubeletLab) -> None
     assert lab.until("stubborn", "gone") == pytest.approx(2, abs=0.5)
 
 
+@pytest.mark.integration
 def test_a_server_exits_on_sigterm_and_its_pod_is_removed_at_once(lab: KubeletLab) -> None:
     lab.pod("web", nginx())
     lab.until("web", "Running")
@@ -219,6 +221,7 @@ def test_a_finished_pod_shows_its_result(lab: KubeletLab, policy: str, script: s
     assert lab.word("job") == "gone"
 
 
+@pytest.mark.integration
 def test_a_failing_container_is_restarted_with_growing_delays(lab: KubeletLab) -> None:
     lab.pod("crash", shell("exit 1"))
     lab.until("crash", "CrashLoopBackOff")
@@ -232,6 +235,7 @@ def test_a_failing_container_is_restarted_with_growing_delays(lab: KubeletLab) -
     assert lab.see("crash")["status"]["phase"] == "Running"
 
 
+@pytest.mark.integration
 def test_the_log_of_a_restarting_container_is_that_of_its_last_attempt(lab: KubeletLab) -> None:
     lab.pod("crash", shell("echo hi; exit 1"))
     lab.until("crash", "Error")
@@ -242,6 +246,7 @@ def test_the_log_of_a_restarting_container_is_that_of_its_last_attempt(lab: Kube
         lab.run(0.02)
 
 
+@pytest.mark.integration
 def test_pulling_a_missing_image_is_retried_after_a_back_off(lab: KubeletLab) -> None:
     lab.pod("typo", {"name": "main", "image": "nginx:does-not-exist"})
     lab.until("typo", "ErrImagePull")
@@ -284,6 +289,7 @@ def test_an_invalid_image_name_is_reported(lab: KubeletLab) -> None:
     lab.until("upper", "InvalidImageName")
 
 
+@pytest.mark.integration
 def test_init_containers_run_one_after_the_other_before_the_main_containers(lab: KubeletLab) -> None:
     lab.pod("web", nginx(), initContainers=[shell("sleep 2", "first"), shell("sleep 2", "second")])
     lab.until("web", "Init:0/2")
@@ -325,6 +331,7 @@ def test_a_pod_deleted_at_any_moment_leaves_nothing_behind(after_ms: int) -> Non
 # -- probes
 
 
+@pytest.mark.integration
 def test_a_pod_is_ready_when_its_readiness_probe_succeeds(lab: KubeletLab) -> None:
     probe = {"httpGet": {"path": "/", "port": 80}, "initialDelaySeconds": 5, "periodSeconds": 2}
     lab.pod("web", nginx(readinessProbe=probe))
@@ -343,6 +350,7 @@ def test_a_failing_readiness_probe_creates_an_event_but_no_restart(lab: KubeletL
     assert "Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 404" in lab.events("web")
 
 
+@pytest.mark.integration
 def test_a_container_that_fails_its_liveness_probe_is_restarted(lab: KubeletLab) -> None:
     script = "touch /tmp/healthy; sleep 30; rm -f /tmp/healthy; sleep 600"
     probe = {"exec": {"command": ["cat", "/tmp/healthy"]}, "initialDelaySeconds": 5, "periodSeconds": 5}
@@ -355,6 +363,7 @@ def test_a_container_that_fails_its_liveness_probe_is_restarted(lab: KubeletLab)
     assert "Killing: Container main failed liveness probe, will be restarted" in lines
 
 
+@pytest.mark.integration
 def test_a_slow_container_is_not_restarted_before_its_startup_probe_succeeds(lab: KubeletLab) -> None:
     get = {"tcpSocket": {"port": 3306}}
     lab.pod("db", {
@@ -371,6 +380,7 @@ def test_a_slow_container_is_not_restarted_before_its_startup_probe_succeeds(lab
 # -- faults
 
 
+@pytest.mark.integration
 def test_pods_keep_running_when_the_api_server_is_unreachable(lab: KubeletLab) -> None:
     lab.pod("crash", shell("sleep 20; exit 1"))
     lab.until("crash", "Running")
@@ -405,6 +415,7 @@ def test_a_pod_deleted_while_the_kubelet_was_down_is_stopped_when_it_is_back(lab
     assert lab.kubelet.runtime.pods == {}
 
 
+@pytest.mark.integration
 def test_after_a_power_failure_pods_get_a_new_sandbox_and_start_again(lab: KubeletLab) -> None:
     lab.pod("web", nginx())
     lab.until("web", "Running")
@@ -418,6 +429,7 @@ def test_after_a_power_failure_pods_get_a_new_sandbox_and_start_again(lab: Kubel
     assert container["lastState"]["terminated"]["exitCode"] == 255
 
 
+@pytest.mark.integration
 def test_a_pod_status_written_by_another_component_is_corrected(lab: KubeletLab) -> None:
     from orrery.machinery.resources import PODS
 

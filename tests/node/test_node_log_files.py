@@ -9,6 +9,8 @@ from terminal_client import TerminalClient
 from orrery.cluster.load import parse
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 CONFIG = """
 apiVersion: orrery.dev/v1
 kind: Cluster

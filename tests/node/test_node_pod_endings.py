@@ -26,6 +26,7 @@ def patch(lab: KubeletLab, name: str, body: dict[str, Any], subresource: str = "
     lab.do(lab.api.patch(PODS, name, body, "default", type="strategic", subresource=subresource))
 
 
+@pytest.mark.integration
 def test_a_deleted_pod_that_a_finalizer_keeps_shows_how_it_ended(lab: KubeletLab) -> None:
     lab.pod("kept", script("trap 'exit 3' TERM; sleep 1000 & wait"))
     lab.until("kept", "Running")
@@ -146,6 +147,7 @@ def test_the_qos_class_counts_the_resources_of_the_whole_pod(lab: KubeletLab) ->
     assert lab.see("whole")["status"]["qosClass"] == "Guaranteed"
 
 
+@pytest.mark.integration
 def test_hooks_send_http_requests(lab: KubeletLab) -> None:
     def web(port: int) -> dict[str, Any]:
         return kube.container("main", lifecycle={"preStop": {"httpGet": {"path": "/", "port": port}}})
@@ -160,6 +162,7 @@ def test_hooks_send_http_requests(lab: KubeletLab) -> None:
         assert [each for each in lab.reasons(name) if "Hook" in each] == events
 
 
+@pytest.mark.integration
 def test_after_a_reboot_events_explain_what_happened(lab: KubeletLab) -> None:
     lab.pod("survivor", script("sleep 1000"))
     lab.until("survivor", "Running")
@@ -198,6 +201,7 @@ def test_a_probe_can_ask_for_a_virtual_host(lab: KubeletLab) -> None:
     assert "Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 404" in lab.events("other")
 
 
+@pytest.mark.integration
 def test_only_the_last_ended_container_of_a_crash_loop_is_kept(lab: KubeletLab) -> None:
     folder = {"volumes": [{"name": "count", "emptyDir": {}}]}
     mount = [{"name": "count", "mountPath": "/count"}]
@@ -210,6 +214,7 @@ def test_only_the_last_ended_container_of_a_crash_loop_is_kept(lab: KubeletLab) 
     assert [each.uri for each in kept.containers] == [last["containerID"]]
 
 
+@pytest.mark.integration
 def test_remains_of_an_earlier_boot_go_but_not_the_pods_files(lab: KubeletLab) -> None:
     folder = {"volumes": [{"name": "count", "emptyDir": {}}]}
     mount = [{"name": "count", "mountPath": "/count"}]
@@ -226,6 +231,7 @@ def test_remains_of_an_earlier_boot_go_but_not_the_pods_files(lab: KubeletLab) -
     assert len(lab.kubelet.runtime.pod(lab.see("boots")["metadata"]["uid"]).sandboxes) == 2
 
 
+@pytest.mark.integration
 def test_every_init_container_runs_again_after_a_reboot(lab: KubeletLab) -> None:
     mount = {"volumeMounts": [{"name": "order", "mountPath": "/order"}]}
     inits = [script(f"echo {name} >> /order/names", name, **mount) for name in "abc"]
@@ -238,6 +244,7 @@ def test_every_init_container_runs_again_after_a_reboot(lab: KubeletLab) -> None
     assert lab.lines("again") == [*"abcabc"]
 
 
+@pytest.mark.integration
 def test_a_failed_liveness_probe_restarts_a_container_that_then_exits_with_zero(lab: KubeletLab) -> None:
     probe = {"exec": {"command": ["false"]}, "failureThreshold": 1, "initialDelaySeconds": 10}
     lab.pod("polite", script("trap 'exit 0' TERM; sleep 99 & wait", livenessProbe=probe), restartPolicy="OnFailure")
@@ -266,6 +273,7 @@ def test_restarts_are_still_counted_if_somebody_removes_the_container(lab: Kubel
         assert (lab.word("removed"), lab.container("removed")["restartCount"]) == ("Running", count)
 
 
+@pytest.mark.integration
 def test_a_grpc_probe_of_a_web_server_fails(lab: KubeletLab) -> None:
     for name, image, port in (("http", "nginx", 80), ("grpc", "registry.k8s.io/etcd:3.6.6-0", 2379)):
         probe = {"grpc": {"port": port}, "timeoutSeconds": 2}

@@ -8,6 +8,8 @@ from orrery.machinery.encoding.streams import STDIN
 from orrery.run.actions.client_streams import StreamListener
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 PSQL = "kubectl exec db -- psql -U jane"
 PODS = """
 apiVersion: v1

@@ -10,6 +10,8 @@ from orrery.node.proxy import ProxyConfig
 from orrery.node.proxy.config import changed_config
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 SAVE = {"iptables": "iptables-save -t nat", "ipvs": "ipvsadm -Ln", "nftables": "nft list ruleset"}
 
 

@@ -18,6 +18,7 @@ def lab() -> KubeletLab:
     return lab
 
 
+@pytest.mark.integration
 def test_programs_run_as_the_user_and_groups_of_the_security_context(lab: KubeletLab) -> None:
     context = {"runAsUser": 1000, "runAsGroup": 3000, "fsGroup": 2000, "supplementalGroups": [4000]}
     assert output(lab, "id; ps | tail -n 1 | cut -c 7-10", securityContext=context) == [
@@ -127,6 +128,7 @@ def test_an_image_can_be_a_volume(lab: KubeletLab) -> None:
     ]
 
 
+@pytest.mark.integration
 def test_kernel_parameters_of_the_pod_are_set(lab: KubeletLab) -> None:
     context = {"sysctls": [{"name": "net.ipv4.tcp_keepalive_time", "value": "60"}]}
     assert output(lab, "cat /proc/sys/net/ipv4/tcp_keepalive_time", securityContext=context) == ["60"]
@@ -166,6 +168,7 @@ def test_a_container_can_signal_another_one_of_its_pod(lab: KubeletLab) -> None:
     assert [lab.container("pair", at)["restartCount"] for at in (0, 1)] == [0, 1]  # shell, web
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(
     ("context", "words"),
     [

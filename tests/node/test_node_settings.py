@@ -54,6 +54,7 @@ def test_a_wrong_setting_is_refused(setting: str, why: str) -> None:
         parse(HEAD + setting)
 
 
+@pytest.mark.integration
 def test_containers_get_the_name_server_no_cpu_limit_and_early_restarts(terminal: TerminalClient) -> None:
     command = ["sh", "-c", "cat /etc/resolv.conf /sys/fs/cgroup/cpu.max; exit 1"]
     pod = kube.pod("reads", kube.container(image="busybox", command=command, resources={"limits": {"cpu": "100m"}}))
@@ -64,6 +65,7 @@ def test_containers_get_the_name_server_no_cpu_limit_and_early_restarts(terminal
     assert int(terminal.run("kubectl get pod reads -o jsonpath={.status.containerStatuses[0].restartCount}")) >= 8
 
 
+@pytest.mark.integration
 def test_node_and_lease_show_the_settings(terminal: TerminalClient) -> None:
     terminal.run("kubectl run web --image=nginx; sleep 20")
     node = orjson.loads(terminal.run("kubectl get node worker-1 -o json"))
@@ -91,6 +93,7 @@ def test_a_user_sees_images_collected_and_pods_ended_before_a_reboot() -> None:
     assert "has been rebooted" in terminal.run("kubectl get events --field-selector reason=Rebooted")
 
 
+@pytest.mark.integration
 def test_without_debugging_handlers_there_are_no_logs() -> None:
     terminal = TerminalClient(Simulation(7, parse(f"{SMALL}{HEAD}enableDebuggingHandlers: false")))
     terminal.run("kubectl run web --image=nginx; sleep 10")
@@ -98,6 +101,7 @@ def test_without_debugging_handlers_there_are_no_logs() -> None:
         assert "Debug endpoints are disabled." in terminal.run(f"kubectl {command} 2>&1 || true")
 
 
+@pytest.mark.integration
 def test_only_so_many_images_are_pulled_at_one_time() -> None:
     lab = KubeletLab(serialize_image_pulls=False, pulls_most=2)
     for image in ("nginx", "redis", "httpd"):

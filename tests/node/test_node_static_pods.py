@@ -42,6 +42,7 @@ def container(terminal: TerminalClient, name: str) -> str:
     return terminal.run(f"crictl ps -q --name {name}").strip()
 
 
+@pytest.mark.integration
 def test_a_static_pod_outlives_its_mirror_its_kubelet_and_its_container(terminal: TerminalClient) -> None:
     start(terminal, "web")
     assert re.search(r"web-worker-1 +1/1 +Running", terminal.run("kubectl get pods"))

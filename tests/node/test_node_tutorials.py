@@ -31,6 +31,7 @@ def guestbook(terminal: TerminalClient, query: str) -> str:
     return terminal.run(f"kubectl exec frontend -- curl -s 'frontend/guestbook.php?{query}'", limit_s=60).strip()
 
 
+@pytest.mark.integration
 def test_nodetool_lists_the_ring(terminal: TerminalClient) -> None:
     terminal.run("kubectl run ring --image gcr.io/google-samples/cassandra:v13 --env CASSANDRA_RACK=r1")
     terminal.run("kubectl wait pod/ring --for=condition=Ready --timeout=90s", limit_s=95)
@@ -62,6 +63,7 @@ def test_ubuntu_has_ps_to_debug_other_containers(terminal: TerminalClient) -> No
     assert "sleep 999" in terminal.run("kubectl logs idle -c look")
 
 
+@pytest.mark.integration
 def test_the_guestbook_writes_to_the_leader_and_reads_from_the_follower(terminal: TerminalClient) -> None:
     follower = "kubectl exec redis-follower -- redis-cli"
     assert guestbook(terminal, "cmd=get") == '{"data": ""}'
@@ -103,6 +105,7 @@ def test_a_redis_that_a_script_starts_can_be_a_replica(terminal: TerminalClient)
     assert copied == "bird\n" and terminal.run("kubectl exec copy -- redis-cli dbsize") == "0\n"
 
 
+@pytest.mark.integration
 def test_two_workers_share_a_queue_and_end_when_it_is_empty(terminal: TerminalClient) -> None:
     terminal.run("kubectl exec redis -- redis-cli rpush job2 apple banana 'ripe fig'")
     job = (
@@ -136,6 +139,7 @@ def main_program(terminal: TerminalClient, pod: str) -> str:
     return terminal.run(f"kubectl exec {pod} -- cat /proc/1/cmdline | tr '\\0' ' '").strip()
 
 
+@pytest.mark.integration
 def test_a_shell_replaces_itself_with_its_last_command(terminal: TerminalClient) -> None:
     scripts = {
         "sleep 1h": "sleep 1h", "echo hi && sleep 2h": "sleep 2h", "exec sleep 3h; echo": "sleep 3h",

@@ -10,6 +10,8 @@ from orrery.kernel import SECOND, Address
 from orrery.node.containerd.meter import Meter
 from orrery.node.usage import ProgramLoad
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(scope="module")
 def lab() -> KubeletLab:

@@ -5,6 +5,7 @@ Sources: the CSI specification (Node Service RPC); "CSI driver registration" and
 
 from functools import partial
 
+import pytest
 from kubelet_lab import KubeletLab
 
 from orrery.images.drivers.csi.driver import csi_driver
@@ -69,6 +70,7 @@ class Lab(KubeletLab):
         return next(e.time_ns for e in self.traced(kind) if all(getattr(e, k) == v for k, v in fields.items()))
 
 
+@pytest.mark.integration
 def test_a_driver_registers_and_appears_in_the_csinode() -> None:
     lab = Lab()
     assert lab.calls() == BEGIN
@@ -126,6 +128,7 @@ def test_without_a_driver_the_kubelet_reports_it_and_retries_until_there_is_one(
     lab.until("web", "Running", 60)
 
 
+@pytest.mark.integration
 def test_staging_is_retried_after_the_driver_was_killed() -> None:
     lab = Lab()
     lab.pod("web", WEB, volumes=[CLAIM])
@@ -141,6 +144,7 @@ def test_staging_is_retried_after_the_driver_was_killed() -> None:
     assert lab.calls().count("GetInfo") == 1 and lab.calls()[-4:] == SET_UP  # its registrar kept running
 
 
+@pytest.mark.integration
 def test_while_a_driver_is_down_the_kubelet_reports_a_refused_connection() -> None:
     lab = Lab()
     lab.fault("crash-process", component="worker-1/plugin")
@@ -153,6 +157,7 @@ def test_while_a_driver_is_down_the_kubelet_reports_a_refused_connection() -> No
     )
 
 
+@pytest.mark.integration
 def test_a_driver_that_hangs_causes_a_timeout_after_two_minutes() -> None:
     lab = Lab()
     lab.fault("hang-process", component="worker-1/plugin")

@@ -51,6 +51,7 @@ def test_a_failed_call_is_repeated_after_ten_to_fifteen_seconds(kind: str, word:
     assert lab.word("a") == ("gone" if word == "Terminating" else "Running")
 
 
+@pytest.mark.integration
 def test_a_terminating_pod_becomes_unready_and_a_shorter_grace_period_overtakes_the_first() -> None:
     lab = KubeletLab()
     lab.pod("a", kube.container(**SLEEPS, readinessProbe={
@@ -72,6 +73,7 @@ def test_a_terminating_pod_becomes_unready_and_a_shorter_grace_period_overtakes_
     assert 'count{operation_type="kill"} 2' in text
 
 
+@pytest.mark.integration
 def test_of_two_waiting_containers_the_one_with_the_shorter_back_off_decides_the_next_sync() -> None:
     lab = KubeletLab()
     fails = [
@@ -89,6 +91,7 @@ def test_of_two_waiting_containers_the_one_with_the_shorter_back_off_decides_the
         assert all(0 <= waited - wanted < 1.5 for waited, wanted in zip(waits_s, (10, 20, 40), strict=True))
 
 
+@pytest.mark.integration
 def test_a_pod_starts_once_in_the_metrics_with_and_without_its_time_before_the_node() -> None:
     lab = KubeletLab()
     lab.pod("a", kube.container(), nodeName=None)

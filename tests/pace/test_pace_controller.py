@@ -13,6 +13,8 @@ from orrery.run.pace.controller import CATCH_UP, MAX_BEHIND_S, PaceController
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import api, manifests, state
 
+pytestmark = pytest.mark.integration
+
 FRAME_S = 0.025
 ALL = CONFIGMAPS.path("default")
 

@@ -8,6 +8,8 @@ from run_viewer import POD, RunViewer
 from orrery.kernel import MessageSent
 from orrery.run.pace.story_pace import LINGER_S
 
+pytestmark = pytest.mark.integration
+
 FRAME_S = 0.025
 
 

@@ -8,6 +8,8 @@ from orrery.kernel import SECOND
 from orrery.records.figures import Arrow, Border, Box, Lanes
 from orrery.teaching.scenes import manifests
 
+pytestmark = pytest.mark.integration
+
 
 def arrows(focus):
     return [(text_of(arrow.label), arrow.count, arrow.refused) for arrow in parts_of(focus.figure, Arrow)]

@@ -127,6 +127,7 @@ def test_a_restore_keeps_exactly_what_the_snapshot_has() -> None:
     assert lost.start <= undone.at < lost.end and undone.tone == "ok"
 
 
+@pytest.mark.integration
 def test_a_damaged_copy_is_red_only_where_it_differs():
     files = titled("etcd-backup", 2, Box)
     assert {chip.tone for chip in files["etcd.db"].chips} == {"ok"}

@@ -2,6 +2,7 @@
 
 from functools import cache
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.cluster import default_config
@@ -10,6 +11,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES
 from orrery.teaching.pictures.ghosts import with_ghosts
 from orrery.teaching.pictures.picture import figure
+
+pytestmark = pytest.mark.integration
 
 FIRST, LAST = Box(id="first", title="first"), Box(id="last", title="last")
 DELETED = Box(id="pod", title="web", address="pod:no-such-uid")

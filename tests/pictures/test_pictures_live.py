@@ -3,6 +3,7 @@
 from contextlib import suppress
 from itertools import islice
 
+import pytest
 from scene_figures import parts_of
 
 from orrery.cluster import default_config
@@ -11,6 +12,8 @@ from orrery.records.figures import Border, Box, Graph
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.scenes import manifests
+
+pytestmark = pytest.mark.integration
 
 KINDS = ("pod", "host", "component", "object", "user", "request", "step", "path", "key", "role", "flow", "setting")
 

@@ -1,5 +1,6 @@
 """The pictures of the audit log, the Nodes, a machine's connections and broken links."""
 
+import pytest
 from scene_figures import parts_of, text_of
 from terminal_client import default_run
 
@@ -7,6 +8,8 @@ from orrery.kernel import SECOND
 from orrery.records.figures import Arrow, Border, Box
 from orrery.teaching.pictures import PICTURES, Asked
 from orrery.teaching.scenes import manifests
+
+pytestmark = pytest.mark.integration
 
 
 def test_they_show_who_wrote_where_it_runs_and_how_it_is_connected():

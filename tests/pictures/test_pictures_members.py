@@ -1,8 +1,11 @@
 """The picture of etcd's members and their disks."""
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.records.figures import Arrow, Border, Box
+
+pytestmark = pytest.mark.integration
 
 
 def boxes(focus, kind: str) -> list[Box]:

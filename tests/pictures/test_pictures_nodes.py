@@ -12,6 +12,8 @@ from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.pictures.nodes.metrics import metric_of
 from orrery.teaching.scenes import SCENES, manifests, run_headless
 
+pytestmark = pytest.mark.integration
+
 OF_PODS = ("resources", "metrics", "pod-timeline", "pod-inside", "runtime-calls", "runtimes", "images")
 MIB = 1 << 20
 

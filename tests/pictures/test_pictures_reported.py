@@ -1,8 +1,11 @@
 """The picture of a Pod's desired, actual and reported state."""
 
+import pytest
 from scene_figures import parts_of, shown_by, text_of
 
 from orrery.records.figures import Arrow, Box
+
+pytestmark = pytest.mark.integration
 
 
 def test_the_node_runs_a_pod_before_the_api_server_knows() -> None:

@@ -14,6 +14,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.scenes import SCENES, manifests, run_headless
 
+pytestmark = pytest.mark.integration
+
 
 def frames(scene: str) -> list:
     return [focus.figure for focus in shown_by(scene)]

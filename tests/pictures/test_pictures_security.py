@@ -11,6 +11,8 @@ from orrery.run.actions.user_actions import ResponseHandler
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.scenes.scripts.security.identity_providers import TOKEN_SECRET
 
+pytestmark = pytest.mark.integration
+
 
 def boxes(figure: object, **fields: object) -> list[Box]:
     return [box for box in parts_of(figure, Box) if all(getattr(box, name) == value for name, value in fields.items())]

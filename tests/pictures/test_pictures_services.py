@@ -14,6 +14,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked, NothingToDraw
 from orrery.teaching.scenes import SCENES, manifests, run_headless, state
 
+pytestmark = pytest.mark.integration
+
 
 def labels(focus: object, **fields: object) -> list[str]:
     arrows = [each for each in parts_of(focus, Arrow) if all(getattr(each, key) == fields[key] for key in fields)]

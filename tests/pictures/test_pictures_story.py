@@ -1,5 +1,6 @@
 """The picture of a story: where the time went."""
 
+import pytest
 from scene_figures import parts_of, text_of
 
 from orrery.cluster import default_config
@@ -7,6 +8,8 @@ from orrery.records.figures import Stretch
 from orrery.run.simulation import Simulation
 from orrery.teaching.pictures import PICTURES, Asked
 from orrery.teaching.scenes import SCENES, run_headless
+
+pytestmark = pytest.mark.integration
 
 
 def test_the_pauses_of_a_crash_loop_are_bars_that_double() -> None:

@@ -7,13 +7,16 @@ import subprocess
 import sys
 
 import pytest
+from waiting import HANG_S
 
 from orrery.cli.application import run
+
+pytestmark = pytest.mark.integration
 
 
 def chaos(*arguments: str) -> list[str]:
     command = [sys.executable, "-m", "orrery.cli", "chaos", "--seeds", "4", "--first", "10", *arguments]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    done = subprocess.run(command, capture_output=True, text=True, timeout=HANG_S)
     assert done.returncode == 0, done.stderr
     return done.stdout.splitlines()
 
@@ -24,7 +27,7 @@ def test_seeds_run_on_the_cluster_with_the_same_result(cluster: str, monkeypatch
 
     monkeypatch.setenv("RAY_AUTH_TOKEN", "ab" * 32)  # of another cluster
     command = [sys.executable, "-m", "orrery.cli", "chaos", "--ray", cluster]
-    refused = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    refused = subprocess.run(command, capture_output=True, text=True, timeout=HANG_S)
     assert refused.returncode == 2
     assert refused.stderr.splitlines()[-1] == (  # after a line of Ray itself
         f"orrery: the Ray cluster at {cluster} refuses this user: copy ~/.ray/auth_token from its first machine."

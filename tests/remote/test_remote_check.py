@@ -5,12 +5,15 @@ import sys
 
 import pytest
 from own_applications import service, text_of, workload
+from waiting import HANG_S
+
+pytestmark = pytest.mark.integration
 
 
 def report(*arguments):
     command = [sys.executable, "-m", "orrery.cli", "check", "-", "--placements", "1", *arguments]
     text = text_of(workload("cart"), service("cart"))
-    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=170)
+    done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=HANG_S)
     assert done.returncode == 1, done.stderr
     return done.stdout
 

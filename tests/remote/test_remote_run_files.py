@@ -14,6 +14,8 @@ from orrery.runner.recording_files import Recorder, chapters_in
 from orrery.runner.run_folder import Journal, Position, RunFolder
 from orrery.server.remote.run_files import Written, pack, unpack, write
 
+pytestmark = pytest.mark.integration
+
 
 def contents(folder: RunFolder) -> dict[str, bytes]:
     """Without the copy of the header, which only the server keeps."""

@@ -5,11 +5,11 @@ from __future__ import annotations
 import asyncio
 import errno
 import json
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 import ray
+from waiting import HANG_S, until_async
 
 from orrery.cluster import parse
 from orrery.kernel import SECOND
@@ -20,15 +20,12 @@ from orrery.server.branches.run_store import RunStore
 from orrery.server.remote import machines
 from orrery.server.remote.machines import ClusterProcesses, RemoteLink
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 POD = (
     "{apiVersion: v1, kind: Pod, metadata: {name: a, namespace: default}, spec: {containers: [{name: a, image: web}]}}"
 )
-
-
-async def until(holds: Callable[[], object]) -> None:
-    while not holds():
-        await asyncio.sleep(0.05)
 
 
 @pytest.mark.long
@@ -51,7 +48,7 @@ def test_a_run_survives_the_loss_of_its_machine(
             reply = await main.connection.request("POST", "/apply", "", json.dumps({"text": POD}).encode())
             assert json.loads(reply.body)["results"]
             assert len(main.folder.document().inputs) == 1  # it was written before the reply came
-            await until(lambda: main.now_ns > main.begun_ns + 100 * SECOND)
+            await until_async(lambda: main.now_ns > main.begun_ns + 100 * SECOND)
 
             branch = manager.fork("main", main.now_ns - 10 * SECOND, "quick")
             assert branch.making is not None
@@ -63,14 +60,14 @@ def test_a_run_survives_the_loss_of_its_machine(
 
             with monkeypatch.context() as full:
                 full.setattr(machines, "write", full_disk)
-                await until(lambda: main.status.problem == "No space left on device")
-            await until(lambda: not main.status.problem)
+                await until_async(lambda: main.status.problem == "No space left on device")
+            await until_async(lambda: not main.status.problem)
 
             assert isinstance(main.process, RemoteLink)
             lost, reached_ns = main.process, main.folder.outline().until_ns
             ray.kill(lost.machine._relay)
-            await until(lambda: main.state == "making")
-            await until(lambda: main.state != "making")
+            await until_async(lambda: main.state == "making")
+            await until_async(lambda: main.state != "making")
             assert main.state == "ready", main.status.message
             assert main.process is not lost and main.now_ns >= reached_ns
             assert len(main.folder.document().inputs) == 1
@@ -78,4 +75,4 @@ def test_a_run_survives_the_loss_of_its_machine(
             manager.close()
             ray.shutdown()
 
-    asyncio.run(asyncio.wait_for(play(), 150))
+    asyncio.run(asyncio.wait_for(play(), HANG_S))

@@ -1,6 +1,9 @@
 """Modules that import each other, directly or through others, can only be understood together."""
 
 import grimp
+import pytest
+
+pytestmark = pytest.mark.integration
 
 MOST = 3
 # Hosts, processes, tasks, the network and the trace all need the kernel's clock, and the kernel owns them. They are the

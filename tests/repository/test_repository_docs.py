@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from generated_pages import GENERATED
-from manual import BLOCK, DOCS, GUIDES, MANUAL, PAGES, ROOT, prose
+from manual import BLOCK, DOCS, GUIDES, MANUAL, PAGES, ROOT, blocks_of, prose
 
 from orrery.cluster import ConfigError, kubelets, parse
 from orrery.cluster.keys import CLUSTER_KEYS
@@ -69,6 +69,19 @@ def test_pages_and_their_rows_are_short(page: Path) -> None:
 @pytest.mark.parametrize("page", GENERATED, ids=lambda page: page.name)
 def test_a_generated_page_is_current(page: Path) -> None:
     assert page.read_text() == GENERATED[page](), "run `make docs`"
+
+
+def test_the_readme_says_at_once_how_to_run_and_test() -> None:
+    first = "\n".join((ROOT / "README.md").read_text().splitlines()[:20])
+    assert re.findall(r"(?m)^(make \w+) +#.* minute", first) == ["make run", "make test"]
+
+
+def test_the_korean_readme_has_only_commands_and_figures_of_the_english_one() -> None:
+    def commands(name: str) -> set[tuple[str, ...]]:
+        lines = (line.partition("#") for text in blocks_of(ROOT / name, "sh") for line in text.splitlines())
+        return {(command.strip(), *re.findall(r"\d+", comment)) for command, _, comment in lines}
+
+    assert set() < commands("README.ko.md") <= commands("README.md")
 
 
 def test_the_commands_for_the_page_exist() -> None:

@@ -67,6 +67,7 @@ def test_every_sentence_has_korean() -> None:
     assert [each for each in sentences() if has_words(each.english) and not each.korean] == []
 
 
+@pytest.mark.integration
 def test_korean_is_korean_and_english_is_not() -> None:
     """Titles of scenes and of the atlas may be names, such as "kubelet"."""
     worded = [each for each in sentences() if has_words(each.english)]

@@ -1,4 +1,4 @@
-"""Every promise of the README has a test that `make test` runs, and the long tests all come round."""
+"""Every promise of the README has a test in the first two tiers, and the long tests all come round."""
 
 import ast
 import re
@@ -7,14 +7,14 @@ from collections import Counter
 import pytest
 import samples
 from manual import ROOT, prose
-from selection import PROMISED, PROMISES
+from selection import MAIN_JOB, PROMISED, PROMISES, SHARES, shares_of
 
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.lessons.library import BUILT_IN
 from orrery.teaching.scenes import SCENES
 
 LINK = re.compile(r"!?\[([^]]*)\]\([^)]+\)")
-NO_PROMISES = ("Click these first:", "Often needed:", "Apache License 2.0.")
+NO_PROMISES = ("Often needed:", "Apache License 2.0.")
 
 
 def sentences():
@@ -48,27 +48,13 @@ def test_the_readmes_figures_are_those_of_the_benchmarks():
     assert len(figures) >= 6 and [each for each in figures if each not in measured] == []
 
 
-@pytest.fixture
-def set_turn(monkeypatch):
-    def set_(turn):
-        monkeypatch.setenv("ORRERY_TURN", str(turn))
-        samples.turn.cache_clear()
-
-    yield set_
-    samples.turn.cache_clear()
-
-
-def test_each_value_of_a_sample_has_its_turn(set_turn):
-    taken = []
-    for turn in range(40, 45):
-        set_turn(turn)
-        taken += [each for each in samples.one_in(5, range(12)) if isinstance(each, int)]
-    assert sorted(taken) == list(range(12))
+def test_a_sample_is_always_the_same():
+    assert [each for each in samples.one_in(5, range(12)) if isinstance(each, int)] == [0, 5, 10]
 
 
 def test_shares_keep_files_together_and_deal_out_cases():
-    shares = samples.shares_of(["a.py::one", "a.py::two", *(f"a.py::cases[{at}]" for at in range(3 * samples.SHARES))])
-    assert shares[0] == shares[1] and Counter(shares[2:]) == dict.fromkeys(range(samples.SHARES), 3)
+    shares = shares_of(["a.py::one", "a.py::two", *(f"a.py::cases[{at}]" for at in range(3 * SHARES))])
+    assert shares[0] == shares[1] and Counter(shares[2:]) == dict.fromkeys(range(SHARES), 3)
 
 
 @pytest.fixture
@@ -76,7 +62,7 @@ def run_tests(pytester, monkeypatch):
     def run(text, *arguments, name="tests/test_some.py"):
         (pytester.path / name).parent.mkdir(parents=True, exist_ok=True)
         (pytester.path / name).write_text(f"import pytest\nfrom samples import one_in\n{text}")
-        pytester.makeini("[pytest]\nmarkers =\n long\n needs\n")
+        pytester.makeini("[pytest]\nmarkers =\n long\n integration\n needs\n")
         monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
         return pytester.runpytest_inprocess("-p", "selection", "-p", "no:cacheprovider", "-W", "ignore", *arguments)
 
@@ -90,23 +76,37 @@ def test_a_promised_test_cannot_be_long(run_tests):
     assert result.ret == pytest.ExitCode.INTERRUPTED and "cannot be long" in result.stdout.str()
 
 
+def test_the_first_tier_keeps_the_main_job_and_needs_no_program(run_tests):
+    name, _, function = min(MAIN_JOB).partition("::")
+    result = run_tests(f"@pytest.mark.integration\ndef {function}(): pass", "--import-mode=importlib", name=name)
+    assert result.ret == pytest.ExitCode.INTERRUPTED and "belongs in `make test`" in result.stdout.str()
+    result = run_tests("@pytest.mark.needs('sh')\ndef test_a(): pass", "tests/test_some.py")
+    assert result.ret == pytest.ExitCode.INTERRUPTED and "mark it as `integration`" in result.stdout.str()
+
+
+def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
+    monkeypatch.setenv("PYTEST_ADDOPTS", "-m 'not long'")
+    text = "@pytest.mark.long\ndef test_a(): pass"
+    run_tests(text).assert_outcomes(deselected=1)
+    run_tests(text, "tests/test_some.py::test_a").assert_outcomes(passed=1)
+
+
 def test_a_mark_on_the_whole_test_cannot_cancel_its_sample(run_tests):
     result = run_tests("@pytest.mark.long\n@pytest.mark.parametrize('a', one_in(2, 'xy'))\ndef test_a(a): pass")
     assert result.ret == pytest.ExitCode.INTERRUPTED and "cancels its sample" in result.stdout.str()
 
 
-def test_every_test_is_in_the_share_of_one_turn(run_tests, set_turn):
+def test_every_test_is_in_exactly_one_share(run_tests):
     text = "@pytest.mark.parametrize('a', range(10))\ndef test_a(a): pass\ndef test_b(): pass"
     passed = []
-    for turn in range(samples.SHARES):
-        set_turn(turn)
-        passed += re.findall(r"(test_[ab]\S*) PASSED", run_tests(text, "--share", "-v").stdout.str())
+    for share in range(7, 7 + SHARES):
+        passed += re.findall(r"(test_[ab]\S*) PASSED", run_tests(text, f"--share={share}", "-v").stdout.str())
     assert sorted(passed) == sorted([*(f"test_a[{at}]" for at in range(10)), "test_b"])
 
 
 @pytest.mark.parametrize(("ci", "outcome"), [("", {"skipped": 1}), ("true", {"errors": 1})])
 def test_a_missing_program_fails_in_ci_and_says_how_to_repeat_it(run_tests, monkeypatch, ci, outcome):
     monkeypatch.setenv("CI", ci)
-    result = run_tests("@pytest.mark.needs('no-such-program')\ndef test_a(): pass")
+    result = run_tests("@pytest.mark.integration\n@pytest.mark.needs('no-such-program')\ndef test_a(): pass")
     result.assert_outcomes(**outcome)
     assert (".venv/bin/pytest tests/test_some.py::test_a" in result.stdout.str()) == bool(ci)

@@ -1,16 +1,26 @@
-"""Browser tests wait for what they expect, and `make test` names those that it has to repeat."""
+"""Tests wait for conditions, with the shared helpers, and never for an amount of real time."""
 
 import ast
-import runpy
+import re
 from pathlib import Path
 
 import pytest
+
+pytestmark = pytest.mark.integration
 
 TESTS = Path(__file__).resolve().parents[1]
 READERS = {
     "all_inner_texts", "get_attribute", "inner_text", "input_value", "is_checked", "is_disabled", "is_enabled",
     "is_hidden", "is_visible", "narration", "shown", "text", "text_content",
 }
+REAL_TIME = re.compile(r"time\.(sleep|monotonic|perf_counter)\(|wait_for_timeout\(|asyncio\.sleep\((?!0\))")
+MAY_USE_REAL_TIME = (
+    "support/waiting.py", "browser/page_time.py",
+    # They run a simulation in real time, for real programs.
+    "apiserver/apiserver_bridge.py", "support/etcd_pair.py", "support/etcd_sides.py", "support/side_by_side.py",
+    # They make pictures, and test nothing.
+    "browser/manual_pictures.py", "browser/step_films.py",
+)
 
 
 def reads_the_page(node: ast.AST) -> bool:
@@ -30,22 +40,6 @@ def test_no_browser_test_asserts_a_count_or_text_without_waiting() -> None:
     assert files and found == [], "use Stage.expect or Stage.keeps instead of assert"
 
 
-def test_every_repeated_test_is_named_with_its_second_result(
-    tmp_path: Path, capfd: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
-    (tmp_path / "pytest.ini").touch()
-    (tmp_path / "test_some.py").write_text(
-        "import pathlib\n"
-        "def test_good(): pass\n"
-        "def test_bad(): assert False\n"
-        "def test_unreliable():\n"
-        "    mark = pathlib.Path(__file__).with_name('ran')\n"
-        "    ran = mark.exists(); mark.touch(); assert ran\n"
-    )
-    runner = runpy.run_path(str(TESTS / "run.py"))
-    group = runner["Group"](tmp_path / "cache", (str(tmp_path),))
-    assert group.run() == 1
-    status, lines = group.repeat()
-    assert status == 1
-    assert lines == ["failed twice: test_some.py::test_bad", "passed only when repeated: test_some.py::test_unreliable"]
+def test_only_the_helpers_sleep_or_read_the_machines_clock() -> None:
+    files = {str(path.relative_to(TESTS)): path for path in TESTS.rglob("*.py")}
+    assert {name for name, path in files.items() if REAL_TIME.search(path.read_text())} == {*MAY_USE_REAL_TIME}

@@ -12,6 +12,8 @@ from orrery.etcd.member import EtcdMember
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 NEW = "etcd-new-1"
 
 

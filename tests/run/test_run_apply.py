@@ -16,6 +16,8 @@ from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import manifests
 from orrery.teaching.scenes.state import stored
 
+pytestmark = pytest.mark.integration
+
 MERGE, LABEL = {"content-type": "application/merge-patch+json"}, b'{"metadata": {"labels": {"extra": "1"}}}'
 IGNORED = ResponseHandler(lambda response: None, lambda item: None, lambda: None)
 

@@ -3,8 +3,11 @@
 import pytest
 from watched_cluster import WatchedCluster
 
+from orrery.cluster import default_config
+from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.run.projections.named_services import hosts_in, services_at
+from orrery.run.simulation import Simulation
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
 LONE = "kubectl create deployment lone --image=nginx:1.27; kubectl expose deployment lone --port=80"
@@ -35,6 +38,7 @@ def test_a_service_is_named_only_as_an_address(text, service):
     assert {*found} == {service} - {None}
 
 
+@pytest.mark.integration
 def test_a_crash_takes_the_shop_down_without_any_traffic():
     cluster = WatchedCluster(shop=True)
     assert cluster.states() == ALL_UP and cluster.closing_line() == ""
@@ -54,6 +58,7 @@ def test_a_crash_takes_the_shop_down_without_any_traffic():
     ]
 
 
+@pytest.mark.integration
 def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
     cluster = WatchedCluster(shop=True, visitors=True)
     ask = "kubectl -n shop run probe --image=curlimages/curl --rm -qi --restart=Never -- curl -s http://frontend"
@@ -69,6 +74,7 @@ def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
     assert "You ran kubectl -n shop delete service cart" in " ".join(cluster.why(cluster.downtimes("api")[-1].id))
 
 
+@pytest.mark.integration
 def test_the_visitors_do_not_crowd_out_other_events():
     cluster = WatchedCluster(shop=True, visitors=True)
     counts = cluster.simulation.history.counts
@@ -78,6 +84,7 @@ def test_the_visitors_do_not_crowd_out_other_events():
     assert counts["MessageSent"] + counts["ProcessStarted"] + counts["ServiceRouted"] == before
 
 
+@pytest.mark.integration
 def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; sleep 10; {' '.join(SLOW_START.splitlines())}; sleep 40", limit_s=60)
@@ -91,6 +98,7 @@ def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
     assert story[1].startswith("You ran kubectl drain") and story[-1] == line
 
 
+@pytest.mark.integration
 def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; kubectl scale deployment lone --replicas=3; sleep 10")
@@ -101,6 +109,7 @@ def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
     assert cluster.states() == {"lone": "up"} and 35 < seconds(*cluster.downtimes("lone")) <= 55
 
 
+@pytest.mark.integration
 def test_a_dead_kubelet_harms_a_service_only_when_its_node_is_not_ready():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; sleep 10")
@@ -110,6 +119,7 @@ def test_a_dead_kubelet_harms_a_service_only_when_its_node_is_not_ready():
     assert cluster.states() == {"lone": "down"}
 
 
+@pytest.mark.integration
 def test_a_wrong_target_port_is_down():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; sleep 10")
@@ -120,6 +130,7 @@ def test_a_wrong_target_port_is_down():
     assert cluster.closing_line().endswith("has a port with the name in its targetPort.")
 
 
+@pytest.mark.integration
 def test_needs_follow_config_maps_and_may_form_a_circle():
     cluster = WatchedCluster()
     cluster.run(
@@ -136,6 +147,7 @@ def test_needs_follow_config_maps_and_may_form_a_circle():
     assert cluster.states() == {"a": "up", "b": "down"}
 
 
+@pytest.mark.integration
 def test_each_role_has_standing_watches_until_its_api_server_ends():
     cluster = WatchedCluster()
     roles = {each.role for each in cluster.records("watches")}
@@ -144,6 +156,7 @@ def test_each_role_has_standing_watches_until_its_api_server_ends():
     assert cluster.records("watches") == []
 
 
+@pytest.mark.integration
 def test_requests_that_fail_while_all_pods_work_are_counted():
     cluster = WatchedCluster(shop=True, visitors=True)
     cluster.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},
@@ -154,12 +167,23 @@ def test_requests_that_fail_while_all_pods_work_are_counted():
     assert cluster.why(erring.id)[0].startswith("frontend: requests failed for ")
 
 
+def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_the_start():
+    run = Simulation(7, default_config())
+    run.kernel.run_for(4 * int(0.37 * SECOND))  # at this instant a visitor asks just after the cart has become ready
+    run.actions.apply(documents("shop"))
+    run.kernel.run_for(10 * SECOND)
+    downtimes = [each for each in run.projections.availability.downtimes.values() if each.service == "shop/cart"]
+    assert [(each.is_starting, each.failed) for each in downtimes] == [(True, 1)]
+
+
+@pytest.mark.integration
 def test_a_service_with_ready_pods_at_another_port_is_down_from_the_beginning():
     cluster = WatchedCluster()
     cluster.run(f"{LONE} --target-port=8080; sleep 10")
     assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 8080."
 
 
+@pytest.mark.integration
 def test_a_new_service_that_waits_for_another_new_one_is_only_starting():
     cluster = WatchedCluster()
     slow_b = SLOW_START.replace("lone", "b")

@@ -11,6 +11,8 @@ from orrery.records.interiors import InteriorRecord
 from orrery.records.machines import FaultRecord
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def terminal() -> TerminalClient:

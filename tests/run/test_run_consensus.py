@@ -22,6 +22,8 @@ from orrery.run.projections.safety import Safety
 from orrery.run.record_store import RecordStore
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 MEMBERS = ["cp-1/etcd", "cp-2/etcd", "cp-3/etcd"]
 
 

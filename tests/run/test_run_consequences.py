@@ -1,6 +1,9 @@
 """The closing line of a crash."""
 
+import pytest
 from watched_cluster import WatchedCluster
+
+pytestmark = pytest.mark.integration
 
 DATABASE = """
 apiVersion: apps/v1

@@ -32,6 +32,8 @@ from orrery.run.projections.workloads import Workloads
 from orrery.run.simulation import Simulation
 from orrery.runner.live_run import LiveRun
 
+pytestmark = pytest.mark.integration
+
 WEB = kube.workload("Deployment", namespace="", replicas=3)
 
 FAILING = (

@@ -61,6 +61,7 @@ def played() -> PlayedRun:
     return PlayedRun()
 
 
+@pytest.mark.integration
 def test_every_version_is_kept_as_stored_in_etcd(played: PlayedRun) -> None:
     past = played.past()
     revisions = [version.revision for version in past.versions]

@@ -137,6 +137,7 @@ def test_a_host_without_power_has_no_running_containers_and_no_rules(fresh: RunD
     assert fresh.parts("worker-1/kube-proxy", ServiceRulesPart)
 
 
+@pytest.mark.integration
 def test_responses_are_counted_by_verb_and_code(driver: RunDriver) -> None:
     counts: Counter[tuple[str, int]] = Counter()
     for part in driver.everywhere("kube-apiserver", AnswersPart):

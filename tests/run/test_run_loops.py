@@ -10,6 +10,8 @@ from orrery.kernel import SECOND
 from orrery.records.base import Words
 from orrery.records.interiors import LoopsPart, ZonesPart
 
+pytestmark = pytest.mark.integration
+
 MANAGER = "kube-controller-manager"
 
 

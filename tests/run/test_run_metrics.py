@@ -53,6 +53,7 @@ def latest(reply: MetricsReply, name: str) -> float | None:
     return reply.series[name][-1]
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("points", [1000, 10])
 def test_rates_add_up_to_the_traced_events_at_any_resolution(recorded_run: RecordedRun, points: int) -> None:
     reply = recorded_run.series(points)

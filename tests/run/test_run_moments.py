@@ -2,6 +2,7 @@
 
 from itertools import pairwise
 
+import pytest
 from terminal_client import fresh
 
 from orrery.kernel import SECOND
@@ -11,6 +12,8 @@ from orrery.run.projections.moments.log import MOMENTS_KEPT
 from orrery.run.projections.moments.messages import MessageMoments
 from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.scenes import manifests
+
+pytestmark = pytest.mark.integration
 
 
 def sized(name, cpu, **spec):

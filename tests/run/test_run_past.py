@@ -13,15 +13,16 @@ from orrery.records.frames import Batch, RecordSnapshot
 from orrery.run.documents import RunDocument, RunError, document_of, read_run, to_code, to_text
 from orrery.runner.live_run import LiveRun
 from orrery.runner.recording_files import CHAPTER_BYTES, Recorder, chapters_in, copy_until
+from orrery.runner.run_clock import RunClock
 from orrery.teaching.scenes import manifests
 
 
 def played_run(folder: Path | None = None, wall_s: float = 8.0) -> LiveRun:
     """A live run in which a Deployment was created and an etcd member crashed."""
     recorder = Recorder(folder) if folder is not None else None
-    live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S)
+    live_run = LiveRun(3, default_config(), epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
     live_run.batches.record(recorder, marks_steps=False)
-    live_run.play(0.1)
+    live_run.tick(0.1)
     live_run.actions.apply([manifests.deployment("web", replicas=2)])
     _play(live_run, wall_s / 2)
     live_run.actions.fault("crash-process", component="cp-1/etcd")
@@ -31,7 +32,7 @@ def played_run(folder: Path | None = None, wall_s: float = 8.0) -> LiveRun:
 
 def _play(live_run: LiveRun, wall_s: float) -> None:
     for _ in range(round(wall_s / 0.025)):
-        live_run.play(0.025)
+        live_run.tick(0.025)
 
 
 def _recorded(folder: Path) -> dict[str, object]:

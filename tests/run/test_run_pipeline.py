@@ -42,6 +42,7 @@ def _steps(run: Simulation, resource: str) -> dict[str, str]:
     return {each.stage: f"{each.verdict} {all_text(each.reason)}" for each in last.stages}
 
 
+@pytest.mark.integration
 def test_a_refusal_is_shown_at_its_step_with_its_reason(run: Simulation) -> None:
     def check() -> None:
         api.send(run, "missing", "GET", f"{PODS.path('default')}/none")
@@ -79,6 +80,7 @@ def test_a_stream_names_its_kubelet_and_runtime(run: Simulation, line: str, reso
     apart(check)
 
 
+@pytest.mark.integration
 def test_an_ingress_controller_gets_an_ingress_and_writes_its_status(run: Simulation) -> None:
     def check() -> None:
         run.actions.apply(documents("ingress-nginx"))

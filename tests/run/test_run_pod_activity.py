@@ -16,6 +16,8 @@ from orrery.records.workloads import PodRecord
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import SCENES, manifests, run_headless
 
+pytestmark = pytest.mark.integration
+
 P = TypeVar("P")
 
 

@@ -1,11 +1,14 @@
 """What the panels of a Pod and of its node take from their status."""
 
 import orjson
+import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster.load import parse
 from orrery.records.workloads import NodeRecord, PodRecord
 from orrery.run.simulation import Simulation
+
+pytestmark = pytest.mark.integration
 
 
 def test_a_pod_says_why_its_node_ended_it_and_the_node_names_its_images_by_tag() -> None:

@@ -13,6 +13,8 @@ from orrery.run.events.history import EventHistory
 from orrery.run.events.sequence import Sequences
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 POD = kube.pod("solo", namespace="")
 DEPLOYMENT = kube.workload("Deployment", namespace="", replicas=3)
 

@@ -1,11 +1,14 @@
 """The timeline tells a node's shutdown from an eviction."""
 
+import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import default_config
 from orrery.cluster.config import control_plane_hosts
 from orrery.kernel import SECOND
 from orrery.run.simulation import Simulation
+
+pytestmark = pytest.mark.integration
 
 
 def test_the_mark_of_a_pod_says_whether_a_shutdown_has_ended_it() -> None:

@@ -16,6 +16,8 @@ from orrery.run.stories.flow_story import flow_story, messages_of
 from orrery.run.stories.why import WhyStories
 from orrery.teaching.scenes import manifests, state, terminal
 
+pytestmark = pytest.mark.integration
+
 
 class Lab:
     def __init__(self) -> None:

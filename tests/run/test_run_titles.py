@@ -3,6 +3,7 @@
 import importlib
 import pkgutil
 
+import pytest
 from terminal_client import default_run
 
 import orrery
@@ -11,6 +12,8 @@ from orrery.records.base import DisplayText, Words
 from orrery.run.events.history import EventHistory
 from orrery.run.events.titles import TITLES, title
 from orrery.teaching.scenes import SCENES, run_headless
+
+pytestmark = pytest.mark.integration
 
 
 def event_types(of: type[TraceEvent] = TraceEvent) -> list[type[TraceEvent]]:

@@ -17,6 +17,8 @@ from orrery.run.projections import settings
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 
+pytestmark = pytest.mark.integration
+
 R = TypeVar("R")
 
 

@@ -27,6 +27,8 @@ from orrery.run.events.history import EventHistory
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
 
+pytestmark = pytest.mark.integration
+
 Arguments = Mapping[str, Any]
 MEMBERS = ("cp-1", "cp-2", "cp-3")
 

@@ -66,6 +66,7 @@ def test_an_idle_cluster_runs_in_real_time() -> None:
     assert 2.9 * SECOND < seat.live_run.kernel.now_ns - before_ns < 3.2 * SECOND
 
 
+@pytest.mark.integration
 def test_the_clock_slows_down_only_for_visible_pages() -> None:
     seat = booted(RunViewer)
     live_run = seat.live_run
@@ -91,7 +92,7 @@ def test_a_write_gets_the_focus_and_its_messages_are_slow_enough_to_watch() -> N
     seat = booted(RunViewer)
     seat.control(action="mode", mode="cinematic", every_message=True)
     flow = seat.live_run.actions.apply([POD])
-    seat.live_run.play(0.025)
+    seat.live_run.tick(0.025)
     assert seat.live_run.pace.focus == flow
     seat.play_until(lambda: _solo_ready(seat))
     hops = [m for batch in seat.batches for m in batch.messages if m.flow == flow and not m.quiet]
@@ -117,9 +118,8 @@ def _webs(seat: RunViewer) -> list[PodRecord]:
 
 
 @pytest.mark.long
-def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("orrery.runner.live_run.monotonic", lambda: 0.0)  # as on a machine that is always fast enough
-    seat = RunViewer()
+def test_the_pods_of_a_crashed_worker_are_replaced_within_40_wall_seconds() -> None:
+    seat = booted(RunViewer)
     seat.live_run.actions.apply([manifests.deployment("web", replicas=3)])
     seat.play_until(lambda: sum(each.startswith("default/") for each in seat.marks("pod-running")) == 3)
     worker = str(_webs(seat)[0].node)
@@ -153,7 +153,7 @@ def test_preparation_steps_of_a_scene_run_fast() -> None:
     text = localized("This prepares.")
     steps = (Do("apply", lambda world: world.actions.apply([POD])),
              Wait("it runs", lambda world: _solo_ready(seat), aside=True))
-    seat.live_run.player = ScenePlayer(Scene("prepares", text, text, steps), seat.live_run)
+    seat.live_run.player = ScenePlayer(Scene("prepares", text, text, steps), seat.live_run, seat.live_run.clock.now_s)
     assert seat.play_until(lambda: _solo_ready(seat)) < 10
 
 
@@ -192,6 +192,7 @@ def test_a_paused_run_stands_still_and_a_step_delivers_one_message_of_the_focuse
         assert len(arrived) == number
 
 
+@pytest.mark.integration
 def test_a_step_to_the_next_milestone_ends_at_a_mark() -> None:
     seat = booted(RunViewer)
     seat.control(action="pause")
@@ -219,6 +220,7 @@ def test_a_step_ends_even_when_nothing_happens(kind: str, at_most_s: int) -> Non
     assert 0 < seat.live_run.kernel.now_ns - from_ns <= at_most_s * SECOND
 
 
+@pytest.mark.integration
 def test_an_unfinished_step_can_be_paused_or_continued() -> None:
     seat = booted(RunViewer)
     seat.control(action="pause")
@@ -235,14 +237,13 @@ def test_an_unfinished_step_can_be_paused_or_continued() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("mode", "factor", "at_least"), [("real-time", 10.0, 7.0), ("fastest", 1.0, 11.0)])
+@pytest.mark.parametrize(("mode", "factor", "at_least"), [("real-time", 10.0, 9.99), ("fastest", 1.0, 100.0)])
 def test_modes_set_how_fast_time_passes(mode: str, factor: float, at_least: float) -> None:
     seat = booted(RunViewer)
     seat.control(action="mode", mode=mode)
     seat.control(action="factor", factor=factor)
     before_ns = seat.live_run.kernel.now_ns
     seat.play(1.0)
-    # The wall time per frame is limited, so a busy machine falls behind the requested speed.
     assert (seat.live_run.kernel.now_ns - before_ns) / SECOND >= at_least
 
 
@@ -267,13 +268,14 @@ def _perform(seat: RunViewer, pace: Callable[[RunViewer], None]) -> str:
 @pytest.mark.long
 def test_a_replay_from_the_inputs_has_the_same_digest_at_any_pace() -> None:
     seat = RunViewer(seed=11)
-    digest = _perform(seat, lambda s: s.live_run.play(0.1))
+    digest = _perform(seat, lambda s: s.live_run.tick(0.1))
     until_ns = seat.live_run.kernel.now_ns
     again = Simulation(11, default_config())
     again.kernel.inbox.replay(seat.live_run.kernel.inbox.inputs, until_ns=until_ns)
     assert again.kernel.trace.digest() == digest
 
 
+@pytest.mark.integration
 def test_a_snapshot_and_its_batches_give_the_current_records() -> None:
     seat = booted(RunViewer)
     records = {record.id: record for record in seat.snapshot.records}

@@ -13,6 +13,8 @@ from orrery.runner.process import RunProcess
 from orrery.runner.protocol import Kind, Messages, RunSettings, pack
 from orrery.runner.run_folder import RunFolder
 
+pytestmark = pytest.mark.integration
+
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 FAULTS = 5
 

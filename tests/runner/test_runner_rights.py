@@ -47,6 +47,7 @@ def ask(viewer: RunViewer, method: str, path: str, query: str = "", body: object
     return json.loads(replies[0].body)
 
 
+@pytest.mark.integration
 def test_everybody_with_a_binding_is_listed(viewer: RunViewer) -> None:
     found = {(each["kind"], each["name"]): each for each in ask(viewer, "GET", "/rights/subjects")}
     assert found["User", "jane"]["bindings"] == ["RoleBinding jane"]
@@ -121,6 +122,7 @@ def test_a_request_leads_to_its_handshake(viewer: RunViewer) -> None:
     assert ("client", "Certificate", ("subject: O=a, CN=new", "issuer: CN=kubernetes")) in messages
 
 
+@pytest.mark.integration
 def test_a_composed_request_carries_an_object_that_the_api_server_accepts(viewer: RunViewer) -> None:
     boss = {"user": "jane", "groups": "system:masters", "namespace": "default"}
     for kind in (
@@ -174,6 +176,7 @@ def started(*modes: str) -> RunViewer:
     return viewer
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("modes", "deciders"), [
     (("AlwaysDeny", "Node", "ABAC", "RBAC", "Webhook"), ["Node", "", "ABAC", "", "system:masters", "RBAC", ""]),
     (("ABAC", "AlwaysAllow"), ["AlwaysAllow"] * 2 + ["ABAC", "AlwaysAllow", "system:masters"] + ["AlwaysAllow"] * 2),

@@ -1,20 +1,20 @@
 """Side work in a fork: its result, its limit, and its end."""
 
+import mmap
 import os
 import signal
-import time
 from collections.abc import Callable
 from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from waiting import let_pass, until
 
-from classroom import until
 from orrery.runner import side_fork
 from orrery.runner.side_fork import SideFork
 from orrery.teaching.exercises.side_work import DueWork
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+pytestmark = [pytest.mark.integration, pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")]
 
 
 def begin(work: Callable[[Any], str]) -> tuple[SideFork, Mock]:
@@ -49,9 +49,11 @@ def test_only_what_the_work_adds_to_the_runs_memory_is_limited(
     monkeypatch.setattr(side_fork, "LOOK_S", 0.01)
 
     def work(run: Any) -> str:
-        if held := b"x" * growth:
+        if growth:
+            held = mmap.mmap(-1, growth)  # new pages: the heap may have as much free already
+            held.write(bytes(growth))
             return forever(held)
-        time.sleep(0.2)
+        let_pass(0.2)
         return '["tried", 1]'
 
     fork, take = begin(work)

@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+from waiting import HANG_S
+
 HANGING = """
 from orrery.runner import step_limit
 
@@ -18,6 +20,6 @@ hang()
 
 
 def test_a_process_that_hangs_is_ended_and_says_where() -> None:
-    ended = subprocess.run([sys.executable, "-c", HANGING], capture_output=True, text=True, timeout=60, check=False)
+    ended = subprocess.run([sys.executable, "-c", HANGING], capture_output=True, text=True, timeout=HANG_S, check=False)
     assert ended.returncode < 0
     assert "in hang" in ended.stderr

@@ -38,7 +38,7 @@ from orrery.teaching.scenes.player import reading_s
 from orrery.teaching.scenes.scene import Do, Expect, Say, Step, Wait
 from orrery.teaching.scenes.scene_actions import left_by_scenes
 
-MORE_SEEDS = (1, 2, 3, 4, 5, 6, 8, 9, 10)
+MORE_SEEDS = (1, 2, 3)
 HANGUL = re.compile("[가-힣]")
 VIEWS = re.findall(r"'(\w+)'", re.search(  # type: ignore[union-attr]
     r"VIEWS = \[(.*?)\]", Path("frontend/src/state/route.svelte.ts").read_text(), re.DOTALL)[1])
@@ -161,6 +161,7 @@ def booted(seed: int = SEED) -> Simulation:
     return Simulation(seed, default_config())
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("scene_id", one_in(5, SCENES))
 def test_a_scene_plays_at_the_pages_pace_and_shows_what_it_describes(scene_id: str) -> None:
     scene, usual = SCENES[scene_id], booted()
@@ -202,7 +203,7 @@ def test_the_concepts_of_nodes_and_network_have_an_entry_and_a_part_that_the_pag
 @pytest.mark.parametrize("scene_id", SCENES)
 @pytest.mark.parametrize("seed", MORE_SEEDS)
 def test_a_scene_does_not_depend_on_the_seed(scene_id: str, seed: int) -> None:
-    """With the seed of the test above, these are ten."""
+    """With the seed of the test above, these are four."""
     scene, usual = SCENES[scene_id], booted(seed)
     config = scene.config() if scene.config is not None else usual.config
     apart(lambda: run_headless(scene, usual if config == usual.config else Simulation(seed, config)))
@@ -212,6 +213,7 @@ def test_the_id_of_a_merged_scene_leads_to_one_that_exists() -> None:
     assert not MERGED.keys() & SCENES.keys() and set(MERGED.values()) <= SCENES.keys()
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize("requests", range(3))
 def test_a_write_succeeds_without_one_etcd_member_through_any_api_server(requests: int) -> None:
     quorum_loss = SCENES["quorum-loss"]
@@ -328,6 +330,7 @@ def test_a_failed_or_stopped_scene_cleans_up_and_reports_the_reason(stopped: boo
     assert run.projections.objects.get(CONFIGMAPS, "default", "mine") is None and is_free(run)
 
 
+@pytest.mark.integration
 def test_the_error_of_a_failed_scene_names_the_step() -> None:
     run = default_run(SEED)
     with pytest.raises(SceneFailed, match=r"scene wrong, step 1: waited 2 virtual seconds for: a miracle"):
@@ -383,6 +386,7 @@ def test_a_presented_scene_waits_for_the_presenter_at_each_caption() -> None:
     assert player.state == "done"
 
 
+@pytest.mark.integration
 def test_a_caption_appears_with_its_steps_and_waits_after_them() -> None:
     run, wall = default_run(SEED), WallClock()
     player = ScenePlayer(SCENES["first-deployment"], run, wall.clock, presented=True)

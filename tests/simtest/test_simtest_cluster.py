@@ -17,6 +17,8 @@ from orrery.simtest.cluster.safety import SafetyChecker
 from orrery.simtest.cluster.schedules import people_change_workloads
 from orrery.simtest.cluster.world import ClusterWorld
 
+pytestmark = pytest.mark.integration
+
 PROCESSES = (("cp-1", "etcd"), ("worker-1", "kubelet"))
 
 

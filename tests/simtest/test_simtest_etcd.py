@@ -8,6 +8,8 @@ from orrery.simtest.etcd.profile import run
 from orrery.simtest.etcd.random_faults import KINDS, random_faults
 from orrery.simtest.outcome import SeedTotals
 
+pytestmark = pytest.mark.integration
+
 HOSTS = ("cp-1", "cp-2", "cp-3")
 
 

@@ -10,6 +10,7 @@ from orrery.simtest.etcd.member_losses import lose
 from orrery.simtest.etcd.sizes import compare
 
 
+@pytest.mark.integration
 def test_an_even_number_of_members_tolerates_no_more_failures() -> None:
     sizes = compare()
     assert [size.tolerated for size in sizes] == [0, 0, 1, 1, 2, 2, 3]
@@ -31,6 +32,7 @@ def test_a_cluster_accepts_writes_until_it_has_lost_its_majority(members: int, b
     assert not [at_ns for at_ns in seen.writes_ns if at_ns > seen.losses_ns[-1] + 100 * MILLISECOND]
 
 
+@pytest.mark.integration
 def test_the_comparison_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["chaos", "--sizes"]) == 0
     lines = capsys.readouterr().out.splitlines()

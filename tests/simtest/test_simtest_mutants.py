@@ -8,6 +8,8 @@ from samples import one_in
 from orrery.simtest.control import control
 from orrery.simtest.mutants import MUTANTS, hunt
 
+pytestmark = pytest.mark.integration
+
 QUICK = ("raft", "etcd", "scheduler", "api")
 OF_ONE_COMPONENT = [name for name, mutant in MUTANTS.items() if mutant.profile in QUICK]
 OF_A_CLUSTER = [name for name in MUTANTS if name not in OF_ONE_COMPONENT]

@@ -11,12 +11,14 @@ from orrery.simtest.raft.random_faults import random_conditions
 from orrery.simtest.script import ScriptedFault, shrink
 
 
+@pytest.mark.integration
 @pytest.mark.parametrize(("members", "seeds"), [(3, 60), (5, 15), (2, 8), (1, 8)])
 def test_no_invariant_is_broken_under_random_faults(members: int, seeds: int) -> None:
     for seed in range(seeds):
         assert run(seed, members).broken == (), f"orrery chaos --profile raft --members {members} --first {seed}"
 
 
+@pytest.mark.integration
 def test_the_seeds_have_many_faults_elections_and_commits() -> None:
     tally = SeedTotals()
     tally.add(run(seed) for seed in range(40))

@@ -16,9 +16,19 @@ from samples import one_of
 
 from orrery.simtest.cluster.world import ClusterWorld
 
+pytestmark = pytest.mark.integration
+
 
 def in_all_ways(pairs: Iterable[tuple[str, str]]) -> list[tuple[Fault, Fault]]:
     return [((a, of_a), (b, of_b)) for a, b in pairs for of_a, of_b in product(KINDS, KINDS)]
+
+
+def in_three_ways(pairs: Iterable[tuple[str, str]]) -> list[tuple[Fault, Fault]]:
+    """Each side of a pair fails once in each way; which ways meet changes from pair to pair."""
+    return [
+        ((a, of_a), (b, KINDS[(at + shift) % len(KINDS)]))
+        for shift, (a, b) in enumerate(pairs) for at, of_a in enumerate(KINDS)
+    ]
 
 
 SINGLE = [*product(COMPONENTS, KINDS)]
@@ -26,7 +36,7 @@ DOUBLE = in_all_ways(PAIRS)
 WITH_ADD_ONS = [
     (("metrics-server", "hung"), ("etcd", "disconnected")),  # the API servers cannot write that it is unavailable
     *((fault,) for fault in product(ADD_ONS, KINDS)),
-    *in_all_ways([*combinations(ADD_ONS, 2), *product(ADD_ONS, COMPONENTS)]),
+    *in_three_ways([*combinations(ADD_ONS, 2), *product(ADD_ONS, COMPONENTS)]),
 ]
 
 

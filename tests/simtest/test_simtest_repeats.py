@@ -7,6 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+from waiting import HANG_S
+
+pytestmark = pytest.mark.integration
+
 PROGRAM = """
 from orrery.simtest.etcd.profile import run as etcd
 from orrery.simtest.raft.profile import run as raft
@@ -18,7 +23,7 @@ def seen(hash_seed: str) -> str:
     backend = Path(__file__).parents[2] / "backend"
     environment = {**os.environ, "PYTHONHASHSEED": hash_seed, "PYTHONPATH": str(backend)}
     run = subprocess.run(
-        [sys.executable, "-c", PROGRAM], env=environment, capture_output=True, text=True, check=True, timeout=60
+        [sys.executable, "-c", PROGRAM], env=environment, capture_output=True, text=True, check=True, timeout=HANG_S
     )
     return run.stdout
 

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from orrery.simtest.volumes.fitting import gets, obstacles
 from orrery.simtest.volumes.profile import run
 from orrery.simtest.volumes.worlds import drawn
+
+pytestmark = pytest.mark.integration
 
 
 def test_three_hundred_clusters_break_no_invariant() -> None:

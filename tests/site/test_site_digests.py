@@ -11,6 +11,8 @@ from orrery.site.build.parts import node
 from orrery.teaching.exercises.library import exercise_names
 from orrery.teaching.scenes import SCENES
 
+pytestmark = pytest.mark.integration
+
 NAMES = [*(f"scene/{name}" for name in SCENES), *(f"exercise/{name}" for name in exercise_names())]
 AT_ONCE = 5  # starting Pyodide takes as long as a scene
 

@@ -5,7 +5,9 @@ import json
 import shutil
 from pathlib import Path
 
+import pytest
 import site_locks
+from waiting import until_async
 
 from orrery.run.documents import new_run, to_text
 from orrery.runner.live_run import boot
@@ -17,6 +19,8 @@ from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.library import FILES
 from orrery.teaching.lessons.reading import load, read
+
+pytestmark = pytest.mark.integration
 
 EXERCISE = """
 format: exercise/1
@@ -48,22 +52,18 @@ class Page:
 
     async def ask(self, address, body=None):
         self.server.request("asked", "GET" if body is None else "POST", address, json.dumps(body) if body else "")
-        return await until(lambda: self.replies.pop("asked", None))
+        return await until_async(lambda: self.replies.pop("asked", None))
 
     def leave(self, *found):
         self.server._manager.close()
         return found
 
+    async def has_passed(self):
+        return await self.state() == "passed"
+
     async def state(self):
         _, listed = await self.ask("/api/exercises")
         return next(each["state"] for each in listed["exercises"] if each["id"] == "label")
-
-
-async def until(found):
-    async with asyncio.timeout(120):
-        while not (value := found()):
-            await asyncio.sleep(0.01)
-    return value
 
 
 def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path, monkeypatch):
@@ -78,12 +78,10 @@ def test_an_exercise_is_solved_and_the_kept_files_continue_everything(tmp_path, 
         branch = (await page.ask("/api/exercise", {"action": "open", "exercise": "label"}))[1]["branch"]
         page.server.open("terminal", f"/ws/terminal?branch={branch}")
         page.server.send("terminal", json.dumps({"type": "line", "text": "kubectl label node cp-1 done=yes"}))
-        await until(lambda: "node/cp-1 labeled" in "".join(page.frames.get("terminal", ())))
-        async with asyncio.timeout(120):
-            while await page.state() != "passed":
-                await asyncio.sleep(0.1)
+        await until_async(lambda: "node/cp-1 labeled" in "".join(page.frames.get("terminal", ())))
+        await until_async(page.has_passed)
         page.server.close("terminal")
-        await until(lambda: page.ends)
+        await until_async(lambda: page.ends)
         assert (await page.ask("/api/exercise", {"action": "restart", "exercise": "label"}))[0] == 200
         status, refusal = await page.ask("/api/kubeconfig")
         assert status == 404 and "orrery serve" in refusal["error"]["message"]
@@ -135,7 +133,7 @@ def test_a_students_branches_with_the_long_ids_of_earlier_releases_open_as_own_o
         await page.ask("/api/open", {"text": to_text(document)})
         manager = page.server._manager
         manager.wake(manager.branches["own-10"])
-        await until(lambda: manager.branches["own-10"].state == "ready")
+        await until_async(lambda: manager.branches["own-10"].state == "ready")
         manager.processes.close()  # as a closed tab does: server.json stays
         manager._is_stopping = True
         manager.store.close()

@@ -1,13 +1,12 @@
 """A server with a class, its presenter, and students with their cookies."""
 
 import re
-import time
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 import httpx
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 CLASS = ("--class", "--host", "127.0.0.1", "--checkpoint-memory", "300Mi")
 
@@ -20,19 +19,11 @@ def secret_of(server: LiveServer) -> str:
     return until(lambda: re.findall(r"#present=([\w-]+)", server.log.read_text()))[-1]
 
 
-def until(found: Callable[[], Any]) -> Any:
-    for _ in range(1200):
-        if value := found():
-            return value
-        time.sleep(0.05)
-    raise AssertionError("it did not happen within a minute")
-
-
 class Member:
     """Somebody who has opened the page."""
 
     def __init__(self, server: LiveServer, *, presents: bool = False) -> None:
-        self.http = httpx.Client(base_url=server.address, timeout=60, trust_env=False)
+        self.http = httpx.Client(base_url=server.address, timeout=HANG_S, trust_env=False)
         self.http.get("/")
         if presents:
             self.http.post("/api/access/presenter", json={"secret": secret_of(server)}).raise_for_status()

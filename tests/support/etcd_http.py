@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from etcd_pair import Pair
 from etcd_sides import Side
+from waiting import HANG_S
 
 Said = tuple[int, str, str]
 """Status, content type and body."""
@@ -19,7 +20,7 @@ def asked(pair: Pair, path: str, method: str = "GET") -> tuple[Said, Said]:
     def ask(side: Side) -> Said:
         request = urllib.request.Request(f"http://{pair.endpoints(side, '1')}{path}", method=method)
         try:
-            answer = urllib.request.urlopen(request, timeout=20)
+            answer = urllib.request.urlopen(request, timeout=HANG_S)
         except urllib.error.HTTPError as error:
             answer = error
         with answer:

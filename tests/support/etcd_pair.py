@@ -19,7 +19,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from etcd_sides import HOSTS, LATER, OurEtcd, RealEtcd, Side, found, wait_until
+from etcd_sides import HOSTS, LATER, OurEtcd, RealEtcd, Side, found
+from waiting import HANG_S, let_pass, until
 
 from orrery.etcd.version import VERSION
 
@@ -53,7 +54,7 @@ class Pair:
         """Waits for a leader, and assigns the names M1, M2 and M3."""
         everybody = ",".join(f"127.0.0.1:{port}" for port in side.ports[: len(HOSTS)])
         statuses: list[Any] = []
-        wait_until(lambda: statuses.extend(_statuses(everybody, len(HOSTS))) or bool(statuses))
+        until(lambda: statuses.extend(_statuses(everybody, len(HOSTS))) or bool(statuses))
         leader = statuses[0]["Status"]["leader"]
         by_port = {int(each["Endpoint"].rpartition(":")[2]): each["Status"]["header"] for each in statuses}
         ids = [by_port[port]["member_id"] for port in side.ports[: len(HOSTS)]]
@@ -82,7 +83,7 @@ class Pair:
 
     def both(
         self, *arguments: str, roles: str = "123", stdin: str = "", mask: Callable[[str], str] = lambda text: text,
-        environment: Mapping[str, str] | None = None, timeout_s: float = 90.0, name: str = "", pattern: str = "",
+        environment: Mapping[str, str] | None = None, timeout_s: float = HANG_S, name: str = "", pattern: str = "",
     ) -> tuple[Said, Said]:
         """etcdctl's masked output for each cluster. M1 … in an argument becomes that member's id."""
 
@@ -147,7 +148,7 @@ class Pair:
         finally:
             self.each(lambda side, number: [side.start(number(role)) for role in roles])
             for role in "123":
-                wait_until(lambda role=role: self._answers(role))  # type: ignore[misc]
+                until(lambda role=role: self._answers(role))  # type: ignore[misc]
 
     def _answers(self, role: str) -> bool:
         return all(said.code == 0 for said in self.both("get", "/", "--command-timeout", "1s", roles=role))
@@ -155,7 +156,7 @@ class Pair:
     def first_leads(self) -> None:
         """Make M1 the leader on both sides: on a busy machine another member may have been elected."""
         for side in self.sides:
-            wait_until(lambda side=side: self._first_leads(side))  # type: ignore[misc]
+            until(lambda side=side: self._first_leads(side))  # type: ignore[misc]
 
     def _first_leads(self, side: Side) -> bool:
         said = self.alone(side, "endpoint", "status", "-w", "json", roles="1")
@@ -172,11 +173,11 @@ class Pair:
 
     def settle(self) -> None:
         """Wait until members can be added: etcd requires that all have been connected for five seconds."""
-        time.sleep(max(0.0, self._stood_s + 5.5 - time.monotonic()))
+        let_pass(max(0.0, self._stood_s + 5.5 - time.monotonic()))
 
     def until(self, words: str, *arguments: str, **options: Any) -> None:
         """Wait until the output of both sides contains these words."""
-        wait_until(lambda: all(words in said.out for said in self.both(*arguments, **options)))
+        until(lambda: all(words in said.out for said in self.both(*arguments, **options)))
 
     def learn(self, name: str, pattern: str, *arguments: str, **options: Any) -> Said:
         """Like `same`, for output with a new id that differs per side: the pattern's group, in hexadecimal."""
@@ -201,11 +202,11 @@ class Pair:
         def read(each: tuple[Side, subprocess.Popen[str]]) -> Said:
             side, process = each
             assert process.stdout is not None and process.stderr is not None
-            killer = threading.Timer(60, process.kill)
+            killer = threading.Timer(HANG_S, process.kill)
             killer.start()
             said = "".join(process.stdout.readline() for _ in range(lines))
             process.send_signal(signal.SIGINT)
-            rest, errors = process.communicate(timeout=60)
+            rest, errors = process.communicate(timeout=HANG_S)
             killer.cancel()
             return Said(process.returncode, mask(self.masked(side, said + rest)), mask(self.masked(side, errors)))
 
@@ -255,7 +256,7 @@ def _statuses(endpoints: str, count: int) -> list[Any]:
 
 
 def _etcdctl(
-    arguments: list[str], stdin: str = "", environment: Mapping[str, str] | None = None, timeout_s: float = 90.0
+    arguments: list[str], stdin: str = "", environment: Mapping[str, str] | None = None, timeout_s: float = HANG_S
 ) -> Said:
     if PATIENCE[0] not in arguments:
         arguments = [*PATIENCE, *arguments]

@@ -16,6 +16,7 @@ from typing import Any, Protocol
 
 from etcd_tools import BINARIES
 from local_run import branch_of
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 from orrery.etcd.member import EtcdMember
@@ -76,7 +77,7 @@ class OurEtcd:
         self.calls = EtcdCalls(self.kernel, desk.add_process("kubectl", lambda process: process.event().wait()))
         self.live_run: Any = _EtcdRun(
             etcd_calls=self.calls, kernel=self.kernel, cluster=SimpleNamespace(parts=self.members),
-            pace=SimpleNamespace(running=True, patience=Patience(time.monotonic)), audience=Audience(),
+            pace=SimpleNamespace(running=True, patience=Patience(time.monotonic)), audience=Audience(time.monotonic),
             poke=lambda: None, timers=WallTimers(time.monotonic),
         )
         self.loop = asyncio.new_event_loop()
@@ -86,7 +87,7 @@ class OurEtcd:
         self._closing = asyncio.Event()
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
-        wait_until(lambda: all(map(_listens, self.ports[:-1])))
+        until(lambda: all(map(_listens, self.ports[:-1])))
 
     def _main(self, host: str, hosts: tuple[str, ...], **options: Any) -> Callable[[Process], Awaitable[object]]:
         def main(process: Process) -> Awaitable[object]:
@@ -123,29 +124,29 @@ class OurEtcd:
         async def run() -> Any:
             return work()
 
-        return asyncio.run_coroutine_threadsafe(run(), self.loop).result(30)
+        return asyncio.run_coroutine_threadsafe(run(), self.loop).result(HANG_S)
 
     def fault(self, name: str, **arguments: Any) -> None:
         self.do(lambda: self.kernel.faults.apply(name, **arguments))
 
     def crash(self, number: int) -> None:
         self.fault("crash-process", component=f"{(*HOSTS, LATER)[number]}/etcd")
-        wait_until(lambda: not _listens(self.ports[number]))
+        until(lambda: not _listens(self.ports[number]))
 
     def start(self, number: int) -> None:
         self.fault("restart-process", component=f"{HOSTS[number]}/etcd")
-        wait_until(lambda: _listens(self.ports[number]))
+        until(lambda: _listens(self.ports[number]))
 
     def join(self) -> None:
         def begin() -> None:
             self.kernel.hosts[LATER].add_process("etcd", self._main(LATER, (*HOSTS, LATER), existing=True))
 
         self.do(begin)
-        wait_until(lambda: _listens(self.ports[-1]))
+        until(lambda: _listens(self.ports[-1]))
 
     def close(self) -> None:
         self.loop.call_soon_threadsafe(self._closing.set)
-        self._thread.join(20)
+        self._thread.join(HANG_S)
         assert not self.kernel.faults.bugs, self.kernel.faults.bugs
 
 
@@ -185,11 +186,11 @@ class RealEtcd:
         process, self._processes[number] = self._processes[number], None
         assert process is not None
         process.kill()
-        process.wait(10)
+        process.wait(HANG_S)
 
     def start(self, number: int) -> None:
         self._begin(number)
-        wait_until(lambda: _listens(self.ports[number]))
+        until(lambda: _listens(self.ports[number]))
 
     def join(self) -> None:
         self.start(len(HOSTS))
@@ -198,14 +199,7 @@ class RealEtcd:
         for process in self._processes:
             if process is not None:
                 process.kill()
-                process.wait(10)
-
-
-def wait_until(reached: Callable[[], Any], limit_s: float = 30.0) -> None:
-    end_s = time.monotonic() + limit_s
-    while not reached():
-        assert time.monotonic() < end_s, "timed out"
-        time.sleep(0.05)
+                process.wait(HANG_S)
 
 
 def _listens(port: int) -> bool:

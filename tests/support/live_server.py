@@ -6,16 +6,19 @@ import json
 import os
 import subprocess
 import sys
-import time
 import urllib.request
 from abc import ABC, abstractmethod
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from waiting import HANG_S, until
+
 from orrery.bench.ports import free_port
 
 ROOT = Path(__file__).parents[2]
+MOST_AT_ONCE_S = 10  # of virtual time, in one request
 
 
 class PageApi(ABC):
@@ -37,6 +40,23 @@ class PageApi(ABC):
         """Play in real time, not at the slower pace for viewers."""
         assert self.post("/api/control", {"action": "mode", "mode": "real-time"})[0] == 200
         assert self.post("/api/control", {"action": "factor", "factor": factor})[0] == 200
+
+    def move_clock(self, branch: str = "", **request: object) -> dict[str, int]:
+        """Holds, moves or releases the clock of a run, and returns how far the run has come."""
+        status, reading = self.post(f"/api/clock?branch={branch or 'main'}", request)
+        assert status == 200, reading
+        return reading
+
+    def advance(self, virtual_s: float) -> int:
+        """Lets virtual time pass as fast as possible, and returns the instant that the run has reached."""
+        while virtual_s > MOST_AT_ONCE_S:
+            self.move_clock(virtual_s=MOST_AT_ONCE_S)
+            virtual_s -= MOST_AT_ONCE_S
+        return self.move_clock(virtual_s=virtual_s)["now_ns"]
+
+    def pause_all(self) -> None:
+        for branch in self.get("/api/branches")[1]:
+            self.post(f"/api/control?branch={branch['id']}", {"action": "pause"})
 
     def begin_again(self) -> None:
         """A new run, no lesson, and no other branches."""
@@ -76,26 +96,28 @@ class LiveServer(PageApi):
         return path
 
     def _wait(self) -> None:
-        for _ in range(900):
+        def answers() -> bool:
             assert self.process.poll() is None, f"exited with {self.process.returncode}: {self.log.read_text()}"
-            try:
-                urllib.request.urlopen(f"{self.address}/healthz", timeout=1).close()
-                return
-            except OSError:
-                time.sleep(0.1)
-        self.process.kill()
-        raise AssertionError(f"the server did not come up: {self.log.read_text()}")
+            with suppress(OSError):
+                return self.get("/healthz")[0] == 200
+            return False
+
+        try:
+            until(answers, lambda: f"the server comes up: {self.log.read_text()}")
+        except BaseException:
+            self.process.kill()
+            raise
 
     def cli(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             [sys.executable, "-m", "orrery.cli", *arguments], env=self._environment, capture_output=True, text=True,
-            timeout=300, check=False,
+            timeout=HANG_S, check=False,
         )
 
     def ask(self, method: str, path: str, body: str, headers: dict[str, str]) -> tuple[int, Any]:
         request = urllib.request.Request(f"{self.address}{path}", body.encode() or None, headers, method=method)
         try:
-            with urllib.request.urlopen(request, timeout=60) as response:
+            with urllib.request.urlopen(request, timeout=HANG_S) as response:
                 return response.status, json.loads(response.read())
         except urllib.error.HTTPError as error:
             return error.code, json.loads(error.read())
@@ -103,7 +125,7 @@ class LiveServer(PageApi):
     def close(self) -> None:
         self.process.terminate()
         try:
-            self.process.wait(30)
+            self.process.wait(HANG_S)
         except subprocess.TimeoutExpired:
             self.process.kill()
             raise AssertionError("the server did not end when asked to") from None

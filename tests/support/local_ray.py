@@ -11,6 +11,8 @@ import subprocess
 import sys
 import tempfile
 
+from waiting import HANG_S
+
 SETTINGS = {
     "RAY_USAGE_STATS_ENABLED": "0",
     "RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0",  # keeps 127.0.0.1 instead of looking for the machine's address
@@ -29,7 +31,7 @@ class LocalRay:
         self.address = self._process.stdout.readline().strip()
 
     def close(self) -> None:
-        self._process.communicate(timeout=60)
+        self._process.communicate(timeout=HANG_S)
 
 
 def main() -> None:

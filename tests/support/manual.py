@@ -7,7 +7,10 @@ ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 GUIDES = sorted((DOCS / "guides").glob("*.md"))
 MANUAL = [ROOT / "README.md", *sorted(DOCS.glob("*.md")), *GUIDES, *sorted((DOCS / "reference").glob("*.md"))]
-PAGES = [*MANUAL, ROOT / "ARCHITECTURE.md", ROOT / "frontend" / "README.md", *sorted(DOCS.glob("decisions/*.md"))]
+PAGES = [
+    *MANUAL, *(ROOT / name for name in ("README.ko.md", "CONTRIBUTING.md", "ARCHITECTURE.md", "frontend/README.md")),
+    *sorted(DOCS.glob("decisions/*.md")),
+]
 PRINTS = re.compile(r"^(.*?) +# prints: (.+)$", re.MULTILINE)  # a command, and a part of its output
 BLOCK = re.compile(r"^```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _ANY_BLOCK = re.compile(r"^```.*?^```$", re.MULTILINE | re.DOTALL)

@@ -4,6 +4,7 @@ import os
 import shutil
 import sys
 from pathlib import Path
+from typing import NoReturn
 
 import pytest
 from real_tools import FOLDER, USUAL_VERSION
@@ -24,8 +25,11 @@ def extend_path() -> None:
 
 def program(name: str) -> str:
     """Its path."""
-    path = shutil.which(name)
-    if path is None:
-        reason = f"this machine has no {name}: on Debian, install {PACKAGES.get(name, name)}"
-        (pytest.fail if os.environ.get("CI") else pytest.skip)(reason)
-    return str(path)
+    return shutil.which(name) or lacks(name, f"on Debian, install {PACKAGES.get(name, name)}")
+
+
+def lacks(name: str, remedy: str) -> NoReturn:
+    reason = f"this machine has no {name}: {remedy}"
+    if os.environ.get("CI"):
+        pytest.fail(reason)
+    pytest.skip(reason)

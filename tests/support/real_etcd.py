@@ -6,12 +6,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from pathlib import Path
 from typing import Any
 
 import grpc
 from aetcd.rpc import auth_pb2, kv_pb2, rpc_pb2, rpc_pb2_grpc
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 from orrery.etcd.errors import EtcdError
@@ -115,19 +115,15 @@ class RealEtcd:
         self.leases = rpc_pb2_grpc.LeaseStub(self.channel)
         self.maintenance = rpc_pb2_grpc.MaintenanceStub(self.channel)
         self.auth = rpc_pb2_grpc.AuthStub(self.channel)
-        grpc.channel_ready_future(self.channel).result(timeout=20)
-        self._wait()
+        grpc.channel_ready_future(self.channel).result(timeout=HANG_S)
+        until(self._answers)
 
-    def _wait(self) -> None:
-        deadline = time.monotonic() + 20
-        while True:
-            try:
-                self.ask(Range(b"x"))
-                return
-            except grpc.RpcError:
-                if time.monotonic() > deadline:
-                    raise
-                time.sleep(0.1)
+    def _answers(self) -> bool:
+        try:
+            self.ask(Range(b"x"))
+        except grpc.RpcError:
+            return False
+        return True
 
     def close(self) -> None:
         self.channel.close()

@@ -9,6 +9,7 @@ from orrery.kernel import DEFAULT_EPOCH_S, TraceEvent
 from orrery.records.frames import Batch, RecordSnapshot
 from orrery.records.time import ControlRequest
 from orrery.runner.live_run import LiveRun
+from orrery.runner.run_clock import RunClock
 
 POD = kube.pod("solo")
 
@@ -17,7 +18,7 @@ class RunViewer:
     """A live run with one viewer, and every batch that the viewer was sent."""
 
     def __init__(self, seed: int = 7, config: ClusterConfig | None = None) -> None:
-        self.live_run = LiveRun(seed, config or default_config(), epoch_s=DEFAULT_EPOCH_S)
+        self.live_run = LiveRun(seed, config or default_config(), epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
         self.snapshot: RecordSnapshot = self.live_run.snapshot()
         self.batches: list[Batch] = []
         self.events: list[TraceEvent] = []
@@ -27,14 +28,14 @@ class RunViewer:
 
     def play(self, wall_s: float, frame_s: float = 0.025) -> None:
         for _ in range(round(wall_s / frame_s)):
-            self.live_run.play(frame_s)
+            self.live_run.tick(frame_s)
 
     def play_until(self, reached: Callable[[], object], wall_s: float = 120.0) -> float:
         """Play until `reached()` is true, and return the wall-clock seconds that it took."""
         played_s = 0.0
         while not reached():
             assert played_s < wall_s, f"not reached within {wall_s} seconds of play"
-            self.live_run.play(0.025)
+            self.live_run.tick(0.025)
             played_s += 0.025
         return played_s
 

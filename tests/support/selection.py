@@ -1,34 +1,43 @@
-"""A pytest plugin: chooses the tests of a share, keeps the README's promises in `make test`, and tells how to repeat a
+"""A pytest plugin for the tiers: it checks the marks, picks a share of the long tests, and says how to repeat a
 failure."""
 
 import shlex
 import tomllib
-from collections.abc import Generator, Iterator
+import zlib
+from collections import Counter
+from collections.abc import Generator, Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from programs import program
-from samples import SHARES, shares_of, turn
 
 PROMISES = tomllib.loads((Path(__file__).parents[1] / "promises.toml").read_text(encoding="utf-8"))
 PROMISED = {f"tests/{name}" for table in PROMISES.values() for names in table.values() for name in names}
+MAIN_JOB = {f"tests/{name}" for names in PROMISES["main-job"].values() for name in names}
+SHARES = 10
 MOST_NAMED = 30  # failures
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--share", action="store_true", help=f"only this commit's share, one of {SHARES}")
+    parser.addoption("--share", type=int, help=f"only one of {SHARES} shares; after the last, the numbers wrap around")
 
 
-def is_promised(item: pytest.Item) -> bool:
-    return item.nodeid in PROMISED or item.nodeid.partition("[")[0] in PROMISED
+def pytest_configure(config: pytest.Config) -> None:
+    """A test that is named with `::` runs, whatever its tier."""
+    if config.args and all("::" in each for each in config.args) and "-m" not in config.invocation_params.args:
+        config.option.markexpr = ""
 
 
 def mistake_in_marks(item: pytest.Item) -> str:
-    marks = list(item.iter_markers("long"))
-    is_sample = [mark.kwargs.get("is_sample", False) for mark in marks]
-    if is_promised(item) and not all(is_sample):
+    names, marks = {item.nodeid, item.nodeid.partition("[")[0]}, list(item.iter_markers("long"))
+    is_integration = item.get_closest_marker("integration") is not None
+    if names & PROMISED and not all(mark.kwargs.get("is_sample") for mark in marks):
         return f"{item.nodeid} tests a promise (tests/promises.toml), so it cannot be long: make it faster"
+    if names & MAIN_JOB and is_integration:
+        return f"{item.nodeid} tests the main job (tests/promises.toml), so it belongs in `make test`"
+    if item.get_closest_marker("needs") and not (marks or is_integration):
+        return f"{item.nodeid} needs a program that `make test` does not install: mark it as `integration`"
     of_the_case = sum(mark.name == "long" for mark in item.callspec.marks) if hasattr(item, "callspec") else 0
     if 0 < of_the_case < len(marks):
         return f"{item.nodeid}: the mark `long` on the whole test cancels its sample"
@@ -44,12 +53,21 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     return made
 
 
-@pytest.hookimpl(tryfirst=True)
+def shares_of(ids: Iterable[str]) -> list[int]:
+    """The share of each test. The cases of a function are dealt out; other tests stay with their file's fixtures."""
+    cases = Counter[str]()
+    shares = []
+    for name, has_cases, _ in (each.partition("[") for each in ids):
+        cases[name] += bool(has_cases)
+        shares.append((zlib.crc32(name.partition("::")[0].encode()) + cases[name]) % SHARES)
+    return shares
+
+
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Before `-m` leaves tests out, so that a test's share does not depend on this turn's samples."""
-    if config.getoption("--share"):
+    if (wanted := config.getoption("--share")) is not None:
         shares = shares_of(item.nodeid for item in items)
-        items[:] = [item for item, share in zip(items, shares, strict=True) if share == turn() % SHARES]
+        items[:] = [item for item, share in zip(items, shares, strict=True) if share == wanted % SHARES]
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
@@ -58,13 +76,15 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
             program(name)
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    for report in terminalreporter.stats.get("passed", ()):
+        for name, line in report.user_properties:
+            if name == "summary":
+                terminalreporter.line(line)
     if failed := list(dict.fromkeys(_failed(terminalreporter))):
-        site = " --site" * config.getoption("--site", default=False)
         terminalreporter.section("to repeat")
         for name in failed[:MOST_NAMED]:
-            terminalreporter.line(f".venv/bin/pytest {shlex.quote(name)}{site}")
-        terminalreporter.line(f"With the same other tests: ORRERY_TURN={turn()} before the same command.")
+            terminalreporter.line(f".venv/bin/pytest {shlex.quote(name)}")
 
 
 def _failed(reporter: pytest.TerminalReporter) -> Iterator[str]:

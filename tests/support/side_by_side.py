@@ -19,6 +19,7 @@ from typing import NamedTuple
 import uvicorn
 from kubectls import KUBECTLS
 from local_run import branch_of
+from waiting import HANG_S, until
 
 from orrery.bench.ports import free_port
 from orrery.cluster import ClusterConfig
@@ -78,8 +79,7 @@ class SideBySide:
         self.kubeconfig.write_text(kubeconfig(f"https://127.0.0.1:{port}", secrets))
         self._thread = threading.Thread(target=self._run, daemon=True)
         self._thread.start()
-        while not self._server.started:
-            time.sleep(0.02)
+        until(lambda: self._server.started)
 
     def _run(self) -> None:
         asyncio.set_event_loop(self._loop)
@@ -101,7 +101,7 @@ class SideBySide:
     def close(self) -> None:
         self._gateway.close()
         self._server.should_exit = True
-        self._thread.join(10)
+        self._thread.join(HANG_S)
 
     def pass_time(self, seconds: float) -> None:
         """Lets virtual time pass."""
@@ -111,7 +111,7 @@ class SideBySide:
         async def run() -> None:
             work()
 
-        asyncio.run_coroutine_threadsafe(run(), self._loop).result(60)
+        asyncio.run_coroutine_threadsafe(run(), self._loop).result(HANG_S)
 
     # -- the two clients
 
@@ -120,7 +120,7 @@ class SideBySide:
         for name, text in (files or {}).items():
             (self._folder / name).write_text(text)
         done = subprocess.run(
-            [KUBECTL, *arguments], input=stdin, capture_output=True, text=True, timeout=90, check=False,
+            [KUBECTL, *arguments], input=stdin, capture_output=True, text=True, timeout=HANG_S, check=False,
             cwd=self._folder, env={**os.environ, "KUBECONFIG": str(self.kubeconfig)},
         )
         return Said(done.returncode, done.stdout, done.stderr)
@@ -151,7 +151,7 @@ class SideBySide:
 
             running.task = process.spawn(work(), name=f"kubectl {' '.join(arguments)}")
 
-        asyncio.run_coroutine_threadsafe(begin(), self._loop).result(10)
+        asyncio.run_coroutine_threadsafe(begin(), self._loop).result(HANG_S)
         return running
 
 
@@ -173,7 +173,7 @@ class Running:
 
     def said(self) -> Said:
         """Waits for the command to end, and returns its output."""
-        code = self._ended.result(90)
+        code = self._ended.result(HANG_S)
         return Said(code, "".join(self.out), "".join(self.err))
 
     def interrupt(self) -> None:

@@ -1,6 +1,9 @@
 """kubectl's commands for roles and bindings in the page's terminal."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 
 def test_roles_and_bindings_can_be_created_printed_and_described() -> None:

@@ -11,6 +11,8 @@ from terminal_client import TerminalClient
 from orrery.cluster import default_config
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 
 @lru_cache(maxsize=1)
 def cluster() -> Simulation:

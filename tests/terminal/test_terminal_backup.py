@@ -14,6 +14,8 @@ from orrery.cluster import default_config
 from orrery.etcd.backup import snapshot_file
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 SAVED = "/var/backups/etcd.db"
 RESTORE = (
     "--name cp-1 --initial-cluster cp-1=https://cp-1:2380,cp-2=https://cp-2:2380,cp-3=https://cp-3:2380 "

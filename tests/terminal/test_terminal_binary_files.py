@@ -1,9 +1,12 @@
 """kubectl keeps the bytes of a file that is no text."""
 
+import pytest
 from terminal_client import TerminalClient
 
 from orrery.cluster import parse
 from orrery.run.simulation import Simulation
+
+pytestmark = pytest.mark.integration
 
 
 def test_secrets_and_config_maps_keep_binary_files() -> None:

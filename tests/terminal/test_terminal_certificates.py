@@ -22,6 +22,7 @@ def terminal() -> Iterator[TerminalClient]:
     yield fresh()
 
 
+@pytest.mark.integration
 def test_each_certificate_fits_its_key_and_is_signed_by_its_authority(terminal: TerminalClient) -> None:
     paths = terminal.run(f"find {PKI} -name '*.crt'").split()
     found = {path: x509.load_pem_x509_certificate(terminal.run(f"cat {path}").encode()) for path in paths}
@@ -64,6 +65,7 @@ def test_a_worker_has_the_kubeconfig_and_the_certificates_of_its_kubelet(termina
     assert terminal.run(f"{CURL} https://worker-1:10250/pods").strip() == "Unauthorized"
 
 
+@pytest.mark.integration
 def test_etcd_accepts_a_certificate_that_is_signed_by_hand(terminal: TerminalClient) -> None:
     terminal.run("openssl genrsa -out ann.key; openssl req -new -key ann.key -subj /CN=ann -out ann.csr")
     ask = f"etcdctl --cacert {PKI}/{{}}.crt --cert ann.crt --key ann.key endpoint health"

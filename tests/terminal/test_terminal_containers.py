@@ -26,6 +26,7 @@ def start(terminal: TerminalClient, name: str, spec: str, *, seconds: int = 8) -
     terminal.wait(seconds)
 
 
+@pytest.mark.integration
 def test_a_container_can_download_a_page_and_install_a_program(terminal: TerminalClient) -> None:
     start(terminal, "web", """
   initContainers:
@@ -83,6 +84,7 @@ def test_pods_see_the_files_of_their_node(terminal: TerminalClient) -> None:
     assert "apples" in terminal.run("kubectl logs files")
 
 
+@pytest.mark.integration
 def test_an_image_can_be_mounted_in_part_and_a_last_line_needs_no_end(terminal: TerminalClient) -> None:
     start(terminal, "part", """
   restartPolicy: Never
@@ -106,6 +108,7 @@ def test_files_of_a_volume_change_together_through_a_link(terminal: TerminalClie
     assert terminal.run("kubectl exec linked -- find /f -type f -exec cat {} ';'") == "green"
 
 
+@pytest.mark.integration
 def test_the_example_driver_of_the_tutorials_offers_devices(terminal: TerminalClient) -> None:
     terminal.run("kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default")
     start(terminal, "driver", """
@@ -136,6 +139,7 @@ def test_curl_finds_files_in_the_working_directory(terminal: TerminalClient) -> 
     assert terminal.run(f"kubectl exec asker -- sh -c '{ask}'") == "ok"
 
 
+@pytest.mark.integration
 def test_the_tools_of_the_service_debugging_tutorial(terminal: TerminalClient) -> None:
     terminal.run("kubectl create deployment hostnames --image=registry.k8s.io/serve_hostname")
     terminal.run("kubectl expose deployment hostnames --port=80 --target-port=9376")
@@ -178,6 +182,7 @@ def test_a_client_ends_when_nobody_reads_its_output(terminal: TerminalClient) ->
     assert not terminal.simulation.kernel.faults.bugs
 
 
+@pytest.mark.integration
 def test_tcpdump_shows_the_packets_of_its_pod_or_node(terminal: TerminalClient) -> None:
     sleeps = "containers: [{name: a, image: nicolaka/netshoot, command: [sleep, inf]}]"
     start(terminal, "watched", "{containers: [{name: a, image: nginx}]}", seconds=1)
@@ -202,6 +207,7 @@ def test_tcpdump_shows_the_packets_of_its_pod_or_node(terminal: TerminalClient) 
     assert "not found" in terminal.run("kubectl exec watched -- tcpdump")
 
 
+@pytest.mark.integration
 def test_checks_of_a_port_tell_open_from_closed_and_blocked(terminal: TerminalClient) -> None:
     start(terminal, "port", "{containers: [{name: a, image: nginx}]}", seconds=1)
     start(terminal, "own", "{containers: [{name: a, image: ghcr.io/acme/shop, command: [sleep, inf]}]}", seconds=1)
@@ -237,6 +243,7 @@ def test_clients_of_databases_in_your_own_image_notice_that_no_server_answers(te
         assert "connect" in said.lower() and "exit code" in said
 
 
+@pytest.mark.integration
 def test_a_database_in_your_own_image_passes_the_probe_of_its_client(terminal: TerminalClient) -> None:
     probes = ("redis-cli ping", "pg_isready -h 127.0.0.1", "mysqladmin ping -h 127.0.0.1")
     containers = ", ".join(

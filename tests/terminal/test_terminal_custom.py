@@ -1,6 +1,9 @@
 """The terminal's kubectl knows the custom resources of its cluster."""
 
+import pytest
 from terminal_client import TerminalClient, fresh
+
+pytestmark = pytest.mark.integration
 
 DEFINITION = """cat > crd.yaml <<EOF
 apiVersion: apiextensions.k8s.io/v1

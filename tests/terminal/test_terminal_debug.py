@@ -42,6 +42,7 @@ def test_an_ephemeral_container_sees_the_processes_of_its_target() -> None:
     assert len(see("web")["spec"]["ephemeralContainers"]) == 2
 
 
+@pytest.mark.integration
 def test_a_copy_has_other_images_no_labels_and_another_container() -> None:
     user = terminal()
     user.run("kubectl debug web --copy-to=other --set-image=*=nginx:1.26 --image=busybox:1.36 -c shell "

@@ -7,6 +7,8 @@ from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster.load import parse
 
+pytestmark = pytest.mark.integration
+
 EXAMPLE = Path(__file__).parents[2] / "examples" / "dual-stack.yaml"
 SMALL = "controlPlanes: 1\nworkers: 2\n"
 PROXY = "---\n{apiVersion: kubeproxy.config.k8s.io/v1alpha1, kind: KubeProxyConfiguration, mode: %s}"

@@ -13,6 +13,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.student_actions import StudentActions
 from orrery.userland.shell.editing import MAX_EDITED, EditorMessage
 
+pytestmark = pytest.mark.integration
+
 NO_PAGE = "the editor opens only when you type its command"
 
 

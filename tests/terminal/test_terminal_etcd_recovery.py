@@ -8,6 +8,8 @@ from orrery.machinery.resources import CONFIGMAPS
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons.clusters import cluster_of
 
+pytestmark = pytest.mark.integration
+
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 
 

@@ -17,6 +17,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.scenes.manifests import deployment
 from orrery.terminal.etcdctl.printing import duration, size, table
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def terminal() -> Iterator[TerminalClient]:

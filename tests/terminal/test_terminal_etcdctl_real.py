@@ -15,6 +15,8 @@ from orrery.cluster import default_config
 from orrery.cluster.config import HostConfig
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 COMMANDS = (
     "put a 1", "put a 2 --prev-kv", "put b x", "get a", "get a -w json", "get a -w fields", "get a --hex",
     "get a c --keys-only", "get a --prefix --print-value-only", "get a --from-key --limit 1", "get nothing",

@@ -3,6 +3,8 @@
 import pytest
 from terminal_client import TerminalClient, fresh
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture(scope="module")
 def terminal() -> TerminalClient:

@@ -61,6 +61,7 @@ def user() -> Iterator[KubectlUser]:
     yield KubectlUser()
 
 
+@pytest.mark.integration
 def test_control_plane_nodes_run_no_workload_pods(user: KubectlUser) -> None:
     code, out, _ = user.type("get nodes")
     rows = [row.split() for row in out.splitlines()[1:]]
@@ -120,6 +121,7 @@ def test_logs_and_exec_go_through_the_kubelet(user: KubectlUser) -> None:
     assert code == 1 and "executable file not found" in err
 
 
+@pytest.mark.integration
 def test_the_log_of_the_container_that_ended_last_is_shown(user: KubectlUser) -> None:
     user.type("run crasher --image=busybox:1.36 -- sh -c 'date +%s; exit 1'")
     user.run_for(40)

@@ -1,6 +1,9 @@
 """ssh and scp, the endpoints of etcdctl, and completion after other words."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 
 def test_what_is_typed_has_its_effect_or_is_refused() -> None:

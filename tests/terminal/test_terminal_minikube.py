@@ -1,6 +1,9 @@
 """What tutorials for minikube do to reach a Service."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 WEB = "kubectl create deployment web --image=nginx:1.27; kubectl rollout status deployment/web"
 

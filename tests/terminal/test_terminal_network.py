@@ -1,8 +1,11 @@
 """Commands of the terminal that show how the network decides."""
 
+import pytest
 from apart import booted
 from service_lab import POLICY, with_service
 from terminal_client import TerminalClient, fresh
+
+pytestmark = pytest.mark.integration
 
 TOKEN = "$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"
 API = "https://$KUBERNETES_SERVICE_HOST/api/v1/namespaces/default/pods"

@@ -11,6 +11,8 @@ from orrery.cluster.kubelets import configured
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.system.kubelet_package import SETTINGS as FILE
 
+pytestmark = pytest.mark.integration
+
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 2, cloud: {}}"
 SETTINGS = """{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, maxPods: 50, podPidsLimit: 9,
   nodeStatusUpdateFrequency: 4s, nodeStatusReportFrequency: 5m, evictionHard: {memory.available: 100Mi},

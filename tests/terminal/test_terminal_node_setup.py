@@ -17,6 +17,7 @@ def start(terminal: TerminalClient, name: str, **context: object) -> None:
     assert "condition met" in terminal.run(f"kubectl wait --for=condition=Ready pod/{name}", limit_s=40)
 
 
+@pytest.mark.integration
 def test_sudo_runs_a_command(terminal: TerminalClient) -> None:
     assert terminal.run("ssh worker-1 sudo mkdir /mnt/data") == ""
     assert terminal.run("""ssh worker-1 "sudo sh -c 'echo hello > /mnt/data/index.html'" """) == ""

@@ -12,6 +12,8 @@ from orrery import images
 from orrery.images.addons.manifests import FOLDER
 from orrery.images.catalogue import Catalogue
 
+pytestmark = pytest.mark.integration
+
 IGNORES = "ignores these settings (not simulated, or misspelt):"
 MANIFESTS = "/etc/kubernetes/manifests"
 

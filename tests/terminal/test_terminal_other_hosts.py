@@ -1,6 +1,9 @@
 """Probes that go to another machine, and datagrams that come in at a hostPort."""
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 PROBES = {
     "tcpSocket: {host: cp-1, port: 6443}": "",

@@ -6,6 +6,8 @@ from terminal_client import TerminalClient
 from orrery.cluster import default_config
 from orrery.run.simulation import Simulation
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.parametrize("plugin", ["kindnet", "flannel"])
 def test_only_the_overlay_hides_the_addresses_of_pods_from_the_network(plugin: str) -> None:

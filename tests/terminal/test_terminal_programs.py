@@ -7,6 +7,8 @@ from terminal_client import fresh
 
 from orrery.kernel import SECOND
 
+pytestmark = pytest.mark.integration
+
 IGNORES = "ignores these settings (not simulated, or misspelt):"
 SERVES = 'nginx -g "daemon off;"'
 KEEPERS = {

@@ -3,6 +3,8 @@
 import pytest
 from terminal_client import TerminalClient, fresh
 
+pytestmark = pytest.mark.integration
+
 KUBECTL = "kubectl -n kube-system"
 POD = "-l k8s-app=kube-proxy --field-selector spec.nodeName=worker-1"
 

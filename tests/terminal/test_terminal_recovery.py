@@ -17,6 +17,8 @@ from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import SCENES, run_headless
 from orrery.teaching.scenes.atlas import SEED
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.mark.long
 @pytest.mark.parametrize("scene", ["etcd-disaster", "etcd-force-new", "etcd-point-in-time"])

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from terminal_client import fresh
+
+pytestmark = pytest.mark.integration
 
 
 def test_force_creates_a_pod_again_whose_update_is_refused() -> None:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import inspect
 from collections.abc import Iterator
 
 import pytest
 from terminal_client import TerminalClient, fresh, shared
 
 from orrery.cluster import default_config
+from orrery.kernel import Task
 from orrery.run.simulation import Simulation
 
 
@@ -19,6 +21,15 @@ def terminal() -> Iterator[TerminalClient]:
 def test_a_session_starts_on_the_first_control_plane(terminal: TerminalClient) -> None:
     assert terminal.prompt == "root@cp-1:~# "
     assert terminal.run("hostname") == "cp-1\n"
+
+
+def test_a_run_that_ends_just_after_a_line_leaves_no_coroutine_behind() -> None:
+    terminal = fresh()
+    terminal.type("hostname")
+    waiting = [due.coro for due, _ in terminal.simulation.kernel.ready if isinstance(due, Task)]
+    assert waiting and not any(map(inspect.iscoroutine, waiting))
+    terminal.wait(1)
+    assert terminal.printed == "cp-1\n"
 
 
 def test_help_lists_every_command_in_the_page_s_language(terminal: TerminalClient) -> None:

@@ -40,6 +40,7 @@ def test_cmd_06_follows_the_audit_log_of_the_local_api_server() -> None:
     assert any(entry["objectRef"]["resource"] == "pods" and entry["level"] == "Request" for entry in entries)
 
 
+@pytest.mark.integration
 def test_cmd_07_follows_the_kubelets_journal() -> None:
     terminal = fresh(host="worker-1")
     terminal.stream("journalctl --merge -u kubelet -f")
@@ -101,6 +102,7 @@ def test_journalctl_filters_by_unit_time_priority_and_text(terminal: TerminalCli
     assert "Failed to parse timestamp: soon" in terminal.run("journalctl --since soon")
 
 
+@pytest.mark.integration
 def test_systemctl_stops_and_starts_a_service_and_the_journal_records_it() -> None:
     terminal = fresh(host="worker-1")
     assert "Active: active (running) since Thu 2026-01-01" in "\n".join(plain(terminal.run("systemctl status kubelet")))
@@ -165,6 +167,7 @@ def test_commands_show_the_hosts_addresses_time_and_ports(terminal: TerminalClie
     assert terminal.run("whoami; pwd; cd /var/log; pwd; cd") == "root\n/root\n/var/log\n"
 
 
+@pytest.mark.integration
 def test_ping_measures_round_trips_and_reports_lost_packets() -> None:
     terminal = fresh()
     out = terminal.run("ping -c 3 worker-1")

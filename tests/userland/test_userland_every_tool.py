@@ -11,6 +11,8 @@ from orrery.userland.shell.builtins import PROGRAMS
 from orrery.userland.shell.inputs import Io, LineInput
 from orrery.userland.tools.table import TOOLBOX
 
+pytestmark = pytest.mark.integration
+
 EVERYTHING = replace(TOOLBOX, table={**TOOLBOX.table, **Catalogue().tools}, runs_in=lambda image, name: True)
 TAKE_ANY_WORD = {"echo", "true", "false", "test", "[", "expr", "printf"}  # as the real ones do
 STAND_INS = {"java", "node", "perl", "php", "python", "python3", "ruby"}  # for programs that are not simulated

@@ -12,11 +12,14 @@ from typing import Any
 import programs
 import pytest
 from network_lab import shell_with
+from waiting import HANG_S
 
 from orrery.kernel import SECOND, Kernel, Process
 from orrery.userland.http_client import FORM, HttpAnswer, HttpTarget, NoReply
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.inputs import LineInput
+
+pytestmark = pytest.mark.integration
 
 _PAGES = {"/404": (404, "no\n", ""), "/503": (503, "busy\n", ""), "/moved": (302, "moved\n", "/echo"),
           "/loop": (302, "", "/loop")}
@@ -134,7 +137,7 @@ def test_a_line_gives_what_the_real_program_does(site: str, tmp_path: Path, prog
     line += re.sub("@(?!-)", site, arguments)
     real = subprocess.run(
         ["bash", "-c", line.replace("wget", "busybox wget") if program == "busybox" else line], cwd=tmp_path,
-        env={"PATH": os.environ["PATH"], "LC_ALL": "C"}, capture_output=True, check=False, timeout=60,
+        env={"PATH": os.environ["PATH"], "LC_ALL": "C"}, capture_output=True, check=False, timeout=HANG_S,
     )
     code, out, err = simulated(line, "busybox" if program == "busybox" else "python")
     assert (code, out) == (real.returncode, real.stdout.decode())

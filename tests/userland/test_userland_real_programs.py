@@ -17,11 +17,14 @@ from typing import NamedTuple
 import pytest
 from programs import program
 from shell_lab import ShellLab
+from waiting import HANG_S
 
 from orrery.kernel import SECOND
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.userland.shell.context import Io
 from orrery.userland.shell.inputs import LineInput
+
+pytestmark = pytest.mark.integration
 
 HERE = Path(__file__).parent
 SAMPLES = {
@@ -67,7 +70,7 @@ def really(command: list[str], folder: Path, search: str) -> tuple[Outcome, str]
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
     ) as process:
         try:
-            out, err = process.communicate(timeout=30)
+            out, err = process.communicate(timeout=HANG_S)
         except subprocess.TimeoutExpired:
             os.killpg(process.pid, signal.SIGKILL)
             raise

@@ -4,7 +4,6 @@ import asyncio
 import base64
 import json
 import ssl
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
@@ -16,6 +15,9 @@ import pytest
 import websockets
 import yaml
 from live_server import LiveServer
+from waiting import HANG_S, until
+
+pytestmark = pytest.mark.integration
 
 SECOND = 1_000_000_000
 
@@ -31,13 +33,10 @@ def _snapshot(server: LiveServer, branch: str) -> dict[str, Any]:
 
 
 def _made(server: LiveServer, branch: dict[str, Any]) -> dict[str, Any]:
-    for _ in range(300):
-        _, views = server.get("/api/branches")
-        view: dict[str, Any] = next(v for v in views if v["id"] == branch["id"])
-        if view["state"] != "making":
-            return view
-        time.sleep(0.1)
-    raise AssertionError(f"{branch} is still being created")
+    def is_made(view: dict[str, Any]) -> bool:
+        return view["id"] == branch["id"] and view["state"] != "making"
+
+    return until(lambda: next(filter(is_made, server.get("/api/branches")[1]), None), f"{branch} is created")
 
 
 def _names(snapshot: dict[str, Any], kind: str) -> set[str]:
@@ -126,7 +125,8 @@ def _api(server: LiveServer, branch: str) -> Callable[[str, Any], tuple[int, Any
         headers = {"authorization": f"Bearer {token}", "content-type": "application/json"}
         data = None if body is None else json.dumps(body).encode()
         try:
-            with urllib.request.urlopen(Request(address + path, data, headers), context=context, timeout=60) as answer:
+            request = Request(address + path, data, headers)
+            with urllib.request.urlopen(request, context=context, timeout=HANG_S) as answer:
                 return answer.status, json.loads(answer.read())
         except urllib.error.HTTPError as error:
             return error.code, json.loads(error.read())
@@ -147,7 +147,7 @@ def test_real_clients_of_two_branches_do_not_meet(server: LiveServer) -> None:
     assert mine(f"{maps}/only-mine", None)[0] == 200 and main(f"{maps}/only-mine", None)[0] == 404
     request = Request(main.address + maps, headers={"authorization": f"Bearer {mine.token}"})  # type: ignore[attr-defined]
     with pytest.raises(urllib.error.HTTPError, match="401"):  # a branch's token is valid only there
-        urllib.request.urlopen(request, context=ssl._create_unverified_context(), timeout=60)
+        urllib.request.urlopen(request, context=ssl._create_unverified_context(), timeout=HANG_S)
     assert server.post("/api/branch", {"id": branch["id"], "action": "close"})[0] == 200
     assert mine(maps, None)[0] == 404
 

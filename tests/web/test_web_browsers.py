@@ -5,15 +5,17 @@ import json
 from typing import Any
 
 import pytest
+from waiting import HANG_S, until, until_async
 from websockets.sync.client import connect
 
 import classroom
-from classroom import Member, until
-from orrery.cli.commands.serve import _worker_files
+from classroom import Member
 from orrery.run.documents import new_run
 from orrery.site.browser.server import BrowserServer
 from orrery.site.browser.settings import SiteSettings
 from orrery.teaching.lessons.clusters import cluster_of
+
+pytestmark = pytest.mark.integration
 
 EXERCISE = """
 format: exercise/1
@@ -32,7 +34,6 @@ def server(tmp_path_factory):
     folder = tmp_path_factory.mktemp("class")
     (folder / "label.yaml").write_text(EXERCISE)
     (folder / "small.yaml").write_text("{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 1}")
-    _worker_files()  # the first time takes longer than a test waits for a server
     files = ("--lesson", str(folder / "label.yaml"), "--config", str(folder / "small.yaml"))
     live = classroom.start(folder, "--in-browser", *files)
     yield live
@@ -61,15 +62,17 @@ class Browser:
 
     async def ask(self, address: str, body: Any = None) -> Any:
         self.worker.request("1", "GET" if body is None else "POST", address, "" if body is None else json.dumps(body))
-        await self.until(lambda: self.replies)
+        await until_async(lambda: self.replies)
         status, answer = self.replies.pop("1")
         assert status == 200, answer
         return answer
 
-    async def until(self, found) -> None:
-        async with asyncio.timeout(120):
-            while not found():
-                await asyncio.sleep(0.01)
+    async def has_passed(self) -> bool:
+        return "passed_at=None" not in (await self.ask("/api/own/attempts"))["label"]
+
+    async def made_branch(self) -> Any:
+        first = (await self.ask("/api/branches"))[0]
+        return first["state"] != "making" and first
 
     async def report(self, *, takes: bool = False):
         report = await self.ask("/api/own/report?exercise=label")
@@ -86,7 +89,7 @@ class Browser:
         self.frames.clear()
         self.worker.open(line, f"/ws/terminal?branch={branch}")
         self.worker.send(line, json.dumps({"type": "line", "text": line}))
-        await self.until(lambda: printed in "".join(self.frames))
+        await until_async(lambda: printed in "".join(self.frames))
 
 
 def row_of(presenter: Member, student: Member) -> dict[str, Any]:
@@ -124,8 +127,7 @@ def test_an_attempt_moves_between_browser_and_server_and_is_checked_by_replay(se
         assert back != branch and row_of(presenter, student)["branch"] == ""
         await browser.type(back, "kubectl get node cp-1 --show-labels", "first=step")
         await browser.type(back, "kubectl label node cp-1 done=yes", "labeled")
-        while "passed_at=None" in (await browser.ask("/api/own/attempts"))["label"]:
-            await asyncio.sleep(0.1)
+        await until_async(browser.has_passed)
         await browser.ask("/api/exercise", {"action": "restart", "exercise": "label"})  # before the server knows
         (await browser.report()).raise_for_status()
         assert row_of(presenter, student)["check"] == "waiting"
@@ -158,8 +160,7 @@ def test_a_branch_in_the_browser_has_the_digest_of_one_on_the_server(server, tmp
         await browser.worker.start()
         asked = {"name": "mine", "t_ns": student.http.get("/api/branches").json()[0]["now_ns"]}
         made = await browser.ask("/api/open", student.http.post("/api/browser/branch", json=asked).json())
-        while (own := (await browser.ask("/api/branches"))[0])["state"] == "making":
-            await asyncio.sleep(0.1)
+        own = await until_async(browser.made_branch)
         browser.worker._manager.close()
         assert (own["id"], own["name"]) == (made["id"], "mine")
         assert own["owner"] == student.http.get("/api/access").json()["person"]
@@ -194,6 +195,6 @@ def test_a_claim_that_the_replay_does_not_confirm_earns_nothing(server, presente
 def test_a_page_that_is_away_gets_the_lesson_and_the_branches_but_no_run(server, presenter):
     with connect(f"ws://127.0.0.1:{server.port}/ws") as socket:
         socket.send(json.dumps({"type": "hello", "is_away": True}))
-        assert {json.loads(socket.recv(30))["type"] for _ in range(2)} == {"lesson", "branches"}
+        assert {json.loads(socket.recv(HANG_S))["type"] for _ in range(2)} == {"lesson", "branches"}
         presenter.http.post("/api/branch", json={"id": "main", "action": "rename", "name": "today"}).raise_for_status()
-        assert json.loads(socket.recv(30))["branches"][0]["name"] == "today"
+        assert json.loads(socket.recv(HANG_S))["branches"][0]["name"] == "today"

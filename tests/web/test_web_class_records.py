@@ -13,6 +13,8 @@ from full_disk import full_disk
 from orrery.server.classroom.students.kept import KeptAttempt
 from orrery.teaching.exercises.hand_in import HandedAttempt
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ClassInProcess:

@@ -4,7 +4,6 @@ import base64
 import json
 import re
 import ssl
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable
@@ -17,12 +16,15 @@ import yaml
 from certificate_requests import KEY, certificate_request
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 from orrery.server.branches.branch import BranchUsage
 from orrery.server.web.client_certificates import CERTIFICATE
 from orrery.server.web.gateway import Gateway
 from orrery.server.web.kubeconfig import person_name, token_for
 from orrery.server.web.pki import credentials, person_certificate
+
+pytestmark = pytest.mark.integration
 
 ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/default"
 REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
@@ -39,7 +41,7 @@ def client(server: LiveServer, token: str = "", certificate: Path | None = None)
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"https://127.0.0.1:{server.kube_port}{path}", data, headers, method=method)
         try:
-            with urllib.request.urlopen(request, context=context, timeout=60) as answer:
+            with urllib.request.urlopen(request, context=context, timeout=HANG_S) as answer:
                 return answer.status, json.loads(answer.read())
         except urllib.error.HTTPError as error:
             return error.code, json.loads(error.read())
@@ -89,11 +91,7 @@ def test_an_issued_certificate_names_its_user(server: LiveServer, tmp_path: Path
     made = ask("POST", REQUESTS, {"metadata": {"name": "jane"}, "spec": spec})[1]
     made["status"] = {"conditions": [{"type": "Approved", "status": "True", "reason": "Test"}]}
     assert ask("PUT", f"{REQUESTS}/jane/approval", made)[0] == 200
-    for _ in range(100):
-        issued = ask("GET", f"{REQUESTS}/jane")[1]["status"].get("certificate")
-        if issued:
-            break
-        time.sleep(0.1)
+    issued = until(lambda: ask("GET", f"{REQUESTS}/jane")[1]["status"].get("certificate"))
     key = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     file = tmp_path / "jane.pem"
     file.write_bytes(key + base64.b64decode(issued))
@@ -146,8 +144,8 @@ def test_a_class_accepts_only_tokens_of_its_kubeconfigs(tmp_path: Path) -> None:
             request = urllib.request.Request(
                 f"https://127.0.0.1:{server.kube_port}/api", headers={"authorization": f"Bearer {token}"}
             )
-            urllib.request.urlopen(request, context=ssl._create_unverified_context(), timeout=60)
+            urllib.request.urlopen(request, context=ssl._create_unverified_context(), timeout=HANG_S)
         assert "Unable to authenticate" not in server.log.read_text()
     finally:
         server.process.terminate()
-        server.process.wait(30)
+        server.process.wait(HANG_S)

@@ -10,8 +10,11 @@ import grpc
 import pytest
 from aetcd.rpc import rpc_pb2, rpc_pb2_grpc
 from etcd_sides import OurEtcd
+from waiting import HANG_S
 
 from orrery.etcd_api.methods import METHODS
+
+pytestmark = pytest.mark.integration
 
 # Codes that etcd or gRPC returns for invalid or rejected requests. INTERNAL is allowed only because gRPC uses it for
 # messages that cannot be decoded.
@@ -31,7 +34,7 @@ def etcd() -> Iterator[OurEtcd]:
 def is_well(etcd: OurEtcd) -> bool:
     """Whether a valid request still succeeds and no process has crashed."""
     with grpc.insecure_channel(f"127.0.0.1:{etcd.ports[0]}") as channel:
-        rpc_pb2_grpc.KVStub(channel).Put(rpc_pb2.PutRequest(key=b"/well", value=b"1"), timeout=20)
+        rpc_pb2_grpc.KVStub(channel).Put(rpc_pb2.PutRequest(key=b"/well", value=b"1"), timeout=HANG_S)
     return etcd.kernel.faults.bugs == []
 
 

@@ -12,11 +12,14 @@ import httpx
 import pytest
 import yaml
 from live_server import LiveServer
+from waiting import HANG_S, until
 from websockets.sync.client import connect
 
 import classroom
-from classroom import Member, until
+from classroom import Member
 from orrery.runner.recording_files import last_state
+
+pytestmark = pytest.mark.integration
 
 EXERCISE = """\
 format: exercise/1
@@ -97,7 +100,8 @@ def kubectl(kubeconfig: str) -> Iterator[httpx.Client]:
     cluster, token = config["clusters"][0]["cluster"], config["users"][0]["user"]["token"]
     trusted = ssl.create_default_context(cadata=b64decode(cluster["certificate-authority-data"]).decode())
     headers = {"authorization": f"Bearer {token}"}
-    with httpx.Client(base_url=cluster["server"], verify=trusted, headers=headers, trust_env=False, timeout=60) as http:
+    address = cluster["server"]
+    with httpx.Client(base_url=address, verify=trusted, headers=headers, trust_env=False, timeout=HANG_S) as http:
         yield http
 
 

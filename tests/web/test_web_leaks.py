@@ -18,12 +18,15 @@ from pathlib import Path
 
 import pytest
 from samples import one_in
+from waiting import HANG_S, let_pass, until_async
 
 from orrery.bench.ports import free_port
 from orrery.cluster import parse
 from orrery.server.web import idle_connections
 from orrery.server.web.pki import credentials
 from orrery.server.web.server import ServerOptions, serve
+
+pytestmark = pytest.mark.integration
 
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 AT_ONCE = 20
@@ -59,7 +62,7 @@ class LeakServer:
     def close(self) -> None:
         async def end() -> None:
             os.kill(os.getpid(), signal.SIGTERM)
-            async with asyncio.timeout(20):
+            async with asyncio.timeout(HANG_S):
                 await self.serving
 
         self.runner.run(end())
@@ -174,18 +177,15 @@ def _more(now: Counter[str], before: Counter[str], most: int = AT_ONCE // 2) -> 
 def _leaves_nothing(tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]) -> None:
     async def come_and_go(many: int) -> None:
         for _ in range(0, many, AT_ONCE):
-            async with asyncio.timeout(60):
+            async with asyncio.timeout(HANG_S):
                 await asyncio.gather(*(kind(tested) for _ in range(AT_ONCE)))
 
     async def test() -> dict[str, int]:
         await come_and_go(AT_ONCE)  # creates everything that is created once and then kept
-        await asyncio.sleep(0.3)
+        await asyncio.to_thread(let_pass, 0.3)
         before, made = held(), objects()
         await come_and_go(CONNECTIONS)
-        for _ in range(100):
-            if not _more(held(), before):
-                break
-            await asyncio.sleep(0.1)
+        await until_async(lambda: not _more(held(), before), lambda: f"all is freed: {_more(held(), before)}")
         # asyncio's heap keeps cancelled timers, and the objects they refer to, until there are a hundred of them.
         return _more(held(), before) | _more(objects(), made, most=200)
 
@@ -194,7 +194,7 @@ def _leaves_nothing(tested: LeakServer, kind: Callable[[LeakServer], Awaitable[N
     assert grown == {}
 
 
-@pytest.mark.parametrize("kind", one_in(3, KINDS), ids=lambda kind: kind.__name__)
+@pytest.mark.parametrize("kind", one_in(4, KINDS), ids=lambda kind: kind.__name__)
 def test_a_thousand_connections_leak_nothing(
     tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]
 ) -> None:
@@ -217,7 +217,7 @@ def test_idle_connections_without_a_request_are_closed(tested: LeakServer, monke
             writer.close()
 
     async def test() -> list[bytes]:
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(HANG_S):
             ports, words = (tested.port, tested.kube_port), (b"", b"GET / HT")
             return await asyncio.gather(*(wait(port, word) for port in ports for word in words))
 

@@ -9,11 +9,15 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import httpx
+import pytest
 from live_server import LiveServer
+from waiting import HANG_S, until
 from websockets.sync.client import connect
 
 import classroom
-from classroom import Member, until
+from classroom import Member
+
+pytestmark = pytest.mark.integration
 
 LESSON = """\
 format: lesson/1
@@ -93,7 +97,7 @@ def test_a_class_votes_and_the_lesson_survives_a_crash(tmp_path: Path) -> None:
         address = f"ws://127.0.0.1:{server.port}/ws/terminal?branch={own}"
         with connect(address, proxy=None, additional_headers=cookie) as terminal:
             terminal.send(json.dumps({"type": "line", "text": "kubectl get nodes"}))
-            assert any("while the class votes" in terminal.recv(timeout=30) for _ in range(10))
+            assert any("while the class votes" in terminal.recv(timeout=HANG_S) for _ in range(10))
         with watching(server, own) as socket:
             stopped_ns = json.loads(next(text for text in socket if '"snapshot"' in text[:30]))["now_ns"]
             presenter.send("again")

@@ -10,11 +10,14 @@ import httpx
 import pytest
 from fake_runs import application
 from full_disk import full_disk
+from waiting import until_async
 
 from orrery.cluster import parse
 from orrery.runner.recording_files import chapters_in
 from orrery.server.branches.run_manager import RunManager
 from orrery.server.branches.run_store import RunStore
+
+pytestmark = pytest.mark.integration
 
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 
@@ -23,13 +26,12 @@ def config_map(name: str) -> dict[str, str]:
     return {"text": json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}})}
 
 
-async def made(client: httpx.AsyncClient, branch: str) -> Any:
-    async with asyncio.timeout(120):
-        while True:
-            view = next(view for view in (await client.get("/api/branches")).json() if view["id"] == branch)
-            if view["state"] != "making":
-                return view
-            await asyncio.sleep(0.05)
+async def made(client: httpx.AsyncClient, branch: str, message: str = "") -> Any:
+    async def look() -> Any:
+        view = next(view for view in (await client.get("/api/branches")).json() if view["id"] == branch)
+        return view["state"] != "making" and message in json.dumps(view["message"]) and view
+
+    return await until_async(look)
 
 
 async def act_without_a_page(client: httpx.AsyncClient) -> str:
@@ -78,9 +80,7 @@ async def open_a_damaged_run(client: httpx.AsyncClient, manager: RunManager, bra
     first = chapters_in(folder.recording)[0]
     first.path.write_bytes(first.path.read_bytes()[:-9])
     assert (await client.get(f"/api/recording/{first.number}?branch={opened['id']}")).status_code == 410
-    async with asyncio.timeout(60):
-        while "recording is damaged" not in (await made(client, opened["id"]))["message"]["en"]:
-            await asyncio.sleep(0.1)
+    await made(client, opened["id"], "recording is damaged")
 
 
 def test_an_unwatched_branch_a_full_disk_and_a_damaged_journal(

@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import time
 from collections.abc import Awaitable, Callable
 from pathlib import Path
 from typing import Any
@@ -10,6 +9,7 @@ from typing import Any
 import httpx
 import pytest
 from full_disk import full_disk
+from waiting import let_pass
 
 from orrery.cluster import default_config
 from orrery.run.documents import new_run
@@ -23,6 +23,8 @@ from orrery.server.web.access.branch_limits import FOR_PRESENTER
 from orrery.server.web.access.hosts import HostNames
 from orrery.server.web.access.people import People
 from orrery.server.web.app import create_api
+
+pytestmark = pytest.mark.integration
 
 PLACES = 7
 
@@ -126,7 +128,7 @@ def test_a_branch_is_on_the_disk_with_its_owner_when_the_server_answers(
     in_class: Callable[[Visit], None], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create_until = RunFolder.create_until
-    monkeypatch.setattr(RunFolder, "create_until", lambda *given: (time.sleep(0.1), create_until(*given)))
+    monkeypatch.setattr(RunFolder, "create_until", lambda *given: (let_pass(0.1), create_until(*given)))
 
     async def visit(manager: RunManager, browser: Browser) -> None:
         client = await browser("10.0.0.1")

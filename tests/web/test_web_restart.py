@@ -5,7 +5,6 @@ import json
 import os
 import signal
 import ssl
-import time
 import urllib.error
 import urllib.request
 from pathlib import Path
@@ -15,6 +14,9 @@ import pytest
 import websockets
 import yaml
 from live_server import LiveServer
+from waiting import HANG_S, until
+
+pytestmark = pytest.mark.integration
 
 PORTS = "/api/v1/namespaces/default/configmaps"
 
@@ -35,13 +37,9 @@ def _branch(server: LiveServer, branch: str = "main") -> dict[str, Any]:
 
 
 def _when_ready(server: LiveServer, branch: str = "main") -> dict[str, Any]:
-    for _ in range(600):
-        view = _branch(server, branch)
-        if view["state"] not in ("making", "stored"):
-            assert view["state"] == "ready", view
-            return view
-        time.sleep(0.1)
-    raise AssertionError(f"{view} is not ready")
+    view = until(lambda: (now := _branch(server, branch))["state"] not in ("making", "stored") and now)
+    assert view["state"] == "ready", view
+    return view
 
 
 def _kube(server: LiveServer, token: str, body: dict[str, Any] | None = None) -> Any:
@@ -52,7 +50,7 @@ def _kube(server: LiveServer, token: str, body: dict[str, Any] | None = None) ->
         f"https://127.0.0.1:{server.kube_port}{PORTS}", json.dumps(body).encode() if body else None,
         {"authorization": f"Bearer {token}", "content-type": "application/json"},
     )
-    with urllib.request.urlopen(request, context=tls, timeout=60) as response:
+    with urllib.request.urlopen(request, context=tls, timeout=HANG_S) as response:
         return json.load(response)
 
 
@@ -84,10 +82,7 @@ def test_a_killed_server_continues_its_run_and_its_branches(killed: Any) -> None
     _when_ready(server, fork["id"])
 
     os.kill(_children(_children(server.process.pid)[0])[0], signal.SIGKILL)  # the process of the main run
-    for _ in range(100):
-        if _branch(server)["state"] == "making":
-            break
-        time.sleep(0.02)
+    until(lambda: _branch(server)["message"])
     assert "ended unexpectedly" in _when_ready(server)["message"]["en"]
     assert _when_ready(server, fork["id"])["state"] == "ready", "other runs continue"
 

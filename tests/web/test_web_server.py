@@ -5,7 +5,6 @@ import http.client
 import json
 import socket
 import ssl
-import time
 import urllib.error
 import urllib.request
 from typing import Any
@@ -13,10 +12,12 @@ from typing import Any
 import pytest
 import websockets
 from live_server import LiveServer
+from waiting import HANG_S, until
 
 HELLO = json.dumps({"type": "hello", "run": None, "seq": None})
 
 
+@pytest.mark.integration
 def test_the_page_loads_and_cannot_be_framed(server: LiveServer) -> None:
     with urllib.request.urlopen(server.address) as response:
         text = response.read().decode()
@@ -75,11 +76,8 @@ def test_bad_input_is_rejected_in_one_sentence_that_names_the_position(
 
 
 def test_metrics_are_returned_for_a_time_range_with_the_requested_number_of_points(server: LiveServer) -> None:
-    for _ in range(100):  # the cluster is booting during the first seconds
-        status, answer = server.get("/api/metrics?from_ns=0&points=10")
-        if status == 200 and answer["series"].get("nodes/True", [0])[-1] == 7:
-            break
-        time.sleep(0.1)
+    server.advance(10)
+    status, answer = server.get("/api/metrics?from_ns=0&points=10")
     assert status == 200 and 0 < len(answer["t_s"]) <= 12
     assert all(len(column) == len(answer["t_s"]) for column in answer["series"].values())
     assert answer["series"]["nodes/True"][-1] == 7, "three control planes and four workers"
@@ -88,6 +86,7 @@ def test_metrics_are_returned_for_a_time_range_with_the_requested_number_of_poin
         assert server.get(f"/api/metrics?{query}")[0] == 422
 
 
+@pytest.mark.integration
 def test_a_flow_is_returned_as_a_sequence_that_can_be_continued_from_any_step(server: LiveServer) -> None:
     pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: told}\nspec: {containers: [{name: c, image: 'nginx:1.27'}]}\n"
     _, applied = server.post("/api/apply", {"text": pod})
@@ -121,7 +120,7 @@ def test_requests_with_an_unknown_host_name_are_rejected(server: LiveServer) -> 
 
 def test_a_request_that_is_too_large_is_rejected_without_reading_it(server: LiveServer) -> None:
     for length, code, word in (("2097152", 413, "larger"), (None, 411, "how long")):
-        connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=20)
+        connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=HANG_S)
         connection.putrequest("POST", "/api/apply")
         connection.putheader("content-type", "application/json")
         if length is not None:
@@ -136,6 +135,7 @@ def _url(server: LiveServer) -> str:
     return f"ws://127.0.0.1:{server.port}/ws"
 
 
+@pytest.mark.integration
 def test_the_websocket_sends_a_snapshot_then_batches_and_resumes_without_loss(
     server: LiveServer,
 ) -> None:
@@ -146,7 +146,7 @@ def test_the_websocket_sends_a_snapshot_then_batches_and_resumes_without_loss(
             assert snapshot["type"] == "snapshot" and len(snapshot["records"]) > 40
             batches = [json.loads(await socket_.recv()) for _ in range(10)]
         assert [b["seq"] for b in batches] == list(range(snapshot["seq"] + 1, snapshot["seq"] + 11))
-        await asyncio.sleep(0.5)
+        server.advance(1)
         async with websockets.connect(_url(server), max_size=None) as socket_:
             await socket_.send(json.dumps({"type": "hello", "run": snapshot["run"]["id"], "seq": batches[4]["seq"]}))
             again = [json.loads(await socket_.recv()) for _ in range(5)]
@@ -155,9 +155,10 @@ def test_the_websocket_sends_a_snapshot_then_batches_and_resumes_without_loss(
     asyncio.run(watch())
 
 
+@pytest.mark.integration
 def test_three_hundred_viewers_get_the_same_batch(server: LiveServer) -> None:
     async def view(all_there: asyncio.Barrier, latest: list[int]) -> str:
-        async with websockets.connect(_url(server), max_size=None, max_queue=None, open_timeout=120) as socket_:
+        async with websockets.connect(_url(server), max_size=None, max_queue=None, open_timeout=HANG_S) as socket_:
             await socket_.send(HELLO)
             latest.append(json.loads(await socket_.recv())["seq"])
             await all_there.wait()
@@ -167,7 +168,7 @@ def test_three_hundred_viewers_get_the_same_batch(server: LiveServer) -> None:
 
     async def watch() -> list[str]:
         all_there, latest = asyncio.Barrier(300), list[int]()
-        return await asyncio.wait_for(asyncio.gather(*(view(all_there, latest) for _ in range(300))), 150)
+        return await asyncio.wait_for(asyncio.gather(*(view(all_there, latest) for _ in range(300))), HANG_S)
 
     assert len(set(asyncio.run(watch()))) == 1
 
@@ -185,12 +186,10 @@ def test_heartbeat_and_election_timeout_can_be_changed_while_etcd_runs(server: L
     def become(heartbeat_ms: int, election_ms: int) -> Any:
         status, answer = server.post("/api/raft/timing", {"heartbeat_ms": heartbeat_ms, "election_ms": election_ms})
         assert status == 200 and answer["flow"] > 0
-        for _ in range(100):
-            record = asyncio.run(read_timing())
-            if all(member["heartbeat_ns"] == heartbeat_ms * 1_000_000 for member in record["members"]):
-                return record
-            time.sleep(0.1)
-        raise AssertionError("the members beat as before")
+        server.advance(5)
+        record = asyncio.run(read_timing())
+        assert {member["heartbeat_ns"] for member in record["members"]} == {heartbeat_ms * 1_000_000}
+        return record
 
     bad = become(400, 1000)
     assert "election-below-5-heartbeats" in [problem["code"] for problem in bad["problems"]]
@@ -217,6 +216,7 @@ def test_the_websocket_accepts_only_our_page_and_requires_a_hello(server: LiveSe
     assert asyncio.run(knock()) == [403, 1003]
 
 
+@pytest.mark.integration
 def test_viewers_that_flood_stop_reading_or_disappear_do_no_harm(server: LiveServer) -> None:
     async def misbehave() -> None:
         async with websockets.connect(_url(server), max_size=None) as flood:
@@ -229,14 +229,12 @@ def test_viewers_that_flood_stop_reading_or_disappear_do_no_harm(server: LiveSer
         stuck = [await websockets.connect(_url(server), max_size=None, max_queue=1) for _ in range(5)]
         for socket_ in stuck:
             await socket_.send(HELLO)
-        await asyncio.sleep(2.0)
+        server.advance(30)
         for socket_ in stuck:
             socket_.transport.abort()
 
     asyncio.run(misbehave())
-    begun_s = time.monotonic()
-    status, answer = server.get("/healthz")
-    assert (status, answer) == (200, {"status": "ok"}) and time.monotonic() - begun_s < 2
+    assert server.get("/healthz") == (200, {"status": "ok"})
 
 
 def test_an_apply_returns_the_result_for_each_object(server: LiveServer) -> None:
@@ -264,7 +262,7 @@ def _kube(server: LiveServer, path: str, token: str | None) -> tuple[int, Any]:
     headers = {"authorization": f"Bearer {token}"} if token else {}
     request = urllib.request.Request(f"https://127.0.0.1:{server.kube_port}{path}", headers=headers)
     try:
-        with urllib.request.urlopen(request, context=context, timeout=60) as response:
+        with urllib.request.urlopen(request, context=context, timeout=HANG_S) as response:
             return response.status, response.read()
     except urllib.error.HTTPError as error:
         return error.code, json.loads(error.read())
@@ -281,6 +279,7 @@ def test_anonymous_clients_may_do_what_the_cluster_allows_them(server: LiveServe
     assert _kube(server, "/livez", None) == (200, b"ok")
 
 
+@pytest.mark.filterwarnings("ignore:ssl.TLSVersion:DeprecationWarning")
 def test_the_kubernetes_port_accepts_only_current_tls(server: LiveServer) -> None:
     for version, accepted in ((ssl.TLSVersion.TLSv1_1, False), (ssl.TLSVersion.TLSv1_2, True)):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -298,7 +297,7 @@ def test_the_kubernetes_port_accepts_only_current_tls(server: LiveServer) -> Non
 
 def test_a_websocket_with_wrong_credentials_is_refused(server: LiveServer) -> None:
     tls = ssl._create_unverified_context()
-    connection = http.client.HTTPSConnection("127.0.0.1", server.kube_port, context=tls, timeout=60)
+    connection = http.client.HTTPSConnection("127.0.0.1", server.kube_port, context=tls, timeout=HANG_S)
     connection.request("GET", "/api/v1/namespaces/default/pods/web/exec", headers={
         "Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
         "Sec-WebSocket-Key": f"{'A' * 22}==", "Authorization": "Bearer wrong",
@@ -308,6 +307,7 @@ def test_a_websocket_with_wrong_credentials_is_refused(server: LiveServer) -> No
     assert "ERROR" not in server.log.read_text()
 
 
+@pytest.mark.integration
 def test_a_client_waits_while_the_clock_is_paused_and_is_served_when_it_runs(server: LiveServer) -> None:
     import threading
 
@@ -318,15 +318,14 @@ def test_a_client_waits_while_the_clock_is_paused_and_is_served_when_it_runs(ser
     answers: list[tuple[int, Any]] = []
     asking = threading.Thread(target=lambda: answers.append(_kube(server, "/api/v1/namespaces", token)))
     asking.start()
-    time.sleep(1.0)
+    until(lambda: server.post("/api/control", {"action": "focus"})[1]["waiting_requests"] == 1)
     assert not answers
-    _, pace = server.post("/api/control", {"action": "focus"})
-    assert pace["waiting_requests"] == 1
     server.post("/api/control", {"action": "play"})
-    asking.join(20)
+    asking.join(HANG_S)
     assert answers[0][0] == 200
 
 
+@pytest.mark.integration
 def test_a_new_run_starts_with_a_new_cluster(server: LiveServer) -> None:
     status, run = server.post("/api/run", {"seed": 8})
     assert status == 200 and run["seed"] == 8
@@ -350,20 +349,20 @@ def test_a_port_in_use_and_an_invalid_file_give_one_sentence_each(server: LiveSe
 
 
 def test_etcd_members_expose_their_metrics(server: LiveServer) -> None:
-    with urllib.request.urlopen(f"{server.address}/api/etcd/cp-1/metrics", timeout=60) as answer:
+    with urllib.request.urlopen(f"{server.address}/api/etcd/cp-1/metrics", timeout=HANG_S) as answer:
         text = answer.read().decode()
     assert "etcd_server_has_leader 1\n" in text and "\netcd_mvcc_db_total_size_in_bytes " in text
     assert server.get("/api/etcd/nobody/metrics")[0] == 404
 
 
 def wait_for_coredns(server: LiveServer) -> None:
-    for _ in range(600):
-        if any(one.get("job") == "coredns" for one in server.get("/api/components")[1]):
-            return
-        server.real_time(20)
-        time.sleep(0.1)
+    until(
+        lambda: any(one.get("job") == "coredns" for one in server.get("/api/components")[1]),
+        between=lambda: server.advance(1),
+    )
 
 
+@pytest.mark.integration
 def test_prometheus_finds_the_metrics_of_every_component(server: LiveServer) -> None:
     wait_for_coredns(server)
     _, targets = server.get("/api/prometheus")
@@ -377,23 +376,24 @@ def test_prometheus_finds_the_metrics_of_every_component(server: LiveServer) -> 
         ("kube-proxy", "worker-1", "kubeproxy_sync_proxy_rules_duration_seconds_count{"),
         ("etcd", "cp-1", "etcd_server_has_leader 1"),
     ):
-        with urllib.request.urlopen(f"{server.address}{paths[job, host]}", timeout=60) as answer:
+        with urllib.request.urlopen(f"{server.address}{paths[job, host]}", timeout=HANG_S) as answer:
             assert answer.headers["content-type"].startswith("text/plain; version=0.0.4")
             assert f"\n{sample}" in answer.read().decode(), job
     labels = next(one["labels"] for one in targets if one["labels"]["job"] == "cadvisor")
     containers = f"{server.address}{labels['__metrics_path__']}?page={labels['__param_page']}"
-    with urllib.request.urlopen(containers, timeout=60) as answer:
+    with urllib.request.urlopen(containers, timeout=HANG_S) as answer:
         samples = [line for line in answer.read().decode().splitlines() if line.startswith("container_memory_working")]
     assert samples and all(len(line.rpartition("}")[2].split()) == 1 for line in samples), "without simulated times"
     assert server.get("/api/components/cp-1/nothing/metrics")[0] == 404
     dns = next(path for (job, _), path in paths.items() if job == "coredns")
-    with urllib.request.urlopen(f"{server.address}{dns}", timeout=60) as answer:
+    with urllib.request.urlopen(f"{server.address}{dns}", timeout=HANG_S) as answer:
         assert "\ncoredns_build_info{" in answer.read().decode()
 
 
+@pytest.mark.integration
 def test_one_page_has_the_metrics_of_all_components(server: LiveServer) -> None:
     wait_for_coredns(server)
-    with urllib.request.urlopen(f"{server.address}/metrics", timeout=60) as answer:
+    with urllib.request.urlopen(f"{server.address}/metrics", timeout=HANG_S) as answer:
         lines = answer.read().decode().splitlines()
     series = [line.rpartition(" ")[0] for line in lines if not line.startswith("# HELP")]
     assert len(series) == len({*series}), "Prometheus refuses a family or a series that comes twice"

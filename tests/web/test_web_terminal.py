@@ -7,7 +7,10 @@ from typing import Any
 import pytest
 import websockets
 from live_server import LiveServer
+from waiting import HANG_S
 from websockets.exceptions import ConnectionClosed, InvalidStatus
+
+pytestmark = pytest.mark.integration
 
 
 def _url(server: LiveServer, query: str = "") -> str:
@@ -26,7 +29,7 @@ class Page:
 
     async def until(self, what: str, **fields: object) -> dict[str, Any]:
         """Reads until a frame of this kind arrives; keeps the output."""
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(HANG_S):
             while True:
                 frame: dict[str, Any] = json.loads(await self._socket.recv())
                 if frame["type"] == "output":

@@ -88,6 +88,7 @@ LEASES = "/apis/coordination.k8s.io/v1/namespaces/default/leases"
 MAPS = "/api/v1/namespaces/default/configmaps"
 
 
+@pytest.mark.integration
 def test_ages_are_correct_whether_the_clusters_clock_was_paused_or_fast(cluster: Cluster) -> None:
     for passed_s, client_s in ((0.0, 0.0), (0.0, 2 * HOUR_S), (HOUR_S / 60, 0.0), (1.0, 1.0)):
         cluster.client_s += client_s
@@ -210,6 +211,7 @@ def test_an_invalid_body_is_rejected_by_the_api_server(cluster: Cluster, body: b
     assert cluster.ask("POST", MAPS, body)["code"] in (400, 422)
 
 
+@pytest.mark.integration
 def test_a_webhooks_certificate_that_was_just_made_outside_is_valid(cluster: Cluster) -> None:
     cluster.client_s += 30
     now = datetime.fromtimestamp(int(cluster.client_s), UTC)
@@ -246,6 +248,7 @@ def test_the_dates_that_a_signer_copies_from_its_certificate_are_not_shifted() -
     assert moved == {"status": {**dates, "conditions": [{"lastTransitionTime": after}]}}
 
 
+@pytest.mark.integration
 def test_a_run_with_real_clients_can_be_replayed_exactly(cluster: Cluster) -> None:
     kernel = cluster.live_run.kernel
     again = Simulation(7, default_config(), epoch_s=kernel.epoch_s)

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from waiting import skip_time
 
 from orrery.run.pace.patience import Patience
 from orrery.runner.promises import WallTimers
@@ -12,7 +13,7 @@ from orrery.runner.protocol import Kind, pack
 from orrery.runner.terminals import READS_S, TerminalClient
 from orrery.server.branches.connection import RunConnection
 from orrery.server.branches.feed import Feed
-from orrery.server.web.viewers import Viewer
+from orrery.server.web.viewers import HIDDEN_S, Viewer
 
 
 def _feed(counts: list[tuple[int, int]]) -> Feed:
@@ -23,11 +24,7 @@ def _feed(counts: list[tuple[int, int]]) -> Feed:
     return Feed(connection, "a")
 
 
-def test_a_page_in_the_background_stops_counting_after_a_while_until_it_is_visible_again(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr("orrery.server.web.viewers.HIDDEN_S", 0.0)
-
+def test_a_page_in_the_background_stops_counting_after_a_while_until_it_is_visible_again() -> None:
     async def look() -> None:
         first: list[tuple[int, int]] = []
         second: list[tuple[int, int]] = []
@@ -35,7 +32,7 @@ def test_a_page_in_the_background_stops_counting_after_a_while_until_it_is_visib
         viewer.follow(_feed(first))
         viewer.set_visible(False)
         assert first == [(1, 0)], "a short look at another window does not speed up the clock"
-        await asyncio.sleep(0.01)
+        await skip_time(HIDDEN_S)
         assert first[1:] == [(1, 1)]
         viewer.follow(_feed(second))
         assert first[2:] == [(0, 0)] and second == [(1, 1)]
@@ -43,7 +40,7 @@ def test_a_page_in_the_background_stops_counting_after_a_while_until_it_is_visib
         assert second[1:] == [(1, 0)]
         viewer.set_visible(False)
         viewer.set_visible(True)
-        await asyncio.sleep(0.01)
+        await skip_time(HIDDEN_S)
         assert len(second) == 2
         viewer.follow(None)
         assert second[2:] == [(0, 0)]

@@ -7,10 +7,11 @@ from pathlib import Path
 import pytest
 from class_in_process import ClassInProcess
 from full_disk import full_disk
+from waiting import until
 from websockets.sync.client import connect
 
 import classroom
-from classroom import Member, until
+from classroom import Member
 
 LESSON = """\
 format: lesson/1
@@ -57,6 +58,7 @@ def test_a_class_votes_and_its_data_folder_has_the_votes(tmp_path):
     assert not list((tmp_path / "state").glob("*.json"))
 
 
+@pytest.mark.integration
 def test_made_up_cookies_do_not_vote(room):
     device = room.device()
     given = device.cookies["orrery-voter-8000"]
@@ -75,6 +77,7 @@ def test_a_device_of_an_earlier_release_keeps_its_vote_and_can_vote_again(room):
     assert voted.vote(1).is_success and room.presenter.split == [0, 1]
 
 
+@pytest.mark.integration
 def test_a_class_that_moves_to_another_port_knows_its_devices(room, tmp_path):
     device = room.device()
     room.take_exam(device)
@@ -84,6 +87,7 @@ def test_a_class_that_moves_to_another_port_knows_its_devices(room, tmp_path):
     assert moved.ask("access")["person"] == device.ask("access")["person"]
 
 
+@pytest.mark.integration
 def test_each_code_has_one_vote_which_is_stored_without_its_student(room, tmp_path):
     early, other = room.device(), room.device()
     assert early.vote(0).is_success and other.vote(0).is_success
@@ -98,6 +102,7 @@ def test_each_code_has_one_vote_which_is_stored_without_its_student(room, tmp_pa
     assert not any(voter in people for voter in room.lessons.teaching.ballot.rounds[0].votes)
 
 
+@pytest.mark.integration
 def test_a_vote_on_a_full_disk_is_saved_when_there_is_room(room, tmp_path):
     device = room.device()
     with full_disk():
@@ -109,6 +114,7 @@ def test_a_vote_on_a_full_disk_is_saved_when_there_is_room(room, tmp_path):
     assert ClassInProcess(tmp_path).presenter.split == [0, 1]
 
 
+@pytest.mark.integration
 def test_votes_that_were_not_saved_are_saved_when_the_server_stops(room, tmp_path):
     with full_disk():
         room.device().vote(1).raise_for_status()

@@ -12,6 +12,7 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from statistics import median, quantiles
 
+import psutil
 import yaml
 
 from orrery.bench.measure import BenchRow
@@ -31,6 +32,7 @@ LONG_RUN_S = 7_200
 IDLE_S = 1_200
 IDLE_SPEED = 60.0  # a minute in a second
 ACTION_S = 1.0
+ENDING_S = 2.0
 AGO_S = (10, 60, 180, 360, 590)
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\nmetadata: {name: busy}\ncontrolPlanes: 3\nworkers: 10\n"
 DEPLOYMENT = f"""
@@ -79,6 +81,15 @@ def idle(server: Server, say: Say) -> Iterator[BenchRow]:
     server.run_until(from_s + IDLE_S, say, "an idle cluster")
     speed = (server.now_s() - from_s) / (time.perf_counter() - begun_s)
     yield BenchRow("an idle cluster at the fastest pace", "virtual s/s", speed, IDLE_SPEED, 1.0)
+
+
+def ending(server: Server) -> Iterator[BenchRow]:
+    """Ends the server while its run is busy."""
+    server.pace("fastest")
+    process, begun_s = psutil.Process(server.process), time.monotonic()
+    process.terminate()
+    process.wait()
+    yield BenchRow("from a signal until the server has ended", "s", ENDING_S, time.monotonic() - begun_s, 1.0)
 
 
 def act_in_past(server: Server, scale: float, say: Say) -> Iterator[BenchRow]:

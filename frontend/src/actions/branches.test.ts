@@ -1,4 +1,5 @@
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { until } from '../model/until.fixture';
 import { currentBranch } from '../state/currentBranch.svelte';
 import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
@@ -45,12 +46,12 @@ function open(id: string, nowNs: number): void {
   store.frame(0);
 }
 
-const begun = () => vi.waitFor(() => expect(newBranches.awaited).toEqual(['b1']));
+const begun = () => until(() => expect(newBranches.awaited).toEqual(['b1']));
 
 /** The new branch is ready, and the page gets its snapshot if it asks for it. */
 async function finish(): Promise<void> {
   announce(branches.map(({ id }) => branch(id, 'ready')));
-  await vi.waitFor(() => expect(newBranches.awaited).toEqual([]));
+  await until(() => expect(newBranches.awaited).toEqual([]));
   if (store.run?.branch !== currentBranch.id) open(currentBranch.id, 40 * S);
 }
 

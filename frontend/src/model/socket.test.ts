@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { until } from './until.fixture';
 import type { ServerFrame } from '../wire';
 import { type ConnectionState, FrameSocket } from './socket';
 
@@ -62,7 +63,7 @@ describe('the websocket', () => {
       const text = JSON.stringify({ type: 'batch', seq });
       line.onmessage!({ data: seq % 2 ? ((await packed(text)) as unknown as string) : text });
     }
-    await vi.waitFor(() => expect(frames).toHaveLength(4));
+    await until(() => expect(frames).toHaveLength(4));
     expect(frames.map((frame) => 'seq' in frame && frame.seq)).toEqual([1, 2, 3, 4]);
     line.onmessage!({ data: JSON.stringify({ type: 'batch', seq: 5 }) });
     expect(frames).toHaveLength(5);

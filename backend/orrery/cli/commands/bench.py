@@ -221,6 +221,7 @@ def _server(scale: float, progress: Progress) -> Iterator[str]:
     with server() as default:
         rows = [*server_speed.viewers(default, progress.say), *server_speed.beside_busy_run(default, progress.say)]
         rows += server_speed.idle(default, progress.say)
+        rows += server_speed.ending(default)
     yield measure.table("Server", "limit", "measured", [*rows, *lesson_votes.measure(progress.say)])
     with server(server_speed.CLUSTER) as busy:
         rows = [*server_speed.act_in_past(busy, scale, progress.say)]

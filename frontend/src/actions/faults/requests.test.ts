@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { until } from '../../model/until.fixture';
 import { actionsFor, fault, undo } from '../actions';
 import { toasts } from '../../state/toasts.svelte';
 import { api } from '../../state/api';
@@ -101,7 +102,7 @@ it('does not undo a fault that is already repaired, which would restart a runnin
   await fault({ fault: 'fill-disk', host: 'a' });
   await fault({ fault: 'heal-fill-disk', host: 'b' });
   undo();
-  await vi.waitFor(() => expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' }));
+  await until(() => expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' }));
   expect(toasts.items).toEqual([]);
   sent.mockRestore();
 });

@@ -1,0 +1,108 @@
+"""How time passes for a page and its run, so that no test depends on the machine's speed.
+
+Normally both clocks run by themselves, and a test waits only for states that last. A test of something that passes,
+such as an animation, holds both clocks: they then move together, one tick at a time, and only while the test waits.
+"""
+
+import time
+from urllib.parse import parse_qs, urlsplit
+
+from live_server import PageApi
+from playwright.sync_api import Page, Request
+from waiting import LOOK_S, until
+
+TICK_MS = 100
+START_NS = 10_000_000_000  # where a held run begins: the default cluster has booted, and its DNS is ready
+
+# Playwright's clock does not move the browser's own transitions.
+FINISH_TRANSITIONS = """() => {
+  for (const each of document.getAnimations()) if (each.effect.getComputedTiming().endTime < Infinity) each.finish();
+}"""
+TWO_FRAMES = "async () => { await new Promise(requestAnimationFrame); await new Promise(requestAnimationFrame) }"
+
+
+class PageTime:
+    """`seq` must be set to the number of the last batch that the page has received."""
+
+    def __init__(self, page: Page, server: PageApi | None) -> None:
+        self._page, self._server = page, server
+        self.is_held = False
+        self.seq = 0
+        self._inputs = 0  # that the run had taken at the end of the last tick
+        self._asked: dict[Request, int] = {}  # open requests, each with `_inputs` at its beginning
+        page.on("request", self._on_request)
+        for end in ("requestfinished", "requestfailed"):
+            page.on(end, lambda request: self._asked.pop(request, None))
+
+    def hold(self) -> None:
+        """Call it before the page is loaded."""
+        self._page.clock.install(time=time.time() - 3600)  # it runs until the next line, which cannot go back
+        self._page.clock.pause_at(time.time())
+        self.is_held = True
+        if self._server is not None:
+            reading = self._server.move_clock(held=True)
+            self._inputs = reading["inputs"]
+            self._server.advance(max(0, START_NS - reading["now_ns"]) / 1e9)
+
+    def release(self) -> None:
+        self.is_held = False
+        self._page.clock.resume()
+        if self._server is not None:
+            self.move_run(held=False)
+
+    def move_run(self, **request: object) -> dict[str, int]:
+        """Moves the clock of the branch that the page shows, and returns how far that run has come."""
+        return self._server.move_clock(parse_qs(urlsplit(self._page.url).query).get("branch", [""])[0], **request)
+
+    def between_looks(self, *, with_run: bool = True) -> None:
+        """A held run stands still without `with_run`."""
+        if not self.is_held:
+            self.listen()
+            return
+        until(self._has_arrived, lambda: f"these requests arrive: {[*self._asked]}", self.listen)
+        if with_run and self._server is not None:
+            reading = self.move_run(real_s=TICK_MS / 1000)
+            self._inputs = reading["inputs"]
+            until(lambda: self.seq >= reading["seq"], "the page gets the run's batches", lambda: self.listen(1))
+        self._page.clock.run_for(TICK_MS)
+        self._page.evaluate(FINISH_TRANSITIONS)
+
+    def let_pass(self, ms: int) -> None:
+        """At least this much time passes for the page and its run."""
+        if self.is_held:
+            for _ in range(0, ms, TICK_MS):
+                self.between_looks()
+        else:
+            self.listen(ms)
+
+    def settle(self) -> None:
+        """Waits until the page has loaded what it asked for, has drawn it, and has no transition left."""
+        while True:
+            until(self._has_loaded, lambda: f"these requests end: {[*self._asked]}", self.listen)
+            self._page.evaluate("document.fonts.ready.then(() => {})")
+            if self.is_held:
+                self.between_looks(with_run=False)
+            else:
+                self._page.evaluate(TWO_FRAMES)
+            self._page.evaluate(FINISH_TRANSITIONS)
+            if self._has_loaded():
+                return
+
+    def listen(self, ms: float = LOOK_S * 1000) -> None:
+        """Playwright delivers the page's events only while it is called."""
+        self._page.wait_for_timeout(ms)
+
+    def _on_request(self, request: Request) -> None:
+        if request.is_navigation_request():
+            self._asked.clear()
+        if request.resource_type in ("fetch", "script", "stylesheet", "font"):
+            self._asked[request] = self._inputs
+
+    def _has_loaded(self) -> bool:
+        return all(request.method != "GET" for request in self._asked)
+
+    def _has_arrived(self) -> bool:
+        """Whether each open request is an action that the run has taken, and that waits for time to pass."""
+        if not self._asked:
+            return True
+        return self._has_loaded() and self.move_run()["inputs"] > max(self._asked.values())
