@@ -5,6 +5,7 @@ from __future__ import annotations
 import queue
 import threading
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from typing import Any
 
 import grpc
@@ -160,10 +161,7 @@ def fragments(watcher: Watcher) -> None:
 def test_each_watch_gets_the_same_responses(
     endpoints: tuple[str, str], play: Callable[[Watcher], None]
 ) -> None:
-    told = []
-    for endpoint in endpoints:
-        watcher = Watcher(endpoint)
-        play(watcher)
-        told.append(watcher.take())
-        watcher.close()
-    assert told[0] == told[1]
+    with closing(Watcher(endpoints[0])) as ours, closing(Watcher(endpoints[1])) as real:
+        play(ours)
+        play(real)
+        until(lambda: ours.take() == real.take(), lambda: f"ours: {ours.take()}\nreal: {real.take()}")

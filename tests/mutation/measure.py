@@ -26,7 +26,7 @@ from random_mutants import RandomMutant, draw
 from reach import Chooser, KnownTest, Probes, learn, run_test
 
 SAME_BEHAVIOUR = Path(__file__).with_name("same_behaviour.toml")
-PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-o", "faulthandler_timeout=0")
+PYTEST = ("-qq", "--assert=plain", "--tb=no", "-s", "-o", "faulthandler_timeout=0", "-m", "")  # of all tiers
 IMPORT_LIMIT_S = 30
 SEED_LIMIT_S = 10
 HANGS = ", which hangs"

@@ -69,10 +69,16 @@ def test_every_dependency_is_locked(lock: str) -> None:
 
 
 def test_nothing_advises_to_install_the_projects_name() -> None:
-    """On PyPI it belongs to an unrelated package."""
+    """On PyPI, `orrery` belongs to an unrelated package, and `orrery-k8s` is not published."""
     advice = re.compile(r"""(\b(pip3?|pipx|uv)\b[\w -]* (install|add|run)|uvx)( -\S+)* [\\'"]*orrery\b|\borrery\[""")
     texts = tracked("*.md", "backend/*.py", "backend/*.html", "frontend/src/text/*", "Makefile", "Dockerfile")
     assert [path.name for path in texts if advice.search(path.read_text())] == []
+
+
+def test_a_site_finds_its_licence_under_the_distributions_name_and_its_earlier_one() -> None:
+    from orrery.site.build.licences import OWN_NAMES
+
+    assert (PROJECT["project"]["name"], "orrery") == OWN_NAMES
 
 
 def test_the_minimum_versions_have_what_the_server_needs() -> None:

@@ -7,6 +7,7 @@ import socket
 import ssl
 import urllib.error
 import urllib.request
+from contextlib import AsyncExitStack
 from typing import Any
 
 import pytest
@@ -157,20 +158,28 @@ def test_the_websocket_sends_a_snapshot_then_batches_and_resumes_without_loss(
 
 @pytest.mark.integration
 def test_three_hundred_viewers_get_the_same_batch(server: LiveServer) -> None:
-    async def view(all_there: asyncio.Barrier, latest: list[int]) -> str:
-        async with websockets.connect(_url(server), max_size=None, max_queue=None, open_timeout=HANG_S) as socket_:
-            await socket_.send(HELLO)
-            latest.append(json.loads(await socket_.recv())["seq"])
-            await all_there.wait()
-            while json.loads(text := await socket_.recv()).get("seq", 0) <= max(latest):
-                pass
-            return str(text)
+    async def watch() -> set[str]:
+        async with AsyncExitStack() as stack:
+            viewers = []
+            for _ in range(300):
+                joining = websockets.connect(_url(server), max_size=None, max_queue=None, open_timeout=HANG_S)
+                viewers.append(await stack.enter_async_context(joining))
+                await viewers[-1].send(HELLO)
+                await viewers[-1].recv()
+            seq = server.move_clock(virtual_s=1)["seq"]
+            return {await batch(viewer, seq) for viewer in viewers}
 
-    async def watch() -> list[str]:
-        all_there, latest = asyncio.Barrier(300), list[int]()
-        return await asyncio.wait_for(asyncio.gather(*(view(all_there, latest) for _ in range(300))), HANG_S)
+    async def batch(viewer: Any, seq: int) -> str:
+        while json.loads(text := await viewer.recv()).get("seq", 0) < seq:
+            pass
+        return str(text)
 
-    assert len(set(asyncio.run(watch()))) == 1
+    server.move_clock(held=True)
+    try:
+        (text,) = asyncio.run(watch())
+    finally:
+        server.move_clock(held=False)
+    assert json.loads(text)["type"] == "batch"
 
 
 def test_heartbeat_and_election_timeout_can_be_changed_while_etcd_runs(server: LiveServer) -> None:
