@@ -12,7 +12,7 @@ import shutil
 import statistics
 import sys
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
@@ -103,15 +103,14 @@ def arrive(page: Page, step: int) -> None:
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 
-def page_through(page: Page, plays_ms: int = 0) -> Iterator[int]:
-    """Goes through a lesson or scene with Page Down, and stops at the end of each step,
-    after `plays_ms` of Playwright's clock."""
+def page_through(page: Page, while_it_plays: Callable[[], None] | None = None) -> Iterator[int]:
+    """Goes through a lesson or scene with Page Down, and stops at the end of each step."""
     steps = int(page.locator("[data-testid=scene][data-steps]").get_attribute("data-steps") or 0)
     for step in range(steps):
         if page.wait_for_function(ARRIVED, arg=step, polling=30).json_value() == "failed":
             raise AssertionError(f"{page.url}, step {step + 1}: {page.get_by_test_id('scene-reason').inner_text()}")
-        if plays_ms and page.evaluate(ARRIVED, step) == "plays":
-            page.clock.run_for(plays_ms)
+        if while_it_plays and page.evaluate(ARRIVED, step) == "plays":
+            while_it_plays()
         page.evaluate(FINISH)
         page.locator("[data-testid=scene][data-waits=true]").wait_for()
         for row in page.locator("[data-testid^=row-]:not(:has([data-result]))").element_handles():

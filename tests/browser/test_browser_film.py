@@ -19,7 +19,7 @@ pytestmark = pytest.mark.integration
 
 FILM = Path(__file__).with_name("film.js").read_text()
 SMALL = str(Path(__file__).parents[1] / "classroom" / "transcripts" / "lesson.yaml")
-STEP_MS = 1200  # of each step, before it is skipped to its end
+FRAMES_PLAYING, FRAMES_AT_END = 12, 3  # of each step, before and after it is skipped to its end
 # Steps whose picture is too crowded to keep room for all its frames, or has a Pod that moves to its node.
 MOST_SHIFTS = {"lecture": 1, "scheduling": 3}
 
@@ -39,14 +39,18 @@ def faults_in(film, server, lesson):
     return faults
 
 
+def take(page, frames):
+    page.wait_for_function("(last) => window.film.frames >= last", arg=page.evaluate("window.film.frames") + frames)
+
+
 def filmed(chromium, server, lesson):
+    """The page keeps its real clock: the server times a class's step, and a page must not end it sooner."""
     page = open_page(chromium)
     page.emulate_media(reduced_motion="no-preference")
-    page.clock.install()
     page.goto(f"{server.address}/?lang=en#/teach/{lesson}")
     page.evaluate(FILM)
-    for _ in page_through(page, STEP_MS):
-        page.clock.run_for(250)
+    for _ in page_through(page, lambda: take(page, FRAMES_PLAYING)):
+        take(page, FRAMES_AT_END)
     film = page.evaluate("window.film")
     page.close()
     return film
