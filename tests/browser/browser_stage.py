@@ -154,6 +154,8 @@ class Stage:
         self.page.goto(f"{self.server.address}/?lang={language}&theme={theme}#/{route}")
         components = self.page.locator("main [data-component]")
         self._wait_for_page("the cluster is drawn", lambda: self.part("narration").count() and components.count() > 15)
+        if held:
+            self.time.draw_frame()  # a picture's first frame leaves out the messages that have arrived by then
 
     def save_screenshots(self, name: str) -> None:
         """Saves screenshots if they were requested; taking them is slow and delays the page's frames."""

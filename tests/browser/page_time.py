@@ -12,6 +12,7 @@ from playwright.sync_api import Page, Request
 from waiting import LOOK_S, until
 
 TICK_MS = 100
+FRAME_MS = 300  # a page at rest draws at least one frame in this time
 START_NS = 10_000_000_000  # where a held run begins: the default cluster has booted, and its DNS is ready
 
 # Playwright's clock does not move the browser's own transitions.
@@ -74,6 +75,11 @@ class PageTime:
                 self.between_looks()
         else:
             self.listen(ms)
+
+    def draw_frame(self) -> None:
+        """A held page draws a frame while its run stands still."""
+        for _ in range(0, FRAME_MS, TICK_MS):
+            self.between_looks(with_run=False)
 
     def settle(self) -> None:
         """Waits until the page has loaded what it asked for, has drawn it, and has no transition left."""
