@@ -49,8 +49,9 @@ def lose_the_quorum(stage: Stage, first: str, second: str) -> None:
     stage.apply(HOPELESS)
     stage.wait("the write is refused", stage.part("yaml-error").count)
     refusal = stage.text("yaml-error")
-    # either etcd reports that it has no leader, or the load balancer already considers all API servers unhealthy
-    assert "hopeless" in refusal and re.search("etcdserver|Unable to connect", refusal), refusal
+    # The reason depends on the instant: the API server passes on whichever error it last got from etcd,
+    # or the load balancer already considers all API servers unhealthy.
+    assert "hopeless" in refusal and re.search("Error from server|Unable to connect", refusal), refusal
     stage.save_screenshots("2-write-refused")
     stage.page.keyboard.press("Escape")
     stage.wait("the dialog closes", lambda: not stage.part("yaml-dialog").is_visible())
