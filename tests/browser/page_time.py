@@ -56,7 +56,7 @@ class PageTime:
         return self._server.move_clock(parse_qs(urlsplit(self._page.url).query).get("branch", [""])[0], **request)
 
     def between_looks(self, *, with_run: bool = True) -> None:
-        """A held run stands still without `with_run`."""
+        """Lets a little time pass. If the clocks are held and `with_run` is false, only the page's clock moves."""
         if not self.is_held:
             self.listen()
             return
@@ -77,7 +77,7 @@ class PageTime:
             self.listen(ms)
 
     def draw_frame(self) -> None:
-        """A held page draws a frame while its run stands still."""
+        """Advances the page's held clock until it has drawn a frame. The run's clock does not move."""
         for _ in range(0, FRAME_MS, TICK_MS):
             self.between_looks(with_run=False)
 

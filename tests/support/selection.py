@@ -24,7 +24,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """A test that is named with `::` runs, whatever its tier."""
+    """Naming a test with `::` runs it even if it belongs to another tier."""
     if config.args and all("::" in each for each in config.args) and "-m" not in config.invocation_params.args:
         config.option.markexpr = ""
 
