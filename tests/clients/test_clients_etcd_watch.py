@@ -48,11 +48,17 @@ class Watcher:
             self.kv.Range(rpc_pb2.RangeRequest(key=b"x"))
             let_pass(QUIET_S)
 
+    def until_events(self, watch_id: int) -> None:
+        until(lambda: any(response.events for response in self._heard if response.watch_id == watch_id))
+
+    def until_canceled(self, watch_id: int) -> None:
+        until(lambda: any(response.canceled for response in self._heard if response.watch_id == watch_id))
+
     def _ask(self, request: Any) -> None:
-        """Send a request and wait for a response."""
+        """Send a request and wait for its response, which has no events."""
         count = len(self._heard)
         self._requests.put(request)
-        until(lambda: len(self._heard) > count)
+        until(lambda: any(not (each.events or each.compact_revision) for each in self._heard[count:]))
 
     def create(self, **fields: Any) -> None:
         self._ask(rpc_pb2.WatchRequest(create_request=rpc_pb2.WatchCreateRequest(**fields)))
@@ -115,10 +121,10 @@ def ids_and_reasons(watcher: Watcher) -> None:
     watcher.create(key=b"", range_end=b"")
     watcher.create(key=b"a", range_end=b"\0")
     watcher.put(b"a", b"b", b"c")
-    watcher.settle()
-    watcher.cancel(0)
+    watcher.until_events(0)
     watcher.cancel(55)
-    watcher.settle()
+    watcher.cancel(0)
+    watcher.until_canceled(0)
     watcher.put(b"a")
 
 
@@ -146,7 +152,7 @@ def compaction(watcher: Watcher) -> None:
 def progress(watcher: Watcher) -> None:
     watcher.create(progress_notify=True, **ALL)
     watcher.put(b"p")
-    watcher.settle()
+    watcher.until_events(0)
     watcher.progress()
 
 

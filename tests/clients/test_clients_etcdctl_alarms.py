@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 import grpc
@@ -10,7 +11,8 @@ from aetcd.rpc import rpc_pb2
 from etcd_http import asked
 from etcd_masks import sizes
 from etcd_pair import Pair
-from waiting import HANG_S, let_pass
+from etcd_sides import Side
+from waiting import HANG_S, until
 
 pytestmark = [
     pytest.mark.integration,
@@ -33,6 +35,16 @@ def pair(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pair]:
     both = Pair(tmp_path_factory.mktemp("etcd"), quota_bytes=QUOTA_BYTES)
     yield both
     both.close()
+
+
+def _until_large(pair: Pair, roles: str) -> None:
+    """Waits until exactly these members have no room for `BIG`: etcd learns its file's size only when it commits."""
+
+    def is_large(side: Side, role: str) -> bool:
+        said = pair.alone(side, "endpoint", "status", "-w", "json", roles=role)
+        return said.code == 0 and json.loads(said.out)[0]["Status"]["dbSize"] + len(BIG) > QUOTA_BYTES
+
+    until(lambda: all(is_large(side, role) == (role in roles) for side in pair.sides for role in "123"))
 
 
 def _ask_all(pair: Pair) -> None:
@@ -62,7 +74,7 @@ def test_a_cluster_with_a_corrupt_member_refuses_requests(pair: Pair) -> None:
 def test_a_full_cluster_refuses_until_it_is_compacted_defragmented_and_disarmed(pair: Pair) -> None:
     pair.first_leads()
     assert pair.same("put", "/big", stdin=BIG, roles="1").out == "OK\n"
-    let_pass(0.3)  # etcd learns how large its file is when it commits, ten times a second
+    _until_large(pair, "123")
     refused = pair.same("put", "/bigger", stdin=BIG, roles="1")
     assert refused.code == 1 and "database space exceeded" in refused.err
     _ask_all(pair)
@@ -76,6 +88,7 @@ def test_a_full_cluster_refuses_until_it_is_compacted_defragmented_and_disarmed(
     for words in (f"compaction {revision} --physical", "defrag", "alarm disarm", "alarm list", "endpoint health"):
         assert pair.same(*words.split(), mask=sizes).code == 0
     assert pair.same("put", "/bigger", stdin=BIG, roles="1").out == "OK\n"
+    _until_large(pair, "123")
 
 
 def test_defragmenting_one_member_leaves_the_others_full(pair: Pair) -> None:
@@ -83,11 +96,10 @@ def test_defragmenting_one_member_leaves_the_others_full(pair: Pair) -> None:
     pair.same("put", "/big", stdin=BIG, roles="1")
     for key in ("/big", "/bigger"):
         pair.same("del", key)
-    pair.same("compaction", str(pair.revision()), "--physical")
-    let_pass(0.3)
+    pair.same("compaction", str(pair.revision()), "--physical", roles="1")
     for words in ("defrag", "alarm disarm"):
         pair.same(*words.split(), roles="1")
-    let_pass(0.3)
+    _until_large(pair, "23")
     assert pair.same("put", "/big", stdin=BIG, roles="1").out == "OK\n"  # the leader has space
     pair.until("M3 alarm:NOSPACE", "alarm", "list")
     told = pair.same("alarm", "list", mask=sizes)
