@@ -52,6 +52,11 @@ def pytest_collection_finish() -> None:
     gc.freeze()
 
 
+def pytest_sessionfinish() -> None:
+    """pytest would collect all clusters, which takes longer than xdist waits before it interrupts a worker."""
+    gc.freeze()
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _cached_clusters_end_with_their_file(request: pytest.FixtureRequest) -> Iterator[None]:
     yield
