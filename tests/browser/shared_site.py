@@ -46,9 +46,12 @@ window.Worker = class extends Worker {
   }
 };
 """
-# Without the service worker, which would download the whole site for every test.
+# Without the service worker, which would download the whole site for every test, and without the recording that plays
+# until the worker answers: a test would take it for its run.
 BORROW_WORKER = """([script, name]) => {
   delete Navigator.prototype.serviceWorker;
+  const ask = fetch;
+  window.fetch = (url, ...rest) => (`${url}`.endsWith('/opening.json') ? new Promise(() => {}) : ask(url, ...rest));
   window.Worker = class extends Worker {
     constructor(...given) {
       if (given[0].includes('checkWorker')) return new (Object.getPrototypeOf(Worker))(...given);

@@ -16,6 +16,18 @@ ASK = """async ([method, address, body]) => {
   return new TextDecoder().decode(await reply.finally(() => channel.close()));
 }"""
 
+# In the worker. It saves one change after the other, so when a second save begins, the first has ended.
+COUNT_SAVES = """() => {
+  if (!('saves' in self)) {
+    const begin = IDBDatabase.prototype.transaction;
+    IDBDatabase.prototype.transaction = function (stores, ...rest) {
+      self.saves += stores.includes('files');
+      return begin.call(this, stores, ...rest);
+    };
+  }
+  self.saves = 0;
+}"""
+
 
 def ask_from(page: Page, method: str, path: str, body: str | None = None) -> Any:
     """The answer of the page's server, or of its live worker."""
@@ -35,3 +47,10 @@ def until_live(stage: Stage) -> None:
     stage.part("site-loading").wait_for()
     stage.part("site-loading").wait_for(state="detached")
     stage.keeps(lambda: stage.shown("site-ended") == "", "the cluster is live")
+
+
+def until_kept(stage: Stage) -> None:
+    """Waits until the browser's database has all that the page's own worker has written by now."""
+    worker = stage.page.workers[-1]
+    worker.evaluate(COUNT_SAVES)
+    stage.wait("the files are kept", lambda: worker.evaluate("saves") >= 2)

@@ -4,6 +4,7 @@ import json
 
 import pytest
 from browser_stage import Stage
+from site_visits import until_kept
 
 import classroom
 from classroom import Member
@@ -70,7 +71,7 @@ def test_an_exercise_runs_in_the_browser_moves_and_is_checked(chromium, server, 
     move(student, "now runs on the server")
     student.expect(lambda: row_of(presenter)["branch"] and "seen=yes" in student.shown("exercise-undo"))
     move(student, "now runs in this browser")
-    student.time.let_pass(1000)
+    until_kept(student)
     student.page.reload()
     type_line(student, f"kubectl set image pod/{pod} {pod}=nginx:1.27")
     student.wait("it is solved", lambda: "seen=yes" in student.shown("repair"))

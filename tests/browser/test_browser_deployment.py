@@ -82,7 +82,7 @@ RECORD = """
 
 def test_every_message_from_kubectl_to_running_pods_is_drawn(stage: Stage) -> None:
     stage.open(language="ko", held=True)
-    stage.wait("the run is live", lambda: stage.messages)  # a site's opening has other messages with the same ids
+    stage.wait("the run is live", lambda: stage.messages)
     stage.part("speed-mode").select_option("messages")
     stage.record(RECORD)
     stage.part("run-deployment").click()

@@ -5,9 +5,16 @@ from browser_stage import Stage
 
 pytestmark = pytest.mark.integration
 
+# As when the role on a card changes under the finger.
+REDRAW_TEXT = """([x, y]) => {
+  const text = document.elementFromPoint(x, y);
+  if (text.tagName !== 'SPAN') throw new Error(`${text.tagName} is under the finger`);
+  text.replaceWith(text.cloneNode(true));
+}"""
+
 
 def middle(stage: Stage, test_id: str) -> tuple[float, float]:
-    box = stage.part(test_id).bounding_box()
+    box = stage.at_rest(stage.part(test_id).bounding_box)
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 
 
@@ -54,10 +61,11 @@ def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage
 @pytest.mark.long
 def test_a_long_press_opens_the_context_menu(stage: Stage) -> None:
     stage.server.real_time()
-    stage.open()
+    stage.open(held=True)
     touch = stage.page.context.new_cdp_session(stage.page)
     x, y = middle(stage, "component-cp-1/kube-scheduler")
     touch.send("Input.dispatchTouchEvent", {"type": "touchStart", "touchPoints": [{"x": x, "y": y}]})
+    stage.page.evaluate(REDRAW_TEXT, [x, y])
     stage.wait("the menu is open", stage.part("menu").count)
     touch.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
     stage.keeps(stage.part("menu").is_visible, "the menu stays open when the finger is lifted")

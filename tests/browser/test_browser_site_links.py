@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 from browser_stage import Stage
-from site_visits import ask_from, until_live, visitor
+from site_visits import ask_from, until_kept, until_live, visitor
 from static_host import hosted
 
 from orrery.cli.application import run as orrery
@@ -180,7 +180,7 @@ def test_an_update_never_mixes_the_files_of_two_versions(chromium, site_folder, 
         assert any(url.endswith(".js") for url in asked), "the page loads a part after the update"
         assert versions() == {old}
 
-        stage.time.let_pass(2000)  # the last second may not be kept
+        until_kept(stage)
         stage.page.reload()
         until_live(stage)
         assert "hello" in json.dumps(shown_run(stage)["inputs"])

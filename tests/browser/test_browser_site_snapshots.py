@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from site_visits import ask_from, until_live, visitor
+from site_visits import ask_from, until_kept, until_live, visitor
 
 from orrery.cli.application import run as orrery
 
@@ -74,6 +74,6 @@ def test_the_snapshot_follows_a_new_run(chromium, site_address):
     first = visits.run_id()
     ask_from(visits.stage.page, "POST", "/api/run", '{"seed": 5}')
     second = visits.run_id()
-    visits.stage.time.let_pass(2000)  # until its files are kept
+    until_kept(visits.stage)
     assert [visits.reload(), visits.reload(), visits.run_id()] == [True, True, second] and second != first
     assert visits.stage.errors == []

@@ -18,8 +18,9 @@ export function watchLongPresses(): () => void {
     if (event.pointerType === 'mouse' || !event.isPrimary) return;
     handled = false;
     start = { x: event.clientX, y: event.clientY };
-    const { target } = event;
+    const pressed = event.target as Node;
     timer = setTimeout(() => {
+      const target = pressed.isConnected ? pressed : document.elementFromPoint(start.x, start.y); // it may be redrawn
       if (!handled) target?.dispatchEvent(new MouseEvent('contextmenu', { clientX: start.x, clientY: start.y, bubbles: true, cancelable: true }));
     }, RESTS_MS);
   };
