@@ -20,6 +20,15 @@ describe('the texts of both languages', () => {
     for (const text of [...Object.values(en), ...Object.values(ko)]) expect(text.trim()).not.toBe('');
   });
 
+  it('have each key in one file, since a later file would replace its text', () => {
+    const areas = import.meta.glob<Record<string, object>>(['./{en,ko}/*.ts', '!**/index.ts'], { eager: true });
+    const keys = Object.entries(areas).flatMap(([name, area]) =>
+      Object.values(area).flatMap((texts) => Object.keys(texts).map((key) => `${name.split('/')[1]} ${key}`)),
+    );
+    expect(keys.filter((key, at) => keys.indexOf(key) !== at)).toEqual([]);
+    expect(keys).toHaveLength(2 * Object.keys(en).length);
+  });
+
   it('have the same placeholders', () => {
     for (const [key, text] of Object.entries(en)) expect(places(ko[key as keyof typeof en]), key).toEqual(places(text));
   });

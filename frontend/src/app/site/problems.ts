@@ -2,4 +2,4 @@
 import { t } from '../../text/index.svelte';
 import type { DownloadProblem } from '../../backends/site/downloads';
 
-export const downloadText = ({ file, cause, detail }: DownloadProblem): string => `${file}: ${t(`download.${cause}`, { detail })}`;
+export const downloadText = ({ file, cause, detail }: DownloadProblem): string => `${file}: ${t(`site.download.${cause}`, { detail })}`;
