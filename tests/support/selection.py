@@ -59,7 +59,8 @@ def shares_of(ids: Iterable[str]) -> list[int]:
     shares = []
     for name, has_cases, _ in (each.partition("[") for each in ids):
         cases[name] += bool(has_cases)
-        shares.append((zlib.crc32(name.partition("::")[0].encode()) + cases[name]) % SHARES)
+        group = name if has_cases else name.partition("::")[0]
+        shares.append((zlib.crc32(group.encode()) + cases[name]) % SHARES)
     return shares
 
 
