@@ -25,6 +25,7 @@ def report_is_whole(stage):
     stage.wait("the check ends", lambda: stage.page.locator("[data-final=true]").count())
 
 
+@pytest.mark.site_sample
 def test_dropped_files_are_checked_and_a_fix_is_applied(stage):
     sent = []
     stage.page.on("request", lambda request: sent.append(request.post_data or ""))

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.integration
 SMALL = "apiVersion: orrery.dev/v1\nkind: Cluster\ncontrolPlanes: 1\nworkers: 1\n"
 
 
-def test_it_exits_promptly_while_pages_terminals_and_watches_are_open(tmp_path: Path) -> None:
+def test_it_exits_while_pages_terminals_and_watches_are_open(tmp_path: Path) -> None:
     (tmp_path / "small.yaml").write_text(SMALL)
     server = LiveServer(tmp_path, "--config", str(tmp_path / "small.yaml"))
     token = (tmp_path / "state" / "token").read_text().strip()

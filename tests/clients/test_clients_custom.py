@@ -7,7 +7,7 @@ from kubernetes import client, config, watch
 from kubernetes.client.exceptions import ApiException
 from live_server import LiveServer
 from test_clients_kubectl import Kubectl
-from waiting import until
+from waiting import HANG_S, KUBECTL_TIMEOUT, until
 
 pytestmark = [pytest.mark.integration, pytest.mark.clients]
 needs_kubectl = pytest.mark.needs("kubectl")
@@ -57,7 +57,7 @@ def test_kubectl_works_with_a_custom_resource(server: LiveServer) -> None:
     kubectl = Kubectl(server)
     assert "no matches for kind" in kubectl.run("apply", "-f", "-", text=CRONTAB).stderr
     kubectl.ok("apply", "-f", "-", text=DEFINITION)
-    kubectl.ok("wait", "crd/crontabs.stable.example.com", "--for=condition=Established", "--timeout=30s")
+    kubectl.ok("wait", "crd/crontabs.stable.example.com", "--for=condition=Established", KUBECTL_TIMEOUT)
     assert kubectl.ok("apply", "-f", "-", text=CRONTAB) == "crontab.stable.example.com/my-new-cron-object created\n"
     assert [line.split() for line in kubectl.ok("get", "ct").splitlines()] == [
         ["NAME", "SPEC", "REPLICAS"], ["my-new-cron-object", "*", "*", "*", "*", "*/5", "1"],
@@ -70,7 +70,7 @@ def test_kubectl_works_with_a_custom_resource(server: LiveServer) -> None:
     assert "scaled" in kubectl.ok("scale", "ct/my-new-cron-object", "--replicas=3")
     assert "too many" in kubectl.run("scale", "ct/my-new-cron-object", "--replicas=11").stderr
     assert "crontab.stable.example.com/my-new-cron-object" in kubectl.ok("get", "all", "-o", "name")
-    kubectl.ok("delete", "crd", "crontabs.stable.example.com", "--timeout=60s")
+    kubectl.ok("delete", "crd", "crontabs.stable.example.com", KUBECTL_TIMEOUT)
     kubectl.fails("get", "ct")
 
 
@@ -97,7 +97,7 @@ def test_the_python_client_works_with_a_custom_resource(server: LiveServer) -> N
     objects.delete_namespaced_custom_object(**where, name="a")
     watcher, seen = watch.Watch(), []
     for event in watcher.stream(objects.list_namespaced_custom_object, **where, resource_version=version,
-                                timeout_seconds=30):
+                                timeout_seconds=HANG_S):
         seen.append((event["type"], event["object"]["status"]))
         if event["type"] == "DELETED":
             watcher.stop()

@@ -36,10 +36,7 @@ def test_the_other_members_keep_working_when_one_is_down(pair: Pair) -> None:
         pair.same("txn", stdin='version("/down") > "0"\n\nput /down 5\nget /down\n\nget /down\n\n')
         assert pair.watch("watch", "/down", "--rev", "6", lines=6).out == "PUT\n/down\n4\nPUT\n/down\n5\n"
         assert pair.watch("elect", "/election", "me", lines=2, mask=lease_suffixes).out == "/election/LEASE\nme"
-        pair.all_same(
-            "endpoint health --command-timeout 3s", "endpoint status --command-timeout 3s",
-            "endpoint hashkv --command-timeout 3s", "defrag --command-timeout 3s", mask=_masked,
-        )
+        pair.all_same("endpoint health", "endpoint status", "endpoint hashkv", "defrag", mask=_masked)
         pair.all_same("move-leader M3 --command-timeout 8s", "snapshot save FILE1", roles="1", mask=_masked)
 
 

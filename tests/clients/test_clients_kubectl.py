@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from live_server import LiveServer
-from waiting import HANG_S, until
+from waiting import HANG_S, KUBECTL_TIMEOUT, until
 
 pytestmark = [
     pytest.mark.integration,
@@ -45,10 +45,10 @@ class Kubectl:
         server.real_time(5)
         self._kubeconfig = str(server.kubeconfig)
 
-    def run(self, *arguments: str, text: str = "", timeout_s: float = 90) -> subprocess.CompletedProcess[str]:
+    def run(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             ["kubectl", "--kubeconfig", self._kubeconfig, *arguments], input=text, capture_output=True, text=True,
-            timeout=timeout_s, check=False,
+            timeout=HANG_S, check=False,
         )
 
     def ok(self, *arguments: str, text: str = "") -> str:
@@ -74,9 +74,9 @@ def test_a_client_that_has_read_the_kinds_before_still_knows_them(kubectl: Kubec
 
 def test_apply_get_describe_scale_and_delete_work(kubectl: Kubectl) -> None:
     kubectl.ok("delete", "deployment,service", "web", "--ignore-not-found")  # other tests may have left them
-    kubectl.run("wait", "--for=delete", "pods", "-l", "app=web", "--timeout=80s")
+    kubectl.run("wait", "--for=delete", "pods", "-l", "app=web", KUBECTL_TIMEOUT)
     assert kubectl.ok("apply", "-f", "-", text=WEB) == "deployment.apps/web created\nservice/web created\n"
-    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/web", "--timeout=80s")
+    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/web", KUBECTL_TIMEOUT)
     rows = kubectl.ok("get", "pods", "-l", "app=web", "-o", "wide").splitlines()
     assert rows[0].split()[:7] == ["NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE"]
     assert len(rows) == 3 and all("1/1" in row and "Running" in row and "worker-" in row for row in rows[1:])
@@ -89,24 +89,24 @@ def test_apply_get_describe_scale_and_delete_work(kubectl: Kubectl) -> None:
     assert "<invalid>" not in story + kubectl.ok("describe", "nodes"), "ages must follow the cluster's clock"
     assert kubectl.ok("apply", "-f", "-", text=WEB).count("unchanged") == 2
     assert "scaled" in kubectl.ok("scale", "deployment/web", "--replicas=4")
-    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/web", "--timeout=80s")
+    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/web", KUBECTL_TIMEOUT)
     assert kubectl.ok("get", "deployment", "web").splitlines()[1].split()[1] == "4/4"
     addresses = kubectl.ok("get", "endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "json")
     assert len(json.loads(addresses)["items"][0]["endpoints"]) == 4
     assert 'deployment.apps "web" deleted' in kubectl.ok("delete", "deployment", "web")
-    assert kubectl.ok("wait", "--for=delete", "pods", "-l", "app=web", "--timeout=80s") is not None
+    assert kubectl.ok("wait", "--for=delete", "pods", "-l", "app=web", KUBECTL_TIMEOUT) is not None
     assert kubectl.ok("get", "pods", "-l", "app=web") == ""
 
 
 def test_a_rolling_update_can_be_watched_and_undone(kubectl: Kubectl) -> None:
     kubectl.ok("create", "deployment", "roll", "--image=nginx:1.26", "--replicas=3")
-    kubectl.ok("rollout", "status", "deployment/roll", "--timeout=80s")
+    kubectl.ok("rollout", "status", "deployment/roll", KUBECTL_TIMEOUT)
     kubectl.ok("set", "image", "deployment/roll", "nginx=nginx:1.27")
-    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/roll", "--timeout=80s")
+    assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/roll", KUBECTL_TIMEOUT)
     history = kubectl.ok("rollout", "history", "deployment/roll")
     assert [line.split()[0] for line in history.splitlines() if line[:1].isdigit()] == ["1", "2"]
     kubectl.ok("rollout", "undo", "deployment/roll")
-    kubectl.ok("rollout", "status", "deployment/roll", "--timeout=80s")
+    kubectl.ok("rollout", "status", "deployment/roll", KUBECTL_TIMEOUT)
     images = kubectl.ok("get", "pods", "-l", "app=roll", "-o", "jsonpath={.items[*].spec.containers[0].image}")
     assert set(images.split()) == {"nginx:1.26"}
     kubectl.ok("delete", "deployment", "roll")
@@ -130,7 +130,7 @@ def test_a_watch_streams_pod_changes(kubectl: Kubectl, server: LiveServer, tmp_p
         kubectl.ok("run", "first", "--image=nginx:1.27")
         until(lambda: "first" in out.read_text(), "the watch has begun")
         kubectl.ok("run", "seen", "--image=nginx:1.27")
-        kubectl.ok("wait", "--for=condition=Ready", "pod/seen", "--timeout=60s")
+        kubectl.ok("wait", "--for=condition=Ready", "pod/seen", KUBECTL_TIMEOUT)
         kubectl.ok("delete", "pod", "seen", "first")
         until(lambda: re.search(r"(?m)^seen .*Terminating", out.read_text()))
         watching.terminate()
@@ -155,11 +155,11 @@ def test_errors_match_those_of_kubernetes(kubectl: Kubectl) -> None:
 
 def test_cordon_and_drain_move_pods_elsewhere(kubectl: Kubectl) -> None:
     kubectl.ok("create", "deployment", "movers", "--image=nginx:1.27", "--replicas=4")
-    kubectl.ok("rollout", "status", "deployment/movers", "--timeout=80s")
+    kubectl.ok("rollout", "status", "deployment/movers", KUBECTL_TIMEOUT)
     nodes = "jsonpath={.items[*].spec.nodeName}"
     node = kubectl.ok("get", "pods", "-l", "app=movers", "-o", nodes).split()[0]
-    assert "drained" in kubectl.ok("drain", node, "--ignore-daemonsets", "--timeout=80s")
-    kubectl.ok("rollout", "status", "deployment/movers", "--timeout=80s")
+    assert "drained" in kubectl.ok("drain", node, "--ignore-daemonsets", KUBECTL_TIMEOUT)
+    kubectl.ok("rollout", "status", "deployment/movers", KUBECTL_TIMEOUT)
     assert node not in kubectl.ok("get", "pods", "-l", "app=movers", "-o", nodes).split()
     kubectl.ok("uncordon", node)
     kubectl.ok("delete", "deployment", "movers")
@@ -168,7 +168,7 @@ def test_cordon_and_drain_move_pods_elsewhere(kubectl: Kubectl) -> None:
 def test_deleting_a_namespace_deletes_everything_in_it(kubectl: Kubectl) -> None:
     kubectl.ok("create", "namespace", "short")
     kubectl.ok("create", "deployment", "gone", "-n", "short", "--image=nginx:1.27")
-    kubectl.ok("rollout", "status", "deployment/gone", "-n", "short", "--timeout=80s")
-    kubectl.ok("delete", "namespace", "short", "--timeout=80s")
+    kubectl.ok("rollout", "status", "deployment/gone", "-n", "short", KUBECTL_TIMEOUT)
+    kubectl.ok("delete", "namespace", "short", KUBECTL_TIMEOUT)
     assert "NotFound" in kubectl.fails("get", "namespace", "short")
     assert "gone" not in kubectl.ok("get", "deployments,pods", "-A")

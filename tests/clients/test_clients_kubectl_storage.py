@@ -4,6 +4,7 @@
 import pytest
 from live_server import ROOT, LiveServer
 from test_clients_kubectl import Kubectl
+from waiting import KUBECTL_TIMEOUT
 
 pytestmark = [
     pytest.mark.integration,
@@ -37,13 +38,13 @@ def test_the_example_csi_driver_registers_and_mounts_a_volume(server: LiveServer
     for workload in ("daemonset/csi-node", "deployment/csi-provisioner"):
         assert "successfully rolled out" in kubectl.ok("rollout", "status", "-n", "kube-system", workload)
     drivers = "jsonpath={.spec.drivers[0].name}"
-    kubectl.ok("wait", "csinode/worker-1", f"--for={drivers}=csi.orrery.dev", "--timeout=60s")
+    kubectl.ok("wait", "csinode/worker-1", f"--for={drivers}=csi.orrery.dev", KUBECTL_TIMEOUT)
     assert kubectl.ok("get", "csinode", "worker-1").splitlines()[1].split()[:2] == ["worker-1", "1"]
     kubectl.ok("apply", "-f", "-", text=WEB)
-    kubectl.ok("wait", "pod/web", "--for=condition=Ready", "--timeout=80s")
+    kubectl.ok("wait", "pod/web", "--for=condition=Ready", KUBECTL_TIMEOUT)
     assert "SuccessfulAttachVolume" in kubectl.ok("describe", "pod", "web")
     assert kubectl.ok("get", "pvc", "data").splitlines()[1].split()[1] == "Bound"
     assert "true" in kubectl.ok("get", "volumeattachments")
-    kubectl.ok("delete", "pod/web", "pvc/data", "--timeout=80s")
-    kubectl.ok("wait", "pv", "--all", "--for=delete", "--timeout=80s")
-    kubectl.ok("delete", "-f", EXAMPLE, "--timeout=80s")
+    kubectl.ok("delete", "pod/web", "pvc/data", KUBECTL_TIMEOUT)
+    kubectl.ok("wait", "pv", "--all", "--for=delete", KUBECTL_TIMEOUT)
+    kubectl.ok("delete", "-f", EXAMPLE, KUBECTL_TIMEOUT)

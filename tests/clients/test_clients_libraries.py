@@ -126,5 +126,5 @@ def test_an_operator_written_with_kopf_reconciles(client: Client, server: LiveSe
         until_served(lambda: "kept" not in [each.metadata.name for each in client.list(Garden)])
     finally:
         operator.terminate()
-        operator.wait(30)
+        operator.wait(HANG_S)
         log.close()

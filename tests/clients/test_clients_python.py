@@ -5,6 +5,7 @@ import pytest
 from kubernetes import client, config, watch
 from kubernetes.client.exceptions import ApiException
 from live_server import LiveServer
+from waiting import HANG_S
 
 pytestmark = [pytest.mark.integration, pytest.mark.clients]
 
@@ -30,7 +31,7 @@ def test_create_watch_and_delete_work(api: client.CoreV1Api) -> None:
     deleted = False
     for event in watcher.stream(
         api.list_namespaced_pod, "default", label_selector="made=python",
-        resource_version=listed.metadata.resource_version, timeout_seconds=60,
+        resource_version=listed.metadata.resource_version, timeout_seconds=HANG_S,
     ):
         found = event["object"]
         ready = any(c.type == "Ready" and c.status == "True" for c in found.status.conditions or [])

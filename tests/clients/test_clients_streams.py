@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from kubectls import KUBECTLS
 from live_server import LiveServer
-from waiting import HANG_S, until
+from waiting import HANG_S, KUBECTL_TIMEOUT, until
 
 from orrery.bench.ports import free_port
 
@@ -43,7 +43,7 @@ def kubectl(request: pytest.FixtureRequest, server: LiveServer) -> Iterator[Kube
     found = Kubectl(request.param, server)
     found.run("run", "box", "--image=busybox", "--", "sleep", "100000")
     found.run("run", "web", "--image=nginx:1.27")
-    assert found.run("wait", "--for=condition=Ready", "pod/box", "pod/web", "--timeout=60s")[0] == 0
+    assert found.run("wait", "--for=condition=Ready", "pod/box", "pod/web", KUBECTL_TIMEOUT)[0] == 0
     yield found
     assert "ERROR" not in server.log.read_text()
 

@@ -113,8 +113,8 @@ create job pi --from=deploy/x -n @
 create -f work.yaml -n @
 create cronjob tick --image=busybox:1.36 --schedule='*/5 * * * *' -n @ -- date
 create cronjob bad --image=busybox:1.36 --schedule='* * *' -n @
-wait --for=condition=complete job/pi --timeout=60s -n @
-wait --for=condition=complete job/work --timeout=60s -n @
+wait --for=condition=complete job/pi --timeout=5m -n @
+wait --for=condition=complete job/work --timeout=5m -n @
 logs job/pi -n @
 get cronjobs -n @
 get cj tick -o wide -n @

@@ -41,13 +41,17 @@ def answers_of(name: str) -> dict[str, AnsweredQuestion]:
     }
 
 
+def sample_of(lesson: str) -> list[object]:
+    return one_in(17, product((7, 1), [key for key, (name, _) in TRIALS.items() if name == lesson]), is_row=True)
+
+
 @cache
 def booted(seed: int) -> Simulation:
     return Simulation(seed, default_config())
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("seed", "key"), one_in(17, product((7, 1), TRIALS), is_row=True))
+@pytest.mark.parametrize(("seed", "key"), [case for name in LESSONS for case in sample_of(name)])
 def test_a_section_or_branch_plays_and_gives_one_answer(key: str, seed: int) -> None:
     (name, trial), usual = TRIALS[key], booted(seed)
 

@@ -87,7 +87,9 @@ def test_the_first_tier_keeps_the_main_job_and_needs_no_program(run_tests):
 def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
     monkeypatch.setenv("PYTEST_ADDOPTS", "-m 'not long'")
     text = "@pytest.mark.long\ndef test_a(): pass"
-    run_tests(text).assert_outcomes(deselected=1)
+    unnamed = run_tests(text)
+    unnamed.assert_outcomes(deselected=1)
+    assert "No test of this tier is there" in unnamed.stdout.str()
     run_tests(text, "tests/test_some.py::test_a").assert_outcomes(passed=1)
 
 

@@ -3,6 +3,7 @@
 import ast
 import json
 import re
+import shutil
 import subprocess
 import tomllib
 from pathlib import Path
@@ -15,7 +16,9 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
 
 
 def tracked(*patterns: str) -> list[Path]:
-    """Files tracked by git; none if there is no git."""
+    """Files tracked by git."""
+    if not (shutil.which("git") and (ROOT / ".git").exists()):
+        pytest.skip("this copy has no git")
     listed = subprocess.run(["git", "ls-files", *patterns], cwd=ROOT, capture_output=True, text=True, check=False)
     return [path for name in listed.stdout.splitlines() if (path := ROOT / name).is_file()]
 

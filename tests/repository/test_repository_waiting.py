@@ -13,7 +13,9 @@ READERS = {
     "all_inner_texts", "get_attribute", "inner_text", "input_value", "is_checked", "is_disabled", "is_enabled",
     "is_hidden", "is_visible", "narration", "shown", "text", "text_content",
 }
-REAL_TIME = re.compile(r"time\.(sleep|monotonic|perf_counter)\(|wait_for_timeout\(|asyncio\.sleep\((?!0\))")
+REAL_TIME = re.compile(
+    r"time\.(sleep|monotonic|perf_counter)\(|wait_for_timeout\(|asyncio\.sleep\((?!0\))|\"--timeout=\d+s\""
+)
 MAY_USE_REAL_TIME = (
     "support/waiting.py", "browser/page_time.py",
     # They run a simulation in real time, for real programs.

@@ -17,6 +17,10 @@ PROMISED = {f"tests/{name}" for table in PROMISES.values() for names in table.va
 MAIN_JOB = {f"tests/{name}" for names in PROMISES["main-job"].values() for name in names}
 SHARES = 10
 MOST_NAMED = 30  # failures
+NO_TESTS = (
+    "No test of this tier is there: check the path, or try another of "
+    "`make test`, `make test-integration` and `make test-long`."
+)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -77,7 +81,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
             program(name)
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
+    if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        terminalreporter.line(NO_TESTS)
     for report in terminalreporter.stats.get("passed", ()):
         for name, line in report.user_properties:
             if name == "summary":

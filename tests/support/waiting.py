@@ -11,6 +11,7 @@ T = TypeVar("T")
 
 HANG_S = int(os.environ.get("ORRERY_HANG_S", 300))
 LOOK_S = 0.02
+KUBECTL_TIMEOUT = f"--timeout={HANG_S}s"
 
 Description = str | Callable[[], str]
 

@@ -68,7 +68,7 @@ def test_random_messages_to_every_method(etcd: OurEtcd) -> None:
             for payload in payloads(number, example):
                 ask = channel.unary_stream(name, request_serializer=None, response_deserializer=None)
                 try:
-                    for _ in ask(payload, timeout=8):
+                    for _ in ask(payload, timeout=HANG_S):
                         pass
                     code = "OK"
                 except grpc.RpcError as error:
@@ -76,7 +76,7 @@ def test_random_messages_to_every_method(etcd: OurEtcd) -> None:
                 assert code in CODES, (name, payload, code)
                 seen[code] = seen.get(code, 0) + 1
     assert sum(seen.values()) >= 100
-    assert seen.get("DEADLINE_EXCEEDED", 0) <= 4, seen
+    assert "DEADLINE_EXCEEDED" not in seen, seen
     assert is_well(etcd)
 
 
@@ -100,7 +100,7 @@ def test_random_bytes_instead_of_a_connection_preface(etcd: OurEtcd) -> None:
     preface = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
     beginnings = [rand.randbytes(400) for _ in range(6)] + [preface + rand.randbytes(400) for _ in range(6)]
     for beginning in [*beginnings, b"GET / HTTP/1.1\r\nHost: a\r\n\r\n", b"\x16\x03\x01" + rand.randbytes(200)]:
-        with socket.create_connection(("127.0.0.1", etcd.ports[0]), timeout=5) as connection:
+        with socket.create_connection(("127.0.0.1", etcd.ports[0]), timeout=HANG_S) as connection:
             connection.sendall(beginning)
             connection.settimeout(0.2)
             try:

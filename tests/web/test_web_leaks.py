@@ -194,7 +194,7 @@ def _leaves_nothing(tested: LeakServer, kind: Callable[[LeakServer], Awaitable[N
     assert grown == {}
 
 
-@pytest.mark.parametrize("kind", one_in(4, KINDS), ids=lambda kind: kind.__name__)
+@pytest.mark.parametrize("kind", one_in(3, KINDS), ids=lambda kind: kind.__name__)
 def test_a_thousand_connections_leak_nothing(
     tested: LeakServer, kind: Callable[[LeakServer], Awaitable[None]]
 ) -> None:

@@ -11,13 +11,16 @@ import time
 import urllib.request
 from collections.abc import Callable, Iterator
 from statistics import median, quantiles
+from typing import IO
 
 import psutil
 import yaml
+from websockets.asyncio.client import connect
+from websockets.typing import Origin
 
 from orrery.bench.measure import BenchRow
 from orrery.bench.server import PATIENCE_S, Server
-from orrery.bench.server_viewers import delays_ms, shows_s
+from orrery.bench.server_viewers import delays_ms, page, shows_s
 
 Say = Callable[[str], object]
 
@@ -32,6 +35,8 @@ LONG_RUN_S = 7_200
 IDLE_S = 1_200
 IDLE_SPEED = 60.0  # a minute in a second
 ACTION_S = 1.0
+FLOOD = 2_000  # messages
+FLOODED_S = 2.0
 ENDING_S = 2.0
 AGO_S = (10, 60, 180, 360, 590)
 CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\nmetadata: {name: busy}\ncontrolPlanes: 3\nworkers: 10\n"
@@ -84,12 +89,31 @@ def idle(server: Server, say: Say) -> Iterator[BenchRow]:
 
 
 def ending(server: Server) -> Iterator[BenchRow]:
-    """Ends the server while its run is busy."""
+    """Floods the server with messages, and then ends it while a page, a terminal and a watch are open."""
     server.pace("fastest")
-    process, begun_s = psutil.Process(server.process), time.monotonic()
-    process.terminate()
-    process.wait()
-    yield BenchRow("from a signal until the server has ended", "s", ENDING_S, time.monotonic() - begun_s, 1.0)
+    yield BenchRow("an answer after a page has sent a flood", "s", FLOODED_S, asyncio.run(_after_flood_s(server)), 1.0)
+    yield BenchRow("from a signal until the server has ended", "s", ENDING_S, asyncio.run(_ending_s(server)), 1.0)
+
+
+async def _after_flood_s(server: Server) -> float:
+    async with page(server) as socket:
+        for _ in range(FLOOD):
+            await socket.send("x" * 1_000)
+    begun_s = time.monotonic()
+    await asyncio.to_thread(server.get, "info")
+    return time.monotonic() - begun_s
+
+
+async def _ending_s(server: Server) -> float:
+    terminal_address = f"{server.address.replace('http', 'ws', 1)}/ws/terminal"
+    async with page(server), connect(terminal_address, origin=Origin(server.address), proxy=None) as terminal:
+        await terminal.send(json.dumps({"type": "line", "text": "kubectl get pods -A -w"}))
+        await terminal.recv()
+        with _open_pods(server)("watch=true"):
+            process, begun_s = psutil.Process(server.process), time.monotonic()
+            process.terminate()
+            await asyncio.to_thread(process.wait)
+            return time.monotonic() - begun_s
 
 
 def act_in_past(server: Server, scale: float, say: Say) -> Iterator[BenchRow]:
@@ -138,15 +162,23 @@ def _median_ms(ask: Callable[[], object]) -> float:
 
 def _kubernetes(server: Server) -> Callable[[], object]:
     """Lists Pods as kubectl does, with a new connection each time."""
+    open_pods = _open_pods(server)
+
+    def ask() -> None:
+        with open_pods("limit=500") as response:
+            json.loads(response.read())
+
+    return ask
+
+
+def _open_pods(server: Server) -> Callable[[str], IO[bytes]]:
+    """Gives a function that sends a request for Pods with a query."""
     config = yaml.safe_load(server.text("kubeconfig"))
     cluster, user = config["clusters"][0]["cluster"], config["users"][0]["user"]
     authority = base64.b64decode(cluster["certificate-authority-data"]).decode()
     context = ssl.create_default_context(cadata=authority)
-    address = f"{cluster['server']}/api/v1/namespaces/default/pods?limit=500"
-    request = urllib.request.Request(address, headers={"Authorization": f"Bearer {user['token']}"})
-
-    def ask() -> None:
-        with urllib.request.urlopen(request, timeout=PATIENCE_S, context=context) as response:
-            json.loads(response.read())
-
-    return ask
+    address = f"{cluster['server']}/api/v1/namespaces/default/pods"
+    headers = {"Authorization": f"Bearer {user['token']}"}
+    return lambda query: urllib.request.urlopen(
+        urllib.request.Request(f"{address}?{query}", headers=headers), timeout=PATIENCE_S, context=context
+    )

@@ -1,4 +1,4 @@
-"""Real time as a run sees it. Its pace, its budgets of computing time and its time-outs all read this clock."""
+"""Real time as a run sees it. Its pace, the budgets of its frames and its time-outs read this clock."""
 
 from time import monotonic
 
