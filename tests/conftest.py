@@ -17,6 +17,7 @@ sys.path.insert(0, str(Path(__file__).parent / "support"))
 import apart
 import programs
 import selection
+import summary
 from live_server import LiveServer
 
 from orrery.machinery.workloads import pod_specs
@@ -43,7 +44,7 @@ if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
 
 
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
-    for plugin in (apart, selection):
+    for plugin in (apart, selection, summary):
         pluginmanager.register(plugin)
 
 

@@ -64,7 +64,7 @@ def run_tests(pytester, monkeypatch):
         (pytester.path / name).write_text(f"import pytest\nfrom samples import one_in\n{text}")
         pytester.makeini("[pytest]\nmarkers =\n long\n integration\n needs\n")
         monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
-        return pytester.runpytest_inprocess("-p", "selection", "-p", "no:cacheprovider", "-W", "ignore", *arguments)
+        return pytester.runpytest_inprocess("-pselection", "-psummary", "-pno:cacheprovider", "-Wignore", *arguments)
 
     return run
 
@@ -89,8 +89,13 @@ def test_a_test_that_is_named_runs_whatever_its_tier(run_tests, monkeypatch):
     text = "@pytest.mark.long\ndef test_a(): pass"
     unnamed = run_tests(text)
     unnamed.assert_outcomes(deselected=1)
-    assert "No test of this tier is there" in unnamed.stdout.str()
+    assert "Tests that this run leaves out: 1 of `make test-long`." in unnamed.stdout.str()
     run_tests(text, "tests/test_some.py::test_a").assert_outcomes(passed=1)
+
+
+def test_a_wrong_path_is_named_and_a_share_says_which_it_is(run_tests):
+    assert "there is no file or folder tests/rafft" in run_tests("", "tests/rafft").stderr.str()
+    assert f"This is share 2 of {SHARES}." in run_tests("", f"--share={SHARES + 2}").stdout.str()
 
 
 def test_a_mark_on_the_whole_test_cannot_cancel_its_sample(run_tests):

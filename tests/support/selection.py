@@ -1,11 +1,9 @@
-"""A pytest plugin for the tiers: it checks the marks, picks a share of the long tests, and says how to repeat a
-failure."""
+"""A pytest plugin for the tiers: it checks the paths and marks, and picks a share of the long tests."""
 
-import shlex
 import tomllib
 import zlib
 from collections import Counter
-from collections.abc import Generator, Iterable, Iterator
+from collections.abc import Generator, Iterable
 from pathlib import Path
 from typing import Any
 
@@ -16,11 +14,6 @@ PROMISES = tomllib.loads((Path(__file__).parents[1] / "promises.toml").read_text
 PROMISED = {f"tests/{name}" for table in PROMISES.values() for names in table.values() for name in names}
 MAIN_JOB = {f"tests/{name}" for names in PROMISES["main-job"].values() for name in names}
 SHARES = 10
-MOST_NAMED = 30  # failures
-NO_TESTS = (
-    "No test of this tier is there: check the path, or try another of "
-    "`make test`, `make test-integration` and `make test-long`."
-)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -29,6 +22,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     """Naming a test with `::` runs it even if it belongs to another tier."""
+    for path in (each.partition("::")[0] for each in config.args):
+        if not (config.invocation_params.dir / path).exists():  # xdist would only say that no tests ran
+            raise pytest.UsageError(f"there is no file or folder {path}")
     if config.args and all("::" in each for each in config.args) and "-m" not in config.invocation_params.args:
         config.option.markexpr = ""
 
@@ -72,27 +68,12 @@ def shares_of(ids: Iterable[str]) -> list[int]:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if (wanted := config.getoption("--share")) is not None:
         shares = shares_of(item.nodeid for item in items)
-        items[:] = [item for item, share in zip(items, shares, strict=True) if share == wanted % SHARES]
+        dealt = list(zip(items, shares, strict=True))
+        config.hook.pytest_deselected(items=[item for item, share in dealt if share != wanted % SHARES])
+        items[:] = [item for item, share in dealt if share == wanted % SHARES]
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
     for mark in item.iter_markers("needs"):
         for name in mark.args:
             program(name)
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
-    if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-        terminalreporter.line(NO_TESTS)
-    for report in terminalreporter.stats.get("passed", ()):
-        for name, line in report.user_properties:
-            if name == "summary":
-                terminalreporter.line(line)
-    if failed := list(dict.fromkeys(_failed(terminalreporter))):
-        terminalreporter.section("to repeat")
-        for name in failed[:MOST_NAMED]:
-            terminalreporter.line(f".venv/bin/pytest {shlex.quote(name)}")
-
-
-def _failed(reporter: pytest.TerminalReporter) -> Iterator[str]:
-    return (report.nodeid for kind in ("failed", "error") for report in reporter.stats.get(kind, ()))
