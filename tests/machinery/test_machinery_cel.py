@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import sys
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any
+from unittest.mock import Mock
 
+import lark
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -12,6 +16,7 @@ from hypothesis import strategies as st
 from orrery.machinery.cel import CelError, admission, program
 from orrery.machinery.cel.checking import check
 from orrery.machinery.cel.signatures import signatures
+from orrery.machinery.cel.syntax import parse
 from orrery.machinery.cel.types import DYN, of_schema
 
 SELF = {
@@ -220,3 +225,11 @@ def test_any_expression_has_a_value_or_an_error_of_cel(text: str) -> None:
     assert "Syntax error" not in check(text, {"self": SELF_TYPE}).problem
     with suppress(CelError):
         value(text)
+
+
+def test_threads_that_parse_at_once_build_one_parser(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delitem(sys.modules, "orrery.machinery.cel.grammar", raising=False)
+    monkeypatch.setattr(lark, "Lark", built := Mock(wraps=lark.Lark))
+    with ThreadPoolExecutor(3) as threads:
+        trees = list(threads.map(parse, ["1 + 2"] * 3))
+    assert trees[0] == trees[1] == trees[2] and built.call_count == 1

@@ -1,7 +1,7 @@
 """CEL, the Common Expression Language, with Kubernetes' functions: rules of custom resources, admission policies.
 
     evaluation   compiles an expression and evaluates it: begin here
-    syntax       the syntax tree, by the grammar of cel-python
+    syntax       the syntax tree; grammar: its parser, from the grammar of cel-python
     checking     errors that show before any object does; types, signatures, macros, places: its parts
     costs        what an expression costs at most; admission: the variables of policies and webhooks
     values       types that JSON lacks; errors

@@ -1,33 +1,16 @@
-"""From the text of an expression to its syntax tree, by the grammar of the package ``cel-python``."""
+"""From the text of an expression to its syntax tree."""
 
 from __future__ import annotations
 
 import re
-from functools import cache
-from importlib.util import find_spec
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from orrery.machinery.cel.places import located
 from orrery.machinery.cel.values import CelError
 
 if TYPE_CHECKING:
-    from lark import Lark, Token, Tree
+    from lark import Tree
 
-# What that grammar lacks: optional values (``a.?b``, ``a[?b]``, ``[?a]``, ``{?a: b}``), and trailing commas.
-_ADDITIONS = """
-%extend member: optional_dot | optional_index
-optional_dot: member "." "?" IDENT
-optional_index: member "[" "?" expr "]"
-%override list_lit: "[" _entries{item}? "]"
-%override map_lit: "{" _entries{pair}? "}"
-%override member_object: member "{" _entries{field}? "}"
-_entries{entry}: entry ("," entry)* ","?
-item: expr | "?" expr -> optional_entry
-pair: expr ":" expr | "?" expr ":" expr -> optional_entry
-field: IDENT ":" expr | "?" IDENT ":" expr -> optional_entry
-"""
-_KEYWORDS = {"true": "BOOL_LIT", "false": "BOOL_LIT"}
 _ESCAPES = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 _ESCAPE = re.compile(r"\\(?:([0-3][0-7]{2})|[xX]([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([\s\S]))")
 _OPERANDS = (
@@ -36,37 +19,17 @@ _OPERANDS = (
 _MAX_LENGTH = 100_000
 
 
-@cache
-def _parser() -> Lark:
-    from lark import Lark  # building the parser takes half a second, so not before an expression is used
-
-    return Lark(
-        _grammar() + _ADDITIONS, parser="lalr", start="expr", priority="invert",
-        propagate_positions=True, maybe_placeholders=False, lexer_callbacks={"IDENT": _keyword},
-    )
-
-
-def _grammar() -> str:
-    """Without importing the package, which needs libraries that a browser does not have."""
-    package = find_spec("celpy")
-    if package is None or package.origin is None:
-        raise ImportError("the package cel-python is missing: install Orrery again")
-    return Path(package.origin).with_name("cel.lark").read_text("utf-8")
-
-
-def _keyword(token: Token) -> Token:
-    return token.update(type=_KEYWORDS[token]) if token in _KEYWORDS else token
-
-
 def parse(text: str) -> Tree[Any]:
     """The syntax tree. Raises CelError if the text is no expression."""
     from lark import UnexpectedInput
+
+    from orrery.machinery.cel.grammar import PARSER  # slow, so not before an expression is used
 
     if len(text) > _MAX_LENGTH:
         problem = f"expression code point size exceeds limit: size: {len(text)}, limit {_MAX_LENGTH}"
         raise CelError(f"ERROR: <input>:-1:0: {problem}")
     try:
-        return _parser().parse(text)
+        return PARSER.parse(text)
     except UnexpectedInput as error:
         raise CelError(_syntax_error(text, error)) from None
 
