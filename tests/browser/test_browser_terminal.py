@@ -7,6 +7,22 @@ from browser_stage import Stage
 
 pytestmark = pytest.mark.integration
 
+# While `isBusy`, the browser has no frames and no idle time, and does not report that an element has become visible.
+BUSY = """() => {
+  const late = [];
+  const held = (work) => (...given) => (window.isBusy ? void late.push(() => work(...given)) : work(...given));
+  window.catchUp = () => { window.isBusy = false; late.splice(0).forEach((work) => work()) };
+  for (const name of ['requestIdleCallback', 'requestAnimationFrame']) {
+    const request = window[name];
+    window[name] = (work) => request(held(work));
+  }
+  window.IntersectionObserver = class extends IntersectionObserver {
+    constructor(report, options) {
+      super(held((entries) => { window.isHidden = !entries.at(-1).isIntersecting; report(entries) }), options);
+    }
+  };
+}"""
+
 
 def printed(stage: Stage) -> str:
     """The text in the terminal, row by row."""
@@ -39,15 +55,37 @@ def test_the_lectures_commands_run_while_the_stage_is_visible(stage: Stage) -> N
     stage.page.locator(".xterm-helper-textarea").focus()
     type_line(stage, "clear")
     type_line(stage, "etcdctl watch --prefix /registry/pods/")
+    stage.wait("the line is taken before any Pod is written", lambda: "etcdctl watch" in printed(stage))
     stage.control(action="mode", mode="real-time")
     stage.part("run-deployment").click()
-    stage.wait("etcdctl prints written Pods", lambda: '"podIP":"10.244.' in printed(stage).replace("\n", ""))
+    stage.wait(
+        lambda: f"etcdctl prints written Pods: {printed(stage)}",
+        lambda: '"podIP":"10.244.' in printed(stage).replace("\n", ""),
+    )
     stage.save_screenshots("terminal-drawer")
     stage.page.locator(".xterm-helper-textarea").focus()
     stage.page.keyboard.press("Control+c")
     stage.wait("the prompt is shown again", lambda: printed(stage).rstrip().endswith("root@cp-1:~#"))
     stage.part("terminal-hide").click()
     stage.expect(lambda: stage.part("terminal-drawer").count() == 0)
+
+
+def test_a_terminal_that_is_moved_in_a_busy_browser_still_follows_its_output(stage: Stage) -> None:
+    stage.page.add_init_script(f"({BUSY})()")
+    stage.open()
+    stage.go("terminal")
+    stage.wait("the prompt is shown", lambda: "root@cp-1:~#" in printed(stage))
+    type_line(stage, "seq 20")
+    stage.wait("the numbers are printed", lambda: "\n20\n" in printed(stage))
+    stage.go("stage")
+    stage.wait("xterm has stopped drawing", lambda: stage.page.evaluate("window.isHidden"))
+    stage.page.evaluate("window.isBusy = true")
+    stage.part("terminal-toggle").dispatch_event("click")
+    stage.page.locator(".xterm-helper-textarea").focus()
+    type_line(stage, "seq 130")
+    stage.wait("the command has ended", lambda: stage.page.locator("[role=tab] .dot.ready").count())
+    stage.page.evaluate("catchUp()")
+    stage.wait(lambda: f"the last number is shown: {printed(stage)}", lambda: "\n130\n" in printed(stage))
 
 
 @pytest.mark.long

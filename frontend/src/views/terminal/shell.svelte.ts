@@ -54,6 +54,9 @@ export class Shell {
   private socket: PageSocket | null = null;
   private closed = false;
   private opened = false;
+  /** xterm postpones a resize while it takes itself to be hidden, and output in between would stop it from scrolling. */
+  private isVisible = true;
+  private visibility: IntersectionObserver | undefined;
   private typed = '';
   private waiting: string[] = [];
   private completions = 0;
@@ -97,6 +100,11 @@ export class Shell {
       this.opened = true;
       this.term.open(this.element);
       this.term.textarea?.addEventListener('input', (event) => this.takesInput(event as InputEvent));
+      this.visibility = new IntersectionObserver((changes) => {
+        this.isVisible = changes.at(-1)!.isIntersecting; // after xterm's own observer, which is older
+        this.fit();
+      });
+      this.visibility.observe(this.term.element!.querySelector('.xterm-screen')!);
       this.fit();
       this.connect();
     }
@@ -105,7 +113,7 @@ export class Shell {
   }
 
   fit(): void {
-    if (!this.element.isConnected || this.element.clientWidth === 0) return;
+    if (!this.isVisible || !this.element.isConnected || this.element.clientWidth === 0) return;
     const drawn = this.kind === 'ready' || this.kind === 'more';
     this.fitter.fit();
     if (drawn && this.opened) this.screen.redraw();
@@ -175,6 +183,7 @@ export class Shell {
     this.notice.clear();
     this.editing?.close();
     this.socket?.close();
+    this.visibility?.disconnect();
     this.term.dispose();
     this.element.remove();
   }

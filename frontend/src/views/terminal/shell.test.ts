@@ -8,6 +8,7 @@ vi.mock('@xterm/addon-fit', () => ({ FitAddon: class {} }));
 vi.mock('@xterm/xterm', () => ({
   Terminal: class {
     cols = 80;
+    element = { querySelector: vi.fn() };
     loadAddon = vi.fn();
     registerLinkProvider = vi.fn();
     onData = vi.fn();
@@ -54,6 +55,12 @@ it('says once why its connection has ended, until it has had a prompt again', as
   }
   vi.useFakeTimers();
   vi.stubGlobal('WebSocket', Socket);
+  vi.stubGlobal(
+    'IntersectionObserver',
+    class {
+      observe = vi.fn();
+    },
+  );
   vi.stubGlobal('getComputedStyle', () => ({ getPropertyValue: () => '' }));
   vi.stubGlobal('document', { createElement: () => ({}), fonts: { load: async () => [] } });
   await new Shell(1).show({ append: vi.fn() } as unknown as HTMLElement, false);
