@@ -9,6 +9,7 @@ from contextlib import contextmanager
 import httpx
 import psutil
 import pytest
+from http_clients import http_client
 from live_server import ROOT
 from waiting import HANG_S, until
 
@@ -72,7 +73,7 @@ def test_an_installed_package_serves_its_page(tmp_path):
     def serve(arguments):
         return [tmp_path / "lib" / "bin" / "orrery", "serve", *arguments.split()]
 
-    with started(serve, tmp_path, **variables) as (_, address), httpx.Client(base_url=address, timeout=HANG_S) as page:
+    with started(serve, tmp_path, **variables) as (_, address), http_client(address) as page:
         script = page.get("/").text.partition('type="module"')[2].partition('src="')[2].partition('"')[0]
         assert script.endswith(".js") and page.get(script).status_code == 200
         assert len(page.get("/api/objects?resource=nodes").json()["rows"]) > 3

@@ -5,8 +5,9 @@ from pathlib import Path
 from typing import Any
 
 import httpx
+from http_clients import http_client
 from live_server import LiveServer
-from waiting import HANG_S, until
+from waiting import until
 
 CLASS = ("--class", "--host", "127.0.0.1", "--checkpoint-memory", "300Mi")
 
@@ -23,7 +24,7 @@ class Member:
     """Somebody who has opened the page."""
 
     def __init__(self, server: LiveServer, *, presents: bool = False) -> None:
-        self.http = httpx.Client(base_url=server.address, timeout=HANG_S, trust_env=False)
+        self.http = http_client(server.address)
         self.http.get("/")
         if presents:
             self.http.post("/api/access/presenter", json={"secret": secret_of(server)}).raise_for_status()

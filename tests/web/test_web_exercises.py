@@ -11,8 +11,9 @@ from typing import Any
 import httpx
 import pytest
 import yaml
+from http_clients import http_client
 from live_server import LiveServer
-from waiting import HANG_S, until
+from waiting import until
 from websockets.sync.client import connect
 
 import classroom
@@ -101,7 +102,7 @@ def kubectl(kubeconfig: str) -> Iterator[httpx.Client]:
     trusted = ssl.create_default_context(cadata=b64decode(cluster["certificate-authority-data"]).decode())
     headers = {"authorization": f"Bearer {token}"}
     address = cluster["server"]
-    with httpx.Client(base_url=address, verify=trusted, headers=headers, trust_env=False, timeout=HANG_S) as http:
+    with http_client(address, verify=trusted, headers=headers) as http:
         yield http
 
 
