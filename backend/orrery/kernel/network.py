@@ -121,6 +121,11 @@ class Network:
             link = self._links[key] = Link(*key, self._profiles.get(key) or self._usual(*key))
         return link
 
+    def faulty_link(self, a: str, b: str) -> Link | None:
+        """The link between two hosts, if it has a fault. For observers: `link` counts as a use."""
+        link = self._links.get((a, b) if a <= b else (b, a))
+        return None if link is None or link.healthy else link
+
     def set_profile(self, a: str, b: str, profile: LinkProfile) -> None:
         self._profiles[(a, b) if a <= b else (b, a)] = profile
         self.link(a, b).profile = profile

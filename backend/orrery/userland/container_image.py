@@ -128,6 +128,7 @@ class Executable(NamedTuple):
     tls_ports: Container[int] = ()
     is_in_any_image: bool = True
     flags: str | None = None
+    calls_arguments: bool = False  # it sends requests to the addresses in its arguments
 
     def other_flags(self, arguments: Sequence[str]) -> list[str]:
         given = (word.partition("=")[0] for word in arguments if re.match("--?[a-z]", word))

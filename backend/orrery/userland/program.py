@@ -20,6 +20,9 @@ Handler = Callable[["Request"], Awaitable["HttpPage | None"]]
 QueryHandler = Callable[["DnsQuery", str], Awaitable["DnsAnswer"]]
 """Answers a query to a name server, from this address and port."""
 
+QueryForecast = Callable[[str, str], Awaitable["DnsAnswer"]]
+"""What a name server would answer about a name and a type of record. It never waits, and changes nothing."""
+
 PORT_OPTION = re.compile(r"(?<![\w-])--?(?:(?:http-|listen-)?port[= ]|listen[= ]:)(\d{1,5})\b")
 """Names a server's main port in its command line."""
 
@@ -85,9 +88,9 @@ class Parts:
 class Launch:
     """``arguments`` without the program's name; ``files``: the mounted files by path; ``account`` is the Pod's
     ServiceAccount; ``image`` is the reference in full. ``serve(port, handler)`` makes the program answer HTTP requests
-    at the Pod's address, ``receive`` queries over UDP; ``close`` ends ``serve``. ``read`` gives the text of a file as
-    it is now, ``entries`` the names in a folder. ``ignore`` takes all settings, apart from flags, that have no effect;
-    ``on_hangup`` what the program does on SIGHUP."""
+    at the Pod's address, ``receive`` queries over UDP; ``forecast`` tells observers how; ``close`` ends ``serve``.
+    ``read`` gives the text of a file as it is now, ``entries`` the names in a folder. ``ignore`` takes all settings,
+    apart from flags, that have no effect; ``on_hangup`` what the program does on SIGHUP."""
 
     arguments: tuple[str, ...]
     namespace: str
@@ -100,6 +103,7 @@ class Launch:
     serve: Callable[[int, Handler], object] = lambda port, handler: None
     close: Callable[[int], object] = lambda port: None
     receive: Callable[[int, QueryHandler], object] = lambda port, handler: None
+    forecast: Callable[[int, QueryForecast], object] = lambda port, forecast: None
     read: Callable[[str], str | None] = lambda path: None
     entries: Callable[[str], list[str]] = lambda path: []
     ignore: Callable[[Iterable[str]], object] = lambda names: None

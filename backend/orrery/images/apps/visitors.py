@@ -39,4 +39,5 @@ async def visit(process: Process, launch: Launch) -> int:
         process.spawn(ask(), name="visit")
 
 
-IMAGES = (program_image("docker.io/orrery/visitors", 3, Executable("visitors", visit, is_in_any_image=False)),)
+_PROGRAM = Executable("visitors", visit, is_in_any_image=False, calls_arguments=True)
+IMAGES = (program_image("docker.io/orrery/visitors", 3, _PROGRAM),)

@@ -1,6 +1,7 @@
 """Applies faults and repairs by name."""
 
-from typing import TYPE_CHECKING, Any
+from collections import deque
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.kernel.faults.catalog import find_fault, undo_of
 from orrery.kernel.faults.definition import Fault
@@ -10,12 +11,24 @@ if TYPE_CHECKING:
     from orrery.kernel.kernel import Kernel
     from orrery.kernel.process import Process
 
+APPLIED_KEPT = 500
+
+
+class AppliedFault(NamedTuple):
+    """A fault or a repair."""
+
+    time_ns: int
+    flow: int
+    name: str
+    arguments: dict[str, Any]
+
 
 class FaultInjector:
     """Applies faults to a kernel. Each begins a flow of its own, so that its consequences can be told from the rest."""
 
     def __init__(self, kernel: "Kernel") -> None:
         self._kernel = kernel
+        self.applied: deque[AppliedFault] = deque(maxlen=APPLIED_KEPT)
         self.bugs: list[tuple[str, BaseException]] = []  # (component, error): crashes by a bug, for tests to look at
 
     def apply(self, name: str, **arguments: Any) -> int:
@@ -33,6 +46,7 @@ class FaultInjector:
             raise ValueError(refusal)
         title = f"{name} {subject}".strip()
         flow = kernel.trace.start_flow(kind="fault", title=title, subject=subject, source="outside")
+        self.applied.append(AppliedFault(kernel.now_ns, flow, name, values))
         does.run(target, **rest)
         return flow
 

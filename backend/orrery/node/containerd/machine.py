@@ -172,7 +172,7 @@ class Machine(MachineState):
             launch, serve=running.handlers.__setitem__, receive=running.receivers.__setitem__,
             close=running.handlers.__delitem__, read=running.files.read, entries=running.files.entries, ip=running.ip,
             ignore=lambda names: tell_ignored(running, [*program.other_flags(launch.arguments), *names]),
-            on_hangup=partial(setattr, running, "reload"),
+            on_hangup=partial(setattr, running, "reload"), forecast=running.forecasts.__setitem__,
         )
         there = self.host.processes.get(launch.pod)
         name = f"{launch.pod}.{launch.container}" if there is not None and there.alive else launch.pod

@@ -157,6 +157,12 @@ class MachineState:
     def at(self, ip: str) -> list[Running]:
         """The containers at an IP address, the sandbox first. At the host's address: all on the host network."""
         self._forget_earlier_boots()
+        return self.observed_at(ip)
+
+    def observed_at(self, ip: str) -> list[Running]:
+        """The same for observers: this changes nothing."""
+        if self._boots != self.host.boots:
+            return []
         if ":" in ip:
             return [running for running in self._running.values() if running.ip6 == ip]
         return [running for running in self._running.values() if running.ip == ip]

@@ -14,7 +14,7 @@ from orrery.node.containerd.meter import Meter
 from orrery.node.containerd.seccomp_log import log_calls
 from orrery.node.usage import SANDBOX, SHELL, ProgramLoad, load_of, process_load
 from orrery.userland.http import HttpPage, Request
-from orrery.userland.program import Behaviour, Handler, Launch, QueryHandler
+from orrery.userland.program import Behaviour, Handler, Launch, QueryForecast, QueryHandler
 from orrery.userland.shell.execution import ShellJob
 from orrery.userland.shell.interpreter import Shell
 from orrery.userland.system.memory import ProgramMemory
@@ -30,7 +30,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
-        "neighbours", "jobs", "_note", "ignores", "ignored", "child", "reload",
+        "neighbours", "jobs", "_note", "ignores", "ignored", "child", "reload", "forecasts",
     )
 
     def __init__(
@@ -62,6 +62,7 @@ class Running:
         self.waiting: list[Event] = []  # set when the container ends, for callers that wait for a command
         self.handlers: dict[int, Handler] = {}  # by port: what its program answers there
         self.receivers: dict[int, QueryHandler] = {}  # the same for UDP
+        self.forecasts: dict[int, QueryForecast] = {}  # by port: what a receiver would answer
         self.scripts: dict[int, str] = {}  # by port: the script whose output is the answer
         self.sites: dict[int, Callable[[Request], HttpPage]] = {}  # by port: the web servers of its shell
         self.neighbours: Callable[[], list[Running]] = list  # the containers at its address

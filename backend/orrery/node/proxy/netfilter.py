@@ -126,16 +126,10 @@ class Netfilter:
         jumps = self._endpoints(service, kind, from_outside=from_outside)
         kept = self._remembered(service, jumps, client_ip)
         jump = kept or (self._choose(key, jumps) if jumps else None)
-        if kind == BALANCER_IP and not service.allows(client_ip) and self._has_firewall(service, client_ip):
+        verdict = self._verdict(service, kind, client_ip, ip, jump)
+        if verdict.action != "DNAT":
             jump = jump if self.config.mode == IPVS and client_ip == self.ip else None
-            verdict = PacketVerdict("DROP")
-        elif jump is None:
-            verdict = PacketVerdict(self._without_endpoint(service, kind, leaves=client_ip == self.ip != ip))
-        else:
-            hides = client_ip == jump.endpoint.ip or self._hides(service, kind, client_ip)
-            hides &= jump.endpoint.ip != self.ip or client_ip == self.ip  # it has to be sent on
-            proxied = proxy_port(service.name) if self.config.mode == USERSPACE else 0
-            verdict = PacketVerdict("DNAT", jump.endpoint.ip, jump.endpoint.port, hides or bool(proxied), proxied)
+        elif jump is not None:
             if service.affinity_s:
                 self._recent[jump.chain, client_ip] = now_ns + service.affinity_s * SECOND
             if client_port:
@@ -147,6 +141,27 @@ class Netfilter:
             endpoint_chain=endpoint_chain if verdict.ip else "", among=len(jumps),
         )
         return None if verdict.action == "ACCEPT" else verdict
+
+    def possible_verdicts(self, table: RuleTable, client_ip: str, to: Destination) -> tuple[PacketVerdict, ...]:
+        """Everything that ``route`` might decide about a new connection from this machine or one of its Pods, if it
+        had these rules. Empty: no Service has the destination. It changes and draws nothing."""
+        if (found := table.match(*to)) is None:
+            return ()
+        service, kind = found
+        jumps = self._endpoints(service, kind, from_outside=False)
+        kept = self._remembered(service, jumps, client_ip)
+        chosen: tuple[Jump | None, ...] = (kept,) if kept or not jumps else jumps
+        return tuple(self._verdict(service, kind, client_ip, to.ip, jump) for jump in chosen)
+
+    def _verdict(self, service: ServiceRules, kind: str, client_ip: str, ip: str, jump: Jump | None) -> PacketVerdict:
+        if kind == BALANCER_IP and not service.allows(client_ip) and self._has_firewall(service, client_ip):
+            return PacketVerdict("DROP")
+        if jump is None:
+            return PacketVerdict(self._without_endpoint(service, kind, leaves=client_ip == self.ip != ip))
+        hides = client_ip == jump.endpoint.ip or self._hides(service, kind, client_ip)
+        hides &= jump.endpoint.ip != self.ip or client_ip == self.ip  # it has to be sent on
+        proxied = proxy_port(service.name) if self.config.mode == USERSPACE else 0
+        return PacketVerdict("DNAT", jump.endpoint.ip, jump.endpoint.port, hides or bool(proxied), proxied)
 
     def _follow(self, entry: Tracked, service: ServiceRules | None) -> PacketVerdict | None:
         """A datagram goes where the first one from its port went, even if that was before the Service had rules."""

@@ -427,11 +427,10 @@ class PodConnection:
 
     def _through_proxy(self, host: Host, port: int) -> str:
         """In the mode userspace, the node's kube-proxy accepts the connection and opens another one to the Pod."""
-        proxy = host.processes.get(PROXY)
-        if proxy is None or proxy.state != "running":
-            return "REJECT" if proxy is None or not proxy.alive else "DROP"
+        if verdict := without_proxy(host):
+            return verdict
         own = host.ip_for(self.ip)
-        self._way.append(Stop(proxy.id, host, with_port(own, port), with_port(own, self._port)))
+        self._way.append(Stop(host.processes[PROXY].id, host, with_port(own, port), with_port(own, self._port)))
         return "DNAT"
 
     def _stop(self, host: Host) -> Stop:
@@ -439,6 +438,12 @@ class PodConnection:
         there = self._containers_at(host) if self.ip not in host.ips else []
         name = f"{host.name}/{there[0].launch.pod}" if there else host.name
         return Stop(name, host, self._socket)
+
+
+def without_proxy(host: Host) -> str:
+    """What happens to a connection that has to pass kube-proxy itself: REJECT, DROP, or "" if it runs."""
+    proxy = host.processes.get(PROXY)
+    return "REJECT" if proxy is None or not proxy.alive else "" if proxy.state == "running" else "DROP"
 
 
 def _wait_ns(server: Running, answers: list[HttpPage | None]) -> int:

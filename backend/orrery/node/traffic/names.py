@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from orrery.kernel import Host, Unreachable
+from orrery.kernel import Host, TimeoutExpired, Unreachable
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.ip_families import IPV6
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.network import PodNetwork
+from orrery.node.traffic.network import FailedLookup, PodNetwork
 from orrery.node.traffic.websites import addresses_of_site
 from orrery.userland.program import Execution
 from orrery.userland.resolver import (
@@ -34,7 +34,12 @@ async def look_up(network: PodNetwork, execution: Execution, name: str, family: 
     else:
         resolver = Resolver(partial(ask_name_server, network, execution.process, execution.ip), execution.read)
         if not (ip := resolver.in_hosts_file(name, family)):
-            _, answer = await resolver.search(name, RECORD_TYPES[family])
+            sent_ns = execution.process.kernel.now_ns
+            try:
+                _, answer = await resolver.search(name, RECORD_TYPES[family])
+            except (Unresolved, TimeoutExpired):
+                network.failed_lookups.append(FailedLookup(sent_ns, execution.ip, name))
+                raise
             ip = preferred_address([*answer.of("A"), *answer.of("AAAA")], family)
     if not ip:
         raise Unresolved(name)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable, Mapping
 from ipaddress import IPv4Network, IPv6Network, ip_address
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from orrery.kernel import Host, Process, Unreachable, localized
 from orrery.machinery.ip_families import with_port
@@ -21,6 +21,7 @@ from orrery.userland.files.interface import FileSystem
 from orrery.userland.shell.context import Tool
 
 DROPS_KEPT = 50
+LOOKUPS_KEPT = 1_000
 ETHERNET_MTU = 1500
 _VXLAN_BYTES = 50  # of the headers around a packet in the overlay
 
@@ -61,6 +62,19 @@ class Balancer(Protocol):
     async def node_for(self, client: str, port: int) -> Host | None: ...
 
 
+class FailedLookup(NamedTuple):
+    """A Pod wanted to connect to a name, and got no address for it."""
+
+    sent_ns: int
+    client_ip: str
+    name: str
+
+
+def is_filtered(host: Host, direction: Direction, flow: NewConnection) -> bool:
+    """Whether NetworkPolicies apply. A node's own connections pass them: the kubelet has to probe its Pods."""
+    return direction == "Egress" or flow.source not in host.ips
+
+
 class PodNetwork:
     """All nodes. ``routers``: the machines with routes to Pods; packets to Pods from other machines are lost.
     ``dropped``: the last connections that NetworkPolicies did not allow, with the time. ``balancers``: load balancers
@@ -78,6 +92,7 @@ class PodNetwork:
         # A node's own files and commands, for a chroot into it; set by the terminal.
         self.login: Callable[[Host], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda host: (None, {})
         self.dropped: deque[tuple[int, str, PolicyDecision]] = deque(maxlen=DROPS_KEPT)  # time, node
+        self.failed_lookups: deque[FailedLookup] = deque(maxlen=LOOKUPS_KEPT)  # until an observer takes them
         self._added: dict[tuple[str, int], dict[IPv4Network, str]] = {}  # by host and boot
 
     def added_routes(self, host: Host) -> dict[IPv4Network, str]:
@@ -137,14 +152,18 @@ class PodNetwork:
         """Whether a node treats a client as one outside the cluster."""
         return client_ip not in node.ips and not self.is_pod(client_ip)
 
+    def deciding_plugin(self, host: Host) -> Kindnetd | None:
+        """The network plugin that a node's kernel asks about new connections; None: it lets all through."""
+        node = self.nodes.get(host.name)
+        return node.plugin if node is not None and node.plugin is not None and node.plugin.decides else None
+
     def refusal(self, host: Host, direction: Direction, flow: NewConnection, *, again: bool = False) -> str:
         """Why a node drops the first packet of a connection out of a Pod (Egress) or into one (Ingress); "" if it does
         not. ``again``: a packet that is sent again is not reported again. What the caller does next is caused by the
         decision."""
-        node = self.nodes.get(host.name)
-        plugin = node.plugin if node is not None else None
-        if plugin is None or not plugin.decides or (direction == "Ingress" and flow.source in host.ips):
-            return ""  # a node always reaches its own Pods: the kubelet has to probe them
+        plugin = self.deciding_plugin(host) if is_filtered(host, direction, flow) else None
+        if plugin is None:
+            return ""
         if plugin.process.state == "hung":
             return localized("kindnetd does not answer", "kindnetd가 응답하지 않음")
         decision = plugin.decide(direction, flow)

@@ -109,7 +109,15 @@ class PluginChain:
         self._process = process
         self._caches = caches
         self._cached: dict[Question, tuple[int, DnsAnswer]] = {}
-        self._asks = self._built()
+        self._asks = self._built(_ORDER)
+        self._would_ask = self._built(_ORDER | _WITHOUT_EFFECTS)
+
+    async def would_answer(self, question: Question) -> DnsAnswer:
+        """The answer without the cache and other servers. It never waits, and changes nothing."""
+        try:
+            return await self._would_ask(question)
+        except PluginFailure as failure:
+            return DnsAnswer(failure.code)
 
     async def answer(self, question: Question) -> DnsAnswer:
         """The answer, with the addresses to which a CNAME record leads. Raises PluginFailure."""
@@ -136,14 +144,14 @@ class PluginChain:
             others = [*others[begin:], *others[:begin]]
         return [*links, *others]
 
-    def _built(self) -> Ask:
+    def _built(self, plugins: dict[str, Plugin]) -> Ask:
         last = next((name for name in reversed(_ORDER) if name in self.block.plugins), "errors")
 
         async def nobody(question: Question) -> DnsAnswer:
             raise PluginFailure(f"plugin/{last}: no next plugin found")
 
         asks: Ask = nobody
-        for name, make in reversed(_ORDER.items()):
+        for name, make in reversed(plugins.items()):
             lines = [one for one in self.block.directives if one.name == name]
             for directive in reversed(lines if name == "rewrite" else lines[-1:]):
                 asks = make(self, directive, asks)
@@ -251,7 +259,15 @@ class PluginChain:
         return ask
 
 
-_ORDER: dict[str, Callable[[PluginChain, Directive, Ask], Ask]] = {
+async def _unknown(question: Question) -> DnsAnswer:
+    return DnsAnswer(NXDOMAIN)
+
+
+Plugin = Callable[[PluginChain, Directive, Ask], Ask]
+_WITHOUT_EFFECTS: dict[str, Plugin] = {
+    "cache": lambda chain, directive, then: then, "forward": lambda chain, directive, then: _unknown,
+}
+_ORDER: dict[str, Plugin] = {
     "cache": PluginChain._cache, "rewrite": PluginChain._rewrite, "hosts": PluginChain._hosts,
     "kubernetes": PluginChain._kubernetes, "forward": PluginChain._forward,
 }

@@ -53,6 +53,7 @@ class CoreDns:
             self._caches.start()
             self._process.call_later(STARTUP_NS, self._warn_if_unsynced)
         self._launch.receive(DNS_PORT, self.answer)
+        self._launch.forecast(DNS_PORT, self.would_answer)
         self._listen()
         self._greet()
         self._look_for_loops()
@@ -173,10 +174,17 @@ class CoreDns:
             ), follow=False)
         return answer
 
+    async def would_answer(self, name: str, kind: str) -> DnsAnswer:
+        """The answer from its own records. It never waits, and changes nothing."""
+        chain = self._chain_for(name)
+        return DnsAnswer(REFUSED) if chain is None else await chain.would_answer(Question(name, kind))
+
+    def _chain_for(self, name: str) -> PluginChain | None:
+        return next((one for one in self._chains if any(covers(zone, name) for zone in one.block.zones)), None)
+
     async def _look_up(self, query: DnsQuery, source: str) -> DnsAnswer:
         name = query.name.lower()
-        chain = next((one for one in self._chains if any(covers(zone, name) for zone in one.block.zones)), None)
-        if chain is None:
+        if (chain := self._chain_for(name)) is None:
             return DnsAnswer(REFUSED)
         if name in self._probes:
             self._count_probe(name, source)
