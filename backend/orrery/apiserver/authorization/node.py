@@ -18,6 +18,7 @@ from orrery.machinery.policies.rbac import RequestedAction, allows
 from orrery.machinery.resources import PERSISTENTVOLUMES, PODS, RESOURCESLICES, VOLUMEATTACHMENTS
 from orrery.machinery.selectors import Requirement
 from orrery.machinery.storage.volumes import claims_of
+from orrery.machinery.workloads.references import CONFIG_MAP, SECRET, config_references
 
 NODE_LEASES = "kube-node-lease"
 _READS = ("get", "list", "watch")
@@ -159,23 +160,12 @@ def used_by(pod: Document, plural: str) -> Iterator[str]:
 
 
 def _configuration(spec: Document, secrets: bool) -> Iterator[str]:
-    """Secrets or ConfigMaps, in volumes and environment variables."""
-    source, name, reference = ("secret", "secretName", "secret") if secrets else ("configMap", "name", "configMap")
-    for volume in spec.get("volumes") or ():
-        yield (volume.get(source) or {}).get(name, "")
-        for part in (volume.get("projected") or {}).get("sources") or ():
-            yield (part.get(source) or {}).get("name", "")
-        for driver in volume.values():
-            if secrets and isinstance(driver, dict):
-                for field in ("secretRef", "nodePublishSecretRef"):
-                    yield (driver.get(field) or {}).get("name", "")
+    """Secrets or ConfigMaps, in volumes and environment variables; also the Secrets of drivers and registries."""
+    yield from (each.name for each in config_references(spec, SECRET if secrets else CONFIG_MAP))
     if secrets:
-        yield from (one.get("name", "") for one in spec.get("imagePullSecrets") or ())
-    for field in ("initContainers", "containers", "ephemeralContainers"):
-        for container in spec.get(field) or ():
-            yield from ((one.get(f"{reference}Ref") or {}).get("name", "") for one in container.get("envFrom") or ())
-            for variable in container.get("env") or ():
-                yield ((variable.get("valueFrom") or {}).get(f"{reference}KeyRef") or {}).get("name", "")
+        drivers = (each for volume in spec.get("volumes") or () for each in volume.values() if isinstance(each, dict))
+        named = (driver.get(field) or {} for driver in drivers for field in ("secretRef", "nodePublishSecretRef"))
+        yield from (one.get("name", "") for one in (*named, *(spec.get("imagePullSecrets") or ())))
 
 
 def _lease(node: str, request: Attributes) -> str:

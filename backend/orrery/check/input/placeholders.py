@@ -5,8 +5,9 @@ from typing import NamedTuple
 
 from orrery.check.input.pod_specs import containers_in, template_of
 from orrery.check.input.secrets import PLACEHOLDER, secret_data
-from orrery.machinery.objects import Document, Object, dig, namespace_of
+from orrery.machinery.objects import Document, Object, namespace_of
 from orrery.machinery.priorities import SYSTEM_CLASSES
+from orrery.machinery.workloads.references import CONFIG_MAP, SECRET, config_references
 
 _MADE_BY_THE_CLUSTER = ("ConfigMap/kube-root-ca.crt",)
 
@@ -22,22 +23,16 @@ class NeededObject(NamedTuple):
 
 def references_in(spec: Object) -> Iterator[NeededObject]:
     """To ConfigMaps and Secrets."""
-    containers = containers_in(spec)
-    for kind, field in (("ConfigMap", "configMap"), ("Secret", "secret")):
-        for container in containers:
-            sources = [dig(each, "valueFrom", f"{field}KeyRef") for each in container.get("env") or ()]
-            for each in filter(None, (*sources, *(one.get(f"{field}Ref") for one in container.get("envFrom") or ()))):
-                keys = (each["key"],) if "key" in each else ()
-                yield NeededObject(kind, each.get("name", ""), keys, bool(each.get("optional")))
-        for volume in spec.get("volumes") or ():
-            mounts = [each for one in containers for each in one.get("volumeMounts") or ()]
-            files = [each.get("subPath") or "" for each in mounts if each.get("name") == volume.get("name")]
-            for each in filter(
-                None, (one.get(field) for one in (volume, *dig(volume, "projected", "sources", default=())))
-            ):
-                keys = tuple(item.get("key", "") for item in each.get("items") or ()) or tuple(filter(None, files))
-                name = each.get("secretName") or each.get("name", "")
-                yield NeededObject(kind, name, tuple(key for key in keys if "/" not in key), bool(each.get("optional")))
+    mounts = [each for one in containers_in(spec) for each in one.get("volumeMounts") or ()]
+    for each in (*config_references(spec, CONFIG_MAP), *config_references(spec, SECRET)):
+        if not each.source or each.path[0] == "ephemeralContainers":
+            continue
+        keys = [each.source["key"]] if "key" in each.source else []
+        if each.is_volume:
+            files = (one.get("subPath") for one in mounts if one.get("name") == each.holder.get("name"))
+            named = [item.get("key", "") for item in each.source.get("items") or ()] or filter(None, files)
+            keys = [key for key in named if "/" not in key]
+        yield NeededObject(each.kind, each.name, tuple(keys), each.is_optional)
 
 
 def account_of(spec: Object) -> NeededObject:

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from orrery.machinery.objects import Object, annotations_of, dig, name_of
+from orrery.machinery.workloads.references import SECRET, config_references
 
 _LIMITED = "kubernetes.io/enforce-mountable-secrets"
 _KINDS = {
@@ -37,22 +36,12 @@ def container_refusal(spec: Object, account: Object, group: str) -> str:
     """The error if a container in ``spec[group]`` has variables from a Secret that the account does not list, else
     ""."""
     known = _names(account, "secrets")
-    for container in spec.get(group) or ():
-        for place, secret in _in_environment(container):
-            if secret not in known:
-                used = f'{_KINDS[group]} {container["name"]} with {place} referencing secret.secretName="{secret}"'
-                return _why(used, account)
+    for each in config_references(spec, SECRET):
+        if each.path[0] == group and each.name not in known:
+            place = f"envVar {dig(spec, *each.path[:4], 'name')}" if each.is_one_variable else "envFrom"
+            used = f'{_KINDS[group]} {each.holder["name"]} with {place} referencing secret.secretName="{each.name}"'
+            return _why(used, account)
     return ""
-
-
-def _in_environment(container: Object) -> Iterator[tuple[str, str]]:
-    for variable in container.get("env") or ():
-        reference = dig(variable, "valueFrom", "secretKeyRef")
-        if reference is not None:
-            yield f"envVar {variable['name']}", reference.get("name", "")
-    for source in container.get("envFrom") or ():
-        if source.get("secretRef") is not None:
-            yield "envFrom", source["secretRef"].get("name", "")
 
 
 def _names(obj: Object, field: str) -> list[str]:
