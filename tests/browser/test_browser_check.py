@@ -50,7 +50,7 @@ def test_a_cell_plays_its_failure(stage):
     report_is_whole(stage)
     stage.part("check-cell-default/cart-0").click()
     stage.part("check-watch").click()
-    said = "because cart has one replica"
+    said = "and the only cart Pod r"
     stage.wait("the outage is on the screen", lambda: said in stage.page.locator("main").inner_text())
 
 

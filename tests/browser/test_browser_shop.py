@@ -50,7 +50,7 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
 
     stage.part("first-explore").click()
     stage.part("first-crash").click()
-    stage.expect(lambda: stage.shown("closing-line").startswith("The shop application is down, because cart has one"))
+    stage.expect(lambda: "is off, and the only cart Pod runs there" in stage.shown("closing-line"))
     stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
     stage.expect(lambda: stage.page.locator("[data-watch]").count() == 5)
     stage.expect(lambda: "requests failed" in stage.part("lane-shop/cart").get_attribute("aria-label"))
@@ -60,6 +60,23 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.expect(lambda: stage.violations() == [])
 
 
+def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(stage):
+    add_shop(stage)
+    stage.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},
+        spec: {podSelector: {matchLabels: {app: cart}}, policyTypes: [Ingress]}}""")
+    assert stage.server.post("/api/fault", {"fault": "crash-process", "component": "worker-1/kindnetd"})[0] == 200
+    assert stage.server.post("/api/fault", {"fault": "slow-disk", "host": "worker-2", "extra_ms": 5})[0] == 200
+    stage.expect(lambda: stage.shown("more-problems") == "2 more problems")
+    stage.part("more-problems").click()
+    for left in (1, 0):
+        stage.part("problem-repair").first.click()
+        stage.expect(lambda left=left: stage.part("problem-repair").count() == left)
+    stage.expect(lambda: "is down: the NetworkPolicy deny blocks connections to cart." in stage.shown("problems"))
+    stage.expect(lambda: "unreachable" in stage.shown("service-row"))
+    stage.part("problem-why").click()
+    stage.expect(lambda: "applied NetworkPolicy deny" in " ".join(stage.shown("why").split()))
+
+
 @pytest.mark.long
 def test_an_outage_tells_its_story_when_it_is_over(stage):
     add_shop(stage)
@@ -67,7 +84,7 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
     stage.part("first-crash").click()
     stage.part("closing-line").wait_for()
     stage.advance_until("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 10)
-    stage.part("lane-shop/frontend").get_by_test_id("downtime").click()
+    stage.part("lane-shop/frontend").locator("[data-state=failing]").first.click()
     stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
     stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why") and "needs cart" in stage.shown("why"))
     stage.part("downtime-begin").click()
@@ -110,4 +127,4 @@ def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
         stage.expect(lambda: is_up(stage))
         stage.part("first-explore").click()
         stage.part("first-crash").click()
-        stage.wait("it is live", lambda: "because cart has one replica" in stage.shown("closing-line"))
+        stage.wait("it is live", lambda: "the only cart Pod runs there" in stage.shown("closing-line"))

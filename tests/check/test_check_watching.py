@@ -104,5 +104,6 @@ def test_the_watched_run_draws_the_lots_of_the_check_and_offers_no_second_databa
     run = opened(document)
     (new,) = (each.document for each in run.projections.objects.all_of(PODS) if each.name.startswith("db-"))
     assert [step.node for step in steps["default/Deployment/db"] if step.kind == "placed"] == [new["spec"]["nodeName"]]
-    reasons = [*run.projections.consequences.reasons.values()]
-    assert [each.improvement for each in reasons if each.setting == "replicas=1"] == [None]
+    run.store.settle()
+    line = run.store.records["consequence"]
+    assert f"{node} was drained, and the only db Pod ran there" in line.text.en and line.improvement is None

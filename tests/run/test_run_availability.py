@@ -53,7 +53,7 @@ def test_a_crash_takes_the_shop_down_without_any_traffic():
     assert story[:2] == ["api: down for 6 minutes", f"You turned off {node}"]
     assert any("evicted cart-" in line for line in story) and any("NotReady" in line for line in story)
     assert story[-2:] == [
-        "Service cart had no working Pod for 6 minutes, because cart has one replica",
+        f"Service cart was down for 6 minutes: {node} lost power, and the only cart Pod ran there",
         "Service api needs cart, and failed with it for 6 minutes",
     ]
 
@@ -68,7 +68,7 @@ def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
     assert "GET http://frontend: status 500" in cluster.run("kubectl -n shop logs deployment/visitors")
     counts = [cluster.downtimes(name)[-1].failed for name in ALL_UP]
     assert min(counts) >= 20 and max(counts) - min(counts) <= 1
-    assert cluster.closing_line() == "The shop application is down, because cart has no Pods."
+    assert cluster.closing_line() == "The shop application is down: cart is scaled to 0."
     cluster.run("kubectl -n shop delete service cart; sleep 1")
     assert cluster.states() == {"frontend": "failing cart", "api": "failing cart"}
     assert "You ran kubectl -n shop delete service cart" in " ".join(cluster.why(cluster.downtimes("api")[-1].id))
@@ -89,10 +89,11 @@ def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; sleep 10; {' '.join(SLOW_START.splitlines())}; sleep 40", limit_s=60)
     assert cluster.downtimes("lone") == []
-    cluster.run(f"kubectl drain {cluster.node_of('lone')} --pod-selector=app=lone; sleep 45", limit_s=90)
+    node = cluster.node_of("lone")
+    cluster.run(f"kubectl drain {node} --pod-selector=app=lone; sleep 45", limit_s=90)
     (down,) = cluster.downtimes("lone")
     assert 30 <= seconds(down) < 40
-    line = f"Service lone had no working Pod for {seconds(down)} s, because lone has one replica"
+    line = f"Service lone was down for {seconds(down)} s: {node} was drained, and the only lone Pod ran there"
     assert line in cluster.why("object:object/services/default/lone")
     story = cluster.why(down.id)
     assert story[1].startswith("You ran kubectl drain") and story[-1] == line
@@ -102,11 +103,12 @@ def test_a_drain_of_the_only_pod_is_an_outage_that_its_service_tells():
 def test_dead_endpoints_are_listed_until_their_node_is_not_ready():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; kubectl scale deployment lone --replicas=3; sleep 10")
+    earlier = len(cluster.downtimes("lone"))  # without a probe, nginx gets requests before it listens
     hosts = [*cluster.simulation.kernel.hosts]
     cluster.fault("partition", 1, groups=[["worker-1"], [host for host in hosts if host != "worker-1"]])
     assert cluster.states() == {"lone": "partly"}
     cluster.wait(60)
-    assert cluster.states() == {"lone": "up"} and 35 < seconds(*cluster.downtimes("lone")) <= 55
+    assert cluster.states() == {"lone": "up"} and 35 < seconds(*cluster.downtimes("lone")[earlier:]) <= 55
 
 
 @pytest.mark.integration
@@ -124,10 +126,10 @@ def test_a_wrong_target_port_is_down():
     cluster = WatchedCluster()
     cluster.run(f"{LONE}; sleep 10")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 81}]}}'; sleep 1""")
-    assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 81."
+    assert cluster.closing_line() == "lone is down: no lone Pod listens on port 81."
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'; sleep 1""")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": "w"}]}}'; sleep 1""")
-    assert cluster.closing_line().endswith("has a port with the name in its targetPort.")
+    assert cluster.closing_line().endswith("has the port that targetPort names.")
 
 
 @pytest.mark.integration
@@ -157,14 +159,52 @@ def test_each_role_has_standing_watches_until_its_api_server_ends():
 
 
 @pytest.mark.integration
-def test_requests_that_fail_while_all_pods_work_are_counted():
+def test_requests_that_fail_for_no_known_reason_are_reported_as_observed():
+    cluster = WatchedCluster()
+    cluster.apply("""{apiVersion: orrery.dev/v1, kind: Image, metadata: {name: example.com/buggy},
+        spec: {ports: [80], paths: {/: 503}}}""")
+    cluster.run("kubectl create deployment buggy --image=example.com/buggy; kubectl expose deploy buggy --port=80")
+    cluster.run("sleep 10; kubectl run visitors --image=orrery/visitors:1.0 -- http://buggy; sleep 15")
+    (erring,) = cluster.downtimes("buggy")
+    assert cluster.states() == {"buggy": "partly"} and erring.is_erring and erring.failed > 3
+    assert cluster.closing_line() == f"{erring.failed} requests to buggy have failed. Orrery does not know why."
+    assert cluster.why(erring.id)[0].startswith("buggy: requests failed for ")
+    cluster.run("kubectl delete pod visitors --now; sleep 8")
+    assert cluster.states() == {"buggy": "up"}
+
+
+@pytest.mark.integration
+def test_a_policy_is_an_outage_only_for_a_client_and_a_named_need_is_called_assumed():
+    cluster = WatchedCluster()
+    cluster.run(f"{LONE}; kubectl run other --image=busybox:1.36 -- sleep 3600; sleep 10")
+    cluster.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny},
+        spec: {podSelector: {matchLabels: {app: lone}}, policyTypes: [Ingress]}}""")
+    assert "timed out" in cluster.run("kubectl exec other -- wget -T 3 -O- http://lone")
+    assert cluster.states() == {"lone": "up"} and cluster.records("problem") == []
+    cluster.run("kubectl run client --image=nginx:1.27 --env=LONE_URL=http://lone; sleep 5")
+    assert cluster.closing_line() == (
+        "lone is down: the NetworkPolicy deny blocks connections to lone. "
+        "This assumes that a Pod needs each Service that it names."
+    )
+    assert [each.is_assumed for each in cluster.records("availability") if each.service == "default/lone"] == [True]
+
+
+@pytest.mark.integration
+def test_a_server_that_is_ready_before_it_listens_is_down_until_it_does():
+    cluster = WatchedCluster()
+    cluster.apply("""{apiVersion: orrery.dev/v1, kind: Image, metadata: {name: example.com/slow},
+        spec: {ports: [80], startup: 20s}}""")
+    cluster.run(f"{LONE}; sleep 10; kubectl set image deployment/lone nginx=example.com/slow; sleep 30", limit_s=60)
+    (down,) = cluster.downtimes("lone")
+    assert down.state == "down" and 18 <= seconds(down) <= 20
+
+
+@pytest.mark.integration
+def test_a_deleted_service_is_a_problem_of_the_pods_that_call_it():
     cluster = WatchedCluster(shop=True, visitors=True)
-    cluster.apply("""{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: shop},
-        spec: {podSelector: {matchLabels: {app: cart}}, policyTypes: [Ingress]}}""")
-    cluster.wait(15)
-    (erring,) = cluster.downtimes("frontend")
-    assert cluster.states() == ALL_UP and erring.is_erring and erring.failed > 3 and seconds(erring) > 5
-    assert cluster.why(erring.id)[0].startswith("frontend: requests failed for ")
+    cluster.run("kubectl -n shop delete service frontend; sleep 2")
+    (problem,) = cluster.records("problem")
+    assert problem.text.en.endswith(" fail: the Service frontend does not exist.") and problem.needs_edit
 
 
 def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_the_start():
@@ -173,14 +213,14 @@ def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_th
     run.actions.apply(documents("shop"))
     run.kernel.run_for(10 * SECOND)
     downtimes = [each for each in run.projections.availability.downtimes.values() if each.service == "shop/cart"]
-    assert [(each.is_starting, each.failed) for each in downtimes] == [(True, 1)]
+    assert all(each.is_starting for each in downtimes) and sum(each.failed for each in downtimes) == 1
 
 
 @pytest.mark.integration
 def test_a_service_with_ready_pods_at_another_port_is_down_from_the_beginning():
     cluster = WatchedCluster()
     cluster.run(f"{LONE} --target-port=8080; sleep 10")
-    assert cluster.closing_line() == "lone is down, because no Pod of lone listens at port 8080."
+    assert cluster.closing_line() == "lone is down: no lone Pod listens on port 8080."
 
 
 @pytest.mark.integration

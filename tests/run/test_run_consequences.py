@@ -28,13 +28,17 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
     cluster = WatchedCluster(shop=True)
     node = cluster.node_of("cart")
     cluster.fault("crash-host", 1, host=node)
-    assert cluster.closing_line() == "The shop application is down, because cart has one replica."
+    assert cluster.closing_line() == f"The shop application is down: {node} is off, and the only cart Pod runs there."
     cluster.wait(380)
     followed = {each.subject[:8] for each in cluster.records("moment") if each.subject and each.time_ns > 300e9}
     assert followed == {"Pod cart"}, "not the front end's Pod, which is replaced first"
     (record,) = cluster.records("consequence")
-    assert record.text.en == "The shop application was down for 6 minutes, because cart has one replica."
-    assert record.text.ko == "cart의 레플리카가 하나뿐이기 때문에 shop 애플리케이션(이/가) 6분 동안 중단되었습니다."
+    assert record.text.en == (
+        f"The shop application was down for 6 minutes: {node} lost power, and the only cart Pod ran there."
+    )
+    assert record.text.ko == (
+        f"shop 애플리케이션(이/가) 6분 동안 중단되었습니다. 원인: {node} 꺼짐(유일한 cart Pod가 있던 노드)."
+    )
     assert (record.hosts, record.improvement.name, record.improvement.spec) == ((node,), "cart", {"replicas": 2})
     cluster.fault("restart-host", 40, host=node)
     assert cluster.closing_line().endswith(
@@ -56,7 +60,7 @@ def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
     cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
-    assert "go to dead Pods" in cluster.closing_line()
+    assert "Some requests to web fail" in cluster.closing_line()
     cluster.fault("restart-host", 30, host="worker-2")
     assert "worker-2 is back" in cluster.closing_line()
     cluster.fault("crash-process", 1, component="worker-3/kube-proxy")
@@ -67,7 +71,9 @@ def test_with_replicas_only_some_requests_fail():
     cluster = WatchedCluster()
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
-    assert cluster.closing_line() == "No Service went down, but some requests to web go to dead Pods."
+    assert cluster.closing_line() == (
+        "No Service went down. Some requests to web fail: worker-2 is off, and web runs there."
+    )
     cluster.wait(70)
     assert cluster.closing_line().startswith("No Service went down. For ")
     cluster.fault("restart-host", 40, host="worker-2")
@@ -81,7 +87,7 @@ def test_a_stateful_set_does_not_heal_by_itself():
     node = cluster.node_of("db")
     cluster.fault("crash-host", 380, host=node)
     assert cluster.closing_line() == (
-        "db is down, because db has one replica. "
+        f"db is down: {node} is off, and the only db Pod runs there. "
         f"Its StatefulSet does not replace db-0 until {node} is back or its Node is deleted."
     )
     cluster.run(f"kubectl delete node {node}; sleep 100", limit_s=110)
@@ -95,27 +101,30 @@ def test_nothing_replaces_a_pod_without_a_controller_also_after_its_eviction():
     assert cluster.closing_line().endswith("evicted after 6 minutes. Nothing replaces solo: it has no controller.")
 
 
-def test_pods_that_share_a_node_could_be_spread():
+def test_pods_that_share_a_node_could_be_spread_if_another_node_takes_them():
     cluster = WatchedCluster()
     cluster.run(f"kubectl cordon worker-2 worker-3; {WEB}")
     cluster.fault("crash-host", 380, host="worker-1")
-    line = cluster.closing_line()
-    assert line.startswith("web is down, because all 3 Pods of web ran on worker-1. The new Pod web-")
-    assert line.endswith("fits on no node.")
+    assert cluster.closing_line() == (
+        "web is down, for 2 reasons: worker-1 lost power, and all web Pods ran there; a new web Pod fits on no node."
+    )
+    assert cluster.records("consequence")[0].improvement is None, "no other node would have taken a Pod"
+    cluster.run("kubectl uncordon worker-2; sleep 10; kubectl uncordon worker-3; sleep 1")
+    cluster.fault("crash-host", 1, host="worker-2")
     assert "topologySpreadConstraints" in cluster.records("consequence")[0].improvement.spec["template"]["spec"]
 
 
 def test_a_crash_is_told_apart_from_an_older_outage_and_a_deleted_application_has_no_line():
     cluster = WatchedCluster(shop=True)
     cluster.run(f"{WEB}; kubectl scale deployment web --replicas=0; sleep 5")
-    assert cluster.closing_line() == "web is down, because web has no Pods."
+    assert cluster.closing_line() == "web is down: web is scaled to 0."
     crashed_ns = cluster.simulation.kernel.now_ns
     cluster.fault("crash-host", 1, host=cluster.node_of("cart"))
     (record,) = cluster.records("consequence")
     assert record.began_ns == crashed_ns and record.text.en.startswith("The shop application is down")
     cluster.fault("heal-all", 40)
     cluster.run("kubectl delete service web; kubectl scale -n shop deployment cart --replicas=0; sleep 5")
-    assert cluster.closing_line() == "The shop application is down, because cart has no Pods."
+    assert cluster.closing_line() == "The shop application is down: cart is scaled to 0."
     cluster.run("kubectl delete namespace shop", limit_s=90)
     assert cluster.closing_line() == "" and cluster.states() == {}
 
@@ -126,10 +135,22 @@ def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
         DATABASE.replace("spec: {containers", "spec: {nodeSelector: {kubernetes.io/hostname: worker-3}, containers")
     )
     cluster.run("kubectl delete pod db-0; sleep 10")
-    assert cluster.closing_line().endswith("because db has one replica."), "its node is not the reason"
+    assert cluster.closing_line().endswith("the only db Pod was deleted."), "its node is not the reason"
     cluster.run("kubectl drain worker-3 --ignore-daemonsets")
-    assert cluster.closing_line() == "db is down, because the Pods of db may run only on worker-3."
+    assert "worker-3 was drained, and the db Pods could run only there" in cluster.closing_line()
     cluster.run("kubectl uncordon worker-3; sleep 20")
     cluster.fault("crash-host", 1, host="worker-3")
-    assert cluster.closing_line() == "db is down, because the Pods of db may run only on worker-3."
+    assert cluster.closing_line() == "db is down: worker-3 is off, and the db Pods may run only there."
     assert cluster.records("consequence")[0].improvement is None
+
+
+def test_a_node_that_is_back_just_before_the_eviction_is_not_promised_its_pods():
+    cluster = WatchedCluster()
+    cluster.run(WEB)
+    cluster.fault("crash-host", 100, host="worker-2")
+    (due_ns,) = {each.due_ns for each in cluster.records("wait") if each.kind == "eviction"}
+    cluster.simulation.kernel.run_until(due_ns - 1_000_000)
+    cluster.fault("restart-host", 0, host="worker-2")
+    assert cluster.closing_line().endswith("worker-2 is back.")
+    cluster.wait(30)
+    assert cluster.closing_line().endswith("has removed its evicted Pods. No running Pod moves back.")

@@ -8,13 +8,14 @@ from orrery.images.addons import documents
 from orrery.run.stories.why import WhyStories
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 3}"
+LAG_NS = 1_100_000_000
 
 
 class WatchedCluster(TerminalClient):
-    def __init__(self, *, shop=False, visitors=False):
-        super().__init__(Simulation(7, parse(CLUSTER)))
+    def __init__(self, *, shop=False, visitors=False, simulation=None):
+        super().__init__(simulation or Simulation(7, parse(CLUSTER)))
         _ = self.simulation.history
-        self.wait(5)
+        self.wait(0 if simulation else 5)
         if shop:
             wanted = [each for each in documents("shop") if visitors or each["metadata"]["name"] != "visitors"]
             self.simulation.actions.apply(wanted)
@@ -42,8 +43,10 @@ class WatchedCluster(TerminalClient):
         return {_name(each.service): f"{each.state} {_name(each.because)}".strip() for each in found}
 
     def downtimes(self, name):
+        """Without the moments in which kube-proxy follows a change."""
         found = (each for each in self.records("downtime") if _name(each.service) == name and not each.is_starting)
-        return sorted(found, key=lambda each: each.from_ns)
+        lasting = (each for each in found if each.until_ns is None or each.until_ns - each.from_ns > LAG_NS)
+        return sorted(lasting, key=lambda each: each.from_ns)
 
     def closing_line(self):
         return next((each.text.en for each in self.records("consequence")), "")

@@ -1,10 +1,12 @@
 """What people do over HTTP, and what they are answered. A refusal is an ErrorReply with a 4xx status."""
 
-from typing import Literal
+from typing import Any, Literal
 
 from pydantic import ConfigDict, Field
 
 from orrery.records.base import DisplayText, Model, Words
+
+MOST_REPEATED = 100
 
 
 class FaultRequest(Model):
@@ -63,6 +65,20 @@ class ChaosRequest(Model):
     on: bool
     seed: int = Field(default=1, ge=0, lt=2**53)
     wild: bool = False
+
+
+class RepeatedStep(Model):
+    """A fault or repair with its arguments, or, if `fault` is empty, the drain of a node."""
+
+    after_ns: int = Field(ge=0, le=3_600_000_000_000)
+    fault: str
+    arguments: dict[str, Any]   # of a drain: {"node": "worker-1"}
+
+
+class RepeatRequest(Model):
+    """POST /api/repeat: faults and drains, each at its time from now."""
+
+    steps: tuple[RepeatedStep, ...] = Field(min_length=1, max_length=MOST_REPEATED)
 
 
 class ApplyRequest(Model):

@@ -2,9 +2,10 @@
 
 from typing import Any, Literal
 
+from orrery.records.actions import RepeatedStep
 from orrery.records.base import DisplayText, Model, Words
 
-# partly: some requests go to dead Pods. failing: its Pods work, but a Service that it needs is down.
+# partly: some requests can fail. failing: its own Pods would answer, but all requests fail because of another Service.
 ServiceState = Literal["up", "partly", "down", "failing"]
 
 
@@ -26,9 +27,12 @@ class AvailabilityRecord(Model):
     state: ServiceState
     because: str = ""           # the Service whose trouble this is, if it is another one
     is_starting: bool = False   # it has never been up
-    working: int = 0            # endpoints that get requests and can answer
+    working: int = 0            # endpoints that can answer, and that a client reaches
     endpoints: int = 0          # also those that are dead or not ready, but not those that have left
     needs: tuple[str, ...] = ()
+    is_unreachable: bool = False  # it is down although a Pod of it works
+    is_erring: bool = False     # nothing is in the way that Orrery knows of, but requests fail
+    is_assumed: bool = False    # its trouble comes only through calls that are assumed from a name
 
 
 class DowntimeRecord(Model):
@@ -42,16 +46,31 @@ class DowntimeRecord(Model):
     from_ns: int
     until_ns: int | None = None
     failed: int = 0             # requests
-    is_erring: bool = False     # its endpoints work, but requests fail; `until_ns` is the latest of them
+    is_erring: bool = False
+    is_assumed: bool = False
+
+
+class ProblemRecord(Model):
+    """Services that do not work now, for the same cause."""
+    type: Literal["problem"] = "problem"
+    id: str                     # "problem/shop/cart"
+    address: str                # of the object to look at
+    title: Words                # "The shop application is down."
+    text: Words                 # the same with its causes, and why it cannot heal
+    downtime: str = ""          # the record that has its story
+    is_outage: bool = False     # all requests fail, and not only some
+    needs_edit: bool = False    # an object causes it, so repairing the faults does not end it
 
 
 class Improvement(Model):
-    """One change of a workload with which a crash might do less harm."""
+    """One change of a workload with which the same faults should do less harm."""
     label: DisplayText          # "Try again with two replicas"
     resource: str
     namespace: str
     name: str
     spec: dict[str, Any]        # a JSON merge patch for its spec
+    from_ns: int = 0            # when the first of the faults came
+    steps: tuple[RepeatedStep, ...] = ()
 
 
 class ConsequenceRecord(Model):

@@ -6,7 +6,13 @@ from pydantic import Field
 
 from orrery.records.access import PresenterView
 from orrery.records.applications import AppRecord, TrafficRecord
-from orrery.records.availability import AvailabilityRecord, ConsequenceRecord, DowntimeRecord, NeedsRecord
+from orrery.records.availability import (
+    AvailabilityRecord,
+    ConsequenceRecord,
+    DowntimeRecord,
+    NeedsRecord,
+    ProblemRecord,
+)
 from orrery.records.base import Model
 from orrery.records.chapters import ChapterStepRecord, DetailsRecord
 from orrery.records.consensus import (
@@ -59,6 +65,7 @@ Record = Annotated[
     | AvailabilityRecord
     | DowntimeRecord
     | ConsequenceRecord
+    | ProblemRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord

@@ -36,6 +36,7 @@ class ComponentRecord(Model):
     leader: bool | None = None  # whether it holds the leader lease, or leads Raft; None: it has no leader
     since_ns: int               # when this state began
     reason: DisplayText = ""           # why it is not running
+    blocked: DisplayText = ""          # why it cannot do its work, even while it runs
     requests: int = 0           # API servers: requests answered so far
     ignored: tuple[str, ...] = ()      # its settings whose effect is not simulated
 

@@ -37,6 +37,7 @@ class MomentRecord(Model):
     subject: str = ""           # the object that travels or is stored: "Pod web"
     label: DisplayText = ""     # what is stored of it, what it requests, a plugin, an address or an image
     tone: Tone = "plain"
+    is_lost: bool = False       # of a message: it gets only half way
     pod: str = ""               # the uid of the Pod that is followed
     node: str = ""              # that Pod's node, once it is chosen
     nodes: tuple[NodeResult, ...] = ()

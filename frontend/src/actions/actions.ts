@@ -9,7 +9,7 @@ import { fillWords, t, type TextArgs } from '../text/index.svelte';
 import type { ComponentRecord, ControlRequest, FaultDefinition, FaultRequest, HostRecord, ObjectRecord, PodRecord } from '../wire';
 import { activeAt, activeFaults } from './faults/active';
 import { amountOf, definitions } from '../state/definitions.svelte';
-import { repairs, undoOf, watchText } from './faults/requests';
+import { repairs, stalledText, undoOf, watchText } from './faults/requests';
 import { inThePresent } from './branches';
 import { nodeActions } from './nodes';
 import { toasts } from '../state/toasts.svelte';
@@ -57,7 +57,7 @@ export function fault(request: FaultRequest): Promise<void> {
     };
     if (repair) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
-    if (watch) toasts.watch(watch, repair ? back : undefined);
+    if (watch) toasts.watch(watch, repair ? back : undefined, stalledText);
   });
   return attempt(done);
 }

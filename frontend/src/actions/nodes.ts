@@ -7,6 +7,7 @@ import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import { type Action, canUndo } from './actions';
+import { stalledText } from './faults/requests';
 import { toasts } from '../state/toasts.svelte';
 
 /** Options for draining a node of the lecture: DaemonSet Pods stay, emptyDir data is deleted. */
@@ -24,7 +25,7 @@ export function nodeActions(name: string): Action[] {
   const closing = (words: string, watch: string) => () => {
     kubectl(words);
     canUndo(uncordon);
-    toasts.watch(watch, uncordon);
+    toasts.watch(watch, uncordon, stalledText);
   };
   const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name })) };
   return node.unschedulable

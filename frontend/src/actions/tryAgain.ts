@@ -1,7 +1,7 @@
-/** Repeats a crash in a branch from just before it, after one change of a workload. */
+/** Repeats faults and drains in a branch from just before them, after one change of a workload. */
 import { type Api, apiOf } from '../state/api';
 import { localize, t } from '../text/index.svelte';
-import type { ConsequenceRecord, Improvement } from '../wire';
+import type { Improvement } from '../wire';
 import { fork } from './branches';
 
 const LOOK_MS = 300;
@@ -16,9 +16,8 @@ interface Workload {
   status: { observedGeneration?: number; replicas?: number; updatedReplicas?: number; readyReplicas?: number };
 }
 
-export async function tryAgain({ began_ns, hosts }: ConsequenceRecord, improvement: Improvement): Promise<void> {
-  const { resource, namespace, name, spec, label } = improvement;
-  const run = apiOf((await fork(began_ns - 1, localize(label))).id);
+export async function tryAgain({ resource, namespace, name, spec, label, from_ns, steps }: Improvement): Promise<void> {
+  const run = apiOf((await fork(from_ns - 1, localize(label))).id);
   const read = async () => (await run.object(resource, namespace, name)).object as unknown as Workload;
   const { apiVersion, kind, metadata } = await read();
   const named = { apiVersion, kind, metadata: { namespace, name } };
@@ -27,10 +26,10 @@ export async function tryAgain({ began_ns, hosts }: ConsequenceRecord, improveme
   if (results[0]?.verb === 'failed')
     throw new Error(t('deploy.failed', { object: results[0].object, message: results[0].message }));
   while (!isRolledOut(await read(), metadata.generation)) {
-    if ((await nowOf(run)) > began_ns + LONGEST_ROLLOUT_NS) throw new Error(t('again.notReady', { name }));
+    if ((await nowOf(run)) > from_ns + LONGEST_ROLLOUT_NS) throw new Error(t('again.notReady', { name }));
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
   }
-  for (const host of hosts) await run.fault({ fault: 'crash-host', host });
+  await run.repeat({ steps });
 }
 
 function isRolledOut({ metadata, spec, status }: Workload, before: number): boolean {

@@ -3,6 +3,8 @@
   import AnimationButton from './AnimationButton.svelte';
   import Glyph from '../parts/Glyph.svelte';
   import { player } from '../player/player.svelte';
+  import { route } from '../state/route.svelte';
+  import { t } from '../text/index.svelte';
   import { narrator } from '../pictures/narration/narration.svelte';
 
   const sentence = $derived(narrator.current);
@@ -24,6 +26,9 @@
     {#if sentence.protocol}<Glyph protocol={sentence.protocol} />{:else}<i class="rigid circle"></i>{/if}
     <span class="clip" bind:this={words} data-lines="1">{sentence.text}</span>
   </p>
+  {#if sentence.more}
+    <button class="button small rigid nowrap" data-testid="more-problems" onclick={() => route.choose({ kind: 'problems', id: 'all' })}>{t('say.now.more', { more: sentence.more })}</button>
+  {/if}
   <AnimationButton />
 </div>
 

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 96fe0c53d979f5012117809c398c283d4b2479856c95a5d49a0cb999292c7876
+// schema sha256 5ef9dc798387ade1a144fad524be9b0a1185d66dbc5a675417313eaf77841910
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -301,7 +301,10 @@ export interface AvailabilityRecord {
   created_ns: number;
   endpoints: number;
   id: string;
+  is_assumed: boolean;
+  is_erring: boolean;
   is_starting: boolean;
+  is_unreachable: boolean;
   needs: string[];
   service: string;
   state: "up" | "partly" | "down" | "failing";
@@ -490,6 +493,7 @@ export interface RecordChange {
         | AvailabilityRecord
         | DowntimeRecord
         | ConsequenceRecord
+        | ProblemRecord
         | DecisionRecord
         | BindingRecord
         | PlacementRecord
@@ -546,6 +550,7 @@ export interface HostRecord {
  * via the `definition` "ComponentRecord".
  */
 export interface ComponentRecord {
+  blocked: Words | string;
   host: string;
   id: string;
   ignored: string[];
@@ -771,6 +776,7 @@ export interface DowntimeRecord {
   failed: number;
   from_ns: number;
   id: string;
+  is_assumed: boolean;
   is_erring: boolean;
   is_starting: boolean;
   service: string;
@@ -794,12 +800,13 @@ export interface ConsequenceRecord {
   type: "consequence";
 }
 /**
- * One change of a workload with which a crash might do less harm.
+ * One change of a workload with which the same faults should do less harm.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "Improvement".
  */
 export interface Improvement {
+  from_ns: number;
   label: Words | string;
   name: string;
   namespace: string;
@@ -807,6 +814,36 @@ export interface Improvement {
   spec: {
     [k: string]: unknown;
   };
+  steps: RepeatedStep[];
+}
+/**
+ * A fault or repair with its arguments, or, if `fault` is empty, the drain of a node.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RepeatedStep".
+ */
+export interface RepeatedStep {
+  after_ns: number;
+  arguments: {
+    [k: string]: unknown;
+  };
+  fault: string;
+}
+/**
+ * Services that do not work now, for the same cause.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ProblemRecord".
+ */
+export interface ProblemRecord {
+  address: string;
+  downtime: string;
+  id: string;
+  is_outage: boolean;
+  needs_edit: boolean;
+  text: Words;
+  title: Words;
+  type: "problem";
 }
 /**
  * A decision of a scheduler in the cluster.
@@ -1184,6 +1221,7 @@ export interface MomentRecord {
   from_ns: number;
   id: string;
   is_last: boolean;
+  is_lost: boolean;
   kind:
     | "fault"
     | "vote"
@@ -4408,6 +4446,7 @@ export interface RecordSnapshot {
     | AvailabilityRecord
     | DowntimeRecord
     | ConsequenceRecord
+    | ProblemRecord
     | DecisionRecord
     | BindingRecord
     | PlacementRecord
@@ -4538,6 +4577,19 @@ export interface Rehearsal {
 export interface RehearsalRequest {
   id: string;
   section: number;
+}
+/**
+ * POST /api/repeat: faults and drains, each at its time from now.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RepeatRequest".
+ */
+export interface RepeatRequest {
+  /**
+   * @minItems 1
+   * @maxItems 100
+   */
+  steps: RepeatedStep[];
 }
 /**
  * GET /api/rights/body: an object to begin with, for a request that needs one.

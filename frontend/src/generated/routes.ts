@@ -105,5 +105,6 @@ export const SCOPES = {
   'POST /api/etcd/join': 'change',
   'POST /api/raft/timing': 'change',
   'POST /api/shop': 'change',
+  'POST /api/repeat': 'change',
   'POST /api/scene': 'server',
 } as const;

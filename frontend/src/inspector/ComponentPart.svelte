@@ -30,6 +30,7 @@
     </dd>
     <dt>{t('inspect.since')}</dt>
     <dd>{secondsText(store.second * 1e9 - record.since_ns)}</dd>
+    {#if record.blocked && state === 'running'}<dt>{t('state.blocked')}</dt><dd data-testid="inspector-blocked">{localize(record.blocked)}</dd>{/if}
     {#if record.reason}<dt>{t('inspect.reason')}</dt><dd>{localize(record.reason)}</dd>{/if}
     <dt>{t('inspect.host')}</dt>
     <dd><button class="link mono" onclick={() => route.choose({ kind: 'host', id: record.host })}>{record.host}</button> <span class="mono muted">{host?.ip}</span></dd>

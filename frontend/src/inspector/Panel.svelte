@@ -13,6 +13,7 @@
   import HostPart from './HostPart.svelte';
   import LinkPart from './LinkPart.svelte';
   import ObjectPart from './ObjectPart.svelte';
+  import ProblemsPart from './ProblemsPart.svelte';
   import RecentPart from './RecentPart.svelte';
   import PodPart from './PodPart.svelte';
   import Outages from '../pictures/stage/Outages.svelte';
@@ -65,6 +66,7 @@
   {:else if choice.kind === 'link'}<LinkPart id={choice.id} />
   {:else if choice.kind === 'object'}<ObjectPart id={choice.id} />
   {:else if choice.kind === 'downtime'}<DowntimePart id={choice.id} />
+  {:else if choice.kind === 'problems'}<ProblemsPart />
   {:else if choice.kind === 'decision'}
     {@const record = store.table('decision').get(choice.id)}
     {#if record}<DecisionPart {record} />{:else}<p class="muted">{t('inspect.gone')}</p>{/if}

@@ -23,5 +23,6 @@ export const moment = (from_ns: number, fields: Partial<MomentRecord> = {}): Mom
   cpu_milli: 0,
   memory_bytes: 0,
   is_last: false,
+  is_lost: false,
   ...fields,
 });

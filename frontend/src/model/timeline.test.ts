@@ -3,7 +3,7 @@ import type { Batch, RecordChange, ComponentRecord, Mark, MessageView, RecordSna
 import { Timeline } from './timeline';
 
 const component = (id: string, state: ComponentRecord['state'] = 'running'): ComponentRecord => ({
-  type: 'component', id, host: 'cp-1', name: 'etcd', state, restarts: 0, leader: null, since_ns: 0, reason: '', requests: 0, ignored: [],
+  type: 'component', id, host: 'cp-1', name: 'etcd', state, restarts: 0, leader: null, since_ns: 0, reason: '', blocked: '', requests: 0, ignored: [],
 });
 const message = (id: number, sent_ns: number, arrives_ns: number): MessageView => ({
   id, event: id, flow: 1, cause: 0, source: 'a', target: 'b', protocol: 'api', kind: '', label: '', quiet: false, sent_ns, arrives_ns, count: 1,

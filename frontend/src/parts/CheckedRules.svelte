@@ -1,6 +1,7 @@
 <!-- The rules that RBAC checked for a request, and for a refused one what would allow it. -->
 <script lang="ts">
   import { t } from '../text/index.svelte';
+  import '../text/later';
   import type { Judgement } from '../wire';
 
   const { judgement }: { judgement: Judgement } = $props();

@@ -1,7 +1,7 @@
 /** The server's HTTP API. Errors are thrown with one sentence for the user. */
 import type { ChapterText } from '../model/recording';
 import type {
-  AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
+  AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, RepeatRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
   ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
@@ -89,6 +89,7 @@ export function apiOf(branch?: string) {
     control: (request: ControlRequest) => call<Pace>('POST', '/api/control', request),
     faults: () => call<FaultDefinition[]>('GET', '/api/faults'),
     fault: (request: FaultRequest) => call<unknown>('POST', '/api/fault', request),
+    repeat: (request: RepeatRequest) => call<unknown>('POST', '/api/repeat', request),
     retime: (request: TimingRequest) => call<unknown>('POST', '/api/raft/timing', request),
     losses: () => call<ClusterLosses[]>('GET', '/api/raft/losses'),
     chaos: (request: ChaosRequest) => call<unknown>('POST', '/api/chaos', request),

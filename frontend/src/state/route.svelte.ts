@@ -20,6 +20,7 @@ export type Choice =
   | { kind: 'pod'; id: string }
   | { kind: 'decision'; id: string }
   | { kind: 'downtime'; id: string }
+  | { kind: 'problems'; id: string }
   | { kind: 'object'; id: string };
 
 /** The card whose details are open on the stage. */
@@ -47,7 +48,7 @@ export interface Address {
 export const PLAY_ADDRESS = /^#\/(present|teach|study)\/([^/?]+)(?:\/(\d+))?(?:\/(\d+))?/;
 
 const NUMBERED = ['message', 'event', 'flow'];
-const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'downtime', 'object'];
+const NAMED = ['burst', 'component', 'host', 'link', 'pod', 'decision', 'downtime', 'problems', 'object'];
 
 /** Parses an address such as `#/raft?pod=…`; an empty or unknown one leads to the Overview, or with an open card to the machines. */
 export function parseAddress(hash: string): Address {

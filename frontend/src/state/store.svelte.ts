@@ -43,6 +43,7 @@ const TYPES: RecordType[] = [
   'availability',
   'downtime',
   'consequence',
+  'problem',
   'watches',
   'waiting-writes',
   'decision',

@@ -5,6 +5,8 @@ export interface Toast {
   text: string;
   tone: 'good' | 'bad' | 'watch';
   undo?: () => void;
+  /** What to say instead, once the text is no longer true; empty while it is. */
+  instead?: () => string;
 }
 
 const STANDS_MS = { good: 3500, bad: 9000, watch: 9000 };
@@ -18,9 +20,9 @@ class Toasts {
   }
 
   /** What to watch after a fault, with a button to undo it. One at a time. */
-  watch(text: string, undo?: () => void): void {
+  watch(text: string, undo?: () => void, instead?: () => string): void {
     this.unwatch();
-    this.add({ text, tone: 'watch', ...(undo ? { undo } : {}) });
+    this.add({ text, tone: 'watch', ...(undo ? { undo } : {}), ...(instead ? { instead } : {}) });
   }
 
   /** Removes that note, because the fault is repaired. */

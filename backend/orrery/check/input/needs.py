@@ -7,8 +7,8 @@ from orrery.check.input.pod_specs import template_of
 from orrery.check.input.secrets import values_of
 from orrery.check.input.settings import CheckSettings
 from orrery.machinery.objects import Document, Object, annotations_of, dig, key_of, labels_of, name_of, namespace_of
-from orrery.run.projections.availability import NEEDS, NEEDS_NOT
 from orrery.run.projections.named_services import hosts_in, services_at
+from orrery.run.projections.reach.service import NEEDS, NEEDS_NOT
 from orrery.run.trials.stretches import LEAST_READY
 
 

@@ -42,10 +42,10 @@ PROCESSES = {
         watch=localized("See who notices, and how long that takes.", "누가 얼마 만에 알아차리는지 보세요."),
         watch_at={
             "etcd": localized(
-                "Expected: if it was the leader, the others wait for their election timeout and elect a leader with a "
-                "higher term. Writes wait until then.",
-                "예상 결과: 리더였다면 나머지 멤버가 선거 타임아웃을 기다린 뒤 더 높은 임기의 리더를 뽑습니다. 그동안 "
-                "쓰기는 기다립니다.",
+                "Expected: if it was the leader and a majority is left, the others elect a leader with a higher term. "
+                "Writes wait until then.",
+                "예상 결과: 리더였고 과반이 남아 있다면 나머지 멤버가 더 높은 임기의 리더를 뽑습니다. 그동안 쓰기는 "
+                "기다립니다.",
             ),
             "kube-apiserver": localized(
                 "Expected: the load balancer removes it, and its clients reopen their watches at another API server.",
@@ -378,9 +378,19 @@ NETWORK = {
             "네트워크가 나뉘어 서로 다른 쪽의 호스트끼리 통신하지 못합니다.",
         ),
         watch=localized(
-            "Expected: the side with the etcd majority continues. The other side cannot change anything.",
-            "예상 결과: etcd 과반이 있는 쪽만 계속되고, 다른 쪽은 아무것도 바꾸지 못합니다.",
+            "Expected: nothing crosses the split, and each side notices only by timeouts.",
+            "예상 결과: 양쪽 사이에 아무것도 오가지 못하고, 각자 타임아웃으로만 알아차립니다.",
         ),
+        watch_at={
+            "etcd": localized(
+                "Expected: only a side with the etcd majority continues. The other side cannot change anything.",
+                "예상 결과: etcd 과반이 있는 쪽만 계속되고, 다른 쪽은 아무것도 바꾸지 못합니다.",
+            ),
+            "worker": localized(
+                "Expected: a worker that is cut off becomes NotReady, as after a crash, but its Pods keep running.",
+                "예상 결과: 격리된 워커는 꺼졌을 때처럼 NotReady가 되지만, 그 위의 Pod는 계속 실행됩니다.",
+            ),
+        },
     ),
     "heal-partition": Texts(
         action=localized("Reconnect the network", "네트워크 잇기"),
@@ -394,8 +404,8 @@ NETWORK = {
     ),
     "heal-all": Texts(
         action=localized("Repair everything", "모두 복구"),
-        title=localized("everything is repaired", "모두 복구"),
-        sentence=localized("Everything that was broken is repaired.", "장애를 모두 복구했습니다."),
+        title=localized("all faults are repaired", "모든 장애 복구"),
+        sentence=localized("All injected faults are repaired.", "주입한 장애를 모두 복구했습니다."),
     ),
 }
 

@@ -22,6 +22,9 @@ from orrery.etcd.events import (
     VotesCounted,
 )
 from orrery.kernel import TraceEvent
+from orrery.run.diagnosis.control_plane import ControlPlane
+from orrery.run.diagnosis.machines import MachineFaults
+from orrery.run.diagnosis.origins import Origins
 from orrery.run.guard import part_of
 from orrery.run.projections.active_faults import ActiveFaults
 from orrery.run.projections.applications import Applications
@@ -46,7 +49,9 @@ from orrery.run.projections.object_versions import ObjectVersions
 from orrery.run.projections.observations import Observations
 from orrery.run.projections.outages import Outages
 from orrery.run.projections.pending_work import PendingWork
+from orrery.run.projections.problems import Problems
 from orrery.run.projections.quorum import Quorum
+from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.projections.rebuilding import GuardedObjects, Rebuilding
 from orrery.run.projections.recent_events import RecentEvents
 from orrery.run.projections.safety import Safety
@@ -98,9 +103,17 @@ class Projections:
         self.scheduling = self._add(Scheduling, store, self.workloads, self.objects)
         self._add(Applications, store, self.objects)
         self.traffic = self._add(Traffic, store, cluster, self.objects)
+        origins = self._add(Origins, kernel, self.objects)
+        self.control_plane = plane = ControlPlane(cluster, self.quorum, MachineFaults(kernel, origins))
+        self.outages = self._add(Outages, store, cluster, self.objects, self.machines, self.quorum, plane)
         dependencies = self._add(Dependencies, store, cluster, self.objects)
-        self.availability = self._add(Availability, store, cluster, self.objects, dependencies, self.traffic)
-        self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability)
+        reach = self._add(ServiceReach, cluster, self.objects, dependencies)
+        self.availability = self._add(Availability, store, cluster, self.objects, reach, origins, plane, self.traffic)
+        self.availability.on_look = self.outages.update
+        self.consequences = self._add(
+            Consequences, store, cluster, self.objects, self.availability, origins, self.outages
+        )
+        self._add(Problems, store, self.availability, reach, dependencies, self.outages)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log
@@ -109,10 +122,9 @@ class Projections:
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
         self.stories = self._add(StoryRecorder, store, cluster, self.objects)
-        self.waits = self._add(RunningWaits, store, cluster, self.objects)
-        self.pending_work = self._add(PendingWork, kernel, self.objects, self.consensus)
+        self.waits = self._add(RunningWaits, store, cluster, self.objects, plane)
+        self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
         self.watch_requests = self._add(WatchRequests)
-        self.outages = self._add(Outages, store, cluster, self.objects, self.machines)
         self.interiors = self._add(Interiors, store, self.objects)
         store.touch(kernel.now_ns, "settings", lambda: settings_of(cluster))
         self._all_handlers = self._handlers

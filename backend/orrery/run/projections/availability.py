@@ -1,338 +1,306 @@
-"""Whether each Service can answer, and the times in which it could not. It needs no requests, but counts failed ones.
+"""The state of each Service, and the times in which it was not up, with their causes.
 
-A Service is down if none of the endpoints that get its requests works, and partly down if some do not. Either spreads
-to the Services whose Pods need it.
+The state needs no requests (`reach`), but failed ones count too. Some things change without an event: a server opens
+its port, a daemon hears of an object. So the next message after a set time makes it look again.
 """
 
-from collections import OrderedDict
+from collections import OrderedDict, deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from orrery.cluster import Cluster
-from orrery.etcd.events import EtcdApplied
-from orrery.kernel import SECOND, HostCrashed, HostStarted, LinkChanged, ProcessHung, ProcessResumed, TraceEvent
-from orrery.machinery.objects import annotations_of, dig, labels_of
-from orrery.machinery.resources import ENDPOINTSLICES, PODS, SERVICES
-from orrery.node.events import ContainerChanged
-from orrery.records.availability import AvailabilityRecord, DowntimeRecord, ServiceState
-from orrery.run.projections.applications import SERVICE_LABEL
-from orrery.run.projections.dependencies import MOST_NEEDS, Dependencies, group_of
-from orrery.run.projections.endpoints import EndpointHealth, ListedEndpoint, endpoints_in
+from orrery.kernel import MILLISECOND, SECOND, FlowStarted, MessageSent, TraceEvent
+from orrery.records.availability import AvailabilityRecord, DowntimeRecord
+from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.control_plane import ControlPlane
+from orrery.run.diagnosis.origins import Origins
+from orrery.run.diagnosis.remedies import weakness_of
+from orrery.run.diagnosis.requests import RequestDiagnosis
+from orrery.run.projections.downtime import BRIEF_NS, Downtime
 from orrery.run.projections.handlers import Handlers
-from orrery.run.projections.objects import Objects, Stored
-from orrery.run.projections.traffic import Traffic
+from orrery.run.projections.objects import Objects
+from orrery.run.projections.reach.endpoints import ListedEndpoint
+from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.projections.reach.standing import Standing, has_trouble, standings
+from orrery.run.projections.traffic import FailedRequest, Traffic
 from orrery.run.record_store import RecordStore
 
 DOWNTIMES_KEPT = 400  # of those that are over
-ERRORS_APART_NS = 10 * SECOND  # failed requests that are nearer to each other share a stretch of the lane
-TIMEOUT_NS = 35 * SECOND  # so long after a downtime, its requests may still fail
-ROUTES_LAG_NS = 3 * SECOND  # so long after a Service has started, kube-proxy may not have written its rules yet
+RECENT_KEPT = 8  # of one Service, for requests that fail late
+SETTLES_NS = 20 * MILLISECOND  # until the daemons on the nodes have heard of a change
+LOOK_NS = SECOND
+MOST_LOOKED_AT = 4  # Services in trouble at each look, beside one other
+REST_NS = 15 * MILLISECOND  # after a look, for each path that it has followed
+ERRORS_APART_NS = 5 * SECOND  # failed requests that are nearer to each other belong together
 INSTALLS_NS = 60 * SECOND  # so long after its creation, a Service that waits for a new one has not failed
-NEEDS, NEEDS_NOT = "orrery.dev/needs", "orrery.dev/does-not-need"  # annotations: "namespace/name", with commas
-DNS = "kube-system/kube-dns"  # a Pod that needs a Service by its name needs this one too
 
 
 @dataclass(slots=True)
-class Downtime:
-    """`lost`: the endpoints that worked before it, or else the dead ones. `is_closed`: these run, at other ports.
-    `is_erring`: its endpoints work, but requests have failed; it ends with the latest of them."""
+class _History:
+    """Of one Service. `lost`: the endpoints that worked last."""
 
-    number: int
-    service: str
-    state: ServiceState
-    because: str
-    is_starting: bool
-    from_ns: int
+    standing: Standing = field(default_factory=Standing)
     lost: tuple[ListedEndpoint, ...] = ()
-    is_closed: bool = False
-    until_ns: int | None = None
-    failed: int = 0
-    is_erring: bool = False
-
-
-@dataclass(slots=True)
-class _Service:
-    """`own`: its state, if it needed no other. `works`: by uid, for the endpoints that get requests."""
-
-    key: str
-    created_ns: int
-    endpoints: dict[str, ListedEndpoint] = field(default_factory=dict)
-    works: dict[str, bool] = field(default_factory=dict)
-    given: tuple[tuple[str, ...], tuple[str, ...]] = ((), ())  # what its annotations say it needs, and does not
-    groups: dict[str, str] = field(default_factory=dict)  # of its Pods, by uid
-    last_working: tuple[ListedEndpoint, ...] = ()
-    needs: tuple[str, ...] = ()
-    own: ServiceState = "down"
     was_up: bool = False
     downtime: Downtime | None = None
-    last: Downtime | None = None  # that is over
+    recent: deque[Downtime] = field(default_factory=lambda: deque(maxlen=RECENT_KEPT))
 
 
 class Availability:
-    """Follows events, so that a replay finds the same times. `on_downtime` is called when one begins or ends,
-    `on_check` when the endpoints of a Service may have changed."""
+    """Follows events, so that a replay finds the same times. `listeners` get each downtime that
+    begins, changes or ends."""
 
     def __init__(
-        self, store: RecordStore, cluster: Cluster, objects: Objects, dependencies: Dependencies,
-        traffic: Traffic | None = None,
+        self, store: RecordStore, cluster: Cluster, objects: Objects, reach: ServiceReach, origins: Origins,
+        control_plane: ControlPlane, traffic: Traffic,
     ) -> None:
-        self._store = store
-        self._objects = objects
-        self._dependencies = dependencies
-        self.health = EndpointHealth(cluster, objects)
-        self._slices: dict[str, dict[str, tuple[ListedEndpoint, ...]]] = {}  # by Service and name
-        self._services: dict[str, _Service] = {}
-        self._needing: dict[str, _Service] = {}  # those that need others
-        self._count = 0
+        self._store, self._cluster, self._objects, self._reach = store, cluster, objects, reach
+        self._origins, self._control_plane, self._traffic = origins, control_plane, traffic
+        self._histories: dict[str, _History] = {}  # those that were not looked at for longest come first
+        self._troubled: dict[str, None] = {}
+        self._standings: dict[str, Standing] = {}  # of those that are not up
+        self._timed: dict[str, int] = {}  # when a server of a Service changes by itself
+        self._postponed_ns: int | None = None
+        self._has_new_causes = False
+        self._due_ns = self._look_ns = self._turn_ns = self._diagnosed = self._count = 0
         self._over: OrderedDict[int, None] = OrderedDict()
         self.downtimes: dict[int, Downtime] = {}
-        self.on_downtime: Callable[[Downtime], object] = lambda downtime: None
-        self.on_check: Callable[[str], object] = lambda key: None
-        objects.watch(self._changed)
-        dependencies.on_change = self._needs_changed
-        if traffic is not None:
-            traffic.on_failure = self._request_failed
+        self.listeners: list[Callable[[Downtime], object]] = []
+        self.on_look: Callable[[], object] = lambda: None  # about once a second, also in a replay
+        reach.on_change, reach.on_unsettled = self._reach_changed, self._settle_soon
+        traffic.on_failure = self._request_failed
+        store.polls.append(self._catch_up)
 
     def handlers(self) -> Handlers:
-        return {
-            ContainerChanged: self._container_changed, LinkChanged: self._link_changed,
-            **dict.fromkeys((HostCrashed, HostStarted, ProcessHung, ProcessResumed), self._host_changed),
-        }
+        return {MessageSent: self._time_passed, FlowStarted: self._flow_started}
 
     def services_in(self, namespace: str) -> list[str]:
-        return [key for key in self._services if key.startswith(f"{namespace}/")]
+        return [key for key in self._histories if key.startswith(f"{namespace}/")]
 
-    def used_by(self, key: str) -> list[tuple[ListedEndpoint, bool]]:
-        """The endpoints that get the requests of a Service, each with whether it works."""
-        service = self._services.get(key)
-        return [(service.endpoints[uid], works) for uid, works in service.works.items()] if service else []
-
-    def needs_of(self, key: str) -> tuple[str, ...]:
-        """The Services that it needs directly, the cluster's DNS included."""
-        needs = self._services[key].needs if key in self._services else ()
-        return (*needs, DNS) if needs and DNS in self._services and DNS not in (key, *needs) else needs
+    def lasting(self) -> list[Downtime]:
+        return [history.downtime for history in self._histories.values() if history.downtime is not None]
 
     def is_missed(self, uid: str) -> bool:
         """Whether a Service is down since it has lost this Pod."""
-        lasting = (service.downtime for service in self._services.values())
-        return any(pod.uid == uid for each in lasting if each and each.state == "down" for pod in each.lost)
+        return any(pod.uid == uid for each in self.lasting() if each.state == "down" for pod in each.lost)
 
-    # -- what changes it
+    # -- when it looks
 
-    def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
-        either = after or before
-        assert either is not None
-        if either.resource is SERVICES:
-            self._service_changed(event.time_ns, f"{either.namespace}/{either.name}", after)
-        elif either.resource is ENDPOINTSLICES:
-            key = f"{either.namespace}/{labels_of(either.document).get(SERVICE_LABEL, '')}"
-            slices = self._slices.setdefault(key, {})
-            if after is not None:
-                service = self._objects.get(SERVICES, either.namespace, key.partition("/")[2])
-                needs_port = service is not None and bool(dig(service.document, "spec", "ports"))
-                slices[either.name] = tuple(endpoints_in(after.document, needs_port=needs_port))
-            else:
-                slices.pop(either.name, None)
-            if not slices:
-                del self._slices[key]
-            if key in self._services:
-                self._list(event.time_ns, self._services[key])
+    def _reach_changed(self, goes_on: bool) -> None:
+        now_ns = self._cluster.kernel.now_ns
+        if not goes_on:
+            self._update(now_ns)
+        elif self._postponed_ns is None:
+            self._postponed_ns, self._due_ns = now_ns, min(self._due_ns, now_ns + 1)
 
-    def _service_changed(self, t_ns: int, key: str, stored: Stored | None) -> None:
-        spec = dig(stored.document, "spec", default={}) if stored is not None else {}
-        if spec.get("selector") and spec.get("type") != "ExternalName":
-            said = annotations_of(stored.document) if stored is not None else {}
-            given = _services_named(said.get(NEEDS, "")), _services_named(said.get(NEEDS_NOT, ""))
-            known = self._services.get(key)
-            if known is None or known.given != given:
-                service = self._services.setdefault(key, _Service(key, t_ns))
-                service.given = given
-                self._list(t_ns, service, is_new=known is None)
+    def _flow_started(self, event: FlowStarted) -> None:
+        """A fault or a repair may change the causes, even if it changes no state."""
+        if event.kind == "fault":
+            self._reach_changed(goes_on=True)
+            self._has_new_causes = True
+
+    def _settle_soon(self) -> None:
+        self._due_ns = min(self._due_ns, self._cluster.kernel.now_ns + SETTLES_NS)
+
+    def _catch_up(self) -> None:
+        if self._postponed_ns is not None:
+            self._update(self._postponed_ns)
+        if self._has_new_causes:
+            self._has_new_causes = False
+            self._diagnose_lasting(self._cluster.kernel.now_ns)
+
+    def _time_passed(self, event: TraceEvent) -> None:
+        if (now_ns := event.time_ns) < self._due_ns:
             return
-        if (gone := self._services.pop(key, None)) is not None:
-            self._needing.pop(key, None)
-            self._end(t_ns, gone)
-            self._touch(t_ns, key)
-        self._spread(t_ns)
+        self._catch_up()
+        self._due_ns, reach = now_ns + LOOK_NS, self._reach
+        keys, reach.unsettled = [*reach.unsettled, *(key for key, at_ns in self._timed.items() if at_ns <= now_ns)], {}
+        is_look = now_ns >= self._look_ns
+        if is_look:
+            self._look_ns = now_ns + LOOK_NS
+            keys += self._next_in_turn(now_ns)
+        reach.forget(keys)
+        self._update(now_ns)
+        self._due_ns = min(self._due_ns, self._look_ns, *self._timed.values())
+        self._traffic.take_failed_lookups()
+        if is_look:
+            self._follow_lasting(now_ns)
+            self.on_look()
 
-    def _list(self, t_ns: int, service: _Service, *, is_new: bool = False) -> None:
-        before, namespace = service.endpoints, service.key.partition("/")[0]
-        service.endpoints = {each.uid: each for part in self._slices.get(service.key, {}).values() for each in part}
-        service.works = {uid: ok for uid, ok in service.works.items() if service.endpoints.get(uid) == before[uid]}
-        known = service.groups
-        service.groups = {uid: known.get(uid) or self._group(namespace, one) for uid, one in service.endpoints.items()}
-        self._check(t_ns, service, spreads=self._read_needs(service) or is_new)
+    def _next_in_turn(self, now_ns: int) -> list[str]:
+        """One Service, and a few whose trouble may end without an event. A large one has to wait longer."""
+        if now_ns < self._turn_ns:
+            return []
+        services = self._reach.services
+        unsure = [key for key in self._histories if key in self._troubled and services[key].may_recover_unnoticed()]
+        keys = [*dict.fromkeys((*unsure[:MOST_LOOKED_AT], *[*self._histories][:1]))]
+        for key in keys:
+            self._histories[key] = self._histories.pop(key)
+        self._turn_ns = now_ns + sum(services[key].size for key in keys) * REST_NS
+        return keys
 
-    def _group(self, namespace: str, endpoint: ListedEndpoint) -> str:
-        pod = self._objects.get(PODS, namespace, endpoint.pod)
-        return group_of(pod) if pod is not None else ""
+    def _follow_lasting(self, now_ns: int) -> None:
+        for key, history in self._histories.items():
+            if (now := history.downtime) is not None and now.is_erring and now_ns - now.failed_ns > ERRORS_APART_NS:
+                self._end(now.failed_ns, history)
+                self._touch(now_ns, key)
+            elif now is not None and now_ns - now.from_ns < BRIEF_NS + 2 * LOOK_NS:
+                self._tell(now)  # it may have begun to matter
+        if self._diagnosed != self._origins.version:
+            self._diagnose_lasting(now_ns)
 
-    def _read_needs(self, service: _Service) -> bool:
-        """Whether they have changed. A Service without Pods keeps those of its last ones."""
-        groups = dict.fromkeys(service.groups.values())
-        added, optional = service.given
-        named = (*added, *(name for group in groups for name in self._dependencies.of(group)))
-        found = dict.fromkeys(name for name in named if name != service.key and name not in optional)
-        before, service.needs = service.needs, tuple(found)[:MOST_NEEDS] if groups else service.needs
-        if service.needs:
-            self._needing[service.key] = service
-        else:
-            self._needing.pop(service.key, None)
-        return service.needs != before
-
-    def _needs_changed(self, t_ns: int) -> None:
-        for service in self._services.values():
-            if self._read_needs(service):
-                self._check(t_ns, service, spreads=True)
-
-    def _container_changed(self, event: ContainerChanged) -> None:
-        for service in self._services.values():
-            if service.works.pop(event.uid, None) is not None:
-                self._check(event.time_ns, service)
-
-    def _host_changed(self, event: TraceEvent) -> None:
-        self._check_hosts(event.time_ns, event.source.partition("/")[0])
-
-    def _link_changed(self, event: LinkChanged) -> None:
-        self.health.note_link(event)
-        self._check_hosts(event.time_ns, event.a, event.b)
-
-    def _check_hosts(self, t_ns: int, *hosts: str) -> None:
-        for service in self._services.values():
-            elsewhere = {uid: works for uid, works in service.works.items() if service.endpoints[uid].node not in hosts}
-            if len(elsewhere) < len(service.works):
-                service.works = elsewhere
-                self._check(t_ns, service)
-
-    def _request_failed(self, t_ns: int, key: str) -> None:
-        service = self._services.get(key)
-        if service is None:
-            return
-        downtime = service.downtime or self._after_downtime(t_ns, service)
-        downtime.failed += 1
-        self._show(t_ns, downtime)
-
-    def _after_downtime(self, t_ns: int, service: _Service) -> Downtime:
-        """What a request that fails while the Service is up belongs to."""
-        last = service.last
-        if last is None or t_ns - (last.until_ns or 0) > _aftermath_ns(last):
-            self._count += 1
-            last = service.last = Downtime(self._count, service.key, "partly", "", False, t_ns, is_erring=True)
-            self.downtimes[last.number] = last
-            self._keep(t_ns, last)
-        if last.is_erring:
-            last.until_ns = t_ns
-        return last
+    def _diagnose_lasting(self, now_ns: int) -> None:
+        self._diagnosed = self._origins.version
+        self._diagnose(now_ns, [each for each in self.lasting() if not each.is_erring])
 
     # -- states
 
-    def _check(self, t_ns: int, service: _Service, *, spreads: bool = False) -> None:
-        endpoints, known, namespace = service.endpoints.values(), service.works, service.key.partition("/")[0]
-        used = [each for each in endpoints if each.is_ready] or [each for each in endpoints if each.is_serving]
-        service.works = {
-            each.uid: known[each.uid] if each.uid in known else self.health.works(namespace, each) for each in used
-        }
-        working = tuple(each for each in used if service.works[each.uid])
-        before, service.own = service.own, "down" if not working else "partly" if len(working) < len(used) else "up"
-        service.last_working = working or service.last_working
-        if not service.was_up and used and not working and all(map(self.health.is_closed, used)):
-            service.was_up = spreads = True  # its Pods have started, at other ports
-            self._end(t_ns, service)
-        self._touch(t_ns, service.key)
-        self.on_check(service.key)
-        if spreads or service.own != before:
-            self._spread(t_ns, service)
+    def _update(self, now_ns: int) -> None:
+        t_ns, self._postponed_ns = now_ns if self._postponed_ns is None else self._postponed_ns, None
+        changed = self._reach.update()
+        for key in changed:
+            self._note(t_ns, key)
+        if not changed:
+            return
+        before, self._standings = self._standings, standings(self._reach, self._troubled)
+        begun = []
+        for key in dict.fromkeys((*changed, *before, *self._standings)):
+            if (history := self._histories.get(key)) is not None:
+                begun += self._set(t_ns, key, history, self._standings.get(key, Standing()))
+        self._diagnose(t_ns, begun)
 
-    def _spread(self, t_ns: int, *changed: _Service) -> None:
-        for service in (*changed, *self._needing.values()):
-            state, because = self._state_of(service)
-            now = service.downtime
-            service.was_up |= state == "up"
-            if (state, because) == (("up", "") if now is None else (now.state, now.because)):
-                continue
-            self._end(t_ns, service)
-            if state != "up":
-                self._begin(t_ns, service, state, because)
-            self._touch(t_ns, service.key)
+    def _note(self, t_ns: int, key: str) -> None:
+        """What has changed in one Service."""
+        self._troubled.pop(key, None)
+        self._timed.pop(key, None)
+        self._touch(t_ns, key)
+        if (service := self._reach.services.get(key)) is None:
+            if (gone := self._histories.pop(key, None)) is not None:
+                self._end(t_ns, gone)
+            return
+        history = self._histories.setdefault(key, _History())
+        history.lost = tuple(service.working()) or history.lost
+        if has_trouble(service):
+            self._troubled[key] = None
+        servers = [each for on_node in service.servers.values() for each in on_node.values()]
+        if at_ns := min((each.changes_ns for each in servers if each.changes_ns), default=0):
+            self._timed[key], self._due_ns = at_ns, min(self._due_ns, at_ns)
 
-    def _state_of(self, service: _Service) -> tuple[ServiceState, str]:
-        """With the nearest needed Service that is the reason."""
-        if service.own == "down":
-            return "down", ""
-        partly = ""
-        needed = [*self.needs_of(service.key)]
-        seen = {service.key, *needed}
-        for key in needed:  # it grows
-            other = self._services.get(key)
-            if other.own == "down" if other is not None else self._objects.get(SERVICES, *key.split("/")) is None:
-                return "failing", key
-            if other is not None:
-                partly = partly or (key if other.own == "partly" and key != service.key else "")
-                needed += [each for each in other.needs if each not in seen]
-                seen.update(other.needs)
-        return ("partly", partly) if partly and service.own == "up" else (service.own, "")
+    def _set(self, t_ns: int, key: str, history: _History, standing: Standing) -> list[Downtime]:
+        """Returns the downtime that begins."""
+        before, history.standing, now = history.standing, standing, history.downtime
+        history.was_up |= standing.state == "up"
+        if standing[:3] == before[:3]:
+            return []
+        self._end(t_ns, history)
+        self._touch(t_ns, key)
+        if standing.state == "up":
+            return []
+        needed, age_ns = self._histories.get(standing.because), t_ns - self._reach.services[key].created_ns
+        is_starting = not history.was_up or (needed is not None and not needed.was_up and age_ns < INSTALLS_NS)
+        begun = self._begin(history, Downtime(
+            0, key, standing.state, standing.because, t_ns, is_starting, standing.is_assumed, history.lost,
+        ))
+        if now is not None and not now.is_starting:
+            begun.causes = now.causes  # they still explain it, unless others are found
+        if standing.state == "down" and not is_starting:
+            begun.weakness = weakness_of(history.lost, key.partition("/")[0], self._objects, self._origins)
+        return [begun]
 
-    def _begin(self, t_ns: int, service: _Service, state: ServiceState, because: str) -> None:
-        self._count += 1
-        dead = tuple(service.endpoints[uid] for uid, works in service.works.items() if not works)
-        is_closed = bool(dead) and all(map(self.health.is_closed, dead))
-        needed = self._services.get(because)
-        waits = needed is not None and not needed.was_up and t_ns - service.created_ns < INSTALLS_NS
-        service.downtime = self.downtimes[self._count] = Downtime(
-            self._count, service.key, state, because, waits or not service.was_up, t_ns,
-            (service.last_working or dead) if state == "down" and not is_closed else dead, is_closed,
+    def _diagnose(self, t_ns: int, downtimes: list[Downtime]) -> None:
+        diagnosis = RequestDiagnosis(
+            self._cluster, self._objects, self._reach, self._origins, self._control_plane,
+            lambda key: self._histories[key].lost,
         )
-        self._show(t_ns, service.downtime)
-        self.on_downtime(service.downtime)
+        for downtime in downtimes:
+            history = self._histories[downtime.service]
+            causes: tuple[OutageCause, ...] = diagnosis.causes(self._reach.services[downtime.service], history.standing)
+            root = self._reach.services.get(downtime.because or downtime.service)
+            is_early = any(each.kind == "early" for each in causes)
+            downtime.had_no_pod |= root is None or not (root.working() or is_early)
+            if downtime.is_starting and _never_starts(causes):
+                self._end(t_ns, history)
+                history.was_up, downtime = True, self._begin(history, downtime.continued(t_ns))
+                self._touch(t_ns, downtime.service)
+            if downtime.explain(t_ns, causes) or downtime.from_ns == t_ns:
+                self._show(t_ns, downtime)
+                self._tell(downtime)
 
-    def _end(self, t_ns: int, service: _Service) -> None:
-        downtime, service.downtime = service.downtime, None
+    def _begin(self, history: _History, downtime: Downtime) -> Downtime:
+        self._count += 1
+        downtime.number = self._count
+        history.downtime = self.downtimes[self._count] = downtime
+        return downtime
+
+    def _end(self, t_ns: int, history: _History) -> None:
+        downtime, history.downtime = history.downtime, None
         if downtime is None:
             return
-        downtime.until_ns = t_ns
-        self._show(t_ns, downtime)
-        if t_ns == downtime.from_ns:  # a state between two changes of one instant
+        downtime.until_ns = max(t_ns, downtime.from_ns)
+        self._show(self._cluster.kernel.now_ns if downtime.is_erring else t_ns, downtime)
+        if downtime.until_ns == downtime.from_ns and not downtime.failed:  # a state between two changes of one instant
             del self.downtimes[downtime.number]
         else:
-            service.last = downtime
-            self._keep(t_ns, downtime)
-        self.on_downtime(downtime)
+            history.recent.append(downtime)
+            self._over[downtime.number] = None
+            if len(self._over) > DOWNTIMES_KEPT:
+                self._show(t_ns, self.downtimes.pop(self._over.popitem(last=False)[0]))
+        self._tell(downtime)
 
-    def _keep(self, t_ns: int, downtime: Downtime) -> None:
-        self._over[downtime.number] = None
-        if len(self._over) > DOWNTIMES_KEPT:
-            self._show(t_ns, self.downtimes.pop(self._over.popitem(last=False)[0]))
+    # -- requests that have failed
+
+    def _request_failed(self, request: FailedRequest) -> None:
+        """It belongs to a downtime that it has met on its way. If there is none, it begins one of its own."""
+        key, now_ns = request.service, self._cluster.kernel.now_ns
+        self._catch_up()
+        if (history := self._histories.get(key)) is None or not self._reach.counts(request):
+            return
+        met = next((each for each in history.recent if (each.until_ns or 0) >= request.sent_ns), history.downtime)
+        if met is None:
+            self._reach.forget([key, *self._reach.needs_of(key)])
+            self._update(now_ns)
+            met = history.downtime or self._begin(
+                history, Downtime(0, key, "partly", "", request.sent_ns, is_erring=True)
+            )
+            self._touch(now_ns, key)
+        met.failed, met.failed_ns = met.failed + 1, now_ns
+        self._show(now_ns, met)
+        self._tell(met)
 
     # -- records
+
+    def _tell(self, downtime: Downtime) -> None:
+        for listener in self.listeners:
+            listener(downtime)
 
     def _show(self, t_ns: int, downtime: Downtime) -> None:
         record_id = f"downtime/{downtime.number}"
         self._store.touch(t_ns, record_id, lambda: DowntimeRecord(
             id=record_id, service=downtime.service, state=downtime.state, because=downtime.because,
             is_starting=downtime.is_starting, from_ns=downtime.from_ns, until_ns=downtime.until_ns,
-            failed=downtime.failed, is_erring=downtime.is_erring,
+            failed=downtime.failed, is_erring=downtime.is_erring, is_assumed=downtime.is_assumed,
         ) if downtime.number in self.downtimes else None)
 
     def _touch(self, t_ns: int, key: str) -> None:
         self._store.touch(t_ns, f"availability/{key}", lambda: self._record(key))
 
     def _record(self, key: str) -> AvailabilityRecord | None:
-        service = self._services.get(key)
-        if service is None:
+        service, history = self._reach.services.get(key), self._histories.get(key)
+        if service is None or history is None:
             return None
-        now = service.downtime
+        now, working = history.downtime, service.working()
+        reached = {target.ip for route in service.clients for target in route.way.targets}
+        used = {each.uid for each in service.used}
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
-            working=sum(service.works.values()), needs=service.needs,
-            endpoints=sum(not each.is_terminating or uid in service.works for uid, each in service.endpoints.items()),
+            working=sum(now is None or each.ip in reached for each in working), needs=service.needs,
+            endpoints=sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items()),
+            is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
+            is_assumed=bool(now and now.is_assumed),
         )
 
 
-def _aftermath_ns(downtime: Downtime) -> int:
-    """For how long after its end a failed request still belongs to it."""
-    return ERRORS_APART_NS if downtime.is_erring else ROUTES_LAG_NS if downtime.is_starting else TIMEOUT_NS
-
-
-def _services_named(text: str) -> tuple[str, ...]:
-    return tuple(name.strip() for name in text.split(",") if name.count("/") == 1)[:MOST_NEEDS]
+def _never_starts(causes: tuple[OutageCause, ...]) -> bool:
+    """Its Pods have started, but something else is in the way."""
+    return any(each.kind in ("closed", "port-name", "no-port", "policy", "local-policy", "errors") for each in causes)

@@ -7,10 +7,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from orrery.cluster import Cluster
+from orrery.controllers.nodes.taint_eviction import no_execute_taints
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import FlowStarted, HostCrashed, HostStarted, localized
 from orrery.machinery.objects import (
     controller_of,
+    dig,
     find_condition,
     is_deleting,
     node_name_of,
@@ -18,14 +20,19 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import NODES, PODS, SERVICES
-from orrery.records.availability import ConsequenceRecord
+from orrery.records.availability import ConsequenceRecord, Improvement
 from orrery.records.texts import words
-from orrery.run.projections.availability import Availability, Downtime
+from orrery.run.diagnosis.causes import distinct
+from orrery.run.diagnosis.origins import Origins
+from orrery.run.diagnosis.remedies import improvement_for, is_due_to
+from orrery.run.diagnosis.sentences import span_text
+from orrery.run.projections.availability import Availability
 from orrery.run.projections.dependencies import group_of
-from orrery.run.projections.downtime_reasons import DowntimeReason, reason_of, span_text
+from orrery.run.projections.downtime import Downtime
 from orrery.run.projections.handlers import Handlers
-from orrery.run.projections.harm import harm_of
+from orrery.run.projections.harm import Harm, harm_of, matters
 from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.outages import Outages
 from orrery.run.record_store import RecordStore
 
 SYSTEM = "kube-system"
@@ -59,9 +66,11 @@ class _Incident:
 
 
 class Consequences:
-    """`reasons`: of the downtimes that are kept, by their number."""
-
-    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects, availability: Availability) -> None:
+    def __init__(
+        self, store: RecordStore, cluster: Cluster, objects: Objects, availability: Availability, origins: Origins,
+        outages: Outages,
+    ) -> None:
+        self._cluster, self._origins, self._outages = cluster, origins, outages
         self._store = store
         self._nodes = cluster.pods.nodes
         self._objects = objects
@@ -69,9 +78,9 @@ class Consequences:
         self._crashes: dict[str, _Crash] = {}  # the latest of each host
         self._latest: _Crash | None = None  # that has happened or was repaired
         self._incident: _Incident | None = None
-        self.reasons: dict[int, DowntimeReason] = {}
         objects.watch(self._changed)
-        availability.on_downtime = self._downtime_changed
+        availability.listeners.append(self._downtime_changed)
+        outages.on_change = self._touch
 
     def handlers(self) -> Handlers:
         return {FlowStarted: self._flow_started, HostCrashed: self._crashed, HostStarted: self._started}
@@ -117,16 +126,17 @@ class Consequences:
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         either = after or before
-        if after is None and before is not None and before.resource is SERVICES:
+        if either is not None and (either.resource is NODES or (after is None and either.resource is SERVICES)):
             self._touch(event.time_ns)
         if not self._crashes or either is None or either.resource is not PODS:
             return
         crash, uid = self._crashes.get(node_name_of(either.document)), uid_of(either.document)
         if crash is not None and uid in crash.pods:
             is_evicted = after is None or is_deleting(after.document)
-            if is_evicted and not crash.is_back and not is_deleting(crash.pods[uid].document):
+            is_given_up = dig(find_condition(either.document, "DisruptionTarget"), "reason") == "DeletionByTaintManager"
+            if is_evicted and (is_given_up or not crash.is_back) and not is_deleting(crash.pods[uid].document):
                 crash.evicted, crash.evicted_ns = crash.evicted + 1, event.time_ns
-            if after is not None and not (crash.is_back and not is_deleting(crash.pods[uid].document)):
+            if after is not None and (not crash.is_back or is_given_up or is_deleting(crash.pods[uid].document)):
                 crash.pods[uid] = after
             else:
                 del crash.pods[uid]
@@ -134,25 +144,24 @@ class Consequences:
             self._touch(event.time_ns)
 
     def _downtime_changed(self, downtime: Downtime) -> None:
-        if downtime.until_ns is None and downtime.state == "down":
-            kept = self._availability.downtimes
-            if len(self.reasons) > 2 * len(kept):
-                self.reasons = {number: reason for number, reason in self.reasons.items() if number in kept}
-            self.reasons[downtime.number] = reason_of(downtime, self._objects, self._availability.health.is_lost)
+        now_ns = self._cluster.kernel.now_ns
         if downtime.is_starting or downtime.service.startswith(f"{SYSTEM}/"):
             return
-        if downtime.until_ns is None and len((incident := self._current(downtime.from_ns)).downtimes) < MOST_DOWNTIMES:
-            incident.downtimes[downtime.number] = downtime
-        self._touch(downtime.until_ns or downtime.from_ns)
+        is_new = self._incident is None or downtime.number not in self._incident.downtimes
+        if is_new and downtime.until_ns != downtime.from_ns and matters(downtime, now_ns):
+            incident = self._current(downtime.from_ns)
+            if len(incident.downtimes) < MOST_DOWNTIMES:
+                incident.downtimes[downtime.number], incident.is_outdated = downtime, False
+        self._touch(now_ns)
 
     # -- the record
 
     def _touch(self, t_ns: int) -> None:
         self._store.touch(t_ns, "consequence", self._record)
 
-    def _record(self) -> ConsequenceRecord | None:
-        incident, crash = self._incident, self._latest
-        if incident is None or incident.is_outdated:
+    def harm(self) -> Harm | None:
+        """What the closing line says about the Services."""
+        if (incident := self._incident) is None or incident.is_outdated:
             return None
         downtimes = [
             each for each in incident.downtimes.values()
@@ -160,19 +169,42 @@ class Consequences:
         ]
         caused = [each for each in downtimes if each.from_ns >= incident.began_ns]
         is_own = any(each.state != "partly" for each in caused)  # otherwise an older outage may still be true
-        harm = harm_of(caused if is_own else downtimes, self._availability, self.reasons)
-        if crash is None and (harm is None or not harm.is_outage):
+        return harm_of(caused if is_own else downtimes, self._availability)
+
+    def _record(self) -> ConsequenceRecord | None:
+        incident, crash, harm = self._incident, self._latest, self.harm()
+        if incident is None or incident.is_outdated or (crash is None and harm is None):
             return None
-        stuck = next(self._stuck(crash), "") if crash is not None else ""
-        first = harm.text if harm is not None else _harmless(crash) if crash and not crash.is_back else ""
+        lasts = harm is not None and harm.span_ns is None
+        stuck = self._outages.outlook(harm.causes) if harm is not None and lasts else ""
+        if crash is not None and not crash.is_back and not stuck:
+            stuck = (self._outages.stall_at(self._cluster.kernel.now_ns) if crash.waits else "") or next(
+                self._stuck(crash, harm), ""
+            )
+        first = harm.texts if harm is not None else (_harmless(crash),) if crash and not crash.is_back else ()
+        if crash is not None and harm is not None and not harm.is_outage:
+            first = (localized("No Service went down.", "중단된 서비스는 없습니다."), *first)
         return ConsequenceRecord(
             began_ns=incident.began_ns, hosts=tuple(incident.hosts),
-            text=words(first, _return(crash) if crash is not None and crash.is_back else stuck),
+            text=words(*first, stuck or (_return(crash, self._objects) if crash is not None and crash.is_back else "")),
             tone=harm.tone if harm is not None else "wait" if stuck or (crash and crash.waits) else "ok",
-            improvement=harm.improvement if harm is not None and is_own and incident.hosts else None,
+            improvement=self._improvement(harm) if harm is not None and harm.is_outage else None,
         )
 
-    def _stuck(self, crash: _Crash) -> Iterator[str]:
+    def _improvement(self, harm: Harm) -> Improvement | None:
+        """Only if one Service is at fault, and has lost all of its Pods with one node."""
+        first = harm.downtimes[0]
+        causes = distinct(cause for each in harm.downtimes for cause in each.all_causes)
+        if first.weakness is None or not is_due_to(first.weakness, causes):
+            return None
+        if any(first.service not in (each.service, each.because) for each in harm.downtimes):
+            return None
+        is_stalled = bool(self._outages.stall_at(first.from_ns))
+        return improvement_for(
+            first.weakness, causes, first.from_ns, self._cluster, self._origins, is_stalled=is_stalled
+        )
+
+    def _stuck(self, crash: _Crash, harm: Harm | None = None) -> Iterator[str]:
         """What does not heal by itself."""
         for pod in crash.pods.values():
             owner = controller_of(pod.document)
@@ -188,7 +220,8 @@ class Consequences:
                     "{host}(이/가) 돌아오거나 그 노드를 삭제하기 전에는 StatefulSet이 {pod}(을/를) 대체하지 않습니다.",
                     pod=pod.name, host=crash.host,
                 )
-        for pod in self._objects.all_of(PODS) if crash.evicted else ():
+        is_told = harm is not None and any(each.kind == "unschedulable" for each in harm.causes)
+        for pod in self._objects.all_of(PODS) if crash.evicted and not is_told else ():
             is_refused = (find_condition(pod.document, "PodScheduled") or {}).get("status") == "False"
             if is_refused and group_of(pod) in crash.groups:
                 yield localized(
@@ -222,8 +255,11 @@ def _harmless(crash: _Crash) -> str:
     )
 
 
-def _return(crash: _Crash) -> str:
-    if not crash.count:
+def _return(crash: _Crash, objects: Objects) -> str:
+    node = objects.get(NODES, "", crash.host)
+    if not crash.count or (
+        not crash.evicted and (node is None or no_execute_taints(node.document))
+    ):  # it may still come
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:
         return localized(

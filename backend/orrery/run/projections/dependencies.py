@@ -4,32 +4,52 @@ and ConfigMaps name."""
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
-from urllib.parse import urlsplit
+from typing import NamedTuple
+from urllib.parse import SplitResult
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
 from orrery.machinery.objects import Object, controller_of, dig, uid_of
 from orrery.machinery.resources import CONFIGMAPS, PODS, SERVICES
+from orrery.machinery.workloads.references import CONFIG_MAP, ConfigReference, config_references
 from orrery.records.availability import NeedsRecord
 from orrery.run.projections.named_services import hosts_in, services_at
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.record_store import RecordStore
+from orrery.userland.http_client import parse
 from orrery.userland.image import parse_reference
+from orrery.userland.resolver import is_loopback
 
 MOST_NAMED = 500  # addresses of one owner's Pods
 MOST_NEEDS = 40
 _READ = ("image", "command", "args", "env", "envFrom")
 
 
+class ServiceNeed(NamedTuple):
+    """`host`: the name that is looked up; "": none is. `port` 0: not known. `is_assumed`: the Pod only names the
+    Service; whether its real program could do without it is not known."""
+
+    service: str
+    host: str
+    port: int = 0
+    is_assumed: bool = False
+
+
+def need_by_name(service: str, namespace: str, *, is_assumed: bool) -> ServiceNeed:
+    """For a Pod in a namespace."""
+    where, _, name = service.partition("/")
+    return ServiceNeed(service, name if where == namespace else f"{name}.{where}", 0, is_assumed)
+
+
 @dataclass(slots=True)
 class _Group:
-    """The Pods of one owner. `pod`: the newest. `services` keeps one that is deleted: they still need it."""
+    """The Pods of one owner. `pod`: the newest. `needs` keeps a Service that is deleted: they still need it."""
 
     pod: Stored
-    count: int = 0
+    pods: dict[str, Stored] = field(default_factory=dict)  # by uid
     config_maps: tuple[str, ...] = ()
     named: dict[str, None] = field(default_factory=dict)
-    services: tuple[str, ...] = ()
+    needs: tuple[ServiceNeed, ...] = ()
 
 
 def group_of(pod: Stored) -> str:
@@ -38,18 +58,25 @@ def group_of(pod: Stored) -> str:
 
 
 class Dependencies:
-    """Reads a Pod only if it differs from the last one of its owner. `on_change` gets the instant of each change."""
+    """Reads a Pod only if it differs from the last one of its owner. `on_change` gets the Services that some
+    Pods have begun or ceased to need; `on_pod` a Pod that needs some, when it has changed, with its group."""
 
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
         self._store = store
-        self._images = cluster.images.defined
+        self._images = cluster.images
         self._objects = objects
         self._groups: dict[str, _Group] = {}
-        self.on_change: Callable[[int], object] = lambda t_ns: None
+        self.needing: dict[str, dict[str, ServiceNeed]] = {}  # by Service and group
+        self.on_change: Callable[[list[str]], object] = lambda services: None
+        self.on_pod: Callable[[str, str], object] = lambda uid, group: None
         objects.watch(self._changed)
 
-    def of(self, group: str) -> tuple[str, ...]:
-        return self._groups[group].services if group in self._groups else ()
+    def of(self, group: str) -> tuple[ServiceNeed, ...]:
+        return self._groups[group].needs if group in self._groups else ()
+
+    def pods_of(self, group: str) -> dict[str, Stored]:
+        """By uid."""
+        return self._groups[group].pods if group in self._groups else {}
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         either = after or before
@@ -59,7 +86,7 @@ class Dependencies:
         elif either.resource is SERVICES and before is None:
             for key, group in self._groups.items():
                 if f"{either.namespace}/{either.name}" in group.named:
-                    self._read(event.time_ns, key, group.services)
+                    self._read(event.time_ns, key, tuple(need.service for need in group.needs))
         elif either.resource is CONFIGMAPS:
             for key, group in self._groups.items():
                 if either.name in group.config_maps and either.namespace == group.pod.namespace:
@@ -67,55 +94,89 @@ class Dependencies:
 
     def _pod_changed(self, t_ns: int, before: Stored | None, after: Stored | None) -> None:
         old, new = (group_of(pod) if pod is not None else "" for pod in (before, after))
-        if old == new:
-            return
-        if old in self._groups:
-            self._groups[old].count -= 1
-            if not self._groups[old].count and self._groups.pop(old).services:
-                self._store.touch(t_ns, f"needs/{old}", lambda: None)
+        if before is not None and old != new and (left := self._groups.get(old)) is not None:
+            left.pods.pop(uid_of(before.document), None)
+            self.on_pod(uid_of(before.document), old)
+            if not left.pods:
+                self._set(t_ns, old, ())
+                del self._groups[old]
         if after is not None:
             group = self._groups.setdefault(new, _Group(after))
-            is_new = not group.count or _settings(group.pod.document) != _settings(after.document)
-            group.pod, group.count = after, group.count + 1
+            is_new = old != new and (not group.pods or _settings(group.pod.document) != _settings(after.document))
+            group.pods[uid_of(after.document)] = after
             if is_new:
+                group.pod = after
                 self._read(t_ns, new)
+            if group.needs:
+                self.on_pod(uid_of(after.document), new)
 
     def _read(self, t_ns: int, key: str, known: tuple[str, ...] = ()) -> None:
         group = self._groups[key]
         pod, namespace = group.pod.document, group.pod.namespace
-        group.config_maps = tuple(dict.fromkeys(_config_maps(pod)))
-        called = [*self._called(pod)]
-        hosts = (*called, *(host for text in self._texts(group) for host in hosts_in(text)))
-        group.named = dict.fromkeys([name for host in hosts for name in services_at(host, namespace)][:MOST_NAMED])
-        sure = (*known, *(services_at(host, namespace)[0] for host in called if "." not in host))
-        services = tuple(
-            name for name in group.named if name in sure or self._objects.get(SERVICES, *name.split("/"))
-        )[:MOST_NEEDS]
-        if services != group.services:
-            group.services = services
-            record = NeedsRecord(id=f"needs/{key}", namespace=namespace, pods=key.partition("/")[2], services=services)
-            self._store.touch(t_ns, record.id, lambda: record if services else None)
-            self.on_change(t_ns)
+        group.config_maps = tuple(dict.fromkeys(each.name for each in _config_maps(pod)))
+        called = {name: url for url in self._called(pod) for name in services_at(url.hostname or "", namespace)}
+        named = (
+            name for text in self._texts(group) for host in hosts_in(text) for name in services_at(host, namespace)
+        )
+        group.named = dict.fromkeys([*called, *named][:MOST_NAMED])
+        sure = (*known, *(name for name, url in called.items() if _is_short(url.hostname or "")))
+        services = [name for name in group.named if name in sure or self._objects.get(SERVICES, *name.split("/"))]
+        self._set(t_ns, key, tuple(
+            _call(name, called[name]) if name in called else need_by_name(name, namespace, is_assumed=True)
+            for name in services[:MOST_NEEDS]
+        ))
 
-    def _called(self, pod: Object) -> Iterator[str]:
+    def _set(self, t_ns: int, key: str, needs: tuple[ServiceNeed, ...]) -> None:
+        group = self._groups[key]
+        before, group.needs = group.needs, needs
+        if needs == before:
+            return
+        for need in before:
+            del self.needing[need.service][key]
+            if not self.needing[need.service]:
+                del self.needing[need.service]
+        for need in needs:
+            self.needing.setdefault(need.service, {})[key] = need
+        record = NeedsRecord(
+            id=f"needs/{key}", namespace=group.pod.namespace, pods=key.partition("/")[2],
+            services=tuple(need.service for need in needs),
+        )
+        self._store.touch(t_ns, record.id, lambda: record if needs else None)
+        self.on_change([need.service for need in (*before, *needs)])
+
+    def _called(self, pod: Object) -> Iterator[SplitResult]:
         for container in _containers(pod):
-            with suppress(ValueError):  # the kubelet tells about a wrong reference
-                definition = self._images.find(parse_reference(container.get("image", "")))
-                yield from (urlsplit(url).hostname or "" for url in (definition.calls if definition else ()))
+            with suppress(ValueError):  # the kubelet tells about a wrong reference, and the program about a wrong URL
+                reference = parse_reference(container.get("image", ""))
+                definition, image = self._images.defined.find(reference), self._images.described(reference)
+                urls = definition.calls if definition else ()
+                if image is not None and image.executable is not None and image.executable.calls_arguments:
+                    urls = (*urls, *(container.get("args") or ()))
+                yield from map(parse, urls)
 
     def _texts(self, group: _Group) -> Iterator[str]:
         for container in _containers(group.pod.document):
             yield " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
-            for variable in container.get("env") or ():
-                source = dig(variable, "valueFrom", "configMapKeyRef", default={})
-                given = self._data(group, source.get("name", "")).get(source.get("key", ""), "")
-                yield f"{variable.get('name')}={variable.get('value', given)}"
-        for name in _whole_config_maps(group.pod.document):
-            yield from (f"{key}={value}" for key, value in self._data(group, name).items())
+            yield from (f"{one.get('name')}={one['value']}" for one in container.get("env") or () if "value" in one)
+        for each in _config_maps(group.pod.document):
+            data = self._data(group, each.name)
+            if each.is_one_variable:
+                yield f"{dig(each.holder, *each.path[2:4], 'name')}={data.get(each.source.get('key', ''), '')}"
+            else:
+                yield from (f"{key}={value}" for key, value in data.items())
 
     def _data(self, group: _Group, name: str) -> Object:
         stored = self._objects.get(CONFIGMAPS, group.pod.namespace, name) if name else None
         return (stored.document.get("data") or {}) if stored is not None else {}
+
+
+def _is_short(host: str) -> bool:
+    """Whether a name can only be that of a Service."""
+    return "." not in host and not is_loopback(host)
+
+
+def _call(service: str, url: SplitResult) -> ServiceNeed:
+    return ServiceNeed(service, url.hostname or "", url.port or (443 if url.scheme == "https" else 80))
 
 
 def _containers(pod: Object) -> list[Object]:
@@ -128,13 +189,7 @@ def _settings(pod: Object) -> list[object]:
     return [container.get(key) for container in _containers(pod) for key in _READ]
 
 
-def _whole_config_maps(pod: Object) -> Iterator[str]:
-    sources = (source.get("configMapRef") for each in _containers(pod) for source in each.get("envFrom") or ())
-    volumes = (volume.get("configMap") for volume in dig(pod, "spec", "volumes", default=()))
-    return (each.get("name", "") for each in (*sources, *volumes) if each)
-
-
-def _config_maps(pod: Object) -> Iterator[str]:
-    yield from _whole_config_maps(pod)
-    variables = (variable for each in _containers(pod) for variable in each.get("env") or ())
-    yield from filter(None, (dig(variable, "valueFrom", "configMapKeyRef", "name") for variable in variables))
+def _config_maps(pod: Object) -> list[ConfigReference]:
+    containers = _containers(pod)
+    found = config_references(pod.get("spec") or {}, CONFIG_MAP)
+    return [each for each in found if each.is_volume or each.holder in containers]

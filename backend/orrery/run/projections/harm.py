@@ -1,89 +1,130 @@
-"""Sums up the downtimes of one crash or outage in a sentence."""
+"""Sums up some downtimes in a sentence."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from orrery.kernel import localized
-from orrery.records.availability import Improvement
-from orrery.run.projections.availability import Availability, Downtime
-from orrery.run.projections.downtime_reasons import DowntimeReason, span_text
+from orrery.run.diagnosis.causes import FAULTS, FIELDS, OutageCause, distinct
+from orrery.run.diagnosis.sentences import MOST_NAMES, listed, span_text, with_causes
+from orrery.run.projections.availability import Availability
+from orrery.run.projections.downtime import BRIEF_NS, Downtime
 
-MOST_NAMES = 3
+LEAST_ERRORS = 3  # failed requests without a known cause that are worth a sentence
 # By whether it still lasts, and whether its subject is plural.
 _OUTAGE = {
-    (True, False): localized(
-        "{subject} is down, because {reason}.", "{reason} 때문에 {subject}(이/가) 중단되었습니다."
-    ),
-    (True, True): localized(
-        "{subject} are down, because {reason}.", "{reason} 때문에 {subject}(이/가) 중단되었습니다."
-    ),
-    (False, False): localized(
-        "{subject} was down for {time}, because {reason}.",
-        "{reason} 때문에 {subject}(이/가) {time} 동안 중단되었습니다.",
-    ),
-    (False, True): localized(
-        "{subject} were down for {time}, because {reason}.",
-        "{reason} 때문에 {subject}(이/가) {time} 동안 중단되었습니다.",
-    ),
+    (True, False): localized("{subject} is down", "{subject}(이/가) 중단되었습니다"),
+    (True, True): localized("{subject} are down", "{subject}(이/가) 중단되었습니다"),
+    (False, False): localized("{subject} was down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
+    (False, True): localized("{subject} were down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
 }
+_ASSUMED = localized(
+    "This assumes that a Pod needs each Service that it names.",
+    "Pod가 설정에 적힌 서비스를 필요로 한다고 가정했습니다.",
+)
+_UNKNOWN = localized("Orrery does not know why.", "Orrery는 그 원인을 알지 못합니다.")
 
 
 class Harm(NamedTuple):
-    """`is_outage`: a Service was down, and not only partly."""
+    """`title`: what has happened, without a full stop. `texts`: the same with its causes. `downtimes`: those that it
+    tells of, the one of the Service that is at fault first. `span_ns`: None while it lasts."""
 
-    text: str
+    title: str
+    texts: tuple[str, ...]
     tone: Literal["ok", "wait", "bad"]
-    is_outage: bool = False
-    improvement: Improvement | None = None
+    downtimes: tuple[Downtime, ...]
+    causes: tuple[OutageCause, ...]
+    span_ns: int | None
+
+    @property
+    def is_outage(self) -> bool:
+        return self.downtimes[0].state != "partly"
 
 
-def harm_of(
-    downtimes: Sequence[Downtime], availability: Availability, reasons: Mapping[int, DowntimeReason]
-) -> Harm | None:
-    """It tells of the outage that still lasts, or else of the longest. None: there was no downtime."""
+def matters(downtime: Downtime, now_ns: int) -> bool:
+    """False for the moment that the nodes need to follow a change, and for a stray failed request."""
+    if downtime.is_erring:
+        return downtime.failed >= LEAST_ERRORS
+    causes = downtime.all_causes
+    if any(each.kind in FAULTS + FIELDS for each in causes) or (
+        downtime.state != "partly" and (downtime.had_no_pod or downtime.failed)
+    ):
+        return True
+    return (now_ns if downtime.until_ns is None else downtime.until_ns) - downtime.from_ns >= BRIEF_NS
+
+
+def harm_of(downtimes: Sequence[Downtime], availability: Availability) -> Harm | None:
+    """It tells of the outage that still lasts, or else of the longest; without one, of failed requests."""
     outages = [each for each in downtimes if each.state != "partly"]
-    lasting = [each for each in outages if each.until_ns is None]
     if not outages:
         return _partial(downtimes) if downtimes else None
-    worst = max(lasting or outages, key=lambda each: (each.state == "down", _length_ns(each)))
-    root = worst.because or worst.service
-    reason = reasons.get(worst.number) or DowntimeReason(localized(
-        "the Service {name} does not answer", "{name} 서비스가 응답하지 않기", name=root.partition("/")[2]
-    ))
-    hit = dict.fromkeys(each.service for each in lasting or outages if root in (each.service, each.because))
-    namespace = worst.service.partition("/")[0]
-    is_whole = len(hit) > 1 and namespace != "default" and hit.keys() >= {*availability.services_in(namespace)}
-    subject = localized("The {name} application", "{name} 애플리케이션", name=namespace) if is_whole else _names(hit)
-    form = _OUTAGE[bool(lasting), len(hit) > 1 and not is_whole]
-    text = form.filled({"subject": subject, "reason": reason.text, "time": span_text(_length_ns(worst))})
-    return Harm(text, "bad" if lasting else "wait", True, reason.improvement)
+    told, span_ns = _worst(outages)
+    hit, namespace = dict.fromkeys(each.service for each in told), told[0].service.partition("/")[0]
+    is_whole = len(hit) > 1 and namespace != "default" and hit.keys() == {*availability.services_in(namespace)}
+    subject = localized("The {name} application", "{name} 애플리케이션", name=namespace) if is_whole else _names([*hit])
+    form = _OUTAGE[span_ns is None, len(hit) > 1 and not is_whole]
+    harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
+    if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
+        still = localized(
+            "Some requests to {names} still fail",
+            "{names}(으로/로) 가는 요청 일부가 아직 실패합니다",
+            names=_roots(left),
+        )
+        harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
+    return harm._replace(tone="bad" if span_ns is None else "wait")
 
 
 def _partial(downtimes: Sequence[Downtime]) -> Harm:
-    lasting = [each for each in downtimes if each.until_ns is None]
-    names = _names(dict.fromkeys(each.because or each.service for each in lasting or downtimes))
-    if lasting:
-        return Harm(localized(
-            "No Service went down, but some requests to {names} go to dead Pods.",
-            "중단된 서비스는 없지만 {names}(으로/로) 가는 요청 일부가 멈춘 Pod로 전달됩니다.", names=names,
-        ), "wait")
-    span_ns = max(each.until_ns or 0 for each in downtimes) - min(each.from_ns for each in downtimes)
-    return Harm(localized(
-        "No Service went down. For {time}, some requests to {names} went to dead Pods.",
-        "중단된 서비스는 없었습니다. {time} 동안 {names}(으로/로) 가는 요청 일부가 멈춘 Pod로 전달되었습니다.",
-        time=span_text(span_ns), names=names,
-    ), "ok")
-
-
-def _length_ns(downtime: Downtime) -> int:
-    """Of those that last, the oldest is the longest."""
-    return (downtime.until_ns or 0) - downtime.from_ns
-
-
-def _names(services: Mapping[str, None]) -> str:
-    *first, last = [key.partition("/")[2] for key in services]
-    if len(services) > MOST_NAMES:
-        return localized(
-            "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=first[0], count=len(first)
+    told, span_ns = _worst(downtimes)
+    if span_ns is None:
+        title = localized(
+            "Some requests to {names} fail", "{names}(으로/로) 가는 요청 일부가 실패합니다", names=_roots(told)
         )
-    return localized("{first} and {last}", "{first} 및 {last}", first=first, last=last) if first else last
+    else:
+        title = localized(
+            "For {time}, some requests to {names} failed", "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패했습니다",
+            time=span_text(span_ns), names=_roots(told),
+        )
+    if all(each.is_erring for each in told):
+        title = localized(
+            "{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다",
+            count=told[0].failed, name=_names([told[0].service]),
+        )
+    return _harm(title, told, span_ns)
+
+
+def _harm(title: str, told: list[Downtime], span_ns: int | None) -> Harm:
+    causes = distinct(cause for each in told for cause in (each.causes if span_ns is None else each.all_causes))
+    notes = [_ASSUMED] if any(each.is_assumed for each in told) else [] if causes else [_UNKNOWN]
+    text = with_causes(title, causes, is_over=span_ns is not None)
+    return Harm(title, (text, *notes), "wait" if span_ns is None else "ok", tuple(told), causes, span_ns)
+
+
+def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
+    """Those that last; or else those of the longest time without a break, and its length."""
+    told, span_ns = [each for each in downtimes if each.until_ns is None], None
+    if not told:
+        periods: list[tuple[int, int, list[Downtime]]] = []
+        for each in sorted(downtimes, key=lambda each: each.from_ns):
+            from_ns, until_ns, within = (
+                periods.pop() if periods and each.from_ns <= periods[-1][1] else (each.from_ns, 0, [])
+            )
+            periods.append((from_ns, max(until_ns, each.until_ns or 0), [*within, each]))
+        from_ns, until_ns, told = max(periods, key=lambda period: period[1] - period[0])
+        span_ns = until_ns - from_ns
+    blamed = [each.because for each in told]
+    return sorted(told, key=lambda each: (bool(each.because), -blamed.count(each.service))), span_ns
+
+
+def _roots(downtimes: Sequence[Downtime]) -> str:
+    """The Services whose own trouble it is; if that is DNS, all of them."""
+    own = [each.service for each in downtimes if not each.because]
+    return _names([*dict.fromkeys(own or (each.service for each in downtimes))])
+
+
+def _names(services: Sequence[str]) -> str:
+    names = [key.partition("/")[2] for key in services]
+    if len(names) > MOST_NAMES:
+        return localized(
+            "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=names[0], count=len(names) - 1
+        )
+    return listed(names)

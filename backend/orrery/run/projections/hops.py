@@ -46,6 +46,7 @@ class Hop:
     count: int = 1
     failed: bool = False
     is_read: bool = False
+    is_lost: bool = False  # its link is cut, or its host is off
     is_answered: bool = False  # of a request: the load balancer has its answer
 
 
@@ -59,6 +60,7 @@ class Hops:
         self._hops: dict[_Key, Hop] = {}
         self._calls: dict[int, tuple[int, Hop]] = {}  # unanswered requests: by call, the last message and the hop
         self._begun_anew = 0  # a flow
+        self._removing: dict[int, None] = {}  # the latest flows in which kubectl has deleted or evicted
         self._news: dict[tuple[int, str], Hop | None] = {}  # by flow and manager; None: drawn
 
     def handlers(self) -> Handlers:
@@ -114,6 +116,10 @@ class Hops:
             return
         if role != CLIENT and (is_read or is_report or plural in UPKEEP or subresource == "token"):
             return
+        if role == CLIENT and is_read and event.flow in self._removing:
+            return  # kubectl asks until the object is gone, and 404 is the answer that it waits for
+        if role == CLIENT and (method == "DELETE" or subresource == "eviction"):
+            self._removing = dict.fromkeys((*self._removing, event.flow)[-CALLS_KEPT:])
         if role == CLIENT and not is_read:  # kubectl looks before it writes
             for key in [key for key, hop in self._hops.items() if key.flow == event.flow and hop.is_read]:
                 self._remove(key)
@@ -121,7 +127,14 @@ class Hops:
             self._news[event.flow, role] = None
             self._add(replace(news, last_ns=event.time_ns))
         hop = replace(_hop(event, role, API, _request_label(method, plural, subresource)), is_read=is_read)
-        self._await(event, self._add(hop))
+        self._await(event, self._add(self._on_its_way(hop, event)))
+
+    def _on_its_way(self, hop: Hop, event: MessageSent) -> Hop:
+        """Marks a message that cannot arrive."""
+        source, target = (end.partition("/")[0] for end in (event.source, event.target))
+        link, host = self._kernel.network.faulty_link(source, target), self._kernel.hosts.get(target)
+        is_lost = (link is not None and (link.is_cut(source) or link.drop >= 1)) or (host is not None and not host.up)
+        return replace(hop, failed=True, is_lost=True) if is_lost else hop
 
     def _await(self, event: MessageSent, hop: Hop) -> None:
         self._calls[event.call] = (event.message, hop)
@@ -165,7 +178,7 @@ class Hops:
             if len(self._news) > CALLS_KEPT:
                 del self._news[next(iter(self._news))]
         elif _gives_work(role, str(change.get("type")), document) and self._is_active(event.target):
-            self._add(hop)
+            self._add(self._on_its_way(hop, event))
 
     def _is_active(self, component: str) -> bool:
         """Schedulers that stand by watch too, and a dead watcher's connection stays open for a while."""

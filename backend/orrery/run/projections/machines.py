@@ -37,6 +37,7 @@ class Machines:
         self._reason: dict[str, str] = {}
         self._requests: dict[str, int] = {}  # answered, by API server
         self._ignored: dict[str, list[str]] = {}
+        self._blocked: dict[str, str] = {}
         self.leads: dict[str, bool] = {}  # by component: whether it leads, for those that have a leader
 
     def handlers(self) -> Handlers:
@@ -74,6 +75,13 @@ class Machines:
         if self.leads.get(component) != leads:
             self.leads[component] = leads
             self.touch_component(t_ns, component)
+
+    def set_blocked(self, t_ns: int, blocked: dict[str, str]) -> None:
+        """Why components cannot do their work, by their ids."""
+        before, self._blocked = self._blocked, blocked
+        for component in before | blocked:
+            if before.get(component) != blocked.get(component):
+                self.touch_component(t_ns, component)
 
     def _host_changed(self, event: TraceEvent) -> None:
         self._touch_host(event.time_ns, event.source)
@@ -129,7 +137,7 @@ class Machines:
             id=component, host=process.host.name, name=process.name, state=cast(ProcessState, process.state),
             restarts=process.restarts, leader=self.leads.get(component), since_ns=self._since_ns.get(component, 0),
             reason=localize(self._reason.get(component, "")), requests=self._requests.get(component, 0),
-            ignored=tuple(self._ignored.get(component, ())),
+            ignored=tuple(self._ignored.get(component, ())), blocked=localize(self._blocked.get(component, "")),
         )
 
     def _link(self, a: str, b: str) -> LinkRecord | None:

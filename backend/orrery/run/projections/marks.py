@@ -175,7 +175,7 @@ class Marks:
         total = next((node.total for node in event.nodes if node.node == event.selected), None)
         self._mark(
             event.time_ns, event.flow, "scheduled", event.pod, node=event.selected, score=total or 0,
-            nodes=event.feasible,
+            nodes=event.feasible, ties=event.ties,
         )
 
     def _phase(self, event: BindingPhase) -> None:

@@ -10,13 +10,15 @@ from orrery.apiserver.storage.encryption import encrypted_with
 from orrery.etcd.events import EtcdApplied, EtcdRestored
 from orrery.etcd.invariants import RestoredClusters
 from orrery.machinery.objects import controller_of
-from orrery.machinery.resources import LEASES, NODES, PODS, RESOURCES, STORAGE_ROOT, Resource
+from orrery.machinery.resources import LEASES, NODES, PODS, RESOURCES, STORAGE_ROOT, Resource, by_kind
 from orrery.records.frames import Record
 from orrery.records.workloads import ObjectRecord
 from orrery.run.projections.custom_kinds import CustomKindsByPrefix, label_of
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
 from orrery.terminal.kinds import summary
+
+MOST_OWNERS = 6
 
 
 @dataclass(slots=True)
@@ -169,6 +171,22 @@ class Objects:
             resource_version=now.revision, summary=summary(now.resource, now.document),
             owner=f"{owner['kind']}/{owner['name']}" if owner else None,
         )
+
+
+def top_owner(stored: Stored, objects: Objects) -> Stored | None:
+    """The Pod itself if it has no owner; None if an owner is gone."""
+    for _ in range(MOST_OWNERS):
+        owner = controller_of(stored.document)
+        if owner is None:
+            return stored
+        resource = by_kind(owner.get("apiVersion", ""), owner["kind"])
+        if resource is None:  # a custom kind
+            return stored
+        found = objects.get(resource, stored.namespace, owner["name"])
+        if found is None:
+            return None
+        stored = found
+    return stored
 
 
 _ELSEWHERE = (PODS, NODES, LEASES)  # pods and nodes have records of their own; leases are in the nodes'

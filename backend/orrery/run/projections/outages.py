@@ -1,10 +1,12 @@
 """What the cluster currently does not do, and why. Nothing else on the page shows that a Pod is *not* evicted.
 
-Checked before each batch, from the processes, etcd's quorum and the Nodes. Only the root cause is reported: without an
-API server, it does not add that nothing is scheduled.
+Checked each second and before each batch, from the processes, etcd's quorum and the Nodes. Only the root cause is
+reported: without an API server, it does not add that nothing is scheduled.
 """
 
-from collections.abc import Iterator
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
@@ -14,66 +16,109 @@ from orrery.kernel import SECOND, Process, localized
 from orrery.machinery.objects import condition_is_true
 from orrery.machinery.resources import NODES
 from orrery.records.consensus import QuorumRecord
-from orrery.records.frames import Record
 from orrery.records.machines import OutageKind, OutageRecord
 from orrery.records.texts import words
+from orrery.run.diagnosis.cause_texts import STALLS
+from orrery.run.diagnosis.causes import LOSSES, OutageCause, distinct
+from orrery.run.diagnosis.control_plane import API_SERVER, ETCD, LEADERS, ControlPlane
+from orrery.run.diagnosis.sentences import with_causes
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.machines import Machines
 from orrery.run.projections.objects import Objects
+from orrery.run.projections.quorum import Quorum
 from orrery.run.projections.refused_evictions import RefusedEvictions
 from orrery.run.record_store import RecordStore
 
 LEADERLESS_NS = 5 * SECOND  # long enough for an election to succeed
 KINDS: tuple[OutageKind, ...] = ("api", "entry", "quorum", "scheduler", "controllers", "eviction")
+STALLS_KEPT = 500
+_WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
+_REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
+_NO_API = localized(
+    "The cluster cannot be read or changed: nothing is scheduled, repaired or evicted.",
+    "클러스터를 읽거나 바꿀 수 없어 스케줄링·복구·축출이 모두 멈췄습니다.",
+)
+_CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
+_WITHOUT_SERVER = localized(
+    "It uses only the API server on its own host, which cannot answer",
+    "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
+)
+_NO_ENTRY = localized("The load balancer passes nothing on", "로드 밸런서가 요청을 전달하지 못합니다")
+_NOT_EVICTED = localized(
+    "So many nodes are NotReady that Kubernetes has stopped evicting Pods.",
+    "NotReady 노드가 너무 많아 쿠버네티스가 Pod 축출을 멈췄습니다.",
+)
 
 
 class Outages:
     """One record for each thing that does not work."""
 
-    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects, machines: Machines) -> None:
+    def __init__(
+        self, store: RecordStore, cluster: Cluster, objects: Objects, machines: Machines, quorum: Quorum,
+        control_plane: ControlPlane,
+    ) -> None:
         self._store = store
         self._kernel = cluster.kernel
         self._config = cluster.config
         self._objects = objects
         self._machines = machines
+        self._quorum = quorum
+        self._control_plane = control_plane
         self._node_revisions: tuple[int, ...] = ()
         self._disruption: OutageRecord | None = None
         self._found: dict[OutageKind, OutageRecord] = {}
+        self._stalls: deque[tuple[int, str]] = deque(maxlen=STALLS_KEPT)  # since when, and why nothing heals
         self._refused = RefusedEvictions(objects)
         self._leaderless_since_ns: int | None = None
-        store.polls.append(self._update)
+        self.on_change: Callable[[int], object] = lambda t_ns: None
+        store.polls.append(self.update)
 
     def handlers(self) -> Handlers:
         return {RequestAudited: self._refused.note}
 
-    def _update(self) -> None:
-        now_ns = self._kernel.now_ns
-        for kind in KINDS:  # the first record checks everything, after the record of the quorum was made
-            first = kind == KINDS[0]
-            self._store.touch(now_ns, f"outage/{kind}", lambda kind=kind, first=first: self._record(kind, first))  # type: ignore[misc]
+    def stall_at(self, at_ns: int) -> str:
+        """Why no controller could act at an instant; "" if they could."""
+        return next((why for from_ns, why in reversed(self._stalls) if from_ns <= at_ns), "")
 
-    def _record(self, kind: OutageKind, first: bool) -> OutageRecord | None:
-        if first:
-            self._found = {each.kind: each for each in self._find()}
+    def outlook(self, causes: Sequence[OutageCause]) -> str:
+        """Why the cluster cannot replace the Pods that were lost to these causes; "" if it can, or need not."""
+        if not any(each.effect in LOSSES or each.kind in _REPLACED for each in causes):
+            return ""
+        if self._disruption is not None and self._found.get("eviction") is self._disruption:
+            return _NOT_EVICTED if any(each.effect in LOSSES and not each.is_past for each in causes) else ""
+        return next((why for kind, why in STALLS.items() if kind in self._found), "")
+
+    def update(self) -> None:
+        now_ns, before = self._kernel.now_ns, self._found
+        self._found = {each.kind: each for each in self._find()}
+        self._machines.set_blocked(now_ns, dict(self._blocked()))
+        if before == self._found:
+            return
+        self._stalls.append((now_ns, next((STALLS[kind] for kind in self._found if kind in _WITHOUT_CONTROLLERS), "")))
+        self.on_change(now_ns)
+        for kind in KINDS:
+            self._store.touch(now_ns, f"outage/{kind}", partial(self._record, kind))
+
+    def _record(self, kind: OutageKind) -> OutageRecord | None:
         return self._found.get(kind)
 
+    def _blocked(self) -> Iterator[tuple[str, str]]:
+        for name in (ETCD, API_SERVER, *LEADERS):
+            statement = _WITHOUT_SERVER if name in LEADERS else _CANNOT_SERVE
+            for process in (each for each in self._control_plane.processes(name) if each.host.up):
+                if causes := self._control_plane.why_blocked(process.host.name, name):
+                    yield process.id, with_causes(statement, distinct(causes))
+
     def _find(self) -> Iterator[OutageRecord]:
-        servers = self._processes("kube-apiserver")
+        servers = self._control_plane.processes(API_SERVER)
         if servers and not any(map(_works, servers)):
-            yield _record(
-                "api",
-                localized(
-                    "The cluster cannot be read or changed: nothing is scheduled, repaired or evicted.",
-                    "클러스터를 읽거나 바꿀 수 없어 스케줄링·복구·축출이 모두 멈췄습니다.",
-                ),
-                localized(
-                    "None of the {count} API servers is running. Running Pods keep running.",
-                    "API 서버 {count}개가 모두 동작하지 않습니다. 실행 중인 Pod는 계속 실행됩니다.",
-                    count=len(servers),
-                ),
-            )
+            yield _record("api", _NO_API, localized(
+                "None of the {count} API servers is running. Running Pods keep running.",
+                "API 서버 {count}개가 모두 동작하지 않습니다. 실행 중인 Pod는 계속 실행됩니다.",
+                count=len(servers),
+            ))
             return
-        if (no_writes := self._no_writes(self._store.records.get("quorum"))) is not None:
+        if (no_writes := self._no_writes(self._quorum.now())) is not None:
             yield _record(
                 "quorum",
                 localized(
@@ -83,8 +128,13 @@ class Outages:
                 no_writes,
             )
             return
-        balancers = self._processes("load-balancer")
-        closed = bool(balancers) and not any(map(_works, balancers))
+        blocked = [self._control_plane.why_blocked(each.host.name, API_SERVER) for each in servers if _works(each)]
+        if blocked and all(blocked):
+            statement = localized("No API server can use etcd", "etcd를 사용할 수 있는 API 서버가 없습니다")
+            yield _record("api", _NO_API, with_causes(statement, distinct(one for each in blocked for one in each)))
+            return
+        entry = self._config.load_balancer.name
+        closed = self._control_plane.why_cut_off(entry)
         if closed:
             yield _record(
                 "entry",
@@ -93,11 +143,11 @@ class Outages:
                     "kubectl과 kubelet이 API 서버에 연결하지 못합니다. 그래도 Pod는 축출되지 않습니다.",
                 ),
                 localized(
-                    "The load balancer is down. After {grace} s without heartbeats all Nodes become NotReady at once. "
-                    "The node lifecycle controller takes this for a network problem and evicts nothing (full "
-                    "disruption).",
-                    "로드 밸런서가 동작하지 않습니다. 하트비트 없이 {grace}초가 지나면 모든 노드가 한꺼번에 NotReady가 "
-                    "됩니다. 이때 노드 수명 주기 컨트롤러는 네트워크 장애로 보고 축출을 멈춥니다(full disruption).",
+                    "{cause} After {grace} s without heartbeats all Nodes become NotReady at once. The node lifecycle "
+                    "controller takes this for a network problem and evicts nothing (full disruption).",
+                    "{cause} 하트비트 없이 {grace}초가 지나면 모든 노드가 한꺼번에 NotReady가 됩니다. 이때 노드 수명 "
+                    "주기 컨트롤러는 네트워크 장애로 보고 축출을 멈춥니다(full disruption).",
+                    cause=with_causes(_NO_ENTRY, distinct(closed)),
                     grace=self._config.node_monitor_grace_period_ns // SECOND,
                 ),
             )
@@ -117,9 +167,9 @@ class Outages:
         if not closed:
             yield from self._eviction()
 
-    def _no_writes(self, quorum: Record | None) -> str | None:
+    def _no_writes(self, quorum: QuorumRecord | None) -> str | None:
         """Why etcd accepts no writes; None if it does."""
-        if not isinstance(quorum, QuorumRecord):
+        if quorum is None:
             return None
         if quorum.state == "lost":
             return localized(
@@ -147,12 +197,9 @@ class Outages:
             self._leaderless_since_ns = self._kernel.now_ns
         return self._kernel.now_ns - self._leaderless_since_ns >= LEADERLESS_NS
 
-    def _processes(self, name: str) -> list[Process]:
-        return [host.processes[name] for host in self._kernel.hosts.values() if name in host.processes]
-
     def _no_leader(self, name: str) -> str | None:
         """Why no process of this name does its work; None if one does. Only the holder of the lease works."""
-        processes = self._processes(name)
+        processes = self._control_plane.processes(name)
         holder = next((each for each in processes if self._machines.leads.get(each.id)), None)
         if not any(map(_works, processes)):
             return localized("No {name} is running.", "실행 중인 {name}(이/가) 없습니다.", name=name)
@@ -166,7 +213,7 @@ class Outages:
                 "넘겨받습니다.",
                 name=name, host=holder.host.name,
             )
-        if not all(_works(each) for one in ("kube-apiserver", "etcd") if (each := holder.host.processes.get(one))):
+        if self._control_plane.why_blocked(holder.host.name, name):
             return localized(
                 "{name} on {host} is the leader, but its API server does not answer. Another one takes over when the "
                 "lease expires.",

@@ -7,10 +7,10 @@ change it.
 
 from orrery.etcd.events import EtcdApplied
 from orrery.images.addons.kube_proxy import is_proxy_pod
-from orrery.kernel import Kernel
 from orrery.machinery.objects import dig, find_condition, is_deleting, pod_is_ready, pod_is_terminal
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS
 from orrery.node.kubelet.manifests.static_pods import is_mirror
+from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.projections.workloads import readiness
@@ -19,8 +19,8 @@ from orrery.run.projections.workloads import readiness
 class PendingWork:
     """Tracks pending work, for the pace controller."""
 
-    def __init__(self, kernel: Kernel, objects: Objects, consensus: Consensus) -> None:
-        self._kernel = kernel
+    def __init__(self, objects: Objects, consensus: Consensus, control_plane: ControlPlane) -> None:
+        self._control_plane = control_plane
         self._objects = objects
         self._consensus = consensus
         self._pods: dict[str, str] = {}  # Pods that start or stop -> their node
@@ -40,11 +40,9 @@ class PendingWork:
         return any(not node or self._ready(node) == "True" for node in self._pods.values())
 
     def _missing_node(self) -> bool:
-        """Whether a node is dead but still Ready, or its Pods are not evicted yet."""
+        """Whether a node is dead or cut off but still Ready, or its Pods are not evicted yet."""
         for node in self._objects.all_of(NODES):
-            host = self._kernel.hosts.get(node.name)
-            kubelet = host.processes.get("kubelet") if host is not None else None
-            alive = kubelet is not None and kubelet.state == "running"
+            alive = self._control_plane.has_heartbeats(node.name)
             if alive != (readiness(node.document) == "True") or (not alive and self._has_pods(node.name)):
                 return True
         return False

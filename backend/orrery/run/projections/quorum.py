@@ -46,6 +46,7 @@ class Quorum:
     def __init__(self, store: RecordStore, etcd: EtcdClusterView) -> None:
         self._store = store
         self._etcd = etcd
+        self._known: list[QuorumRecord | None] = []  # empty after a change
 
     def handlers(self) -> Handlers:
         kinds = (
@@ -56,7 +57,12 @@ class Quorum:
 
     def _changed(self, event: TraceEvent) -> None:
         if host_of(event.source) in self._etcd.hosts or isinstance(event, LinkChanged):
-            self._store.touch(event.time_ns, "quorum", self._record)
+            self._known = []
+            self._store.touch(event.time_ns, "quorum", self.now)
+
+    def now(self) -> QuorumRecord | None:
+        self._known = self._known or [self._record()]
+        return self._known[0]
 
     def _record(self) -> QuorumRecord | None:
         etcd = self._etcd
@@ -82,8 +88,8 @@ class Quorum:
         if member == other:
             return True
         a, b = host_of(member), host_of(other)
-        link = self._etcd.kernel.network.link(a, b)
-        return not link.is_cut(a) and not link.is_cut(b) and link.drop < 1
+        link = self._etcd.kernel.network.faulty_link(a, b)
+        return link is None or (not link.cut and link.drop < 1)
 
 
 def judge(members: list[MemberView], unstarted: tuple[str, ...] = ()) -> QuorumRecord:

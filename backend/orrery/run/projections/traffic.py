@@ -17,6 +17,7 @@ from orrery.node.traffic.packets import NO_HOST
 from orrery.records.applications import TrafficRecord
 from orrery.records.texts import localize
 from orrery.run.projections.handlers import Handlers
+from orrery.run.projections.named_services import services_at
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.record_store import RecordStore
 from orrery.userland.http import Request, Segment
@@ -45,6 +46,15 @@ class TrafficWay(NamedTuple):
     ended: Ended
 
 
+class FailedRequest(NamedTuple):
+    """`client` None: it is no Pod. `is_refused`: by a NetworkPolicy."""
+
+    service: str
+    sent_ns: int
+    client: Stored | None
+    is_refused: bool = False
+
+
 @dataclass(slots=True)
 class _Count:
     id: str
@@ -66,7 +76,7 @@ class _Connection:
 
 
 class Traffic:
-    """The last WAYS_KEPT ways. `on_failure` gets the instant and the Service of each request that is refused, is not
+    """The last WAYS_KEPT ways. `on_failure` gets each request whose name does not resolve, that is refused, is not
     answered, or gets a status from 500 on."""
 
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
@@ -76,12 +86,13 @@ class Traffic:
         self._late: dict[TrafficWay, None] = {}
         self._made = 0
         self._pods: dict[str, str] = {}     # by IP address
+        self._clients: dict[str, Stored] = {}  # the same
         self._former: dict[str, str] = {}   # the same for deleted Pods: old rules may still lead there
         self._routes: dict[tuple[str, str], ServiceRouted] = {}  # by client and endpoint
         self._last_route: ServiceRouted | None = None
         self._opening: dict[str, _Connection] = {}  # by the client's port
         self._calls: dict[int, _Connection] = {}
-        self.on_failure: Callable[[int, str], object] = lambda t_ns, service: None
+        self.on_failure: Callable[[FailedRequest], object] = lambda request: None
         objects.watch(self._changed)
         store.polls.append(self._show_late)
 
@@ -105,10 +116,20 @@ class Traffic:
         has_ended = after is None or dig(pod.document, "status", "phase") in ("Succeeded", "Failed")
         for each in dig(pod.document, "status", "podIPs") or dig((before or pod).document, "status", "podIPs") or ():
             if not has_ended:
-                self._pods[each["ip"]] = address
+                self._pods[each["ip"]], self._clients[each["ip"]] = address, pod
             elif self._pods.get(each["ip"], address) == address:
                 self._pods.pop(each["ip"], None)
+                self._clients.pop(each["ip"], None)
                 _keep(self._former, each["ip"], address, FORMER_PODS_KEPT)
+
+    def take_failed_lookups(self) -> None:
+        """No event reports them."""
+        lookups = self._cluster.pods.failed_lookups
+        while lookups:
+            sent_ns, client_ip, name = lookups.popleft()
+            if (pod := self._clients.get(client_ip)) is not None:
+                for service in services_at(name, pod.namespace):
+                    self.on_failure(FailedRequest(service, sent_ns, pod))
 
     # -- decisions of the nodes
 
@@ -218,7 +239,10 @@ class Traffic:
         server, request = connection.sockets[-1], connection.first.body
         route = self._routes.get((connection.client_ip, server))
         asked = self._virtual_host(request, route) if isinstance(request, Request) else ""
-        self._count(event, connection.client_ip, server, route, result, ended, asked=asked, was_counted=was_counted)
+        self._count(
+            event, connection.client_ip, server, route, result, ended, asked=asked, was_counted=was_counted,
+            sent_ns=connection.first.time_ns,
+        )
 
     def _virtual_host(self, request: Request, route: ServiceRouted | None) -> str:
         """Host and path, if the host is neither an address nor the name of the Service or of a machine."""
@@ -233,9 +257,9 @@ class Traffic:
 
     def _count(
         self, event: TraceEvent, client_ip: str, server: str, route: ServiceRouted | None, result: str, ended: Ended, *,
-        asked: str = "", was_counted: bool = False,
+        asked: str = "", was_counted: bool = False, sent_ns: int = 0,
     ) -> None:
-        """`was_counted`: the request has failed in another way before."""
+        """`was_counted`: the request has failed in another way before. `sent_ns` 0: just now."""
         client, balancer, node = self.party(client_ip), "", ""
         ip, _, port = (route.destination if route else server).rpartition(":")
         if route is not None and ip.strip("[]") in self._cluster.pods.balancers:
@@ -246,8 +270,11 @@ class Traffic:
             event.flow, "dns" if port == "53" else "traffic", client, balancer, node, _service(route) if route else "",
             self.party(without_port(server)) if server else "", asked, result, ended,
         )
-        if not was_counted and ended != "ok" and (ended != "error" or result.startswith("5")):
-            self.on_failure(event.time_ns, way.service)
+        is_gone = client_ip in self._former and client_ip not in self._pods
+        if not was_counted and ended != "ok" and (ended != "error" or result.startswith("5")) and not is_gone:
+            self.on_failure(FailedRequest(
+                way.service, sent_ns or event.time_ns, self._clients.get(client_ip), ended in ("ingress", "egress")
+            ))
         counted = self.ways.pop(way, None)
         if counted is None:
             self._made += 1

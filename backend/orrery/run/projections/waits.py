@@ -1,7 +1,7 @@
 """Timers that run for a node or a Pod: until NotReady, until the eviction, until the next restart.
 
 Each is computed from what its owner knows: the node's Lease, the taints and tolerations, the kubelet's back-off. The
-timers of a controller run only while its process does, and start again in its successor.
+timers of a controller run only while it can write to etcd, and start again in its successor.
 """
 
 from collections.abc import Iterator
@@ -17,6 +17,7 @@ from orrery.machinery.objects import is_deleting, node_name_of, uid_of
 from orrery.machinery.resources import LEASES, NODES, PODS
 from orrery.node.events import ContainerChanged
 from orrery.records.stories import WaitKind, WaitRecord
+from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.projections.settings import settings_of
@@ -30,7 +31,8 @@ LATE_NS = 2 * SECOND  # a heartbeat counts as missing this long after it was due
 class RunningWaits:
     """At most one wait for each node and Pod."""
 
-    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
+    def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects, control_plane: ControlPlane) -> None:
+        self._control_plane = control_plane
         self._store = store
         self._cluster = cluster
         self._objects = objects
@@ -98,7 +100,9 @@ class RunningWaits:
 
     def _loop(self, name: str) -> LoopStarted | None:
         loop = self._loops.get(name)
-        return loop if loop is not None and self._runs(loop.source, loop.time_ns) else None
+        if loop is None or not self._runs(loop.source, loop.time_ns):
+            return None
+        return None if self._control_plane.why_blocked(*loop.source.split("/")) else loop
 
     def _silences(self) -> Iterator[WaitRecord]:
         """The controller notices a heartbeat, and the end of the grace period, only at its periodic checks."""
@@ -116,7 +120,7 @@ class RunningWaits:
             if lease is None:
                 continue
             is_late = self._cluster.kernel.now_ns - lease.changed_ns > self._renewal_ns + LATE_NS
-            if (is_late or not self._runs(f"{node.name}/kubelet")) and readiness(node.document) == "True":
+            if (is_late or not self._control_plane.has_heartbeats(node.name)) and readiness(node.document) == "True":
                 due_ns = next_check_ns(next_check_ns(lease.changed_ns) + grace_ns)
                 yield _wait(f"host:{node.name}", "not-ready", lease.changed_ns, due_ns, settings.node_grace(grace_ns))
 

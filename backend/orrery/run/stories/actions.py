@@ -19,7 +19,7 @@ _FAULTS = {
 }
 _WHOLE = {
     "partition": localized("split the network", "네트워크를 분할했습니다"),
-    "heal-all": localized("repaired everything", "모든 장애를 복구했습니다"),
+    "heal-all": localized("repaired all faults", "모든 장애를 복구했습니다"),
     "chaos": localized("started random faults", "무작위 장애를 시작했습니다"),
     "heal": localized("stopped the random faults", "무작위 장애를 멈췄습니다"),
 }

@@ -1,17 +1,32 @@
 """Why a Service was down, and what ended that."""
 
-from dataclasses import replace
-
 from orrery.kernel import localized
 from orrery.records.stories import Story
-from orrery.run.projections.availability import Downtime
-from orrery.run.projections.downtime_reasons import span_text
+from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.remedies import is_due_to
+from orrery.run.diagnosis.sentences import MOST_CAUSES, clauses, joined, span_text
+from orrery.run.projections.downtime import Downtime
 from orrery.run.stories import names
 from orrery.run.stories.instant import RunAtInstant
 from orrery.run.stories.lines import RUNNING, story_of
 from orrery.run.stories.steps import StoryStep
 
 _COMING_BACK = ("created", "scheduled", "unschedulable", "blocked", "restarted", "ready")
+MOST_INPUTS = 4
+# By whether only some requests fail, and whether it lasts.
+_STATES = {
+    (False, True): localized("has been down for {time}", "{time}째 중단 상태입니다"),
+    (False, False): localized("was down for {time}", "{time} 동안 중단되었습니다"),
+    (True, True): localized("has been partly down for {time}", "{time}째 일부 중단 상태입니다"),
+    (True, False): localized("was partly down for {time}", "{time} 동안 일부 중단되었습니다"),
+}
+_NEEDS = (
+    localized("needs {other}, and failed with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다"),
+    localized(
+        "is assumed to need {other}, and so to have failed with it for {time}",
+        "{other}(이/가) 필요하다고 가정하면 {time} 동안 함께 실패했습니다",
+    ),
+)
 
 
 class DowntimeStories(RunAtInstant):
@@ -35,11 +50,25 @@ class DowntimeStories(RunAtInstant):
             )
         else:
             title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)
-        root = self._root_of(downtime)
-        steps = [*self._course_of(root), self._line_of(root)] if root is not None else []
-        if downtime.because:
-            steps += [*self._deletion_of(downtime), self._line_of(downtime)]
-        return story_of(title, steps)
+        return story_of(
+            title,
+            [
+                *self._course_of(self._root_of(downtime) or downtime, self._inputs_of(downtime)),
+                *self._lines_of(downtime),
+            ],
+        )
+
+    def _lines_of(self, downtime: Downtime) -> list[StoryStep]:
+        """That of the Service whose trouble it is comes first."""
+        root = self._root_of(downtime) or downtime
+        return [self._line_of(each) for each in ((downtime,) if root is downtime else (root, downtime))]
+
+    def _lasting_downtime(self, address: str) -> Downtime | None:
+        key = address.removeprefix("object:object/services/")
+        return next((
+            each for each in reversed(self._projections.availability.downtimes.values())
+            if each.service == key and each.from_ns <= self._at_ns < (each.until_ns or 1 << 62) and not each.is_starting
+        ), None)
 
     def _last_outage(self, address: str) -> list[StoryStep]:
         """The line about the latest time in which a Service was down, or failed because of another."""
@@ -51,7 +80,7 @@ class DowntimeStories(RunAtInstant):
         return [self._line_of(each) for each in outages[-1:]]
 
     def _root_of(self, downtime: Downtime) -> Downtime | None:
-        """The downtime of the Service whose trouble it is; None if that Service does not exist."""
+        """The downtime of the Service whose trouble it is; None if that has none."""
         if not downtime.because:
             return downtime
         return next((
@@ -59,20 +88,10 @@ class DowntimeStories(RunAtInstant):
             if each.service == downtime.because and each.from_ns <= downtime.from_ns < (each.until_ns or 1 << 62)
         ), None)
 
-    def _deletion_of(self, downtime: Downtime) -> list[StoryStep]:
-        """If the Service that was needed did not exist at some time of it."""
-        address = _address(downtime.because)
-        written = [step for step in self._log.of(address, self._end_ns(downtime)) if step.kind.endswith(" Service")]
-        before = [step for step in written if step.time_ns <= downtime.from_ns][-1:]
-        during = [step for step in written if step.time_ns > downtime.from_ns]
-        return self._with_causes([step for step in (*before, *during) if step.kind == "deleted Service"][-1:], address)
-
-    def _course_of(self, downtime: Downtime) -> list[StoryStep]:
-        """The faults of its Pods' nodes, the changes of its endpoints, and the way of the Pod that has ended it."""
+    def _course_of(self, downtime: Downtime, inputs: list[StoryStep]) -> list[StoryStep]:
+        """The inputs that are to blame, the changes of its endpoints, and the way of the Pod that has ended it."""
         address, end_ns = _address(downtime.service), self._end_ns(downtime)
-        then = DowntimeStories(self._cluster, self._projections, downtime.from_ns)
-        nodes = dict.fromkeys(each.node for each in downtime.lost)
-        told = [fault for node in nodes for fault in then._faults_of(node, silencing=False)]
+        told = [*inputs, *self._inputs_of(downtime)]
         changes = [step for step in self._log.of(address, end_ns) if step.kind == "endpoints"]
         during = [step for step in changes if step.time_ns >= downtime.from_ns]
         told += [*during[:1], *during[-1:]]
@@ -89,35 +108,34 @@ class DowntimeStories(RunAtInstant):
     def _line_of(self, downtime: Downtime) -> StoryStep:
         end_ns = self._end_ns(downtime)
         lasts, time = downtime.until_ns != end_ns, span_text(end_ns - downtime.from_ns)
-        reason = self._projections.consequences.reasons.get(downtime.number)
-        if downtime.because:
-            text = localized(
-                "needs {other}, and failed with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다",
-                other=_name(downtime.because), time=time,
-            )
-        elif downtime.is_erring:
-            text = localized(
+        causes = self._causes_of(downtime)
+        if downtime.is_erring:
+            text: str = localized(
                 "had working Pods, but requests failed. Applications shows where they ended",
                 "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
-        elif downtime.state == "partly":
-            text = localized(
-                "still listed dead Pods for {time}", "{time} 동안 멈춘 Pod가 엔드포인트에 남아 있었습니다", time=time
-            )
-        elif reason is not None and reason.setting:
-            text = localized(
-                "had no working Pod for {time}, because {reason}",
-                "{reason} 때문에 {time} 동안 동작하는 Pod가 없었습니다",
-                time=time,
-                reason=reason.text,
-            )
+        elif downtime.because:
+            text = _NEEDS[downtime.is_assumed].filled({"other": _name(downtime.because), "time": time})
         else:
-            text = localized("had no working Pod for {time}", "{time} 동안 동작하는 Pod가 없었습니다", time=time)
-        step = StoryStep(
+            text = _STATES[downtime.state == "partly", lasts].filled({"time": time})
+        if causes and (not downtime.because or self._root_of(downtime) is None):
+            found = clauses(causes, is_over=not lasts)[:MOST_CAUSES]
+            text = localized("{text}: {causes}", "{text}. 원인: {causes}", text=text, causes=joined(found))
+        weakness = downtime.weakness
+        is_alone = weakness is not None and weakness.has_one_replica and is_due_to(weakness, downtime.all_causes)
+        return StoryStep(
             RUNNING if lasts else "downtime", _address(downtime.service), f"Service {_name(downtime.service)}", text,
-            "wait" if downtime.state == "partly" else "bad", began_ns=downtime.from_ns, time_ns=end_ns,
+            "wait" if downtime.state == "partly" else "bad", "replicas=1" if is_alone else "",
+            began_ns=downtime.from_ns, time_ns=end_ns,
         )
-        return replace(step, setting=reason.setting) if reason is not None else step
+
+    def _causes_of(self, downtime: Downtime) -> tuple[OutageCause, ...]:
+        return downtime.all_causes if downtime.until_ns == self._end_ns(downtime) else downtime.causes_at(self._at_ns)
+
+    def _inputs_of(self, downtime: Downtime) -> list[StoryStep]:
+        """The actions and faults that are to blame."""
+        flows = dict.fromkeys(flow for each in self._causes_of(downtime) for flow in each.inputs)
+        return [step for flow in flows for step in self._log.of_flow(flow, self._at_ns)[:1]][-MOST_INPUTS:]
 
     def _end_ns(self, downtime: Downtime) -> int:
         return self._at_ns if downtime.until_ns is None else min(downtime.until_ns, self._at_ns)

@@ -73,6 +73,12 @@ class RunAtInstant:
         began_ns = since.time_ns if since is not None else self._at_ns
         return StoryStep(RUNNING, "", actor, text, "wait", setting, began_ns=began_ns, time_ns=self._at_ns)
 
+    def _stall(self) -> list[StoryStep]:
+        """A line if no controller can act."""
+        why = self._projections.outages.stall_at(self._at_ns)
+        text = localized("is stalled. {why}", "멈춰 있습니다. {why}", why=why)
+        return [self._running(names.CLUSTER, text, None)] if why else []
+
     def _last(self, address: str, kind: str) -> StoryStep | None:
         return next((step for step in reversed(self._log.of(address, self._at_ns)) if step.kind == kind), None)
 

@@ -94,17 +94,21 @@ class PodRules:
         name = pod_name(pod.name)
         if event.selected is not None:
             parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
-            text = (
-                localized(
-                    "chose {node} for {pod}, the best of {count}",
-                    "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다",
-                    **parts,
+            if event.ties > 1:
+                text = localized(
+                    "chose {node} for {pod} at random, in a tie of {count}",
+                    "동점인 노드 {count}개 중 무작위로 {node}에 {pod}(을/를) 배정했습니다",
+                    **parts | {"count": event.ties},
                 )
-                if event.feasible > 1
-                else localized(
+            elif event.feasible > 1:
+                text = localized(
+                    "chose {node} for {pod}, the best of {count}",
+                    "{count}개 노드 중 {node}에 {pod}(을/를) 배정했습니다", **parts,
+                )
+            else:
+                text = localized(
                     "chose {node} for {pod}, the only fit", "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts
                 )
-            )
             self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:
             text = localized(

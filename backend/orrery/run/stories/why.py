@@ -33,9 +33,14 @@ from orrery.run.stories.endings import StoryEndings
 from orrery.run.stories.instant import MOST_FAULTS
 from orrery.run.stories.lines import MOST_LINES, story_of
 from orrery.run.stories.needs import UnmetNeeds
-from orrery.run.stories.objects import taints_of
+from orrery.run.stories.objects import PRESSURES, taints_of
 from orrery.run.stories.steps import StoryStep
 from orrery.run.stories.wanted_nodes import wants
+
+_WHY_FAILING = (
+    localized("Why do requests to {name} fail?", "{name}(으로/로) 가는 요청은 왜 실패하나요?"),
+    localized("Why do some requests to {name} fail?", "{name}(으로/로) 가는 요청 일부는 왜 실패하나요?"),
+)
 
 
 class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
@@ -138,6 +143,8 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
                     f"terminationGracePeriodSeconds={pod['metadata'].get('deletionGracePeriodSeconds', 0)}",
                 )
             )
+        elif seconds and (stall := self._stall()):
+            yield from stall
         elif seconds:
             tainted = self._last(f"host:{host}", "tainted")
             text = localized("waits before it evicts the Pod", "Pod를 축출하기 전에 기다립니다")
@@ -196,11 +203,36 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             title: str = localized("What has happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
         elif status == "Ready" and dig(node, "spec", "unschedulable"):
             title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 스케줄 불가인가요?", name=name)
+        elif status == "Ready" and (
+            pressure := next((each for each in PRESSURES if condition_is_true(node, each)), "")
+        ):
+            title = localized(
+                "Why does {name} have {condition}?",
+                "{name}에는 왜 {condition} 컨디션이 있나요?",
+                name=name,
+                condition=pressure,
+            )
         elif status == "Ready" and self._faults_of(name, silencing=True):
             title = localized("Why is {name} still Ready?", "{name}(은/는) 왜 아직 Ready인가요?", name=name)
+        elif status == "Ready" and faults:
+            title = _what_is_wrong(name)
         else:
             title = _why_status(name, status)
-        return story_of(title, [*steps, *(self._node_waits(node) if node is not None else ())])
+        return story_of(
+            title, [*steps, *((*self._pressure(node), *self._node_waits(node)) if node is not None else ())]
+        )
+
+    def _pressure(self, node: Object) -> Iterator[StoryStep]:
+        """What follows from a node's lack of memory, disk space or process ids."""
+        since = self._last(f"host:{name_of(node)}", "pressure")
+        for taint in (key for key in taints_of(node) if key.endswith("-pressure:NoSchedule")):
+            text = localized(
+                "keeps new Pods away with the taint {taint}", "{taint} 테인트로 새 Pod의 배치를 막습니다", taint=taint
+            )
+            yield self._running(names.NODE_CONTROLLER, text, since)
+        if any(condition_is_true(node, each) for each in PRESSURES):
+            text = localized("evicts Pods until enough is free", "여유가 생길 때까지 Pod를 축출합니다")
+            yield self._running("kubelet", text, since)
 
     def _node_state(self, name: str) -> list[StoryStep]:
         """The steps whose effect on a node still holds."""
@@ -217,7 +249,9 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
 
     def _node_waits(self, node: Object) -> Iterator[StoryStep]:
         faults = self._faults_of(name_of(node), silencing=True)
-        if faults and readiness(dict(node)) == "True":
+        if faults and (stall := self._stall()):
+            yield from stall
+        elif faults and readiness(dict(node)) == "True":
             text = localized("still waits for a heartbeat", "아직 하트비트를 기다립니다")
             grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
             yield self._running(names.NODE_CONTROLLER, text, faults[0], grace)
@@ -278,7 +312,13 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         unserved = [*self._unserved(service, state), *self._service_ending(service, pods, ready)]
         if ready and unserved:
             title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
-        return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
+        if (downtime := self._lasting_downtime(address)) is None:
+            return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
+        if ready and not unserved:
+            title = _WHY_FAILING[downtime.state == "partly"].filled({"name": name})
+        steps += [step for step in self._inputs_of(downtime) if step not in steps]
+        steps.sort(key=lambda step: step.number)
+        return story_of(title, [*steps, state, *self._lines_of(downtime), *self._stall(), *unserved])
 
     def _other(self, address: str, resource: Resource, document: Object) -> Story:
         name = names.cut(name_of(document))
@@ -288,8 +328,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         if not own:
             key = f"{document['metadata'].get('namespace', '')}/{name_of(document)}"
             steps.insert(0, self._beginning(name, self._was_there(resource, key)))
-        wrong = localized("What is wrong with {name}?", "{name}에 무슨 문제가 있나요?", name=name)
-        return story_of(wrong if ending else _why_here(name), [*steps, *ending])
+        return story_of(_what_is_wrong(name) if ending else _why_here(name), [*steps, *ending])
 
 
 def _is_well(pod: Object | None) -> bool:
@@ -311,6 +350,10 @@ def _why_untried(pod: Object) -> str:
     if (scheduler := dig(pod, "spec", "schedulerName", default="default-scheduler")) != "default-scheduler":
         return localized("leaves the Pod to {name}", "이 Pod를 {name}에 맡깁니다", name=scheduler)
     return localized("has not looked at the Pod yet", "아직 이 Pod를 처리하지 않았습니다")
+
+
+def _what_is_wrong(name: str) -> str:
+    return localized("What is wrong with {name}?", "{name}에 무슨 문제가 있나요?", name=name)
 
 
 def _why_here(name: str) -> str:

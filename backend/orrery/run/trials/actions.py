@@ -6,17 +6,20 @@ from typing import Any
 from orrery.client import ApiClient
 from orrery.cluster import Cluster
 from orrery.cluster.program_flags import SCHEDULER
-from orrery.kernel import SECOND, RpcError, localized
+from orrery.kernel import MINUTE, NO_CAUSE, SECOND, RpcError, localized
+from orrery.kernel.faults import find_fault, find_host, find_target
 from orrery.machinery.objects import Object, name_of, namespace_of
 from orrery.machinery.resources import by_kind, by_name
 from orrery.machinery.wire import StatusError
 from orrery.machinery.workloads.own_data import has_writable_claim
+from orrery.records.actions import RepeatedStep
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
 from orrery.run.trials import nodes
 from orrery.run.trials.failures import LOSSES, TrialFailure
 from orrery.scheduler.component import TIE_BREAK
 from orrery.terminal.kubectl.kinds import served_kind
 
+DRAINS_WITHIN_NS = 10 * MINUTE
 RESTARTED = "kubectl.kubernetes.io/restartedAt"
 _UPGRADE = localized("upgrade all nodes", "모든 노드 업그레이드")
 
@@ -46,6 +49,7 @@ class TrialActions:
         self.stopped = ""
         self._kernel.inbox.handle("objects", self._objects)
         self._kernel.inbox.handle("failure", self._failure)
+        self._kernel.inbox.handle("repeat", self._repeat)
 
     @property
     def is_busy(self) -> bool:
@@ -61,6 +65,36 @@ class TrialActions:
     def begin(self, failure: TrialFailure, patience_s: int) -> int:
         """Returns the flow."""
         return int(self._kernel.inbox.take("failure", failure.as_input(patience_s)))
+
+    def repeat(self, steps: Sequence[RepeatedStep]) -> None:
+        """Applies faults and drains, each at its time from now. Raises ValueError with a sentence for people."""
+        for step in steps:
+            if step.fault:
+                fault = find_fault(step.fault)
+                find_target(self._kernel, fault.target, fault.read(step.arguments))
+            else:
+                find_host(self._kernel, str(step.arguments.get("node", "")))
+        self._kernel.inbox.take("repeat", {"steps": [step.model_dump(mode="json") for step in steps]})
+
+    def _repeat(self, payload: Mapping[str, Any]) -> None:
+        for step in payload["steps"]:
+            self._kernel.call_at(self._kernel.now_ns + step["after_ns"], self._take, step)
+
+    def _take(self, step: Mapping[str, Any]) -> None:
+        self._kernel.cause = NO_CAUSE
+        if not step["fault"]:
+            self._drain(step["arguments"]["node"], DRAINS_WITHIN_NS)
+            return
+        try:
+            self._kernel.faults.apply(step["fault"], **step["arguments"])
+        except ValueError as error:  # such as the restart of a process whose host is off by now
+            self._cluster.client.log(f"{step['fault']}: {error}", "error")
+
+    def _drain(self, node: str, patience_ns: int) -> int:
+        async def drain(api: ApiClient) -> None:
+            self.staying |= await nodes.drain(api, node, patience_ns)
+
+        return self._start(localized("drain {node}", "{node} 드레인", node=node), node, drain)
 
     def _start(self, title: str, subject: str, work: Callable[[ApiClient], Awaitable[None]]) -> int:
         async def run() -> None:
@@ -104,9 +138,6 @@ class TrialActions:
             flows = [self._kernel.faults.apply("crash-host", host=host) for host in (*targets, *(h.name for h in lost))]
             return flows[0]
 
-        async def drain(api: ApiClient) -> None:
-            self.staying |= await nodes.drain(api, name, patience_ns)
-
         def begin_story() -> None:
             """The page plays only a flow that it has seen begin, so viewers who come later get one of their own."""
             nonlocal watched_ns
@@ -130,7 +161,7 @@ class TrialActions:
                     await api.patch(resource, workload, {"spec": {"template": template}}, namespace, type="strategic")
 
         if kind == "drain":
-            return self._start(localized("drain {node}", "{node} 드레인", node=name), name, drain)
+            return self._drain(name, patience_ns)
         if kind == "upgrade":
             return self._start(_UPGRADE, "nodes", upgrade)
         short = name.rpartition("/")[2]

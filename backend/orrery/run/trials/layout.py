@@ -34,12 +34,12 @@ from orrery.machinery.resources import (
 from orrery.machinery.storage.csi_migration import OLD_ZONE, ZONE
 from orrery.machinery.storage.volumes import claims_of, volume_name_of
 from orrery.machinery.workloads.tolerations import untolerated
-from orrery.run.projections.availability import Availability
 from orrery.run.projections.named_services import services_at
 from orrery.run.projections.objects import Objects
+from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.pods import WorkloadPod, WorkloadPods
-from orrery.run.trials.stretches import least_ready
+from orrery.run.trials.stretches import least_ready, serving
 
 WAS_READY = "orrery.dev/was-ready"  # a readiness gate that never opens, for Pods that a dump shows as not ready
 
@@ -124,7 +124,7 @@ def owners_in(objects: Objects) -> Iterator[tuple[Object, int]]:
 
 
 def layout_of(
-    objects: Objects, availability: Availability, pods: WorkloadPods, refused: dict[str, str]
+    objects: Objects, reach: ServiceReach, pods: WorkloadPods, refused: dict[str, str]
 ) -> ClusterLayout:
     nodes = {stored.name: stored.document for stored in sorted(objects.all_of(NODES), key=lambda each: each.name)}
     owners = {key_with_kind(document): (document, wanted) for document, wanted in owners_in(objects)}
@@ -139,7 +139,7 @@ def layout_of(
             key, document, wanted, tuple(pod.node for pod in own), allowed, _problem(key, wanted, own, pods),
             max((pod.start_ns for pod in own), default=0),
         )
-    services = {each.key: each for each in _services(objects, availability, pods, workloads)}
+    services = {each.key: each for each in _services(objects, reach, pods, workloads)}
     budgets = tuple(stored.document for stored in objects.all_of(PODDISRUPTIONBUDGETS))
     running = (stored.document for stored in objects.all_of(PODS) if not pod_is_terminal(stored.document))
     with_jobs = tuple(node_name_of(pod) for pod in running if uid_of(pod) not in pods.by_uid)
@@ -147,8 +147,9 @@ def layout_of(
 
 
 def _services(
-    objects: Objects, availability: Availability, pods: WorkloadPods, workloads: dict[str, PlacedWorkload]
+    objects: Objects, reach: ServiceReach, pods: WorkloadPods, workloads: dict[str, PlacedWorkload]
 ) -> Iterator[PlacedService]:
+    reach.update()
     labels: dict[str, list[tuple[str, dict[str, str]]]] = {}
     for key, workload in workloads.items():
         templates = [pod.document for pod in pods.by_workload.get(key, {}).values()] or [workload.template]
@@ -160,16 +161,29 @@ def _services(
         behind = dict.fromkeys(
             name for name, has in labels.get(stored.namespace, ()) if has.items() >= selector.items()
         )
-        used, problem = availability.used_by(key), ""
+        used, problem = [*serving(reach, key)], ""
         if not any(workloads[name].wanted for name in behind):
             problem = localized(
                 "no Pod of the input has the labels of its selector", "입력에 셀렉터와 맞는 Pod가 없습니다"
             )
-        elif not used or not all(works for _, works in used):
+        elif refusing := _refusing(reach, key):
+            problem = localized(
+                "the NetworkPolicy {name} refuses all Pods that name it",
+                "네트워크 정책 {name}(이/가) 이 서비스를 지정한 Pod를 모두 차단합니다",
+                name=refusing,
+            )
+        elif not used or any(servers is None for _, servers in used):
             problem = localized("its Pods do not listen at its targetPort", "Pod가 targetPort에서 연결을 받지 않습니다")
-        ports = used[0][0].ports if used else ()
-        needs = dict.fromkeys(name for each in availability.needs_of(key) for name in _behind_alias(each, objects))
+        ports = tuple(port for endpoint, _ in used[:1] for _, protocol, port in endpoint.ports if protocol == "TCP")
+        needs = dict.fromkeys(name for each in reach.needs_of(key) for name in _behind_alias(each, objects))
         yield PlacedService(key, tuple(behind), (*needs,), ports, problem, least_ready(stored.document))
+
+
+def _refusing(reach: ServiceReach, key: str) -> str:
+    """A policy, if no client reaches a Service because of policies."""
+    ways = [route.way for route in reach.services[key].clients]
+    names = (each.names[0] for way in ways for each in way.obstacles if each.kind == "policy")
+    return "" if any(way.targets for way in ways) else next(names, "")
 
 
 def _behind_alias(key: str, objects: Objects) -> tuple[str, ...]:

@@ -15,8 +15,7 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import EVENTS, PODS, by_kind
-from orrery.run.projections.downtime_reasons import top_owner
-from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.trials.actions import key_with_kind
 from orrery.run.trials.outcome import PodStep, PodStepKind
 

@@ -1,7 +1,7 @@
 """The times in which each Service did not answer all requests by its own fault.
 
-Beyond what the lanes show, it counts two short gaps: an endpoint that is ready before its server listens, and one whose
-server stops before every kube-proxy can have removed it.
+It follows the same paths as the lanes, with rules that are derived from the objects. These change at once, so it adds
+the gap in which a server has stopped before every kube-proxy can have removed it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -9,12 +9,14 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from orrery.cluster import Cluster
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, Kernel
 from orrery.machinery.objects import Object, annotations_of, dig
 from orrery.machinery.resources import SERVICES
+from orrery.node.containerd.running import Running
 from orrery.node.events import ContainerChanged
-from orrery.run.projections.availability import Availability
 from orrery.run.projections.objects import Objects
+from orrery.run.projections.reach.endpoints import ListedEndpoint
+from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.trials.outcome import Gap, OutageStretch
 from orrery.run.trials.pods import WorkloadPods
 
@@ -34,10 +36,10 @@ Change = tuple[int, dict[str, UsedEndpoint]]  # a time, and the endpoints that g
 
 
 class ServiceHistory:
-    def __init__(self, cluster: Cluster, objects: Objects, availability: Availability, pods: WorkloadPods) -> None:
+    def __init__(self, cluster: Cluster, objects: Objects, reach: ServiceReach, pods: WorkloadPods) -> None:
         self._kernel = cluster.kernel
         self._lag_ns = cluster.config.proxy.min_sync_period_ns
-        self._objects, self._availability, self._pods = objects, availability, pods
+        self._objects, self._reach, self._pods = objects, reach, pods
         self._changes: dict[str, list[Change]] = {}
         self._servers: dict[tuple[str, str], list[str]] = {}  # container ids, by Service and UID
         self._unlisted: dict[str, list[tuple[str, str, int]]] = {}  # by container: Service, workload, since when
@@ -47,8 +49,13 @@ class ServiceHistory:
     def begin(self, services: Sequence[str]) -> None:
         self._begun_ns = self._kernel.now_ns
         self._changes = {key: [] for key in services}
-        self._availability.on_check = self._note
+        self._reach.on_change = self._changed
+        self._reach.update()
         for key in services:
+            self._note(key)
+
+    def _changed(self, goes_on: bool) -> None:
+        for key in self._reach.update():
             self._note(key)
 
     def has_dead_endpoints(self) -> bool:
@@ -57,17 +64,18 @@ class ServiceHistory:
     def _note(self, key: str) -> None:
         if (changes := self._changes.get(key)) is None:
             return
-        now_ns, health, used = self._kernel.now_ns - self._begun_ns, self._availability.health, {}
+        now_ns, used = self._kernel.now_ns - self._begun_ns, {}
         before = changes[-1][1] if changes else {}
-        for endpoint, works in self._availability.used_by(key):
+        for endpoint, servers in serving(self._reach, key):
             known, pod = before.get(endpoint.uid), self._pods.by_uid.get(endpoint.uid)
             workload = pod.workload if pod is not None else known.workload if known else ""
-            if not works:
-                used[endpoint.uid] = UsedEndpoint(workload, "dead" if health.is_lost(endpoint.node) else "stopping", 0)
+            if servers is None:
+                used[endpoint.uid] = UsedEndpoint(
+                    workload, "dead" if is_off(self._kernel, endpoint.node) else "stopping", 0
+                )
             elif known is not None and known.gap is None:
                 used[endpoint.uid] = known
             else:
-                servers = health.servers(endpoint)
                 self._servers[key, endpoint.uid] = [each.id for each in servers]
                 listens_ns = max((each.started_ns + each.behaviour.ready_ns for each in servers), default=0)
                 used[endpoint.uid] = UsedEndpoint(workload, None, listens_ns - self._begun_ns)
@@ -101,6 +109,23 @@ class ServiceHistory:
             if lasting := [each for each in own if each.until_ns is None or each.until_ns - each.from_ns > SHORTEST_NS]:
                 found[key] = tuple(sorted(lasting, key=lambda each: each.from_ns))
         return found
+
+
+def is_off(kernel: Kernel, node: str) -> bool:
+    return node in kernel.hosts and not kernel.hosts[node].up
+
+
+def serving(reach: ServiceReach, key: str) -> Iterator[tuple[ListedEndpoint, tuple[Running, ...] | None]]:
+    """The endpoints that the clients' requests go to, each with the containers that get them. None: it is dead, or no
+    client reaches it. A stand-in's own errors do not count, and a shell may open its port when it likes."""
+    if (service := reach.services.get(key)) is None:
+        return
+    reached = {target.ip for route in service.clients for target in route.way.targets}
+    refused = {each.target.ip for route in service.clients for each in route.way.obstacles if each.target is not None}
+    for endpoint in service.used:
+        server = service.server_of(endpoint)
+        works = server.obstacle is None or server.obstacle.kind in ("starting", "not-listening", "errors")
+        yield endpoint, server.containers if works and (endpoint.ip in reached or endpoint.ip not in refused) else None
 
 
 def _overlap(one: OutageStretch, other: OutageStretch) -> bool:

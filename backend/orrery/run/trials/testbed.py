@@ -10,16 +10,16 @@ from orrery.kernel import HOUR, MINUTE, SECOND, Kernel, TraceEvent
 from orrery.machinery.objects import dig, key_of, name_of
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.node.events import ContainerChanged
-from orrery.run.projections.availability import Availability
 from orrery.run.projections.dependencies import Dependencies
 from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions, key_with_kind
 from orrery.run.trials.failures import TrialFailure
 from orrery.run.trials.layout import ClusterLayout, layout_of, owners_in, why_not_ready
 from orrery.run.trials.outcome import MULTI_ATTACH, FailureOutcome, Obstacle, PodStep, StuckWorkload
 from orrery.run.trials.pods import WorkloadPod, WorkloadPods
-from orrery.run.trials.stretches import ServiceHistory
+from orrery.run.trials.stretches import ServiceHistory, is_off
 from orrery.scheduler.engine_choice import load_for
 
 STEP_NS = 2 * SECOND
@@ -52,15 +52,15 @@ class Testbed:
         store = RecordStore()
         self.objects = Objects(store)
         self._pods = WorkloadPods(self.objects)
-        self._availability = Availability(store, cluster, self.objects, Dependencies(store, cluster, self.objects))
-        self._history = ServiceHistory(cluster, self.objects, self._availability, self._pods)
+        self._reach = ServiceReach(cluster, self.objects, Dependencies(store, cluster, self.objects), is_derived=True)
+        self._history = ServiceHistory(cluster, self.objects, self._reach, self._pods)
         self._longest_wait_ns = longest_wait_ns
         self.patience_ns = max(PATIENCE_NS, longest_wait_ns + STARTS_WITHIN_NS)
         self.settling_ns = 0  # how long the last `settle` took
         self._handlers: dict[type[TraceEvent], list[Callable[[Any], object]]] = {
             ContainerChanged: [self._history.container_changed]
         }
-        for handlers in (self.objects.handlers(), self._availability.handlers()):
+        for handlers in (self.objects.handlers(), self._reach.handlers()):
             for kind, handler in handlers.items():
                 self._handlers.setdefault(kind, []).append(handler)
         self.objects.watch(self._object_changed)
@@ -98,7 +98,7 @@ class Testbed:
             if kernel.now_ns - pods.changed_ns >= STABLE_NS and self._is_all_ready():
                 break
         self.settling_ns = kernel.now_ns - begun_ns
-        return layout_of(self.objects, self._availability, pods, self.actions.refused)
+        return layout_of(self.objects, self._reach, pods, self.actions.refused)
 
     def _is_all_ready(self) -> bool:
         by_workload = self._pods.by_workload
@@ -144,8 +144,7 @@ class Testbed:
         return {key: tuple(step._replace(at_ns=step.at_ns - begun_ns) for step in steps[key]) for key in steps}
 
     def _alive(self, workload: str) -> list[WorkloadPod]:
-        is_lost = self._availability.health.is_lost
-        return [pod for pod in self._pods.by_workload.get(workload, {}).values() if not is_lost(pod.node)]
+        return [pod for pod in self._pods.by_workload.get(workload, {}).values() if not is_off(self.kernel, pod.node)]
 
     def _lacking(self, wanted: dict[str, int], rolled: Collection[str], begun_ns: int) -> Iterator[str]:
         """The workloads that have not recovered. A DaemonSet needs no Pod for a node that is lost."""
@@ -171,8 +170,7 @@ class Testbed:
             return StuckWorkload(workload, obstacle, name_of(pod.document), pod.node, message)
         if workload in pods.warnings:
             return StuckWorkload(workload, "not-created", "", "", pods.warnings[workload])
-        is_lost = self._availability.health.is_lost
-        dead = next((pod for pod in pods.by_workload.get(workload, {}).values() if is_lost(pod.node)), None)
+        dead = next((pod for pod in pods.by_workload.get(workload, {}).values() if is_off(self.kernel, pod.node)), None)
         if dead is not None:
             return StuckWorkload(workload, "not-replaced", name_of(dead.document), dead.node, "")
         if "/Pod/" in workload:

@@ -14,6 +14,7 @@ from orrery.records.actions import (
     ChaosRequest,
     DeleteRequest,
     FaultRequest,
+    RepeatRequest,
     ScaleRequest,
 )
 from orrery.records.texts import localize
@@ -53,6 +54,19 @@ def chaos(request: ChaosRequest, live_run: LiveRun) -> Accepted:
     flow = live_run.actions.chaos(on=request.on, seed=request.seed, wild=request.wild)
     live_run.poke()
     return Accepted(flow=flow)
+
+
+@routes.post("/repeat")
+def repeat(request: RepeatRequest, live_run: LiveRun) -> Accepted:
+    """Applies faults and drains, each at its time from now."""
+    if live_run.player is not None:
+        live_run.player.interrupt()
+    try:
+        live_run.trials.repeat(request.steps)
+    except BadArgument as error:
+        raise Refusal(422, error.args[0], error.argument) from None
+    live_run.poke()
+    return Accepted(flow=0)
 
 
 @routes.post("/apply")

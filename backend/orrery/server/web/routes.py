@@ -120,7 +120,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "POST /api/clock": RouteRule(Need.PRESENT, CLOCK, is_logged=False),  # for tests
     **_all(Need.ACT, CHANGE, "POST", """
         /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
-        /api/shop
+        /api/shop /api/repeat
     """),
     "POST /api/scene": RouteRule(Need.ACT, SERVER),
     # Ports of their own

@@ -40,4 +40,4 @@ def _shortcut_of(kind: str, payload: Any) -> Shortcut | None:
     documents = payload["documents"] if kind == "apply" else ()
     if any((each.get("apiVersion"), each.get("kind")) == IMAGE_TYPE for each in documents):
         return "images"
-    return "faults" if kind in ("chaos", "etcd-join", "raft-timing") else None
+    return "faults" if kind in ("chaos", "repeat", "etcd-join", "raft-timing") else None

@@ -21,7 +21,7 @@ LONGEST = 200  # characters of an action's text
 _VERBS = ("create", "update", "patch", "delete", "deletecollection")
 _NOT_STORED = ("exec", "attach", "portforward", "proxy", "token")
 _STARTS_A_JOB = re.compile(r"(?<![&>|])&(?![&>])")
-_DIRECT = ("fault", "chaos", "etcd-join", "raft-timing")
+_DIRECT = ("fault", "chaos", "repeat", "etcd-join", "raft-timing")
 
 
 class StudentActions:

@@ -1,7 +1,7 @@
 /** Requests that inject faults: how to undo them, and what to watch afterwards. */
 import { store } from '../../state/store.svelte';
 import { durationText } from '../../text/format';
-import { fillWords, t } from '../../text/index.svelte';
+import { fillWords, localize, t } from '../../text/index.svelte';
 import type { FaultArgument, FaultRequest } from '../../wire';
 import { amountOf, definitions } from '../../state/definitions.svelte';
 
@@ -27,15 +27,32 @@ export function repairs(request: FaultRequest, repair: FaultRequest): boolean {
 export function watchText(request: FaultRequest): string {
   const watch = definitions.get(request.fault)?.watch ?? {};
   const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
-  return found ? fillWords(found) : '';
+  const isOnWorker = placesOf(request).some((place) => ['worker', 'kubelet'].includes(place));
+  return found ? stalledText(isOnWorker) || fillWords(found) : '';
+}
+
+/** What to expect while the control plane cannot act; empty if it can. `evicts`: the fault should lead to evictions. */
+export function stalledText(evicts = false): string {
+  const kinds = ['api', 'quorum', ...(evicts ? ['entry', 'controllers', 'eviction'] : [])];
+  const outage = [...store.table('outage').values()].find(({ kind }) => kinds.includes(kind));
+  return outage ? t('faults.stalled', { what: localize(outage.what) }) : '';
 }
 
 /** The keys under which a fault may have a text for the request's target, most specific first. */
-function placesOf({ component, host, one_way }: FaultRequest): string[] {
+function placesOf({ component, host, one_way, groups }: FaultRequest): string[] {
+  if (Array.isArray(groups)) return placesOfSplit(groups as string[][]);
   const part = store.table('component').get(String(component))?.name;
   const role = store.table('host').get(`host/${host}`)?.role;
   const etcd = store.table('component').has(`${host}/etcd`) ? 'etcd' : undefined;
   return [one_way ? 'one-way' : undefined, part, role, etcd].filter((place) => place !== undefined);
+}
+
+/** Whether a partition parts etcd's members, or else cuts workers off from the load balancer. */
+function placesOfSplit(groups: string[][]): string[] {
+  const has = (role: string) => (group: string[]) => group.some((name) => store.table('host').get(`host/${name}`)?.role === role);
+  if (groups.filter((group) => group.some((name) => store.table('component').has(`${name}/etcd`))).length > 1) return ['etcd'];
+  const withEntry = groups.find(has('load-balancer'));
+  return withEntry && has('control-plane')(withEntry) && groups.some((group) => group !== withEntry && has('worker')(group)) ? ['worker'] : [];
 }
 
 /** Formats an amount, for example "+250 ms", "30 %" or "normal". */

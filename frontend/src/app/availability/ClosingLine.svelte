@@ -7,7 +7,7 @@
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
-  import type { ConsequenceRecord, Improvement } from '../../wire';
+  import type { Improvement } from '../../wire';
   import { dismissClosingLine } from './shown.svelte';
 
   const ICONS = { ok: 'tick', wait: 'clock', bad: 'cross' } as const;
@@ -26,9 +26,9 @@
       ),
   );
 
-  async function again(crash: ConsequenceRecord, improvement: Improvement): Promise<void> {
+  async function again(improvement: Improvement): Promise<void> {
     isTrying = true;
-    await attempt(tryAgain(crash, improvement));
+    await attempt(tryAgain(improvement));
     isTrying = false;
   }
 </script>
@@ -50,13 +50,13 @@
     <p class="weight-650 leading-tight keep-words" class:text-20={!settings.phone} role="status">
       {localize(record.text)}
     </p>
-    {#if improvement && record.began_ns > store.horizonNs}
+    {#if improvement && improvement.from_ns > store.horizonNs}
       <button
         class="button rigid"
         data-need="branch"
         disabled={isTrying}
         data-testid="try-again"
-        onclick={() => again(record, improvement)}
+        onclick={() => again(improvement)}
       >
         <Icon name="branch" size={1.1} tone="brass" />{localize(improvement.label)}
       </button>

@@ -53,3 +53,8 @@ it('gives a step the lanes of its own outages, but not of earlier ones, very sho
     window: { fromNs: 34e9, toNs: 100e9 },
   });
 });
+
+it('leaves out the moment in which the nodes follow a change, unless a request has failed in it', () => {
+  const shown = (failed: number) => lanes([downtime('shop/web', 20, 21, { state: 'partly', failed })])[0]!.downtimes;
+  expect([shown(0).length, shown(1).length]).toEqual([0, 1]);
+});

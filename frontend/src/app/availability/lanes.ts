@@ -26,6 +26,10 @@ const SHORTEST_IN_STEP_NS = 1e9;
 /** The share of a step's length that its lanes show of the time before it. */
 const BEFORE_OUTAGE = 0.1;
 
+/** The nodes follow a change of endpoints one after the other, within about a second. */
+const isMomentary = ({ state, failed, from_ns, until_ns }: DowntimeRecord) =>
+  state === 'partly' && failed === 0 && until_ns !== null && until_ns - from_ns < 1.1e9;
+
 export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
 const urgency = (lane: Lane) =>
   Number(hasTrouble(lane)) +
@@ -42,6 +46,7 @@ export function lanesOf(
 ): Lane[] {
   const seen = downtimes
     .filter(({ until_ns, is_starting }) => until_ns === null || (!is_starting && until_ns >= window.fromNs))
+    .filter((each) => !isMomentary(each))
     .sort((a, b) => a.from_ns - b.from_ns);
   const byService = groupBy(seen, ({ service }) => service);
   const reasons = new Set(seen.filter(({ service }) => isOwn(service)).map(({ because }) => because));

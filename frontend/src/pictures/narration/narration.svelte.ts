@@ -10,13 +10,16 @@ import { store } from '../../state/store.svelte';
 import { localize } from '../../text/index.svelte';
 import type { Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
 import { readingMs } from '../../model/reading';
-import { hopSentence, markSentence, situationSentence, storySentence } from './sentences';
-import { currentSituation, isStillTrue } from './situation';
+import { hopSentence, markSentence, storySentence } from './sentences';
+import { problemsAt } from './problems';
+import { calmSentence, isStillTrue } from './situation';
 
 export interface Sentence {
   text: string;
   tone: 'calm' | 'good' | 'bad' | 'busy';
   protocol: Protocol | null;
+  /** How many problems there are beside the one that it names. */
+  more?: number;
 }
 
 /** Events older than this are not reported any more. */
@@ -176,8 +179,9 @@ class Narrator {
   }
 
   private sayRest(ns: number): void {
-    const rest = currentSituation(table, store.pace.paused, ns);
-    this.say(() => situationSentence(rest), { tone: rest.bad ? 'bad' : 'calm', protocol: null }, null);
+    const { length } = problemsAt(table, ns);
+    const words = () => problemsAt(table, ns)[0]?.title ?? calmSentence(table, store.pace.paused, ns);
+    this.say(words, { tone: length > 0 ? 'bad' : 'calm', protocol: null, more: Math.max(0, length - 1) }, null);
   }
 
   private say(words: () => string, look: Omit<Sentence, 'text'>, holds: Narrator['holds']): void {
@@ -185,7 +189,7 @@ class Narrator {
     this.words = words;
     this.holds = holds;
     this.hop = null;
-    if (next.text === this.current.text && next.tone === this.current.tone) return;
+    if (next.text === this.current.text && next.tone === this.current.tone && next.more === this.current.more) return;
     this.saidMs = 0;
     this.current = next;
   }

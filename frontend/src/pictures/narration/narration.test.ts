@@ -57,7 +57,8 @@ it('reports an idle cluster only while nothing is broken', () => {
   tell(6000, { records: [host('worker-1', false), down('worker-1')], pace: { focus: null } });
   expect(narration()).toBe('Host worker-1 is down.');
   tell(6000, { records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')], gone: [down('worker-1')], pace: { focus: null } });
-  expect(narration()).toBe('etcd has no leader: writes must wait. (1 more problem)');
+  expect(narration()).toBe('etcd has no leader: writes must wait.');
+  expect(narrator.current.more).toBe(1);
   tell(6000, { records: [process('cp-1/etcd')], gone: [crashed('cp-1/etcd')], pace: { focus: null } });
   expect(narration()).toContain('ready');
 });

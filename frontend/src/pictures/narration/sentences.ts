@@ -7,7 +7,7 @@ import { settings } from '../../settings/settings.svelte';
 import { fillWords, localize, t, tryText, type TextKey } from '../../text/index.svelte';
 import type { Mark, MessageView, MessageOutcome, StoryLine } from '../../wire';
 import { type Hop, hopOf } from './hops';
-import type { Situation } from './situation';
+import { problemsAt } from './problems';
 
 export function markSentence(mark: Mark): string {
   const name = subjectName(mark.subject);
@@ -21,6 +21,7 @@ export function markSentence(mark: Mark): string {
     case 'leader':
       return t(has('term') ? `say.${mark.kind}.term` : `say.${mark.kind}`, args);
     case 'scheduled':
+      if (Number(mark.args['ties']) > 1) return t('say.scheduled.tie', args);
       return t(has('score') && has('nodes') ? 'say.scheduled.score' : has('node') ? 'say.scheduled.node' : 'say.scheduled', args);
     case 'pod-running':
       return t(has('node') ? 'say.pod-running.node' : 'say.pod-running', args);
@@ -34,12 +35,17 @@ export function markSentence(mark: Mark): string {
       const name = String(mark.args['fault'] ?? '');
       const definition = definitions.get(name);
       const otherwise = t(mark.kind === 'fault' ? 'say.fault.other' : 'say.heal', args);
-      return definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
+      const said = definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
+      const left = name === 'heal-all' && problemsAt((type) => store.table(type), mark.t_ns).find((each) => each.needsEdit);
+      return left ? t('say.heal.left', { said, left: left.text ?? left.title }) : said;
     }
     case 'budget':
       return t(mark.subject === 'pods' || mark.subject === 'bytes' ? `say.budget.${mark.subject}` : 'say.budget.objects', args);
-    case 'component-crash':
-      return t(mark.args['reason'] === 'exited' ? 'say.component-exit' : 'say.component-crash', args);
+    case 'component-crash': {
+      if (mark.args['reason'] !== 'exited') return t('say.component-crash', args);
+      const { leader, blocked } = store.table('component').get(mark.subject) ?? {};
+      return blocked && leader === false && !mark.subject.endsWith('/etcd') ? t('say.lost-lease', { ...args, why: localize(blocked) }) : t('say.component-exit', args);
+    }
     default:
       return t(`say.${mark.kind}` as TextKey, args);
   }
@@ -90,11 +96,4 @@ export function hopSentence(message: MessageView, outcome: MessageOutcome | null
     }),
     message.source,
   );
-}
-
-/** What to say while nothing happens. */
-export function situationSentence({ key, args, subject, more, sentence }: Situation): string {
-  const named = { ...args, subject: subjectName(subject) };
-  const text = sentence ? fillWords(sentence, named) : t(key, named);
-  return more > 0 ? t('say.now.more', { text, more }) : text;
 }

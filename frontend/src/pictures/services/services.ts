@@ -5,7 +5,10 @@ import { t } from '../../text/index.svelte';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
 import type { Tone } from '../figure/tones';
 
-type Standing = Pick<DowntimeRecord, 'state' | 'because' | 'is_starting'> & { is_erring?: boolean };
+type Standing = Pick<DowntimeRecord, 'state' | 'because' | 'is_starting'> & {
+  is_erring?: boolean;
+  is_assumed?: boolean;
+};
 
 const MOST_LETTERS = 22;
 
@@ -45,22 +48,23 @@ export function toneOf({ state, is_starting }: Standing): Tone {
   return state === 'up' ? 'ok' : state === 'partly' || is_starting ? 'wait' : 'bad';
 }
 
+const labelled = (state: string, { is_assumed }: Standing) => (is_assumed ? t('service.assumed', { state }) : state);
+
 /** "down", "fails because of cart". */
-export function troubleText({ state, because, is_starting, is_erring }: Standing): string {
+export function troubleText(standing: Standing): string {
+  const { state, because, is_starting, is_erring } = standing;
   if (is_erring) return t('service.erring');
-  if (because)
-    return t(state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing', {
-      name: serviceName(because),
-    });
-  return t(state === 'partly' ? 'service.partly' : is_starting ? 'service.starting' : 'service.down');
+  const own = state === 'partly' ? 'service.partly' : is_starting ? 'service.starting' : 'service.down';
+  const other = state === 'partly' ? 'service.partlyBecause' : is_starting ? 'service.waitsFor' : 'service.failing';
+  return labelled(t(because ? other : own, { name: serviceName(because) }), standing);
 }
 
 /** "2 of 3", "2 of 2, but needs cart". */
-export function standingText({ state, because, working, endpoints, is_starting }: AvailabilityRecord): string {
-  if (state === 'down') return t(is_starting ? 'service.starting' : 'service.noPod');
-  return t(because ? 'service.butNeeds' : 'service.working', {
-    healthy: working,
-    count: endpoints,
-    name: serviceName(because),
-  });
+export function standingText(record: AvailabilityRecord): string {
+  const { state, because, working, endpoints, is_starting, is_unreachable } = record;
+  const down = is_starting ? 'service.starting' : is_unreachable ? 'service.unreachable' : 'service.noPod';
+  const isUnexplained = state === 'partly' && working === endpoints;
+  const up = because ? 'service.butNeeds' : isUnexplained ? 'service.someFail' : 'service.working';
+  const args = { healthy: working, count: endpoints, name: serviceName(because) };
+  return labelled(t(state === 'down' ? down : up, args), record);
 }

@@ -17,12 +17,13 @@
   const raft = $derived(record.name === 'etcd' ? store.table('raft').get(`raft/${record.id}`) : undefined);
   const up = $derived(hostUp(record.host));
   const state = $derived(up ? record.state : 'down');
-  const mark = $derived(state === 'hung' ? 'hang' : 'cross');
+  const mark = $derived(state === 'hung' || state === 'running' ? 'hang' : 'cross');
   const leads = $derived(state === 'running' && (raft ? raft.role === 'leader' : record.leader === true));
   const small = $derived(look === 'worker' || (look === 'control-plane' && record.name === 'kubelet'));
   const role = $derived.by(() => {
     if (state !== 'running') return t(`state.${state}`);
     if (raft) return t(`raft.${raft.role}`);
+    if (record.blocked && !record.leader) return t('state.blocked');
     if (record.leader !== null) return t(record.leader ? 'state.leader' : 'state.standby');
     return '';
   });

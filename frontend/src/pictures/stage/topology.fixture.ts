@@ -14,7 +14,7 @@ export function topology(control: number, workers: number, external = 0): Topolo
     for (const process of processes) {
       components.push({
         type: 'component', id: `${name}/${process}`, host: name, name: process, state: 'running', restarts: 0, leader: null,
-        since_ns: 0, reason: '', requests: 0, ignored: [],
+        since_ns: 0, reason: '', blocked: '', requests: 0, ignored: [],
       });
     }
   };

@@ -29,5 +29,6 @@ export const faults = {
   'faults.count': '{count} so far',
   'faults.now': 'Current faults',
   'faults.nothing': 'None.',
+  'faults.stalled': 'Expected: nothing heals by itself for now. {what}',
   'faults.undo': 'Undo',
 } as const;

@@ -21,7 +21,7 @@ import { navigation } from './navigation';
 import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
-import { rights } from './rights';
+import type { rights } from './rights';
 import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
@@ -56,7 +56,6 @@ export const en = {
   ...objects,
   ...pictures,
   ...raft,
-  ...rights,
   ...saved,
   ...scenes,
   ...scheduling,
@@ -71,4 +70,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof typeof check;
+export type TextKey = keyof typeof en | keyof typeof check | keyof typeof rights;

@@ -16,6 +16,7 @@ export const names = {
   'name.registry': 'Registry',
 
   'state.running': 'running',
+  'state.blocked': 'cannot serve',
   'state.hung': 'hung',
   'state.crashed': 'crashed',
   'state.stopped': 'stopped',

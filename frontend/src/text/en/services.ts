@@ -11,6 +11,9 @@ export const services = {
   'service.starting': 'no ready Pod yet',
   'service.waitsFor': 'waits for {name}',
   'service.noPod': 'no working Pod',
+  'service.unreachable': 'unreachable',
+  'service.someFail': '{healthy} of {count}, requests fail',
+  'service.assumed': '{state} (assumed)',
   'service.working': '{healthy} of {count}',
   'service.butNeeds': '{healthy} of {count}, but needs {name}',
   'service.failed': '{count} {count|request|requests} failed',
@@ -22,6 +25,6 @@ export const services = {
   'service.open': 'Open the Service',
   'again.label': 'What it means for the applications',
   'again.notReady':
-    '{name} did not become ready after the change, so the crash was not repeated. Its Pods’ “Why?” tells the reason.',
+    '{name} did not become ready after the change, so the faults were not repeated. “Why?” on one of its Pods gives the reason.',
   'shop.add': 'Add a demo shop',
 } as const;

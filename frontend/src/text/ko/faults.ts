@@ -29,5 +29,6 @@ export const faults = {
   'faults.count': '지금까지 {count}번',
   'faults.now': '현재 장애',
   'faults.nothing': '없습니다.',
+  'faults.stalled': '예상 결과: 당분간 저절로 복구되지 않습니다. {what}',
   'faults.undo': '되돌리기',
 };

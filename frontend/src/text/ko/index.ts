@@ -21,7 +21,6 @@ import { navigation } from './navigation';
 import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
-import { rights } from './rights';
 import { saved } from './saved';
 import { scenes } from './scenes';
 import { scheduling } from './scheduling';
@@ -56,7 +55,6 @@ export const ko: Record<keyof typeof en, string> = {
   ...objects,
   ...pictures,
   ...raft,
-  ...rights,
   ...saved,
   ...scenes,
   ...scheduling,

@@ -16,6 +16,7 @@ export const names = {
   'name.registry': '레지스트리',
 
   'state.running': '실행 중',
+  'state.blocked': '처리 불가',
   'state.hung': '응답 없음',
   'state.crashed': '강제 종료됨',
   'state.stopped': '정지',

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import '../../text/later';
   import { untrack } from 'svelte';
   import LongName from '../../parts/LongName.svelte';
   import { api } from '../../state/api';

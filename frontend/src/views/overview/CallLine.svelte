@@ -8,18 +8,13 @@
   import { t } from '../../text/index.svelte';
 
   const { service }: { service: string } = $props();
-  const STILL_ERRING_S = 5;
   const fit = useFit();
   let width = $state(0);
   const count = $derived(
     [...store.table('traffic').values()].reduce((sum, way) => sum + (way.service === service ? way.count : 0), 0),
   );
   const downtime = $derived(
-    [...store.table('downtime').values()].find(
-      (each) =>
-        each.service === service &&
-        (each.until_ns === null || (each.is_erring && store.second - each.until_ns / 1e9 < STILL_ERRING_S)),
-    ),
+    [...store.table('downtime').values()].find((each) => each.service === service && each.until_ns === null),
   );
   const [failed, trouble] = $derived([downtime?.failed ?? 0, downtime?.state]);
   const tone = $derived(failed > 0 && trouble !== 'partly' ? 'bad' : count > 0 ? 'pink' : 'plain');

@@ -148,7 +148,7 @@ const entryOf = ({ hosts }: Cluster) => hosts.find(({ role }) => role === 'load-
 function toneOf(cluster: Cluster, component: ComponentRecord): Tone {
   if (component.state === 'hung') return 'wait';
   if (component.state !== 'running' || cluster.hosts.some(({ name, up }) => name === component.host && !up)) return 'bad';
-  return component.leader ? 'leader' : 'ok';
+  return component.blocked ? 'unknown' : component.leader ? 'leader' : 'ok';
 }
 
 /** Whether a running replica can do its work: a member reaches the others, an API server its clients. */

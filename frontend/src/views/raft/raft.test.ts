@@ -17,7 +17,7 @@ function log(...terms: number[]): Partial<RaftRecord> {
 function member(name: string, changes: Partial<RaftRecord>, up = true): Member {
   const component: ComponentRecord = {
     type: 'component', id: `${name}/etcd`, host: name, name: 'etcd', state: up ? 'running' : 'crashed', restarts: 0, leader: null,
-    since_ns: 0, reason: '', requests: 0, ignored: [],
+    since_ns: 0, reason: '', blocked: '', requests: 0, ignored: [],
   };
   return { raft: raft({ member: `${name}/etcd`, ...changes }), component, up };
 }

@@ -3,7 +3,6 @@
   import { onMount } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import { narrator } from '../../pictures/narration/narration.svelte';
-  import { situationSentence } from '../../pictures/narration/sentences';
   import { shortLabel } from '../../pictures/stage/words';
   import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
@@ -46,7 +45,7 @@
       <button class="button" data-testid="lesson-again" onclick={() => sixteenMessages.replay(1)}><Icon name="restart" fill size={1} />{t('lesson.again')}</button>
     {:else if sixteenMessages.at === 0 && !sixteenMessages.stuck}<span class="muted">{narrator.current.text}</span>
     {:else if problem}
-      <span class="bad text-red weight-600" data-testid="lesson-stuck">{t('lesson.stuck', { text: situationSentence(problem) })}</span>
+      <span class="bad text-red weight-600" data-testid="lesson-stuck">{t('lesson.stuck', { text: problem.title })}</span>
     {:else if sixteenMessages.stuck}<span class="muted">{t('lesson.waits')}</span>
     {/if}
   </footer>

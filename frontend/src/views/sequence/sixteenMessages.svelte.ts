@@ -4,7 +4,7 @@ import { faultPanel } from '../../state/panel.svelte';
 import { attempt, control } from '../../actions/actions';
 import { inThePresent } from '../../actions/branches';
 import { toasts } from '../../state/toasts.svelte';
-import { currentSituation } from '../../pictures/narration/situation';
+import { type Problem, problemsAt } from '../../pictures/narration/problems';
 import { camera } from '../../pictures/stage/camera.svelte';
 import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
@@ -189,9 +189,8 @@ class SixteenMessages implements Source {
   }
 
   /** The problem in the cluster that may be holding up the next message; null: none found. */
-  get problem(): ReturnType<typeof currentSituation> | null {
-    const found = this.stuck ? currentSituation((type) => store.table(type), false, store.second * 1e9) : null;
-    return found?.bad ? found : null;
+  get problem(): Problem | undefined {
+    return this.stuck ? problemsAt((type) => store.table(type), store.second * 1e9)[0] : undefined;
   }
 
   /** How many messages were sent up to an instant. In the present this never decreases, even while the diagram is reloaded. */

@@ -44,7 +44,9 @@ class MessageMoments:
             "protocol": hop.protocol,
             "tone": "bad" if hop.failed else "plain",
         }
-        if pod is not None and is_about_pod:
+        if hop.is_lost:
+            fields["is_lost"] = True
+        elif pod is not None and is_about_pod:
             fields |= {"pod": pod.uid, "node": pod.node, "subject": pod.subject}
         elif is_own and event.kind.startswith("POST ") and (source == CLIENT or _brings_pod_further(event)):
             fields["subject"] = _created(event)
@@ -121,6 +123,12 @@ def _created(event: MessageSent) -> str:
 
 def _sentence(hop: Hop) -> str:
     _, source, target, label = hop.key
+    if hop.is_lost:
+        return localized(
+            "A message from {who} to {whom} does not arrive ({label}).",
+            "{who}에서 {whom}(으로/로) 가는 메시지가 도착하지 않습니다({label}).",
+            who=_name(source), whom=_name(target), label=label,
+        )
     if hop.protocol == "cri":
         return localized("{who} has the runtime stop a container.", "{who}(이/가) 런타임에 컨테이너 중지를 요청합니다.",
                          who=_name(source))

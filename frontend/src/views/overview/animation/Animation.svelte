@@ -58,7 +58,7 @@
     card?.place === 'etcd' && (!movesCard || hasArrived) ? undefined : pointAlong(way, movesCard ? travelled : 1),
   );
   const dotWay = $derived(moment?.source && (!movesCard || moment.protocol === 'cri') ? wayOf(moment, layout) : []);
-  const dotAt = $derived(hasArrived ? undefined : pointAlong(dotWay, travelled));
+  const dotAt = $derived(hasArrived ? undefined : pointAlong(dotWay, travelled * (moment?.is_lost ? 0.5 : 1)));
   const entry = $derived(moments.findLast((each) => each.kind === 'stored' && (each !== moment || hasArrived)));
   const etcd = $derived(rects.get('etcd'));
   const decision = $derived(decisionOf(moments));

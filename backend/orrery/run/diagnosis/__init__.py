@@ -1,0 +1,16 @@
+"""Why requests fail, as data: where they are blocked, and the fault or field that caused it.
+
+    causes         what a diagnosis returns
+    origins        which input is behind a fault, a field, or the end of a Pod
+    machines       causes in hosts, links and processes
+    control_plane  which components run but cannot serve, and who cannot reach the API
+    requests       from the obstacles on a Service's routes to their causes: begin here
+    pods           why a Service's Pods do not answer
+    remedies       a change that should help, and the faults to repeat after it
+    sentences      causes in words, from `cause_texts`
+
+`orrery chaos --profile diagnosis` compares all of this with real requests.
+"""
+
+# The diagnosis reads projections, and some projections use it. They can only be imported in this order.
+import orrery.run.projections  # noqa: F401

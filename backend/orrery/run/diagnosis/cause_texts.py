@@ -1,0 +1,255 @@
+"""The words for each cause. In English a cause is a clause that follows a colon; in Korean it is a noun phrase."""
+
+from orrery.kernel import LocalizedText, localized
+from orrery.records.machines import OutageKind
+from orrery.run.diagnosis.causes import CauseKind, Effect
+
+Forms = tuple[LocalizedText, ...]  # while it lasts, and afterwards; only one if it is an event
+
+# {subject}: one or several hosts, links or objects. {name}: the Service.
+FACTS: dict[CauseKind, Forms] = {
+    "host-off": (localized("{subject} is off", "{subject} 꺼짐"), localized("{subject} lost power", "{subject} 꺼짐")),
+    "workers-off": (
+        localized("every worker is off", "모든 워커 꺼짐"),
+        localized("every worker was off", "모든 워커 꺼짐"),
+    ),
+    "cut-off": (
+        localized("{subject} is cut off", "{subject} 격리"),
+        localized("{subject} was cut off", "{subject} 격리"),
+    ),
+    "split": (localized("the network is split", "네트워크 분할"), localized("the network was split", "네트워크 분할")),
+    "link-cut": (
+        localized("the link {subject} is cut", "{subject} 링크 끊김"),
+        localized("the link {subject} was cut", "{subject} 링크 끊김"),
+    ),
+    "link-lossy": (
+        localized("packets are lost between {subject}", "{subject} 링크의 패킷 손실"),
+        localized("packets were lost between {subject}", "{subject} 링크의 패킷 손실"),
+    ),
+    "link-slow": (
+        localized("connections time out between {subject}", "{subject} 링크의 지연"),
+        localized("connections timed out between {subject}", "{subject} 링크의 지연"),
+    ),
+    "stopped": (
+        localized("{detail} is not running on {subject}", "{subject}의 {detail} 중지"),
+        localized("{detail} was not running on {subject}", "{subject}의 {detail} 중지"),
+    ),
+    "hung": (
+        localized("{detail} is frozen on {subject}", "{subject}의 {detail} 멈춤"),
+        localized("{detail} was frozen on {subject}", "{subject}의 {detail} 멈춤"),
+    ),
+    "no-quorum": (localized("etcd has no quorum", "etcd 쿼럼 없음"), localized("etcd had no quorum", "etcd 쿼럼 없음")),
+    "disk-full": (localized("{subject} ran out of disk space", "{subject}의 디스크 공간 부족"),),
+    "flushed": (localized("the Service rules on {subject} were deleted", "{subject}의 서비스 규칙 삭제"),),
+    "policy": (
+        localized(
+            "the NetworkPolicy {subject} blocks connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+        ),
+        localized(
+            "the NetworkPolicy {subject} blocked connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+        ),
+    ),
+    "no-service": (
+        localized("the Service {name} does not exist", "{name} 서비스 없음"),
+        localized("the Service {name} did not exist", "{name} 서비스 없음"),
+    ),
+    "no-port": (
+        localized("the Service {name} has no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
+        localized("the Service {name} had no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
+    ),
+    "closed": (
+        localized("no {name} Pod listens on port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+        localized("no {name} Pod listened on port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+    ),
+    "port-name": (
+        localized(
+            "no {name} Pod has the port that targetPort names", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+        ),
+        localized(
+            "no {name} Pod had the port that targetPort named", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+        ),
+    ),
+    "no-match": (
+        localized("no Pod matches the selector of {name}", "{name}의 셀렉터에 맞는 Pod 없음"),
+        localized("no Pod matched the selector of {name}", "{name}의 셀렉터에 맞는 Pod 없음"),
+    ),
+    "no-replicas": (
+        localized("{subject} is scaled to 0", "{subject}의 레플리카 0개"),
+        localized("{subject} was scaled to 0", "{subject}의 레플리카 0개"),
+    ),
+    "local-policy": (
+        localized(
+            "{name} has internalTrafficPolicy: Local, and no Pod on a client's node",
+            "{name}의 internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod 없음",
+        ),
+        localized(
+            "{name} had internalTrafficPolicy: Local, and no Pod on a client's node",
+            "{name}의 internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod 없음",
+        ),
+    ),
+    "no-route": (
+        localized("no route leads to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
+        localized("no route led to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
+    ),
+    "unschedulable": (
+        localized("a new {name} Pod fits on no node", "새 {name} Pod에 맞는 노드 없음"),
+        localized("a new {name} Pod found no node", "새 {name} Pod에 맞는 노드 없음"),
+    ),
+    "pod-fails": (
+        localized("a Pod of {name} cannot run ({detail})", "{name} Pod 실행 실패({detail})"),
+        localized("a Pod of {name} could not run ({detail})", "{name} Pod 실행 실패({detail})"),
+    ),
+    "errors": (
+        localized("{name} answers with errors", "{name}의 오류 응답"),
+        localized("{name} answered with errors", "{name}의 오류 응답"),
+    ),
+    "corefile": (localized("the Corefile of CoreDNS was changed", "CoreDNS의 Corefile 변경"),),
+    "dns-policy": (
+        localized(
+            "a client of {name} does not ask the cluster's DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"
+        ),
+        localized("a client of {name} did not ask the cluster's DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"),
+    ),
+    "tainted": (localized("{subject} got the taint {detail}", "{subject}에 {detail} 테인트 추가"),),
+    "deleted": (localized("a Pod of {name} was deleted", "{name} Pod 삭제"),),
+    "drained": (localized("{subject} was drained", "{subject} 드레인"),),
+    "evicted": (localized("a Pod of {name} was evicted", "{name} Pod 축출"),),
+    "preempted": (localized("a Pod of {name} was preempted", "{name} Pod 선점"),),
+    "rebooted": (localized("{subject} restarted", "{subject} 재시작"),),
+    "early": (
+        localized("a Pod of {name} counts as ready before it listens", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"),
+        localized(
+            "a Pod of {name} counted as ready before it listened", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"
+        ),
+    ),
+    "starting": (
+        localized("a Pod of {name} is still starting", "{name} Pod 시작 중"),
+        localized("a Pod of {name} was still starting", "{name} Pod 시작 중"),
+    ),
+    "not-listening": (
+        localized("a Pod of {name} has not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+        localized("a Pod of {name} had not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+    ),
+    "not-ready": (
+        localized("a Pod of {name} runs but is not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
+        localized("a Pod of {name} ran but was not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
+    ),
+    "exited": (localized("a container of {name} ended", "{name}의 컨테이너 종료"),),
+    "node-not-ready": (
+        localized("{subject} is NotReady", "{subject} NotReady 상태"),
+        localized("{subject} was NotReady", "{subject} NotReady 상태"),
+    ),
+    "not-scheduled": (
+        localized("a new {name} Pod is waiting for the scheduler", "새 {name} Pod가 스케줄러를 기다림"),
+        localized("a new {name} Pod was waiting for the scheduler", "새 {name} Pod가 스케줄러를 기다림"),
+    ),
+    "not-created": (
+        localized("{name} has no working Pod", "{name}에 동작하는 Pod 없음"),
+        localized("{name} had no working Pod", "{name}에 동작하는 Pod 없음"),
+    ),
+    "rules-lag": (
+        localized(
+            "kube-proxy has not updated its rules for {name} yet", "kube-proxy가 아직 {name}의 규칙을 갱신하지 않음"
+        ),
+        localized(
+            "kube-proxy had not updated its rules for {name} yet", "kube-proxy가 아직 {name}의 규칙을 갱신하지 않음"
+        ),
+    ),
+    "no-name": (
+        localized("CoreDNS does not know the name {name}", "CoreDNS가 {name} 이름을 모름"),
+        localized("CoreDNS did not know the name {name}", "CoreDNS가 {name} 이름을 모름"),
+    ),
+}
+OF_SEVERAL: dict[CauseKind, Forms] = {
+    "host-off": (localized("{subject} are off", "{subject} 꺼짐"), FACTS["host-off"][1]),
+    "cut-off": (
+        localized("{subject} are cut off", "{subject} 격리"),
+        localized("{subject} were cut off", "{subject} 격리"),
+    ),
+    "link-cut": (
+        localized("the links {subject} are cut", "{subject} 링크 끊김"),
+        localized("the links {subject} were cut", "{subject} 링크 끊김"),
+    ),
+    "policy": (
+        localized(
+            "the NetworkPolicies {subject} block connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+        ),
+        localized(
+            "the NetworkPolicies {subject} blocked connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+        ),
+    ),
+    "drained": (localized("{subject} were drained", "{subject} 드레인"),),
+    "stopped": FACTS["stopped"],
+    "hung": FACTS["hung"],
+    "flushed": FACTS["flushed"],
+}
+ONLY_DELETED = localized("the only {name} Pod was deleted", "유일한 {name} Pod 삭제")
+EFFECTS: dict[Effect, Forms] = {
+    "pinned": (
+        localized("{fact}, and the {name} Pods may run only there", "{fact}({name} Pod는 그곳에서만 실행 가능)"),
+        localized("{fact}, and the {name} Pods could run only there", "{fact}({name} Pod는 그곳에서만 실행 가능)"),
+    ),
+    "only": (
+        localized("{fact}, and the only {name} Pod runs there", "{fact}(유일한 {name} Pod가 있는 노드)"),
+        localized("{fact}, and the only {name} Pod ran there", "{fact}(유일한 {name} Pod가 있던 노드)"),
+    ),
+    "all": (
+        localized("{fact}, and all {name} Pods run there", "{fact}({name} Pod가 모두 있는 노드)"),
+        localized("{fact}, and all {name} Pods ran there", "{fact}({name} Pod가 모두 있던 노드)"),
+    ),
+    "some": (
+        localized("{fact}, and {name} runs there", "{fact}({name} Pod가 있는 노드)"),
+        localized("{fact}, and {name} ran there", "{fact}({name} Pod가 있던 노드)"),
+    ),
+    "not-ready": (
+        localized("{fact}, so a node with {name} on it is NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
+        localized("{fact}, so a node with {name} on it became NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
+    ),
+    "unstarted": (
+        localized("{fact}, so a Pod of {name} cannot become ready", "{fact}({name} Pod가 준비될 수 없음)"),
+        localized("{fact}, so a Pod of {name} could not become ready", "{fact}({name} Pod가 준비될 수 없음)"),
+    ),
+    "old-pod": (
+        localized(
+            "{fact}, so old rules still lead to a lost {name} Pod", "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)"
+        ),
+        localized(
+            "{fact}, so old rules still led to a lost {name} Pod", "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)"
+        ),
+    ),
+    "stale": (
+        localized("{fact}, so the rules for {name} are out of date", "{fact}({name}의 규칙이 갱신되지 않음)"),
+        localized("{fact}, so the rules for {name} were out of date", "{fact}({name}의 규칙이 갱신되지 않음)"),
+    ),
+    "unknown": (
+        localized("{fact}, so CoreDNS does not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
+        localized("{fact}, so CoreDNS did not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
+    ),
+    "beyond": (
+        localized("{fact}, and {name} runs on the other side", "{fact}({name}(이/가) 반대편에서 실행 중)"),
+        localized("{fact}, and {name} ran on the other side", "{fact}({name}(이/가) 반대편에서 실행됨)"),
+    ),
+    "way": (localized("{fact}, on the way to {name}", "{fact}({name}(으로/로) 가는 경로)"),),
+    "client": (
+        localized("{fact}, and a client of {name} runs there", "{fact}({name}의 클라이언트가 있는 노드)"),
+        localized("{fact}, and a client of {name} ran there", "{fact}({name}의 클라이언트가 있던 노드)"),
+    ),
+}
+STALLS: dict[OutageKind, LocalizedText] = {
+    "api": localized(
+        "Nothing will heal until an API server answers.", "API 서버가 응답할 때까지 아무것도 복구되지 않습니다."
+    ),
+    "quorum": localized(
+        "Nothing will heal until etcd has a quorum.", "etcd 쿼럼이 회복될 때까지 아무것도 복구되지 않습니다."
+    ),
+    "entry": localized(
+        "Nothing will heal until the load balancer is back.", "로드 밸런서가 돌아올 때까지 아무것도 복구되지 않습니다."
+    ),
+    "controllers": localized(
+        "No Pod is replaced until a controller manager works.",
+        "컨트롤러 매니저가 동작할 때까지 Pod가 대체되지 않습니다.",
+    ),
+    "scheduler": localized(
+        "New Pods get no node until a scheduler works.", "스케줄러가 동작할 때까지 새 Pod가 노드를 배정받지 못합니다."
+    ),
+}

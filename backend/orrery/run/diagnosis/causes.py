@@ -1,0 +1,92 @@
+"""What a diagnosis returns."""
+
+from collections.abc import Iterable
+from typing import Literal, NamedTuple, get_args
+
+FaultKind = Literal[
+    "host-off",
+    "workers-off",
+    "cut-off",
+    "split",
+    "link-cut",
+    "link-lossy",
+    "link-slow",
+    "stopped",
+    "hung",
+    "no-quorum",
+    "disk-full",
+    "flushed",
+]
+FieldKind = Literal[
+    "policy", "no-service", "no-port", "closed", "port-name", "no-match", "no-replicas", "local-policy", "no-route",
+    "unschedulable", "pod-fails", "errors", "corefile", "dns-policy", "tainted",
+]
+EventKind = Literal["deleted", "drained", "evicted", "preempted", "rebooted", "early"]
+# These say what is observed, or what the cluster is about to finish. They count only if nothing else is known.
+SymptomKind = Literal[
+    "starting", "not-listening", "not-ready", "exited", "node-not-ready", "not-scheduled", "not-created", "rules-lag",
+    "no-name",
+]
+CauseKind = FaultKind | FieldKind | EventKind | SymptomKind
+FAULTS, FIELDS, SYMPTOMS = get_args(FaultKind), get_args(FieldKind), get_args(SymptomKind)
+
+# How a cause hits the Service, the most telling first.
+Effect = Literal[
+    "pinned",
+    "only",
+    "all",
+    "some",
+    "beyond",
+    "not-ready",
+    "unstarted",
+    "old-pod",
+    "stale",
+    "unknown",
+    "way",
+    "client",
+    "",
+]
+_EFFECTS = get_args(Effect)
+LOSSES = ("pinned", "only", "all", "some", "not-ready", "unstarted")  # of Pods, which the cluster has to replace
+_PARTS = {"workers-off": "host-off", "no-replicas": "deleted"}  # the first says more, if the same input did both
+
+
+class OutageCause(NamedTuple):
+    """`subject`: a host, a link "a|b", or the name of an object. `detail`: a process, a port or a status. `inputs`: the
+    flows of the inputs that are to blame. `service`: whose requests it blocks. `is_past`: it is told as over, because
+    it was repaired, or its Pods have left."""
+
+    kind: CauseKind
+    subject: str = ""
+    inputs: tuple[int, ...] = ()
+    detail: str = ""
+    service: str = ""
+    effect: Effect = ""
+    is_past: bool = False
+
+    @property
+    def key(self) -> tuple[str, str, str]:
+        """The same for all effects of one cause."""
+        return self.kind, self.subject, self.detail
+
+
+def hitting(causes: Iterable[OutageCause], service: str, effect: Effect) -> list[OutageCause]:
+    return [each._replace(service=service, effect=effect) for each in causes]
+
+
+def distinct(causes: Iterable[OutageCause]) -> tuple[OutageCause, ...]:
+    """Each once, with its most telling effect and all of its inputs. Symptoms only if there is nothing else."""
+    found: dict[tuple[str, str, str], OutageCause] = {}
+    for each in causes:
+        known = found.setdefault(each.key, each)
+        best = min(known, each, key=lambda one: (_EFFECTS.index(one.effect), one.is_past))
+        found[each.key] = best._replace(inputs=tuple(dict.fromkeys(filter(None, (*known.inputs, *each.inputs)))))
+    for whole in [each for each in found.values() if each.kind in _PARTS]:
+        for part in [each for each in found.values() if each.kind == _PARTS[whole.kind]]:
+            if all(flow in whole.inputs for flow in part.inputs):
+                del found[part.key]
+    return tuple(each for each in found.values() if each.kind not in SYMPTOMS) or tuple(found.values())[:1]
+
+
+def is_known(causes: Iterable[OutageCause]) -> bool:
+    return any(each.kind not in SYMPTOMS for each in causes)

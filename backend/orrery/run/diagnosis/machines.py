@@ -1,0 +1,64 @@
+"""Causes in hosts, links and processes: only those that are there now."""
+
+from collections.abc import Iterator
+
+from orrery.kernel import Kernel
+from orrery.kernel.faults import partition_groups
+from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.origins import Origins
+
+
+class MachineFaults:
+    def __init__(self, kernel: Kernel, origins: Origins) -> None:
+        self._kernel = kernel
+        self._origins = origins
+
+    def of_host(self, name: str) -> list[OutageCause]:
+        host = self._kernel.hosts.get(name)
+        if host is None or host.up:
+            return []
+        workers = [each for each in self._kernel.hosts.values() if each.role == "worker" and not each.deleted]
+        if host in workers and len(workers) > 1 and not any(each.up for each in workers):
+            return [
+                OutageCause(
+                    "workers-off", "", tuple(one for each in workers for one in self._origins.of_fault(each.name))
+                )
+            ]
+        return [OutageCause("host-off", name, self._origins.of_fault(name))]
+
+    def of_process(self, host: str, name: str) -> list[OutageCause]:
+        """Why it does not work; nothing if the host has no such process."""
+        process = self._kernel.find_process(f"{host}/{name}")
+        if process is None or not process.host.up:
+            return self.of_host(host)
+        if process.state == "running":
+            return []
+        return [
+            OutageCause(
+                "hung" if process.state == "hung" else "stopped", host, self._origins.of_fault(process.id), name
+            )
+        ]
+
+    def between(self, a: str, b: str) -> list[OutageCause]:
+        """Why nothing gets from one host to another and back."""
+        link = self._kernel.network.faulty_link(a, b)
+        if link is None:
+            return []
+        return [*self._cuts(a, b, link.cut), *(self.of_link(a, b, "drop") if link.drop >= 1 else ())]
+
+    def of_link(self, a: str, b: str, fault: str) -> list[OutageCause]:
+        """`fault`: "slow" or "drop"."""
+        name = "|".join(sorted((a, b)))
+        return [OutageCause("link-slow" if fault == "slow" else "link-lossy", name, self._origins.of_link(name, fault))]
+
+    def _cuts(self, a: str, b: str, cuts: dict[str, tuple[str, ...]]) -> Iterator[OutageCause]:
+        link = "|".join(sorted((a, b)))
+        for name in dict.fromkeys(name for names in cuts.values() for name in names):
+            inputs = self._origins.of_link(link, f"cut {name}")
+            if not name:
+                yield OutageCause("link-cut", link, inputs)
+                continue
+            groups = partition_groups(name)
+            has_all = sum(map(len, groups)) > 2  # otherwise it only parts two hosts
+            alone = next((end for end in (b, a) if has_all and [end] in map(list, groups)), "")
+            yield OutageCause("cut-off", alone, inputs) if alone else OutageCause("split", name, inputs)

@@ -1,0 +1,158 @@
+"""Which input is behind a fault, a field, or the end of a Pod. An input is named by the flow that it began."""
+
+from typing import Any, NamedTuple
+
+from orrery.etcd.events import EtcdApplied
+from orrery.kernel import (
+    DiskChanged,
+    HostCrashed,
+    Kernel,
+    LinkChanged,
+    ProcessExited,
+    ProcessHung,
+    ProcessStarted,
+    TraceEvent,
+)
+from orrery.machinery.objects import dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
+from orrery.machinery.resources import (
+    CONFIGMAPS,
+    DAEMONSETS,
+    DEPLOYMENTS,
+    NETWORKPOLICIES,
+    NODES,
+    PODS,
+    SERVICES,
+    STATEFULSETS,
+    Resource,
+)
+from orrery.node.events import ProxyRulesDeleted
+from orrery.run.projections.handlers import Handlers
+from orrery.run.projections.objects import Objects, Stored
+
+EDITS_KEPT = 5_000  # objects
+DEPARTURES_KEPT = 2_000
+WHOLE = ""  # in place of a field: the last change of any, or the deletion of the object
+_FOLLOWED = (SERVICES, NETWORKPOLICIES, DEPLOYMENTS, STATEFULSETS, DAEMONSETS, CONFIGMAPS, NODES)
+
+
+class FieldEdit(NamedTuple):
+    time_ns: int
+    flow: int
+
+
+class Departure(NamedTuple):
+    """A Pod was deleted, or has ended. `reason`: that of its condition DisruptionTarget."""
+
+    pod: Stored
+    node: str
+    reason: str
+    flow: int
+
+
+class Origins:
+    """`version` changes with everything that a diagnosis reads."""
+
+    def __init__(self, kernel: Kernel, objects: Objects) -> None:
+        self._kernel = kernel
+        self._faults: dict[str, int] = {}  # by host, process, disk, or a node's rules: the last input that broke it
+        self._links: dict[str, dict[str, int]] = {}  # by link and the fault that it has now
+        self._edits: dict[str, dict[str, FieldEdit]] = {}  # by key in etcd and field of the spec
+        self._departures: dict[str, Departure] = {}  # by uid, and by address
+        self.version = 0
+        objects.watch(self._changed)
+
+    def handlers(self) -> Handlers:
+        return {
+            **dict.fromkeys((HostCrashed, ProcessExited, ProcessHung), self._broken), LinkChanged: self._link_changed,
+            DiskChanged: self._disk_changed, ProxyRulesDeleted: self._flushed, ProcessStarted: self._started,
+        }
+
+    def _started(self, event: TraceEvent) -> None:
+        self.version += ":" not in event.source
+
+    def of_fault(self, place: str) -> tuple[int, ...]:
+        """`place`: a host, a process, "disk HOST" or "rules HOST"."""
+        return tuple(filter(None, [self._faults.get(place)]))
+
+    def of_link(self, link: str, fault: str) -> tuple[int, ...]:
+        """`fault`: "slow", "drop", or "cut NAME" with the name of its partition."""
+        return tuple(filter(None, [self._links.get(link, {}).get(fault)]))
+
+    def edit(self, resource: Resource, namespace: str, name: str, field: str = WHOLE) -> FieldEdit | None:
+        return self._edits.get(resource.key(namespace, name), {}).get(field)
+
+    def of_field(self, resource: Resource, namespace: str, name: str, field: str = WHOLE) -> tuple[int, ...]:
+        edit = self.edit(resource, namespace, name, field)
+        return (edit.flow,) if edit is not None and edit.flow else ()
+
+    def departure(self, uid_or_ip: str) -> Departure | None:
+        return self._departures.get(uid_or_ip)
+
+    def _injected(self, event: TraceEvent) -> int:
+        """The flow of an event, if that is a fault's or a repair's."""
+        self.version += 1
+        applied = self._kernel.faults.applied
+        return event.flow if applied and applied[-1].flow == event.flow else 0
+
+    def _broken(self, event: TraceEvent) -> None:
+        host, _, name = event.source.partition("/")
+        if ":" in name or (name and not self._kernel.hosts[host].up):
+            return  # a command in a container; or it ends with its host
+        if flow := self._injected(event):
+            _keep(self._faults, event.source, flow, EDITS_KEPT)
+        else:
+            self._faults.pop(event.source, None)
+
+    def _disk_changed(self, event: DiskChanged) -> None:
+        place, flow = f"disk {event.source}", self._injected(event)
+        if self._kernel.hosts[event.source].disk.full:
+            self._faults.setdefault(place, flow)
+        else:
+            self._faults.pop(place, None)
+
+    def _flushed(self, event: ProxyRulesDeleted) -> None:
+        self._faults[f"rules {event.source}"] = event.flow
+        self.version += 1
+
+    def _link_changed(self, event: LinkChanged) -> None:
+        link, flow = self._kernel.network.faulty_link(event.a, event.b), self._injected(event)
+        before = self._links.pop(event.source, {})
+        if link is not None:
+            cuts = (f"cut {name}" for names in link.cut.values() for name in names)
+            present = (*cuts, *("slow",) * bool(link.slow_ns), *("drop",) * bool(link.drop))
+            self._links[event.source] = {fault: before.get(fault, flow) for fault in present}
+
+    def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
+        either = after or before
+        assert either is not None
+        if either.resource is PODS:
+            self.version += 1
+            if before is not None and _stays(before) and not (after is not None and _stays(after)):
+                self._departed(event.flow, either)
+        elif either.resource in _FOLLOWED:
+            self.version += 1
+            old, new = _fields(before), _fields(after)
+            if changed := [name for name in old | new if old.get(name) != new.get(name)]:
+                key, edit = either.resource.key(either.namespace, either.name), FieldEdit(event.time_ns, event.flow)
+                _keep(self._edits, key, self._edits.get(key, {}) | dict.fromkeys((WHOLE, *changed), edit), EDITS_KEPT)
+
+    def _departed(self, flow: int, pod: Stored) -> None:
+        reason = dig(find_condition(pod.document, "DisruptionTarget"), "reason", default="")
+        departure = Departure(pod, node_name_of(pod.document), reason, flow)
+        for key in filter(None, (uid_of(pod.document), dig(pod.document, "status", "podIP"))):
+            _keep(self._departures, key, departure, DEPARTURES_KEPT)
+
+
+def _stays(pod: Stored) -> bool:
+    return not is_deleting(pod.document) and not pod_is_terminal(pod.document)
+
+
+def _fields(stored: Stored | None) -> dict[str, Any]:
+    return (stored.document.get("spec") or stored.document.get("data") or {}) if stored is not None else {}
+
+
+def _keep(kept: dict[str, Any], key: str, value: object, most: int) -> None:
+    kept.pop(key, None)
+    kept[key] = value
+    if len(kept) > most:
+        del kept[next(iter(kept))]

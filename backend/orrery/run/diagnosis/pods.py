@@ -1,0 +1,228 @@
+"""Why the Pods of a Service do not answer, or why it has none."""
+
+from collections.abc import Iterator, Sequence
+
+from orrery.cluster import Cluster
+from orrery.kernel import SECOND
+from orrery.machinery.objects import (
+    Object,
+    condition_is_true,
+    controller_of,
+    dig,
+    find_condition,
+    is_deleting,
+    labels_of,
+    node_name_of,
+    pod_is_active,
+    pod_is_ready,
+    uid_of,
+)
+from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, NODES, PODS, SERVICES, STATEFULSETS
+from orrery.machinery.workloads.runtimes import kind_on
+from orrery.node.traffic.forecast import Obstacle
+from orrery.run.diagnosis.causes import Effect, OutageCause, hitting
+from orrery.run.diagnosis.control_plane import ControlPlane
+from orrery.run.diagnosis.machines import MachineFaults
+from orrery.run.diagnosis.origins import Departure, Origins
+from orrery.run.projections.objects import Objects, Stored, top_owner
+from orrery.run.projections.reach.endpoints import ListedEndpoint
+from orrery.run.projections.reach.service import ReachedService
+
+MOST_PODS = 50  # of one Service that are examined
+RESTARTS_WITHIN_NS = 30 * SECOND  # after a boot, the Pods of a node run again
+_ON_ITS_WAY = ("ContainerCreating", "PodInitializing")  # reasons for which a container waits
+
+
+class ServicePods:
+    """Those of one Service, now. `lost`: its endpoints that worked last."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        objects: Objects,
+        origins: Origins,
+        control_plane: ControlPlane,
+        service: ReachedService,
+        lost: Sequence[ListedEndpoint],
+    ) -> None:
+        self._cluster, self._objects, self._origins, self._control_plane = cluster, objects, origins, control_plane
+        self._faults = MachineFaults(cluster.kernel, origins)
+        self._service, self._lost = service, lost
+        self._namespace, _, self._name = service.key.partition("/")
+        self._selector = dig(service.document, "spec", "selector", default={}).items()
+        self.pods = [
+            pod for pod in objects.all_of(PODS) if pod.namespace == self._namespace
+            and self._selector <= labels_of(pod.document).items() and pod_is_active(pod.document)
+        ]
+
+    def share_on(self, node: str) -> Effect:
+        """How much of the Service is lost with a node."""
+        there = [pod for pod in self.pods if node_name_of(pod.document) == node]
+        if there and _is_pinned(there[0].document, self._objects):
+            return "pinned"
+        return "some" if not there or len(there) < len(self.pods) else "only" if len(there) == 1 else "all"
+
+    def why_none_works(self) -> list[OutageCause]:
+        key = self._service.key
+        departures = [*filter(None, (self._origins.departure(each.uid) for each in self._lost[:MOST_PODS]))]
+        if not self.pods and (unwanted := self._why_unwanted(departures)) is not None:
+            return [unwanted]
+        found = [cause for each in departures for cause in self.of_departure(each)]
+        found += [cause for pod in self.pods[:MOST_PODS] for cause in self._of_pod(pod)]
+        return [*found, OutageCause("not-created", service=key)]
+
+    def _why_unwanted(self, departures: list[Departure]) -> OutageCause | None:
+        """None: a workload wants Pods for it, or one without a workload has left."""
+        key, kinds = self._service.key, (DEPLOYMENTS, STATEFULSETS, DAEMONSETS)
+        workloads = [
+            each for kind in kinds for each in self._objects.all_of(kind) if each.namespace == self._namespace
+            and self._selector <= dig(each.document, "spec", "template", "metadata", "labels", default={}).items()
+        ]
+        if any(dig(each.document, "spec", "replicas") != 0 for each in workloads):
+            return None
+        if workloads:
+            inputs = self._origins.of_field(workloads[0].resource, self._namespace, workloads[0].name, "replicas")
+            return OutageCause("no-replicas", workloads[0].name, inputs, service=key)
+        if any(self._selector <= labels_of(each.pod.document).items() for each in departures):
+            return None
+        return OutageCause("no-match", key, self._of_own("selector"), service=key)
+
+    def _of_own(self, field: str) -> tuple[int, ...]:
+        return self._origins.of_field(SERVICES, self._namespace, self._name, field)
+
+    def _of_template(self, pod: Stored) -> tuple[int, ...]:
+        top = top_owner(pod, self._objects) or pod
+        return (pod.flow,) if top is pod else self._origins.of_field(top.resource, top.namespace, top.name, "template")
+
+    def _of_pod(self, pod: Stored) -> Iterator[OutageCause]:
+        key, node, document = self._service.key, node_name_of(pod.document), pod.document
+        if not node:
+            if find_condition(document, "PodScheduled") is None:
+                yield OutageCause("not-scheduled", service=key)
+            else:
+                yield OutageCause("unschedulable", key, self._of_template(pod), service=key)
+            return
+        if lost := self._of_node(node, self.share_on(node)):
+            yield from lost
+        elif waiting := _failure_of(document):
+            yield OutageCause("pod-fails", key, self._of_template(pod), waiting, key)
+        elif (listed := self._service.endpoints.get(uid_of(document))) is not None and listed.is_ready:
+            yield from self.at_server(self._service.server_of(listed).obstacle, pod)
+        elif not pod_is_ready(document):
+            yield from self._why_unready(pod, node)
+
+    def _of_node(self, node: str, share: Effect) -> list[OutageCause]:
+        """The faults that have taken a node away."""
+        key, stored = self._service.key, self._objects.get(NODES, "", node)
+        if off := self._faults.of_host(node):
+            return hitting(off, key, share)
+        if stored is None or condition_is_true(stored.document, "Ready") or node not in self._cluster.kernel.hosts:
+            return []
+        runtime = kind_on(self._cluster.kernel.hosts[node]).process
+        return [
+            each._replace(service=key, effect=share if (each.kind, each.subject) == ("cut-off", node) else "not-ready")
+            for each in self._control_plane.why_silent(node) or self._faults.of_process(node, runtime)
+        ]
+
+    def _why_unready(self, pod: Stored, node: str) -> Iterator[OutageCause]:
+        key, stored = self._service.key, self._objects.get(NODES, "", node)
+        statuses = dig(pod.document, "status", "containerStatuses", default=())
+        runs = bool(statuses) and all(dig(each, "state", "running") is not None for each in statuses)
+        if node in self._cluster.kernel.hosts:
+            runtime = kind_on(self._cluster.kernel.hosts[node]).process
+            stuck = self._control_plane.why_silent(node) or self._faults.of_process(node, runtime)
+            yield from hitting(stuck, key, "unstarted")
+        if stored is not None and not condition_is_true(stored.document, "Ready"):
+            yield OutageCause("node-not-ready", node, service=key)
+        yield OutageCause("not-ready" if runs else "starting", service=key)
+
+    def at_server(self, obstacle: Obstacle | None, pod: Stored | None) -> Iterator[OutageCause]:
+        """Why an endpoint whose host is on does not answer."""
+        key = self._service.key
+        if obstacle is None:
+            return
+        if obstacle.kind == "process":
+            yield from hitting(self._faults.of_process(obstacle.node, obstacle.names[0]), key, "")
+        elif obstacle.target is None:
+            yield OutageCause("port-name", key, self._of_own("ports"), service=key)
+        elif obstacle.kind in ("closed", "not-listening"):
+            edits = (*self._of_own("ports"), *(self._of_template(pod) if pod is not None else ()))
+            inputs = tuple(sorted(edits)[-1:])  # the later one has made them differ
+            yield OutageCause(
+                "closed" if obstacle.kind == "closed" else "not-listening", key, inputs, str(obstacle.target.port), key
+            )
+        elif obstacle.kind == "errors":
+            yield OutageCause("errors", key, self._of_template(pod) if pod is not None else (), service=key)
+        elif obstacle.kind == "starting":
+            yield OutageCause("early", key, self._of_template(pod) if pod is not None else (), service=key)
+        elif (departure := self._origins.departure(uid_of(pod.document) if pod else obstacle.target.ip)) is not None:
+            yield from self.of_departure(departure)
+        else:
+            yield from self._why_exited(obstacle.node)
+
+    def _why_exited(self, node: str) -> Iterator[OutageCause]:
+        host, key = self._cluster.kernel.hosts[node], self._service.key
+        if host.kernel.now_ns - host.booted_ns < RESTARTS_WITHIN_NS and (inputs := self._origins.of_fault(node)):
+            yield OutageCause("rebooted", node, inputs, service=key, effect=self.share_on(node), is_past=True)
+        runtime = kind_on(host).process
+        yield from hitting(
+            self._control_plane.why_silent(node) or self._faults.of_process(node, runtime), key, "unstarted"
+        )
+        yield OutageCause("exited", service=key)
+
+    def of_departure(self, departure: Departure) -> Iterator[OutageCause]:
+        key, node, (pod, _, reason, flow) = self._service.key, departure.node, departure
+        top = top_owner(pod, self._objects)
+        wanted = dig(top.document, "spec", "replicas", default=1) if top is not None else 1
+        is_all = not self._service.working() and [each.node for each in self._lost] == [node] * len(self._lost)
+        share: Effect = "some" if not is_all or wanted != len(self._lost) else "only" if wanted == 1 else "all"
+        detail = "only" if share == "only" else ""
+        share = "pinned" if _is_pinned(pod.document, self._objects) else share
+        stored = self._objects.get(NODES, "", node)
+        if lost := self._of_node(node, share):  # a StatefulSet waits for its Pod to be gone
+            is_held = (controller_of(pod.document) or {}).get("kind") == "StatefulSet" and _exists(pod, self._objects)
+            yield from (each._replace(is_past=not is_held) for each in lost)
+        elif reason == "EvictionByEvictionAPI" and dig(stored and stored.document, "spec", "unschedulable"):
+            inputs = (*self._origins.of_field(NODES, "", node, "unschedulable"), flow)
+            yield OutageCause("drained", node, inputs, "", key, share, True)
+        elif reason == "TerminationByKubelet" and (inputs := self._origins.of_fault(f"disk {node}")):
+            yield OutageCause("disk-full", node, inputs, "", key, share, True)
+        elif reason == "DeletionByTaintManager":
+            if taint := _own_taint(stored):
+                yield OutageCause(
+                    "tainted", node, self._origins.of_field(NODES, "", node, "taints"), taint, key, share, True
+                )
+        elif reason:
+            yield OutageCause("preempted" if reason == "PreemptionByScheduler" else "evicted", key, (flow,), "", key)
+        elif is_deleting(pod.document) or not _exists(pod, self._objects):
+            yield OutageCause("deleted", key, (flow,), detail, key)
+
+
+def allowed_nodes(pod: Object, objects: Objects) -> list[str]:
+    """Those that its nodeSelector allows."""
+    selector = dig(pod, "spec", "nodeSelector", default={}).items()
+    return [node.name for node in objects.all_of(NODES) if labels_of(node.document).items() >= selector]
+
+
+def _is_pinned(pod: Object, objects: Objects) -> bool:
+    return bool(dig(pod, "spec", "nodeSelector")) and allowed_nodes(pod, objects) == [node_name_of(pod)]
+
+
+def _exists(pod: Stored, objects: Objects) -> bool:
+    now = objects.get(PODS, pod.namespace, pod.name)
+    return now is not None and uid_of(now.document) == uid_of(pod.document)
+
+
+def _failure_of(pod: Object) -> str:
+    """The reason for which a container cannot run, such as ImagePullBackOff."""
+    statuses = (
+        each for kind in ("initContainerStatuses", "containerStatuses") for each in dig(pod, "status", kind) or ()
+    )
+    reasons = (dig(each, "state", "waiting", "reason", default="") for each in statuses)
+    return next((each for each in reasons if each and each not in _ON_ITS_WAY), "")
+
+
+def _own_taint(node: Stored | None) -> str:
+    """The key of a NoExecute taint that no controller has set."""
+    taints = (each for each in dig(node and node.document, "spec", "taints") or () if each["effect"] == "NoExecute")
+    return next((each["key"] for each in taints if not each["key"].startswith("node.kubernetes.io/")), "")

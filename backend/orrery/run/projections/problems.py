@@ -1,0 +1,92 @@
+"""The Services that do not work now, for the headline and the list of problems."""
+
+from collections.abc import Iterator
+
+from orrery.kernel import SECOND, localized
+from orrery.records.availability import ProblemRecord
+from orrery.records.texts import words
+from orrery.run.diagnosis.causes import FIELDS, OutageCause
+from orrery.run.diagnosis.sentences import with_causes
+from orrery.run.projections.availability import Availability
+from orrery.run.projections.dependencies import Dependencies
+from orrery.run.projections.downtime import Downtime
+from orrery.run.projections.harm import harm_of, matters
+from orrery.run.projections.outages import Outages
+from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.record_store import RecordStore
+
+MOST_PROBLEMS = 50
+STARTS_WITHIN_NS = 120 * SECOND
+
+
+class Problems:
+    """Services that fail because of one and the same Service are one problem."""
+
+    def __init__(
+        self, store: RecordStore, availability: Availability, reach: ServiceReach, dependencies: Dependencies,
+        outages: Outages,
+    ) -> None:
+        self._store, self._availability, self._reach = store, availability, reach
+        self._dependencies, self._outages = dependencies, outages
+        self._shown: dict[str, ProblemRecord] = {}
+        self._looked_s: int | None = None
+        availability.listeners.append(self._changed)
+        store.polls.append(self._look)
+
+    def _changed(self, downtime: Downtime) -> None:
+        self._looked_s = None
+
+    def _look(self) -> None:
+        now_ns = self._store.clock()
+        if now_ns // SECOND == self._looked_s:
+            return
+        self._looked_s, before = now_ns // SECOND, self._shown
+        found = sorted((*self._of_services(now_ns), *self._of_missing()), key=lambda each: not each.is_outage)
+        self._shown = {each.id: each for each in found[:MOST_PROBLEMS]}
+        for record_id in before | self._shown:
+            if before.get(record_id) != self._shown.get(record_id):
+                self._touch(now_ns, record_id)
+
+    def _touch(self, now_ns: int, record_id: str) -> None:
+        self._store.touch(now_ns, record_id, lambda: self._shown.get(record_id))
+
+    def _of_services(self, now_ns: int) -> Iterator[ProblemRecord]:
+        groups: dict[object, list[Downtime]] = {}
+        for each in self._availability.lasting():
+            if now_ns - each.from_ns > STARTS_WITHIN_NS if each.is_starting else matters(each, now_ns):
+                groups.setdefault(each.causes[0].key if each.causes else each.service, []).append(each)
+        for downtimes in groups.values():
+            own = [each for each in downtimes if not each.service.startswith("kube-system/")] or downtimes
+            if (harm := harm_of(own, self._availability)) is not None:
+                first = harm.downtimes[0]
+                yield ProblemRecord(
+                    id=f"problem/{first.service}",
+                    address=f"object:object/services/{first.service}",
+                    title=words(with_causes(harm.title, ())),
+                    text=words(*harm.texts, self._outages.outlook(harm.causes)),
+                    downtime=f"downtime/{first.number}",
+                    is_outage=harm.is_outage,
+                    needs_edit=any(
+                        each.kind in FIELDS and each.kind != "unschedulable" and not each.is_past
+                        for each in harm.causes
+                    ),
+                )
+
+    def _of_missing(self) -> Iterator[ProblemRecord]:
+        """A Service that only Pods without a Service call has nobody else to tell of it."""
+        told = {each.because for each in self._availability.lasting()}
+        for key in self._dependencies.needing:
+            if key in told or not self._reach.is_missing(key):
+                continue
+            if (
+                caller := next((one for one, need in self._reach.callers.of(key) if not need.is_assumed), None)
+            ) is not None:
+                title = localized("The requests of {pod} fail", "{pod}의 요청이 실패합니다", pod=caller.pod)
+                yield ProblemRecord(
+                    id=f"problem/{key}",
+                    address=f"pod:{caller.uid}",
+                    title=words(with_causes(title, ())),
+                    text=words(with_causes(title, [OutageCause("no-service", key, service=key)])),
+                    is_outage=True,
+                    needs_edit=True,
+                )

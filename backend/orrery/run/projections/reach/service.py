@@ -1,0 +1,140 @@
+"""One Service: the routes of its clients, and the servers at their ends. Both are kept until they are forgotten."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from weakref import WeakValueDictionary
+
+from orrery.images.apps.calls import CONNECT_NS
+from orrery.machinery.ip_families import cluster_ips
+from orrery.machinery.objects import Object, annotations_of, dig
+from orrery.node.proxy.rules import Destination
+from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Target, TargetServer, Way, joined
+from orrery.node.traffic.name_forecast import Lookup, forecast_lookup
+from orrery.run.projections.dependencies import MOST_NEEDS, ServiceNeed
+from orrery.run.projections.reach.callers import Caller
+from orrery.run.projections.reach.endpoints import ListedEndpoint
+
+NEEDS, NEEDS_NOT = "orrery.dev/needs", "orrery.dev/does-not-need"  # annotations: "namespace/name", with commas
+_PORT_RANKS = {"starting": 1, "not-listening": 2, "closed": 3}
+
+
+@dataclass(frozen=True, eq=False)
+class RequestRoute:
+    """How the requests of some clients would go to a Service. `way` goes on as if the name were resolved. `port`: the
+    one that they ask for. Equal routes are one object."""
+
+    service: str
+    port: int = 0
+    way: Way = Way()
+    resolves: bool = True
+    of_lookup: tuple[Obstacle, ...] = ()
+
+
+class ReachedService:
+    """`used`: the endpoints that should get requests. `clients`: the routes of its clients, each with whether it is
+    only assumed that they call. `needs`: of its Pods. `looks_up` False: DNS is assumed to work."""
+
+    def __init__(self, key: str, document: Object, created_ns: int, forecast: Forecast, *, looks_up: bool) -> None:
+        self.key, self.document, self.created_ns = key, document, created_ns
+        self.endpoints: dict[str, ListedEndpoint] = {}
+        self.used: list[ListedEndpoint] = []
+        self.groups: dict[str, str] = {}  # of its Pods, by uid
+        self.needs: tuple[str, ...] = ()
+        self.port: Object | None = None  # for clients whose port is not known
+        self.clients: dict[RequestRoute, bool] = {}
+        self.routes: dict[str, dict[tuple[object, ...], RequestRoute]] = {}  # by the caller's node
+        self.servers: dict[str, dict[Target, TargetServer]] = {}  # by node
+        self._forecast = forecast
+        self._looks_up = looks_up
+        self._equal: WeakValueDictionary[tuple[object, ...], RequestRoute] = WeakValueDictionary()
+
+    @property
+    def cluster_ip(self) -> str:
+        """ "" for a headless Service."""
+        return next(iter(cluster_ips(self.document.get("spec") or {})), "")
+
+    @property
+    def given(self) -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """What its annotations say that it needs, and does not need."""
+        said = annotations_of(self.document)
+        return _services_named(said.get(NEEDS, "")), _services_named(said.get(NEEDS_NOT, ""))
+
+    @property
+    def size(self) -> int:
+        """How many paths lead from its callers to its endpoints."""
+        return sum(map(len, self.routes.values())) * len(self.used)
+
+    def may_recover_unnoticed(self) -> bool:
+        """Whether an obstacle may go without an event."""
+        found = (each for route in self.clients for each in (*route.of_lookup, *self.obstacles(route)))
+        return any(each.kind in ("policy", "no-name", "no-route", "not-listening") for each in found)
+
+    def forget(self) -> None:
+        self.routes, self.servers = {}, {}
+
+    def choose_port(self) -> None:
+        """The first one at which a server listens, or will."""
+        ports: list[Object] = dig(self.document, "spec", "ports") or []
+        alike = [each for each in ports if each.get("protocol") == ports[0].get("protocol")]
+
+        def rank(port: Object) -> tuple[int, bool]:
+            server = self.server_of(self.used[0], port) if self.used else TargetServer()
+            return _PORT_RANKS.get(server.obstacle.kind, 0) if server.obstacle else 0, port != self.port
+
+        chosen = min(alike, key=rank) if len(alike) > 1 else next(iter(alike), None)
+        if chosen != self.port:
+            self.port, self.routes = chosen, {}
+
+    def server(self, target: Target) -> TargetServer:
+        known = self.servers.setdefault(target.node, {})
+        if (found := known.get(target)) is None:
+            found = known[target] = self._forecast.server(target)
+        return found
+
+    def server_of(self, endpoint: ListedEndpoint, port: Object | None = None) -> TargetServer:
+        target = endpoint.target(port or self.port)
+        return (
+            TargetServer(endpoint.uid, (), Obstacle("closed", endpoint.node)) if target is None else self.server(target)
+        )
+
+    def working(self) -> list[ListedEndpoint]:
+        """Those of `used` whose server would answer a request that arrives."""
+        return [each for each in self.used if self.server_of(each).may_answer]
+
+    def obstacles(self, route: RequestRoute) -> Iterator[Obstacle]:
+        """On the way and at its ends, but not those of the lookup."""
+        yield from route.way.obstacles
+        yield from filter(None, (self.server(target).obstacle for target in route.way.targets))
+
+    def route(self, caller: Caller, need: ServiceNeed) -> RequestRoute:
+        known, key = self.routes.setdefault(caller.node, {}), (caller.kind, need)
+        if (found := known.get(key)) is None:
+            is_known = bool(caller.pod) and not need.is_assumed
+            client = ForecastClient(caller.node, caller.ip, CONNECT_NS if is_known else 0, is_admitted=not caller.pod)
+            asks = self._looks_up and bool(need.host)
+            lookup = forecast_lookup(self._forecast, client, caller.read, need.host) if asks else Lookup()
+            way = self._way(client, need, lookup.addresses)
+            fields = (self.key, need.port, way, bool(lookup.addresses) or not asks, lookup.obstacles)
+            found = known[key] = self._equal.setdefault(fields, RequestRoute(*fields))
+        return found
+
+    def _way(self, client: ForecastClient, need: ServiceNeed, addresses: tuple[str, ...]) -> Way:
+        forecast, port = self._forecast, self.port or {}
+        protocol = "TCP" if need.port else port.get("protocol") or "TCP"
+        if self.cluster_ip:
+            number = need.port or port.get("port", 0)
+            return joined([
+                forecast.through_service(client, Destination(ip, number, protocol))
+                for ip in addresses or (self.cluster_ip,)
+            ])
+        listed = [target for each in self.used if each.is_ready and (target := each.target(self.port)) is not None]
+        if not listed:
+            return Way((), (Obstacle("no-endpoint", client.node),))
+        return joined([
+            forecast.directly(client, Destination(ip, need.port or listed[0].port, protocol))
+            for ip in addresses or (target.ip for target in listed)
+        ])
+
+
+def _services_named(text: str) -> tuple[str, ...]:
+    return tuple(name.strip() for name in text.split(",") if name.count("/") == 1)[:MOST_NEEDS]

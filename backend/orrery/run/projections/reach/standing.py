@@ -1,0 +1,105 @@
+"""Follows the calls from Service to Service, and gives each its state.
+
+A request succeeds if it reaches a server that answers, and all requests that this server makes for it succeed. Calls
+may form a circle; that alone fails nothing.
+"""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from orrery.records.availability import ServiceState
+from orrery.run.projections.reach.callers import DNS
+from orrery.run.projections.reach.service import ReachedService, RequestRoute
+from orrery.run.projections.reach.services import ServiceReach
+
+Calls = tuple[tuple[RequestRoute, bool], ...]  # of one server; each with whether it is only assumed
+
+
+class Standing(NamedTuple):
+    """`because`: the Service whose trouble it is, if that is another one. `is_assumed`: its trouble comes only through
+    calls that are assumed from a name. `blocked`: the routes on which requests fail, those of the worst trouble first;
+    if all requests fail, only those that explain it."""
+
+    state: ServiceState = "up"
+    because: str = ""
+    is_assumed: bool = False
+    blocked: tuple[RequestRoute, ...] = ()
+
+
+def has_trouble(service: ReachedService) -> bool:
+    """Whether a request may fail before one of its servers has it."""
+    return not service.working() or any(route.of_lookup or any(service.obstacles(route)) for route in service.clients)
+
+
+def standings(reach: ServiceReach, troubled: Iterable[str]) -> dict[str, Standing]:
+    """Of the Services that are not up. `troubled`: those of which `has_trouble` is true."""
+    needed_by: dict[str, list[str]] = {}
+    for service in reach.services.values():
+        for key in service.needs:
+            needed_by.setdefault(key, []).append(service.key)
+    pending = [*troubled, *filter(reach.is_missing, needed_by)]
+    affected = dict.fromkeys(pending)
+    for key in pending:  # it grows
+        pending += [each for each in needed_by.get(key, ()) if each not in affected]
+        affected |= dict.fromkeys(needed_by.get(key, ()))
+    graph = _CallGraph(reach, affected)
+    found = {key: graph.standing(reach.services[key]) for key in affected if key in reach.services}
+    return {key: standing for key, standing in found.items() if standing.state != "up"}
+
+
+class _CallGraph:
+    """The routes to some Services. For each one, `_calls` has the calls of every server that would answer."""
+
+    def __init__(self, reach: ServiceReach, keys: dict[str, None]) -> None:
+        self._calls: dict[RequestRoute, dict[Calls, None]] = {}
+        self._is_blocked: dict[RequestRoute, bool] = {}
+        self._is_down = {key: key not in reach.services or not reach.services[key].working() for key in keys}
+        pending = [route for key in keys if key in reach.services for route in reach.services[key].clients]
+        for route in pending:  # it grows
+            if route in self._calls:
+                continue
+            service, calls = reach.services.get(route.service), self._calls.setdefault(route, {})
+            self._is_blocked[route] = service is None or any(service.obstacles(route))
+            if service is not None:
+                servers = [each for each in map(service.server, route.way.targets) if each.may_answer]
+                for server in servers if service.needs else servers[:1]:
+                    calls[tuple(reach.calls_of(service, server, keys))] = None
+                pending += [other for of_one in calls for other, _ in of_one]
+        for key in keys.keys() & reach.services.keys():
+            self._is_down[key] |= not any(self._calls[route] for route in reach.services[key].clients)
+        self._succeeds = {route: route.resolves for route in self._calls}
+        while failing := [route for route, succeeds in self._succeeds.items() if succeeds and self._must_fail(route)]:
+            self._succeeds |= dict.fromkeys(failing, False)
+
+    def _must_fail(self, route: RequestRoute) -> bool:
+        return not any(all(self._succeeds[other] for other, _ in calls) for calls in self._calls[route])
+
+    def standing(self, service: ReachedService) -> Standing:
+        key, clients = service.key, service.clients
+        blocked = sorted(self._blocked_behind(clients, follows_assumed=True), key=self._rank)
+        is_assumed = not self._blocked_behind(clients, follows_assumed=False) and bool(service.working())
+        if not any(self._succeeds[route] for route in clients):
+            blocked = [route for route in blocked if self._rank(route) < 2] or blocked
+        if self._is_down[key]:
+            return Standing("down", "", is_assumed, tuple(sorted(blocked, key=lambda route: route.service != key)))
+        if not blocked:
+            return Standing()
+        is_partly = any(self._succeeds[route] for route in clients)
+        is_own = is_partly and any(self._is_blocked[route] for route in clients)
+        root = key if is_own else blocked[0].service if self._rank(blocked[0]) in (0, 2) else DNS
+        return Standing("partly" if is_partly else "failing", "" if root == key else root, is_assumed, tuple(blocked))
+
+    def _rank(self, route: RequestRoute) -> int:
+        """A Service that is down explains most; then a name that does not resolve; then anything else."""
+        return 0 if self._is_down[route.service] else 1 if not route.resolves else 2 if self._is_blocked[route] else 3
+
+    def _blocked_behind(self, clients: dict[RequestRoute, bool], *, follows_assumed: bool) -> list[RequestRoute]:
+        """The routes with obstacles that requests would take, nearest first."""
+        routes = [route for route, is_assumed in clients.items() if follows_assumed or not is_assumed]
+        seen = dict.fromkeys(routes)
+        for route in routes:  # it grows
+            for other, is_assumed in (call for calls in self._calls[route] for call in calls):
+                if other not in seen and (follows_assumed or not is_assumed):
+                    seen[other] = None
+                    routes.append(other)
+        return [route for route in routes if route.of_lookup or self._is_blocked[route]]
