@@ -104,6 +104,7 @@ chaos: $(VENV)/dev.stamp ## many test runs of single components and whole cluste
 	$(BIN)/orrery chaos --profile scheduler --seeds $(or $(SEEDS),20000) $(ARGS)
 	$(BIN)/orrery chaos --profile api --seeds $$(( $(or $(SEEDS),20000) / 100 + 1 )) $(ARGS)
 	$(BIN)/orrery chaos --profile cluster --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
+	$(BIN)/orrery chaos --profile diagnosis --seeds $$(( $(or $(SEEDS),20000) / 200 + 1 )) $(ARGS)
 
 mutants: $(VENV)/dev.stamp ## plant known bugs, and check that the test runs find each one
 	$(BIN)/orrery chaos --mutants $(ARGS)

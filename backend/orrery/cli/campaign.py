@@ -11,7 +11,10 @@ from types import ModuleType
 
 from orrery.simtest.outcome import SeedOutcome, SeedTotals
 
-PROFILES = {name: f"orrery.simtest.{name}.profile" for name in ("raft", "etcd", "scheduler", "api", "cluster")}
+PROFILES = {
+    **{name: f"orrery.simtest.{name}.profile" for name in ("raft", "etcd", "scheduler", "api", "cluster")},
+    "diagnosis": "orrery.witness.profile",
+}
 BATCH_S = 1.0  # work for a process at a time
 
 

@@ -50,6 +50,9 @@ def command(
     cluster   a whole cluster, whose workloads people change while any component, machine or link fails for up to 400
               virtual seconds. No address, volume or Pod may have two owners, evictions must respect budgets, and after
               the last fault every workload, endpoint and kube-proxy rule must be right again
+    diagnosis the demo shop or a random application meets one to three faults, wrong edits and repairs. What the page is
+              told must agree with real requests from the clients, an outage must shrink without the inputs that are
+              blamed for it, "Try again" must help, and a countdown must end with its event or be withdrawn for a reason
 
     A failure is run again with fewer and fewer faults. The smallest set that still fails is printed, and the exit code
     is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
@@ -74,11 +77,14 @@ def command(
         run.run(report)
         for line in summary(run):
             click.echo(line)
+        judge = getattr(campaign.module(profile), "missed_shares", None)  # claims about many seeds together
+        for line in (missed := judge(run.tally.facts) if judge else []):
+            click.echo(line)
         for outcome in run.tally.failures[:MAX_SHOWN]:
             progress.say(f"reducing the faults of seed {outcome.seed} ...")
             for line in shown(profile, members, outcome.seed):
                 click.echo(line)
-    if run.tally.failures:
+    if run.tally.failures or missed:
         return FAILED
     return INTERRUPTED if run.interrupted else 0
 
@@ -100,18 +106,20 @@ def _sizes() -> int:
 def _mutants(seeds: int) -> int:
     from orrery.simtest.control import control
     from orrery.simtest.mutants import MUTANTS, hunt
+    from orrery.witness.mutants import DIAGNOSIS_MUTANTS
 
-    killed = 0
-    width = max(map(len, MUTANTS))
-    for mutant in MUTANTS.values():
-        found = hunt(mutant, most_seeds=max(seeds, 2000), whole=True)
+    killed, mutants = 0, MUTANTS | DIAGNOSIS_MUTANTS
+    width = max(map(len, mutants))
+    for mutant in mutants.values():
+        module = campaign.PROFILES.get(mutant.profile, "")
+        found = hunt(mutant, most_seeds=max(seeds, 2000), whole=True, module=module)
         killed += found.broken is not None
         claim = found.broken.invariant if found.broken else "NOT FOUND"
         by = found.means if found.runs == 1 or not found.broken else f"{found.means}, {found.runs:,} tried"
         click.echo(f"{mutant.name:<{width}}  {claim:<20}  {by}")
     clean, broken = control(seeds)
-    click.echo(f"found {killed} of {len(MUTANTS)} bugs; without a bug, {len(broken)} of {clean:,} runs failed")
-    return 0 if killed == len(MUTANTS) and not broken else FAILED
+    click.echo(f"found {killed} of {len(mutants)} bugs; without a bug, {len(broken)} of {clean:,} runs failed")
+    return 0 if killed == len(mutants) and not broken else FAILED
 
 
 def summary(run: campaign.Campaign) -> list[str]:

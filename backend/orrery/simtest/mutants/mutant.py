@@ -42,13 +42,14 @@ class Hunt:
     broken: BrokenInvariant | None
 
 
-def hunt(mutant: Mutant, *, most_seeds: int = MAX_SEEDS, whole: bool = False) -> Hunt:
-    """Plant the bug and look for it. With `whole` the seeds begin at 0, ignoring the known seed."""
+def hunt(mutant: Mutant, *, most_seeds: int = MAX_SEEDS, whole: bool = False, module: str = "") -> Hunt:
+    """Plant the bug and look for it. With `whole` the seeds begin at 0, ignoring the known seed. `module`: that of a
+    profile outside this package."""
     with mutant.plant():
         if mutant.schedule is not None:
             found = mutant.schedule()
             return Hunt(mutant.name, f"schedule {mutant.schedule.__name__}", 1, found[0] if found else None)
-        run = importlib.import_module(f"orrery.simtest.{mutant.profile}.profile").run
+        run = importlib.import_module(module or f"orrery.simtest.{mutant.profile}.profile").run
         first = 0 if whole else mutant.first
         for number in range(most_seeds):
             outcome = run(first + number)

@@ -1,0 +1,40 @@
+"""Planted bugs in the diagnosis."""
+
+from typing import Any
+
+from orrery.node.traffic.forecast import Daemons
+from orrery.run.diagnosis.origins import Origins
+from orrery.run.projections.reach.services import ServiceReach
+from orrery.simtest.mutants.mutant import Mutant, Planted, swap
+
+
+def policies_are_not_foreseen() -> Planted:
+    return swap(Daemons, decision=lambda self, host, direction, flow: None)
+
+
+def calls_are_not_followed() -> Planted:
+    return swap(ServiceReach, calls_of=lambda self, service, server, only: iter(()))
+
+
+def the_first_fault_is_blamed() -> Planted:
+    def first(self: Origins, *place: Any) -> tuple[int, ...]:
+        return tuple(each.flow for each in self._kernel.faults.applied)[:1]
+
+    return swap(Origins, of_fault=first, of_link=first, of_field=first)
+
+
+DIAGNOSIS_MUTANTS = {
+    mutant.name: mutant
+    for mutant in (
+        Mutant(policies_are_not_foreseen, "the forecast ignores NetworkPolicies", profile="diagnosis", first=15),
+        Mutant(
+            calls_are_not_followed,
+            "a Service counts as up although one that it calls is down",
+            profile="diagnosis",
+            first=2,
+        ),
+        Mutant(
+            the_first_fault_is_blamed, "every outage is blamed on the run's first fault", profile="diagnosis", first=18
+        ),
+    )
+}

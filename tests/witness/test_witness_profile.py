@@ -1,0 +1,46 @@
+"""What the page is told agrees with real requests, and the profile finds planted bugs in the diagnosis."""
+
+import pytest
+
+from orrery.cli.application import run
+from orrery.simtest.mutants import hunt
+from orrery.witness import profile
+from orrery.witness.mutants import DIAGNOSIS_MUTANTS
+
+PROFILE = "orrery.witness.profile"
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("seed", [6, 12, 19])
+def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed):
+    outcome = profile.run(seed, 1)
+    assert outcome.broken == ()
+    assert outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] > 0
+    assert outcome.facts[profile.UNKNOWN] == outcome.facts.get(profile.IN_VAIN, 0) == 0
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(20, 40))
+def test_more_seeds_with_three_control_planes(seed):
+    assert profile.run(seed).broken == ()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", DIAGNOSIS_MUTANTS)
+def test_a_planted_bug_is_found(name):
+    assert hunt(DIAGNOSIS_MUTANTS[name], most_seeds=3, module=PROFILE).broken is not None
+
+
+@pytest.mark.long
+def test_a_failure_prints_the_fewest_mishaps_that_repeat_it(capsys):
+    with DIAGNOSIS_MUTANTS["policies-are-not-foreseen"].plant():
+        assert run(["chaos", "--profile", "diagnosis", "--first", "15", "--seeds", "1"]) == 1
+    printed = capsys.readouterr().out
+    assert "seed 15: UpSucceeds: " in printed and "1 of 3 faults are enough" in printed
+    assert "deny-ingress orders" in printed and "again: orrery chaos --profile diagnosis" in printed
+
+
+def test_too_many_unknown_causes_or_useless_offers_fail_a_run_of_many_seeds():
+    facts = {profile.OUTAGES: 100, profile.UNKNOWN: 4, profile.OFFERS: 40, profile.IN_VAIN: 2}
+    assert profile.missed_shares(facts) == []
+    assert len(profile.missed_shares(facts | {profile.UNKNOWN: 6, profile.IN_VAIN: 3})) == 2
