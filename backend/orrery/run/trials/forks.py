@@ -1,6 +1,7 @@
 """Forks this process. No other module calls `os.fork`."""
 
 import contextlib
+import gc
 import logging
 import os
 import pickle
@@ -39,6 +40,7 @@ def fork(work: Callable[[], object]) -> int:
     """Starts a fork that does `work` and ends, unless that raises Resumed. Returns the fork's process id."""
     child = os.fork()
     if child == 0:
+        gc.freeze()  # the finalizer of inherited garbage may wait for a thread, and a fork has none of them
         try:
             work()
         except Exception as error:
