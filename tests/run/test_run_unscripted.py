@@ -1,11 +1,11 @@
-"""What the page says when a class calls out faults that nobody has rehearsed. The cart runs on worker-3, and the API on
-worker-2 and worker-4."""
+"""What the page says about unscripted faults. The cart runs on worker-3, and the API on worker-2 and worker-4."""
 
 import pytest
 from watched_cluster import WatchedCluster
 
 from orrery.cluster import default_config
 from orrery.kernel import SECOND
+from orrery.records.actions import RepeatedStep
 from orrery.run.simulation import Simulation
 
 pytestmark = pytest.mark.integration
@@ -168,3 +168,20 @@ def test_a_tie_is_called_a_tie(shop):
     shop.run("kubectl delete namespace shop; kubectl run web --image=nginx:1.27; sleep 3", limit_s=90)
     (pod,) = (each for each in shop.records("pod") if each.name == "web")
     assert f"Scheduler chose {pod.node} for web at random, in a tie of 4" in shop.why(f"pod:{pod.uid}")
+
+
+def test_a_repeat_refuses_invalid_steps_and_goes_on_after_impossible_ones(shop):
+    def step(at_s, fault, **arguments):
+        return RepeatedStep(after_ns=at_s * SECOND, fault=fault, arguments=arguments)
+
+    trials, kernel = shop.simulation.trials, shop.simulation.kernel
+    for wrong in (step(0, "nope"), step(0, "crash-host", host="nope"), step(0, "", node="nope")):
+        with pytest.raises(ValueError, match="nope"):
+            trials.repeat([wrong])
+    trials.repeat([
+        step(0, "crash-host", host="client"), step(1, "", node="worker-1"), step(2, "crash-host", host="worker-2"),
+        step(3, "restart-process", component="worker-2/kubelet"), step(4, "restart-host", host="client"),
+    ])
+    kernel.run_for(6 * SECOND)
+    assert kernel.hosts["client"].up and not kernel.hosts["worker-2"].up
+    assert not trials.is_busy and kernel.faults.bugs == []

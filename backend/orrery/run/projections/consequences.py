@@ -257,9 +257,8 @@ def _harmless(crash: _Crash) -> str:
 
 def _return(crash: _Crash, objects: Objects) -> str:
     node = objects.get(NODES, "", crash.host)
-    if not crash.count or (
-        not crash.evicted and (node is None or no_execute_taints(node.document))
-    ):  # it may still come
+    may_be_evicted = node is None or bool(no_execute_taints(node.document))
+    if not crash.count or (may_be_evicted and not crash.evicted):
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:
         return localized(

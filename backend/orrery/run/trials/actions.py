@@ -67,7 +67,7 @@ class TrialActions:
         return int(self._kernel.inbox.take("failure", failure.as_input(patience_s)))
 
     def repeat(self, steps: Sequence[RepeatedStep]) -> None:
-        """Applies faults and drains, each at its time from now. Raises ValueError with a sentence for people."""
+        """Schedules faults and drains, each after its delay. Raises ValueError if a step is invalid."""
         for step in steps:
             if step.fault:
                 fault = find_fault(step.fault)
@@ -83,7 +83,8 @@ class TrialActions:
     def _take(self, step: Mapping[str, Any]) -> None:
         self._kernel.cause = NO_CAUSE
         if not step["fault"]:
-            self._drain(step["arguments"]["node"], DRAINS_WITHIN_NS)
+            if self._cluster.client.alive:  # kubectl cannot run while its host is off
+                self._drain(step["arguments"]["node"], DRAINS_WITHIN_NS)
             return
         try:
             self._kernel.faults.apply(step["fault"], **step["arguments"])

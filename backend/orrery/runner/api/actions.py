@@ -58,7 +58,7 @@ def chaos(request: ChaosRequest, live_run: LiveRun) -> Accepted:
 
 @routes.post("/repeat")
 def repeat(request: RepeatRequest, live_run: LiveRun) -> Accepted:
-    """Applies faults and drains, each at its time from now."""
+    """Schedules faults and drains, each after its delay."""
     if live_run.player is not None:
         live_run.player.interrupt()
     try:
