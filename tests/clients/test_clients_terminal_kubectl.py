@@ -20,7 +20,6 @@ pytestmark = [
     pytest.mark.needs("kubectl"),
 ]
 
-TRIES = 3  # a second or a heartbeat may pass between the two commands
 NEW_WORDS = 35  # the first minor version of kubectl with the same wording as the terminal
 
 
@@ -66,11 +65,7 @@ def test_both_are_the_same_user_but_only_the_terminal_has_a_certificate(both: Si
 
 @pytest.mark.parametrize("line", READS.strip().split("\n"))
 def test_a_read_only_command_prints_exactly_the_same(both: SideBySide, line: str) -> None:
-    words = shlex.split(line)
-    for _ in range(TRIES):
-        ours, real = both.ours(*words, files=FILES), both.real(*words, files=FILES)
-        if ours == real:
-            break
+    ours, real = both.read(line, FILES)
     assert ours == real
 
 
@@ -80,10 +75,7 @@ def test_get_and_describe_print_the_same_for_storage(both: SideBySide) -> None:
     asked = ("get pv", "get pvc -n real -o wide", "get sc", "get csinodes", "describe sc slow", "describe pv folder",
              "describe pv disk", "describe pvc data -n real", "describe csinode worker-1")
     for line in asked:
-        for _ in range(TRIES):
-            ours, real = both.ours(*shlex.split(line)), both.real(*shlex.split(line))
-            if ours == real:
-                break
+        ours, real = both.read(line)
         assert ours == real, line
     both.real("delete", "-n", "real", "-f", "storage.yaml", "--wait=false", files=FILES)
 
@@ -104,10 +96,7 @@ def test_get_and_describe_print_the_same_for_network_rules(
 ) -> None:
     both.real("apply", "-n", "real", "-f", file, files=FILES)
     for line in lines:
-        for _ in range(TRIES):
-            ours, real = both.ours(*shlex.split(line)), both.real(*shlex.split(line))
-            if ours == real:
-                break
+        ours, real = both.read(line)
         assert ours == real, line
 
 
@@ -167,13 +156,12 @@ def test_descriptions_are_the_same_except_for_ages(both: SideBySide) -> None:
     both.pass_time(10)
 
     def ageless(text: str) -> list[str]:
-        lines = (re.sub(r"(<invalid>|\b(\d+[smhd])+)(?= |$)", "AGE", line) for line in text.splitlines())
+        lines = (re.sub(r"(<invalid>|\b(\d+[smhd])+)(?=[ )]|$)", "AGE", line) for line in text.splitlines())
         plain = [re.sub(r" +|-{2,}", " ", line) for line in lines]
         return sorted(plain) if text.startswith("LAST SEEN") else plain  # Go's sort does not keep the order of equals
 
     for line in AGED.strip().split("\n"):
-        words = shlex.split(line)
-        real, ours = both.real(*words), both.ours(*words)
+        ours, real = both.read(line)
         assert (ours.code, ours.stderr) == (real.code, real.stderr)
         assert ageless(ours.stdout) == ageless(real.stdout), line
 

@@ -1,20 +1,22 @@
 """Runs real kubectl and the terminal's kubectl on the same simulated cluster.
 
-Virtual time is paused between commands and passes only while a request is open, as fast as possible. Real kubectl
-connects to the gateway over a socket; the terminal's kubectl is a coroutine on the simulated client machine.
+Virtual time is paused between commands, and passes only while the cluster owes an answer. So a slow machine does not
+make a command take more of it, unless the command watches. Real kubectl connects to the gateway over a socket; the
+terminal's kubectl is a coroutine on the simulated client machine.
 """
 
 from __future__ import annotations
 
 import asyncio
 import os
+import shlex
 import subprocess
 import threading
 import time
 from collections.abc import Callable, Mapping
 from concurrent.futures import Future
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 import uvicorn
 from kubectls import KUBECTLS
@@ -24,6 +26,7 @@ from waiting import HANG_S, until
 from orrery.bench.ports import free_port
 from orrery.cluster import ClusterConfig
 from orrery.kernel import SECOND, Task
+from orrery.runner.calls import OpenCall
 from orrery.runner.kubernetes_requests import KubernetesRequests
 from orrery.runner.live_run import LiveRun
 from orrery.server.web.gateway import Gateway
@@ -31,6 +34,8 @@ from orrery.server.web.kubeconfig import kubeconfig
 from orrery.server.web.pki import credentials
 from orrery.terminal.command import Invocation
 from orrery.terminal.kubectl import kubectl
+
+T = TypeVar("T")
 
 SLICE_NS = 2_000_000
 KUBECTL = KUBECTLS[0] if KUBECTLS else None
@@ -62,13 +67,19 @@ class SideBySide:
         self.simulation = LiveRun(seed, config, epoch_s=int(time.time()) - 60)
         self.simulation.pace.mode = "fastest"  # it must not stop the kernel for viewers
         self._ours = 0
+        self._calls: list[OpenCall] = []
         kernel = self.simulation.kernel
         secrets = credentials(folder / "state", ["localhost", "127.0.0.1"])
         # The client's clock shows the cluster's time, so that the gateway has no timestamps to convert.
         clock = lambda: kernel.epoch_s + kernel.now_ns / SECOND + 0.5  # noqa: E731
         self._loop = asyncio.new_event_loop()
         requests = KubernetesRequests(self.simulation, clock)
-        branch = branch_of({"kubernetes": requests.serve}, self._loop)
+
+        def serve(call: OpenCall) -> None:
+            self._calls.append(call)
+            requests.serve(call)
+
+        branch = branch_of({"kubernetes": serve}, self._loop)
         self._gateway = Gateway(lambda _: branch, secrets.token)
         port = free_port()
         self._server = uvicorn.Server(uvicorn.Config(
@@ -92,7 +103,8 @@ class SideBySide:
 
     async def _pump(self) -> None:
         while True:
-            if self._gateway._clients or self._ours:
+            self._calls = [call for call in self._calls if call.is_open]
+            if self._calls or self._ours:
                 self.simulation.kernel.run_for(SLICE_NS)
                 await asyncio.sleep(0)
             else:
@@ -107,11 +119,11 @@ class SideBySide:
         """Lets virtual time pass."""
         self._call(lambda: self.simulation.kernel.run_for(int(seconds * 1e9)))
 
-    def _call(self, work: Callable[[], object]) -> None:
-        async def run() -> None:
-            work()
+    def _call(self, work: Callable[[], T]) -> T:
+        async def run() -> T:
+            return work()
 
-        asyncio.run_coroutine_threadsafe(run(), self._loop).result(HANG_S)
+        return asyncio.run_coroutine_threadsafe(run(), self._loop).result(HANG_S)
 
     # -- the two clients
 
@@ -127,6 +139,25 @@ class SideBySide:
 
     def ours(self, *arguments: str, files: Mapping[str, str] | None = None, stdin: str = "") -> Said:
         return self.begin(*arguments, files=files, stdin=stdin).said()
+
+    def read(self, line: str, files: Mapping[str, str] | None = None) -> tuple[Said, Said]:
+        """What both print for a command that changes nothing: (ours, real). Controllers renew their leases, and ages
+        grow, so this waits until both have asked within one second in which nothing was written."""
+
+        def of_one_state() -> tuple[Said, Said] | None:
+            before = self._state()
+            said = self.ours(*shlex.split(line), files=files), self.real(*shlex.split(line), files=files)
+            return said if said[0] == said[1] or self._state() == before else None
+
+        return until(of_one_state, f"a cluster that stands still during `kubectl {line}`")
+
+    def _state(self) -> tuple[int, int]:
+        """The current second, and the revision of the last write."""
+        def look() -> tuple[int, int]:
+            stored = self.simulation.projections.objects.by_key.values()
+            return self.simulation.kernel.now_ns // SECOND, max(each.revision for each in stored)
+
+        return self._call(look)
 
     def begin(self, *arguments: str, files: Mapping[str, str] | None = None, stdin: str = "") -> Running:
         """Starts the terminal's kubectl without waiting for it to end."""
