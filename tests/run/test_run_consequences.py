@@ -154,3 +154,12 @@ def test_a_node_that_is_back_just_before_the_eviction_is_not_promised_its_pods()
     assert cluster.closing_line().endswith("worker-2 is back.")
     cluster.wait(30)
     assert cluster.closing_line().endswith("has removed its evicted Pods. No running Pod moves back.")
+
+
+def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
+    cluster = WatchedCluster(shop=True)
+    cluster.run("kubectl -n shop scale deployment api --replicas=1; kubectl -n shop scale deployment cart --replicas=0")
+    cluster.wait(10)
+    cluster.run("kubectl -n shop delete service frontend")
+    cluster.fault("crash-host", 1, host=cluster.node_of("api"))
+    assert cluster.closing_line().startswith("api is down: ") and cluster.records("consequence")[0].improvement is None

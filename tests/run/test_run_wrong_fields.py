@@ -95,7 +95,8 @@ SURROUNDINGS = [
 MISTAKES = [
     Mistake(pod("awaited", spec="readinessGates: [{conditionType: example.com/lb}]"),
             "spec.readinessGates[0].conditionType=example.com/lb", "until a controller sets its condition"),
-    Mistake(daemon_set("agent", "nodeSelector: {disk: sdd}"), "spec.template.spec.nodeSelector.disk=sdd", "is none"),
+    Mistake(daemon_set("agent", "nodeSelector: {disk: sdd}"), "spec.template.spec.nodeSelector.disk=sdd",
+            "No node has the label disk=sdd"),
     Mistake(pod("port", DEAF), f"{FIRST}.readinessProbe.httpGet.port=8080",
             "port 8080 refuses the connection; the program listens on 80"),
     Mistake(pod("named", "ports: [{name: http, containerPort: 80}], readinessProbe: {httpGet: {port: web}}"),
@@ -152,29 +153,30 @@ MISTAKES = [
     Mistake(pod("zero", "securityContext: {runAsUser: 0}", "securityContext: {runAsNonRoot: true}"),
             f"{FIRST}.securityContext.runAsUser=0", "which runAsNonRoot forbids"),
     Mistake(pod("selector", spec="nodeSelector: {kubernetes.io/os: linx}"), "spec.nodeSelector.kubernetes.io/os=linx",
-            "(found: kubernetes.io/os=linux)"),
+            "the closest is kubernetes.io/os=linux"),
     Mistake(pod("affine", spec=f"affinity: {{nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: [{{matchExpressions: "
                                "[{key: disk, operator: In, values: [ssd]}]}]}}}"),
             f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms[0].matchExpressions[0].values=[ssd]",
-            "disk=ssd, but there is none"),
+            "No node has the label disk=ssd"),
     Mistake(pod("lonely", spec=near("podAffinity", "fin")),
-            f"spec.affinity.podAffinity.{REQUIRED}[0].labelSelector={{matchLabels: {{app: fin}}}}", "(found: app=fine"),
+            f"spec.affinity.podAffinity.{REQUIRED}[0].labelSelector={{matchLabels: {{app: fin}}}}",
+            "needs a Pod with app=fin, and none has a node"),
     Mistake(pod("shy", spec=near("podAntiAffinity", "fine")),
             f"spec.affinity.podAntiAffinity.{REQUIRED}[0].topologyKey=kubernetes.io/os",
-            "away from Pods with app=fine"),
-    Mistake(pod("intolerant", spec=ON_THIRD), "spec.tolerations", "no toleration for team=a:NoSchedule"),
+            "without a Pod with app=fine"),
+    Mistake(pod("intolerant", spec=ON_THIRD), "spec.tolerations", "does not tolerate team=a:NoSchedule"),
     Mistake(pod("almost", spec=f"{ON_THIRD}, tolerations: [{{key: team, value: b}}]"),
-            "spec.tolerations[0]={key: team, value: b}", "no toleration for team=a:NoSchedule"),
-    Mistake(pod("huge", "resources: {requests: {cpu: '64'}}"), f"{FIRST}.resources.requests.cpu=64", "has 4"),
-    Mistake(pod("foreign", spec="schedulerName: mine"), "spec.schedulerName=mine", "none has taken it"),
+            "spec.tolerations[0]={key: team, value: b}", "does not match the taint team=a:NoSchedule"),
+    Mistake(pod("huge", "resources: {requests: {cpu: '64'}}"), f"{FIRST}.resources.requests.cpu=64", "has for Pods (4)"),
+    Mistake(pod("foreign", spec="schedulerName: mine"), "spec.schedulerName=mine", "Only a scheduler named mine"),
     Mistake(deployment("deaf", DEAF), f"{TEMPLATE}.readinessProbe.httpGet.port=8080", "the program listens on 80"),
     Mistake(deployment("robot", spec="serviceAccountName: robot"), "spec.template.spec.serviceAccountName=robot",
             "does not exist (found: default)"),
     Mistake(deployment("greedy", "resources: {requests: {cpu: 400m}}", namespace="tight"),
-            f"{TEMPLATE}.resources.requests.cpu=400m", "ResourceQuota cores has used 400m of 500m"),
+            f"{TEMPLATE}.resources.requests.cpu=400m", "cores has no room for its requests.cpu (400m of 500m used)"),
     Mistake(deployment("vague", namespace="tight"), f"{TEMPLATE}.resources.requests.cpu is not set",
-            "ResourceQuota cores limits it"),
-    Mistake(deployment("many", namespace="few"), "spec.replicas=2", "has used 1 of 1"),
+            "ResourceQuota cores limits requests.cpu"),
+    Mistake(deployment("many", namespace="few"), "spec.replicas=2", "(1 of 1 used)"),
     Mistake(service("target", "fine", 8080), "spec.ports[0].targetPort=8080", "the program listens on 80"),
     Mistake(service("target-name", "fine", "web"), "spec.ports[0].targetPort=web", "no container has (found: http)"),
     Mistake(service("labels", "fin"), "spec.selector.app=fin", "(found: app=fine"),
@@ -241,6 +243,12 @@ def test_the_story_ends_at_the_wrong_field(mistakes: Mistakes, mistake: Mistake)
 )
 def test_no_field_is_blamed_without_a_reason(mistakes: Mistakes, document: Document) -> None:
     assert named_fields(mistakes.why(document)) == []
+
+
+def test_a_cordon_is_told_only_if_the_pod_would_fit_without_it(mistakes: Mistakes) -> None:
+    assert "would fit on worker-4 but for a cordon" in text_of(mistakes.why(pod("cordoned")).lines[-1])
+    assert "kubectl cordon worker-4" in text_of(mistakes.why(pod("cordoned")))
+    assert "kubectl cordon" not in text_of(mistakes.why(pod("huge")))
 
 
 def test_the_cluster_dns_has_no_wrong_port(mistakes: Mistakes) -> None:

@@ -51,9 +51,10 @@ class DowntimeRecord(Model):
 
 
 class ProblemRecord(Model):
-    """Services that do not work now, for the same cause."""
+    """Services that do not work now for the same cause; or a node, or the Pods of one workload."""
     type: Literal["problem"] = "problem"
     id: str                     # "problem/shop/cart"
+    about: Literal["service", "node", "workload"] = "service"
     address: str                # of the object to look at
     title: Words                # "The shop application is down."
     text: Words                 # the same with its causes, and why it cannot heal

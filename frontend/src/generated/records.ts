@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5ef9dc798387ade1a144fad524be9b0a1185d66dbc5a675417313eaf77841910
+// schema sha256 0280293214540779ae2dd960f6d9e53892ce609c12268f8c05621ff3900bd25a
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -830,12 +830,13 @@ export interface RepeatedStep {
   fault: string;
 }
 /**
- * Services that do not work now, for the same cause.
+ * Services that do not work now for the same cause; or a node, or the Pods of one workload.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "ProblemRecord".
  */
 export interface ProblemRecord {
+  about: "service" | "node" | "workload";
   address: string;
   downtime: string;
   id: string;

@@ -9,7 +9,7 @@
   import { t } from '../text/index.svelte';
 
   const MOST = 50;
-  const problems = $derived(problemsAt((type) => store.table(type), store.second * 1e9));
+  const problems = $derived(problemsAt((type) => store.table(type)));
 </script>
 
 <h3 data-testid="inspector-title">{t('problems.title')}</h3>

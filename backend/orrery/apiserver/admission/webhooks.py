@@ -105,6 +105,11 @@ async def _validate(write: Write) -> None:
         raise refusals[0]
 
 
+def failed_call(name: str) -> str:
+    """How a refusal says that a webhook has not answered."""
+    return f'failed calling webhook "{name}"'
+
+
 async def _ask(write: Write, webhook: Webhook) -> Document | None:
     """The webhook's answer if it allows the write; None if it was skipped, or failed with policy Ignore. Raises
     StatusError."""
@@ -127,7 +132,7 @@ async def _ask(write: Write, webhook: Webhook) -> Document | None:
         if ignored:
             exchange.process.log(f"failed calling webhook, failing open {name}: {error}", "warning")
             return None
-        raise StatusError.internal_error(f'failed calling webhook "{name}": {error}') from None
+        raise StatusError.internal_error(f"{failed_call(name)}: {error}") from None
     exchange.warnings += [str(text) for text in response.get("warnings") or ()]
     for key, value in (response.get("auditAnnotations") or {}).items():
         exchange.annotations[f"{name}/{key}"] = str(value)

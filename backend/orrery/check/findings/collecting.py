@@ -15,7 +15,6 @@ from orrery.check.wording import few, short_name
 from orrery.kernel import localized
 from orrery.run.trials.failures import FAILURE_KINDS
 from orrery.run.trials.layout import ClusterLayout
-from orrery.run.trials.outcome import MULTI_ATTACH
 
 
 class Diagnosed(NamedTuple):
@@ -115,7 +114,7 @@ def _never_started(application: OwnApplication, placements: Sequence[TriedPlacem
     """Workloads that wait for a disk from the beginning: unlike a crash, that does not depend on their programs."""
     waiting = {
         key: each.problem for tried in placements for key, each in tried.layout.workloads.items()
-        if MULTI_ATTACH in each.problem
+        if each.waits_for_disk
     }
     for key, problem in waiting.items():
         sentence = localized(

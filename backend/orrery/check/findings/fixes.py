@@ -1,7 +1,6 @@
 """The changes that may remove a finding, by cause, the smallest first. To add one, write a method and name it in
 `candidates`."""
 
-import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import cycle, islice
 from math import ceil
@@ -22,7 +21,6 @@ from orrery.run.trials.layout import ClusterLayout
 from orrery.run.trials.nodes import BOOT_NS, HOSTNAME, is_control_plane
 
 PRESTOP_S = 5
-_QUOTA = re.compile(r"exceeded quota: (\S+), requested: (\S+), used")
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -183,13 +181,11 @@ class FixSearch:
             yield from self._strategy(title, maxSurge=0, maxUnavailable=1)
 
     def _larger_quota(self) -> Iterator[SuggestedFix]:
-        found = _QUOTA.search(self._worst.stuck.message if self._worst.stuck is not None else "")
-        quota = self._application.document_of(
-            f"{namespace_of(self._document)}/ResourceQuota/{found[1]}"
-        ) if found else {}
-        if found and quota:
-            needed = (each.partition("=") for each in found[2].split(","))
-            hard = {name: quantity.add(quota["spec"]["hard"][name], amount) for name, _, amount in needed}
+        found = self._worst.stuck.blockage if self._worst.stuck is not None else None
+        if found is None or found.kind != "quota":
+            return
+        if quota := self._application.document_of(f"{namespace_of(self._document)}/ResourceQuota/{found.name}"):
+            hard = {name: quantity.add(quota["spec"]["hard"][name], amount) for name, amount in found.amounts}
             title = localized("Raise the quota by one Pod", "쿼터를 Pod 하나만큼 늘리기")
             yield self._fix(title, _patch(quota, spec={"hard": hard}), is_for_all=True)
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
-from orrery.check.findings.symptoms import DISK_ELSEWHERE, Symptom, budgets_of
+from orrery.check.findings.symptoms import Symptom, budgets_of
 from orrery.check.input.application import OwnApplication
 from orrery.check.wording import failure_text, few, short_name
 from orrery.kernel import localized
@@ -24,6 +24,9 @@ class Wording:
         self.name = short_name(worst.workload)
         self.spec = self.workload.document["spec"] if self.workload is not None else {}
         self.message = worst.stuck.message.rstrip(".") if worst.stuck else ""
+
+    def is_refused_by(self, plugin: str) -> bool:
+        return self.worst.stuck is not None and self.worst.stuck.is_refused_by(plugin)
 
     def said(self) -> Said:
         return _SENTENCES[self.worst.cause](self)
@@ -79,7 +82,7 @@ def _pinned(it: Wording) -> Said:
     pod = dig(it.spec, "template", "spec", default={})
     rules = (("nodeName",), ("nodeSelector",), ("affinity", "nodeAffinity"))
     field = next((".".join(each) for each in rules if dig(pod, *each)), "volumes")
-    if DISK_ELSEWHERE.search(it.message) or (field == "volumes" and has_writable_claim(it.workload.document)):
+    if it.is_refused_by("VolumeBinding") or (field == "volumes" and has_writable_claim(it.workload.document)):
         field = "volumes"
         text = localized(
             "A Pod of {name} can run only where its volume is, and no other node can reach that.",
@@ -245,7 +248,7 @@ def _preempted(it: Wording) -> Said:
 
 
 def _no_place(it: Wording) -> Said:
-    field = "topologySpreadConstraints" if "topology spread" in it.message else "affinity"
+    field = "topologySpreadConstraints" if it.is_refused_by("PodTopologySpread") else "affinity"
     return localized(
         "A Pod of {name} finds no node that its own rules allow ({message}).",
         "{name}의 Pod가 자신의 규칙에 맞는 노드를 찾지 못합니다({message}).", name=it.name, message=it.message,

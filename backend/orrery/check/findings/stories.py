@@ -69,14 +69,15 @@ def _stuck_text(stuck: StuckWorkload, workload: str) -> str:
             "{pod}(은/는) 교체되지 않음: StatefulSet은 노드가 삭제되거나 out-of-service 테인트가 붙을 때까지 기다림",
             pod=stuck.pod,
         )
-    return {
-        "no-node": localized(
-            "{pod} finds no node: {message}", "{pod}에 맞는 노드 없음: {message}", pod=stuck.pod, message=message
-        ),
-        "disk-attached": localized(
+    if stuck.is_blocked_by("disk-attached"):
+        return localized(
             "{pod} waits on {node} for a disk that another node still has",
             "{pod}(이/가) {node}에서 다른 노드에 연결된 디스크를 기다림",
             pod=stuck.pod, node=stuck.node,
+        )
+    return {
+        "no-node": localized(
+            "{pod} finds no node: {message}", "{pod}에 맞는 노드 없음: {message}", pod=stuck.pod, message=message
         ),
         "not-created": localized(
             "no new Pod can be created: {message}", "새 Pod를 만들 수 없음: {message}", message=message

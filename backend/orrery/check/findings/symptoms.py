@@ -1,6 +1,5 @@
 """Gives each outage, and each thing that is stuck, its cause. What no manifest can prevent gets none."""
 
-import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -20,9 +19,6 @@ from orrery.run.trials.outcome import FailureOutcome, OutageStretch, StuckWorklo
 
 BRIEF_NS = 3 * SECOND  # so long an outage costs only a few requests
 FOR_EVER_NS = 1 << 62
-_NO_ROOM = re.compile(r"Insufficient |Too many pods")
-DISK_ELSEWHERE = re.compile(r"PersistentVolume's node affinity|volume node affinity")
-_WEBHOOK = re.compile(r'failed calling webhook "([^"]+)"')
 
 
 class Symptom(NamedTuple):
@@ -146,18 +142,18 @@ class FailureDiagnosis:
         key, is_rolled = workload.key, self._failure.kind == "rollout" and self._failure.name == workload.key
         if workload.is_pod and stuck.obstacle != "not-evicted":
             return "bare-pod", key
-        if (webhook := _WEBHOOK.search(stuck.message)) is not None:
-            return "webhook-deadlock", configuration_of(self._application, webhook[1]) or key
+        if stuck.blockage is not None and stuck.blockage.kind == "webhook":
+            return "webhook-deadlock", configuration_of(self._application, stuck.blockage.name) or key
         if stuck.obstacle == "not-evicted":
             budgets = budgets_of(workload, self._layout)
             if key in self._stuck and not workload.is_pod:
                 return None  # the budget waits for a new Pod that is stuck
             return ("budget-blocks", key_with_kind(budgets[0])) if budgets and stuck.message else ("no-recovery", key)
-        if stuck.obstacle == "disk-attached":
+        if stuck.is_blocked_by("disk-attached"):
             return None if self._failure.kind in LOSSES else ("volume-deadlock", key)
         if stuck.obstacle == "not-replaced":
             return None if workload.kind == "StatefulSet" or len(self._layout.nodes) == 1 else ("no-recovery", key)
-        if is_rolled and (stuck.obstacle == "no-node" or "exceeded quota" in stuck.message):
+        if is_rolled and (stuck.obstacle == "no-node" or stuck.is_blocked_by("quota")):
             return "rollout-blocked", key
         if stuck.obstacle == "no-node":
             return self._without_node(stuck, workload)
@@ -165,11 +161,11 @@ class FailureDiagnosis:
 
     def _without_node(self, stuck: StuckWorkload, workload: PlacedWorkload) -> tuple[str, str] | None:
         failure = self._failure
-        has_disk_elsewhere = bool(DISK_ELSEWHERE.search(stuck.message))
+        has_disk_elsewhere = stuck.is_refused_by("VolumeBinding")
         is_tied = all(node in failure.targets for node in workload.allowed) and failure.kind != "upgrade"
         if has_disk_elsewhere and failure.kind == "lose-zone":
             return None  # no rule can move a disk
-        if _NO_ROOM.search(stuck.message) and not is_tied:
+        if stuck.is_refused_by("NodeResourcesFit") and not is_tied:
             return ("capacity", "") if self._application.has_own_nodes else None
         if is_tied or has_disk_elsewhere:
             return None if self._is_down(workload.key) and failure.kind != "upgrade" else ("pinned", workload.key)

@@ -1,4 +1,4 @@
-"""Why requests fail, as data: where they are blocked, and the fault or field that caused it.
+"""What does not work and why, as data: where it is blocked, and the fault or field that caused it.
 
     causes         what a diagnosis returns
     origins        which input is behind a fault, a field, or the end of a Pod
@@ -6,6 +6,7 @@
     control_plane  which components run but cannot serve, and who cannot reach the API
     requests       from the obstacles on a Service's routes to their causes: begin here
     pods           why a Service's Pods do not answer
+    blockages      what keeps a Pod, a workload, a claim or a Service from working, down to the field
     remedies       a change that should help, and the faults to repeat after it
     sentences      causes in words, from `cause_texts`
 

@@ -48,10 +48,14 @@ class ControlPlane:
             return found
         for server in self.processes(API_SERVER):
             name = server.host.name
-            if not (causes := self._faults.between(entry, name) or self._api_server(name)):
+            if not (causes := self.why_unreached(name) or self._api_server(name)):
                 return []
             found += causes
         return found
+
+    def why_unreached(self, host: str) -> list[OutageCause]:
+        """Why the load balancer cannot reach the API server on a host."""
+        return self._faults.between(self._cluster.config.load_balancer.name, host)
 
     def _api_server(self, host: str) -> list[OutageCause]:
         return self._faults.of_process(host, API_SERVER) or self._without_etcd(host)

@@ -58,6 +58,7 @@ from orrery.run.projections.safety import Safety
 from orrery.run.projections.scheduling import Scheduling
 from orrery.run.projections.settings import settings_of
 from orrery.run.projections.standing_watches import StandingWatches
+from orrery.run.projections.stuck import StuckObjects
 from orrery.run.projections.timing import TimingAdvice
 from orrery.run.projections.traffic import Traffic
 from orrery.run.projections.waiting_writes import WaitingWrites
@@ -113,7 +114,6 @@ class Projections:
         self.consequences = self._add(
             Consequences, store, cluster, self.objects, self.availability, origins, self.outages
         )
-        self._add(Problems, store, self.availability, reach, dependencies, self.outages)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log
@@ -122,6 +122,8 @@ class Projections:
         self.etcd_activity = self._add(EtcdActivity)
         self.marks = self._add(Marks, store, self.objects)
         self.stories = self._add(StoryRecorder, store, cluster, self.objects)
+        stuck = self._add(StuckObjects, cluster, self.objects, plane, self.stories.log)
+        self._add(Problems, store, self.availability, reach, dependencies, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, plane)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
         self.watch_requests = self._add(WatchRequests)

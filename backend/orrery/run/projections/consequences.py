@@ -192,12 +192,15 @@ class Consequences:
         )
 
     def _improvement(self, harm: Harm) -> Improvement | None:
-        """Only if one Service is at fault, and has lost all of its Pods with one node."""
+        """Only if one Service is at fault, was not down already, and has lost all of its Pods with one node."""
         first = harm.downtimes[0]
         causes = distinct(cause for each in harm.downtimes for cause in each.all_causes)
         if first.weakness is None or not is_due_to(first.weakness, causes):
             return None
         if any(first.service not in (each.service, each.because) for each in harm.downtimes):
+            return None
+        earlier = (each for each in self._availability.downtimes.values() if each.service == first.service)
+        if any(each.until_ns == first.from_ns > each.from_ns and each.state != "partly" for each in earlier):
             return None
         is_stalled = bool(self._outages.stall_at(first.from_ns))
         return improvement_for(

@@ -43,6 +43,7 @@ _WITHOUT_SERVER = localized(
     "It uses only the API server on its own host, which cannot answer",
     "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
 )
+_UNREACHED = localized("The load balancer cannot reach it", "로드 밸런서가 이 서버에 연결하지 못합니다")
 _NO_ENTRY = localized("The load balancer passes nothing on", "로드 밸런서가 요청을 전달하지 못합니다")
 _NOT_EVICTED = localized(
     "So many nodes are NotReady that Kubernetes has stopped evicting Pods.",
@@ -108,6 +109,8 @@ class Outages:
             for process in (each for each in self._control_plane.processes(name) if each.host.up):
                 if causes := self._control_plane.why_blocked(process.host.name, name):
                     yield process.id, with_causes(statement, distinct(causes))
+                elif name == API_SERVER and (causes := self._control_plane.why_unreached(process.host.name)):
+                    yield process.id, with_causes(_UNREACHED, distinct(causes))
 
     def _find(self) -> Iterator[OutageRecord]:
         servers = self._control_plane.processes(API_SERVER)

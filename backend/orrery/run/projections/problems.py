@@ -1,6 +1,7 @@
-"""The Services that do not work now, for the headline and the list of problems."""
+"""What does not work now, for the headline and the list of problems."""
 
 from collections.abc import Iterator
+from itertools import chain, islice
 
 from orrery.kernel import SECOND, localized
 from orrery.records.availability import ProblemRecord
@@ -13,10 +14,10 @@ from orrery.run.projections.downtime import Downtime
 from orrery.run.projections.harm import harm_of, matters
 from orrery.run.projections.outages import Outages
 from orrery.run.projections.reach.services import ServiceReach
+from orrery.run.projections.stuck import STARTS_WITHIN_NS, StuckObjects
 from orrery.run.record_store import RecordStore
 
 MOST_PROBLEMS = 50
-STARTS_WITHIN_NS = 120 * SECOND
 
 
 class Problems:
@@ -24,10 +25,10 @@ class Problems:
 
     def __init__(
         self, store: RecordStore, availability: Availability, reach: ServiceReach, dependencies: Dependencies,
-        outages: Outages,
+        outages: Outages, stuck: StuckObjects,
     ) -> None:
         self._store, self._availability, self._reach = store, availability, reach
-        self._dependencies, self._outages = dependencies, outages
+        self._dependencies, self._outages, self._stuck = dependencies, outages, stuck
         self._shown: dict[str, ProblemRecord] = {}
         self._looked_s: int | None = None
         availability.listeners.append(self._changed)
@@ -42,7 +43,7 @@ class Problems:
             return
         self._looked_s, before = now_ns // SECOND, self._shown
         found = sorted((*self._of_services(now_ns), *self._of_missing()), key=lambda each: not each.is_outage)
-        self._shown = {each.id: each for each in found[:MOST_PROBLEMS]}
+        self._shown = {each.id: each for each in islice(chain(found, self._stuck.problems()), MOST_PROBLEMS)}
         for record_id in before | self._shown:
             if before.get(record_id) != self._shown.get(record_id):
                 self._touch(now_ns, record_id)

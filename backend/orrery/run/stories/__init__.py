@@ -18,8 +18,7 @@ flow_story    the story of a flow
 why           why a Pod, a node or a Service is as it is, at any instant; `instant` the run at that instant
 downtimes     why a Service was down
 needs         what a Pod or a Service needs from others and does not get
-endings       the last lines of an answer, from the rules in `wrong_fields/`; `evidence` what those rules read
-open_ports    the ports on which a Pod listens
+endings       the last lines of an answer, from `orrery.run.diagnosis.blockages`; `evidence` what those rules read
 """
 
 # The rules read projections, and the recorder is one. They can only be imported in this order.

@@ -10,23 +10,20 @@ from orrery.machinery.objects import (
     labels_of,
     namespace_of,
     owners_of,
-    pod_is_ready,
 )
 from orrery.machinery.resources import PODS
 from orrery.machinery.selectors import of_workload
+from orrery.run.diagnosis.blockages import claims, services, workloads
+from orrery.run.diagnosis.blockages.blockage import Blockage
 from orrery.run.stories import names
 from orrery.run.stories.instant import RunAtInstant
 from orrery.run.stories.steps import StoryStep
-from orrery.run.stories.wrong_fields import claims, placement, services, workloads
-from orrery.run.stories.wrong_fields.field import WrongField
-from orrery.run.stories.wrong_fields.pods import of_pod
-
-MOST_PODS = 10  # that are examined for one answer: replicas fail alike
 
 
 class StoryEndings(RunAtInstant):
     def _pod_ending(self, pods: Sequence[Object]) -> list[StoryStep]:
-        return self._told(self._first_wrong(pods)[1])
+        blocked = workloads.of_pods(self._evidence, pods)
+        return self._told(blocked[1] if blocked else None)
 
     def _service_ending(self, service: Object, pods: Sequence[Object], ready: Sequence[Object]) -> list[StoryStep]:
         if not pods:
@@ -48,22 +45,16 @@ class StoryEndings(RunAtInstant):
             )
             found = workloads.of_refusal(self._evidence, document, message)
             return [], [self._running(names.API_SERVER, text, None), *self._told(found)]
-        if document["kind"] == "DaemonSet" and (unwanted := placement.of_daemon_set(self._evidence, document)):
+        if document["kind"] == "DaemonSet" and (unwanted := workloads.without_nodes(self._evidence, document)):
             return [], self._told(unwanted)
         selector = of_workload(document)
         newest = reversed(self._evidence.all_of(PODS, namespace_of(document)))
-        pod, found = self._first_wrong([pod for pod in newest if owners_of(pod) and selector.matches(labels_of(pod))])
-        if pod is None or found is None:
+        own = [pod for pod in newest if owners_of(pod) and selector.matches(labels_of(pod))]
+        if (blocked := workloads.of_pods(self._evidence, own)) is None:
             return [], []
+        pod, found = blocked
         failures = [step for step in self._evidence.steps(pod) if step.tone == "bad"]
         return failures[-1:], self._told(workloads.in_template(document, found))
 
-    def _first_wrong(self, pods: Sequence[Object]) -> tuple[Object | None, WrongField | None]:
-        """Pods that are not ready come first."""
-        for pod in sorted(pods, key=pod_is_ready)[:MOST_PODS]:
-            if found := of_pod(self._evidence, pod):
-                return pod, found
-        return None, None
-
-    def _told(self, found: WrongField | None) -> list[StoryStep]:
+    def _told(self, found: Blockage | None) -> list[StoryStep]:
         return [found.step(self._at_ns)] if found is not None else []

@@ -1,10 +1,11 @@
-"""What the run knows about one instant: the stored objects, the Events about them, and the steps so far."""
+"""The evidence of any instant for the diagnosis: the stored objects, the Events about them, and the steps so far."""
 
 from functools import cached_property
 
 from orrery.cluster import Cluster
-from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
+from orrery.machinery.objects import Object
 from orrery.machinery.resources import EVENTS, Resource
+from orrery.run.diagnosis.blockages.evidence import is_about, may_be_about, steps_of
 from orrery.run.projections import Projections
 from orrery.run.projections.object_versions import ObjectTimeline, StoredVersion
 from orrery.run.stories.steps import StoryStep
@@ -23,27 +24,20 @@ class RunEvidence:
         return self._versions.document(past, version) if past is not None and version is not None else None
 
     def all_of(self, resource: Resource, namespace: str | None = None) -> list[Object]:
-        """Oldest first. Without `namespace`, those of all namespaces."""
         return [
             self._versions.document(past, version) for past, version in self._stored
             if past.resource is resource and namespace in (None, past.namespace)
         ]
 
     def events(self, about: Object, reason: str) -> list[tuple[int, Object]]:
-        """The Events about a Pod or a node, each with the time of its last write."""
         found = [
             (version.time_ns, self._versions.document(past, version)) for past, version in self._stored
-            if past.resource is EVENTS and past.name.startswith(f"{name_of(about)}.")
-            and namespace_of(about) in ("", past.namespace)
+            if past.resource is EVENTS and may_be_about(past.namespace, past.name, about)
         ]
-        return [
-            (time_ns, event) for time_ns, event in found
-            if event.get("reason") == reason and dig(event, "involvedObject", "uid") in (uid_of(about), name_of(about))
-        ]
+        return [(time_ns, event) for time_ns, event in found if is_about(event, about, reason)]
 
     def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
-        """A Pod's steps, oldest first; with `kinds`, only of those."""
-        return [step for step in self._log.of(f"pod:{uid_of(pod)}", self.at_ns) if not kinds or step.kind in kinds]
+        return steps_of(self._log, pod, kinds, self.at_ns)
 
     @cached_property
     def _stored(self) -> list[tuple[ObjectTimeline, StoredVersion]]:

@@ -16,10 +16,10 @@ from orrery.machinery.resources import NODES, PODS
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
 from orrery.node.kubelet.manifests.static_pods import is_mirror
 from orrery.records.figures import Tone
+from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.stories import settings
 from orrery.run.stories.names import NODE_CONTROLLER, SCHEDULER, cut, pod_name
-from orrery.run.stories.open_ports import open_ports, running_in
 from orrery.run.stories.steps import LONGEST_DETAIL, ORIGINS, StepLog, StoryStep
 from orrery.run.stories.wanted_nodes import wants
 from orrery.run.stories.writes import ObjectWrite, owner_address, write_of

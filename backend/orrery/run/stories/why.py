@@ -5,6 +5,7 @@ it is waiting for and the field that is wrong. It says so if a thing has been th
 longer kept.
 """
 
+from orrery.run.diagnosis.blockages import placement
 from collections.abc import Iterator
 from typing import Any
 
@@ -94,7 +95,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         else:
             if pod is not None and not node:
                 is_refused = bool(own) and own[-1].kind == "unschedulable"
-                faults = self._closed_nodes(pod, own[-1].detail) if is_refused else self._control_plane_faults()
+                faults = self._closed_nodes(pod) if is_refused else self._control_plane_faults()
             restarts = [step for step in own if step.kind == "restarted"]
             reboot = self._last_reboot(node, own[0].time_ns, restarts[-1].time_ns) if restarts else []
             is_stuck = bool(own) and own[-1].kind in ("blocked", "unschedulable")
@@ -171,11 +172,11 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
                 text = localized("waits for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다")
                 yield self._running("kubelet", text, last, settings.probe(probed, "readiness", passes=True))
 
-    def _closed_nodes(self, pod: Object, message: str) -> list[StoryStep]:
-        """The steps that closed nodes for new Pods, if the scheduler names such a reason."""
-        kinds = [kind for kind, word in (("cordoned", "unschedulable"), ("tainted", "taint")) if word in message]
-        if "taint" in message:
-            kinds.append("not-ready")
+    def _closed_nodes(self, pod: Object) -> list[StoryStep]:
+        """The steps that closed nodes for new Pods, if that is why this one has none."""
+        found, kinds = placement.of_refusal(self._evidence, pod), ["cordoned", "tainted", "not-ready"]
+        if found is None or found.kind != "closed-nodes":
+            kinds = ["tainted"] if found is not None and found.name in ("taint", "toleration") else []
         hosts = dict.fromkeys(step.subject for kind in kinds for step in self._log.of_kind(kind, self._at_ns))
         nodes = [host.removeprefix("host:") for host in hosts]
         wanted = [node for node in nodes if wants(pod, self._document(NODES, "", node) or {})]

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from orrery.cluster import Cluster
 from orrery.kernel import localized
 from orrery.machinery import selectors
 from orrery.machinery.objects import (
@@ -34,6 +35,8 @@ from orrery.machinery.resources import (
 from orrery.machinery.storage.csi_migration import OLD_ZONE, ZONE
 from orrery.machinery.storage.volumes import claims_of, volume_name_of
 from orrery.machinery.workloads.tolerations import untolerated
+from orrery.run.diagnosis.blockages.claims import held_elsewhere
+from orrery.run.diagnosis.blockages.evidence import PresentEvidence
 from orrery.run.projections.named_services import services_at
 from orrery.run.projections.objects import Objects
 from orrery.run.projections.reach.services import ServiceReach
@@ -48,7 +51,7 @@ WAS_READY = "orrery.dev/was-ready"  # a readiness gate that never opens, for Pod
 class PlacedWorkload:
     """`document`: its last owner, or one of its Pods if the cluster has no owner. `nodes`: one for each Pod; "" for one
     without. `allowed`: the nodes that its selectors, tolerations and volumes permit. `problem`: why it is not ready.
-    `start_ns`: how long its slowest Pod took to become ready."""
+    `start_ns`: how long its slowest Pod took to become ready. `waits_for_disk`: one that another node holds."""
 
     key: str
     document: Object
@@ -57,6 +60,7 @@ class PlacedWorkload:
     allowed: tuple[str, ...]
     problem: str
     start_ns: int
+    waits_for_disk: bool
 
     @property
     def kind(self) -> str:
@@ -124,20 +128,21 @@ def owners_in(objects: Objects) -> Iterator[tuple[Object, int]]:
 
 
 def layout_of(
-    objects: Objects, reach: ServiceReach, pods: WorkloadPods, refused: dict[str, str]
+    cluster: Cluster, objects: Objects, reach: ServiceReach, pods: WorkloadPods, refused: dict[str, str]
 ) -> ClusterLayout:
     nodes = {stored.name: stored.document for stored in sorted(objects.all_of(NODES), key=lambda each: each.name)}
     owners = {key_with_kind(document): (document, wanted) for document, wanted in owners_in(objects)}
     for key, followed in pods.by_workload.items():
         if key not in owners and followed:
             owners[key] = next(iter(followed.values())).document, len(followed)
-    workloads = {}
+    workloads, evidence = {}, PresentEvidence(cluster, objects)
     for key, (document, wanted) in sorted(owners.items()):
         own = [pod for pod in pods.by_workload.get(key, {}).values() if not pod.is_leaving]
         allowed = tuple(name for name, node in nodes.items() if any(_permits(node, pod, objects) for pod in own))
         workloads[key] = PlacedWorkload(
             key, document, wanted, tuple(pod.node for pod in own), allowed, _problem(key, wanted, own, pods),
             max((pod.start_ns for pod in own), default=0),
+            any(held_elsewhere(evidence, pod.document) for pod in own if pod.node and not pod.is_ready),
         )
     services = {each.key: each for each in _services(objects, reach, pods, workloads)}
     budgets = tuple(stored.document for stored in objects.all_of(PODDISRUPTIONBUDGETS))

@@ -3,12 +3,12 @@
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
+from orrery.run.diagnosis.blockages.blockage import Blockage, BlockageKind
 from orrery.run.trials.failures import TrialFailure
 
 Gap = Literal["empty", "dead", "starting", "stopping"]
 PodStepKind = Literal["created", "placed", "ready", "unready", "deleted", "evicted", "given-up", "preempted"]
-MULTI_ATTACH = "Multi-Attach"  # in the warning of a Pod whose disk is attached to another node
-Obstacle = Literal["no-node", "disk-attached", "not-created", "not-evicted", "not-replaced", "not-ready"]
+Obstacle = Literal["no-node", "not-created", "not-evicted", "not-replaced", "not-ready"]
 
 
 class OutageStretch(NamedTuple):
@@ -31,13 +31,21 @@ class PodStep(NamedTuple):
 
 
 class StuckWorkload(NamedTuple):
-    """Why a workload has not recovered, or keeps a drain from ending. `message`: Kubernetes' own words."""
+    """Why a workload has not recovered, or keeps a drain from ending. `message`: Kubernetes' own words.
+    `blockage`: what the diagnosis has found."""
 
     workload: str
     obstacle: Obstacle
     pod: str
     node: str
     message: str
+    blockage: Blockage | None = None
+
+    def is_refused_by(self, plugin: str) -> bool:
+        return self.blockage is not None and plugin in self.blockage.refused_by
+
+    def is_blocked_by(self, kind: BlockageKind) -> bool:
+        return self.blockage is not None and self.blockage.kind == kind
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,9 +7,12 @@ from orrery.cluster import ClusterConfig, build
 from orrery.cluster.program_flags import CONTROLLER_MANAGER
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import HOUR, MINUTE, SECOND, Kernel, TraceEvent
-from orrery.machinery.objects import dig, key_of, name_of
+from orrery.machinery.objects import key_of, name_of
 from orrery.machinery.resources import ENDPOINTSLICES
 from orrery.node.events import ContainerChanged
+from orrery.run.diagnosis.blockages.evidence import PresentEvidence
+from orrery.run.diagnosis.blockages.pods import of_pod
+from orrery.run.diagnosis.blockages.workloads import of_refusal
 from orrery.run.projections.dependencies import Dependencies
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.projections.reach.services import ServiceReach
@@ -17,7 +20,7 @@ from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions, key_with_kind
 from orrery.run.trials.failures import TrialFailure
 from orrery.run.trials.layout import ClusterLayout, layout_of, owners_in, why_not_ready
-from orrery.run.trials.outcome import MULTI_ATTACH, FailureOutcome, Obstacle, PodStep, StuckWorkload
+from orrery.run.trials.outcome import FailureOutcome, Obstacle, PodStep, StuckWorkload
 from orrery.run.trials.pods import WorkloadPod, WorkloadPods
 from orrery.run.trials.stretches import ServiceHistory, is_off
 from orrery.scheduler.engine_choice import load_for
@@ -98,7 +101,7 @@ class Testbed:
             if kernel.now_ns - pods.changed_ns >= STABLE_NS and self._is_all_ready():
                 break
         self.settling_ns = kernel.now_ns - begun_ns
-        return layout_of(self.objects, self._reach, pods, self.actions.refused)
+        return layout_of(self.cluster, self.objects, self._reach, pods, self.actions.refused)
 
     def _is_all_ready(self) -> bool:
         by_workload = self._pods.by_workload
@@ -162,14 +165,15 @@ class Testbed:
                 yield StuckWorkload(pod.workload, "not-evicted", name_of(pod.document), pod.node, message)
 
     def _stuck(self, workload: str) -> StuckWorkload:
-        pods = self._pods
+        pods, evidence = self._pods, PresentEvidence(self.cluster, self.objects)
         for pod in (each for each in self._alive(workload) if not each.is_ready):
-            message = why_not_ready(pod, pods)
-            is_attached = MULTI_ATTACH in message and dig(pod.document, "status", "phase") == "Pending"
-            obstacle: Obstacle = "no-node" if not pod.node else "disk-attached" if is_attached else "not-ready"
-            return StuckWorkload(workload, obstacle, name_of(pod.document), pod.node, message)
+            obstacle: Obstacle = "not-ready" if pod.node else "no-node"
+            message, found = why_not_ready(pod, pods), of_pod(evidence, pod.document)
+            return StuckWorkload(workload, obstacle, name_of(pod.document), pod.node, message, found)
         if workload in pods.warnings:
-            return StuckWorkload(workload, "not-created", "", "", pods.warnings[workload])
+            owner = next((each for each, _ in owners_in(self.objects) if key_with_kind(each) == workload), None)
+            found = of_refusal(evidence, owner, pods.warnings[workload]) if owner is not None else None
+            return StuckWorkload(workload, "not-created", "", "", pods.warnings[workload], found)
         dead = next((pod for pod in pods.by_workload.get(workload, {}).values() if is_off(self.kernel, pod.node)), None)
         if dead is not None:
             return StuckWorkload(workload, "not-replaced", name_of(dead.document), dead.node, "")

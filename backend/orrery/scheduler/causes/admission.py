@@ -12,10 +12,10 @@ from orrery.machinery.patch import json_patch
 from orrery.machinery.policies import limit_ranges, pod_security
 from orrery.machinery.policies.quotas import COMPUTE
 from orrery.machinery.resources import PODS
-from orrery.scheduler.causes.diagnosis import Diagnosis, few
+from orrery.scheduler.causes.diagnosis import Diagnosis, QuotaShortage, few
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, amounts
 from orrery.scheduler.remedies import Remedy, remedy
-from orrery.scheduler.remedies.corrections import Path, containers_in, correction, patch_text, setting
+from orrery.scheduler.remedies.corrections import Path, containers_in, correction, largest_amount, patch_text, setting
 from orrery.scheduler.remedies.resources import MAX_LESS
 from orrery.scheduler.reporting.describe import more_text
 from orrery.scheduler.state.nodeinfo import PodInfo
@@ -37,6 +37,10 @@ def _set_resources(pod: PodInfo, changes: Sequence[_Change]) -> tuple[Remedy, ..
         resources[path] = put(resources[path], part, name, value=amount)
     patch = patch_text([setting((*path, "resources"), each) for path, each in resources.items()])
     return (remedy("set-resources", amounts=_amounts_text(changes), patch=patch),) if changes else ()
+
+
+def _first_field(changes: Sequence[_Change]) -> Path:
+    return next(((*path, "resources", part, name) for path, part, name, _ in changes), ())
 
 
 def runtime_class_conflict(pod: PodInfo, key: str, value: str) -> Diagnosis:
@@ -61,7 +65,7 @@ def low_limit(pod: PodInfo) -> Diagnosis:
         "namespace's LimitRange.",
         "Pod가 생성되지 않습니다. 요청이 limit보다 큽니다. limit이 없는 컨테이너에는 네임스페이스의 LimitRange "
         "기본값이 적용됩니다.",
-    ), _set_resources(pod, changes))
+    ), _set_resources(pod, changes), path=_first_field(changes))
 
 
 def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
@@ -85,7 +89,8 @@ def out_of_bounds(pod: PodInfo, limit_range: Document) -> Diagnosis:
         "The Pod is never created: its resources are outside the bounds of the LimitRange {name} ({bounds}).",
         "Pod가 생성되지 않습니다. 리소스가 LimitRange {name}의 범위({bounds})를 벗어납니다.",
         name=name_of(limit_range), bounds=few(f"{field}.{name}={bound}" for _, field, name, bound in broken),
-    ), (*_set_resources(pod, changes), remedy("relax-limit-range", name=name_of(limit_range), bounds=bounds)))
+    ), (*_set_resources(pod, changes), remedy("relax-limit-range", name=name_of(limit_range), bounds=bounds)),
+        path=_first_field(changes))
 
 
 def insecure(pod: PodInfo, level: pod_security.SecurityLevel) -> Diagnosis:
@@ -131,7 +136,7 @@ def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
         "Pod가 생성되지 않습니다. ResourceQuota {quota}(이/가) {names}(을/를) 제한하므로 모든 컨테이너가 이 값을 "
         "지정해야 합니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(f"{part}.{name}" for _, part, name, _ in changes),
-    ), (*_set_resources(pod, changes), defaults))
+    ), (*_set_resources(pod, changes), defaults), path=_first_field(changes))
 
 
 def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]]) -> Diagnosis:
@@ -144,10 +149,13 @@ def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]])
             less, asked = amounts({resource: quantity.subtract(needed[name], hard)})[resource], pod.requests[resource]
             text = more_text(resource, less)
             remedies.append(remedy("ask-less", resource=resource, amount=less, asked=asked, text=text))
+    first, (_, used, hard) = next(iter(over.items()))
+    part, _, resource = first.partition(".") if first.startswith(("requests.", "limits.")) else ("requests", "", first)
+    shortage = QuotaShortage(quota, tuple((name, each[0]) for name, each in over.items()))
     return Diagnosis("quota", localized(
-        "The Pod is not created while the ResourceQuota {quota} has no room for its {names}, however empty the nodes "
-        "are. A workload reports this as FailedCreate.",
-        "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면 Pod가 생성되지 않습니다. 워크로드에는 "
-        "FailedCreate로 표시됩니다.",
-        quota=quota, names=few(over),
-    ), tuple(remedies))
+        "The Pod is not created while the ResourceQuota {quota} has no room for its {names} ({used} of {hard} used), "
+        "however empty the nodes are. A workload reports this as FailedCreate.",
+        "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면({hard} 중 {used} 사용) Pod가 생성되지 "
+        "않습니다. 워크로드에는 FailedCreate로 표시됩니다.",
+        quota=quota, names=few(over), used=used, hard=hard,
+    ), tuple(remedies), path=largest_amount(pod.object, part, resource), quota=shortage)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from orrery.kernel import localized
 from orrery.scheduler.causes.diagnosis import Diagnosis
 from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.remedies import remedy
+from orrery.scheduler.state.nodeinfo import PodInfo
 
 
 def refusals(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -19,14 +20,23 @@ def refusals(inquiry: Inquiry) -> Iterator[Diagnosis]:
 
 def unknown_scheduler(inquiry: Inquiry) -> Iterator[Diagnosis]:
     """The Pod names a scheduler that is not configured."""
-    name, known = inquiry.pod.scheduler_name, inquiry.schedulers
-    if known and name not in known and inquiry.decision.admitted and not inquiry.decision.all_nodes:
-        sentence = localized(
-            "Only a scheduler named {name} would take the Pod. If none runs, the Pod stays pending without any event.",
-            "{name} 스케줄러만 이 Pod를 맡습니다. 그런 스케줄러가 없으면 Pod는 이벤트 없이 계속 대기합니다.",
-            name=name,
-        )
-        yield Diagnosis("scheduler", sentence, (remedy("name-scheduler", scheduler=meant(name, known) or known[0]),))
+    found = scheduler_named(inquiry.pod, inquiry.schedulers)
+    if found is not None and inquiry.decision.admitted and not inquiry.decision.all_nodes:
+        yield found
+
+
+def scheduler_named(pod: PodInfo, known: Sequence[str]) -> Diagnosis | None:
+    """Nothing if the Pod names one of the known schedulers."""
+    name = pod.scheduler_name
+    if not known or name in known:
+        return None
+    sentence = localized(
+        "Only a scheduler named {name} would take the Pod. If none runs, the Pod stays pending without any event.",
+        "{name} 스케줄러만 이 Pod를 맡습니다. 그런 스케줄러가 없으면 Pod는 이벤트 없이 계속 대기합니다.",
+        name=name,
+    )
+    naming = remedy("name-scheduler", scheduler=meant(name, known) or known[0])
+    return Diagnosis("scheduler", sentence, (naming,), path=("spec", "schedulerName"))
 
 
 def gates(inquiry: Inquiry) -> Iterator[Diagnosis]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from orrery.kernel import localized
 from orrery.machinery.objects import Document
@@ -35,6 +35,10 @@ class WantedLabel:
 
     def __str__(self) -> str:
         return " | ".join(_label(self.key, value) for value in self.values) or self.key
+
+    @property
+    def written_at(self) -> Path:
+        return self.path if self.in_map else (*self.path, "values" if self.values else "key")
 
     def is_among(self, known: LabelValues) -> bool:
         """Whether one of the known labels is it."""
@@ -116,7 +120,7 @@ def missing_labels(inquiry: Inquiry) -> Iterator[Diagnosis]:
         path = ("spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms", index, "matchExpressions")
         wanted += wanted_labels("nodeAffinity", path, None, term)
     missing = [each for each in wanted if not each.is_among(known)]
-    yield from (_missing(each, known) for each in missing)
+    yield from (replace(_missing(each, known), path=each.written_at) for each in missing)
     if not missing and len(wanted) > 1:
         yield Diagnosis("labels", localized(
             "Some node has each label that the Pod asks for, but no node meets all its requirements at once: {labels}.",
@@ -162,9 +166,9 @@ def missing_topology(inquiry: Inquiry) -> Iterator[Diagnosis]:
     ]
     for field, path, key in asked:
         if key not in keys:
-            right = meant_key(key, keys)
+            right, place = meant_key(key, keys), (*path, "topologyKey")
             yield Diagnosis("topology-key", localized(
                 "No node has the label {key}, which the Pod's {field} needs as its topologyKey.",
                 "Pod의 {field}에서 topologyKey로 쓰는 {key} 레이블을 가진 노드가 없습니다.",
                 key=key, field=field,
-            ), (correction(field, key, right, [setting((*path, "topologyKey"), right)]),) if right else ())
+            ), (correction(field, key, right, [setting(place, right)]),) if right else (), path=place)

@@ -44,7 +44,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "one runs.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 그런 Pod가 있는 {namespace} 네임스페이스는 대상이 아닙니다.",
                 labels=labels, namespace=namespace,
-            ), (remedy("add-namespace", namespace=namespace, patch=patch),))
+            ), (remedy("add-namespace", namespace=namespace, patch=patch),), path=(*path, "namespaces"))
         else:
             known = values_by_key([other.labels for _, other in inquiry.placed()])
             selector = dig(inquiry.pod.object, *path, "labelSelector", default={})
@@ -57,7 +57,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "The Pod's affinity needs a Pod with {labels}, and none has a node.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 노드에 배치된 그런 Pod가 없습니다.",
                 labels=labels,
-            ), () if first is None else (first,))
+            ), () if first is None else (first,), path=(*path, "labelSelector"))
 
 
 def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -67,7 +67,7 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
         return
     domains = dict.fromkeys(each for node in rejected for each in node.labels.items())
     avoided: dict[str, None] = {}
-    for term in pod.terms.required_anti:
+    for index, term in enumerate(pod.terms.required_anti):
         key = term.topology_key
         others = [
             other.key for node, other in inquiry.placed()
@@ -79,7 +79,7 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 "The Pod's anti-affinity needs a {key} without a Pod with {labels}; in the way: {pods}.",
                 "Pod 안티어피니티 때문에 {labels} Pod가 없는 {key}(이/가) 필요합니다. 막고 있는 Pod: {pods}.",
                 key=key, labels=str(term.selector) or "*", pods=few(others),
-            ))
+            ), path=("spec", "affinity", "podAntiAffinity", REQUIRED, index, "topologyKey"))
     rejecting: dict[tuple[str, str], list[str]] = {}
     for node, other in inquiry.placed():
         for term in other.terms.required_anti if other.key not in avoided else ():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from orrery.kernel import localized
 from orrery.machinery.objects import annotations_of
@@ -12,7 +13,7 @@ from orrery.scheduler.causes.diagnosis import Diagnosis, few
 from orrery.scheduler.causes.inquiry import Inquiry
 from orrery.scheduler.causes.similar import meant
 from orrery.scheduler.pod_requirements.requests import CPU, MEMORY, PODS, pod_requests
-from orrery.scheduler.remedies.corrections import amounts_in, correction, renaming, setting
+from orrery.scheduler.remedies.corrections import amounts_in, correction, largest_amount, renaming, setting
 from orrery.scheduler.remedies.resources import free_on
 from orrery.scheduler.reporting.describe import amount_text
 from orrery.scheduler.state.nodeinfo import NodeInfo
@@ -51,10 +52,11 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
             nodes=few(node.name for node in nodes),
         ))
     if not any(node.allocatable.get(resource) for node in inquiry.nodes):
-        return _not_offered(inquiry, resource)
+        return replace(_not_offered(inquiry, resource), path=largest_amount(inquiry.pod.object, "requests", resource))
     largest = max(node.allocatable.get(resource, 0) for node in nodes)
     if asked > largest:
-        return _too_large(inquiry, resource, asked, largest)
+        path = largest_amount(inquiry.pod.object, "requests", resource)
+        return replace(_too_large(inquiry, resource, asked, largest), path=path)
     free = [free_on(node, resource) for node in nodes]
     wanted, most, total = (amount_text(resource, each) for each in (asked, max(free), sum(free)))
     if sum(free) >= asked:

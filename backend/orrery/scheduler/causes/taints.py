@@ -52,7 +52,7 @@ def wrong_tolerations(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "Pod의 톨러레이션 {toleration}(이/가) 테인트 {taint}(와/과) 맞지 않습니다. 키, 값, 효과가 "
             "모두 같아야 합니다.",
             toleration=wrong, taint=taint_text(taint),
-        ), (correction("tolerations", wrong, toleration_text(right), [change]),))
+        ), (correction("tolerations", wrong, toleration_text(right), [change]),), path=("spec", "tolerations", index))
 
 
 def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
@@ -80,4 +80,4 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
             "The Pod would fit on {nodes}, but does not tolerate {taints}.",
             "Pod가 {nodes}에 들어갈 수 있지만 {taints}에 대한 톨러레이션이 없습니다.",
             nodes=few(node.name for node in tainted), taints=few(map(taint_text, _against(inquiry, tainted))),
-        ))
+        ), path=("spec", "tolerations"))

@@ -361,6 +361,16 @@ def read_cluster(objects: Iterable[Any], *, verbatim: bool = False) -> OfflineCl
     return cluster
 
 
+def stored_cluster(objects: Iterable[Document]) -> OfflineCluster:
+    """A cluster of objects of ``KINDS`` that an API server has stored, and that need no checking."""
+    cluster = OfflineCluster(verbatim=True)
+    for each in objects:
+        kind = each["kind"]
+        cluster.objects[kind, namespace_of(each), each["metadata"]["uid"] if kind == "Pod" else name_of(each)] = each
+    cluster.finish()
+    return cluster
+
+
 def flattened(located: LocatedObject) -> Iterator[LocatedObject]:
     """The object, or the items of a List, and of Lists within it."""
     document = located.object

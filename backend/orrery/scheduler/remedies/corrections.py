@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from orrery.kernel import localized
+from orrery.machinery import quantity
 from orrery.machinery.objects import Document, dig
 from orrery.machinery.patch import PatchError, json_patch
 from orrery.machinery.writing.defaults import with_implied_requests
@@ -53,6 +54,13 @@ def amounts_in(spec: Document, resource: str) -> Iterator[tuple[Path, Any]]:
         for part in ("requests", "limits"):
             if (amount := dig(container, "resources", part, resource)) is not None:
                 yield (*path, "resources", part, resource), amount
+
+
+def largest_amount(pod: Document, part: str, resource: str) -> Path:
+    """The field that adds most to a Pod's ``requests`` or ``limits``."""
+    places = [*(path for path, _ in containers_in(pod["spec"])), ("spec",)]
+    paths = [(*place, "resources", part, resource) for place in places]
+    return max(paths, key=lambda path: quantity.nano(dig(pod, *path, default="0")))
 
 
 class CorrectField(RemedyKind):

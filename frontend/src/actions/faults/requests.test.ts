@@ -42,6 +42,14 @@ beforeEach(() => {
 });
 const ids = (choice: Parameters<typeof actionsFor>[0]) => actionsFor(choice).map((action) => action.id);
 
+it('expects nothing of a cluster that has no quorum', () => {
+  const what = { en: 'Nothing can be written.', ko: '' };
+  const crash = { fault: 'crash-process', component: 'b/kubelet' };
+  const usual = watchText(crash);
+  show(host('b'), process('b/kubelet'), { type: 'outage', id: 'outage/quorum', kind: 'quorum', what } as AnyRecord);
+  expect([usual.includes(what.en), watchText(crash).includes(what.en)]).toEqual([false, true]);
+});
+
 it('undoes a fault with the arguments that the repair accepts', () => {
   expect(undoOf({ fault: 'slow-disk', host: 'a', extra_ms: 5 })).toEqual({ fault: 'heal-slow-disk', host: 'a' });
   expect(undoOf({ fault: 'cut-link', host: 'a', peer: 'b', one_way: true })).toEqual({ fault: 'heal-cut-link', host: 'a', peer: 'b' });

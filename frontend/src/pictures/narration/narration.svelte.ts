@@ -179,8 +179,8 @@ class Narrator {
   }
 
   private sayRest(ns: number): void {
-    const { length } = problemsAt(table, ns);
-    const words = () => problemsAt(table, ns)[0]?.title ?? calmSentence(table, store.pace.paused, ns);
+    const { length } = problemsAt(table);
+    const words = () => problemsAt(table)[0]?.title ?? calmSentence(table, store.pace.paused, ns);
     this.say(words, { tone: length > 0 ? 'bad' : 'calm', protocol: null, more: Math.max(0, length - 1) }, null);
   }
 

@@ -69,6 +69,33 @@ it('says what the cluster cannot do at present', () => {
   expect(narration()).toBe(what.en);
 });
 
+const words = (en: string) => ({ en, ko: en });
+const problem = (id: string, about: string, text: string, more = {}) =>
+  ({ type: 'problem', id, about, address: '', downtime: '', title: words(text), text: words(text), ...more }) as AnyRecord;
+
+it('puts an outage before a fault, and a fault before a Pod', () => {
+  const rest = { pace: { focus: null } };
+  tell(6000, { records: [problem('pod', 'workload', 'web is waiting for a node.')], ...rest });
+  expect(narration()).toBe('web is waiting for a node.');
+  tell(6000, { records: [host('worker-1', false), down('worker-1')], ...rest });
+  expect(narration()).toBe('Host worker-1 is down.');
+  tell(6000, { records: [problem('cart', 'service', 'cart is down.', { is_outage: true })], ...rest });
+  expect([narration(), narrator.current.more]).toEqual(['cart is down.', 2]);
+});
+
+it('says after a repair what an edit has left broken', () => {
+  const records = [problem('cart', 'service', 'cart is scaled to 0.', { is_outage: true, needs_edit: true })];
+  tell(200, { records, marks: [mark(11, 'heal', '', { fault: 'heal-all' })] });
+  expect(narration()).toMatch(/ Still broken: cart is scaled to 0\.$/);
+});
+
+it('says that a leader has exited because it lost its Lease', () => {
+  const id = 'cp-1/kube-scheduler';
+  const exited = { ...process(id, 'crashed'), leader: false, blocked: words('Its API server cannot answer.') };
+  tell(200, { records: [exited as AnyRecord], marks: [mark(12, 'component-crash', id, { reason: 'exited' })] });
+  expect(narration()).toMatch(/could not renew its Lease, and has exited\. Its API server cannot answer\.$/);
+});
+
 it('reports a lost message at once, not as received', () => {
   const news = message(1, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'MODIFIED web-1');
   tell(200, { messages: [news] });

@@ -36,7 +36,7 @@ export function markSentence(mark: Mark): string {
       const definition = definitions.get(name);
       const otherwise = t(mark.kind === 'fault' ? 'say.fault.other' : 'say.heal', args);
       const said = definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
-      const left = name === 'heal-all' && problemsAt((type) => store.table(type), mark.t_ns).find((each) => each.needsEdit);
+      const left = name === 'heal-all' && problemsAt((type) => store.table(type)).find((each) => each.needsEdit);
       return left ? t('say.heal.left', { said, left: left.text ?? left.title }) : said;
     }
     case 'budget':

@@ -151,16 +151,10 @@ function toneOf(cluster: Cluster, component: ComponentRecord): Tone {
   return component.blocked ? 'unknown' : component.leader ? 'leader' : 'ok';
 }
 
-/** Whether a running replica can do its work: a member reaches the others, an API server its clients. */
-function isReached(cluster: Cluster, { name, host }: ComponentRecord, replicas: readonly ComponentRecord[]): boolean {
-  if (name === 'kube-apiserver') return !isCut(cluster, host, entryOf(cluster));
-  return name !== 'etcd' || replicas.length === 1 || replicas.some((other) => other.host !== host && !isCut(cluster, host, other.host));
-}
-
 function roleBox(cluster: Cluster, role: Role, subjects: Subjects, density: number): [Role, Box][] {
   const replicas = cluster.components.filter(({ name }) => name === role).sort((a, b) => a.id.localeCompare(b.id));
   if (replicas.length === 0) return [];
-  const tones = replicas.map((each) => (toneOf(cluster, each) === 'bad' || isReached(cluster, each, replicas) ? toneOf(cluster, each) : 'unknown'));
+  const tones = replicas.map((each) => toneOf(cluster, each));
   const healthy = tones.filter((tone) => tone === 'ok' || tone === 'leader').length;
   const marked = replicas.filter(({ id }) => subjects.marks.includes(`component:${id}`));
   const named = subjects.all ? density < DENSITY.brief : marked.length > 0 && healthy < replicas.length && density < DENSITY.flat;

@@ -190,7 +190,7 @@ class SixteenMessages implements Source {
 
   /** The problem in the cluster that may be holding up the next message; null: none found. */
   get problem(): Problem | undefined {
-    return this.stuck ? problemsAt((type) => store.table(type), store.second * 1e9)[0] : undefined;
+    return this.stuck ? problemsAt((type) => store.table(type))[0] : undefined;
   }
 
   /** How many messages were sent up to an instant. In the present this never decreases, even while the diagram is reloaded. */

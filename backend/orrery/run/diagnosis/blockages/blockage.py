@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from typing import Literal
 
 from orrery.kernel import localized
-from orrery.machinery import quantity
 from orrery.machinery.objects import Object, dig, labels_of, name_of
 from orrery.run.stories.names import cut, pod_name
 from orrery.run.stories.steps import StoryStep
@@ -12,27 +12,46 @@ from orrery.scheduler.causes.diagnosis import few
 from orrery.scheduler.causes.similar import meant, meant_key
 
 FieldPath = tuple[str | int, ...]
+BlockageKind = Literal["field", "refused", "quota", "webhook", "no-node", "closed-nodes", "disk-attached"]
 
 
 @dataclass(frozen=True, slots=True)
-class WrongField:
-    """`text`: a sentence whose subject is `owner`, the object that has the field. `is_lacking`: the field is a list
-    that lacks an entry, so its other entries are not shown."""
+class Blockage:
+    """`text`: a sentence whose subject is `owner`; "" if only the `kind` is known. `path`: the owner's field that is
+    wrong, if there is one. `is_lacking`: that is a list which lacks an entry, so its other entries are not shown.
+    `needs_edit`: it would stay if every fault were repaired. A Pod with "no-node" would also fit on none if all nodes
+    were well and open, unlike one with "closed-nodes".
+
+    `refused_by`: the scheduler's plugins that reject the Pod. `name`: of the webhook, the quota or the scheduler's
+    cause. `amounts`: what a Pod asks of that quota, where it has no room."""
 
     owner: Object
     path: FieldPath
     text: str
+    kind: BlockageKind = "field"
     is_lacking: bool = False
+    needs_edit: bool = True
+    refused_by: tuple[str, ...] = ()
+    name: str = ""
+    amounts: tuple[tuple[str, str], ...] = ()
 
     def step(self, at_ns: int) -> StoryStep:
+        """As the last line of a story."""
+        return StoryStep("field", "", self._actor(), self.text, "bad", self._setting(), began_ns=at_ns, time_ns=at_ns)
+
+    def sentence(self) -> str:
+        end = "" if self.text.endswith(".") else "."
+        told = localized("{actor} {text}{end}", "{actor}: {text}{end}", actor=self._actor(), text=self.text, end=end)
+        return localized("{told} ({field})", told=told, field=self._setting()) if self.path else told
+
+    def _actor(self) -> str:
         kind, name = self.owner["kind"], name_of(self.owner)
-        actor = f"{kind} {pod_name(name) if kind == 'Pod' else cut(name)}"
-        return StoryStep("field", "", actor, self.text, "bad", self._setting(), began_ns=at_ns, time_ns=at_ns)
+        return f"{kind} {pod_name(name) if kind == 'Pod' else cut(name)}"
 
     def _setting(self) -> str:
         parts = (f"[{part}]" if isinstance(part, int) else f".{cut(part)}" for part in self.path)
         path, value = "".join(parts).removeprefix("."), dig(self.owner, *self.path)
-        if self.is_lacking:
+        if self.is_lacking or not self.path:
             return path
         if value is None:
             return localized("{path} is not set", "{path} 없음", path=path)
@@ -87,10 +106,3 @@ def similar_labels(key: str, objects: list[Object]) -> list[str]:
     keys = [each for each, _ in labels]
     found = key if key in keys else meant_key(key, keys)
     return [f"{each}={value}" for each, value in labels if each == found]
-
-
-def largest_amount(pod: Object, kind: str, resource: str) -> FieldPath:
-    """The field that adds most to a Pod's `requests` or `limits`."""
-    places = [*(path for path, _ in containers_of(pod)), ("spec",)]
-    paths = [(*place, "resources", kind, resource) for place in places]
-    return max(paths, key=lambda path: quantity.nano(dig(pod, *path, default="0")))

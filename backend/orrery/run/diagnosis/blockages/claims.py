@@ -1,34 +1,56 @@
-"""Why a claim gets no volume: the first of its fields after which no volume is left."""
+"""Why a Pod cannot use a claim. For one without a volume: the first of its fields after which no volume is left."""
 
 from collections.abc import Callable, Iterator
 
+from orrery.controllers.storage.attached_disks import SHARED_MODES
 from orrery.kernel import localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
-from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, STORAGECLASSES
+from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of, node_name_of
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, STORAGECLASSES, VOLUMEATTACHMENTS
 from orrery.machinery.selectors import from_labels, from_object
 from orrery.machinery.storage import volumes
-from orrery.run.stories.evidence import RunEvidence
+from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath, listed, missing, with_existing
+from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.stories.names import cut
-from orrery.run.stories.wrong_fields.field import FieldPath, WrongField, listed, missing, with_existing
 
 CLASS = ("spec", "storageClassName")
 
 
-def of_volumes(evidence: RunEvidence, pod: Object) -> WrongField | None:
+def of_volumes(evidence: Evidence, pod: Object) -> Blockage | None:
     """A Pod's first claim that does not exist or gets no volume."""
     for index, volume in enumerate(dig(pod, "spec", "volumes", default=())):
         name = volumes.claim_name(pod, volume)
         claim = evidence.get(PERSISTENTVOLUMECLAIMS, namespace_of(pod), name) if name else None
         if claim is None and "persistentVolumeClaim" in volume:
             text = missing("PersistentVolumeClaim", name, evidence.all_of(PERSISTENTVOLUMECLAIMS, namespace_of(pod)))
-            return WrongField(pod, ("spec", "volumes", index, "persistentVolumeClaim", "claimName"), text)
+            return Blockage(pod, ("spec", "volumes", index, "persistentVolumeClaim", "claimName"), text)
         if claim is not None and (found := of_claim(evidence, claim)):
             return found
     return None
 
 
-def of_claim(evidence: RunEvidence, claim: Object) -> WrongField | None:
+def held_elsewhere(evidence: Evidence, pod: Object) -> Blockage | None:
+    """A disk of the Pod can be attached to only one node, and that is another one."""
+    for name, _ in volumes.claims_of(pod):
+        claim = evidence.get(PERSISTENTVOLUMECLAIMS, namespace_of(pod), name)
+        volume = evidence.get(PERSISTENTVOLUMES, "", volumes.volume_name_of(claim)) if claim is not None else None
+        if volume is None or any(mode in SHARED_MODES for mode in dig(volume, "spec", "accessModes", default=())):
+            continue
+        holders = [
+            dig(each, "spec", "nodeName") for each in evidence.all_of(VOLUMEATTACHMENTS)
+            if dig(each, "spec", "source", "persistentVolumeName") == name_of(volume)
+        ]
+        if holders and node_name_of(pod) not in holders:
+            text = localized(
+                "waits for the disk of claim {name}, which is attached to {node} and can serve only one node",
+                "클레임 {name}의 디스크를 기다립니다. 이 디스크는 {node}에 연결되어 있고, 한 노드에서만 쓸 수 있습니다",
+                name=cut(name), node=cut(holders[0]),
+            )
+            return Blockage(pod, (), text, "disk-attached", needs_edit=False)
+    return None
+
+
+def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
     """Nothing if a volume fits, or a provisioner is to create one."""
     if dig(claim, "status", "phase") != "Pending":
         return None
@@ -36,13 +58,13 @@ def of_claim(evidence: RunEvidence, claim: Object) -> WrongField | None:
     if name := volumes.volume_name_of(claim):
         named = [volume for volume in existing if name_of(volume) == name]
         if not named:
-            return WrongField(claim, ("spec", "volumeName"), missing("PersistentVolume", name, existing))
+            return Blockage(claim, ("spec", "volumeName"), missing("PersistentVolume", name, existing))
         if volumes.class_of(named[0]) != volumes.class_of(claim):
             text = localized(
                 "names volume {name}, whose class is {other}", "지정한 볼륨 {name}의 클래스는 {other}입니다",
                 name=cut(name), other=cut(volumes.class_of(named[0])) or '""',
             )
-            return WrongField(claim, CLASS, text)
+            return Blockage(claim, CLASS, text)
         return _unfit(claim, named, ("spec", "volumeName"))
     name = volumes.class_of(volumes.with_default_class(dict(claim), classes))
     own_class = next((each for each in classes if name_of(each) == name), None)
@@ -57,9 +79,9 @@ def of_claim(evidence: RunEvidence, claim: Object) -> WrongField | None:
             "{name} 클래스의 볼륨이 없고, 이 클래스는 볼륨을 만들지 않습니다",
             name=cut(name),
         )
-        return WrongField(claim, CLASS, text)
+        return Blockage(claim, CLASS, text)
     if name:
-        return WrongField(claim, CLASS, missing("StorageClass", name, classes))
+        return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
         localized(
             "has an empty class, so no volume is created for it, and no volume without a class exists",
@@ -75,10 +97,10 @@ def of_claim(evidence: RunEvidence, claim: Object) -> WrongField | None:
         text = localized(
             "{text} (classes: {names})", "{text}(있는 클래스: {names})", text=text, names=listed(map(name_of, classes))
         )
-    return WrongField(claim, CLASS, text)
+    return Blockage(claim, CLASS, text)
 
 
-def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> WrongField | None:
+def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> Blockage | None:
     """`candidates`: the volumes that the field `chosen_by` admits."""
     left = [
         volume for volume in candidates if not dig(volume, "spec", "claimRef") or volumes.is_meant_for(volume, claim)
@@ -89,10 +111,10 @@ def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> Wro
             "쓸 수 있는 볼륨을 모두 다른 클레임이 차지했습니다: {names}",
             names=listed(map(name_of, candidates)),
         )
-        return WrongField(claim, chosen_by, taken)
+        return Blockage(claim, chosen_by, taken)
     for path, text, fits, offer in _demands(claim):
         if not any(map(fits, left)):
-            return WrongField(claim, path, with_existing(text, map(offer, left)))
+            return Blockage(claim, path, with_existing(text, map(offer, left)))
         left = list(filter(fits, left))
     return None
 

@@ -3,36 +3,44 @@
 from collections.abc import Iterator
 
 from orrery.kernel import MINUTE, localized
-from orrery.machinery.objects import Object, condition_is_true, dig, is_deleting, node_name_of, pod_phase
+from orrery.machinery.objects import (
+    Object,
+    condition_is_true,
+    dig,
+    find_condition,
+    is_deleting,
+    node_name_of,
+    pod_phase,
+)
+from orrery.run.diagnosis.blockages import claims, containers, placement, probes, references
+from orrery.run.diagnosis.blockages.blockage import Blockage, containers_of
+from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.stories import settings
-from orrery.run.stories.evidence import RunEvidence
 from orrery.run.stories.names import cut
-from orrery.run.stories.wrong_fields import claims, containers, placement, probes, references
-from orrery.run.stories.wrong_fields.field import WrongField, containers_of
 
 RECOVERED_NS = 10 * MINUTE  # after that the kubelet, too, forgets that a container has failed
 
 
-def of_pod(evidence: RunEvidence, pod: Object) -> WrongField | None:
+def of_pod(evidence: Evidence, pod: Object) -> Blockage | None:
     if is_deleting(pod) or pod_phase(pod) == "Succeeded":
         return None
     return next(filter(None, _placed(evidence, pod) if node_name_of(pod) else _pending(evidence, pod)), None)
 
 
-def _pending(evidence: RunEvidence, pod: Object) -> Iterator[WrongField | None]:
-    decisions = evidence.steps(pod, "unschedulable", "nominated", "scheduled")
-    if not decisions:
-        yield placement.scheduler_name(pod)
-    elif decisions[-1].kind == "unschedulable":
+def _pending(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
+    if (verdict := find_condition(pod, "PodScheduled")) is None:
+        yield placement.unknown_scheduler(evidence, pod)
+    elif verdict.get("reason") == "Unschedulable":
         yield claims.of_volumes(evidence, pod)
-        yield placement.of_refusal(evidence, pod, decisions[-1].detail)
+        yield placement.of_refusal(evidence, pod)
 
 
-def _placed(evidence: RunEvidence, pod: Object) -> Iterator[WrongField | None]:
+def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
     last = evidence.steps(pod)[-1:]
     obstacle = last[0].detail if last and last[0].kind == "blocked" else ""
-    if obstacle:
-        yield references.of_obstacle(evidence, pod, obstacle)
+    yield references.of_pod(evidence, pod)
+    if references.has_not_begun(pod):
+        yield claims.held_elsewhere(evidence, pod)
     statuses = {status["name"]: status for status in settings.statuses(pod)}
     for path, spec in containers_of(pod):
         container = containers.PodContainer(pod, path, spec, statuses.get(spec["name"], {}))
@@ -46,12 +54,12 @@ def _placed(evidence: RunEvidence, pod: Object) -> Iterator[WrongField | None]:
     yield _readiness_gate(pod)
 
 
-def _readiness_gate(pod: Object) -> WrongField | None:
+def _readiness_gate(pod: Object) -> Blockage | None:
     for index, gate in enumerate(dig(pod, "spec", "readinessGates", default=())):
         if condition_is_true(pod, "ContainersReady") and not condition_is_true(pod, gate["conditionType"]):
             text = localized(
                 "is not ready until a controller sets its condition {name} to True",
                 "컨트롤러가 {name} 컨디션을 True로 설정해야 준비 상태가 됩니다", name=cut(gate["conditionType"]),
             )
-            return WrongField(pod, ("spec", "readinessGates", index, "conditionType"), text)
+            return Blockage(pod, ("spec", "readinessGates", index, "conditionType"), text)
     return None

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from orrery.kernel import SECOND, localized
 from orrery.machinery.objects import Object, dig, node_name_of
 from orrery.machinery.resources import NODES
-from orrery.run.stories.evidence import RunEvidence
+from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath
+from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.stories.names import cut
 from orrery.run.stories.pods import PULL_FAILURES
-from orrery.run.stories.wrong_fields.field import FieldPath, WrongField
 
 COMMAND_NOT_FOUND = 127  # a shell's exit code
 SAME_KILL_NS = 5 * SECOND  # between a container's end and the Event that its node had no memory left
@@ -36,16 +36,16 @@ class PodContainer:
     def last_end(self) -> Object:
         return dig(self.status, "state", "terminated") or dig(self.status, "lastState", "terminated") or {}
 
-    def wrong(self, text: str, *path: str | int) -> WrongField:
-        return WrongField(self.pod, (*self.path, *path), text)
+    def wrong(self, text: str, *path: str | int) -> Blockage:
+        return Blockage(self.pod, (*self.path, *path), text)
 
-    def wrong_here_or_in_pod(self, text: str, *path: str) -> WrongField:
+    def wrong_here_or_in_pod(self, text: str, *path: str) -> Blockage:
         """For a field that the container inherits from the Pod unless it sets it."""
         is_own = dig(self.spec, *path) is not None
-        return self.wrong(text, *path) if is_own else WrongField(self.pod, ("spec", *path), text)
+        return self.wrong(text, *path) if is_own else Blockage(self.pod, ("spec", *path), text)
 
 
-def image(container: PodContainer, obstacle: str) -> WrongField | None:
+def image(container: PodContainer, obstacle: str) -> Blockage | None:
     """`obstacle`: the message of the first failed pull. During the back-off, the status may not repeat it."""
     reason, name = container.waiting.get("reason"), cut(container.spec.get("image", ""))
     if reason not in PULL_FAILURES:
@@ -65,7 +65,7 @@ def image(container: PodContainer, obstacle: str) -> WrongField | None:
             "has no login that the registry of {image} accepts", "{image}의 레지스트리에 맞는 인증 정보가 없습니다",
             image=name,
         )
-        return WrongField(container.pod, ("spec", "imagePullSecrets"), text)
+        return Blockage(container.pod, ("spec", "imagePullSecrets"), text)
     if reason == "InvalidImageName":
         text = localized(
             "has an invalid image name: {reason}", "이미지 이름이 올바르지 않습니다: {reason}",
@@ -86,7 +86,7 @@ def image(container: PodContainer, obstacle: str) -> WrongField | None:
     return container.wrong(text, "image")
 
 
-def user(container: PodContainer) -> WrongField | None:
+def user(container: PodContainer) -> Blockage | None:
     message, name = container.waiting.get("message", ""), cut(container.spec.get("image", ""))
     if "runAsUser breaks non-root policy" in message:
         text = localized("asks for user 0, which runAsNonRoot forbids", "runAsNonRoot인데 사용자 0을 지정했습니다")
@@ -108,7 +108,7 @@ def user(container: PodContainer) -> WrongField | None:
     return container.wrong_here_or_in_pod(text, "securityContext", "runAsNonRoot")
 
 
-def command(container: PodContainer) -> WrongField | None:
+def command(container: PodContainer) -> Blockage | None:
     end, name = container.last_end, cut(container.spec.get("image", ""))
     field = "args" if container.spec.get("args") and not container.spec.get("command") else "command"
     may_be_stopped = any(key in container.spec for key in ("lifecycle", "livenessProbe", "startupProbe"))
@@ -138,7 +138,7 @@ def command(container: PodContainer) -> WrongField | None:
     return container.wrong(text, field)
 
 
-def memory(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+def memory(evidence: Evidence, container: PodContainer) -> Blockage | None:
     """Nothing if the whole node had no memory left: then the container may have been below its limit."""
     path = ("resources", "limits", "memory")
     limit = dig(container.spec, *path) or dig(container.pod, "spec", *path)

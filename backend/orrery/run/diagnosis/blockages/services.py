@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig, labels_of, namespace_of
 from orrery.machinery.resources import PODS
-from orrery.run.stories.evidence import RunEvidence
+from orrery.run.diagnosis.blockages.blockage import Blockage, containers_of, listening, similar_labels, with_existing
+from orrery.run.diagnosis.blockages.evidence import Evidence
+from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
 from orrery.run.stories.names import cut
-from orrery.run.stories.open_ports import open_ports, running_in
-from orrery.run.stories.wrong_fields.field import WrongField, containers_of, listening, similar_labels, with_existing
 
 
-def selector(evidence: RunEvidence, service: Object) -> WrongField | None:
+def selector(evidence: Evidence, service: Object) -> Blockage | None:
     """For a Service that selects no Pod: the first label after which none is left."""
     left = evidence.all_of(PODS, namespace_of(service))
     for key, value in dig(service, "spec", "selector", default={}).items():
@@ -20,12 +20,12 @@ def selector(evidence: RunEvidence, service: Object) -> WrongField | None:
             label, others = f"{key}={value}", similar_labels(key, left)
             text: str = localized("finds no Pod with {label}", "{label}인 Pod를 찾지 못합니다", label=cut(label))
             text = with_existing(text, others, label)
-            return WrongField(service, ("spec", "selector", key), text) if others else None
+            return Blockage(service, ("spec", "selector", key), text) if others else None
         left = matching
     return None
 
 
-def target_port(evidence: RunEvidence, service: Object, ready: Sequence[Object]) -> WrongField | None:
+def target_port(evidence: Evidence, service: Object, ready: Sequence[Object]) -> Blockage | None:
     """The first port that none of the ready Pods serves."""
     for index, port in enumerate(dig(service, "spec", "ports", default=())):
         target = port.get("targetPort", port.get("port"))
@@ -34,7 +34,7 @@ def target_port(evidence: RunEvidence, service: Object, ready: Sequence[Object])
         else:
             text = _closed(evidence, target, ready) if port.get("protocol", "TCP") == "TCP" else ""
         if text:
-            return WrongField(service, ("spec", "ports", index, "targetPort"), text)
+            return Blockage(service, ("spec", "ports", index, "targetPort"), text)
     return None
 
 
@@ -51,7 +51,7 @@ def _unknown_name(target: str, ready: Sequence[Object]) -> str:
     return with_existing(text, names, target)
 
 
-def _closed(evidence: RunEvidence, target: int, ready: Sequence[Object]) -> str:
+def _closed(evidence: Evidence, target: int, ready: Sequence[Object]) -> str:
     pods = [running_in(evidence.cluster, pod, evidence.at_ns) for pod in ready]
     containers = [container for pod in pods for container in pod]
     ports = open_ports(containers)

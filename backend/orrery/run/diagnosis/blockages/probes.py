@@ -5,11 +5,11 @@ import re
 from orrery.kernel import localized
 from orrery.machinery.objects import Object, dig
 from orrery.node.kubelet.containers.probes import PROBES
-from orrery.run.stories.evidence import RunEvidence
+from orrery.run.diagnosis.blockages.blockage import Blockage, listening, with_existing
+from orrery.run.diagnosis.blockages.containers import PodContainer
+from orrery.run.diagnosis.blockages.evidence import Evidence
+from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
 from orrery.run.stories.names import cut
-from orrery.run.stories.open_ports import open_ports, running_in
-from orrery.run.stories.wrong_fields.containers import PodContainer
-from orrery.run.stories.wrong_fields.field import WrongField, listening, with_existing
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
 REFUSED = "connection refused"
@@ -17,7 +17,7 @@ _STATUS = re.compile(r"statuscode: (\d+)")
 _PREFIX = re.compile(r"^(\(combined from similar events\): )?(\w+) probe (failed|errored[^:]*): ")
 
 
-def of_kill(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+def of_kill(evidence: Evidence, container: PodContainer) -> Blockage | None:
     """The probe for which the kubelet ended the container last time, or is ending it."""
     steps = evidence.steps(container.pod, "started", "restarted", "exited", "liveness", "startup")
     own = [step for step in steps if step.part == container.spec["name"]]
@@ -29,7 +29,7 @@ def of_kill(evidence: RunEvidence, container: PodContainer) -> WrongField | None
     return _failed(container, own[-1].kind, own[-1].detail, own[-1].ports, has_killed=True)
 
 
-def of_running(evidence: RunEvidence, container: PodContainer) -> WrongField | None:
+def of_running(evidence: Evidence, container: PodContainer) -> Blockage | None:
     """The probe that keeps a running container from being ready, or one that the kubelet cannot make."""
     if not container.runs:
         return None
@@ -42,7 +42,7 @@ def of_running(evidence: RunEvidence, container: PodContainer) -> WrongField | N
     return found or next(filter(None, (_unknown_name(container, each) for each in PROBES)), None)
 
 
-def _last_output(evidence: RunEvidence, container: PodContainer, probe: str) -> str | None:
+def _last_output(evidence: Evidence, container: PodContainer, probe: str) -> str | None:
     """Of the last failure since the Pod was ready. Only Events tell failures that change no verdict."""
     name, pod = container.spec["name"], container.pod
     outputs = [
@@ -67,7 +67,7 @@ def _named_ports(container: PodContainer) -> dict[str, int]:
     return {port["name"]: port["containerPort"] for port in container.spec.get("ports") or () if port.get("name")}
 
 
-def _unknown_name(container: PodContainer, probe: str) -> WrongField | None:
+def _unknown_name(container: PodContainer, probe: str) -> Blockage | None:
     kind, handler = _handler(container, probe)
     port, named = handler.get("port"), _named_ports(container)
     if not isinstance(port, str) or port in named:
@@ -82,7 +82,7 @@ def _unknown_name(container: PodContainer, probe: str) -> WrongField | None:
 
 def _failed(
     container: PodContainer, probe: str, output: str, ports: tuple[int, ...] | None, *, has_killed: bool = False
-) -> WrongField | None:
+) -> Blockage | None:
     """`ports`: those on which the Pod listens. Nothing if the program only has not finished starting."""
     kind, handler = _handler(container, probe)
     port: int | str = handler.get("port", 0)
@@ -90,7 +90,7 @@ def _failed(
     error = output.strip().rpartition("\n")[2]
     cause = cut(error.rpartition(": ")[2], 60)
 
-    def wrong(problem: str, *path: str) -> WrongField:
+    def wrong(problem: str, *path: str) -> Blockage:
         text = localized(
             "fails its {probe} probe: {problem}", "{probe} 프로브 실패: {problem}", probe=probe, problem=problem
         )

@@ -1,0 +1,61 @@
+"""What a rule reads. `orrery.run.stories.evidence` has the same for an instant in the past."""
+
+from typing import Protocol
+
+from orrery.cluster import Cluster
+from orrery.machinery.objects import Object, dig, name_of, namespace_of, uid_of
+from orrery.machinery.resources import EVENTS, Resource
+from orrery.run.projections.objects import Objects
+from orrery.run.stories.steps import StepLog, StoryStep
+
+
+class Evidence(Protocol):
+    cluster: Cluster
+    at_ns: int
+
+    def get(self, resource: Resource, namespace: str, name: str) -> Object | None: ...
+
+    def all_of(self, resource: Resource, namespace: str | None = None) -> list[Object]:
+        """Oldest first. Without `namespace`, those of all namespaces."""
+
+    def events(self, about: Object, reason: str) -> list[tuple[int, Object]]:
+        """The Events about an object, each with the time of its last write."""
+
+    def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
+        """A Pod's steps, oldest first; with `kinds`, only of those."""
+
+
+class PresentEvidence:
+    """The objects as they are stored now. A run without stories has no `log`."""
+
+    def __init__(self, cluster: Cluster, objects: Objects, log: StepLog | None = None) -> None:
+        self.cluster = cluster
+        self.at_ns = cluster.kernel.now_ns
+        self._objects, self._log = objects, log
+
+    def get(self, resource: Resource, namespace: str, name: str) -> Object | None:
+        stored = self._objects.get(resource, namespace, name)
+        return stored.document if stored is not None else None
+
+    def all_of(self, resource: Resource, namespace: str | None = None) -> list[Object]:
+        return [each.document for each in self._objects.all_of(resource) if namespace in (None, each.namespace)]
+
+    def events(self, about: Object, reason: str) -> list[tuple[int, Object]]:
+        stored = (each for each in self._objects.all_of(EVENTS) if may_be_about(each.namespace, each.name, about))
+        return [(each.changed_ns, each.document) for each in stored if is_about(each.document, about, reason)]
+
+    def steps(self, pod: Object, *kinds: str) -> list[StoryStep]:
+        return steps_of(self._log, pod, kinds, self.at_ns) if self._log is not None else []
+
+
+def may_be_about(namespace: str, name: str, about: Object) -> bool:
+    """By the name of an Event, before it is read."""
+    return name.startswith(f"{name_of(about)}.") and namespace_of(about) in ("", namespace)
+
+
+def is_about(event: Object, about: Object, reason: str) -> bool:
+    return event.get("reason") == reason and dig(event, "involvedObject", "uid") in (uid_of(about), name_of(about))
+
+
+def steps_of(log: StepLog, pod: Object, kinds: tuple[str, ...], at_ns: int) -> list[StoryStep]:
+    return [step for step in log.of(f"pod:{uid_of(pod)}", at_ns) if not kinds or step.kind in kinds]

@@ -1,0 +1,117 @@
+"""The list of problems names what blocks a node, a workload or a Pod, and whether a repair would end it."""
+
+from pathlib import Path
+
+import pytest
+from watched_cluster import WatchedCluster
+
+pytestmark = pytest.mark.integration
+
+DRIVER = Path(__file__).parents[2] / "examples" / "storage.yaml"
+APART = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: apart}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: apart}}
+  template:
+    metadata: {labels: {app: apart}}
+    spec:
+      tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 1}]
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: apart}}}
+      containers: [{name: main, image: "nginx:1.27"}]
+"""
+SHARING = """
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: zonal, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+"""
+USER = """
+apiVersion: v1
+kind: Pod
+metadata: {name: NAME}
+spec:
+  nodeSelector: {kubernetes.io/hostname: NODE}
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+  containers: [{name: main, image: "nginx:1.27", volumeMounts: [{name: data, mountPath: /data}]}]
+"""
+
+
+def problems(cluster, about="workload"):
+    return [(each.text.en, each.needs_edit) for each in cluster.records("problem") if each.about == about]
+
+
+def test_replicas_that_fail_alike_are_one_problem_with_their_field():
+    cluster = WatchedCluster()
+    cluster.run("kubectl create deployment web --image=nginx:1.999 --replicas=3; sleep 20")
+    ((text, needs_edit),) = problems(cluster)
+    assert text.startswith("3 Pods of web are not running: ") and needs_edit
+    assert text.endswith("tag that the registry does not have. (spec.containers[0].image=nginx:1.999)")
+    assert "레지스트리에 없는" in cluster.records("problem")[0].text.ko
+    cluster.run("kubectl set image deployment/web nginx=nginx:1.27")
+    cluster.wait(40)
+    assert problems(cluster) == []
+
+
+def test_a_rule_is_blamed_only_if_a_repair_would_not_help():
+    cluster = WatchedCluster()
+    cluster.apply(APART)
+    cluster.fault("crash-host", 70, host="worker-1")
+    ((text, needs_edit),) = problems(cluster)
+    assert "is waiting for a node." in text and "spec." not in text and not needs_edit
+    cluster.fault("heal-all", 40)
+    assert problems(cluster) == []
+    cluster.run("kubectl scale deployment apart --replicas=4; sleep 2")
+    ((text, needs_edit),) = problems(cluster)
+    assert "anti-affinity needs a kubernetes.io/hostname without a Pod with app=apart" in text and needs_edit
+
+
+def test_a_pod_that_is_not_ready_is_a_problem_only_with_a_reason():
+    cluster = WatchedCluster()
+    for name, probe in (("deaf", "httpGet: {port: 81}"), ("slow", "httpGet: {port: 80}, initialDelaySeconds: 300")):
+        spec = f"{{containers: [{{name: main, image: 'nginx:1.27', readinessProbe: {{{probe}}}}}]}}"
+        cluster.apply(f"{{apiVersion: v1, kind: Pod, metadata: {{name: {name}}}, spec: {spec}}}")
+    cluster.wait(40)
+    ((text, _),) = problems(cluster)
+    assert text.startswith("deaf runs, but is not ready. Pod deaf fails its readiness probe: port 81 refuses")
+
+
+def test_refused_pods_are_a_problem_although_none_exists():
+    cluster = WatchedCluster()
+    cluster.run("kubectl label namespace default pod-security.kubernetes.io/enforce=restricted")
+    cluster.run("kubectl create deployment web --image=nginx:1.27; sleep 2")
+    ((text, needs_edit),) = problems(cluster)
+    assert text.startswith("The API server refuses Pods of web.") and "Pod Security level restricted" in text
+    assert needs_edit
+
+
+def test_a_pod_waits_for_a_disk_that_another_node_holds():
+    cluster = WatchedCluster()
+    cluster.run("kubectl label nodes --all --overwrite topology.kubernetes.io/zone=one")
+    cluster.apply(DRIVER.read_text())
+    cluster.apply(SHARING)
+    for name, node in (("first", "worker-1"), ("second", "worker-2")):
+        cluster.apply(USER.replace("NAME", name).replace("NODE", node))
+    cluster.wait(30)
+    ((text, _),) = problems(cluster)
+    assert "Pod second waits for the disk of claim data, which is attached to worker-1" in text
+
+
+def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():
+    cluster = WatchedCluster()
+    cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=3; sleep 10")
+    cluster.fault("hang-process", 70, component="worker-2/kubelet")
+    assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet is frozen on worker-2.", False)]
+    assert problems(cluster) == []
+
+
+def test_an_api_server_that_the_load_balancer_cannot_reach_gets_no_tick():
+    cluster = WatchedCluster()
+    cluster.fault("cut-link", 2, a="cp-1", b="lb")
+    (server,) = (each for each in cluster.records("component") if each.name == "kube-apiserver")
+    assert server.blocked.en == "The load balancer cannot reach it: the link cp-1 – lb is cut."
