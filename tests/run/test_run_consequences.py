@@ -163,3 +163,34 @@ def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
     cluster.run("kubectl -n shop delete service frontend")
     cluster.fault("crash-host", 1, host=cluster.node_of("api"))
     assert cluster.closing_line().startswith("api is down: ") and cluster.records("consequence")[0].improvement is None
+
+
+@pytest.mark.parametrize(("fault", "name", "words"), [
+    ("crash-process", "kube-scheduler", "kube-scheduler was not running on cp-1"),
+    ("hang-process", "kube-controller-manager", "kube-controller-manager was frozen on cp-1"),
+])
+def test_what_has_held_up_the_new_pod_is_a_cause_too(fault, name, words):
+    cluster = WatchedCluster(shop=True)
+    cluster.fault(fault, 1, component=f"cp-1/{name}")
+    cluster.run("kubectl -n shop delete pods -l app=cart --wait=false; sleep 5")
+    cluster.fault("heal-all", 45)
+    assert cluster.closing_line().endswith(f"the only cart Pod was deleted; {words}, which held up the new cart Pod.")
+
+
+def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
+    cluster = WatchedCluster(shop=True)
+    old = next(pod.name for pod in cluster.records("pod") if pod.name.startswith("cart"))
+    cluster.run("kubectl -n shop set image deployment/cart '*=nginx:9.99'; sleep 10")
+    cluster.run(f"kubectl -n shop delete pod {old}; sleep 10")
+    assert cluster.closing_line().endswith(" s: the only cart Pod was deleted.")
+    cluster.run("kubectl -n shop create quota few --hard=pods=1; sleep 2; kubectl -n shop delete pods -l app=cart")
+    cluster.wait(3)
+    assert cluster.closing_line().endswith("was deleted; the API server refuses new cart Pods.")
+
+
+def test_a_deleted_node_is_named_when_its_pods_are_collected():
+    cluster = WatchedCluster(shop=True)
+    node = cluster.node_of("cart")
+    cluster.run(f"kubectl delete node {node}")
+    cluster.wait(90)
+    assert cluster.closing_line().endswith(f"the Node {node} was deleted, and the only cart Pod ran there.")

@@ -115,3 +115,10 @@ def test_an_api_server_that_the_load_balancer_cannot_reach_gets_no_tick():
     cluster.fault("cut-link", 2, a="cp-1", b="lb")
     (server,) = (each for each in cluster.records("component") if each.name == "kube-apiserver")
     assert server.blocked.en == "The load balancer cannot reach it: the link cp-1 – lb is cut."
+
+
+def test_a_crashed_component_is_not_listed_again_as_its_pod():
+    cluster = WatchedCluster()
+    cluster.fault("crash-process", 30, component="cp-1/kube-scheduler")
+    assert "CrashLoopBackOff" in cluster.run("kubectl -n kube-system get pod kube-scheduler-cp-1")
+    assert problems(cluster) == []

@@ -7,7 +7,7 @@ import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import { type Action, canUndo } from './actions';
-import { stalledText } from './faults/requests';
+import { lastNodeText, stalledText } from './faults/requests';
 import { toasts } from '../state/toasts.svelte';
 
 /** Options for draining a node of the lecture: DaemonSet Pods stay, emptyDir data is deleted. */
@@ -27,7 +27,7 @@ export function nodeActions(name: string): Action[] {
     canUndo(uncordon);
     toasts.watch(watch, uncordon, stalledText);
   };
-  const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name })) };
+  const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, lastNodeText(name) || t('act.watch.drain', { node: name })) };
   return node.unschedulable
     ? [{ id: 'uncordon', label: t('act.uncordon'), icon: 'tick', run: uncordon }, drain]
     : [{ id: 'cordon', label: t('act.cordon'), icon: 'cordon', run: closing(`cordon ${name}`, t('act.watch.cordon', { node: name })) }, drain];

@@ -95,6 +95,10 @@ FACTS: dict[CauseKind, Forms] = {
         localized("a new {name} Pod fits on no node", "새 {name} Pod에 맞는 노드 없음"),
         localized("a new {name} Pod found no node", "새 {name} Pod에 맞는 노드 없음"),
     ),
+    "refused": (
+        localized("the API server refuses new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
+        localized("the API server refused new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
+    ),
     "pod-fails": (
         localized("a Pod of {name} cannot run ({detail})", "{name} Pod 실행 실패({detail})"),
         localized("a Pod of {name} could not run ({detail})", "{name} Pod 실행 실패({detail})"),
@@ -115,6 +119,7 @@ FACTS: dict[CauseKind, Forms] = {
     "drained": (localized("{subject} was drained", "{subject} 드레인"),),
     "evicted": (localized("a Pod of {name} was evicted", "{name} Pod 축출"),),
     "preempted": (localized("a Pod of {name} was preempted", "{name} Pod 선점"),),
+    "node-deleted": (localized("the Node {subject} was deleted", "노드 {subject} 삭제"),),
     "rebooted": (localized("{subject} restarted", "{subject} 재시작"),),
     "early": (
         localized("a Pod of {name} counts as ready before it listens", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"),
@@ -208,6 +213,10 @@ EFFECTS: dict[Effect, Forms] = {
     "unstarted": (
         localized("{fact}, so a Pod of {name} cannot become ready", "{fact}({name} Pod가 준비될 수 없음)"),
         localized("{fact}, so a Pod of {name} could not become ready", "{fact}({name} Pod가 준비될 수 없음)"),
+    ),
+    "unreplaced": (
+        localized("{fact}, which holds up the new {name} Pod", "{fact}(새 {name} Pod가 지연됨)"),
+        localized("{fact}, which held up the new {name} Pod", "{fact}(새 {name} Pod가 지연됨)"),
     ),
     "old-pod": (
         localized(

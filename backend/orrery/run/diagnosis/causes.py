@@ -19,9 +19,9 @@ FaultKind = Literal[
 ]
 FieldKind = Literal[
     "policy", "no-service", "no-port", "closed", "port-name", "no-match", "no-replicas", "local-policy", "no-route",
-    "unschedulable", "pod-fails", "errors", "corefile", "dns-policy", "tainted",
+    "unschedulable", "refused", "pod-fails", "errors", "corefile", "dns-policy", "tainted",
 ]
-EventKind = Literal["deleted", "drained", "evicted", "preempted", "rebooted", "early"]
+EventKind = Literal["deleted", "drained", "evicted", "preempted", "node-deleted", "rebooted", "early"]
 # These say what is observed, or what the cluster is about to finish. They count only if nothing else is known.
 SymptomKind = Literal[
     "starting", "not-listening", "not-ready", "exited", "node-not-ready", "not-scheduled", "not-created", "rules-lag",
@@ -39,6 +39,7 @@ Effect = Literal[
     "beyond",
     "not-ready",
     "unstarted",
+    "unreplaced",
     "old-pod",
     "stale",
     "unknown",
@@ -63,6 +64,11 @@ class OutageCause(NamedTuple):
     service: str = ""
     effect: Effect = ""
     is_past: bool = False
+
+    @property
+    def only_prolongs(self) -> bool:
+        """It keeps lost Pods from being replaced, but has not taken any away."""
+        return self.kind in ("unschedulable", "refused") or self.effect == "unreplaced"
 
     @property
     def key(self) -> tuple[str, str, str]:

@@ -10,7 +10,7 @@ from orrery.run.events.labels import host_of
 from orrery.run.projections.quorum import Quorum
 
 API_SERVER, BALANCER, ETCD, KUBELET = "kube-apiserver", "load-balancer", "etcd", "kubelet"
-LEADERS = ("kube-scheduler", "kube-controller-manager")  # each uses the API server of its own host
+SCHEDULER, CONTROLLERS = LEADERS = ("kube-scheduler", "kube-controller-manager")  # each uses the local API server
 
 
 class ControlPlane:
@@ -30,6 +30,12 @@ class ControlPlane:
         if name == API_SERVER:
             return self._without_etcd(host)
         return self._api_server(host) if name in LEADERS else []
+
+    def why_idle(self, name: str, leader: str) -> list[OutageCause]:
+        """Why no scheduler or no controller manager works. `leader`: the host of the one that holds the Lease."""
+        hosts = [each.host.name for each in self.processes(name)]
+        found = {host: self._faults.of_process(host, name) or self.why_blocked(host, name) for host in hosts}
+        return [one for each in found.values() for one in each] if all(found.values()) else found.get(leader, [])
 
     def has_heartbeats(self, node: str) -> bool:
         """Whether a node's kubelet runs, and reaches the load balancer."""

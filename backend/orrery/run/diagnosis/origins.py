@@ -28,6 +28,7 @@ from orrery.machinery.resources import (
 from orrery.node.events import ProxyRulesDeleted
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.reach.endpoints import ListedEndpoint
 
 EDITS_KEPT = 5_000  # objects
 DEPARTURES_KEPT = 2_000
@@ -53,7 +54,7 @@ class Origins:
     """`version` changes with everything that a diagnosis reads."""
 
     def __init__(self, kernel: Kernel, objects: Objects) -> None:
-        self._kernel = kernel
+        self._kernel, self._objects = kernel, objects
         self._faults: dict[str, int] = {}  # by host, process, disk, or a node's rules: the last input that broke it
         self._links: dict[str, dict[str, int]] = {}  # by link and the fault that it has now
         self._edits: dict[str, dict[str, FieldEdit]] = {}  # by key in etcd and field of the spec
@@ -87,6 +88,11 @@ class Origins:
 
     def departure(self, uid_or_ip: str) -> Departure | None:
         return self._departures.get(uid_or_ip)
+
+    def pod_of(self, endpoint: ListedEndpoint, namespace: str) -> Stored | None:
+        """As it was when it left, if it has."""
+        left = self.departure(endpoint.uid)
+        return left.pod if left is not None else self._objects.get(PODS, namespace, endpoint.pod)
 
     def _injected(self, event: TraceEvent) -> int:
         """The flow of an event, if that is a fault's or a repair's."""

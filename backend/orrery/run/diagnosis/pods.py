@@ -17,11 +17,11 @@ from orrery.machinery.objects import (
     pod_is_ready,
     uid_of,
 )
-from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, NODES, PODS, SERVICES, STATEFULSETS
+from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, LEASES, NODES, PODS, REPLICASETS, SERVICES, STATEFULSETS
 from orrery.machinery.workloads.runtimes import kind_on
 from orrery.node.traffic.forecast import Obstacle
 from orrery.run.diagnosis.causes import Effect, OutageCause, hitting
-from orrery.run.diagnosis.control_plane import ControlPlane
+from orrery.run.diagnosis.control_plane import CONTROLLERS, SCHEDULER, ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.origins import Departure, Origins
 from orrery.run.projections.objects import Objects, Stored, top_owner
@@ -68,16 +68,39 @@ class ServicePods:
         if not self.pods and (unwanted := self._why_unwanted(departures)) is not None:
             return [unwanted]
         found = [cause for each in departures for cause in self.of_departure(each)]
-        found += [cause for pod in self.pods[:MOST_PODS] for cause in self._of_pod(pod)]
-        return [*found, OutageCause("not-created", service=key)]
+        pods = self._successors()
+        found += [cause for pod in pods[:MOST_PODS] for cause in self._of_pod(pod)]
+        return [*found, *(() if pods else self._why_not_created()), OutageCause("not-created", service=key)]
 
-    def _why_unwanted(self, departures: list[Departure]) -> OutageCause | None:
-        """None: a workload wants Pods for it, or one without a workload has left."""
-        key, kinds = self._service.key, (DEPLOYMENTS, STATEFULSETS, DAEMONSETS)
-        workloads = [
+    def _successors(self) -> list[Stored]:
+        """While the ReplicaSet of the lost Pods still wants some, those of a stuck rollout beside it do not matter."""
+        lost = (self._origins.pod_of(each, self._namespace) for each in self._lost[:MOST_PODS])
+        owners = {_owner_name(pod) for pod in lost if pod is not None}
+        replica_sets = (self._objects.get(REPLICASETS, self._namespace, name) for name in sorted(owners))
+        wanting = [each.name for each in replica_sets if each is not None and dig(each.document, "spec", "replicas")]
+        return [pod for pod in self.pods if _owner_name(pod) in wanting] if wanting else self.pods
+
+    def _workloads(self) -> list[Stored]:
+        kinds = (DEPLOYMENTS, STATEFULSETS, DAEMONSETS)
+        return [
             each for kind in kinds for each in self._objects.all_of(kind) if each.namespace == self._namespace
             and self._selector <= dig(each.document, "spec", "template", "metadata", "labels", default={}).items()
         ]
+
+    def _why_not_created(self) -> list[OutageCause]:
+        key, workloads = self._service.key, self._workloads()
+        if any(condition_is_true(each.document, "ReplicaFailure") for each in workloads):
+            return [OutageCause("refused", key, service=key)]
+        return self._held_up_by(CONTROLLERS) if workloads else []
+
+    def _held_up_by(self, component: str) -> list[OutageCause]:
+        lease = self._objects.get(LEASES, "kube-system", component)
+        leader = dig(lease and lease.document, "spec", "holderIdentity", default="").partition("_")[0]
+        return hitting(self._control_plane.why_idle(component, leader), self._service.key, "unreplaced")
+
+    def _why_unwanted(self, departures: list[Departure]) -> OutageCause | None:
+        """None: a workload wants Pods for it, or one without a workload has left."""
+        key, workloads = self._service.key, self._workloads()
         if any(dig(each.document, "spec", "replicas") != 0 for each in workloads):
             return None
         if workloads:
@@ -98,7 +121,7 @@ class ServicePods:
         key, node, document = self._service.key, node_name_of(pod.document), pod.document
         if not node:
             if find_condition(document, "PodScheduled") is None:
-                yield OutageCause("not-scheduled", service=key)
+                yield from (*self._held_up_by(SCHEDULER), OutageCause("not-scheduled", service=key))
             else:
                 yield OutageCause("unschedulable", key, self._of_template(pod), service=key)
             return
@@ -192,6 +215,8 @@ class ServicePods:
                 yield OutageCause(
                     "tainted", node, self._origins.of_field(NODES, "", node, "taints"), taint, key, share, True
                 )
+        elif reason == "DeletionByPodGC" and stored is None:
+            yield OutageCause("node-deleted", node, self._origins.of_field(NODES, "", node), "", key, share, True)
         elif reason:
             yield OutageCause("preempted" if reason == "PreemptionByScheduler" else "evicted", key, (flow,), "", key)
         elif is_deleting(pod.document) or not _exists(pod, self._objects):
@@ -206,6 +231,10 @@ def allowed_nodes(pod: Object, objects: Objects) -> list[str]:
 
 def _is_pinned(pod: Object, objects: Objects) -> bool:
     return bool(dig(pod, "spec", "nodeSelector")) and allowed_nodes(pod, objects) == [node_name_of(pod)]
+
+
+def _owner_name(pod: Stored) -> str:
+    return str((controller_of(pod.document) or {}).get("name", ""))
 
 
 def _exists(pod: Stored, objects: Objects) -> bool:

@@ -8,7 +8,7 @@ from orrery.kernel import MINUTE, SECOND, localized
 from orrery.kernel.faults import FAULTS
 from orrery.kernel.faults.injector import AppliedFault
 from orrery.machinery.objects import condition_is_true, dig
-from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS, STATEFULSETS
+from orrery.machinery.resources import DEPLOYMENTS, NODES, STATEFULSETS
 from orrery.machinery.workloads.own_data import keeps_data
 from orrery.machinery.workloads.tolerations import untolerated
 from orrery.records.actions import MOST_REPEATED, RepeatedStep
@@ -40,8 +40,7 @@ def weakness_of(lost: Sequence[ListedEndpoint], namespace: str, objects: Objects
     """When a Service goes down. `lost`: its endpoints that worked last."""
     if not lost or any(each.node != lost[0].node for each in lost):
         return None
-    departure = origins.departure(lost[0].uid)
-    pod = departure.pod if departure is not None else objects.get(PODS, namespace, lost[0].pod)
+    pod = origins.pod_of(lost[0], namespace)
     top = top_owner(pod, objects) if pod is not None else None
     if pod is None or top is None or dig(top.document, "spec", "replicas") != len(lost):
         return None
@@ -64,7 +63,7 @@ def is_due_to(weakness: Weakness, causes: Sequence[OutageCause]) -> bool:
             "stale",
         )
 
-    return bool(causes) and all(hits(each) and each.inputs for each in causes if each.kind != "unschedulable")
+    return bool(causes) and all(hits(each) and each.inputs for each in causes if not each.only_prolongs)
 
 
 def improvement_for(
@@ -78,7 +77,7 @@ def improvement_for(
 ) -> Improvement | None:
     """`is_stalled`: the control plane did not work when the outage began, so the change has to come before that."""
     workload, applied = weakness.workload, [*cluster.kernel.faults.applied]
-    if (change := _change(weakness)) is None or any(each.kind == "unschedulable" for each in causes):
+    if (change := _change(weakness)) is None or any(each.kind in ("unschedulable", "refused") for each in causes):
         return None
     cordon = origins.edit(NODES, "", weakness.node, "unschedulable")
     drains = [cordon.time_ns] if cordon is not None and any(each.kind == "drained" for each in causes) else []

@@ -68,8 +68,7 @@ class Problems:
                     downtime=f"downtime/{first.number}",
                     is_outage=harm.is_outage,
                     needs_edit=any(
-                        each.kind in FIELDS and each.kind != "unschedulable" and not each.is_past
-                        for each in harm.causes
+                        each.kind in FIELDS and not (each.only_prolongs or each.is_past) for each in harm.causes
                     ),
                 )
 

@@ -25,6 +25,7 @@ from orrery.run.diagnosis.blockages.evidence import Evidence, PresentEvidence
 from orrery.run.diagnosis.blockages.pods import of_pod
 from orrery.run.diagnosis.causes import distinct
 from orrery.run.diagnosis.control_plane import ControlPlane
+from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.sentences import with_causes
 from orrery.run.projections.dependencies import group_of
 from orrery.run.projections.objects import Objects, Stored, top_owner
@@ -47,7 +48,10 @@ class _Examined(NamedTuple):
 class StuckObjects:
     """Pods of one owner that are stuck in the same way are one problem."""
 
-    def __init__(self, cluster: Cluster, objects: Objects, control_plane: ControlPlane, log: StepLog) -> None:
+    def __init__(
+        self, cluster: Cluster, objects: Objects, faults: MachineFaults, control_plane: ControlPlane, log: StepLog
+    ) -> None:
+        self._faults = faults
         self._cluster, self._objects, self._control_plane, self._log = cluster, objects, control_plane, log
         self._suspects: dict[str, Stored] = {}
         self._examined: dict[str, _Examined] = {}
@@ -92,13 +96,14 @@ class StuckObjects:
         return _problem(replica_set, f"object:{top.id}", title, found)
 
     def _state_of(self, pod: Stored) -> str:
-        """How it is stuck; "" if it may still be on its way."""
+        """How it is stuck; "" if it may still be on its way, or if its fault or its node is listed instead."""
         age_ns, status = self._cluster.kernel.now_ns - pod.created_ns, pod_status(pod.document)
         if not (node := node_name_of(pod.document)):
             is_refused = find_condition(pod.document, "PodScheduled") is not None
             return "waits" if is_refused or age_ns > PLACED_WITHIN_NS else ""
         if any(word in status for word in _FAILURES):
-            return "fails"
+            stopped = (self._faults.of_process(node, each["name"]) for each in pod.document["spec"]["containers"])
+            return "" if any(one.inputs for each in stopped for one in each) else "fails"
         is_lost = (stored := self._objects.get(NODES, "", node)) is not None and stored.id in self._suspects
         return "" if is_lost or age_ns < READY_WITHIN_NS else "unready" if status == "Running" else "slow"
 

@@ -5,7 +5,6 @@ it is waiting for and the field that is wrong. It says so if a thing has been th
 longer kept.
 """
 
-from orrery.run.diagnosis.blockages import placement
 from collections.abc import Iterator
 from typing import Any
 
@@ -27,6 +26,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import NODES, PODS, Resource, by_name
 from orrery.records.figures import Tone
 from orrery.records.stories import Story
+from orrery.run.diagnosis.blockages import placement
 from orrery.run.projections.workloads import readiness
 from orrery.run.stories import names, settings
 from orrery.run.stories.downtimes import DowntimeStories

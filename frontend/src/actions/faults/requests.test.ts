@@ -50,6 +50,16 @@ it('expects nothing of a cluster that has no quorum', () => {
   expect([usual.includes(what.en), watchText(crash).includes(what.en)]).toEqual([false, true]);
 });
 
+it('expects no new Pods when the last open worker goes', () => {
+  const worker = (name: string, unschedulable: boolean) => [
+    { ...host(name), role: 'worker' } as AnyRecord,
+    { type: 'node', id: `node/${name}`, name, host: name, ready: 'True', unschedulable } as AnyRecord,
+  ];
+  show(...worker('a', false), ...worker('b', true));
+  const [ofLast, ofClosed] = ['a', 'b'].map((name) => watchText({ fault: 'crash-host', host: name }));
+  expect([ofLast!.includes('no other worker'), ofClosed!.includes('no other worker')]).toEqual([true, false]);
+});
+
 it('undoes a fault with the arguments that the repair accepts', () => {
   expect(undoOf({ fault: 'slow-disk', host: 'a', extra_ms: 5 })).toEqual({ fault: 'heal-slow-disk', host: 'a' });
   expect(undoOf({ fault: 'cut-link', host: 'a', peer: 'b', one_way: true })).toEqual({ fault: 'heal-cut-link', host: 'a', peer: 'b' });

@@ -28,7 +28,17 @@ export function watchText(request: FaultRequest): string {
   const watch = definitions.get(request.fault)?.watch ?? {};
   const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
   const isOnWorker = placesOf(request).some((place) => ['worker', 'kubelet'].includes(place));
-  return found ? stalledText(isOnWorker) || fillWords(found) : '';
+  if (!found) return '';
+  return stalledText(isOnWorker) || (request.fault === 'crash-host' && lastNodeText(String(request.host))) || fillWords(found);
+}
+
+/** What to expect when a worker goes and no other could take its Pods; empty if one could. */
+export function lastNodeText(name: string): string {
+  const open = [...store.table('node').values()].filter((node) => {
+    const host = store.table('host').get(`host/${node.host}`);
+    return host?.role === 'worker' && (node.name === name || (host.up && node.ready === 'True' && !node.unschedulable));
+  });
+  return open.length === 1 && open[0]!.name === name ? t('faults.last-node', { node: name }) : '';
 }
 
 /** What to expect while the control plane cannot act; empty if it can. `evicts`: the fault should lead to evictions. */

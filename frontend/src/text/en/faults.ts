@@ -30,5 +30,6 @@ export const faults = {
   'faults.now': 'Current faults',
   'faults.nothing': 'None.',
   'faults.stalled': 'Expected: nothing heals by itself for now. {what}',
+  'faults.last-node': 'Expected: the Pods of {node} get no new place, because no other worker is ready and open.',
   'faults.undo': 'Undo',
 } as const;

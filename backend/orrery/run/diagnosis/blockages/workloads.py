@@ -77,7 +77,8 @@ def _refusals(evidence: Evidence, workload: Object, message: str) -> Iterator[Bl
         if found.quota is None:
             yield Blockage(workload, field, text, "refused")
         else:
-            field = field if field and dig(workload, *field) is not None else ("spec", "replicas")
+            if dig(workload, *field) is None:
+                field = ("spec", "replicas") if dig(workload, "spec", "replicas", default=1) > 1 else ()
             yield Blockage(workload, field, text, "quota", name=found.quota.name, amounts=found.quota.asked)
 
 
