@@ -8,6 +8,7 @@ import re
 import pytest
 from etcd_masks import lease_suffixes, rows, sizes, timeouts
 from etcd_pair import Pair
+from etcd_sides import Side
 from etcd_tools import must
 from waiting import let_pass, until
 
@@ -92,16 +93,12 @@ def test_all_members_report_the_same_checksums(pair: Pair) -> None:
 def test_leases_are_granted_renewed_revoked_and_expire(pair: Pair) -> None:
     def mask_ttl(text: str) -> str:
         text = re.sub(r"remaining\(\d+s\)|\"ttl\":\d+|\"TTL\" : \d+", "remaining", text)
-        text = re.sub(r"\"revision\":\d+", "revision", text)  # the short lease may expire at any time
         return re.sub(r"\[[^]]+\]", lambda keys: str(sorted(re.findall(r"[\w/=]+", keys[0]))), text)  # in any order
 
-    said = pair.learn("LEASE3", "lease ([0-9a-f]{16})", "lease", "grant", "1")
-    assert said.out == "lease LEASE3 granted with TTL(2s)\n"
-    pair.same("put", "/l/short", "1", "--lease", "LEASE3")
-    pair.same("get", "/l/short", "-w", "json")
     pair.lease("LEASE1", 1000)
     pair.lease("LEASE2", 500)
     pair.same("put", "/l/a", "1", "--lease", "LEASE1")
+    pair.same("get", "/l/a", "-w", "json")
     pair.same("put", "/l/b", "1", "--lease", "LEASE1")
     for words in (
         "timetolive LEASE1", "timetolive LEASE1 --keys", "timetolive LEASE1 --keys -w json",
@@ -111,10 +108,21 @@ def test_leases_are_granted_renewed_revoked_and_expire(pair: Pair) -> None:
     ):
         pair.same("lease", *words.split(), mask=mask_ttl)
     pair.same("get", "/l/a", "-w", "json", mask=mask_ttl)
-    until(lambda: all(said.out == "" for said in pair.both("get", "/l/short")))
-    assert pair.same("lease", "list", mask=lambda text: "\n".join(sorted(text.splitlines()))).out.count("LEASE") == 1
+    assert pair.same("lease", "list").out == "found 1 leases\nLEASE2\n"
     pair.same("lease", "revoke", "LEASE2")
-    assert pair.same("lease", "list").out == "found 0 leases\n"
+
+    said = pair.learn("LEASE3", "lease ([0-9a-f]{16})", "lease", "grant", "1")
+    assert said.out == "lease LEASE3 granted with TTL(2s)\n"
+    for side in pair.sides:
+        until(lambda side=side: _put_with_a_short_lease(pair, side))
+    until(lambda: all(said.out == "" for said in pair.both("get", "/l/short")))
+    pair.until("found 0 leases", "lease", "list")
+
+
+def _put_with_a_short_lease(pair: Pair, side: Side) -> bool:
+    """False if the lease has expired before the key was written."""
+    lease = pair.alone(side, "lease", "grant", "1").out.split()[1]
+    return pair.alone(side, "put", "/l/short", "1", "--lease", lease).code == 0
 
 
 def test_locks_and_elections(pair: Pair) -> None:
@@ -124,6 +132,8 @@ def test_locks_and_elections(pair: Pair) -> None:
     assert pair.watch("lock", "/lock", lines=1, mask=lease_suffixes).out == "/lock/LEASE"
     assert pair.watch("elect", "/election", "me", lines=2, mask=lease_suffixes).out == "/election/LEASE\nme"
     pair.same("get", "/lock", "--prefix")
+    pair.revoke_leases()  # a command that fails leaves the lease of its lock behind
+    assert pair.same("lease", "list").out == "found 0 leases\n"
 
 
 def test_old_revisions_are_compacted(pair: Pair) -> None:

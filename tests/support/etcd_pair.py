@@ -130,6 +130,13 @@ class Pair:
 
         list(self._workers.map(grant, self.sides))
 
+    def revoke_leases(self) -> None:
+        """Those that commands have left behind, which would otherwise expire during a later test, each side's at
+        another moment."""
+        for side in self.sides:
+            for lease in self.alone(side, "lease", "list").out.splitlines()[1:]:
+                self.alone(side, "lease", "revoke", lease)
+
     def file(self, name: str) -> list[Path]:
         """A file for each side. From now on `name` stands for its path in arguments and output."""
         paths = [self.folder / f"{number}-{name}" for number in range(len(self.sides))]
