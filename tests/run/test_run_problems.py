@@ -99,7 +99,7 @@ def test_a_pod_waits_for_a_disk_that_another_node_holds():
         cluster.apply(USER.replace("NAME", name).replace("NODE", node))
     cluster.wait(30)
     ((text, _),) = problems(cluster)
-    assert "Pod second waits for the disk of claim data, which is attached to worker-1" in text
+    assert "Pod second waits for a disk that another node has" in text
 
 
 def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():

@@ -56,6 +56,7 @@ from orrery.machinery.storage.volumes import (
     volume_name_of,
 )
 
+MULTI_ATTACH = "Multi-Attach error"
 MAX_UNMOUNT_NS = 360 * SECOND  # maxWaitForUnmountDuration
 ATTACH_NS = 120 * SECOND  # the timeout of an attachment, after which its Pods get an event
 _STORAGE = "storage"
@@ -306,7 +307,7 @@ class AttachDetachController(Controller):
         why = f"used by {' and '.join(each for each in (known, far) if each)}"
         if not users:
             why = "exclusively attached to one node and can't be attached to another"
-        message = f'Multi-Attach error for volume "{volume}" Volume is already {why}'
+        message = f'{MULTI_ATTACH} for volume "{volume}" Volume is already {why}'
         self.recorder.event(pod, "Warning", "FailedAttachVolume", message)
 
     async def _attach(self, node: str, name: str, volume: Object) -> None:

@@ -2,15 +2,16 @@
 
 from collections.abc import Callable, Iterator
 
-from orrery.controllers.storage.attached_disks import SHARED_MODES
+from orrery.controllers.storage.attach_detach import MULTI_ATTACH
 from orrery.kernel import localized
 from orrery.machinery import quantity
-from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of, node_name_of
-from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, STORAGECLASSES, VOLUMEATTACHMENTS
+from orrery.machinery.objects import Object, dig, labels_of, name_of, namespace_of
+from orrery.machinery.resources import PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, STORAGECLASSES
 from orrery.machinery.selectors import from_labels, from_object
 from orrery.machinery.storage import volumes
 from orrery.run.diagnosis.blockages.blockage import Blockage, FieldPath, listed, missing, with_existing
 from orrery.run.diagnosis.blockages.evidence import Evidence
+from orrery.run.diagnosis.blockages.references import has_not_begun
 from orrery.run.stories.names import cut
 
 CLASS = ("spec", "storageClassName")
@@ -30,24 +31,16 @@ def of_volumes(evidence: Evidence, pod: Object) -> Blockage | None:
 
 
 def held_elsewhere(evidence: Evidence, pod: Object) -> Blockage | None:
-    """A disk of the Pod can be attached to only one node, and that is another one."""
-    for name, _ in volumes.claims_of(pod):
-        claim = evidence.get(PERSISTENTVOLUMECLAIMS, namespace_of(pod), name)
-        volume = evidence.get(PERSISTENTVOLUMES, "", volumes.volume_name_of(claim)) if claim is not None else None
-        if volume is None or any(mode in SHARED_MODES for mode in dig(volume, "spec", "accessModes", default=())):
-            continue
-        holders = [
-            dig(each, "spec", "nodeName") for each in evidence.all_of(VOLUMEATTACHMENTS)
-            if dig(each, "spec", "source", "persistentVolumeName") == name_of(volume)
-        ]
-        if holders and node_name_of(pod) not in holders:
-            text = localized(
-                "waits for the disk of claim {name}, which is attached to {node} and can serve only one node",
-                "클레임 {name}의 디스크를 기다립니다. 이 디스크는 {node}에 연결되어 있고, 한 노드에서만 쓸 수 있습니다",
-                name=cut(name), node=cut(holders[0]),
-            )
-            return Blockage(pod, (), text, "disk-attached", needs_edit=False)
-    return None
+    """Whether the attach-detach controller's last report on a waiting Pod is that another node has its disk."""
+    reasons = ("FailedAttachVolume", "SuccessfulAttachVolume") if has_not_begun(pod) else ()
+    reports = [each for reason in reasons for each in evidence.events(pod, reason)]
+    if not reports or MULTI_ATTACH not in max(reports, key=lambda each: each[0])[1].get("message", ""):
+        return None
+    text = localized(
+        "waits for a disk that another node has, and that can serve only one node",
+        "다른 노드에 연결된 디스크를 기다립니다. 이 디스크는 한 노드에서만 쓸 수 있습니다",
+    )
+    return Blockage(pod, (), text, "disk-attached", needs_edit=False)
 
 
 def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:

@@ -39,8 +39,7 @@ def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
     last = evidence.steps(pod)[-1:]
     obstacle = last[0].detail if last and last[0].kind == "blocked" else ""
     yield references.of_pod(evidence, pod)
-    if references.has_not_begun(pod):
-        yield claims.held_elsewhere(evidence, pod)
+    yield claims.held_elsewhere(evidence, pod)
     statuses = {status["name"]: status for status in settings.statuses(pod)}
     for path, spec in containers_of(pod):
         container = containers.PodContainer(pod, path, spec, statuses.get(spec["name"], {}))
