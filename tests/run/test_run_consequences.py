@@ -194,3 +194,30 @@ def test_a_deleted_node_is_named_when_its_pods_are_collected():
     cluster.run(f"kubectl delete node {node}")
     cluster.wait(90)
     assert cluster.closing_line().endswith(f"the Node {node} was deleted, and the only cart Pod ran there.")
+
+
+def test_a_drain_is_repeated_from_its_beginning_after_the_node_is_uncordoned():
+    cluster = WatchedCluster(shop=True)
+    node = cluster.node_of("cart")
+    cluster.run(f"kubectl drain {node} --ignore-daemonsets; sleep 5")
+    before = cluster.records("consequence")[0].improvement
+    cluster.run(f"kubectl uncordon {node}; sleep 2")
+    assert before is not None and cluster.records("consequence")[0].improvement == before
+
+
+def test_a_node_with_old_rules_still_reaches_the_old_port():
+    cluster = WatchedCluster(shop=True)
+    cluster.fault("crash-process", 1, component=f"{cluster.node_of('api')}/kube-proxy")
+    cluster.run("""kubectl -n shop patch service cart -p '{"spec": {"ports": [{"port": 80, "targetPort": 9}]}}'""")
+    cluster.wait(5)
+    assert cluster.states()["cart"] == "partly"
+
+
+def test_a_node_that_boots_with_a_full_disk_cannot_give_addresses():
+    cluster = WatchedCluster(shop=True)
+    node = cluster.node_of("cart")
+    cluster.fault("fill-disk", 1, host=node)
+    cluster.fault("crash-host", 5, host=node)
+    cluster.fault("restart-host", 20, host=node)
+    assert cluster.simulation.kernel.faults.bugs == []
+    assert "failed to write /var/lib/cni/networks" in cluster.run("kubectl get events -A")

@@ -11,7 +11,7 @@ PROFILE = "orrery.witness.profile"
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("seed", [6, 12, 19])
+@pytest.mark.parametrize("seed", [6, 12, 19, 5025, 5159])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed):
     outcome = profile.run(seed, 1)
     assert outcome.broken == ()

@@ -47,9 +47,8 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
     during: dict[DowntimeRecord | None, list[WitnessedRequest]] = {}
     for request in _requests(world, service):
         if not any(request.sent_ns - ALLOWED_NS <= each <= request.ended_ns + ALLOWED_NS for each in changes):
-            state = next(
-                (each for each in downtimes if each.from_ns <= request.sent_ns < (each.until_ns or end_ns)), None
-            )
+            begun = (each for each in downtimes if each.from_ns <= request.sent_ns)
+            state = next((each for each in begun if each.until_ns is None or request.sent_ns < each.until_ns), None)
             during.setdefault(state, []).append(request)
     for state, requests in during.items():
         failed = [each for each in requests if each.problem]

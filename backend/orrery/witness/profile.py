@@ -57,6 +57,9 @@ def _without_blamed(
         again = WitnessedRun(world.run.seed, members)
         again.plan(rest)
         again.play_until(until_ns)
+        earlier_ns = [each.down_ns(service, world.begun_ns, outage.from_ns) for each in (world, again)]
+        if earlier_ns[1] > earlier_ns[0] + ALLOWED_NS:
+            return  # the blamed inputs had kept another one from taking effect
         if again.down_ns(service, outage.from_ns, until_ns) >= until_ns - outage.from_ns - SECOND // 2:
             named = ", ".join(f"{each.kind} {each.subject}".strip() for each in outage.all_causes)
             yield BrokenInvariant("CausesMatter", f"{service} is down just as long without the inputs behind: {named}")

@@ -68,16 +68,21 @@ class CniPlugins:
     async def _execute(
         self, command: str, pod: str, sandbox_id: str, took_ns: int, work: Callable[[], str]
     ) -> str:
-        """Runs the plugin as a separate process: request on stdin, answer on stdout."""
+        """Runs the plugin as a separate process: request on stdin, answer on stdout. Raises its OSError."""
         process, host, network = self._process, self._process.host, self._process.kernel.network
         answered = process.event()
         found: list[str] = []
+        errors: list[OSError] = []
         call = network.next_call()
 
         async def main(plugin: Process) -> None:
             await sleep(took_ns)
-            found.append(work())
-            result = {"ips": [found[0]]} if found[0] else {}
+            try:
+                found.append(work())
+                result: dict[str, object] = {"ips": [found[0]]} if found[0] else {}
+            except OSError as error:
+                errors.append(error)
+                result = {"msg": str(error)}
             answer = network.make(plugin.id, process.id, "cni", command, result, False, "response", call)
             network.post(host, host, answer, on_reply)
 
@@ -102,6 +107,8 @@ class CniPlugins:
         finally:
             plugin.end("killed")
             host.forget(plugin)
+        if errors:
+            raise errors[0]
         return found[0]
 
     def _free(self, address: str) -> str:

@@ -42,12 +42,14 @@ class FieldEdit(NamedTuple):
 
 
 class Departure(NamedTuple):
-    """A Pod was deleted, or has ended. `reason`: that of its condition DisruptionTarget."""
+    """A Pod was deleted, or has ended. `reason`: that of its condition DisruptionTarget. `cordon`: that which its
+    node had."""
 
     pod: Stored
     node: str
     reason: str
     flow: int
+    cordon: FieldEdit | None
 
 
 class Origins:
@@ -144,7 +146,10 @@ class Origins:
 
     def _departed(self, flow: int, pod: Stored) -> None:
         reason = dig(find_condition(pod.document, "DisruptionTarget"), "reason", default="")
-        departure = Departure(pod, node_name_of(pod.document), reason, flow)
+        node = self._objects.get(NODES, "", name := node_name_of(pod.document))
+        is_cordoned = dig(node and node.document, "spec", "unschedulable")
+        cordon = self.edit(NODES, "", name, "unschedulable") if is_cordoned else None
+        departure = Departure(pod, name, reason, flow, cordon)
         for key in filter(None, (uid_of(pod.document), dig(pod.document, "status", "podIP"))):
             _keep(self._departures, key, departure, DEPARTURES_KEPT)
 

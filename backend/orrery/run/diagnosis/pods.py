@@ -194,7 +194,7 @@ class ServicePods:
         yield OutageCause("exited", service=key)
 
     def of_departure(self, departure: Departure) -> Iterator[OutageCause]:
-        key, node, (pod, _, reason, flow) = self._service.key, departure.node, departure
+        key, node, (pod, _, reason, flow, cordon) = self._service.key, departure.node, departure
         top = top_owner(pod, self._objects)
         wanted = dig(top.document, "spec", "replicas", default=1) if top is not None else 1
         is_all = not self._service.working() and [each.node for each in self._lost] == [node] * len(self._lost)
@@ -205,9 +205,8 @@ class ServicePods:
         if lost := self._of_node(node, share):  # a StatefulSet waits for its Pod to be gone
             is_held = (controller_of(pod.document) or {}).get("kind") == "StatefulSet" and _exists(pod, self._objects)
             yield from (each._replace(is_past=not is_held) for each in lost)
-        elif reason == "EvictionByEvictionAPI" and dig(stored and stored.document, "spec", "unschedulable"):
-            inputs = (*self._origins.of_field(NODES, "", node, "unschedulable"), flow)
-            yield OutageCause("drained", node, inputs, "", key, share, True)
+        elif reason == "EvictionByEvictionAPI" and cordon is not None:
+            yield OutageCause("drained", node, (cordon.flow, flow), "", key, share, True)
         elif reason == "TerminationByKubelet" and (inputs := self._origins.of_fault(f"disk {node}")):
             yield OutageCause("disk-full", node, inputs, "", key, share, True)
         elif reason == "DeletionByTaintManager":

@@ -15,7 +15,7 @@ from orrery.records.actions import MOST_REPEATED, RepeatedStep
 from orrery.records.availability import Improvement
 from orrery.records.texts import localize
 from orrery.run.diagnosis.causes import OutageCause
-from orrery.run.diagnosis.origins import Origins
+from orrery.run.diagnosis.origins import FieldEdit, Origins
 from orrery.run.diagnosis.pods import allowed_nodes
 from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.projections.reach.endpoints import ListedEndpoint
@@ -25,11 +25,13 @@ AT_ONCE_NS = 5 * SECOND  # a replica that is lost so soon after the first one wo
 
 
 class Weakness(NamedTuple):
-    """All Pods of a workload were on `node`. `spare`: the other nodes that could have had one."""
+    """All Pods of a workload were on `node`. `spare`: the other nodes that could have had one. `cordon`: that under
+    which they have left."""
 
     workload: Stored
     node: str
     spare: tuple[str, ...]
+    cordon: FieldEdit | None
 
     @property
     def has_one_replica(self) -> bool:
@@ -50,7 +52,10 @@ def weakness_of(lost: Sequence[ListedEndpoint], namespace: str, objects: Objects
         node.name for node in nodes if node is not None and condition_is_true(node.document, "Ready")
         and untolerated(dig(node.document, "spec", "taints") or (), tolerations, ("NoSchedule", "NoExecute")) is None
     ]
-    return Weakness(top, lost[0].node, tuple(spare)) if spare and top.resource in (DEPLOYMENTS, STATEFULSETS) else None
+    if not spare or top.resource not in (DEPLOYMENTS, STATEFULSETS):
+        return None
+    left = origins.departure(lost[0].uid)
+    return Weakness(top, lost[0].node, tuple(spare), left.cordon if left is not None else None)
 
 
 def is_due_to(weakness: Weakness, causes: Sequence[OutageCause]) -> bool:
@@ -67,20 +72,14 @@ def is_due_to(weakness: Weakness, causes: Sequence[OutageCause]) -> bool:
 
 
 def improvement_for(
-    weakness: Weakness,
-    causes: Sequence[OutageCause],
-    began_ns: int,
-    cluster: Cluster,
-    origins: Origins,
-    *,
-    is_stalled: bool,
+    weakness: Weakness, causes: Sequence[OutageCause], began_ns: int, cluster: Cluster, *, is_stalled: bool
 ) -> Improvement | None:
     """`is_stalled`: the control plane did not work when the outage began, so the change has to come before that."""
     workload, applied = weakness.workload, [*cluster.kernel.faults.applied]
     if (change := _change(weakness)) is None or any(each.kind in ("unschedulable", "refused") for each in causes):
         return None
-    cordon = origins.edit(NODES, "", weakness.node, "unschedulable")
-    drains = [cordon.time_ns] if cordon is not None and any(each.kind == "drained" for each in causes) else []
+    is_drained = any(each.kind == "drained" for each in causes)
+    drains = [weakness.cordon.time_ns] if weakness.cordon is not None and is_drained else []
     blamed = [flow for each in causes for flow in each.inputs]
     recent = (each for each in applied if began_ns - each.time_ns <= LONGEST_NS)
     times = [*drains, *(each.time_ns for each in recent if is_stalled or each.flow in blamed)]

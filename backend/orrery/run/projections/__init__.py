@@ -112,9 +112,7 @@ class Projections:
         reach = self._add(ServiceReach, cluster, self.objects, dependencies)
         self.availability = self._add(Availability, store, cluster, self.objects, reach, origins, plane, self.traffic)
         self.availability.on_look = self.outages.update
-        self.consequences = self._add(
-            Consequences, store, cluster, self.objects, self.availability, origins, self.outages
-        )
+        self.consequences = self._add(Consequences, store, cluster, self.objects, self.availability, self.outages)
         self.flows = self._add(Flows, store)
         self.hops = self._add(Hops, store, kernel)
         self.moments = self._add(Moments, store, kernel, self.objects, self.flows, self.hops, self.availability).log

@@ -23,7 +23,6 @@ from orrery.machinery.resources import NODES, PODS, SERVICES
 from orrery.records.availability import ConsequenceRecord, Improvement
 from orrery.records.texts import words
 from orrery.run.diagnosis.causes import distinct
-from orrery.run.diagnosis.origins import Origins
 from orrery.run.diagnosis.remedies import improvement_for, is_due_to
 from orrery.run.diagnosis.sentences import span_text
 from orrery.run.projections.availability import Availability
@@ -67,10 +66,9 @@ class _Incident:
 
 class Consequences:
     def __init__(
-        self, store: RecordStore, cluster: Cluster, objects: Objects, availability: Availability, origins: Origins,
-        outages: Outages,
+        self, store: RecordStore, cluster: Cluster, objects: Objects, availability: Availability, outages: Outages
     ) -> None:
-        self._cluster, self._origins, self._outages = cluster, origins, outages
+        self._cluster, self._outages = cluster, outages
         self._store = store
         self._nodes = cluster.pods.nodes
         self._objects = objects
@@ -203,9 +201,7 @@ class Consequences:
         if any(each.until_ns == first.from_ns > each.from_ns and each.state != "partly" for each in earlier):
             return None
         is_stalled = bool(self._outages.stall_at(first.from_ns))
-        return improvement_for(
-            first.weakness, causes, first.from_ns, self._cluster, self._origins, is_stalled=is_stalled
-        )
+        return improvement_for(first.weakness, causes, first.from_ns, self._cluster, is_stalled=is_stalled)
 
     def _stuck(self, crash: _Crash, harm: Harm | None = None) -> Iterator[str]:
         """What does not heal by itself."""

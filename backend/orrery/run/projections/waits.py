@@ -39,6 +39,7 @@ class RunningWaits:
         self._renewal_ns = settings_of(cluster).lease_renew_ns
         self._loops: dict[str, LoopStarted] = {}
         self._tainted_ns: dict[str, int] = {}  # by node: since when it has a NoExecute taint
+        self._ready_ns: dict[str, int] = {}  # by node: when it was reported Ready again, which is a heartbeat too
         self._exited_ns: dict[str, dict[str, int]] = {}  # by Pod and container, while it does not run
         self._backing_off: dict[str, Stored] = {}
         self._looked_s: int | None = None
@@ -64,6 +65,10 @@ class RunningWaits:
         assert either is not None
         if either.resource is NODES:
             self._looked_s = None
+            if after is None or readiness(after.document) != "True":
+                self._ready_ns.pop(either.name, None)
+            elif before is not None and readiness(before.document) != "True":
+                self._ready_ns[after.name] = event.time_ns
             if after is not None and no_execute_taints(after.document):
                 self._tainted_ns.setdefault(after.name, event.time_ns)
             else:
@@ -119,10 +124,11 @@ class RunningWaits:
             lease = self._objects.get(LEASES, LEASE_NAMESPACE, node.name)
             if lease is None:
                 continue
-            is_late = self._cluster.kernel.now_ns - lease.changed_ns > self._renewal_ns + LATE_NS
+            heard_ns = max(lease.changed_ns, self._ready_ns.get(node.name, 0))
+            is_late = self._cluster.kernel.now_ns - heard_ns > self._renewal_ns + LATE_NS
             if (is_late or not self._control_plane.has_heartbeats(node.name)) and readiness(node.document) == "True":
-                due_ns = next_check_ns(next_check_ns(lease.changed_ns) + grace_ns)
-                yield _wait(f"host:{node.name}", "not-ready", lease.changed_ns, due_ns, settings.node_grace(grace_ns))
+                due_ns = next_check_ns(next_check_ns(heard_ns) + grace_ns)
+                yield _wait(f"host:{node.name}", "not-ready", heard_ns, due_ns, settings.node_grace(grace_ns))
 
     def _evictions(self) -> Iterator[WaitRecord]:
         loop = self._loop(TaintEvictionController.name)

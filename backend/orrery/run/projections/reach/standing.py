@@ -53,7 +53,7 @@ class _CallGraph:
     def __init__(self, reach: ServiceReach, keys: dict[str, None]) -> None:
         self._calls: dict[RequestRoute, dict[Calls, None]] = {}
         self._is_blocked: dict[RequestRoute, bool] = {}
-        self._is_down = {key: key not in reach.services or not reach.services[key].working() for key in keys}
+        self._is_down = {key: key not in reach.services or not reach.services[key].used for key in keys}
         pending = [route for key in keys if key in reach.services for route in reach.services[key].clients]
         for route in pending:  # it grows
             if route in self._calls:
