@@ -91,8 +91,8 @@ def test_apply_get_describe_scale_and_delete_work(kubectl: Kubectl) -> None:
     assert "scaled" in kubectl.ok("scale", "deployment/web", "--replicas=4")
     assert "successfully rolled out" in kubectl.ok("rollout", "status", "deployment/web", KUBECTL_TIMEOUT)
     assert kubectl.ok("get", "deployment", "web").splitlines()[1].split()[1] == "4/4"
-    addresses = kubectl.ok("get", "endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "json")
-    assert len(json.loads(addresses)["items"][0]["endpoints"]) == 4
+    slices = ("get", "endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "json")
+    until(lambda: len(json.loads(kubectl.ok(*slices))["items"][0]["endpoints"]) == 4)
     assert 'deployment.apps "web" deleted' in kubectl.ok("delete", "deployment", "web")
     assert kubectl.ok("wait", "--for=delete", "pods", "-l", "app=web", KUBECTL_TIMEOUT) is not None
     assert kubectl.ok("get", "pods", "-l", "app=web") == ""
@@ -107,8 +107,8 @@ def test_a_rolling_update_can_be_watched_and_undone(kubectl: Kubectl) -> None:
     assert [line.split()[0] for line in history.splitlines() if line[:1].isdigit()] == ["1", "2"]
     kubectl.ok("rollout", "undo", "deployment/roll")
     kubectl.ok("rollout", "status", "deployment/roll", KUBECTL_TIMEOUT)
-    images = kubectl.ok("get", "pods", "-l", "app=roll", "-o", "jsonpath={.items[*].spec.containers[0].image}")
-    assert set(images.split()) == {"nginx:1.26"}
+    images = ("get", "pods", "-l", "app=roll", "-o", "jsonpath={.items[*].spec.containers[0].image}")
+    until(lambda: kubectl.ok(*images).split() == ["nginx:1.26"] * 3, "the newer Pods have ended")
     kubectl.ok("delete", "deployment", "roll")
 
 

@@ -102,11 +102,12 @@ def test_debug_adds_a_container_to_a_pod(kubectl: Kubectl) -> None:
     code, out, _ = kubectl.run("debug", "web", "--image=busybox", "-i", "--target=web", "--", "sh", given=b"exit 3\n")
     assert code == 0 and b"Targeting container" in out
     path = "jsonpath={.status.ephemeralContainerStatuses[-1:].state.terminated.exitCode}"
-    assert kubectl.run("get", "pod", "web", "-o", path)[1] == b"3"
+    assert until(lambda: kubectl.run("get", "pod", "web", "-o", path)[1]) == b"3"
 
 
 def test_the_api_server_passes_requests_on_to_pods_and_nodes(kubectl: Kubectl) -> None:
     kubectl.run("expose", "pod", "web", "--port=80")
+    until(lambda: b":80" in kubectl.run("get", "endpoints", "web")[1], "the Service has its endpoint")
     pods, services = "/api/v1/namespaces/default/pods", "/api/v1/namespaces/default/services"
     for path in (f"{pods}/web/proxy/", f"{pods}/web:80/proxy/", f"{services}/web/proxy/", f"{services}/web:80/proxy/"):
         assert b"<" in kubectl.run("get", "--raw", path)[1], path

@@ -54,6 +54,15 @@ def _kube(server: LiveServer, token: str, body: dict[str, Any] | None = None) ->
         return json.load(response)
 
 
+def _refusal(server: LiveServer, token: str) -> tuple[int, str] | None:
+    """Its status, and after how many seconds to try again."""
+    try:
+        _kube(server, token)
+    except urllib.error.HTTPError as error:
+        return error.code, error.headers["retry-after"]
+    return None
+
+
 def _children(process: int) -> list[int]:
     return [int(child) for child in Path(f"/proc/{process}/task/{process}/children").read_text().split()]
 
@@ -93,13 +102,12 @@ def test_a_killed_server_continues_its_run_and_its_branches(killed: Any) -> None
     (snapshot,) = _frames(again)
     assert snapshot["now_ns"] >= before["now_ns"] and len(snapshot["records"]) > 40
     assert snapshot["run"]["id"] == run, "a page that was open keeps its recording"
-    if _branch(again)["state"] == "making":
-        assert snapshot["pace"]["paused"] and again.get("/api/recording")[1]["chapters"]
-        status, refusal = again.post("/api/control", {"action": "pause"})
+    recording, (status, refusal) = again.get("/api/recording")[1], again.post("/api/control", {"action": "focus"})
+    of_kubectl = _refusal(again, token)
+    if _branch(again)["state"] == "making":  # then it was so during all of these requests
+        assert snapshot["pace"]["paused"] and recording["chapters"]
         assert status == 503 and "not ready yet" in refusal["error"]["message"]
-        with pytest.raises(urllib.error.HTTPError) as caught:
-            _kube(again, token)
-        assert (caught.value.code, caught.value.headers["retry-after"]) == (503, "2"), "kubectl tries again"
+        assert of_kubectl == (503, "2"), "kubectl tries again"
     _when_ready(again)
     assert "kept" in [item["metadata"]["name"] for item in _kube(again, token)["items"]]
     live = _frames(again)[0]
