@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import secrets
+import threading
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -172,8 +173,8 @@ class ClassroomFile:
 
     def __init__(self, path: Path | None) -> None:
         self._path = path
-        self._changes = self._written = 0
-        self._lock = asyncio.Lock()
+        self._changes = self._written = self._on_disk = 0
+        self._lock, self._writing = asyncio.Lock(), threading.Lock()
         self.problem = ""
         self.state = self._read()
 
@@ -194,20 +195,23 @@ class ClassroomFile:
         async with self._lock:
             if self._written < wanted:
                 self._written = self._changes
-                await asyncio.to_thread(self._write, self._data())
+                await asyncio.to_thread(self._write, self._changes, self._data())
 
     def save_now(self) -> None:
-        self._write(self._data())
+        self._changes += 1
+        self._write(self._changes, self._data())
 
     def _data(self) -> bytes:
         return self.state.model_dump_json().encode()
 
-    def _write(self, data: bytes) -> None:
-        try:
-            if self._path is not None:
-                replace_file(self._path, data)
-            self.problem = ""
-        except OSError as error:
-            if not self.problem:
-                log.warning("The lesson and its votes cannot be saved now: %s.", error.strerror)
-            self.problem = error.strerror or str(error)
+    def _write(self, change: int, data: bytes) -> None:
+        """A thread goes on when its `save` is cancelled, so a later write may meet it or overtake it."""
+        with self._writing:
+            try:
+                if self._path is not None and change > self._on_disk:
+                    replace_file(self._path, data)
+                    self._on_disk, self.problem = change, ""
+            except OSError as error:
+                if not self.problem:
+                    log.warning("The lesson and its votes cannot be saved now: %s.", error.strerror)
+                self.problem = error.strerror or str(error)
