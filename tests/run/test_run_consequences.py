@@ -167,7 +167,7 @@ def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
 
 @pytest.mark.parametrize(("fault", "name", "words"), [
     ("crash-process", "kube-scheduler", "kube-scheduler was not running on cp-1"),
-    ("hang-process", "kube-controller-manager", "kube-controller-manager was frozen on cp-1"),
+    ("hang-process", "kube-controller-manager", "kube-controller-manager hung on cp-1"),
 ])
 def test_what_has_held_up_the_new_pod_is_a_cause_too(fault, name, words):
     cluster = WatchedCluster(shop=True)

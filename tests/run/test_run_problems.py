@@ -5,6 +5,8 @@ from pathlib import Path
 import pytest
 from watched_cluster import WatchedCluster
 
+from orrery.run.projections import stuck
+
 pytestmark = pytest.mark.integration
 
 DRIVER = Path(__file__).parents[2] / "examples" / "storage.yaml"
@@ -106,7 +108,7 @@ def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():
     cluster = WatchedCluster()
     cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=3; sleep 10")
     cluster.fault("hang-process", 70, component="worker-2/kubelet")
-    assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet is frozen on worker-2.", False)]
+    assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet hangs on worker-2.", False)]
     assert problems(cluster) == []
 
 
@@ -122,3 +124,18 @@ def test_a_crashed_component_is_not_listed_again_as_its_pod():
     cluster.fault("crash-process", 30, component="cp-1/kube-scheduler")
     assert "CrashLoopBackOff" in cluster.run("kubectl -n kube-system get pod kube-scheduler-cp-1")
     assert problems(cluster) == []
+
+
+def test_the_list_recovers_from_an_error_in_a_rule(monkeypatch):
+    cluster = WatchedCluster()
+    store = cluster.simulation.store
+    with monkeypatch.context() as patch:
+        patch.setattr(stuck, "of_pod", lambda *_: 1 / 0)
+        cluster.run("kubectl create deployment web --image=nginx:1.999; sleep 20")
+        cluster.wait(2)
+        store.settle()
+    assert {each.subject for each in store.marks if each.kind == "display-error"} == {"Problems"}
+    cluster.wait(5)
+    store.settle()
+    (problem,) = (each for each in store.records.values() if each.type == "problem")
+    assert "nginx:1.999" in problem.text.en

@@ -42,8 +42,11 @@
   }
 
   .narration > :global(button) {
-    margin-right: calc(var(--space-6) - var(--space-24));
     border-radius: var(--radius-pill);
+  }
+
+  .narration > :global(button:last-child) {
+    margin-right: calc(var(--space-6) - var(--space-24));
   }
 
   .silent {

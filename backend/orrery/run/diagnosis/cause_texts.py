@@ -35,8 +35,8 @@ FACTS: dict[CauseKind, Forms] = {
         localized("{detail} was not running on {subject}", "{subject}의 {detail} 중지"),
     ),
     "hung": (
-        localized("{detail} is frozen on {subject}", "{subject}의 {detail} 멈춤"),
-        localized("{detail} was frozen on {subject}", "{subject}의 {detail} 멈춤"),
+        localized("{detail} hangs on {subject}", "{subject}의 {detail} 응답 없음"),
+        localized("{detail} hung on {subject}", "{subject}의 {detail} 응답 없음"),
     ),
     "no-quorum": (localized("etcd has no quorum", "etcd 쿼럼 없음"), localized("etcd had no quorum", "etcd 쿼럼 없음")),
     "disk-full": (localized("{subject} ran out of disk space", "{subject}의 디스크 공간 부족"),),

@@ -6,6 +6,7 @@ import { api } from '../../state/api';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, FaultRecord, RecordSnapshot } from '../../wire';
+import { nodeActions } from '../nodes';
 import { activeFaults, faultText } from './active';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from './faults.fixture';
@@ -50,11 +51,24 @@ it('expects nothing of a cluster that has no quorum', () => {
   expect([usual.includes(what.en), watchText(crash).includes(what.en)]).toEqual([false, true]);
 });
 
+const worker = (name: string, unschedulable: boolean, ...taints: string[]) => [
+  { ...host(name), role: 'worker' } as AnyRecord,
+  { type: 'node', id: `node/${name}`, name, host: name, ready: 'True', unschedulable, taints } as unknown as AnyRecord,
+];
+
+it.each([
+  ['no other worker', worker('b', true)],
+  ['only if they tolerate', worker('b', false, 'gpu=yes:NoSchedule')],
+  ['recreated on other nodes', worker('b', false, 'gpu=yes:PreferNoSchedule')],
+])('expects of a drain: %s', (expected, other) => {
+  show(...worker('a', false), ...other);
+  const watch = vi.spyOn(toasts, 'watch').mockImplementation(() => {});
+  void nodeActions('a').find(({ id }) => id === 'drain')!.run();
+  expect(watch.mock.lastCall![0]).toContain(expected);
+  watch.mockRestore();
+});
+
 it('expects no new Pods when the last open worker goes', () => {
-  const worker = (name: string, unschedulable: boolean) => [
-    { ...host(name), role: 'worker' } as AnyRecord,
-    { type: 'node', id: `node/${name}`, name, host: name, ready: 'True', unschedulable } as AnyRecord,
-  ];
   show(...worker('a', false), ...worker('b', true));
   const [ofLast, ofClosed] = ['a', 'b'].map((name) => watchText({ fault: 'crash-host', host: name }));
   expect([ofLast!.includes('no other worker'), ofClosed!.includes('no other worker')]).toEqual([true, false]);

@@ -38,7 +38,9 @@ export function lastNodeText(name: string): string {
     const host = store.table('host').get(`host/${node.host}`);
     return host?.role === 'worker' && (node.name === name || (host.up && node.ready === 'True' && !node.unschedulable));
   });
-  return open.length === 1 && open[0]!.name === name ? t('faults.last-node', { node: name }) : '';
+  const others = open.filter((node) => node.name !== name);
+  if (others.length === open.length || others.some(({ taints }) => !taints?.some((taint) => /:No(Schedule|Execute)$/.test(taint)))) return '';
+  return t(others.length ? 'faults.last-node.tainted' : 'faults.last-node', { node: name });
 }
 
 /** What to expect while the control plane cannot act; empty if it can. `evicts`: the fault should lead to evictions. */

@@ -5,6 +5,7 @@ import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, Batch, Mark, MessageView, MessageOutcome, Pace, RecordSnapshot } from '../../wire';
 import { narrator } from './narration.svelte';
+import { markSentence } from './sentences';
 import { readingMs } from '../../model/reading';
 
 const MS = 1e6;
@@ -87,6 +88,10 @@ it('says after a repair what an edit has left broken', () => {
   const records = [problem('cart', 'service', 'cart is scaled to 0.', { is_outage: true, needs_edit: true })];
   tell(200, { records, marks: [mark(11, 'heal', '', { fault: 'heal-all' })] });
   expect(narration()).toMatch(/ Still broken: cart is scaled to 0\.$/);
+});
+
+it('calls a tie a tie', () => {
+  expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain('picked at random: 3 nodes tie');
 });
 
 it('says that a leader has exited because it lost its Lease', () => {

@@ -37,7 +37,7 @@ export function markSentence(mark: Mark): string {
       const otherwise = t(mark.kind === 'fault' ? 'say.fault.other' : 'say.heal', args);
       const said = definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
       const left = name === 'heal-all' && problemsAt((type) => store.table(type)).find((each) => each.needsEdit);
-      return left ? t('say.heal.left', { said, left: left.text ?? left.title }) : said;
+      return left ? t('say.heal.left', { said, left: (left.story && left.text) || left.title }) : said;
     }
     case 'budget':
       return t(mark.subject === 'pods' || mark.subject === 'bytes' ? `say.budget.${mark.subject}` : 'say.budget.objects', args);

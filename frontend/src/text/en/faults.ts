@@ -31,5 +31,6 @@ export const faults = {
   'faults.nothing': 'None.',
   'faults.stalled': 'Expected: nothing heals by itself for now. {what}',
   'faults.last-node': 'Expected: the Pods of {node} get no new place, because no other worker is ready and open.',
+  'faults.last-node.tainted': 'Expected: the Pods of {node} get a new place only if they tolerate the taint of another worker.',
   'faults.undo': 'Undo',
 } as const;

@@ -31,5 +31,6 @@ export const faults = {
   'faults.nothing': '없습니다.',
   'faults.stalled': '예상 결과: 당분간 저절로 복구되지 않습니다. {what}',
   'faults.last-node': '예상 결과: 준비되어 있고 열려 있는 다른 워커가 없어 {node}의 Pod가 새 자리를 찾지 못합니다.',
+  'faults.last-node.tainted': '예상 결과: {node}의 Pod는 다른 워커의 테인트를 허용해야만 새 자리를 찾습니다.',
   'faults.undo': '되돌리기',
 };
