@@ -227,3 +227,27 @@ def test_a_fix_is_not_blamed_for_an_outage_with_another_cause_and_can_be_checked
     (container,) = fixed.document_of("default/Deployment/web")["spec"]["template"]["spec"]["containers"]
     assert container["image"] and container["lifecycle"]["preStop"] and not fixed.invalid
     assert any("patches in fixes.yaml were applied" in each for each in fixed.assumptions)
+
+
+def naming(url):
+    return sound("front", env=[{"name": "URL", "value": url}])
+
+
+@pytest.mark.long
+def test_a_client_of_one_pod_gains_nothing_from_the_others():
+    db = workload("db", 2, kind="StatefulSet", pod=spread("db"), serviceName="db")
+    headless = {**service("db"), "spec": {**service("db")["spec"], "clusterIP": "None"}}
+    report = checked(db, headless, *naming("http://db-0.db:8080"))
+    assert ("named-pod", "db") in causes_in(report)
+    lost = [effects_of(report, name)["lose-node"] for name in ("db", "front")]
+    assert [(each.state, each.span_ns) for each in lost] == [("down", None), ("needs", None)]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("url", "spec", "reason"), [
+    ("http://web:81", {}, "ask for port 81"), ("http://web", {"internalTrafficPolicy": "Local"}, "Local"),
+])
+def test_a_service_that_clients_miss_without_any_failure_is_not_called_sound(url, spec, reason):
+    web = {**service("web"), "spec": service("web")["spec"] | spec}
+    report = checked(workload("web"), web, *naming(url), quick=True)
+    assert reason in {each.subject: each.reason for each in report.unchecked}["default/Service/web"]

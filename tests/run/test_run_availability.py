@@ -6,7 +6,7 @@ from watched_cluster import WatchedCluster
 from orrery.cluster import default_config
 from orrery.images.addons import documents
 from orrery.kernel import SECOND
-from orrery.run.projections.named_services import hosts_in, services_at
+from orrery.run.projections.named_services import addresses_in, services_at
 from orrery.run.simulation import Simulation
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
@@ -34,7 +34,7 @@ def seconds(downtime):
     ("HOST=cart_2", None),
 ])
 def test_a_service_is_named_only_as_an_address(text, service):
-    found = [name for host in hosts_in(text) for name in services_at(host, "shop") if name.endswith("/cart")]
+    found = [name for each in addresses_in(text) for name in services_at(each.host, "shop") if name.endswith("/cart")]
     assert {*found} == {service} - {None}
 
 

@@ -86,9 +86,10 @@ def assumptions_of(
         "2분으로 줄고, 복구할 때까지 이어지는 중단도 대부분 끝납니다.",
     )
     yield localized(
-        "Routes change within about a second. A load balancer outside the cluster may need 30 s, and a longer preStop.",
-        "라우팅 규칙은 약 1초 안에 바뀝니다. 클러스터 밖의 로드 밸런서는 30초까지 걸릴 수 있어 더 긴 preStop이 "
-        "필요합니다.",
+        "Every Pod can look up names, and routes change within about a second. A load balancer outside the cluster may "
+        "need 30 s, and a longer preStop.",
+        "모든 Pod가 이름을 조회할 수 있고, 라우팅 규칙은 약 1초 안에 바뀝니다. 클러스터 밖의 로드 밸런서는 30초까지 "
+        "걸릴 수 있어 더 긴 preStop이 필요합니다.",
     )
     if scaled := [short_name(key) for key in application.autoscalers if not application.has_own_placement]:
         yield localized(

@@ -22,6 +22,7 @@ CAUSES = {
     "pinned": FindingCause(localized("Pods are tied to one node or zone", "Pod가 한 노드나 존에 묶여 있음")),
     "bare-pod": FindingCause(localized("Nothing replaces a Pod", "Pod를 다시 만들어 줄 컨트롤러가 없음")),
     "one-replica": FindingCause(localized("Only one replica", "레플리카가 하나뿐임")),
+    "named-pod": FindingCause(localized("Clients ask for one Pod by its name", "클라이언트가 특정 Pod만 찾음")),
     "not-spread": FindingCause(localized("The replicas run together", "레플리카가 한곳에 모여 있음")),
     "budget-blocks": FindingCause(localized("A disruption budget blocks drains", "중단 예산이 드레인을 막음")),
     "no-budget": FindingCause(localized("Drains evict too many Pods", "드레인이 Pod를 너무 많이 축출함")),

@@ -39,11 +39,9 @@ def _at(world: WitnessedRun, time_ns: int) -> str:
 
 
 def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
-    """A Service without a ready endpoint is down by definition, even where old rules still lead to a Pod."""
     downtimes, end_ns, record = world.downtimes(service), world.run.kernel.now_ns, f"availability/{NAMESPACE}/{service}"
     changes = [time_ns for each in downtimes for time_ns in (each.from_ns, each.until_ns or end_ns + ALLOWED_NS + 1)]
     changes += [each.time_ns for each in world.seconds if record not in each.records]  # the Service does not exist
-    unlisted = [each.time_ns for each in world.seconds if service in each.unlisted]
     during: dict[DowntimeRecord | None, list[WitnessedRequest]] = {}
     for request in _requests(world, service):
         if not any(request.sent_ns - ALLOWED_NS <= each <= request.ended_ns + ALLOWED_NS for each in changes):
@@ -52,9 +50,7 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
             during.setdefault(state, []).append(request)
     for state, requests in during.items():
         failed = [each for each in requests if each.problem]
-        answered = [
-            each for each in requests if not each.problem and all(abs(each.sent_ns - one) > SECOND for one in unlisted)
-        ]
+        answered = [each for each in requests if not each.problem]
         if state is None and failed:
             when = f"at {_at(world, failed[0].sent_ns)} {failed[0].pod} got {failed[0].problem}"
             yield BrokenInvariant("UpSucceeds", f"{service} was said to be up, but {when}")
@@ -99,12 +95,7 @@ def _longest_silence_ns(world: WitnessedRun, until_ns: int) -> int:
     """The longest period up to an instant in which at every time some Service has answered nobody."""
     gaps = []
     for service in world.application.services:
-        unlisted = {each.time_ns // SECOND for each in world.seconds if service in each.unlisted}
-        answers = sorted(
-            each.sent_ns
-            for each in _requests(world, service)
-            if not each.problem and each.sent_ns // SECOND not in unlisted
-        )
+        answers = sorted(each.sent_ns for each in _requests(world, service) if not each.problem)
         times = (world.begun_ns, *(each for each in answers if each < until_ns), until_ns)
         gaps += [gap for gap in pairwise(times) if gap[1] - gap[0] > EVERY_NS + SECOND // 2]
     longest_ns = from_ns = end_ns = 0

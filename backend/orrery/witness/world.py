@@ -6,8 +6,7 @@ from functools import partial
 
 from orrery.cluster import parse
 from orrery.kernel import SECOND
-from orrery.machinery.objects import labels_of
-from orrery.machinery.resources import ENDPOINTSLICES, LEASES
+from orrery.machinery.resources import LEASES
 from orrery.records.availability import ConsequenceRecord, DowntimeRecord
 from orrery.records.frames import Record
 from orrery.run.simulation import Simulation
@@ -23,12 +22,10 @@ AFTER_S = 95  # the last mishap: a lost node's Pods are evicted, and their succe
 
 @dataclass(slots=True)
 class Second:
-    """What the page shows at the end of one second. `unlisted`: the Services that have no ready endpoint.
-    `heartbeats_ns`: when each Lease was last renewed."""
+    """What the page shows at the end of one second. `heartbeats_ns`: when each Lease was last renewed."""
 
     time_ns: int
     records: dict[str, Record]
-    unlisted: list[str]
     heartbeats_ns: dict[str, int]
 
 
@@ -77,15 +74,7 @@ class WitnessedRun:
             kernel.run_for(SECOND)
             self.run.store.drain()
             heartbeats_ns = {each.name: each.changed_ns for each in self.run.projections.objects.all_of(LEASES)}
-            self.seconds.append(Second(kernel.now_ns, dict(self.run.store.records), self._unlisted(), heartbeats_ns))
-
-    def _unlisted(self) -> list[str]:
-        listed = [
-            labels_of(each.document).get("kubernetes.io/service-name")
-            for each in self.run.projections.objects.all_of(ENDPOINTSLICES) if each.namespace == NAMESPACE
-            and any(one["conditions"].get("ready") for one in each.document.get("endpoints") or ())
-        ]
-        return [name for name in self.application.services if name not in listed]
+            self.seconds.append(Second(kernel.now_ns, dict(self.run.store.records), heartbeats_ns))
 
     def downtimes(self, service: str) -> list[DowntimeRecord]:
         """Oldest first, without those that only count failed requests."""

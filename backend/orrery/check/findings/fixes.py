@@ -66,6 +66,10 @@ class FixSearch:
             )
         advice = {
             "bare-pod": localized("A Deployment would replace the Pod.", "Deployment를 쓰면 Pod가 다시 만들어집니다."),
+            "named-pod": localized(
+                "Clients that can use any Pod should name the Service.",
+                "어느 Pod든 쓸 수 있는 클라이언트라면 서비스 이름을 지정하세요.",
+            ),
             "pinned": localized(
                 "It needs a second place where it may run.", "실행될 수 있는 곳이 하나 더 필요합니다."
             ),

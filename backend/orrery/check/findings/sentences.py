@@ -65,6 +65,14 @@ def _bare_pod(it: Wording) -> Said:
     ), ""
 
 
+def _named_pod(it: Wording) -> Said:
+    return localized(
+        "The clients of {name} ask only for the Pod {pod}, so its other Pods do not help.",
+        "{name}의 클라이언트가 {pod} Pod만 찾으므로 다른 Pod는 도움이 되지 않습니다.",
+        name=short_name(it.worst.service), pod=it.layout.services[it.worst.service].member,
+    ), ""
+
+
 def _not_spread(it: Wording) -> Said:
     assert it.workload is not None
     failure = it.worst.occasion.failure
@@ -276,5 +284,6 @@ _SENTENCES: dict[str, Callable[[Wording], Said]] = {
     "volume-deadlock": _volume_deadlock, "rollout-blocked": _rollout_blocked, "no-readiness-probe": _no_readiness_probe,
     "no-prestop": _no_prestop, "webhook-deadlock": _webhook_deadlock, "capacity": _capacity,
     "control-plane": _control_plane, "preempted": _preempted, "no-place": _no_place, "no-recovery": _no_recovery,
+    "named-pod": _named_pod,
     "probe-follows": _probe_follows,
 }

@@ -111,6 +111,8 @@ class FailureDiagnosis:
             return "no-prestop" if stretch.gap == "stopping" and failure.kind not in LOSSES else ""
         if self._is_preempted(workload.key):
             return "preempted"
+        if layout.services[service].member:
+            return "named-pod"
         if failure.kind in (*LOSSES, "drain") and self._is_spared(service):
             return "probe-follows" if any(node not in failure.targets for node in workload.nodes) else ""
         if workload.is_pod:

@@ -7,7 +7,7 @@ from orrery.check.input.pod_specs import template_of
 from orrery.check.input.secrets import values_of
 from orrery.check.input.settings import CheckSettings
 from orrery.machinery.objects import Document, Object, annotations_of, dig, key_of, labels_of, name_of, namespace_of
-from orrery.run.projections.named_services import hosts_in, services_at
+from orrery.run.projections.named_services import addresses_in, services_at
 from orrery.run.projections.reach.service import NEEDS, NEEDS_NOT
 from orrery.run.trials.stretches import LEAST_READY
 
@@ -36,7 +36,7 @@ def _named_in_secrets(
     for secret in secrets:
         namespace = str(namespace_of(secret) or "default")
         for key, value in values_of(secret):
-            found = (name for host in hosts_in(f"{key}={value}") for name in services_at(host, namespace))
+            found = (name for each in addresses_in(f"{key}={value}") for name in services_at(each.host, namespace))
             named.setdefault((namespace, name_of(secret)), []).extend((key, name) for name in found if name in services)
     for obj in objects if any(named.values()) else ():
         if (template := template_of(obj)) is None:

@@ -31,11 +31,11 @@ from orrery.node.policies.rules import Direction, NewConnection
 from orrery.node.proxy import Netfilter
 from orrery.node.proxy.conntrack import Key
 from orrery.node.proxy.rules import CLUSTER_IP
-from orrery.node.traffic.errands import run_errand
-from orrery.node.traffic.network import Balancer, PodNetwork
+from orrery.node.traffic.errands import run_calls, run_errand
+from orrery.node.traffic.network import Balancer, PodNetwork, SilentFailure
 from orrery.node.traffic.packets import ACK, FIN, NO_HOST, RST, SYN, SYN_ACK, PacketContents, Stop, answer_packet
 from orrery.node.traffic.pages import encrypted, page, passed_on
-from orrery.userland.http import HttpPage, Request
+from orrery.userland.http import CALLS, HttpPage, Request
 from orrery.userland.network import NO_NETWORK
 
 EPHEMERAL_FIRST, EPHEMERAL_COUNT = 32768, 28232
@@ -94,6 +94,8 @@ class PodConnection:
             return None
         target = self._network.host_of(self.ip, here)
         self._gateway = self._network.gateway(self.ip, here) if target is None else None
+        if not (action or target or self._gateway):
+            self._network.silent_failures.append(SilentFailure(self._kernel.now_ns, self._client_ip, self.ip))
         return target or self._gateway
 
     async def open(self, target: Host | None, only_try_ns: int = 0) -> None:
@@ -361,7 +363,10 @@ class PodConnection:
             await self._serve(server, request, [HttpPage(code=500, text="500 Internal Server Error\n")])
 
     async def _run_at(self, server: Running, command: tuple[str, ...]) -> str | None:
-        return await run_errand(self._network.nodes[server.host.name].machine, server, command)
+        machine = self._network.nodes[server.host.name].machine
+        if command[0] == CALLS:
+            return await run_calls(machine, server, command, self._process, self._network.call_depths)
+        return await run_errand(machine, server, command)
 
     async def _pass_on(self, server: Running, request: Request, answer: HttpPage) -> None:
         text = await self._run_at(server, answer.asks)

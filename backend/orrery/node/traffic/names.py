@@ -8,7 +8,7 @@ from orrery.kernel import Host, TimeoutExpired, Unreachable
 from orrery.machinery.encoding.byte_text import text_of
 from orrery.machinery.ip_families import IPV6
 from orrery.node.traffic.datagram import ask_name_server
-from orrery.node.traffic.network import FailedLookup, PodNetwork
+from orrery.node.traffic.network import PodNetwork, SilentFailure
 from orrery.node.traffic.websites import addresses_of_site
 from orrery.userland.program import Execution
 from orrery.userland.resolver import (
@@ -38,7 +38,7 @@ async def look_up(network: PodNetwork, execution: Execution, name: str, family: 
             try:
                 _, answer = await resolver.search(name, RECORD_TYPES[family])
             except (Unresolved, TimeoutExpired):
-                network.failed_lookups.append(FailedLookup(sent_ns, execution.ip, name))
+                network.silent_failures.append(SilentFailure(sent_ns, execution.ip, name))
                 raise
             ip = preferred_address([*answer.of("A"), *answer.of("AAAA")], family)
     if not ip:

@@ -21,7 +21,7 @@ from orrery.userland.files.interface import FileSystem
 from orrery.userland.shell.context import Tool
 
 DROPS_KEPT = 50
-LOOKUPS_KEPT = 1_000
+FAILURES_KEPT = 1_000
 ETHERNET_MTU = 1500
 _VXLAN_BYTES = 50  # of the headers around a packet in the overlay
 
@@ -62,8 +62,8 @@ class Balancer(Protocol):
     async def node_for(self, client: str, port: int) -> Host | None: ...
 
 
-class FailedLookup(NamedTuple):
-    """A Pod wanted to connect to a name, and got no address for it."""
+class SilentFailure(NamedTuple):
+    """A Pod wanted to connect, and got no address for `name`; or that is an address to which nothing leads."""
 
     sent_ns: int
     client_ip: str
@@ -92,7 +92,8 @@ class PodNetwork:
         # A node's own files and commands, for a chroot into it; set by the terminal.
         self.login: Callable[[Host], tuple[FileSystem | None, Mapping[str, Tool]]] = lambda host: (None, {})
         self.dropped: deque[tuple[int, str, PolicyDecision]] = deque(maxlen=DROPS_KEPT)  # time, node
-        self.failed_lookups: deque[FailedLookup] = deque(maxlen=LOOKUPS_KEPT)  # until an observer takes them
+        self.silent_failures: deque[SilentFailure] = deque(maxlen=FAILURES_KEPT)  # until an observer takes them
+        self.call_depths: dict[str, int] = {}  # see `run_calls`
         self._added: dict[tuple[str, int], dict[IPv4Network, str]] = {}  # by host and boot
 
     def added_routes(self, host: Host) -> dict[IPv4Network, str]:

@@ -217,6 +217,10 @@ DISKS = {
                 "Expected: a member that cannot write its log stops. The others continue.",
                 "예상 결과: 로그를 쓸 수 없는 멤버는 멈추고, 나머지는 계속됩니다.",
             ),
+            "worker": localized(
+                "Expected: the node reports DiskPressure and gets no new Pods, and its kubelet evicts the ones it has.",
+                "예상 결과: 노드가 DiskPressure를 보고해 새 Pod를 받지 않고, kubelet이 기존 Pod를 축출합니다.",
+            ),
         },
     ),
     "heal-fill-disk": Texts(

@@ -103,6 +103,19 @@ FACTS: dict[CauseKind, Forms] = {
         localized("a Pod of {name} cannot run ({detail})", "{name} Pod 실행 실패({detail})"),
         localized("a Pod of {name} could not run ({detail})", "{name} Pod 실행 실패({detail})"),
     ),
+    "no-image": (
+        localized("the image {detail} cannot be pulled", "{detail} 이미지를 받을 수 없음"),
+        localized("the image {detail} could not be pulled", "{detail} 이미지를 받을 수 없음"),
+    ),
+    "no-member": (
+        localized("a client asks for the Pod {subject}, which does not exist", "클라이언트가 찾는 {subject} Pod 없음"),
+        localized("a client asked for the Pod {subject}, which did not exist", "클라이언트가 찾는 {subject} Pod 없음"),
+    ),
+    "no-owner": (localized("the workload of {name} was deleted", "{name}의 워크로드 삭제"),),
+    "circle": (
+        localized("calls go round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+        localized("calls went round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+    ),
     "errors": (
         localized("{name} answers with errors", "{name}의 오류 응답"),
         localized("{name} answered with errors", "{name}의 오류 응답"),
@@ -197,6 +210,10 @@ EFFECTS: dict[Effect, Forms] = {
     "only": (
         localized("{fact}, and the only {name} Pod runs there", "{fact}(유일한 {name} Pod가 있는 노드)"),
         localized("{fact}, and the only {name} Pod ran there", "{fact}(유일한 {name} Pod가 있던 노드)"),
+    ),
+    "named": (
+        localized("{fact}, and clients ask for the {name} Pod there", "{fact}(클라이언트가 찾는 {name} Pod의 노드)"),
+        localized("{fact}, and clients asked for the {name} Pod there", "{fact}(클라이언트가 찾는 {name} Pod의 노드)"),
     ),
     "all": (
         localized("{fact}, and all {name} Pods run there", "{fact}({name} Pod가 모두 있는 노드)"),

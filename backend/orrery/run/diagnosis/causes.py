@@ -19,7 +19,8 @@ FaultKind = Literal[
 ]
 FieldKind = Literal[
     "policy", "no-service", "no-port", "closed", "port-name", "no-match", "no-replicas", "local-policy", "no-route",
-    "unschedulable", "refused", "pod-fails", "errors", "corefile", "dns-policy", "tainted",
+    "unschedulable", "refused", "pod-fails", "no-image", "no-member", "no-owner", "circle", "errors", "corefile",
+    "dns-policy", "tainted",
 ]
 EventKind = Literal["deleted", "drained", "evicted", "preempted", "node-deleted", "rebooted", "early"]
 # These say what is observed, or what the cluster is about to finish. They count only if nothing else is known.
@@ -35,6 +36,7 @@ Effect = Literal[
     "pinned",
     "only",
     "all",
+    "named",
     "some",
     "beyond",
     "not-ready",
@@ -48,14 +50,18 @@ Effect = Literal[
     "",
 ]
 _EFFECTS = get_args(Effect)
-LOSSES = ("pinned", "only", "all", "some", "not-ready", "unstarted")  # of Pods, which the cluster has to replace
-_PARTS = {"workers-off": "host-off", "no-replicas": "deleted"}  # the first says more, if the same input did both
+LOSSES = ("pinned", "only", "all", "named", "some", "not-ready", "unstarted")  # of Pods, which have to be replaced
+# The first says more, if the same input did both.
+_PARTS = {
+    "workers-off": "host-off",
+    **dict.fromkeys(("no-replicas", "no-member", "no-owner", "no-image", "pod-fails"), "deleted"),
+}
 
 
 class OutageCause(NamedTuple):
-    """`subject`: a host, a link "a|b", or the name of an object. `detail`: a process, a port or a status. `inputs`: the
-    flows of the inputs that are to blame. `service`: whose requests it blocks. `is_past`: it is told as over, because
-    it was repaired, or its Pods have left."""
+    """`subject`: a host, a link "a|b", or an object "namespace/name". `detail`: a process, a port, an image or a
+    status. `inputs`: the flows of the inputs that are to blame. `service`: whose requests it blocks. `is_past`: it is
+    told as over, because it was repaired, or its Pods have left."""
 
     kind: CauseKind
     subject: str = ""
@@ -72,8 +78,8 @@ class OutageCause(NamedTuple):
 
     @property
     def key(self) -> tuple[str, str, str]:
-        """The same for all effects of one cause."""
-        return self.kind, self.subject, self.detail
+        """The same for all effects of one cause, and for each status that a failing Pod goes through."""
+        return self.kind, self.subject, "" if self.kind == "pod-fails" else self.detail
 
 
 def hitting(causes: Iterable[OutageCause], service: str, effect: Effect) -> list[OutageCause]:

@@ -3,13 +3,14 @@
 from orrery.apiserver.server import ApiServer
 from orrery.cluster import Cluster
 from orrery.kernel import Process
+from orrery.machinery.workloads.runtimes import kind_on
 from orrery.records.consensus import QuorumRecord
 from orrery.run.diagnosis.causes import OutageCause
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.events.labels import host_of
 from orrery.run.projections.quorum import Quorum
 
-API_SERVER, BALANCER, ETCD, KUBELET = "kube-apiserver", "load-balancer", "etcd", "kubelet"
+API_SERVER, BALANCER, ETCD, KUBELET, REGISTRY = "kube-apiserver", "load-balancer", "etcd", "kubelet", "registry"
 SCHEDULER, CONTROLLERS = LEADERS = ("kube-scheduler", "kube-controller-manager")  # each uses the local API server
 
 
@@ -46,6 +47,16 @@ class ControlPlane:
     def why_silent(self, node: str) -> list[OutageCause]:
         """Why a node's heartbeats do not reach etcd."""
         return self._faults.of_process(node, KUBELET) or self.why_cut_off(node)
+
+    def why_unwell(self, node: str) -> list[OutageCause]:
+        """Why a node is silent, or cannot run containers."""
+        host = self._cluster.kernel.hosts.get(node)
+        return [] if host is None else self.why_silent(node) or self._faults.of_process(node, kind_on(host).process)
+
+    def why_no_images(self, node: str) -> list[OutageCause]:
+        """Why a node gets no answer from the registry."""
+        registry = self._cluster.config.registry.name
+        return self._faults.of_process(registry, REGISTRY) or self._faults.between(node, registry)
 
     def why_cut_off(self, host: str) -> list[OutageCause]:
         """Why the processes of a host get no answer through the load balancer."""

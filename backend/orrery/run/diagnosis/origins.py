@@ -27,7 +27,7 @@ from orrery.machinery.resources import (
 )
 from orrery.node.events import ProxyRulesDeleted
 from orrery.run.projections.handlers import Handlers
-from orrery.run.projections.objects import Objects, Stored
+from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.projections.reach.endpoints import ListedEndpoint
 
 EDITS_KEPT = 5_000  # objects
@@ -87,6 +87,10 @@ class Origins:
     def of_field(self, resource: Resource, namespace: str, name: str, field: str = WHOLE) -> tuple[int, ...]:
         edit = self.edit(resource, namespace, name, field)
         return (edit.flow,) if edit is not None and edit.flow else ()
+
+    def of_template(self, pod: Stored) -> tuple[int, ...]:
+        top = top_owner(pod, self._objects) or pod
+        return (pod.flow,) if top is pod else self.of_field(top.resource, top.namespace, top.name, "template")
 
     def departure(self, uid_or_ip: str) -> Departure | None:
         return self._departures.get(uid_or_ip)

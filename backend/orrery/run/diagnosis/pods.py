@@ -18,7 +18,6 @@ from orrery.machinery.objects import (
     uid_of,
 )
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, LEASES, NODES, PODS, REPLICASETS, SERVICES, STATEFULSETS
-from orrery.machinery.workloads.runtimes import kind_on
 from orrery.node.traffic.forecast import Obstacle
 from orrery.run.diagnosis.causes import Effect, OutageCause, hitting
 from orrery.run.diagnosis.control_plane import CONTROLLERS, SCHEDULER, ControlPlane
@@ -30,6 +29,7 @@ from orrery.run.projections.reach.service import ReachedService
 
 MOST_PODS = 50  # of one Service that are examined
 RESTARTS_WITHIN_NS = 30 * SECOND  # after a boot, the Pods of a node run again
+PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff")
 _ON_ITS_WAY = ("ContainerCreating", "PodInitializing")  # reasons for which a container waits
 
 
@@ -60,6 +60,9 @@ class ServicePods:
         there = [pod for pod in self.pods if node_name_of(pod.document) == node]
         if there and _is_pinned(there[0].document, self._objects):
             return "pinned"
+        asked = [route.member for route in self._service.clients]
+        if len(there) < len(self.pods) and any(pod.name in asked for pod in there):
+            return "named"
         return "some" if not there or len(there) < len(self.pods) else "only" if len(there) == 1 else "all"
 
     def why_none_works(self) -> list[OutageCause]:
@@ -71,6 +74,19 @@ class ServicePods:
         pods = self._successors()
         found += [cause for pod in pods[:MOST_PODS] for cause in self._of_pod(pod)]
         return [*found, *(() if pods else self._why_not_created()), OutageCause("not-created", service=key)]
+
+    def why_lacking(self, member: str) -> list[OutageCause]:
+        """Why the one Pod that some clients ask for is not ready, while others are."""
+        key, pod = self._service.key, self._objects.get(PODS, self._namespace, member)
+        if pod is not None:
+            left = self._origins.departure(uid_of(pod.document))
+            return [*(self.of_departure(left) if left is not None else self._of_pod(pod))]
+        owner, _, ordinal = member.rpartition("-")
+        stored = self._objects.get(STATEFULSETS, self._namespace, owner)
+        if int(ordinal) < dig(stored and stored.document, "spec", "replicas", default=0):
+            return self._why_not_created()
+        inputs = self._origins.of_field(STATEFULSETS, self._namespace, owner, "replicas")
+        return [OutageCause("no-member", f"{self._namespace}/{member}", inputs, service=key)]
 
     def _successors(self) -> list[Stored]:
         """While the ReplicaSet of the lost Pods still wants some, those of a stuck rollout beside it do not matter."""
@@ -105,17 +121,14 @@ class ServicePods:
             return None
         if workloads:
             inputs = self._origins.of_field(workloads[0].resource, self._namespace, workloads[0].name, "replicas")
-            return OutageCause("no-replicas", workloads[0].name, inputs, service=key)
-        if any(self._selector <= labels_of(each.pod.document).items() for each in departures):
-            return None
+            return OutageCause("no-replicas", f"{self._namespace}/{workloads[0].name}", inputs, service=key)
+        if own := [each for each in departures if self._selector <= labels_of(each.pod.document).items()]:
+            is_orphan = top_owner(own[0].pod, self._objects) is None
+            return OutageCause("no-owner", key, (own[0].flow,), service=key) if is_orphan else None
         return OutageCause("no-match", key, self._of_own("selector"), service=key)
 
     def _of_own(self, field: str) -> tuple[int, ...]:
         return self._origins.of_field(SERVICES, self._namespace, self._name, field)
-
-    def _of_template(self, pod: Stored) -> tuple[int, ...]:
-        top = top_owner(pod, self._objects) or pod
-        return (pod.flow,) if top is pod else self._origins.of_field(top.resource, top.namespace, top.name, "template")
 
     def _of_pod(self, pod: Stored) -> Iterator[OutageCause]:
         key, node, document = self._service.key, node_name_of(pod.document), pod.document
@@ -123,38 +136,45 @@ class ServicePods:
             if find_condition(document, "PodScheduled") is None:
                 yield from (*self._held_up_by(SCHEDULER), OutageCause("not-scheduled", service=key))
             else:
-                yield OutageCause("unschedulable", key, self._of_template(pod), service=key)
+                yield OutageCause("unschedulable", key, self._origins.of_template(pod), service=key)
             return
         if lost := self._of_node(node, self.share_on(node)):
             yield from lost
-        elif waiting := _failure_of(document):
-            yield OutageCause("pod-fails", key, self._of_template(pod), waiting, key)
+        elif failure := _failure_of(document):
+            yield from self._why_failing(pod, *failure)
         elif (listed := self._service.endpoints.get(uid_of(document))) is not None and listed.is_ready:
             yield from self.at_server(self._service.server_of(listed).obstacle, pod)
         elif not pod_is_ready(document):
             yield from self._why_unready(pod, node)
+
+    def _why_failing(self, pod: Stored, reason: str, image: str) -> list[OutageCause]:
+        key, inputs = self._service.key, self._origins.of_template(pod)
+        if reason not in PULL_ERRORS:
+            return [OutageCause("pod-fails", key, inputs, reason, key)]
+        faults = self._control_plane.why_no_images(node_name_of(pod.document))
+        return hitting(faults, key, "unstarted") or [OutageCause("no-image", key, inputs, image, key)]
 
     def _of_node(self, node: str, share: Effect) -> list[OutageCause]:
         """The faults that have taken a node away."""
         key, stored = self._service.key, self._objects.get(NODES, "", node)
         if off := self._faults.of_host(node):
             return hitting(off, key, share)
-        if stored is None or condition_is_true(stored.document, "Ready") or node not in self._cluster.kernel.hosts:
+        if stored is None or condition_is_true(stored.document, "Ready"):
             return []
-        runtime = kind_on(self._cluster.kernel.hosts[node]).process
         return [
             each._replace(service=key, effect=share if (each.kind, each.subject) == ("cut-off", node) else "not-ready")
-            for each in self._control_plane.why_silent(node) or self._faults.of_process(node, runtime)
+            for each in self._control_plane.why_unwell(node)
         ]
 
     def _why_unready(self, pod: Stored, node: str) -> Iterator[OutageCause]:
         key, stored = self._service.key, self._objects.get(NODES, "", node)
         statuses = dig(pod.document, "status", "containerStatuses", default=())
         runs = bool(statuses) and all(dig(each, "state", "running") is not None for each in statuses)
-        if node in self._cluster.kernel.hosts:
-            runtime = kind_on(self._cluster.kernel.hosts[node]).process
-            stuck = self._control_plane.why_silent(node) or self._faults.of_process(node, runtime)
-            yield from hitting(stuck, key, "unstarted")
+        machine = self._cluster.pods.nodes.get(node)
+        if runs and machine is not None and not machine.machine.containers_of(uid_of(pod.document)):
+            yield from self._why_exited(node)  # its status does not say so yet
+        yield from hitting(self._control_plane.why_unwell(node), key, "unstarted")
+        yield from self._of_disk(node)
         if stored is not None and not condition_is_true(stored.document, "Ready"):
             yield OutageCause("node-not-ready", node, service=key)
         yield OutageCause("not-ready" if runs else "starting", service=key)
@@ -169,15 +189,15 @@ class ServicePods:
         elif obstacle.target is None:
             yield OutageCause("port-name", key, self._of_own("ports"), service=key)
         elif obstacle.kind in ("closed", "not-listening"):
-            edits = (*self._of_own("ports"), *(self._of_template(pod) if pod is not None else ()))
+            edits = (*self._of_own("ports"), *(self._origins.of_template(pod) if pod is not None else ()))
             inputs = tuple(sorted(edits)[-1:])  # the later one has made them differ
             yield OutageCause(
                 "closed" if obstacle.kind == "closed" else "not-listening", key, inputs, str(obstacle.target.port), key
             )
         elif obstacle.kind == "errors":
-            yield OutageCause("errors", key, self._of_template(pod) if pod is not None else (), service=key)
+            yield OutageCause("errors", key, self._origins.of_template(pod) if pod is not None else (), service=key)
         elif obstacle.kind == "starting":
-            yield OutageCause("early", key, self._of_template(pod) if pod is not None else (), service=key)
+            yield OutageCause("early", key, self._origins.of_template(pod) if pod is not None else (), service=key)
         elif (departure := self._origins.departure(uid_of(pod.document) if pod else obstacle.target.ip)) is not None:
             yield from self.of_departure(departure)
         else:
@@ -187,11 +207,13 @@ class ServicePods:
         host, key = self._cluster.kernel.hosts[node], self._service.key
         if host.kernel.now_ns - host.booted_ns < RESTARTS_WITHIN_NS and (inputs := self._origins.of_fault(node)):
             yield OutageCause("rebooted", node, inputs, service=key, effect=self.share_on(node), is_past=True)
-        runtime = kind_on(host).process
-        yield from hitting(
-            self._control_plane.why_silent(node) or self._faults.of_process(node, runtime), key, "unstarted"
-        )
-        yield OutageCause("exited", service=key)
+        yield from hitting(self._control_plane.why_unwell(node), key, "unstarted")
+        yield from (*self._of_disk(node), OutageCause("exited", service=key))
+
+    def _of_disk(self, node: str) -> Iterator[OutageCause]:
+        """A kubelet stops a Pod before its status says that it was evicted."""
+        if inputs := self._origins.of_fault(f"disk {node}"):
+            yield OutageCause("disk-full", node, inputs, "", self._service.key, self.share_on(node))
 
     def of_departure(self, departure: Departure) -> Iterator[OutageCause]:
         key, node, (pod, _, reason, flow, cordon) = self._service.key, departure.node, departure
@@ -241,13 +263,13 @@ def _exists(pod: Stored, objects: Objects) -> bool:
     return now is not None and uid_of(now.document) == uid_of(pod.document)
 
 
-def _failure_of(pod: Object) -> str:
-    """The reason for which a container cannot run, such as ImagePullBackOff."""
+def _failure_of(pod: Object) -> tuple[str, str] | None:
+    """The reason for which a container cannot run, such as CrashLoopBackOff, and its image."""
     statuses = (
         each for kind in ("initContainerStatuses", "containerStatuses") for each in dig(pod, "status", kind) or ()
     )
-    reasons = (dig(each, "state", "waiting", "reason", default="") for each in statuses)
-    return next((each for each in reasons if each and each not in _ON_ITS_WAY), "")
+    found = ((dig(each, "state", "waiting", "reason", default=""), each.get("image", "")) for each in statuses)
+    return next((each for each in found if each[0] and each[0] not in _ON_ITS_WAY), None)
 
 
 def _own_taint(node: Stored | None) -> str:

@@ -12,6 +12,8 @@ from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.origins import WHOLE, Origins
 from orrery.run.diagnosis.pods import ServicePods
+from orrery.run.diagnosis.sentences import MOST_NAMES
+from orrery.run.projections.dependencies import ServiceNeed
 from orrery.run.projections.objects import Objects
 from orrery.run.projections.reach.callers import DNS
 from orrery.run.projections.reach.endpoints import ListedEndpoint
@@ -42,7 +44,15 @@ class RequestDiagnosis:
             if route not in self._of_route:
                 self._of_route[route] = [*self._on_route(route)]
             found += self._of_route[route]
-        return distinct(found)
+        return distinct((*found, *self._of_circle(standing.circle)))
+
+    def _of_circle(self, keys: tuple[str, ...]) -> Iterator[OutageCause]:
+        """The latest change of a selector or of a Pod template has closed it."""
+        if keys:
+            pods = (pod for key in keys for pod in self._pods_of(self._reach.services[key]).pods[:1])
+            edits = [*map(self._origins.of_template, pods), *(self._of_field(key, "selector") for key in keys)]
+            names = ", ".join(sorted(key.partition("/")[2] for key in keys)[:MOST_NAMES])
+            yield OutageCause("circle", keys[0], max(edits), names, keys[0])
 
     def _pods_of(self, service: ReachedService) -> ServicePods:
         if service.key not in self._pods:
@@ -70,18 +80,27 @@ class RequestDiagnosis:
             return
         nodes = [node for node, routes in service.routes.items() if route in routes.values()]
         yield from self._why_none_works(service)
+        if service.lacks(route.member):
+            yield from self._pods_of(service).why_lacking(route.member) if service.working() else ()
+            return
         for obstacle in service.obstacles(route):
             yield from self._behind(obstacle, service, nodes, route.port)
         dns = self._reach.services.get(DNS)
         for obstacle in route.of_lookup:
             if obstacle.kind == "no-name-server":
-                yield OutageCause("dns-policy", service.key, service=service.key)
+                yield OutageCause("dns-policy", service.key, self._of_clients(service, route), service=service.key)
             elif dns is None:
                 yield self._missing(DNS)
             elif obstacle.kind != "no-name":
                 yield from (*self._why_none_works(dns), *self._behind(obstacle, dns, nodes, 0))
             elif service.cluster_ip or service.working():  # a headless Service without endpoints has no name
                 yield from self._why_unknown(service.key, obstacle.node)
+
+    def _of_clients(self, service: ReachedService, route: RequestRoute) -> tuple[int, ...]:
+        """The inputs that have written the Pods which take a route."""
+        callers = (each for each, need in self._reach.callers.of(service.key) if service.route(each, need) is route)
+        pods = filter(None, map(self._reach.callers.pod_of, callers))
+        return tuple(flow for pod in pods for flow in self._origins.of_template(pod))
 
     def _why_unknown(self, key: str, node: str) -> Iterator[OutageCause]:
         """CoreDNS on a node does not know a Service."""
@@ -99,12 +118,9 @@ class RequestDiagnosis:
         is_listed = (
             listed is not None and target is not None and target.port in (0, port, *(one[2] for one in listed.ports))
         )
-        if (
-            obstacle.kind == "no-rule"
-            and port
-            and all(one["port"] != port for one in service.document["spec"]["ports"])
-        ):
-            yield OutageCause("no-port", key, self._of_field(key, "ports"), str(port), key)
+        if obstacle.kind == "no-rule" and port and not service.port_for(ServiceNeed(key, "", port, is_http=True)):
+            detail = f"{port}/TCP" if service.port_for(ServiceNeed(key, "", port)) else str(port)
+            yield OutageCause("no-port", key, self._of_field(key, "ports"), detail, key)
         elif obstacle.kind == "process" and target is None:
             yield from hitting(self._faults.of_process(obstacle.node, PROXY), key, "way")
         elif listed is None or not is_listed:
@@ -141,8 +157,10 @@ class RequestDiagnosis:
         elif kind in ("link-lossy", "link-slow"):
             yield from hitting(self._faults.of_link(here, there, "slow" if kind == "link-slow" else "drop"), key, "way")
         elif kind == "policy":
-            for namespace, name in (each.split("/") for each in obstacle.names):
-                yield OutageCause("policy", name, self._origins.of_field(NETWORKPOLICIES, namespace, name), service=key)
+            for policy in obstacle.names:
+                namespace, _, name = policy.partition("/")
+                inputs = self._origins.of_field(NETWORKPOLICIES, namespace, name)
+                yield OutageCause("policy", policy, inputs, service=key)
         elif kind == "process":
             yield from hitting(self._faults.of_process(here, obstacle.names[0]), key, "way")
         elif kind == "no-route":

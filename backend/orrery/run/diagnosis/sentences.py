@@ -73,4 +73,4 @@ def _clause(group: list[OutageCause], is_over: bool) -> str:
 def _subject(cause: OutageCause) -> str:
     if cause.kind in ("link-lossy", "link-slow"):
         return listed(cause.subject.split("|"))
-    return cause.subject.replace("|", " – ")
+    return cause.subject.rpartition("/")[2].replace("|", " – ")

@@ -33,6 +33,7 @@ MOST_LOOKED_AT = 4  # Services in trouble at each look, beside one other
 REST_NS = 15 * MILLISECOND  # after a look, for each path that it has followed
 ERRORS_APART_NS = 5 * SECOND  # failed requests that are nearer to each other belong together
 INSTALLS_NS = 60 * SECOND  # so long after its creation, a Service that waits for a new one has not failed
+_LASTING = ("closed", "port-name", "no-port", "policy", "local-policy", "dns-policy", "errors", "circle")
 
 
 @dataclass(slots=True)
@@ -122,7 +123,7 @@ class Availability:
         reach.forget(keys)
         self._update(now_ns)
         self._due_ns = min(self._due_ns, self._look_ns, *self._timed.values())
-        self._traffic.take_failed_lookups()
+        self._traffic.take_silent_failures()
         if is_look:
             self._follow_lasting(now_ns)
             self.on_look()
@@ -251,6 +252,7 @@ class Availability:
 
     def _request_failed(self, request: FailedRequest) -> None:
         """It belongs to a downtime that it has met on its way. If there is none, it begins one of its own."""
+        request = request._replace(service=self._reach.service_asked(request))
         key, now_ns = request.service, self._cluster.kernel.now_ns
         self._catch_up()
         if (history := self._histories.get(key)) is None or not self._reach.counts(request):
@@ -289,13 +291,13 @@ class Availability:
         if service is None or history is None:
             return None
         now, working = history.downtime, service.working()
-        reached = {target.ip for route in service.clients for target in route.way.targets}
         used = {each.uid for each in service.used}
+        listed = sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items())
+        count = len(working) if now is None and working else service.answering()
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
-            working=sum(now is None or each.ip in reached for each in working), needs=service.needs,
-            endpoints=sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items()),
+            working=count, endpoints=max(listed, count), needs=service.needs,
             is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
             is_assumed=bool(now and now.is_assumed),
         )
@@ -303,4 +305,4 @@ class Availability:
 
 def _never_starts(causes: tuple[OutageCause, ...]) -> bool:
     """Its Pods have started, but something else is in the way."""
-    return any(each.kind in ("closed", "port-name", "no-port", "policy", "local-policy", "errors") for each in causes)
+    return any(each.kind in _LASTING for each in causes)

@@ -40,7 +40,8 @@ MOST_DOWNTIMES = 2_000  # of one crash or outage
 
 @dataclass(slots=True)
 class _Crash:
-    """`pods`: those of users that ran on the host, by uid, as long as they exist. `evicted`: how many of them were."""
+    """`pods`: those of users that ran on the host, by uid, as long as they exist. `evicted`: how many of them were
+    deleted since. `is_given_up`: the cluster has evicted some."""
 
     host: str
     time_ns: int
@@ -49,6 +50,7 @@ class _Crash:
     count: int
     evicted: int = 0
     evicted_ns: int = 0
+    is_given_up: bool = False
     is_back: bool = False
 
     @property
@@ -134,6 +136,7 @@ class Consequences:
             is_given_up = dig(find_condition(either.document, "DisruptionTarget"), "reason") == "DeletionByTaintManager"
             if is_evicted and (is_given_up or not crash.is_back) and not is_deleting(crash.pods[uid].document):
                 crash.evicted, crash.evicted_ns = crash.evicted + 1, event.time_ns
+                crash.is_given_up |= is_given_up
             if after is not None and (not crash.is_back or is_given_up or is_deleting(crash.pods[uid].document)):
                 crash.pods[uid] = after
             else:
@@ -247,6 +250,11 @@ def _harmless(crash: _Crash) -> str:
             "No Service went down. The Pods of {host} are dead, but not evicted yet.",
             "중단된 서비스는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
         )
+    if not crash.is_given_up:
+        return localized(
+            "No Service went down. The Pods of {host} were deleted.",
+            "중단된 서비스는 없었습니다. {host}의 Pod는 삭제되었습니다.", host=crash.host,
+        )
     return localized(
         "No Service went down. The Pods of {host} were evicted after {time}.",
         "중단된 서비스는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
@@ -257,7 +265,7 @@ def _harmless(crash: _Crash) -> str:
 def _return(crash: _Crash, objects: Objects) -> str:
     node = objects.get(NODES, "", crash.host)
     may_be_evicted = node is None or bool(no_execute_taints(node.document))
-    if not crash.count or (may_be_evicted and not crash.evicted):
+    if not crash.count or (not crash.is_given_up and (may_be_evicted or crash.evicted)):
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:
         return localized(

@@ -4,16 +4,17 @@ and ConfigMaps name."""
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import NamedTuple
 from urllib.parse import SplitResult
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
-from orrery.machinery.objects import Object, controller_of, dig, uid_of
+from orrery.machinery.objects import Object, controller_of, dig, labels_of, uid_of
 from orrery.machinery.resources import CONFIGMAPS, PODS, SERVICES
 from orrery.machinery.workloads.references import CONFIG_MAP, ConfigReference, config_references
 from orrery.records.availability import NeedsRecord
-from orrery.run.projections.named_services import hosts_in, services_at
+from orrery.run.projections.named_services import NamedAddress, addresses_in, member_at, services_at
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.record_store import RecordStore
 from orrery.userland.http_client import parse
@@ -27,18 +28,31 @@ _READ = ("image", "command", "args", "env", "envFrom")
 
 class ServiceNeed(NamedTuple):
     """`host`: the name that is looked up; "": none is. `port` 0: not known. `is_assumed`: the Pod only names the
-    Service; whether its real program could do without it is not known."""
+    Service; whether its real program could do without it is not known. `member`: the one Pod that it asks for."""
 
     service: str
     host: str
     port: int = 0
     is_assumed: bool = False
+    member: str = ""
+    is_http: bool = False
+
+    @property
+    def is_call(self) -> bool:
+        """Whether the Pod's image makes it for each request."""
+        return self.is_http and not self.is_assumed
 
 
 def need_by_name(service: str, namespace: str, *, is_assumed: bool) -> ServiceNeed:
     """For a Pod in a namespace."""
     where, _, name = service.partition("/")
     return ServiceNeed(service, name if where == namespace else f"{name}.{where}", 0, is_assumed)
+
+
+def behind_alias(service: str, objects: Objects) -> tuple[str, ...]:
+    """The Service itself; for an ExternalName, those that its name may mean."""
+    host = _alias_of(objects.get(SERVICES, *service.split("/")))
+    return services_at(host, service.partition("/")[0]) if host else (service,)
 
 
 @dataclass(slots=True)
@@ -83,7 +97,7 @@ class Dependencies:
         assert either is not None
         if either.resource is PODS:
             self._pod_changed(event.time_ns, before, after)
-        elif either.resource is SERVICES and before is None:
+        elif either.resource is SERVICES and (before is None or _alias_of(before) != _alias_of(either)):
             for key, group in self._groups.items():
                 if f"{either.namespace}/{either.name}" in group.named:
                     self._read(event.time_ns, key, tuple(need.service for need in group.needs))
@@ -115,16 +129,35 @@ class Dependencies:
         pod, namespace = group.pod.document, group.pod.namespace
         group.config_maps = tuple(dict.fromkeys(each.name for each in _config_maps(pod)))
         called = {name: url for url in self._called(pod) for name in services_at(url.hostname or "", namespace)}
-        named = (
-            name for text in self._texts(group) for host in hosts_in(text) for name in services_at(host, namespace)
+        named: dict[str, list[NamedAddress]] = {name: [] for name in called}
+        for address in islice((each for text in self._texts(group) for each in addresses_in(text)), MOST_NAMED):
+            for name in services_at(address.host, namespace):
+                named.setdefault(name, []).append(address)
+        group.named, needs = {}, dict[str, ServiceNeed]()
+        for name, addresses in named.items():
+            need = _call(name, called[name]) if name in called else self._assumed(name, addresses, group.pod)
+            for service in behind_alias(name, self._objects):
+                group.named |= dict.fromkeys((name, service))
+                is_sure = service in known or (service in called and _is_short(need.host))
+                if is_sure or self._objects.get(SERVICES, *service.split("/")):
+                    host = need.host if service == name else need_by_name(service, namespace, is_assumed=True).host
+                    needs.setdefault(service, need._replace(service=service, host=host))
+        self._set(t_ns, key, (*needs.values(),)[:MOST_NEEDS])
+
+    def _assumed(self, service: str, addresses: list[NamedAddress], pod: Stored) -> ServiceNeed:
+        """A port or a member counts if all addresses agree on it. The Service's own Pods only look for their peers."""
+        need = need_by_name(service, pod.namespace, is_assumed=True)
+        stored = self._objects.get(SERVICES, *service.split("/"))
+        selector = dig(stored.document, "spec", "selector") if stored and stored.namespace == pod.namespace else None
+        if selector and selector.items() <= labels_of(pod.document).items():
+            return need
+        ports, members = {each.port for each in addresses} - {0}, {member_at(each.host, service) for each in addresses}
+        member = members.pop() if len(members) == 1 else ""
+        host = f"{member}.{need.host}" if member else need.host
+        return need._replace(
+            host=host if any(each.is_looked_up for each in addresses) else "", member=member,
+            port=ports.pop() if len(ports) == 1 else 0, is_http=any(each.is_http for each in addresses),
         )
-        group.named = dict.fromkeys([*called, *named][:MOST_NAMED])
-        sure = (*known, *(name for name, url in called.items() if _is_short(url.hostname or "")))
-        services = [name for name in group.named if name in sure or self._objects.get(SERVICES, *name.split("/"))]
-        self._set(t_ns, key, tuple(
-            _call(name, called[name]) if name in called else need_by_name(name, namespace, is_assumed=True)
-            for name in services[:MOST_NEEDS]
-        ))
 
     def _set(self, t_ns: int, key: str, needs: tuple[ServiceNeed, ...]) -> None:
         group = self._groups[key]
@@ -176,7 +209,12 @@ def _is_short(host: str) -> bool:
 
 
 def _call(service: str, url: SplitResult) -> ServiceNeed:
-    return ServiceNeed(service, url.hostname or "", url.port or (443 if url.scheme == "https" else 80))
+    host, port = url.hostname or "", url.port or (443 if url.scheme == "https" else 80)
+    return ServiceNeed(service, host, port, member=member_at(host, service), is_http=True)
+
+
+def _alias_of(service: Stored | None) -> str:
+    return str(dig(service and service.document, "spec", "externalName", default=""))
 
 
 def _containers(pod: Object) -> list[Object]:

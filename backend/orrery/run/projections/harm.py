@@ -100,7 +100,8 @@ def _harm(title: str, told: list[Downtime], span_ns: int | None) -> Harm:
 
 
 def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
-    """Those that last; or else those of the longest time without a break, and its length."""
+    """Those that last; or else those of the longest time without a break, and its length. One without a known cause
+    is not told beside others, whose causes would seem to be its own."""
     told, span_ns = [each for each in downtimes if each.until_ns is None], None
     if not told:
         periods: list[tuple[int, int, list[Downtime]]] = []
@@ -111,6 +112,7 @@ def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
             periods.append((from_ns, max(until_ns, each.until_ns or 0), [*within, each]))
         from_ns, until_ns, told = max(periods, key=lambda period: period[1] - period[0])
         span_ns = until_ns - from_ns
+    told = [each for each in told if each.all_causes] or told
     blamed = [each.because for each in told]
     return sorted(told, key=lambda each: (bool(each.because), -blamed.count(each.service))), span_ns
 
@@ -122,7 +124,9 @@ def _roots(downtimes: Sequence[Downtime]) -> str:
 
 
 def _names(services: Sequence[str]) -> str:
-    names = [key.partition("/")[2] for key in services]
+    """With their namespaces, if these differ."""
+    is_mixed = len({key.partition("/")[0] for key in services}) > 1
+    names = [key if is_mixed else key.partition("/")[2] for key in services]
     if len(names) > MOST_NAMES:
         return localized(
             "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=names[0], count=len(names) - 1

@@ -2,24 +2,47 @@
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 MOST_TEXT = 64 << 10  # characters of one variable or file that are searched
 _HOST = r"[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?"
 _END = r"(?![-\w.])"
 _SETTING = r"(?i:(?:host|hostname|addr|address|url|uri|server|service|endpoint|broker|upstream|backend)e?s?)"
+_PORT = r"(?P<port>:\d{0,5})?"
 # A bare word is an address only after the name of such a setting: MYSQL_DATABASE=wordpress names no Service.
 _ADDRESSES = (
-    re.compile(rf"(?://|@)({_HOST}){_END}"),
-    re.compile(rf"(?<![-\w./])({_HOST}):\d{{2,5}}(?![-\w.])"),
-    re.compile(rf"(?<![-\w.])({_HOST}\.svc)(?![-\w])"),
-    re.compile(rf"""{_SETTING}["']?[=: ]{{1,8}}["']?({_HOST}){_END}"""),
+    re.compile(rf"(?:(?P<scheme>\bhttps?:)?//|@)(?P<host>{_HOST}){_END}{_PORT}"),
+    re.compile(rf"(?<![-\w./])(?P<host>{_HOST})(?P<port>:\d{{2,5}})(?![-\w.])"),
+    re.compile(rf"(?<![-\w.])(?P<host>{_HOST}\.svc)(?![-\w])"),
+    re.compile(rf"""{_SETTING}["']?[=: ]{{1,8}}["']?(?P<host>{_HOST}){_END}"""),
 )
+_VARIABLE = re.compile(r"\$[({]?([A-Z0-9_]{1,63})_SERVICE_HOST\b")  # the kubelet sets it to the Service's address
+_ORDINAL = re.compile(r".+-\d+")
+_USUAL_PORTS = {"http:": 80, "https:": 443}
 
 
-def hosts_in(text: str) -> Iterator[str]:
+class NamedAddress(NamedTuple):
+    """`port` 0: it is not written there."""
+
+    host: str
+    port: int = 0
+    is_http: bool = False
+    is_looked_up: bool = True
+
+
+def addresses_in(text: str) -> Iterator[NamedAddress]:
     """`text`: "NAME=value", a command line, or a file."""
-    for pattern in _ADDRESSES:
-        yield from pattern.findall(text[:MOST_TEXT])
+    for found in (each.groupdict() for pattern in _ADDRESSES for each in pattern.finditer(text[:MOST_TEXT])):
+        scheme, port = found.get("scheme") or "", found.get("port")
+        yield NamedAddress(found["host"], int(port[1:] or 0) if port else _USUAL_PORTS.get(scheme, 0), bool(scheme))
+    for name in _VARIABLE.findall(text[:MOST_TEXT]):
+        yield NamedAddress(name.lower().replace("_", "-"), is_looked_up=False)
+
+
+def member_at(host: str, service: str) -> str:
+    """The Pod that a name such as "db-0.db" means; "" if it means the whole Service."""
+    first, *rest = host.split(".")
+    return first if rest[:1] == [service.partition("/")[2]] and _ORDINAL.fullmatch(first) else ""
 
 
 def services_at(host: str, namespace: str) -> tuple[str, ...]:

@@ -35,8 +35,8 @@ STALLS_KEPT = 500
 _WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
 _REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
 _NO_API = localized(
-    "The cluster cannot be read or changed: nothing is scheduled, repaired or evicted.",
-    "클러스터를 읽거나 바꿀 수 없어 스케줄링·복구·축출이 모두 멈췄습니다.",
+    "The cluster cannot be read or changed: no Pod is scheduled or replaced.",
+    "클러스터를 읽거나 바꿀 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
 )
 _CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
 _WITHOUT_SERVER = localized(
@@ -116,8 +116,8 @@ class Outages:
         servers = self._control_plane.processes(API_SERVER)
         if servers and not any(map(_works, servers)):
             yield _record("api", _NO_API, localized(
-                "None of the {count} API servers is running. Running Pods keep running.",
-                "API 서버 {count}개가 모두 동작하지 않습니다. 실행 중인 Pod는 계속 실행됩니다.",
+                "None of the {count} API servers is running. That stops no running Pod.",
+                "API 서버 {count}개가 모두 동작하지 않습니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 count=len(servers),
             ))
             return
@@ -125,8 +125,8 @@ class Outages:
             yield _record(
                 "quorum",
                 localized(
-                    "Nothing can be written, so nothing is scheduled, repaired or evicted.",
-                    "아무것도 쓸 수 없어 스케줄링·복구·축출이 모두 멈췄습니다.",
+                    "Nothing can be written, so no Pod is scheduled or replaced.",
+                    "아무것도 쓸 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
                 ),
                 no_writes,
             )
@@ -177,17 +177,17 @@ class Outages:
         if quorum.state == "lost":
             return localized(
                 "etcd has no quorum: {needed} votes are needed, but at most {together} of {size} members can work "
-                "together. Running Pods keep running.",
+                "together. That stops no running Pod.",
                 "etcd 쿼럼이 없습니다. {needed}표가 필요하지만 멤버 {size}개 중 최대 {together}개만 함께 동작합니다. "
-                "실행 중인 Pod는 계속 실행됩니다.",
+                "이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 needed=quorum.needed, together=quorum.together, size=len(quorum.voters),
             )
         if self._elections_fail(quorum):
             return localized(
                 "etcd has no leader: its members reach one another, but every election fails. Votes arrive too late "
-                "because of slow disks or links, or the election timeout is too short. Running Pods keep running.",
+                "because of slow disks or links, or the election timeout is too short. That stops no running Pod.",
                 "etcd에 리더가 없습니다. 멤버끼리 연결되지만 선거가 계속 실패합니다. 느린 디스크나 링크 때문에 표가 "
-                "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 실행 중인 Pod는 계속 실행됩니다.",
+                "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
             )
         return None
 

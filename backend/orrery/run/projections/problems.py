@@ -14,7 +14,7 @@ from orrery.run.projections.downtime import Downtime
 from orrery.run.projections.harm import harm_of, matters
 from orrery.run.projections.outages import Outages
 from orrery.run.projections.reach.services import ServiceReach
-from orrery.run.projections.stuck import STARTS_WITHIN_NS, StuckObjects
+from orrery.run.projections.stuck import READY_WITHIN_NS, STARTS_WITHIN_NS, StuckObjects
 from orrery.run.record_store import RecordStore
 
 MOST_PROBLEMS = 50
@@ -54,7 +54,7 @@ class Problems:
     def _of_services(self, now_ns: int) -> Iterator[ProblemRecord]:
         groups: dict[object, list[Downtime]] = {}
         for each in self._availability.lasting():
-            if now_ns - each.from_ns > STARTS_WITHIN_NS if each.is_starting else matters(each, now_ns):
+            if now_ns - each.from_ns > _patience_ns(each) if each.is_starting else matters(each, now_ns):
                 groups.setdefault(each.causes[0].key if each.causes else each.service, []).append(each)
         for downtimes in groups.values():
             own = [each for each in downtimes if not each.service.startswith("kube-system/")] or downtimes
@@ -81,12 +81,20 @@ class Problems:
             if (
                 caller := next((one for one, need in self._reach.callers.of(key) if not need.is_assumed), None)
             ) is not None:
-                title = localized("The requests of {pod} fail", "{pod}의 요청이 실패합니다", pod=caller.pod)
+                title = localized(
+                    "Requests to {name} fail", "{name}(으로/로) 가는 요청이 실패합니다", name=key.partition("/")[2]
+                )
+                text = words(with_causes(title, [OutageCause("no-service", key, service=key)]))
                 yield ProblemRecord(
                     id=f"problem/{key}",
                     address=f"pod:{caller.uid}",
-                    title=words(with_causes(title, ())),
-                    text=words(with_causes(title, [OutageCause("no-service", key, service=key)])),
+                    title=text,
+                    text=text,
                     is_outage=True,
                     needs_edit=True,
                 )
+
+
+def _patience_ns(start: Downtime) -> int:
+    """A Service that does not exist will not start by itself, unlike one that is slow."""
+    return READY_WITHIN_NS if any(each.kind == "no-service" for each in start.causes) else STARTS_WITHIN_NS

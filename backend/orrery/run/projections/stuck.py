@@ -26,6 +26,7 @@ from orrery.run.diagnosis.blockages.pods import of_pod
 from orrery.run.diagnosis.causes import distinct
 from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
+from orrery.run.diagnosis.pods import PULL_ERRORS
 from orrery.run.diagnosis.sentences import with_causes
 from orrery.run.projections.dependencies import group_of
 from orrery.run.projections.objects import Objects, Stored, top_owner
@@ -37,6 +38,7 @@ READY_WITHIN_NS = 30 * SECOND  # after that, a Pod is examined although it repor
 STARTS_WITHIN_NS = 120 * SECOND
 EXAMINED_FOR_NS = 15 * SECOND  # so long a diagnosis holds, unless its object changes
 _FAILURES = ("BackOff", "Err", "OOMKilled", "Invalid")  # in a Pod's status
+_NO_IMAGES = localized("The registry does not answer", "레지스트리가 응답하지 않습니다")
 
 
 class _Examined(NamedTuple):
@@ -80,7 +82,7 @@ class StuckObjects:
         host = self._cluster.kernel.hosts.get(node.name)
         if host is None or host.up:
             title = localized("The node {name} is NotReady", "노드 {name}(이/가) NotReady입니다", name=node.name)
-            causes = distinct(self._control_plane.why_silent(node.name)) if host is not None else ()
+            causes = distinct(self._control_plane.why_unwell(node.name))
             yield ProblemRecord(
                 id=f"problem/{node.id}", about="node", address=f"host:{node.name}", title=words(with_causes(title, ())),
                 text=words(with_causes(title, causes)),
@@ -115,7 +117,12 @@ class StuckObjects:
         if state in ("waits", "fails") or found is not None or hangs:
             top = top_owner(first, self._objects) or first
             title = _title(state, _name(first if len(pods) == 1 else top), len(pods), status)
-            yield _problem(first, f"pod:{uid_of(first.document)}", title, found)
+            problem = _problem(first, f"pod:{uid_of(first.document)}", title, found)
+            faults = self._control_plane.why_no_images(node_name_of(first.document)) if status in PULL_ERRORS else ()
+            if faults:
+                text = words(title, with_causes(_NO_IMAGES, distinct(faults)))
+                problem = problem.model_copy(update={"text": text, "needs_edit": False})
+            yield problem
 
     def _blockage(self, stored: Stored, examine: Callable[[Evidence], Blockage | None]) -> Blockage | None:
         now_ns, known = self._cluster.kernel.now_ns, self._examined.get(stored.id)

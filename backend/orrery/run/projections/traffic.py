@@ -16,6 +16,7 @@ from orrery.node.policies.rules import PORT
 from orrery.node.traffic.packets import NO_HOST
 from orrery.records.applications import TrafficRecord
 from orrery.records.texts import localize
+from orrery.run.projections.dependencies import behind_alias
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.named_services import services_at
 from orrery.run.projections.objects import Objects, Stored
@@ -47,12 +48,13 @@ class TrafficWay(NamedTuple):
 
 
 class FailedRequest(NamedTuple):
-    """`client` None: it is no Pod. `is_refused`: by a NetworkPolicy."""
+    """`client` None: it is no Pod. `is_refused`: by a NetworkPolicy. `ip`: that it was sent to, if that is known."""
 
     service: str
     sent_ns: int
     client: Stored | None
     is_refused: bool = False
+    ip: str = ""
 
 
 @dataclass(slots=True)
@@ -81,7 +83,7 @@ class Traffic:
 
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
         self._store = store
-        self._cluster = cluster
+        self._cluster, self._objects = cluster, objects
         self.ways: dict[TrafficWay, _Count] = {}
         self._late: dict[TrafficWay, None] = {}
         self._made = 0
@@ -122,14 +124,16 @@ class Traffic:
                 self._clients.pop(each["ip"], None)
                 _keep(self._former, each["ip"], address, FORMER_PODS_KEPT)
 
-    def take_failed_lookups(self) -> None:
+    def take_silent_failures(self) -> None:
         """No event reports them."""
-        lookups = self._cluster.pods.failed_lookups
-        while lookups:
-            sent_ns, client_ip, name = lookups.popleft()
+        failures = self._cluster.pods.silent_failures
+        while failures:
+            sent_ns, client_ip, name = failures.popleft()
             if (pod := self._clients.get(client_ip)) is not None:
-                for service in services_at(name, pod.namespace):
-                    self.on_failure(FailedRequest(service, sent_ns, pod))
+                named = services_at(name, pod.namespace)
+                services = [one for each in named for one in behind_alias(each, self._objects)]
+                for service in services or [""]:
+                    self.on_failure(FailedRequest(service, sent_ns, pod, ip=name))
 
     # -- decisions of the nodes
 
@@ -273,7 +277,8 @@ class Traffic:
         is_gone = client_ip in self._former and client_ip not in self._pods
         if not was_counted and ended != "ok" and (ended != "error" or result.startswith("5")) and not is_gone:
             self.on_failure(FailedRequest(
-                way.service, sent_ns or event.time_ns, self._clients.get(client_ip), ended in ("ingress", "egress")
+                way.service, sent_ns or event.time_ns, self._clients.get(client_ip), ended in ("ingress", "egress"),
+                ip.strip("[]"),
             ))
         counted = self.ways.pop(way, None)
         if counted is None:

@@ -125,7 +125,7 @@ class RunningWaits:
             if lease is None:
                 continue
             heard_ns = max(lease.changed_ns, self._ready_ns.get(node.name, 0))
-            is_late = self._cluster.kernel.now_ns - heard_ns > self._renewal_ns + LATE_NS
+            is_late = self._cluster.kernel.now_ns - max(heard_ns, loop.time_ns) > self._renewal_ns + LATE_NS
             if (is_late or not self._control_plane.has_heartbeats(node.name)) and readiness(node.document) == "True":
                 due_ns = next_check_ns(next_check_ns(heard_ns) + grace_ns)
                 yield _wait(f"host:{node.name}", "not-ready", heard_ns, due_ns, settings.node_grace(grace_ns))
@@ -134,6 +134,8 @@ class RunningWaits:
         loop = self._loop(TaintEvictionController.name)
         if loop is None or not self._tainted_ns:
             return
+        if self._control_plane.why_cut_off(self._cluster.config.load_balancer.name):
+            return  # every node is about to become NotReady, and then the taints are removed
         for pod in self._objects.all_of(PODS):
             name = node_name_of(pod.document)
             node = self._objects.get(NODES, "", name) if name in self._tainted_ns else None

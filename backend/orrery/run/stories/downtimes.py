@@ -5,7 +5,8 @@ from orrery.records.stories import Story
 from orrery.run.diagnosis.causes import OutageCause
 from orrery.run.diagnosis.remedies import is_due_to
 from orrery.run.diagnosis.sentences import MOST_CAUSES, clauses, joined, span_text
-from orrery.run.projections.downtime import Downtime
+from orrery.run.projections.downtime import BRIEF_NS, Downtime
+from orrery.run.projections.reach.callers import DNS
 from orrery.run.stories import names
 from orrery.run.stories.instant import RunAtInstant
 from orrery.run.stories.lines import RUNNING, story_of
@@ -80,12 +81,13 @@ class DowntimeStories(RunAtInstant):
         return [self._line_of(each) for each in outages[-1:]]
 
     def _root_of(self, downtime: Downtime) -> Downtime | None:
-        """The downtime of the Service whose trouble it is; None if that has none."""
+        """The downtime of the Service whose trouble it is; None if that has none, or it has ended before."""
         if not downtime.because:
             return downtime
         return next((
             each for each in reversed(self._projections.availability.downtimes.values())
             if each.service == downtime.because and each.from_ns <= downtime.from_ns < (each.until_ns or 1 << 62)
+            and self._end_ns(each) + BRIEF_NS > self._end_ns(downtime)
         ), None)
 
     def _course_of(self, downtime: Downtime, inputs: list[StoryStep]) -> list[StoryStep]:
@@ -114,6 +116,8 @@ class DowntimeStories(RunAtInstant):
                 "had working Pods, but requests failed. Applications shows where they ended",
                 "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
+        elif downtime.because == DNS:
+            text = localized("could not be looked up for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
         elif downtime.because:
             text = _NEEDS[downtime.is_assumed].filled({"other": _name(downtime.because), "time": time})
         else:

@@ -207,7 +207,7 @@ class PodRules:
             name=name,
             code=event.exit_code,
         )
-        return _step("exited", pod, actor, text, "bad" if event.exit_code else "ok")
+        return _step("exited", pod, actor, text, "bad" if event.exit_code else "plain")
 
     def probed(self, event: ProbeResult) -> None:
         pod = self._pod(event.pod, event.uid)

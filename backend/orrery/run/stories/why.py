@@ -314,10 +314,14 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         if ready and unserved:
             title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
         if (downtime := self._lasting_downtime(address)) is None:
+            title = _what_is_wrong(name) if ready and unserved and len(service["spec"]["ports"]) > 1 else title
             return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
         if ready and not unserved:
             title = _WHY_FAILING[downtime.state == "partly"].filled({"name": name})
-        steps += [step for step in self._inputs_of(downtime) if step not in steps]
+        if inputs := self._inputs_of(downtime):  # the last change of the Service itself may have nothing to do with it
+            unrelated = {one for step in written for one in step.flows} - {one for step in inputs for one in step.flows}
+            steps = [step for step in steps if unrelated.isdisjoint(step.flows)]
+        steps += [step for step in inputs if step not in steps]
         steps.sort(key=lambda step: step.number)
         return story_of(title, [*steps, state, *self._lines_of(downtime), *self._stall(), *unserved])
 

@@ -37,7 +37,7 @@ from orrery.machinery.storage.volumes import claims_of, volume_name_of
 from orrery.machinery.workloads.tolerations import untolerated
 from orrery.run.diagnosis.blockages.claims import held_elsewhere
 from orrery.run.diagnosis.blockages.evidence import PresentEvidence
-from orrery.run.projections.named_services import services_at
+from orrery.run.projections.dependencies import behind_alias
 from orrery.run.projections.objects import Objects
 from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.trials.actions import key_with_kind
@@ -83,7 +83,8 @@ class PlacedWorkload:
 
 @dataclass(frozen=True, slots=True)
 class PlacedService:
-    """`problem`: why it does not work, although its workloads are ready."""
+    """`problem`: why it does not work, although its workloads are ready. `member`: the one of several Pods that all
+    clients ask for, if they do."""
 
     key: str
     workloads: tuple[str, ...]
@@ -91,6 +92,7 @@ class PlacedService:
     ports: tuple[int, ...]
     problem: str
     least_ready: int
+    member: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,32 +173,43 @@ def _services(
             problem = localized(
                 "no Pod of the input has the labels of its selector", "입력에 셀렉터와 맞는 Pod가 없습니다"
             )
-        elif refusing := _refusing(reach, key):
-            problem = localized(
-                "the NetworkPolicy {name} refuses all Pods that name it",
-                "네트워크 정책 {name}(이/가) 이 서비스를 지정한 Pod를 모두 차단합니다",
-                name=refusing,
-            )
+        elif refusal := _refusal(reach, key):
+            problem = refusal
         elif not used or any(servers is None for _, servers in used):
             problem = localized("its Pods do not listen at its targetPort", "Pod가 targetPort에서 연결을 받지 않습니다")
         ports = tuple(port for endpoint, _ in used[:1] for _, protocol, port in endpoint.ports if protocol == "TCP")
-        needs = dict.fromkeys(name for each in reach.needs_of(key) for name in _behind_alias(each, objects))
-        yield PlacedService(key, tuple(behind), (*needs,), ports, problem, least_ready(stored.document))
+        needs = dict.fromkeys(name for each in reach.needs_of(key) for name in behind_alias(each, objects))
+        member = reach.only_member(key) if len(reach.services[key].used) > 1 else ""
+        yield PlacedService(key, tuple(behind), (*needs,), ports, problem, least_ready(stored.document), member)
 
 
-def _refusing(reach: ServiceReach, key: str) -> str:
-    """A policy, if no client reaches a Service because of policies."""
-    ways = [route.way for route in reach.services[key].clients]
-    names = (each.names[0] for way in ways for each in way.obstacles if each.kind == "policy")
-    return "" if any(way.targets for way in ways) else next(names, "")
-
-
-def _behind_alias(key: str, objects: Objects) -> tuple[str, ...]:
-    """The Service itself; for an ExternalName, those that its name may mean."""
-    namespace, _, name = key.partition("/")
-    stored = objects.get(SERVICES, namespace, name)
-    host = dig(stored.document, "spec", "externalName") if stored is not None else None
-    return services_at(host, namespace) if host else (key,)
+def _refusal(reach: ServiceReach, key: str) -> str:
+    """Why clients do not reach a Service although nothing has failed; "" if they do."""
+    service, asked = reach.services[key], reach.asked_of(key)
+    ways = [route.way for route in service.clients]
+    policy = next((each.names[0] for way in ways for each in way.obstacles if each.kind == "policy"), "")
+    if policy and not any(way.targets for way in ways):
+        return localized(
+            "the NetworkPolicy {name} refuses all Pods that name it",
+            "네트워크 정책 {name}(이/가) 이 서비스를 지정한 Pod를 모두 차단합니다", name=policy,
+        )
+    if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):
+        return localized(
+            "its clients ask for port {port}, which it does not have",
+            "클라이언트가 요청하는 {port} 포트가 서비스에 없습니다", port=asked[0].port,
+        )
+    if service.used and service.lacks(member := reach.only_member(key)):
+        return localized(
+            "its clients ask for {pod}, which is no ready Pod of it",
+            "클라이언트가 찾는 {pod}(은/는) 이 서비스의 준비된 Pod가 아닙니다", pod=member,
+        )
+    is_local = dig(service.document, "spec", "internalTrafficPolicy") == "Local"
+    if is_local and service.used and any(each.kind == "no-endpoint" for way in ways for each in way.obstacles):
+        return localized(
+            "it has internalTrafficPolicy: Local, and no Pod on the node of a client",
+            "internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod가 없습니다",
+        )
+    return ""
 
 
 def _permits(node: Object, pod: WorkloadPod, objects: Objects) -> bool:

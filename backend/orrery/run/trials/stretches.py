@@ -122,7 +122,8 @@ def serving(reach: ServiceReach, key: str) -> Iterator[tuple[ListedEndpoint, tup
         return
     reached = {target.ip for route in service.clients for target in route.way.targets}
     refused = {each.target.ip for route in service.clients for each in route.way.obstacles if each.target is not None}
-    for endpoint in service.used:
+    member = reach.only_member(key)
+    for endpoint in (each for each in service.used if member in ("", each.pod)):
         server = service.server_of(endpoint)
         works = server.obstacle is None or server.obstacle.kind in ("starting", "not-listening", "errors")
         yield endpoint, server.containers if works and (endpoint.ip in reached or endpoint.ip not in refused) else None

@@ -2,7 +2,7 @@
 import { subjectName } from '../../parts/names';
 import { definitions } from '../../state/definitions.svelte';
 import { fillWords, localize, t } from '../../text/index.svelte';
-import type { FaultRecord, ProblemRecord, RecordOf, RecordType } from '../../wire';
+import type { FaultRecord, OutageRecord, ProblemRecord, RecordOf, RecordType } from '../../wire';
 
 export type Tables = <T extends RecordType>(type: T) => ReadonlyMap<string, RecordOf<T>>;
 
@@ -21,17 +21,34 @@ export interface Problem {
   needsEdit?: boolean;
 }
 
+const STALLED: Record<OutageRecord['kind'], string> = {
+  api: 'kube-apiserver',
+  entry: 'load-balancer',
+  quorum: 'etcd',
+  scheduler: 'kube-scheduler',
+  controllers: 'kube-controller-manager',
+  eviction: 'kube-controller-manager',
+};
+
+/** The address of one that does not run, or else of the leader, or else of any. */
+function componentNamed(wanted: string, table: Tables): string {
+  const all = [...table('component').values()].filter(({ name }) => name === wanted);
+  const found = all.find(({ state }) => state !== 'running') ?? all.find(({ leader }) => leader) ?? all[0];
+  return found ? `component:${found.id}` : '';
+}
+
 export function problemsAt(table: Tables): Problem[] {
   const diagnosed = (is: (each: ProblemRecord) => boolean) => [...table('problem').values()].filter(is).map(ofRecord);
-  const stalls = [...table('outage').values()].map(({ id, what, why }) => ({
+  const stalls = [...table('outage').values()].map(({ id, kind, what, why }) => ({
     id,
+    address: componentNamed(STALLED[kind], table),
     title: localize(what),
     text: `${localize(what)} ${localize(why)}`,
   }));
   return [
     ...diagnosed((each) => each.is_outage),
     ...stalls,
-    ...(hasLeader(table) || table('outage').has('outage/quorum') ? [] : [{ id: 'leader', title: t('say.no-leader') }]),
+    ...(hasLeader(table) || table('outage').has('outage/quorum') ? [] : [{ id: 'leader', title: t('say.no-leader'), address: componentNamed('etcd', table) }]),
     ...diagnosed((each) => each.about === 'service' && !each.is_outage),
     ...[...table('fault').values()].flatMap((fault) => ofFault(fault, table)),
     ...diagnosed((each) => each.about === 'node'),

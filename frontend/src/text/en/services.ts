@@ -10,7 +10,7 @@ export const services = {
   'service.failing': 'fails because of {name}',
   'service.starting': 'no ready Pod yet',
   'service.waitsFor': 'waits for {name}',
-  'service.noPod': 'no working Pod',
+  'service.noPod': 'no Pod answers',
   'service.unreachable': 'unreachable',
   'service.someFail': '{healthy} of {count}, requests fail',
   'service.assumed': '{state} (assumed)',

@@ -10,7 +10,7 @@ export const services = {
   'service.failing': '{name} 때문에 실패',
   'service.starting': '아직 준비된 Pod 없음',
   'service.waitsFor': '{name} 대기 중',
-  'service.noPod': '동작하는 Pod 없음',
+  'service.noPod': '응답하는 Pod 없음',
   'service.unreachable': '연결 불가',
   'service.someFail': '{count}개 중 {healthy}개, 요청 실패',
   'service.assumed': '{state}(가정)',

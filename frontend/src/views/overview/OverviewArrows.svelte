@@ -23,6 +23,7 @@
   const [NUMBER_EM, LETTER_EM] = [3, 0.53];
   const fit = useFit();
   let courses = $state.raw(new Map<string, Course | null>());
+  let lostLines = $state.raw<{ arrow: Arrow; points: Point[] }[]>([]);
   let standing = $state.raw<{ role: string; points: Point[] }[]>([]);
   const keyOf = ({ arrow }: Exchange) => `${arrow.source}>${arrow.target}`;
   /** A renewed Lease is a kubelet's heartbeat. */
@@ -44,7 +45,10 @@
       isFlat,
     };
     courses = new Map(exchanges.map((each) => [keyOf(each), courseOf(each.arrow, each.ends, plan)]));
-    const taken = new Set(exchanges.flatMap(({ ends }) => ends.flat()));
+    lostLines = exchanges.flatMap(({ arrow, lost }) =>
+      (courseOf(arrow, lost, plan)?.lines ?? []).map((points) => ({ arrow, points })),
+    );
+    const taken = new Set(exchanges.flatMap(({ ends, lost }) => [...ends, ...lost].flat()));
     standing = watchers
       .filter((role) => !taken.has(role))
       .flatMap(
@@ -62,6 +66,9 @@
   <g class="standing" stroke-width={fit.em * 0.1} stroke-dasharray="{fit.em * 0.15} {fit.em * 0.35}">
     {#each standing as { role, points } (role)}<path d={pathOf(points)} data-watch={role} />{/each}
   </g>
+  {#each lostLines as { arrow, points }, index (index)}
+    <ArrowLine arrow={{ ...arrow, tone: 'bad', refused: true }} {points} />
+  {/each}
   {#each exchanges as each (keyOf(each))}
     {#each courses.get(keyOf(each))?.lines ?? [] as points, index (index)}<ArrowLine
         arrow={each.arrow}

@@ -12,6 +12,8 @@ export interface Exchange {
   arrow: Arrow;
   /** The boxes that it joins; several if it stands for several workers. */
   ends: [source: string, target: string][];
+  /** The same for messages that did not arrive, if others did. They are drawn apart. */
+  lost: [source: string, target: string][];
   /** Its first message. */
   event: number;
   /** For where there is room for only one label. */
@@ -42,6 +44,7 @@ const MOST_LETTERS = 33;
 const sideOf = (role: string, other: string) => (!role.includes('/') ? role : other.includes('/') ? role.replace(/^.*\/(?!kubelet$).*$/, 'runtime').replace(/^.*\//, '') : WORKERS);
 export const sidesOf = (source: string, target: string): Pick<Arrow, 'source' | 'target'> => ({ source: sideOf(source, target), target: sideOf(target, source) });
 
+const latest = (hops: readonly HopRecord[]) => hops.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));
 const isRequest = ({ target, protocol }: HopRecord) => target === API && protocol === 'api';
 
 /**
@@ -78,16 +81,18 @@ export function exchangesOf(hops: readonly HopRecord[], atEnd: readonly HopRecor
   const ordered = byCauses(withoutEndpoints(hops), atEnd);
   const groups = groupBy(ordered, ({ source, target }) => `${sideOf(source, target)}>${sideOf(target, source)}`);
   return [...groups].map(([key, group], index) => {
-    const last = group.reduce((a, b) => (b.last_ns >= a.last_ns ? b : a));
+    const last = latest(group);
     const labels = [...groupBy(group, ({ label }) => localize(label))].filter(([label]) => label).map(([label, same]) => {
       const count = same.reduce((sum, hop) => sum + hop.count, 0);
       return count > 1 && last.protocol !== 'etcd' ? `${label}\u00a0×${count}` : label;
     });
     const [source = '', target = ''] = key.split('>');
     const { label, brief } = wordsOf(labels, [source, target].some((side) => side === WORKERS || side.endsWith('manager')));
-    const tone = last.failed ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
-    const ends = new Map(group.map((hop): [string, [string, string]] => [`${hop.source}>${hop.target}`, [hop.source, hop.target]]));
-    return { arrow: arrow(source, target, { number: index + 1, label, tone, refused: last.failed }), ends: [...ends.values()], event: group[0]!.event, brief };
+    const ways = [...groupBy(group, (hop) => `${hop.source}>${hop.target}`).values()].map(latest);
+    const refused = ways.every(({ failed }) => failed);
+    const endsOf = (isLost: boolean) => ways.filter(({ failed }) => (failed && !refused) === isLost).map((hop): [string, string] => [hop.source, hop.target]);
+    const tone = refused ? 'bad' : (PROTOCOLS[last.protocol].colour.slice(2) as Tone);
+    return { arrow: arrow(source, target, { number: index + 1, label, tone, refused }), ends: endsOf(false), lost: endsOf(true), event: group[0]!.event, brief };
   });
 }
 

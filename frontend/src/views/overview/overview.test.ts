@@ -102,3 +102,11 @@ it('leaves no worker faint while the choice of the scheduler is still to come', 
   const faint = (isUndecided: boolean) => drawn({ isUndecided }, 'host:worker-2').workers.map(({ frame }) => frame.faint);
   expect([faint(true), faint(false)]).toEqual([[false, false], [true, false]]);
 });
+
+it('crosses out only the messages that were lost', () => {
+  const watch = (worker: string, event: number, failed: boolean) => ({ ...hop('kube-apiserver', `${worker}/kube-proxy`, 'watch', event), failed });
+  const [mixed] = exchangesOf([watch('worker-1', 1, false), watch('worker-2', 2, true)]);
+  expect([mixed!.arrow.refused, mixed!.ends[0]![1], mixed!.lost[0]![1]]).toEqual([false, 'worker-1/kube-proxy', 'worker-2/kube-proxy']);
+  const [alone] = exchangesOf([watch('worker-2', 2, true)]);
+  expect([alone!.arrow.refused, alone!.ends.length, alone!.lost]).toEqual([true, 1, []]);
+});

@@ -156,6 +156,7 @@ function roleBox(cluster: Cluster, role: Role, subjects: Subjects, density: numb
   if (replicas.length === 0) return [];
   const tones = replicas.map((each) => toneOf(cluster, each));
   const healthy = tones.filter((tone) => tone === 'ok' || tone === 'leader').length;
+  const running = healthy + tones.filter((tone) => tone === 'unknown').length;
   const marked = replicas.filter(({ id }) => subjects.marks.includes(`component:${id}`));
   const named = subjects.all ? density < DENSITY.brief : marked.length > 0 && healthy < replicas.length && density < DENSITY.flat;
   const chips = replicas.map(({ id, host }, index) => line(named && replicas.length <= 3 ? host : '', { tone: tones[index]!, address: `component:${id}` }));
@@ -169,7 +170,7 @@ function roleBox(cluster: Cluster, role: Role, subjects: Subjects, density: numb
   return [[role, box(role, t(`overview.${role}`), {
     symbol: role, stack: replicas.length, lines, faint,
     chips: faint ? [] : chips,
-    state: healthy < replicas.length ? t('overview.healthy', { healthy, count: replicas.length }) : '',
+    state: healthy < replicas.length ? t('overview.healthy', { healthy: lost ? running : healthy, count: replicas.length }) : '',
     tone: healthy === 0 || lost ? 'bad' : healthy < replicas.length || leaderless ? 'wait' : role === 'etcd' ? 'green' : 'blue',
     address: `component:${(marked[0] ?? replicas.find(({ leader }) => leader) ?? replicas[0]!).id}`,
   })]];

@@ -46,7 +46,7 @@ class Callers:
         groups = needing.get(service, {})
         if service == DNS:
             every = (each for of_one in needing.values() for each in of_one.items())
-            groups = {group: ServiceNeed(DNS, "", 0, need.is_assumed) for group, need in every}
+            groups = {group: ServiceNeed(DNS, "", 0, need.is_assumed) for group, need in every if need.host}
         return [(caller, need) for group, need in groups.items() for caller in self.in_group(group)]
 
     def in_group(self, group: str) -> list[Caller]:
@@ -54,6 +54,9 @@ class Callers:
             pods = self._dependencies.pods_of(group)
             known = self._known[group] = {uid: self._running(uid, pod, group) for uid, pod in pods.items()}
         return [*{(each.node, each.kind): each for each in reversed(known.values()) if each is not None}.values()]
+
+    def pod_of(self, caller: Caller) -> Stored | None:
+        return self._dependencies.pods_of(str(caller.kind[0])).get(caller.uid) if caller.pod else None
 
     def look_again(self, uid: str, group: str) -> bool:
         """Whether a Pod has become a caller, or is none any more, or one of another kind."""

@@ -21,13 +21,14 @@ _PORT_RANKS = {"starting": 1, "not-listening": 2, "closed": 3}
 @dataclass(frozen=True, eq=False)
 class RequestRoute:
     """How the requests of some clients would go to a Service. `way` goes on as if the name were resolved. `port`: the
-    one that they ask for. Equal routes are one object."""
+    one that they ask for; `member`: the one Pod, if they do. Equal routes are one object."""
 
     service: str
     port: int = 0
     way: Way = Way()
     resolves: bool = True
     of_lookup: tuple[Obstacle, ...] = ()
+    member: str = ""
 
 
 class ReachedService:
@@ -40,6 +41,7 @@ class ReachedService:
         self.used: list[ListedEndpoint] = []
         self.groups: dict[str, str] = {}  # of its Pods, by uid
         self.needs: tuple[str, ...] = ()
+        self.called: tuple[str, ...] = ()  # for each request; it may be among them itself
         self.port: Object | None = None  # for clients whose port is not known
         self.clients: dict[RequestRoute, bool] = {}
         self.routes: dict[str, dict[tuple[object, ...], RequestRoute]] = {}  # by the caller's node
@@ -101,6 +103,11 @@ class ReachedService:
         """Those of `used` whose server would answer a request that arrives."""
         return [each for each in self.used if self.server_of(each).may_answer]
 
+    def answering(self) -> int:
+        """How many Pods a client reaches and gets an answer from. Old rules may lead to one that is not ready."""
+        targets = {each.ip: each for route in self.clients for each in route.way.targets}
+        return sum(self.server(each).may_answer for each in targets.values())
+
     def obstacles(self, route: RequestRoute) -> Iterator[Obstacle]:
         """On the way and at its ends, but not those of the lookup."""
         yield from route.way.obstacles
@@ -111,27 +118,41 @@ class ReachedService:
         if (found := known.get(key)) is None:
             is_known = bool(caller.pod) and not need.is_assumed
             client = ForecastClient(caller.node, caller.ip, CONNECT_NS if is_known else 0, is_admitted=not caller.pod)
-            asks = self._looks_up and bool(need.host)
+            asks = self._looks_up and bool(need.host) and not self.lacks(need.member)
             lookup = forecast_lookup(self._forecast, client, caller.read, need.host) if asks else Lookup()
             way = self._way(client, need, lookup.addresses)
-            fields = (self.key, need.port, way, bool(lookup.addresses) or not asks, lookup.obstacles)
+            fields = (self.key, need.port, way, bool(lookup.addresses) or not asks, lookup.obstacles, need.member)
             found = known[key] = self._equal.setdefault(fields, RequestRoute(*fields))
         return found
 
+    def lacks(self, member: str) -> bool:
+        """Whether a client asks for a Pod that is not ready, and so has no name."""
+        return bool(member) and not any(each.pod == member and each.is_ready for each in self.used)
+
+    def port_for(self, need: ServiceNeed) -> Object | None:
+        """The one that a client asks for; None if the Service has no such port."""
+        if not need.port:
+            return self.port
+        ports = (each for each in dig(self.document, "spec", "ports") or () if each["port"] == need.port)
+        usable = (each for each in ports if not need.is_http or each.get("protocol", "TCP") == "TCP")
+        return min(usable, key=lambda each: each.get("protocol") != "TCP", default=None)
+
     def _way(self, client: ForecastClient, need: ServiceNeed, addresses: tuple[str, ...]) -> Way:
-        forecast, port = self._forecast, self.port or {}
-        protocol = "TCP" if need.port else port.get("protocol") or "TCP"
-        if self.cluster_ip:
+        forecast, port = self._forecast, self.port_for(need) or {}
+        protocol = port.get("protocol") or "TCP"
+        if self.cluster_ip and not need.member:
             number = need.port or port.get("port", 0)
             return joined([
                 forecast.through_service(client, Destination(ip, number, protocol))
                 for ip in addresses or (self.cluster_ip,)
             ])
-        listed = [target for each in self.used if each.is_ready and (target := each.target(self.port)) is not None]
-        if not listed:
+        ready = (each for each in self.used if each.is_ready and need.member in ("", each.pod))
+        listed = [target for each in ready if (target := each.target(self.port)) is not None]
+        number = need.port or (listed[0].port if listed else port.get("port", 0))
+        if not (listed or addresses):
             return Way((), (Obstacle("no-endpoint", client.node),))
         return joined([
-            forecast.directly(client, Destination(ip, need.port or listed[0].port, protocol))
+            forecast.directly(client, Destination(ip, number, protocol))
             for ip in addresses or (target.ip for target in listed)
         ])
 

@@ -97,8 +97,8 @@ class ServiceReach:
 
     def calls_of(
         self, service: ReachedService, server: TargetServer, only: dict[str, None]
-    ) -> Iterator[tuple[RequestRoute, bool]]:
-        """The routes on which a server asks some other Services, each with whether that is only assumed."""
+    ) -> Iterator[tuple[RequestRoute, ServiceNeed]]:
+        """The routes on which a server asks some Services."""
         if not server.containers:
             return
         container, (added, optional) = server.containers[0], service.given
@@ -107,16 +107,27 @@ class ServiceReach:
         group = group_of(pod)
         given = (need_by_name(name, pod.namespace, is_assumed=False) for name in added)
         for key, need in {need.service: need for need in (*self._dependencies.of(group), *given)}.items():
-            if key not in only or key == service.key or key in optional:
+            if key not in only or (key == service.key and not need.is_call) or key in optional:
                 continue
             if (other := self.services.get(key)) is not None:
-                yield other.route(caller_in(container, pod, group), need), need.is_assumed
+                yield other.route(caller_in(container, pod, group), need), need
             elif self.is_missing(key):
-                yield self._missing.setdefault(key, RequestRoute(key)), need.is_assumed
+                yield self._missing.setdefault(key, RequestRoute(key)), need
 
     def is_missing(self, key: str) -> bool:
         """A Service without a selector is not judged, but it exists."""
         return key not in self.services and self._objects.get(SERVICES, *key.split("/")) is None
+
+    def service_asked(self, request: FailedRequest) -> str:
+        """No rule tells it if the Service is headless, or lacks the port. Then it is one that the client needs."""
+        if request.service or request.client is None:
+            return request.service
+        for need in self._dependencies.of(group_of(request.client)):
+            if (service := self.services.get(need.service)) is not None and request.ip in (
+                (service.cluster_ip,) if service.cluster_ip else (each.ip for each in service.endpoints.values())
+            ):
+                return need.service
+        return ""
 
     def counts(self, request: FailedRequest) -> bool:
         """Whether its failure says something about the Service. A policy that refuses others does its job."""
@@ -124,6 +135,16 @@ class ServiceReach:
             return not request.is_refused
         is_client = group_of(pod) in self._dependencies.needing.get(request.service, ())
         return not is_deleting(pod.document) and (is_client or not request.is_refused)
+
+    def asked_of(self, key: str) -> list[ServiceNeed]:
+        """What the Pods that are not a Service's own ask of it."""
+        own = self.services[key].groups.values()
+        return [need for group, need in self._dependencies.needing.get(key, {}).items() if group not in own]
+
+    def only_member(self, key: str) -> str:
+        """The Pod of a Service that all clients ask for; "" if there is none."""
+        members = {need.member for need in self.asked_of(key)}
+        return members.pop() if len(members) == 1 else ""
 
     def needs_of(self, key: str) -> tuple[str, ...]:
         """The Services that it needs directly, the cluster's DNS included."""
@@ -194,10 +215,11 @@ class ServiceReach:
         if not slices:
             del self._slices[key]
         if (service := self.services.get(key)) is not None:
-            if self._is_derived or not service.cluster_ip:
+            is_direct = not service.cluster_ip or any(route.member for route in service.clients)
+            if self._is_derived or is_direct:
                 service.routes = {}
             self._list(service)
-            if not service.cluster_ip and not self._is_derived:
+            if is_direct and not self._is_derived:
                 self._unsettle([key])  # its name has other addresses
 
     def _list(self, service: ReachedService) -> None:
@@ -221,8 +243,10 @@ class ServiceReach:
         groups, (added, optional) = dict.fromkeys(service.groups.values()), service.given
         named = (*added, *(need.service for group in groups for need in self._dependencies.of(group)))
         found = dict.fromkeys(name for name in named if name != service.key and name not in optional)
-        before, service.needs = service.needs, tuple(found)[:MOST_NEEDS] if groups else service.needs
-        return service.needs != before
+        called = (need.service for group in groups for need in self._dependencies.of(group) if need.is_call)
+        before, service.called = (service.needs, service.called), (*dict.fromkeys(called),)
+        service.needs = tuple(found)[:MOST_NEEDS] if groups else service.needs
+        return (service.needs, service.called) != before
 
     def _needs_changed(self, needed: list[str]) -> None:
         self.callers.forget()

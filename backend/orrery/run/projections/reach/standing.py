@@ -1,29 +1,32 @@
 """Follows the calls from Service to Service, and gives each its state.
 
-A request succeeds if it reaches a server that answers, and all requests that this server makes for it succeed. Calls
-may form a circle; that alone fails nothing.
+A request succeeds if it reaches a server that answers, and all requests that this server makes for it succeed. Needs
+may form a circle, and that alone fails nothing. But a request never ends if each server on it makes a call for it.
 """
 
-from collections.abc import Iterable
-from typing import NamedTuple
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple, TypeVar
 
 from orrery.records.availability import ServiceState
+from orrery.run.projections.dependencies import ServiceNeed
 from orrery.run.projections.reach.callers import DNS
 from orrery.run.projections.reach.service import ReachedService, RequestRoute
 from orrery.run.projections.reach.services import ServiceReach
 
-Calls = tuple[tuple[RequestRoute, bool], ...]  # of one server; each with whether it is only assumed
+T = TypeVar("T")
+Calls = tuple[tuple[RequestRoute, ServiceNeed], ...]  # of one server
 
 
 class Standing(NamedTuple):
     """`because`: the Service whose trouble it is, if that is another one. `is_assumed`: its trouble comes only through
     calls that are assumed from a name. `blocked`: the routes on which requests fail, those of the worst trouble first;
-    if all requests fail, only those that explain it."""
+    if all requests fail, only those that explain it. `circle`: the Services among which its requests go round."""
 
     state: ServiceState = "up"
     because: str = ""
     is_assumed: bool = False
     blocked: tuple[RequestRoute, ...] = ()
+    circle: tuple[str, ...] = ()
 
 
 def has_trouble(service: ReachedService) -> bool:
@@ -37,23 +40,35 @@ def standings(reach: ServiceReach, troubled: Iterable[str]) -> dict[str, Standin
     for service in reach.services.values():
         for key in service.needs:
             needed_by.setdefault(key, []).append(service.key)
-    pending = [*troubled, *filter(reach.is_missing, needed_by)]
+    circles = on_circles({key: each.called for key, each in reach.services.items() if each.called})
+    pending = [*troubled, *filter(reach.is_missing, needed_by), *circles]
     affected = dict.fromkeys(pending)
     for key in pending:  # it grows
         pending += [each for each in needed_by.get(key, ()) if each not in affected]
         affected |= dict.fromkeys(needed_by.get(key, ()))
-    graph = _CallGraph(reach, affected)
+    graph = _CallGraph(reach, affected, has_circles=bool(circles))
     found = {key: graph.standing(reach.services[key]) for key in affected if key in reach.services}
     return {key: standing for key, standing in found.items() if standing.state != "up"}
+
+
+def on_circles(calls: Mapping[T, Iterable[T]]) -> list[T]:
+    """What is left after dropping, again and again, each one that calls nobody or that nobody calls."""
+    left = [*calls]
+    while True:
+        known, called = {*left}, {other for each in left for other in calls[each]}
+        kept = [each for each in left if each in called and not known.isdisjoint(calls[each])]
+        if len(kept) == len(left):
+            return kept
+        left = kept
 
 
 class _CallGraph:
     """The routes to some Services. For each one, `_calls` has the calls of every server that would answer."""
 
-    def __init__(self, reach: ServiceReach, keys: dict[str, None]) -> None:
+    def __init__(self, reach: ServiceReach, keys: dict[str, None], *, has_circles: bool) -> None:
         self._calls: dict[RequestRoute, dict[Calls, None]] = {}
         self._is_blocked: dict[RequestRoute, bool] = {}
-        self._is_down = {key: key not in reach.services or not reach.services[key].used for key in keys}
+        self._is_down = {key: key not in reach.services for key in keys}
         pending = [route for key in keys if key in reach.services for route in reach.services[key].clients]
         for route in pending:  # it grows
             if route in self._calls:
@@ -62,14 +77,28 @@ class _CallGraph:
             self._is_blocked[route] = service is None or any(service.obstacles(route))
             if service is not None:
                 servers = [each for each in map(service.server, route.way.targets) if each.may_answer]
-                for server in servers if service.needs else servers[:1]:
+                for server in servers if service.needs or service.called else servers[:1]:
                     calls[tuple(reach.calls_of(service, server, keys))] = None
                 pending += [other for of_one in calls for other, _ in of_one]
+        self._circle = self._going_round() if has_circles else []
+        for route in self._circle:
+            self._calls[route], self._is_blocked[route] = {}, True
         for key in keys.keys() & reach.services.keys():
             self._is_down[key] |= not any(self._calls[route] for route in reach.services[key].clients)
         self._succeeds = {route: route.resolves for route in self._calls}
         while failing := [route for route, succeeds in self._succeeds.items() if succeeds and self._must_fail(route)]:
             self._succeeds |= dict.fromkeys(failing, False)
+
+    def _going_round(self) -> list[RequestRoute]:
+        """The routes of requests that come back to them, whichever server gets them."""
+        made = {
+            route: [[other for other, need in calls if need.is_call] for calls in of_servers]
+            for route, of_servers in self._calls.items() if of_servers
+        }
+        while ending := [route for route, each in made.items() if any(made.keys().isdisjoint(one) for one in each)]:
+            for route in ending:
+                del made[route]
+        return on_circles({route: [other for one in each for other in one] for route, each in made.items()})
 
     def _must_fail(self, route: RequestRoute) -> bool:
         return not any(all(self._succeeds[other] for other, _ in calls) for calls in self._calls[route])
@@ -80,14 +109,16 @@ class _CallGraph:
         is_assumed = not self._blocked_behind(clients, follows_assumed=False) and bool(service.working())
         if not any(self._succeeds[route] for route in clients):
             blocked = [route for route in blocked if self._rank(route) < 2] or blocked
+        circle = (*dict.fromkeys(each.service for each in self._circle),) if {*blocked} & {*self._circle} else ()
         if self._is_down[key]:
-            return Standing("down", "", is_assumed, tuple(sorted(blocked, key=lambda route: route.service != key)))
+            return Standing("down", "", is_assumed, (*sorted(blocked, key=lambda route: route.service != key),), circle)
         if not blocked:
             return Standing()
         is_partly = any(self._succeeds[route] for route in clients)
         is_own = is_partly and any(self._is_blocked[route] for route in clients)
         root = key if is_own else blocked[0].service if self._rank(blocked[0]) in (0, 2) else DNS
-        return Standing("partly" if is_partly else "failing", "" if root == key else root, is_assumed, tuple(blocked))
+        because = "" if root == key else root
+        return Standing("partly" if is_partly else "failing", because, is_assumed, (*blocked,), circle)
 
     def _rank(self, route: RequestRoute) -> int:
         """A Service that is down explains most; then a name that does not resolve; then anything else."""
@@ -98,8 +129,8 @@ class _CallGraph:
         routes = [route for route, is_assumed in clients.items() if follows_assumed or not is_assumed]
         seen = dict.fromkeys(routes)
         for route in routes:  # it grows
-            for other, is_assumed in (call for calls in self._calls[route] for call in calls):
-                if other not in seen and (follows_assumed or not is_assumed):
+            for other, need in (call for calls in self._calls[route] for call in calls if route.resolves):
+                if other not in seen and (follows_assumed or not need.is_assumed):
                     seen[other] = None
                     routes.append(other)
         return [route for route in routes if route.of_lookup or self._is_blocked[route]]
