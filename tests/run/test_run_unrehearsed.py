@@ -92,6 +92,13 @@ def test_why_gives_the_present_cause_of_an_outage_that_had_another(cluster):
     assert cluster.why("object:object/services/shop/api")[-1].endswith("the Service cart does not exist")
 
 
+def test_a_missing_service_stays_a_cause_when_its_caller_has_no_pod_either(cluster):
+    cluster.run("kubectl -n shop delete service cart; sleep 5")
+    for node in {each.node for each in cluster.records("pod") if each.name.startswith("api-")}:
+        cluster.fault("crash-host", 2, host=node)
+    assert "the Service cart does not exist" in cluster.closing_line() and " off" in cluster.closing_line()
+
+
 def test_a_deleted_entry_service_is_named_in_the_headline(cluster):
     cluster.run("kubectl -n shop delete service frontend; sleep 5")
     assert [each.title.en for each in cluster.records("problem")] == [

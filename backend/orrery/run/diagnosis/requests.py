@@ -40,6 +40,8 @@ class RequestDiagnosis:
 
     def causes(self, service: ReachedService, standing: Standing) -> tuple[OutageCause, ...]:
         found = [*self._why_none_works(service)]
+        if found:  # no Pod makes these calls now, but they would fail too, and no lane of their own tells it
+            found += map(self._missing, filter(self._reach.is_missing, service.called))
         for route in standing.blocked[:MOST_ROUTES]:
             if route not in self._of_route:
                 self._of_route[route] = [*self._on_route(route)]
