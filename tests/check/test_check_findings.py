@@ -244,10 +244,13 @@ def test_a_client_of_one_pod_gains_nothing_from_the_others():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("url", "spec", "reason"), [
-    ("http://web:81", {}, "ask for port 81"), ("http://web", {"internalTrafficPolicy": "Local"}, "Local"),
-])
-def test_a_service_that_clients_miss_without_any_failure_is_not_called_sound(url, spec, reason):
-    web = {**service("web"), "spec": service("web")["spec"] | spec}
-    report = checked(workload("web"), web, *naming(url), quick=True)
-    assert reason in {each.subject: each.reason for each in report.unchecked}["default/Service/web"]
+def test_a_service_that_clients_miss_without_any_failure_is_not_called_sound():
+    web = {**service("web"), "spec": service("web")["spec"] | {"internalTrafficPolicy": "Local"}}
+    report = checked(workload("web"), web, *naming("http://web"), quick=True)
+    assert "Local" in {each.subject: each.reason for each in report.unchecked}["default/Service/web"]
+
+
+@pytest.mark.long
+def test_a_port_that_only_stands_in_a_text_does_not_keep_a_service_from_being_checked():
+    report = checked(workload("web"), service("web"), *naming("http://web:81"), quick=True)
+    assert report.unchecked == () and ("one-replica", "web") in causes_in(report)

@@ -52,6 +52,7 @@ TWO_PORTS = [{"name": "http", "port": 80}, {"name": "admin", "port": 9090}]
 @pytest.mark.parametrize(("text", "port"), [
     ("URL=http://web/items", 80), ("URL=https://web", 443), ("URL=http://web:8080", 8080), ("ADDR=web:7070", 7070),
     ("URL=http://web:$(PORT)", 0), ("URL=redis://web", 0), ("DB_HOST=web", 0),
+    ("URL=postgres://web:123456@web/items", 0), ("URL=postgres://web:1234@web:5432", 5432),
 ])
 def test_the_port_of_an_address(text, port):
     assert max(each.port for each in addresses_in(text) if each.host == "web") == port
@@ -72,6 +73,22 @@ def test_a_wrong_port_is_an_outage_and_its_requests_are_counted(spec, url, cause
     assert not succeeds(cluster) and cluster.states() == {"web": "down"}
     assert cluster.closing_line().startswith(f"web is down: {cause}. This assumes")
     assert cluster.downtimes("web")[-1].failed >= 3
+
+
+@pytest.mark.integration
+def test_a_port_that_only_stands_in_a_text_raises_no_alarm():
+    asking = client("http://web", ASKS.replace("$URL", "$URL:8080"))
+    cluster = started(WEB, service(ports=[{"port": 8080, "targetPort": 80}]), asking=asking)
+    assert succeeds(cluster) and cluster.states() == {"web": "up"} and cluster.closing_line() == ""
+
+
+@pytest.mark.integration
+def test_requests_that_a_client_gives_up_are_counted():
+    image = {"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "my/slow"}}
+    image["spec"] = {"ports": [80], "latency": "10s"}
+    cluster = started(image, workload("web", {"image": "my/slow:1"}), service(), asking=client("http://web"))
+    assert not succeeds(cluster) and cluster.states() == {"web": "partly"}
+    assert cluster.closing_line().endswith("requests to web have failed. Orrery does not know why.")
 
 
 @pytest.mark.integration

@@ -3,6 +3,8 @@
 import pytest
 from watched_cluster import WatchedCluster
 
+from orrery.records.actions import RepeatedStep
+
 pytestmark = pytest.mark.integration
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
@@ -26,6 +28,28 @@ def test_without_the_load_balancer_old_rules_keep_the_shop_up(cluster):
     assert all(each.ready != "True" for each in cluster.records("node"))
     assert [(each.working, each.endpoints) for each in cluster.records("availability") if "cart" in each.id] == [(1, 1)]
     assert not any(each.ended != "ok" for each in cluster.records("traffic") if each.last_ns > 20e9 and not each.asked)
+
+
+def test_nodes_that_are_only_not_ready_are_not_blamed_beside_a_crash(cluster):
+    node = cluster.node_of("cart")
+    cluster.fault("crash-host", 70, host="lb")
+    cluster.fault("crash-host", 3, host=node)
+    assert f"{node} is off" in cluster.closing_line() and "frontend on it" not in cluster.closing_line()
+
+
+def test_a_new_service_that_the_rules_never_reach_is_not_told_as_starting(cluster):
+    for worker in (1, 2, 3):
+        cluster.fault("crash-process", 0, component=f"worker-{worker}/kube-proxy")
+    cluster.run("kubectl -n shop delete service cart; kubectl -n shop expose deploy cart --port=80 --target-port=8080")
+    cluster.wait(5)
+    assert [(each.is_starting, each.is_unreachable) for each in cluster.records("availability")][-1] == (False, True)
+
+
+def test_a_second_try_without_any_harm_says_so(cluster):
+    cluster.run("kubectl -n shop scale deployment cart --replicas=2; sleep 15")
+    cluster.simulation.trials.repeat([RepeatedStep(after_ns=0, fault="", arguments={"node": cluster.node_of("cart")})])
+    cluster.wait(30)
+    assert cluster.closing_line() == "No Service has gone down in this try."
 
 
 def test_calls_that_go_round_fail_and_end(cluster):
@@ -65,6 +89,8 @@ def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
     assert "registry is off" in cluster.closing_line()
     (pod,) = (each for each in cluster.records("problem") if each.about == "workload")
     assert pod.text.en.endswith("The registry does not answer: registry is off.") and not pod.needs_edit
+    cluster.fault("heal-all", 2)
+    assert cluster.states()["cart"] == "down" and not any(each.needs_edit for each in cluster.records("problem"))
 
 
 def test_a_deleted_deployment_is_not_told_as_a_deleted_pod(cluster):
@@ -84,6 +110,7 @@ def test_the_first_obstacle_of_a_request_explains_it(cluster):
     cluster.run("kubectl -n kube-system scale deployment coredns --replicas=0; sleep 15")
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 10")
     assert cluster.states() == {"frontend": "failing kube-dns", "api": "failing kube-dns", "cart": "down"}
+    assert cluster.closing_line().startswith("The shop application is down, for 2 reasons")
 
 
 def test_why_gives_the_present_cause_of_an_outage_that_had_another(cluster):

@@ -9,7 +9,7 @@ import { fillWords, t, type TextArgs } from '../text/index.svelte';
 import type { ComponentRecord, ControlRequest, FaultDefinition, FaultRequest, HostRecord, ObjectRecord, PodRecord } from '../wire';
 import { activeAt, activeFaults } from './faults/active';
 import { amountOf, definitions } from '../state/definitions.svelte';
-import { repairs, stalledText, undoOf, watchText } from './faults/requests';
+import { repairs, stalledFor, undoOf, usualText, watchText } from './faults/requests';
 import { inThePresent } from './branches';
 import { nodeActions } from './nodes';
 import { toasts } from '../state/toasts.svelte';
@@ -47,7 +47,7 @@ export function control(request: ControlRequest): void {
 
 /** Breaks or repairs something, and says what to watch. It is undone in the same run, whatever is on the screen then. */
 export function fault(request: FaultRequest): Promise<void> {
-  const described = definitions.arrived().then(() => ({ repair: undoOf(request), watch: watchText(request) }));
+  const described = definitions.arrived().then(() => ({ repair: undoOf(request), watch: usualText(request) }));
   const done = inThePresent(async (run) => {
     await run.fault(request);
     const { repair, watch } = await described;
@@ -57,7 +57,7 @@ export function fault(request: FaultRequest): Promise<void> {
     };
     if (repair) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
-    if (watch) toasts.watch(watch, repair ? back : undefined, stalledText);
+    if (watch) toasts.watch(watch, repair ? back : undefined, () => stalledFor(request));
   });
   return attempt(done);
 }

@@ -20,6 +20,7 @@ from orrery.kernel import (
     Message,
     Process,
     Task,
+    TimeoutExpired,
     Timer,
     Unreachable,
     sleep,
@@ -62,6 +63,7 @@ class PodConnection:
         self._client_ip = network.source_for(process.host, client_ip, ip)
         self._port = EPHEMERAL_FIRST + crc32(f"{process.id} {process.kernel.now_ns}".encode()) % EPHEMERAL_COUNT
         self._way = [Stop(process.id, process.host, with_port(self._client_ip, self._port))]
+        self._if_silent = SilentFailure(self._kernel.now_ns, self._client_ip, ip, port)
         self._call = 0
         self._server: Running | None = None
         self._cause = self._kernel.cause
@@ -95,7 +97,7 @@ class PodConnection:
         target = self._network.host_of(self.ip, here)
         self._gateway = self._network.gateway(self.ip, here) if target is None else None
         if not (action or target or self._gateway):
-            self._network.silent_failures.append(SilentFailure(self._kernel.now_ns, self._client_ip, self.ip))
+            self._network.silent_failures.append(self._if_silent)
         return target or self._gateway
 
     async def open(self, target: Host | None, only_try_ns: int = 0) -> None:
@@ -130,6 +132,9 @@ class PodConnection:
             answer = await self._send_until_answered(
                 asked, "response", max(MIN_RETRY_NS, 3 * self._round_trip_ns), DATA_TRIES
             )
+        except TimeoutExpired:
+            self._network.silent_failures.append(self._if_silent)
+            raise
         finally:
             if self._stalled is not None:  # or those that clients have given up would pile up
                 self._stalled.kill()

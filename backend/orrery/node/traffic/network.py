@@ -63,11 +63,13 @@ class Balancer(Protocol):
 
 
 class SilentFailure(NamedTuple):
-    """A Pod wanted to connect, and got no address for `name`; or that is an address to which nothing leads."""
+    """A Pod got no address for `name`. With a `port`, that is an address to which nothing leads, or whose answer the
+    Pod has stopped waiting for."""
 
     sent_ns: int
     client_ip: str
     name: str
+    port: int = 0
 
 
 def is_filtered(host: Host, direction: Direction, flow: NewConnection) -> bool:

@@ -43,13 +43,14 @@ class FieldEdit(NamedTuple):
 
 class Departure(NamedTuple):
     """A Pod was deleted, or has ended. `reason`: that of its condition DisruptionTarget. `cordon`: that which its
-    node had."""
+    node had. `full_disk`: the input that had filled its node's disk."""
 
     pod: Stored
     node: str
     reason: str
     flow: int
     cordon: FieldEdit | None
+    full_disk: tuple[int, ...]
 
 
 class Origins:
@@ -153,7 +154,7 @@ class Origins:
         node = self._objects.get(NODES, "", name := node_name_of(pod.document))
         is_cordoned = dig(node and node.document, "spec", "unschedulable")
         cordon = self.edit(NODES, "", name, "unschedulable") if is_cordoned else None
-        departure = Departure(pod, name, reason, flow, cordon)
+        departure = Departure(pod, name, reason, flow, cordon, self.of_fault(f"disk {name}"))
         for key in filter(None, (uid_of(pod.document), dig(pod.document, "status", "podIP"))):
             _keep(self._departures, key, departure, DEPARTURES_KEPT)
 

@@ -19,6 +19,8 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, LEASES, NODES, PODS, REPLICASETS, SERVICES, STATEFULSETS
 from orrery.node.traffic.forecast import Obstacle
+from orrery.run.diagnosis.blockages.evidence import PresentEvidence
+from orrery.run.diagnosis.blockages.pods import of_pod
 from orrery.run.diagnosis.causes import Effect, OutageCause, hitting
 from orrery.run.diagnosis.control_plane import CONTROLLERS, SCHEDULER, ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
@@ -151,8 +153,11 @@ class ServicePods:
         key, inputs = self._service.key, self._origins.of_template(pod)
         if reason not in PULL_ERRORS:
             return [OutageCause("pod-fails", key, inputs, reason, key)]
-        faults = self._control_plane.why_no_images(node_name_of(pod.document))
-        return hitting(faults, key, "unstarted") or [OutageCause("no-image", key, inputs, image, key)]
+        if faults := self._control_plane.why_no_images(node_name_of(pod.document)):
+            return hitting(faults, key, "unstarted")
+        if of_pod(PresentEvidence(self._cluster, self._objects), pod.document) is None:
+            return [OutageCause("starting", service=key)]  # nothing is wrong with it: the next pull will succeed
+        return [OutageCause("no-image", key, inputs, image, key)]
 
     def _of_node(self, node: str, share: Effect) -> list[OutageCause]:
         """The faults that have taken a node away."""
@@ -216,7 +221,7 @@ class ServicePods:
             yield OutageCause("disk-full", node, inputs, "", self._service.key, self.share_on(node))
 
     def of_departure(self, departure: Departure) -> Iterator[OutageCause]:
-        key, node, (pod, _, reason, flow, cordon) = self._service.key, departure.node, departure
+        key, node, (pod, _, reason, flow, cordon, full_disk) = self._service.key, departure.node, departure
         top = top_owner(pod, self._objects)
         wanted = dig(top.document, "spec", "replicas", default=1) if top is not None else 1
         is_all = not self._service.working() and [each.node for each in self._lost] == [node] * len(self._lost)
@@ -229,8 +234,8 @@ class ServicePods:
             yield from (each._replace(is_past=not is_held) for each in lost)
         elif reason == "EvictionByEvictionAPI" and cordon is not None:
             yield OutageCause("drained", node, (cordon.flow, flow), "", key, share, True)
-        elif reason == "TerminationByKubelet" and (inputs := self._origins.of_fault(f"disk {node}")):
-            yield OutageCause("disk-full", node, inputs, "", key, share, True)
+        elif reason == "TerminationByKubelet" and full_disk:
+            yield OutageCause("disk-full", node, full_disk, "", key, share, True)
         elif reason == "DeletionByTaintManager":
             if taint := _own_taint(stored):
                 yield OutageCause(

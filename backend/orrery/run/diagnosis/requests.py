@@ -64,9 +64,11 @@ class RequestDiagnosis:
         return self._pods[service.key]
 
     def _why_none_works(self, service: ReachedService) -> list[OutageCause]:
-        """Nothing if a Pod works."""
+        """Nothing if a Pod works, or if the old rules of every client still lead to one that answers."""
         if service.key not in self._of_service:
-            self._of_service[service.key] = [] if service.working() else self._pods_of(service).why_none_works()
+            has_rules = all(one.kind != "no-endpoint" for route in service.clients for one in route.way.obstacles)
+            works = service.working() or (has_rules and service.answering())
+            self._of_service[service.key] = [] if works else self._pods_of(service).why_none_works()
         return self._of_service[service.key]
 
     def _of_field(self, service: str, field: str = WHOLE) -> tuple[int, ...]:
@@ -116,7 +118,8 @@ class RequestDiagnosis:
     ) -> Iterator[OutageCause]:
         """`nodes`: of the clients. `port`: that they ask for."""
         key, target = service.key, obstacle.target
-        listed = next((each for each in service.used if target is not None and each.ip == target.ip), None)
+        endpoints = service.used or ([] if self._why_none_works(service) else service.endpoints.values())
+        listed = next((each for each in endpoints if target is not None and each.ip == target.ip), None)
         is_listed = (
             listed is not None and target is not None and target.port in (0, port, *(one[2] for one in listed.ports))
         )
@@ -126,7 +129,7 @@ class RequestDiagnosis:
         elif obstacle.kind == "process" and target is None:
             yield from hitting(self._faults.of_process(obstacle.node, PROXY), key, "way")
         elif listed is None or not is_listed:
-            yield from self._why_outdated(obstacle, service, nodes) if service.working() else ()
+            yield from self._why_outdated(obstacle, service, nodes) if not self._why_none_works(service) else ()
         else:
             yield from self._on_the_way(obstacle, service, listed)
             at_end = service.server(target).obstacle if target is not None else None

@@ -33,7 +33,8 @@ def clauses(causes: Sequence[OutageCause], *, is_over: bool = False) -> list[str
     for each in causes:
         alike = (each.kind, each.detail, each.service, each.is_past or is_over)
         groups.setdefault(alike if each.kind in OF_SEVERAL else (*alike, each.subject), []).append(each)
-    return [_clause(group, is_over or group[0].is_past) for group in groups.values()]
+    is_mixed = len({each.service.partition("/")[0] for each in causes if each.service not in ("", DNS)}) > 1
+    return [_clause(group, is_over or group[0].is_past, is_mixed) for group in groups.values()]
 
 
 def joined(parts: Sequence[str]) -> str:
@@ -57,9 +58,10 @@ def with_causes(statement: str, causes: Sequence[OutageCause], *, is_over: bool 
     )
 
 
-def _clause(group: list[OutageCause], is_over: bool) -> str:
+def _clause(group: list[OutageCause], is_over: bool, with_namespace: bool) -> str:
     cause, tense = group[0], -1 if is_over else 0
-    name = "CoreDNS" if cause.service == DNS and cause.kind != "no-service" else cause.service.partition("/")[2]
+    name = cause.service if with_namespace else cause.service.partition("/")[2]
+    name = "CoreDNS" if cause.service == DNS and cause.kind != "no-service" else name
     parts = {"subject": listed(sorted(map(_subject, group))), "detail": cause.detail, "name": name}
     if (cause.kind, cause.detail) == ("deleted", "only"):
         return ONLY_DELETED.filled(parts)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from orrery.cluster import Cluster
 from orrery.kernel import MILLISECOND, SECOND, FlowStarted, MessageSent, TraceEvent
 from orrery.records.availability import AvailabilityRecord, DowntimeRecord
-from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.causes import FAULTS, OutageCause
 from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.diagnosis.origins import Origins
 from orrery.run.diagnosis.remedies import weakness_of
@@ -219,7 +219,7 @@ class Availability:
             root = self._reach.services.get(downtime.because or downtime.service)
             is_early = any(each.kind == "early" for each in causes)
             downtime.had_no_pod |= root is None or not (root.working() or is_early)
-            if downtime.is_starting and _never_starts(causes):
+            if downtime.is_starting and _never_starts(causes, has_pods=bool(root and root.working())):
                 self._end(t_ns, history)
                 history.was_up, downtime = True, self._begin(history, downtime.continued(t_ns))
                 self._touch(t_ns, downtime.service)
@@ -293,7 +293,8 @@ class Availability:
         now, working = history.downtime, service.working()
         used = {each.uid for each in service.used}
         listed = sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items())
-        count = len(working) if now is None and working else service.answering()
+        reached = {target.ip for route in service.clients for target in route.way.targets}
+        count = sum(now is None or each.ip in reached for each in working) if working else service.answering()
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
@@ -303,6 +304,6 @@ class Availability:
         )
 
 
-def _never_starts(causes: tuple[OutageCause, ...]) -> bool:
+def _never_starts(causes: tuple[OutageCause, ...], *, has_pods: bool) -> bool:
     """Its Pods have started, but something else is in the way."""
-    return any(each.kind in _LASTING for each in causes)
+    return any(each.kind in _LASTING or (has_pods and each.kind in FAULTS) for each in causes)

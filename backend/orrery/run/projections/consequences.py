@@ -64,6 +64,7 @@ class _Incident:
     hosts: dict[str, None] = field(default_factory=dict)
     downtimes: dict[int, Downtime] = field(default_factory=dict)
     is_outdated: bool = False  # it was over when another fault began
+    repeats_until_ns: int = 0  # of "Try again": the time of its last step
 
 
 class Consequences:
@@ -97,9 +98,15 @@ class Consequences:
         self._incident, self._latest = _Incident(t_ns, downtimes=lasting), None
         return self._incident
 
+    def repeat_began(self, until_ns: int) -> None:
+        """It has a closing line even if nothing fails."""
+        now_ns = self._cluster.kernel.now_ns
+        self._current(now_ns).repeats_until_ns = until_ns
+        self._touch(now_ns)
+
     def _flow_started(self, event: FlowStarted) -> None:
         incident, crash = self._incident, self._latest
-        if event.kind != "fault" or incident is None:
+        if event.kind != "fault" or incident is None or event.time_ns <= incident.repeats_until_ns:
             return
         lasts = any(each.until_ns is None for each in incident.downtimes.values())
         incident.is_outdated = not lasts and (crash is None or not (crash.waits or any(self._stuck(crash))))
@@ -170,11 +177,13 @@ class Consequences:
         ]
         caused = [each for each in downtimes if each.from_ns >= incident.began_ns]
         is_own = any(each.state != "partly" for each in caused)  # otherwise an older outage may still be true
-        return harm_of(caused if is_own else downtimes, self._availability)
+        hit = {each.service.partition("/")[0] for each in caused if each.until_ns is None and each.state != "partly"}
+        older = [each for each in downtimes if each not in caused and each.service.partition("/")[0] in hit]
+        return harm_of([*caused, *older] if is_own else downtimes, self._availability)
 
     def _record(self) -> ConsequenceRecord | None:
         incident, crash, harm = self._incident, self._latest, self.harm()
-        if incident is None or incident.is_outdated or (crash is None and harm is None):
+        if incident is None or incident.is_outdated or not (crash or harm or incident.repeats_until_ns):
             return None
         lasts = harm is not None and harm.span_ns is None
         stuck = self._outages.outlook(harm.causes) if harm is not None and lasts else ""
@@ -183,6 +192,8 @@ class Consequences:
                 self._stuck(crash, harm), ""
             )
         first = harm.texts if harm is not None else (_harmless(crash),) if crash and not crash.is_back else ()
+        if crash is None and harm is None:
+            first = (localized("No Service has gone down in this try.", "이번 시도에서는 중단된 서비스가 없습니다."),)
         if crash is not None and harm is not None and not harm.is_outage:
             first = (localized("No Service went down.", "중단된 서비스는 없습니다."), *first)
         return ConsequenceRecord(

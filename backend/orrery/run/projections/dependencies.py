@@ -28,7 +28,8 @@ _READ = ("image", "command", "args", "env", "envFrom")
 
 class ServiceNeed(NamedTuple):
     """`host`: the name that is looked up; "": none is. `port` 0: not known. `is_assumed`: the Pod only names the
-    Service; whether its real program could do without it is not known. `member`: the one Pod that it asks for."""
+    Service; whether its real program could do without it is not known. `member`: the one Pod that it asks for.
+    `is_seen`: a request to its port has failed, so that is no guess from a text any more."""
 
     service: str
     host: str
@@ -36,6 +37,7 @@ class ServiceNeed(NamedTuple):
     is_assumed: bool = False
     member: str = ""
     is_http: bool = False
+    is_seen: bool = False
 
     @property
     def is_call(self) -> bool:
@@ -91,6 +93,10 @@ class Dependencies:
     def pods_of(self, group: str) -> dict[str, Stored]:
         """By uid."""
         return self._groups[group].pods if group in self._groups else {}
+
+    def confirm(self, t_ns: int, group: str, need: ServiceNeed) -> None:
+        needs = self.of(group)
+        self._set(t_ns, group, tuple(each._replace(is_seen=True) if each == need else each for each in needs))
 
     def _changed(self, event: EtcdApplied, before: Stored | None, after: Stored | None) -> None:
         either = after or before

@@ -65,8 +65,8 @@ def harm_of(downtimes: Sequence[Downtime], availability: Availability) -> Harm |
     harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
     if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
         still = localized(
-            "Some requests to {names} still fail",
-            "{names}(으로/로) 가는 요청 일부가 아직 실패합니다",
+            "Some requests to {names} can still fail",
+            "{names}(으로/로) 가는 요청 일부가 아직 실패할 수 있습니다",
             names=_roots(left),
         )
         harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
@@ -77,7 +77,8 @@ def _partial(downtimes: Sequence[Downtime]) -> Harm:
     told, span_ns = _worst(downtimes)
     if span_ns is None:
         title = localized(
-            "Some requests to {names} fail", "{names}(으로/로) 가는 요청 일부가 실패합니다", names=_roots(told)
+            "Some requests to {names} can fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
+            names=_roots(told),
         )
     else:
         title = localized(

@@ -8,11 +8,11 @@ MOST_TEXT = 64 << 10  # characters of one variable or file that are searched
 _HOST = r"[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?"
 _END = r"(?![-\w.])"
 _SETTING = r"(?i:(?:host|hostname|addr|address|url|uri|server|service|endpoint|broker|upstream|backend)e?s?)"
-_PORT = r"(?P<port>:\d{0,5})?"
+_PORT = r"(?![^\s/@]{0,200}@)(?P<port>:\d{0,5})?"  # what stands before an @ is a login
 # A bare word is an address only after the name of such a setting: MYSQL_DATABASE=wordpress names no Service.
 _ADDRESSES = (
     re.compile(rf"(?:(?P<scheme>\bhttps?:)?//|@)(?P<host>{_HOST}){_END}{_PORT}"),
-    re.compile(rf"(?<![-\w./])(?P<host>{_HOST})(?P<port>:\d{{2,5}})(?![-\w.])"),
+    re.compile(rf"(?<![-\w./])(?P<host>{_HOST})(?P<port>:\d{{2,5}})(?![-\w.@])"),
     re.compile(rf"(?<![-\w.])(?P<host>{_HOST}\.svc)(?![-\w])"),
     re.compile(rf"""{_SETTING}["']?[=: ]{{1,8}}["']?(?P<host>{_HOST}){_END}"""),
 )

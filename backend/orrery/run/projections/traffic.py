@@ -48,13 +48,14 @@ class TrafficWay(NamedTuple):
 
 
 class FailedRequest(NamedTuple):
-    """`client` None: it is no Pod. `is_refused`: by a NetworkPolicy. `ip`: that it was sent to, if that is known."""
+    """`client` None: it is no Pod. `is_refused`: by a NetworkPolicy. `ip`, `port`: where it was sent, if known."""
 
     service: str
     sent_ns: int
     client: Stored | None
     is_refused: bool = False
     ip: str = ""
+    port: int = 0
 
 
 @dataclass(slots=True)
@@ -128,12 +129,12 @@ class Traffic:
         """No event reports them."""
         failures = self._cluster.pods.silent_failures
         while failures:
-            sent_ns, client_ip, name = failures.popleft()
+            sent_ns, client_ip, name, port = failures.popleft()
             if (pod := self._clients.get(client_ip)) is not None:
                 named = services_at(name, pod.namespace)
                 services = [one for each in named for one in behind_alias(each, self._objects)]
-                for service in services or [""]:
-                    self.on_failure(FailedRequest(service, sent_ns, pod, ip=name))
+                for service in [""] if port else services:
+                    self.on_failure(FailedRequest(service, sent_ns, pod, ip=name, port=port))
 
     # -- decisions of the nodes
 
@@ -278,7 +279,7 @@ class Traffic:
         if not was_counted and ended != "ok" and (ended != "error" or result.startswith("5")) and not is_gone:
             self.on_failure(FailedRequest(
                 way.service, sent_ns or event.time_ns, self._clients.get(client_ip), ended in ("ingress", "egress"),
-                ip.strip("[]"),
+                ip.strip("[]"), int(port or 0),
             ))
         counted = self.ways.pop(way, None)
         if counted is None:

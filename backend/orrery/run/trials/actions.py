@@ -44,6 +44,7 @@ class TrialActions:
         self._cluster = cluster
         self._kernel = cluster.kernel
         self._running = 0
+        self.on_repeat: Callable[[int], object] = lambda until_ns: None
         self.refused: dict[str, str] = {}
         self.staying: dict[str, str] = {}
         self.stopped = ""
@@ -77,6 +78,7 @@ class TrialActions:
         self._kernel.inbox.take("repeat", {"steps": [step.model_dump(mode="json") for step in steps]})
 
     def _repeat(self, payload: Mapping[str, Any]) -> None:
+        self.on_repeat(self._kernel.now_ns + max((step["after_ns"] for step in payload["steps"]), default=0))
         for step in payload["steps"]:
             self._kernel.call_at(self._kernel.now_ns + step["after_ns"], self._take, step)
 

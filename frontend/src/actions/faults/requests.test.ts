@@ -51,6 +51,20 @@ it('expects nothing of a cluster that has no quorum', () => {
   expect([usual.includes(what.en), watchText(crash).includes(what.en)]).toEqual([false, true]);
 });
 
+it('expects the usual again once the cluster can act', async () => {
+  const crash = { fault: 'crash-process', component: 'b/kubelet' };
+  const parts = [host('b'), process('b/kubelet')];
+  const sent = vi.spyOn(api, 'fault').mockResolvedValue({ flow: 1 } as never);
+  show(...parts, { type: 'outage', id: 'outage/eviction', kind: 'eviction', what: { en: 'No eviction.', ko: '' } } as AnyRecord);
+  await fault(crash);
+  const said = () => toasts.items.filter(({ tone }) => tone === 'watch').map(({ text, instead }) => instead?.() || text);
+  expect(said()[0]).toContain('No eviction.');
+  show(...parts);
+  expect(said()).toEqual([watchText(crash)]);
+  sent.mockRestore();
+  toasts.unwatch();
+});
+
 const worker = (name: string, unschedulable: boolean, ...taints: string[]) => [
   { ...host(name), role: 'worker' } as AnyRecord,
   { type: 'node', id: `node/${name}`, name, host: name, ready: 'True', unschedulable, taints } as unknown as AnyRecord,

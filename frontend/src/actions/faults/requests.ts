@@ -25,11 +25,20 @@ export function repairs(request: FaultRequest, repair: FaultRequest): boolean {
 
 /** What to watch after a fault; empty for a repair. */
 export function watchText(request: FaultRequest): string {
+  const usual = usualText(request);
+  return usual && (stalledFor(request) || usual);
+}
+
+/** What to watch instead of the usual, as long as the control plane cannot act. */
+export function stalledFor(request: FaultRequest): string {
+  return stalledText(placesOf(request).some((place) => ['worker', 'kubelet'].includes(place)));
+}
+
+export function usualText(request: FaultRequest): string {
   const watch = definitions.get(request.fault)?.watch ?? {};
   const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
-  const isOnWorker = placesOf(request).some((place) => ['worker', 'kubelet'].includes(place));
   if (!found) return '';
-  return stalledText(isOnWorker) || (request.fault === 'crash-host' && lastNodeText(String(request.host))) || fillWords(found);
+  return (request.fault === 'crash-host' && lastNodeText(String(request.host))) || fillWords(found);
 }
 
 /** What to expect when a worker goes and no other could take its Pods; empty if one could. */

@@ -12,7 +12,7 @@ export const services = {
   'service.waitsFor': 'waits for {name}',
   'service.noPod': 'no Pod answers',
   'service.unreachable': 'unreachable',
-  'service.someFail': '{healthy} of {count}, requests fail',
+  'service.someFail': '{healthy} of {count}, some can fail',
   'service.assumed': '{state} (assumed)',
   'service.working': '{healthy} of {count}',
   'service.butNeeds': '{healthy} of {count}, but needs {name}',

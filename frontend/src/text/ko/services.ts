@@ -12,7 +12,7 @@ export const services = {
   'service.waitsFor': '{name} 대기 중',
   'service.noPod': '응답하는 Pod 없음',
   'service.unreachable': '연결 불가',
-  'service.someFail': '{count}개 중 {healthy}개, 요청 실패',
+  'service.someFail': '{count}개 중 {healthy}개, 일부 실패 가능',
   'service.assumed': '{state}(가정)',
   'service.working': '{count}개 중 {healthy}개',
   'service.butNeeds': '{count}개 중 {healthy}개, {name} 필요',

@@ -116,6 +116,8 @@ class ReachedService:
     def route(self, caller: Caller, need: ServiceNeed) -> RequestRoute:
         known, key = self.routes.setdefault(caller.node, {}), (caller.kind, need)
         if (found := known.get(key)) is None:
+            if need.is_assumed and not need.is_seen and (self.port_for(need) or {}).get("port") != need.port:
+                need = need._replace(port=0)
             is_known = bool(caller.pod) and not need.is_assumed
             client = ForecastClient(caller.node, caller.ip, CONNECT_NS if is_known else 0, is_admitted=not caller.pod)
             asks = self._looks_up and bool(need.host) and not self.lacks(need.member)
@@ -130,12 +132,12 @@ class ReachedService:
         return bool(member) and not any(each.pod == member and each.is_ready for each in self.used)
 
     def port_for(self, need: ServiceNeed) -> Object | None:
-        """The one that a client asks for; None if the Service has no such port."""
-        if not need.port:
-            return self.port
+        """The one that a client asks for; None if the Service lacks it. A port that only stands in a text, such as
+        a comment, is not believed then."""
         ports = (each for each in dig(self.document, "spec", "ports") or () if each["port"] == need.port)
         usable = (each for each in ports if not need.is_http or each.get("protocol", "TCP") == "TCP")
-        return min(usable, key=lambda each: each.get("protocol") != "TCP", default=None)
+        is_guess = not need.port or (need.is_assumed and not need.is_seen)
+        return min(usable, key=lambda each: each.get("protocol") != "TCP", default=self.port if is_guess else None)
 
     def _way(self, client: ForecastClient, need: ServiceNeed, addresses: tuple[str, ...]) -> Way:
         forecast, port = self._forecast, self.port_for(need) or {}

@@ -119,13 +119,16 @@ class ServiceReach:
         return key not in self.services and self._objects.get(SERVICES, *key.split("/")) is None
 
     def service_asked(self, request: FailedRequest) -> str:
-        """No rule tells it if the Service is headless, or lacks the port. Then it is one that the client needs."""
+        """No rule tells it if the Service is headless, or lacks the port. Then it is one that the client needs, and
+        the request confirms the port that the client names."""
         if request.service or request.client is None:
             return request.service
-        for need in self._dependencies.of(group_of(request.client)):
+        for need in self._dependencies.of(group := group_of(request.client)):
             if (service := self.services.get(need.service)) is not None and request.ip in (
                 (service.cluster_ip,) if service.cluster_ip else (each.ip for each in service.endpoints.values())
             ):
+                if need.is_assumed and not need.is_seen and need.port == request.port:
+                    self._dependencies.confirm(self._cluster.kernel.now_ns, group, need)
                 return need.service
         return ""
 
