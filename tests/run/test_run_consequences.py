@@ -162,7 +162,8 @@ def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
     cluster.wait(10)
     cluster.run("kubectl -n shop delete service frontend")
     cluster.fault("crash-host", 1, host=cluster.node_of("api"))
-    assert cluster.closing_line().startswith("The shop application is down, for 2 reasons: ") and cluster.records("consequence")[0].improvement is None
+    assert cluster.closing_line().startswith("The shop application is down, for 2 reasons: ")
+    assert cluster.records("consequence")[0].improvement is None
 
 
 @pytest.mark.parametrize(("fault", "name", "words"), [
