@@ -189,6 +189,16 @@ def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
     assert cluster.closing_line().endswith("was deleted; the API server refuses new cart Pods.")
 
 
+def test_no_second_try_is_offered_from_an_instant_at_which_the_service_was_down():
+    cluster = WatchedCluster(shop=True)
+    port = "kubectl -n shop patch service cart --type=json -p '[{{op: replace, path: /spec/ports/0/port, value: {}}}]'"
+    cluster.run(f"{port.format(81)}; sleep 3")
+    cluster.fault("crash-process", 5, component=f"{cluster.node_of('cart')}/kubelet")
+    cluster.run(port.format(80))
+    cluster.wait(60)
+    assert "kubelet is not running" in cluster.closing_line() and cluster.records("consequence")[0].improvement is None
+
+
 def test_a_deleted_node_is_named_when_its_pods_are_collected():
     cluster = WatchedCluster(shop=True)
     node = cluster.node_of("cart")

@@ -27,7 +27,7 @@ from orrery.run.diagnosis.remedies import improvement_for, is_due_to
 from orrery.run.diagnosis.sentences import span_text
 from orrery.run.projections.availability import Availability
 from orrery.run.projections.dependencies import group_of
-from orrery.run.projections.downtime import Downtime
+from orrery.run.projections.downtime import BRIEF_NS, Downtime
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.harm import Harm, harm_of, matters
 from orrery.run.projections.objects import Objects, Stored
@@ -211,11 +211,13 @@ class Consequences:
             return None
         if any(first.service not in (each.service, each.because) for each in harm.downtimes):
             return None
-        earlier = (each for each in self._availability.downtimes.values() if each.service == first.service)
-        if any(each.until_ns == first.from_ns > each.from_ns and each.state != "partly" for each in earlier):
-            return None
+        if first.until_ns is None and self._cluster.kernel.now_ns - first.from_ns < BRIEF_NS:
+            return None  # its other causes may not have shown yet
         is_stalled = bool(self._outages.stall_at(first.from_ns))
-        return improvement_for(first.weakness, causes, first.from_ns, self._cluster, is_stalled=is_stalled)
+        found = improvement_for(first.weakness, causes, first.from_ns, self._cluster, is_stalled=is_stalled)
+        own = (each for each in self._availability.downtimes.values() if each.service == first.service)
+        earlier = (each for each in own if each.from_ns < first.from_ns and each.state != "partly")
+        return None if found is None or any((each.until_ns or 0) >= found.from_ns for each in earlier) else found
 
     def _stuck(self, crash: _Crash, harm: Harm | None = None) -> Iterator[str]:
         """What does not heal by itself."""

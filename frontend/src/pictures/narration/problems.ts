@@ -48,7 +48,9 @@ export function problemsAt(table: Tables): Problem[] {
   return [
     ...diagnosed((each) => each.is_outage),
     ...stalls,
-    ...(hasLeader(table) || table('outage').has('outage/quorum') ? [] : [{ id: 'leader', title: t('say.no-leader'), address: componentNamed('etcd', table) }]),
+    ...(hasLeader(table) || table('outage').has('outage/quorum')
+      ? []
+      : [{ id: 'leader', title: t('say.no-leader'), address: componentNamed('etcd', table) }]),
     ...diagnosed((each) => each.about === 'service' && !each.is_outage),
     ...[...table('fault').values()].flatMap((fault) => ofFault(fault, table)),
     ...diagnosed((each) => each.about === 'node'),
