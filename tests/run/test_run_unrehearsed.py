@@ -52,6 +52,14 @@ def test_a_second_try_without_any_harm_says_so(cluster):
     assert cluster.closing_line() == "No Service has gone down in this try."
 
 
+@pytest.mark.parametrize("off_s", [20, 48, 55])
+def test_the_recovery_after_a_reboot_does_not_replace_the_line_about_the_outage(cluster, off_s):
+    node = cluster.node_of("cart")
+    cluster.fault("crash-host", off_s, host=node)
+    cluster.fault("restart-host", 40, host=node)
+    assert f"{node} lost power" in cluster.closing_line()
+
+
 def test_calls_that_go_round_fail_and_end(cluster):
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"frontend"}}}'; sleep 6""")
     assert cluster.closing_line() == "The shop application is down: calls go round in a circle through api, cart."

@@ -1,6 +1,7 @@
 """One seed: the run, its replay without the inputs that are blamed for its longest outage, and "Try again"."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from orrery.kernel import SECOND
 from orrery.machinery.objects import dig
@@ -51,6 +52,10 @@ def run(seed: int, members: int = 3, script: Sequence[ScriptedFault] | None = No
 def _without_blamed(
     world: WitnessedRun, members: int, script: Sequence[ScriptedFault], outage: Downtime
 ) -> Iterator[BrokenInvariant]:
+    """Like the closing line, it takes outages that follow each other without a break for one."""
+    for each in reversed(world.run.projections.availability.downtimes.values()):
+        if each.service == outage.service and each.state != "partly" and each.until_ns == outage.from_ns:
+            outage = replace(outage, from_ns=each.from_ns, all_causes=(*each.all_causes, *outage.all_causes))
     blamed = [world.flows[flow] for cause in outage.all_causes for flow in cause.inputs if flow in world.flows]
     service, until_ns = outage.service.partition("/")[2], outage.until_ns or world.run.kernel.now_ns
     if rest := [each for each in script if each not in blamed]:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from orrery.cluster import Cluster
 from orrery.controllers.nodes.taint_eviction import no_execute_taints
 from orrery.etcd.events import EtcdApplied
-from orrery.kernel import FlowStarted, HostCrashed, HostStarted, localized
+from orrery.kernel import SECOND, FlowStarted, HostCrashed, HostStarted, localized
 from orrery.machinery.objects import (
     controller_of,
     dig,
@@ -22,7 +22,7 @@ from orrery.machinery.objects import (
 from orrery.machinery.resources import NODES, PODS, SERVICES
 from orrery.records.availability import ConsequenceRecord, Improvement
 from orrery.records.texts import words
-from orrery.run.diagnosis.causes import distinct
+from orrery.run.diagnosis.causes import distinct, is_known
 from orrery.run.diagnosis.remedies import improvement_for, is_due_to
 from orrery.run.diagnosis.sentences import span_text
 from orrery.run.projections.availability import Availability
@@ -35,6 +35,7 @@ from orrery.run.projections.outages import Outages
 from orrery.run.record_store import RecordStore
 
 SYSTEM = "kube-system"
+RECOVERS_NS = 30 * SECOND
 MOST_DOWNTIMES = 2_000  # of one crash or outage
 
 
@@ -157,10 +158,17 @@ class Consequences:
             return
         is_new = self._incident is None or downtime.number not in self._incident.downtimes
         if is_new and downtime.until_ns != downtime.from_ns and matters(downtime, now_ns):
-            incident = self._current(downtime.from_ns)
+            incident = self._echoed_by(downtime) or self._current(downtime.from_ns)
             if len(incident.downtimes) < MOST_DOWNTIMES:
                 incident.downtimes[downtime.number], incident.is_outdated = downtime, False
         self._touch(now_ns)
+
+    def _echoed_by(self, downtime: Downtime) -> _Incident | None:
+        """A downtime without a cause of its own is a part of the recovery from one that has just ended."""
+        if (incident := self._incident) is None or is_known(downtime.all_causes):
+            return None
+        ends = (each.until_ns for each in incident.downtimes.values() if each.until_ns is not None)
+        return incident if any(downtime.from_ns - each < RECOVERS_NS for each in ends) else None
 
     # -- the record
 
