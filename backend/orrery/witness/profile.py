@@ -8,7 +8,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.resources import DEPLOYMENTS
 from orrery.records.availability import ConsequenceRecord, Improvement
 from orrery.run.diagnosis.causes import is_known
-from orrery.run.projections.downtime import Downtime
+from orrery.run.projections.downtime import NO_BREAK_NS, Downtime
 from orrery.simtest.outcome import BrokenInvariant, MinimalFailure, SeedOutcome, minimal_failure
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE
@@ -54,7 +54,8 @@ def _without_blamed(
 ) -> Iterator[BrokenInvariant]:
     """Like the closing line, it takes outages that follow each other without a break for one."""
     for each in reversed(world.run.projections.availability.downtimes.values()):
-        if each.service == outage.service and each.state != "partly" and each.until_ns == outage.from_ns:
+        leads_to_it = each.until_ns is not None and 0 <= outage.from_ns - each.until_ns < NO_BREAK_NS
+        if leads_to_it and each.service == outage.service and each.state != "partly":
             outage = replace(outage, from_ns=each.from_ns, all_causes=(*each.all_causes, *outage.all_causes))
     blamed = [world.flows[flow] for cause in outage.all_causes for flow in cause.inputs if flow in world.flows]
     service, until_ns = outage.service.partition("/")[2], outage.until_ns or world.run.kernel.now_ns

@@ -9,6 +9,7 @@ from orrery.run.diagnosis.remedies import Weakness
 from orrery.run.projections.reach.endpoints import ListedEndpoint
 
 BRIEF_NS = 2 * SECOND  # kube-proxy takes up to a second to follow a change
+NO_BREAK_NS = SECOND // 10  # outages that are nearer to each other are one
 CHANGES_KEPT = 20  # of the causes of one downtime
 
 

@@ -7,7 +7,7 @@ from orrery.kernel import localized
 from orrery.run.diagnosis.causes import FAULTS, FIELDS, OutageCause, distinct
 from orrery.run.diagnosis.sentences import MOST_NAMES, listed, span_text, with_causes
 from orrery.run.projections.availability import Availability
-from orrery.run.projections.downtime import BRIEF_NS, Downtime
+from orrery.run.projections.downtime import BRIEF_NS, NO_BREAK_NS, Downtime
 
 LEAST_ERRORS = 3  # failed requests without a known cause that are worth a sentence
 # By whether it still lasts, and whether its subject is plural.
@@ -107,9 +107,8 @@ def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
     if not told:
         periods: list[tuple[int, int, list[Downtime]]] = []
         for each in sorted(downtimes, key=lambda each: each.from_ns):
-            from_ns, until_ns, within = (
-                periods.pop() if periods and each.from_ns <= periods[-1][1] else (each.from_ns, 0, [])
-            )
+            goes_on = periods and each.from_ns - periods[-1][1] < NO_BREAK_NS
+            from_ns, until_ns, within = periods.pop() if goes_on else (each.from_ns, 0, [])
             periods.append((from_ns, max(until_ns, each.until_ns or 0), [*within, each]))
         from_ns, until_ns, told = max(periods, key=lambda period: period[1] - period[0])
         span_ns = until_ns - from_ns
