@@ -8,6 +8,7 @@ import { EditorView, hoverTooltip, keymap, type ViewUpdate } from '@codemirror/v
 import { basicSetup } from 'codemirror';
 import { t } from '../../text/index.svelte';
 import { codeTheme } from './codetheme';
+import { samePlace } from './cursor';
 import { noiseIn } from './noise';
 import { placeAt, type Schema, type Schemas, valuesOf } from './schema';
 import { brokenAt, entriesOf, locate, parseYaml, stepsOf } from './yamlpath';
@@ -84,7 +85,9 @@ export class YamlEditor {
   show(text: string): void {
     if (text === this.text()) return;
     const top = this.view.scrollDOM.scrollTop;
-    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: text }, annotations: OwnChange.of(true) });
+    const insert = this.view.state.toText(text);
+    const selection = samePlace(this.view.state.selection, this.text(), insert.toString());
+    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert }, selection, annotations: OwnChange.of(true) });
     this.view.scrollDOM.scrollTop = top;
     this.fold();
   }
