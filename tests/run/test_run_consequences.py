@@ -110,7 +110,7 @@ def test_pods_that_share_a_node_could_be_spread_if_another_node_takes_them():
     )
     assert cluster.records("consequence")[0].improvement is None, "no other node would have taken a Pod"
     cluster.run("kubectl uncordon worker-2; sleep 10; kubectl uncordon worker-3; sleep 1")
-    cluster.fault("crash-host", 1, host="worker-2")
+    cluster.fault("crash-host", 4, host="worker-2")
     assert "topologySpreadConstraints" in cluster.records("consequence")[0].improvement.spec["template"]["spec"]
 
 
@@ -139,7 +139,7 @@ def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
     cluster.run("kubectl drain worker-3 --ignore-daemonsets")
     assert "worker-3 was drained, and the db Pods could run only there" in cluster.closing_line()
     cluster.run("kubectl uncordon worker-3; sleep 20")
-    cluster.fault("crash-host", 1, host="worker-3")
+    cluster.fault("crash-host", 4, host="worker-3")
     assert cluster.closing_line() == "db is down: worker-3 is off, and the db Pods may run only there."
     assert cluster.records("consequence")[0].improvement is None
 
@@ -161,7 +161,7 @@ def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
     cluster.run("kubectl -n shop scale deployment api --replicas=1; kubectl -n shop scale deployment cart --replicas=0")
     cluster.wait(10)
     cluster.run("kubectl -n shop delete service frontend")
-    cluster.fault("crash-host", 1, host=cluster.node_of("api"))
+    cluster.fault("crash-host", 4, host=cluster.node_of("api"))
     assert cluster.closing_line().startswith("The shop application is down, for 2 reasons: ")
     assert cluster.records("consequence")[0].improvement is None
 

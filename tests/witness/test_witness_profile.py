@@ -11,12 +11,18 @@ PROFILE = "orrery.witness.profile"
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("seed", [6, 12, 19, 5025, 5159])
+@pytest.mark.parametrize("seed", [6, 12, 19, 5025, 13232])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed):
     outcome = profile.run(seed, 1)
     assert outcome.broken == ()
     assert outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] > 0
     assert outcome.facts[profile.UNKNOWN] == outcome.facts.get(profile.IN_VAIN, 0) == 0
+
+
+@pytest.mark.integration
+def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
+    outcome = profile.run(5159, 1)
+    assert outcome.broken == () and outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] == 0
 
 
 @pytest.mark.long

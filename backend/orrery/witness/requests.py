@@ -3,7 +3,7 @@
 from functools import partial
 from typing import NamedTuple
 
-from orrery.images.apps.calls import failure, get, target_of
+from orrery.images.apps.calls import answer_to, failure, target_of
 from orrery.kernel import NO_CAUSE, SECOND, Process, RpcError, TimeoutExpired, sleep
 from orrery.machinery.objects import is_deleting, labels_of, node_name_of, uid_of
 from orrery.machinery.resources import PODS
@@ -58,7 +58,9 @@ class Witness:
         kernel, url = self._run.kernel, f"http://{service}"
         kernel.cause, sent_ns = NO_CAUSE, kernel.now_ns
         try:
-            problem = failure(url, await get(execution, target_of(url)))
+            answer = await answer_to(execution, target_of(url))
+            if not (problem := failure(url, answer.code)) and f" in the Pod {service}-" not in answer.text:
+                return  # a rebooted node has given the address to a Pod of another Service
         except (RpcError, TimeoutExpired) as error:
             problem = failure(url, error)
         self.requests.append(WitnessedRequest(service, execution.pod, sent_ns, kernel.now_ns, problem.strip()))

@@ -9,7 +9,7 @@ from orrery.kernel import SECOND, RpcError, TimeoutExpired
 from orrery.node.traffic.fetch import fetch
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.outcomes import outcome_of
-from orrery.userland.http_client import HttpTarget, parse
+from orrery.userland.http_client import HttpAnswer, HttpTarget, parse
 from orrery.userland.program import Execution
 
 CONNECT_NS, ANSWER_NS = 2 * SECOND, 10 * SECOND
@@ -20,11 +20,14 @@ _PROBLEMS = {
 
 async def get(execution: Execution, wanted: HttpTarget) -> int:
     """The status of the answer. Raises RpcError and TimeoutExpired."""
+    return (await answer_to(execution, wanted)).code
+
+
+async def answer_to(execution: Execution, wanted: HttpTarget) -> HttpAnswer:
     process = execution.process
     with process.timeout(ANSWER_NS), ExitStack() as connecting:
         connecting.enter_context(process.timeout(CONNECT_NS))
-        answer = await fetch(execution.parts[PodNetwork], execution, wanted, connected=lambda ip: connecting.close())
-    return answer.code
+        return await fetch(execution.parts[PodNetwork], execution, wanted, connected=lambda ip: connecting.close())
 
 
 def target_of(url: str) -> HttpTarget:
