@@ -70,7 +70,7 @@ def test_visitors_fail_while_the_cart_is_gone_and_are_counted():
     assert min(counts) >= 20 and max(counts) - min(counts) <= 1
     assert cluster.closing_line() == "The shop application is down: cart is scaled to 0."
     cluster.run("kubectl -n shop delete service cart; sleep 1")
-    assert cluster.states() == {"frontend": "failing cart", "api": "failing cart"}
+    assert cluster.states() == {"frontend": "failing cart", "api": "failing cart", "cart": "down"}
     assert "You ran kubectl -n shop delete service cart" in " ".join(cluster.why(cluster.downtimes("api")[-1].id))
 
 
@@ -197,14 +197,6 @@ def test_a_server_that_is_ready_before_it_listens_is_down_until_it_does():
     cluster.run(f"{LONE}; sleep 10; kubectl set image deployment/lone nginx=example.com/slow; sleep 30", limit_s=60)
     (down,) = cluster.downtimes("lone")
     assert down.state == "down" and 18 <= seconds(down) <= 20
-
-
-@pytest.mark.integration
-def test_a_deleted_service_is_a_problem_of_the_pods_that_call_it():
-    cluster = WatchedCluster(shop=True, visitors=True)
-    cluster.run("kubectl -n shop delete service frontend; sleep 2")
-    (problem,) = cluster.records("problem")
-    assert problem.text.en.endswith(" fail: the Service frontend does not exist.") and problem.needs_edit
 
 
 def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_the_start():

@@ -16,6 +16,10 @@ def cluster():
     return WatchedCluster(shop=True, visitors=True)
 
 
+def selecting(service, selector):
+    return f"""kubectl -n shop patch service {service} -p '{{"spec":{{"selector":{selector}}}}}'"""
+
+
 def waits(cluster, kind):
     return [each.address for each in cluster.records("wait") if each.kind == kind]
 
@@ -28,6 +32,9 @@ def test_without_the_load_balancer_old_rules_keep_the_shop_up(cluster):
     assert all(each.ready != "True" for each in cluster.records("node"))
     assert [(each.working, each.endpoints) for each in cluster.records("availability") if "cart" in each.id] == [(1, 1)]
     assert not any(each.ended != "ok" for each in cluster.records("traffic") if each.last_ns > 20e9 and not each.asked)
+    pod = next(each.uid for each in cluster.records("pod") if each.name.startswith("cart-"))
+    for address in ("object:object/services/shop/cart", "host:worker-1", f"pod:{pod}"):
+        assert any(" lb" in line for line in cluster.why(address)), cluster.why(address)
 
 
 def test_nodes_that_are_only_not_ready_are_not_blamed_beside_a_crash(cluster):
@@ -124,7 +131,7 @@ def test_the_first_obstacle_of_a_request_explains_it(cluster):
 def test_why_gives_the_present_cause_of_an_outage_that_had_another(cluster):
     cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 15")
     cluster.run("kubectl -n shop delete service cart; sleep 10")
-    assert cluster.why("object:object/services/shop/api")[-1].endswith("the Service cart does not exist")
+    assert cluster.why("object:object/services/shop/api")[-2].endswith("cart does not exist; cart is scaled to 0")
 
 
 def test_a_missing_service_stays_a_cause_when_its_caller_has_no_pod_either(cluster):
@@ -134,8 +141,72 @@ def test_a_missing_service_stays_a_cause_when_its_caller_has_no_pod_either(clust
     assert "the Service cart does not exist" in cluster.closing_line() and " off" in cluster.closing_line()
 
 
-def test_a_deleted_entry_service_is_named_in_the_headline(cluster):
-    cluster.run("kubectl -n shop delete service frontend; sleep 5")
-    assert [each.title.en for each in cluster.records("problem")] == [
-        "Requests to frontend fail: the Service frontend does not exist."
+def test_a_deleted_service_is_down_for_as_long_as_pods_call_it(cluster):
+    cluster.run("kubectl -n shop delete service frontend; sleep 10")
+    assert cluster.states() == ALL_UP | {"frontend": "down"} and cluster.downtimes("frontend")[-1].failed >= 8
+    assert [each.service for each in cluster.records("availability") if each.is_missing] == ["shop/frontend"]
+    assert cluster.closing_line() == "frontend is down: the Service frontend does not exist."
+    assert [(each.text.en, each.needs_edit) for each in cluster.records("problem")] == [(cluster.closing_line(), True)]
+    assert "delete service frontend" in " ".join(cluster.why("object:object/services/shop/frontend"))
+    cluster.run("kubectl -n shop expose deployment frontend --port=80 --target-port=8080; sleep 5")
+    assert cluster.states() == ALL_UP and cluster.closing_line().startswith("frontend was down for 1")
+    cluster.run("kubectl -n shop delete service/frontend deployment/visitors; sleep 3")
+    assert cluster.states() == {"api": "up", "cart": "up"} and cluster.closing_line() == ""
+
+
+def test_a_deleted_namespace_leaves_no_service_behind(cluster):
+    cluster.run("kubectl delete namespace shop")
+    assert cluster.states() == {} and cluster.records("problem") == [] and cluster.closing_line() == ""
+
+
+def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster):
+    cluster.run(f"{selecting('cart', 'null')}; sleep 5")
+    assert cluster.states() == ALL_UP
+    cluster.run("kubectl -n shop delete pod -l app=cart; sleep 15")
+    assert "GET " in cluster.run("kubectl -n shop logs deployment/visitors --since=3s")
+    assert cluster.states()["cart"] == "down" and "cart has no selector" in cluster.closing_line()
+
+
+def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
+    cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
+    assert cluster.closing_line() == "The shop application is down: cart has no selector to keep its endpoints current."
+
+
+def test_a_cut_in_one_direction_is_told_as_such(cluster):
+    node = cluster.node_of("cart")
+    other = next(each.node for each in cluster.records("pod") if each.name.startswith("api-") and each.node != node)
+    cluster.fault("cut-link", 3, a=node, b=other, one_way=True)
+    assert f"the link {node} → {other} is cut in that direction" in cluster.closing_line()
+
+
+def test_separate_circles_are_named_separately(cluster):
+    cluster.run(selecting("api", '{"app":"frontend"}') + "; " + selecting("cart", '{"app":"api"}') + "; sleep 4")
+    assert sorted(each.text.en for each in cluster.records("problem")) == [
+        "api and frontend are down: calls go round in a circle through api.",
+        "cart is down: calls go round in a circle through cart.",
     ]
+
+
+def test_a_crash_during_an_outage_does_not_restart_its_clock(cluster):
+    cluster.run("kubectl -n shop scale deployment cart --replicas=0")
+    cluster.wait(100)
+    for node in sorted({each.node for each in cluster.records("pod") if each.name.startswith("api-")}):
+        cluster.fault("crash-host", 2, host=node)
+    cluster.fault("heal-all", 0)
+    cluster.run("kubectl -n shop scale deployment cart --replicas=1")
+    cluster.wait(30)
+    assert cluster.closing_line().startswith("The shop application was down for 2 minutes")
+
+
+def test_a_name_that_two_namespaces_have_is_told_with_its_namespace(cluster):
+    cluster.run("kubectl create deployment cart --image=nginx:1.27; kubectl expose deployment cart --port=80; sleep 15")
+    cluster.run("kubectl scale deployment cart --replicas=0; sleep 5")
+    assert [each.title.en for each in cluster.records("problem")] == ["default/cart is down."]
+
+
+def test_an_error_in_the_line_about_a_second_try_does_not_stop_its_faults(cluster, monkeypatch):
+    run = cluster.simulation
+    monkeypatch.setattr(run.projections.consequences, "repeat_began", lambda until_ns: 1 / 0)
+    run.trials.repeat([RepeatedStep(after_ns=0, fault="crash-host", arguments={"host": "worker-1"})])
+    cluster.wait(1)
+    assert not run.kernel.hosts["worker-1"].up and "display-error" in [mark.kind for mark in run.store.marks]

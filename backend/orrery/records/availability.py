@@ -19,7 +19,7 @@ class NeedsRecord(Model):
 
 
 class AvailabilityRecord(Model):
-    """A Service with a selector."""
+    """A Service that has a selector, or that Pods call."""
     type: Literal["availability"] = "availability"
     id: str                     # "availability/shop/cart"
     service: str                # "shop/cart"
@@ -33,6 +33,7 @@ class AvailabilityRecord(Model):
     is_unreachable: bool = False  # it is down although a Pod of it works
     is_erring: bool = False     # nothing is in the way that Orrery knows of, but requests fail
     is_assumed: bool = False    # its trouble comes only through calls that are assumed from a name
+    is_missing: bool = False    # Pods call it, but it does not exist
 
 
 class DowntimeRecord(Model):

@@ -55,7 +55,7 @@ class Simulation:
         self.raft_timing = RaftTimingControl(self.cluster)
         self.etcd_hosts = EtcdHosts(self.cluster)
         self.trials = TrialActions(self.cluster)
-        self.trials.on_repeat = self.projections.consequences.repeat_began
+        self.trials.on_repeat = self.projections.repeat_began
         self.notes: dict[str, Any] = {}
         self.projections.begin()
         self.booted = frozenset(self.projections.objects.by_key)  # objects that exist after the boot

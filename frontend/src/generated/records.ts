@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 0280293214540779ae2dd960f6d9e53892ce609c12268f8c05621ff3900bd25a
+// schema sha256 19e4a0a8e894e50d377683c3ee30447e4359c751160d71750143723676ff3c04
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -291,7 +291,7 @@ export interface AttemptReportRequest {
   takes: boolean;
 }
 /**
- * A Service with a selector.
+ * A Service that has a selector, or that Pods call.
  *
  * This interface was referenced by `Records`'s JSON-Schema
  * via the `definition` "AvailabilityRecord".
@@ -303,6 +303,7 @@ export interface AvailabilityRecord {
   id: string;
   is_assumed: boolean;
   is_erring: boolean;
+  is_missing: boolean;
   is_starting: boolean;
   is_unreachable: boolean;
   needs: string[];

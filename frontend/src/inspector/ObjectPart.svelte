@@ -8,6 +8,7 @@
 
   const { id }: { id: string } = $props();
   const record = $derived(store.table('object').get(id));
+  const called = $derived(store.table('availability').get(id.replace('object/services/', 'availability/')));
 </script>
 
 {#if record}
@@ -26,4 +27,5 @@
 {:else}
   <h3 class="mono">{id.replace('object/', '')}</h3>
   <p class="muted">{t('inspect.gone')}</p>
+  {#if called?.state === 'down'}<WhyPart address="object:{id}" state={called.state} />{/if}
 {/if}

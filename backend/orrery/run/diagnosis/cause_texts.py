@@ -22,6 +22,10 @@ FACTS: dict[CauseKind, Forms] = {
         localized("the link {subject} is cut", "{subject} 링크 끊김"),
         localized("the link {subject} was cut", "{subject} 링크 끊김"),
     ),
+    "one-way": (
+        localized("the link {detail} is cut in that direction", "{detail} 방향의 링크 끊김"),
+        localized("the link {detail} was cut in that direction", "{detail} 방향의 링크 끊김"),
+    ),
     "link-lossy": (
         localized("packets are lost between {subject}", "{subject} 링크의 패킷 손실"),
         localized("packets were lost between {subject}", "{subject} 링크의 패킷 손실"),
@@ -72,6 +76,10 @@ FACTS: dict[CauseKind, Forms] = {
     "no-match": (
         localized("no Pod matches the selector of {name}", "{name}의 셀렉터에 맞는 Pod 없음"),
         localized("no Pod matched the selector of {name}", "{name}의 셀렉터에 맞는 Pod 없음"),
+    ),
+    "no-selector": (
+        localized("{name} has no selector to keep its endpoints current", "{name}에 엔드포인트를 갱신할 셀렉터 없음"),
+        localized("{name} had no selector to keep its endpoints current", "{name}에 엔드포인트를 갱신할 셀렉터 없음"),
     ),
     "no-replicas": (
         localized("{subject} is scaled to 0", "{subject}의 레플리카 0개"),

@@ -56,7 +56,9 @@ class MachineFaults:
         for name in dict.fromkeys(name for names in cuts.values() for name in names):
             inputs = self._origins.of_link(link, f"cut {name}")
             if not name:
-                yield OutageCause("link-cut", link, inputs)
+                ways = [f"{one} → {other}" for one, other in ((a, b), (b, a)) if name in cuts.get(one, ())]
+                only = "" if ways[1:] else ways[0]
+                yield OutageCause("one-way" if only else "link-cut", link, inputs, only)
                 continue
             groups = partition_groups(name)
             has_all = sum(map(len, groups)) > 2  # otherwise it only parts two hosts

@@ -52,10 +52,22 @@ class ServicePods:
         self._service, self._lost = service, lost
         self._namespace, _, self._name = service.key.partition("/")
         self._selector = dig(service.document, "spec", "selector", default={}).items()
-        self.pods = [
-            pod for pod in objects.all_of(PODS) if pod.namespace == self._namespace
-            and self._selector <= labels_of(pod.document).items() and pod_is_active(pod.document)
-        ]
+        own = (pod for pod in objects.all_of(PODS) if pod.namespace == self._namespace)
+        self.pods = [pod for pod in own if self._belongs(pod.document) and pod_is_active(pod.document)]
+
+    def _belongs(self, pod: Object) -> bool:
+        return self._selector <= labels_of(pod).items() if self._selector else uid_of(pod) in self._service.endpoints
+
+    def why_unmanaged(self) -> list[OutageCause]:
+        """Without a selector, it gets no new endpoint and keeps those whose Pods are gone."""
+        service = self._service
+        if self._selector or (service.used and not any(map(self._is_outdated, service.used))):
+            return []
+        return [OutageCause("no-selector", service.key, self._of_own("selector"), service=service.key)]
+
+    def _is_outdated(self, endpoint: ListedEndpoint) -> bool:
+        found = self._service.server_of(endpoint).obstacle
+        return self._origins.departure(endpoint.uid) is not None or (found is not None and found.kind == "no-pod")
 
     def share_on(self, node: str) -> Effect:
         """How much of the Service is lost with a node."""
@@ -70,9 +82,11 @@ class ServicePods:
     def why_none_works(self) -> list[OutageCause]:
         key = self._service.key
         departures = [*filter(None, (self._origins.departure(each.uid) for each in self._lost[:MOST_PODS]))]
-        if not self.pods and (unwanted := self._why_unwanted(departures)) is not None:
+        if self._selector and not self.pods and (unwanted := self._why_unwanted(departures)) is not None:
             return [unwanted]
         found = [cause for each in departures for cause in self.of_departure(each)]
+        if unmanaged := self.why_unmanaged():
+            return [*unmanaged, *found]
         pods = self._successors()
         found += [cause for pod in pods[:MOST_PODS] for cause in self._of_pod(pod)]
         return [*found, *(() if pods else self._why_not_created()), OutageCause("not-created", service=key)]

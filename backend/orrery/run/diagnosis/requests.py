@@ -40,21 +40,20 @@ class RequestDiagnosis:
 
     def causes(self, service: ReachedService, standing: Standing) -> tuple[OutageCause, ...]:
         found = [*self._why_none_works(service)]
-        if found:  # no Pod makes these calls now, but they would fail too, and no lane of their own tells it
+        if found:  # no Pod makes these calls now, but they would fail too
             found += map(self._missing, filter(self._reach.is_missing, service.called))
         for route in standing.blocked[:MOST_ROUTES]:
             if route not in self._of_route:
                 self._of_route[route] = [*self._on_route(route)]
             found += self._of_route[route]
-        return distinct((*found, *self._of_circle(standing.circle)))
+        return distinct((*found, *map(self._of_circle, standing.circles)))
 
-    def _of_circle(self, keys: tuple[str, ...]) -> Iterator[OutageCause]:
+    def _of_circle(self, keys: tuple[str, ...]) -> OutageCause:
         """The latest change of a selector or of a Pod template has closed it."""
-        if keys:
-            pods = (pod for key in keys for pod in self._pods_of(self._reach.services[key]).pods[:1])
-            edits = [*map(self._origins.of_template, pods), *(self._of_field(key, "selector") for key in keys)]
-            names = ", ".join(sorted(key.partition("/")[2] for key in keys)[:MOST_NAMES])
-            yield OutageCause("circle", keys[0], max(edits), names, keys[0])
+        pods = (pod for key in keys for pod in self._pods_of(self._reach.services[key]).pods[:1])
+        edits = [*map(self._origins.of_template, pods), *(self._of_field(key, "selector") for key in keys)]
+        names = ", ".join(key.partition("/")[2] for key in keys[:MOST_NAMES])
+        return OutageCause("circle", keys[0], max(edits), names, keys[0])
 
     def _pods_of(self, service: ReachedService) -> ServicePods:
         if service.key not in self._pods:
@@ -65,6 +64,9 @@ class RequestDiagnosis:
 
     def _why_none_works(self, service: ReachedService) -> list[OutageCause]:
         """Nothing if a Pod works, or if the old rules of every client still lead to one that answers."""
+        if not service.exists:
+            pods = self._pods_of(service)
+            return [self._missing(service.key), *(pods.why_none_works() if service.document and not pods.pods else ())]
         if service.key not in self._of_service:
             has_rules = all(one.kind != "no-endpoint" for route in service.clients for one in route.way.obstacles)
             works = service.working() or (has_rules and service.answering())
@@ -79,8 +81,8 @@ class RequestDiagnosis:
         return OutageCause("no-service", key, self._of_field(key), service=key)
 
     def _on_route(self, route: RequestRoute) -> Iterator[OutageCause]:
-        if (service := self._reach.services.get(route.service)) is None:
-            yield self._missing(route.service)
+        if (service := self._reach.services.get(route.service)) is None or not service.exists:
+            yield from self._why_none_works(service) if service is not None else [self._missing(route.service)]
             return
         nodes = [node for node, routes in service.routes.items() if route in routes.values()]
         yield from self._why_none_works(service)
@@ -137,6 +139,7 @@ class RequestDiagnosis:
             if at_end is not None and at_end.kind != "host-off":
                 pod = self._objects.get(PODS, key.partition("/")[0], listed.pod)
                 yield from self._pods_of(service).at_server(at_end, pod)
+            yield from self._pods_of(service).why_unmanaged()
 
     def _why_outdated(self, obstacle: Obstacle, service: ReachedService, nodes: list[str]) -> Iterator[OutageCause]:
         """A Pod works, but the rules on the clients' nodes do not lead there."""
@@ -169,7 +172,7 @@ class RequestDiagnosis:
         elif kind == "process":
             yield from hitting(self._faults.of_process(here, obstacle.names[0]), key, "way")
         elif kind == "no-route":
-            yield OutageCause("no-route", listed.node, service=key)
+            yield OutageCause("no-route", listed.node or listed.ip, service=key)
 
     def _effect_of_cut(
         self, cause: OutageCause, client: str, service: ReachedService, listed: ListedEndpoint

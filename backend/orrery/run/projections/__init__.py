@@ -122,7 +122,7 @@ class Projections:
         self.marks = self._add(Marks, store, self.objects)
         self.stories = self._add(StoryRecorder, store, cluster, self.objects)
         stuck = self._add(StuckObjects, cluster, self.objects, faults, plane, self.stories.log)
-        self._add(Problems, store, self.availability, reach, dependencies, self.outages, stuck)
+        self._add(Problems, store, self.availability, self.outages, stuck)
         self.waits = self._add(RunningWaits, store, cluster, self.objects, plane)
         self.pending_work = self._add(PendingWork, self.objects, self.consensus, plane)
         self.watch_requests = self._add(WatchRequests)
@@ -143,6 +143,11 @@ class Projections:
         self.moments.forget()
         self.machines.show_all()
         self._store.begin()
+
+    def repeat_began(self, until_ns: int) -> None:
+        """No event reports that "Try again" begins to repeat faults."""
+        tell = self.consequences.repeat_began
+        self._store.guard.call(part_of(tell), tell, until_ns, otherwise=None)
 
     def _add(self, kind: Callable[..., P], *arguments: Any) -> P:
         projection = self._rebuilding.make(kind, *arguments)

@@ -5,7 +5,7 @@ its port, a daemon hears of an object. So the next message after a set time make
 """
 
 from collections import OrderedDict, deque
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 
 from orrery.cluster import Cluster
@@ -75,8 +75,10 @@ class Availability:
     def handlers(self) -> Handlers:
         return {MessageSent: self._time_passed, FlowStarted: self._flow_started}
 
-    def services_in(self, namespace: str) -> list[str]:
-        return [key for key in self._histories if key.startswith(f"{namespace}/")]
+    @property
+    def services(self) -> Collection[str]:
+        """Those that are judged now."""
+        return self._histories.keys()
 
     def lasting(self) -> list[Downtime]:
         return [history.downtime for history in self._histories.values() if history.downtime is not None]
@@ -293,14 +295,13 @@ class Availability:
         now, working = history.downtime, service.working()
         used = {each.uid for each in service.used}
         listed = sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items())
-        reached = {target.ip for route in service.clients for target in route.way.targets}
-        count = sum(now is None or each.ip in reached for each in working) if working else service.answering()
+        count = len(service.answering() | {each.ip for each in working if now is None})
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
             working=count, endpoints=max(listed, count), needs=service.needs,
             is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
-            is_assumed=bool(now and now.is_assumed),
+            is_assumed=bool(now and now.is_assumed), is_missing=not service.exists,
         )
 
 

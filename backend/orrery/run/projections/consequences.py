@@ -27,7 +27,7 @@ from orrery.run.diagnosis.remedies import improvement_for, is_due_to
 from orrery.run.diagnosis.sentences import span_text
 from orrery.run.projections.availability import Availability
 from orrery.run.projections.dependencies import group_of
-from orrery.run.projections.downtime import BRIEF_NS, Downtime
+from orrery.run.projections.downtime import BRIEF_NS, Downtime, unbroken_periods
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.harm import Harm, harm_of, matters
 from orrery.run.projections.objects import Objects, Stored
@@ -88,7 +88,8 @@ class Consequences:
         return {FlowStarted: self._flow_started, HostCrashed: self._crashed, HostStarted: self._started}
 
     def _current(self, t_ns: int, *, is_crash: bool = False) -> _Incident:
-        """The incident that something at this instant belongs to. A new one takes over the downtimes that last."""
+        """The incident that something at this instant belongs to. A new one takes over the downtimes that last,
+        with the earlier parts of their outages."""
         before = self._incident or _Incident(-1)
         lasting = {number: each for number, each in before.downtimes.items() if each.until_ns in (None, t_ns)}
         crashes = [self._crashes[host] for host in before.hosts]
@@ -96,6 +97,9 @@ class Consequences:
         goes_on = is_caused and (not is_crash or any(not crash.is_back for crash in crashes))
         if before.began_ns == t_ns or goes_on or any(crash.waits for crash in crashes):
             return before
+        for service in dict.fromkeys(each.service for each in lasting.values() if each.state != "partly"):
+            own = (each for each in before.downtimes.values() if each.service == service and each.state != "partly")
+            lasting |= {each.number: each for each in unbroken_periods(own, t_ns)[-1].downtimes}
         self._incident, self._latest = _Incident(t_ns, downtimes=lasting), None
         return self._incident
 
@@ -164,10 +168,11 @@ class Consequences:
         self._touch(now_ns)
 
     def _echoed_by(self, downtime: Downtime) -> _Incident | None:
-        """A downtime without a cause of its own is a part of the recovery from one that has just ended."""
+        """A downtime without a cause of its own is a part of its Service's recovery, if it has just had one."""
         if (incident := self._incident) is None or is_known(downtime.all_causes):
             return None
-        ends = (each.until_ns for each in incident.downtimes.values() if each.until_ns is not None)
+        own = (each for each in incident.downtimes.values() if each.service in (downtime.service, downtime.because))
+        ends = (each.until_ns for each in own if each.until_ns is not None)
         return incident if any(downtime.from_ns - each < RECOVERS_NS for each in ends) else None
 
     # -- the record
@@ -179,15 +184,9 @@ class Consequences:
         """What the closing line says about the Services."""
         if (incident := self._incident) is None or incident.is_outdated:
             return None
-        downtimes = [
-            each for each in incident.downtimes.values()
-            if each.until_ns != each.from_ns and self._objects.get(SERVICES, *each.service.split("/")) is not None
-        ]
-        caused = [each for each in downtimes if each.from_ns >= incident.began_ns]
-        is_own = any(each.state != "partly" for each in caused)  # otherwise an older outage may still be true
-        hit = {each.service.partition("/")[0] for each in caused if each.until_ns is None and each.state != "partly"}
-        older = [each for each in downtimes if each not in caused and each.service.partition("/")[0] in hit]
-        return harm_of([*caused, *older] if is_own else downtimes, self._availability)
+        services = self._availability.services
+        every = [each for each in incident.downtimes.values() if each.until_ns != each.from_ns]
+        return harm_of(_told([each for each in every if each.service in services], incident.began_ns), services)
 
     def _record(self) -> ConsequenceRecord | None:
         incident, crash, harm = self._incident, self._latest, self.harm()
@@ -250,6 +249,19 @@ class Consequences:
                 yield localized(
                     "The new Pod {pod} fits on no node.", "새 Pod {pod}에 맞는 노드가 없습니다.", pod=pod.name
                 )
+
+
+def _told(downtimes: list[Downtime], began_ns: int) -> list[Downtime]:
+    """An older outage is told with those of an incident in its namespace, unless it outlasts them. If the incident has
+    caused none, every older one is still true."""
+    caused = [each for each in downtimes if each.from_ns >= began_ns]
+    if not (outages := [each for each in caused if each.state != "partly"]):
+        return downtimes
+    lasting = [each for each in outages if each.until_ns is None]
+    hit = {each.service.partition("/")[0] for each in lasting or outages}
+    older = [each for each in downtimes if each.from_ns < began_ns and each.service.partition("/")[0] in hit]
+    outlasting = {each.service for each in older if each.until_ns is None and not lasting}
+    return [*caused, *(each for each in older if each.service not in outlasting)]
 
 
 def _is_users(pod: Stored, host: str) -> bool:

@@ -10,7 +10,7 @@ from urllib.parse import SplitResult
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
-from orrery.machinery.objects import Object, controller_of, dig, labels_of, uid_of
+from orrery.machinery.objects import Object, controller_of, dig, labels_of, pod_is_active, uid_of
 from orrery.machinery.resources import CONFIGMAPS, PODS, SERVICES
 from orrery.machinery.workloads.references import CONFIG_MAP, ConfigReference, config_references
 from orrery.records.availability import NeedsRecord
@@ -93,6 +93,12 @@ class Dependencies:
     def pods_of(self, group: str) -> dict[str, Stored]:
         """By uid."""
         return self._groups[group].pods if group in self._groups else {}
+
+    def is_called(self, service: str) -> bool:
+        """Whether the image of a Pod that has started calls it."""
+        groups = (group for group, need in self.needing.get(service, {}).items() if need.is_call)
+        pods = (pod.document for group in groups for pod in self.pods_of(group).values())
+        return any(pod_is_active(pod) and dig(pod, "status", "podIP") for pod in pods)
 
     def confirm(self, t_ns: int, group: str, need: ServiceNeed) -> None:
         needs = self.of(group)

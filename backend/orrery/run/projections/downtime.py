@@ -1,6 +1,8 @@
 """A time in which a Service was not up."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from orrery.kernel import SECOND
 from orrery.records.availability import ServiceState
@@ -54,6 +56,22 @@ class Downtime:
     def continued(self, t_ns: int) -> "Downtime":
         """The rest of it, which is no start any more."""
         return replace(self, from_ns=t_ns, until_ns=None, is_starting=False, failed=0, causes=(), all_causes=())
+
+
+class UnbrokenPeriod(NamedTuple):
+    from_ns: int
+    until_ns: int
+    downtimes: list[Downtime]
+
+
+def unbroken_periods(downtimes: Iterable[Downtime], now_ns: int = 0) -> list[UnbrokenPeriod]:
+    """Joins downtimes that overlap or follow each other without a break, oldest first. Lasting ones end at `now_ns`."""
+    periods: list[UnbrokenPeriod] = []
+    for each in sorted(downtimes, key=lambda each: each.from_ns):
+        goes_on = periods and each.from_ns - periods[-1].until_ns < NO_BREAK_NS
+        from_ns, until_ns, within = periods.pop() if goes_on else (each.from_ns, 0, [])
+        periods.append(UnbrokenPeriod(from_ns, max(until_ns, each.until_ns or now_ns), [*within, each]))
+    return periods
 
 
 def _explains(causes: tuple[OutageCause, ...]) -> bool:

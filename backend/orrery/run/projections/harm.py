@@ -1,13 +1,12 @@
 """Sums up some downtimes in a sentence."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Literal, NamedTuple
 
 from orrery.kernel import localized
 from orrery.run.diagnosis.causes import FAULTS, FIELDS, OutageCause, distinct
 from orrery.run.diagnosis.sentences import MOST_NAMES, listed, span_text, with_causes
-from orrery.run.projections.availability import Availability
-from orrery.run.projections.downtime import BRIEF_NS, NO_BREAK_NS, Downtime
+from orrery.run.projections.downtime import BRIEF_NS, Downtime, unbroken_periods
 
 LEAST_ERRORS = 3  # failed requests without a known cause that are worth a sentence
 # By whether it still lasts, and whether its subject is plural.
@@ -52,43 +51,46 @@ def matters(downtime: Downtime, now_ns: int) -> bool:
     return (now_ns if downtime.until_ns is None else downtime.until_ns) - downtime.from_ns >= BRIEF_NS
 
 
-def harm_of(downtimes: Sequence[Downtime], availability: Availability) -> Harm | None:
-    """It tells of the outage that still lasts, or else of the longest; without one, of failed requests."""
+def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | None:
+    """It tells of the outage that still lasts, or else of the longest; without one, of failed requests.
+    `services`: all that are judged."""
     outages = [each for each in downtimes if each.state != "partly"]
     if not outages:
-        return _partial(downtimes) if downtimes else None
+        return _partial(downtimes, services) if downtimes else None
     told, span_ns = _worst(outages)
     hit, namespace = dict.fromkeys(each.service for each in told), told[0].service.partition("/")[0]
-    is_whole = len(hit) > 1 and namespace != "default" and hit.keys() == {*availability.services_in(namespace)}
-    subject = localized("The {name} application", "{name} 애플리케이션", name=namespace) if is_whole else _names([*hit])
+    neighbours = {key for key in services if key.startswith(f"{namespace}/")}
+    is_whole = len(hit) > 1 and namespace != "default" and hit.keys() == neighbours
+    whole = localized("The {name} application", "{name} 애플리케이션", name=namespace)
+    subject = whole if is_whole else _names([*hit], services)
     form = _OUTAGE[span_ns is None, len(hit) > 1 and not is_whole]
     harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
     if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
         still = localized(
             "Some requests to {names} can still fail",
             "{names}(으로/로) 가는 요청 일부가 아직 실패할 수 있습니다",
-            names=_roots(left),
+            names=_roots(left, services),
         )
         harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
     return harm._replace(tone="bad" if span_ns is None else "wait")
 
 
-def _partial(downtimes: Sequence[Downtime]) -> Harm:
+def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
     told, span_ns = _worst(downtimes)
     if span_ns is None:
         title = localized(
             "Some requests to {names} can fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
-            names=_roots(told),
+            names=_roots(told, services),
         )
     else:
         title = localized(
             "For {time}, some requests to {names} failed", "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패했습니다",
-            time=span_text(span_ns), names=_roots(told),
+            time=span_text(span_ns), names=_roots(told, services),
         )
     if all(each.is_erring for each in told):
         title = localized(
             "{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다",
-            count=told[0].failed, name=_names([told[0].service]),
+            count=told[0].failed, name=_names([told[0].service], services),
         )
     return _harm(title, told, span_ns)
 
@@ -105,28 +107,24 @@ def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
     is not told beside others, whose causes would seem to be its own."""
     told, span_ns = [each for each in downtimes if each.until_ns is None], None
     if not told:
-        periods: list[tuple[int, int, list[Downtime]]] = []
-        for each in sorted(downtimes, key=lambda each: each.from_ns):
-            goes_on = periods and each.from_ns - periods[-1][1] < NO_BREAK_NS
-            from_ns, until_ns, within = periods.pop() if goes_on else (each.from_ns, 0, [])
-            periods.append((from_ns, max(until_ns, each.until_ns or 0), [*within, each]))
-        from_ns, until_ns, told = max(periods, key=lambda period: period[1] - period[0])
+        from_ns, until_ns, told = max(unbroken_periods(downtimes), key=lambda each: each.until_ns - each.from_ns)
         span_ns = until_ns - from_ns
     told = [each for each in told if each.all_causes] or told
     blamed = [each.because for each in told]
     return sorted(told, key=lambda each: (bool(each.because), -blamed.count(each.service))), span_ns
 
 
-def _roots(downtimes: Sequence[Downtime]) -> str:
+def _roots(downtimes: Sequence[Downtime], services: Collection[str]) -> str:
     """The Services whose own trouble it is; if that is DNS, all of them."""
     own = [each.service for each in downtimes if not each.because]
-    return _names([*dict.fromkeys(own or (each.service for each in downtimes))])
+    return _names([*dict.fromkeys(own or (each.service for each in downtimes))], services)
 
 
-def _names(services: Sequence[str]) -> str:
-    """With their namespaces, if these differ."""
-    is_mixed = len({key.partition("/")[0] for key in services}) > 1
-    names = [key if is_mixed else key.partition("/")[2] for key in services]
+def _names(keys: Sequence[str], services: Collection[str]) -> str:
+    """With their namespaces, if these differ or another namespace has a Service of the same name."""
+    names = [key.partition("/")[2] for key in keys]
+    if len({key.partition("/")[0] for key in services if key.partition("/")[2] in names}) > 1:
+        names = [*keys]
     if len(names) > MOST_NAMES:
         return localized(
             "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=names[0], count=len(names) - 1

@@ -3,17 +3,15 @@
 from collections.abc import Iterator
 from itertools import chain, islice
 
-from orrery.kernel import SECOND, localized
+from orrery.kernel import SECOND
 from orrery.records.availability import ProblemRecord
 from orrery.records.texts import words
-from orrery.run.diagnosis.causes import FIELDS, OutageCause
+from orrery.run.diagnosis.causes import FIELDS
 from orrery.run.diagnosis.sentences import with_causes
 from orrery.run.projections.availability import Availability
-from orrery.run.projections.dependencies import Dependencies
 from orrery.run.projections.downtime import Downtime
 from orrery.run.projections.harm import harm_of, matters
 from orrery.run.projections.outages import Outages
-from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.projections.stuck import READY_WITHIN_NS, STARTS_WITHIN_NS, StuckObjects
 from orrery.run.record_store import RecordStore
 
@@ -23,12 +21,8 @@ MOST_PROBLEMS = 50
 class Problems:
     """Services that fail because of one and the same Service are one problem."""
 
-    def __init__(
-        self, store: RecordStore, availability: Availability, reach: ServiceReach, dependencies: Dependencies,
-        outages: Outages, stuck: StuckObjects,
-    ) -> None:
-        self._store, self._availability, self._reach = store, availability, reach
-        self._dependencies, self._outages, self._stuck = dependencies, outages, stuck
+    def __init__(self, store: RecordStore, availability: Availability, outages: Outages, stuck: StuckObjects) -> None:
+        self._store, self._availability, self._outages, self._stuck = store, availability, outages, stuck
         self._shown: dict[str, ProblemRecord] = {}
         self._looked_s: int | None = None
         availability.listeners.append(self._changed)
@@ -42,7 +36,7 @@ class Problems:
         if now_ns // SECOND == self._looked_s:
             return
         self._looked_s, before = now_ns // SECOND, self._shown
-        found = sorted((*self._of_services(now_ns), *self._of_missing()), key=lambda each: not each.is_outage)
+        found = sorted(self._of_services(now_ns), key=lambda each: not each.is_outage)
         self._shown = {each.id: each for each in islice(chain(found, self._stuck.problems()), MOST_PROBLEMS)}
         for record_id in before | self._shown:
             if before.get(record_id) != self._shown.get(record_id):
@@ -58,7 +52,7 @@ class Problems:
                 groups.setdefault(each.causes[0].key if each.causes else each.service, []).append(each)
         for downtimes in groups.values():
             own = [each for each in downtimes if not each.service.startswith("kube-system/")] or downtimes
-            if (harm := harm_of(own, self._availability)) is not None:
+            if (harm := harm_of(own, self._availability.services)) is not None:
                 first = harm.downtimes[0]
                 yield ProblemRecord(
                     id=f"problem/{first.service}",
@@ -70,28 +64,6 @@ class Problems:
                     needs_edit=any(
                         each.kind in FIELDS and not (each.only_prolongs or each.is_past) for each in harm.causes
                     ),
-                )
-
-    def _of_missing(self) -> Iterator[ProblemRecord]:
-        """A Service that only Pods without a Service call has nobody else to tell of it."""
-        told = {each.because for each in self._availability.lasting()}
-        for key in self._dependencies.needing:
-            if key in told or not self._reach.is_missing(key):
-                continue
-            if (
-                caller := next((one for one, need in self._reach.callers.of(key) if not need.is_assumed), None)
-            ) is not None:
-                title = localized(
-                    "Requests to {name} fail", "{name}(으로/로) 가는 요청이 실패합니다", name=key.partition("/")[2]
-                )
-                text = words(with_causes(title, [OutageCause("no-service", key, service=key)]))
-                yield ProblemRecord(
-                    id=f"problem/{key}",
-                    address=f"pod:{caller.uid}",
-                    title=text,
-                    text=text,
-                    is_outage=True,
-                    needs_edit=True,
                 )
 
 

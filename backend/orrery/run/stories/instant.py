@@ -102,6 +102,14 @@ class RunAtInstant:
         faults = [fault for fault in self._faults() if not silencing or fault.part in SILENCING]
         return [fault for fault in faults if any(map(hits, fault.places))][-MOST_FAULTS:]
 
+    def _entry_faults(self) -> list[StoryStep]:
+        """The faults that keep the load balancer from passing on the requests of every kubelet."""
+        config = self._cluster.config
+        entry = config.load_balancer.name
+        places = [{entry}, {f"{entry}/load-balancer"}, *({entry, each.name} for each in config.control_planes)]
+        faults = (fault for fault in self._faults() if fault.part in SILENCING)
+        return [each for each in faults if any({*one.split("|")} in places for one in each.places)][-MOST_FAULTS:]
+
     def _last_reboot(self, host: str, from_ns: int, until_ns: int) -> list[StoryStep]:
         """The last time in a period that a host was turned off and on again: the fault, and its repair."""
         crashes = [

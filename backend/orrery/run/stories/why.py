@@ -60,7 +60,8 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         resource = by_name(parts[1]) if kind == "object" and len(parts) == 4 else None
         document = self._document(resource, parts[2], parts[3]) if resource is not None else None
         if resource is None or document is None:
-            return None
+            missed = self._lasting_downtime(address)  # a Service that is deleted, but still called
+            return self._downtime(str(missed.number)) if missed is not None else None
         if resource is PODS or resource is NODES:
             return self._pod(uid_of(document)) if resource is PODS else self._host(parts[3])
         return (
@@ -91,7 +92,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             title = localized("Why does {name} still show Running?", "{name}(은/는) 왜 아직 Running인가요?", name=name)
             steps = list(faults)
         elif ends:  # then its beginning does not matter
-            steps = self._with_causes([*ends, *faults], address)
+            steps = self._with_causes([*ends, *faults, *self._why_unheard(node)], address)
         else:
             if pod is not None and not node:
                 is_refused = bool(own) and own[-1].kind == "unschedulable"
@@ -100,7 +101,8 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             reboot = self._last_reboot(node, own[0].time_ns, restarts[-1].time_ns) if restarts else []
             is_stuck = bool(own) and own[-1].kind in ("blocked", "unschedulable")
             withheld = self._withheld(pod, own[-1]) if pod is not None and is_stuck else ()
-            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *faults, *reboot, *withheld], address)
+            causes = (*faults, *reboot, *withheld, *self._why_unheard(node))
+            steps = self._with_causes([*_latest_round(own, _is_well(pod)), *causes], address)
             if not any(step.kind == "created" for step in own):
                 steps.insert(0, self._beginning(name, self._was_there(PODS, key)))
         steps += self._pod_waits(pod, own) if pod is not None else ()
@@ -196,7 +198,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         reboot = [] if faults else self._last_reboot(name, changed_ns, self._at_ns)
         if reboot and all(step.tone == "ok" for step in state):  # it was too short for the Node to change
             state = []
-        steps = self._with_causes([*state, *faults, *reboot], f"host:{name}")
+        steps = self._with_causes([*state, *faults, *reboot, *self._why_unheard(name)], f"host:{name}")
         if not steps:
             steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
@@ -222,6 +224,13 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         return story_of(
             title, [*steps, *((*self._pressure(node), *self._node_waits(node)) if node is not None else ())]
         )
+
+    def _why_unheard(self, name: str) -> list[StoryStep]:
+        """The faults behind a node's unknown state: its own, or else those of the load balancer."""
+        node = self._document(NODES, "", name) if name else None
+        if node is None or readiness(dict(node)) != "Unknown":
+            return []
+        return self._faults_of(name, silencing=True) or self._entry_faults()
 
     def _pressure(self, node: Object) -> Iterator[StoryStep]:
         """What follows from a node's lack of memory, disk space or process ids."""
@@ -277,6 +286,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             told += filter(None, [self._last(address, "warned")])
         unwell = next((f"pod:{uid_of(pod)}" for pod in pods if not _is_well(pod)), "")
         told += [step for step in self._log.of(unwell, self._at_ns) if not step.minor][-1:]
+        told += self._why_unheard(next((node_name_of(pod) for pod in pods if not _is_well(pod)), ""))
         steps = self._with_causes(told, unwell or address, brief=True)
         if not written:
             key = f"{service['metadata']['namespace']}/{name_of(service)}"

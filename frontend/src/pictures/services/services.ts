@@ -62,6 +62,7 @@ export function troubleText(standing: Standing): string {
 /** "2 of 3", "2 of 2, but needs cart". */
 export function standingText(record: AvailabilityRecord): string {
   const { state, because, working, endpoints, is_starting, is_unreachable } = record;
+  if (record.is_missing) return t('service.missing');
   const down = is_starting ? 'service.starting' : is_unreachable ? 'service.unreachable' : 'service.noPod';
   const isUnexplained = state === 'partly' && working === endpoints;
   const up = because ? 'service.butNeeds' : isUnexplained ? 'service.someFail' : 'service.working';

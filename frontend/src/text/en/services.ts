@@ -11,6 +11,7 @@ export const services = {
   'service.starting': 'no ready Pod yet',
   'service.waitsFor': 'waits for {name}',
   'service.noPod': 'no Pod answers',
+  'service.missing': 'does not exist',
   'service.unreachable': 'unreachable',
   'service.someFail': '{healthy} of {count}, some can fail',
   'service.assumed': '{state} (assumed)',

@@ -11,6 +11,7 @@ export const services = {
   'service.starting': '아직 준비된 Pod 없음',
   'service.waitsFor': '{name} 대기 중',
   'service.noPod': '응답하는 Pod 없음',
+  'service.missing': '서비스 없음',
   'service.unreachable': '연결 불가',
   'service.someFail': '{count}개 중 {healthy}개, 일부 실패 가능',
   'service.assumed': '{state}(가정)',

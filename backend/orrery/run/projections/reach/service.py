@@ -35,8 +35,10 @@ class ReachedService:
     """`used`: the endpoints that should get requests. `clients`: the routes of its clients, each with whether it is
     only assumed that they call. `needs`: of its Pods. `looks_up` False: DNS is assumed to work."""
 
-    def __init__(self, key: str, document: Object, created_ns: int, forecast: Forecast, *, looks_up: bool) -> None:
-        self.key, self.document, self.created_ns = key, document, created_ns
+    def __init__(self, key: str, created_ns: int, forecast: Forecast, *, looks_up: bool) -> None:
+        self.key, self.created_ns = key, created_ns
+        self.exists = False
+        self.document: Object = {}  # its last version: daemons that are cut off still act on that
         self.endpoints: dict[str, ListedEndpoint] = {}
         self.used: list[ListedEndpoint] = []
         self.groups: dict[str, str] = {}  # of its Pods, by uid
@@ -101,12 +103,12 @@ class ReachedService:
 
     def working(self) -> list[ListedEndpoint]:
         """Those of `used` whose server would answer a request that arrives."""
-        return [each for each in self.used if self.server_of(each).may_answer]
+        return [each for each in self.used if self.exists and self.server_of(each).may_answer]
 
-    def answering(self) -> int:
-        """How many Pods a client reaches and gets an answer from. Old rules may lead to one that is not ready."""
+    def answering(self) -> set[str]:
+        """The addresses from which a client gets an answer. Old rules may lead to a Pod that is not ready."""
         targets = {each.ip: each for route in self.clients for each in route.way.targets}
-        return sum(self.server(each).may_answer for each in targets.values())
+        return {ip for ip, each in targets.items() if self.server(each).may_answer}
 
     def obstacles(self, route: RequestRoute) -> Iterator[Obstacle]:
         """On the way and at its ends, but not those of the lookup."""
@@ -142,6 +144,8 @@ class ReachedService:
     def _way(self, client: ForecastClient, need: ServiceNeed, addresses: tuple[str, ...]) -> Way:
         forecast, port = self._forecast, self.port_for(need) or {}
         protocol = port.get("protocol") or "TCP"
+        if not (self.exists or addresses):
+            return Way((), (Obstacle("no-endpoint", client.node),))
         if self.cluster_ip and not need.member:
             number = need.port or port.get("port", 0)
             return joined([

@@ -1,4 +1,4 @@
-"""All Services with a selector. An event makes them forget only what it may have changed."""
+"""All Services that have a selector, or that Pods call. An event makes them forget only what it may have changed."""
 
 from collections.abc import Callable, Iterable, Iterator
 from weakref import WeakValueDictionary
@@ -115,8 +115,9 @@ class ServiceReach:
                 yield self._missing.setdefault(key, RequestRoute(key)), need
 
     def is_missing(self, key: str) -> bool:
-        """A Service without a selector is not judged, but it exists."""
-        return key not in self.services and self._objects.get(SERVICES, *key.split("/")) is None
+        if (service := self.services.get(key)) is not None:
+            return not service.exists
+        return self._objects.get(SERVICES, *key.split("/")) is None
 
     def service_asked(self, request: FailedRequest) -> str:
         """No rule tells it if the Service is headless, or lacks the port. Then it is one that the client needs, and
@@ -183,7 +184,7 @@ class ServiceReach:
         assert either is not None
         self.derived.changed(event, before, after)
         if either.resource is SERVICES:
-            self._service_changed(event.time_ns, f"{either.namespace}/{either.name}", after)
+            self._service_changed(f"{either.namespace}/{either.name}", after)
         elif either.resource is ENDPOINTSLICES:
             self._slice_changed(
                 f"{either.namespace}/{labels_of(either.document).get(SERVICE_LABEL, '')}", either, after
@@ -195,16 +196,32 @@ class ServiceReach:
         ):
             self._unsettle([*self.services])
 
-    def _service_changed(self, t_ns: int, key: str, stored: Stored | None) -> None:
-        spec = dig(stored.document, "spec", default={}) if stored is not None else {}
-        if stored is None or not spec.get("selector") or spec.get("type") == "ExternalName":
+    def _is_judged(self, key: str, stored: Stored | None) -> bool:
+        """The loss of its selector ends no outage, and neither does its deletion while Pods call it."""
+        spec = dig(stored and stored.document, "spec", default={})
+        if spec.get("type") == "ExternalName":
+            return False
+        if spec.get("selector") or self._is_derived:
+            return bool(spec.get("selector"))
+        return (stored is not None and key in self.services) or self._dependencies.is_called(key)
+
+    def _reconsider(self, keys: Iterable[str]) -> None:
+        """Services whose callers have changed."""
+        for key in keys:
+            if key not in self.services or not self.services[key].exists:
+                stored = self._objects.get(SERVICES, *key.split("/"))
+                if self._is_judged(key, stored) != (key in self.services):
+                    self._service_changed(key, stored)
+
+    def _service_changed(self, key: str, stored: Stored | None) -> None:
+        if not self._is_judged(key, stored):
             self.services.pop(key, None)
             self._note([key])
         else:
             if (service := self.services.get(key)) is None:
-                looks_up = not self._is_derived
-                service = self.services[key] = ReachedService(key, {}, t_ns, self.forecast, looks_up=looks_up)
-            service.document = stored.document
+                now_ns, looks_up = self._cluster.kernel.now_ns, not self._is_derived
+                service = self.services[key] = ReachedService(key, now_ns, self.forecast, looks_up=looks_up)
+            service.exists, service.document = stored is not None, stored.document if stored else service.document
             service.forget()
             self._list(service)
         self._unsettle([*self.services] if key == DNS else [key])
@@ -253,10 +270,13 @@ class ServiceReach:
 
     def _needs_changed(self, needed: list[str]) -> None:
         self.callers.forget()
+        self._reconsider(needed)
         self._note([*needed, DNS, *(key for key, service in self.services.items() if self._read_needs(service))])
 
     def _caller_changed(self, uid: str, group: str) -> None:
-        if (needs := self._dependencies.of(group)) and self.callers.look_again(uid, group):
+        needs = self._dependencies.of(group)
+        self._reconsider(need.service for need in needs if need.is_call)
+        if needs and self.callers.look_again(uid, group):
             needed = [*(need.service for need in needs), DNS]
             (self._note if self._is_derived else self._unsettle)(needed)
 

@@ -20,13 +20,13 @@ Calls = tuple[tuple[RequestRoute, ServiceNeed], ...]  # of one server
 class Standing(NamedTuple):
     """`because`: the Service whose trouble it is, if that is another one. `is_assumed`: its trouble comes only through
     calls that are assumed from a name. `blocked`: the routes on which requests fail, those of the worst trouble first;
-    if all requests fail, only those that explain it. `circle`: the Services among which its requests go round."""
+    if all requests fail, only those that explain it. `circles`: groups of Services in which they go round."""
 
     state: ServiceState = "up"
     because: str = ""
     is_assumed: bool = False
     blocked: tuple[RequestRoute, ...] = ()
-    circle: tuple[str, ...] = ()
+    circles: tuple[tuple[str, ...], ...] = ()
 
 
 def has_trouble(service: ReachedService) -> bool:
@@ -80,8 +80,8 @@ class _CallGraph:
                 for server in servers if service.needs or service.called else servers[:1]:
                     calls[tuple(reach.calls_of(service, server, keys))] = None
                 pending += [other for of_one in calls for other, _ in of_one]
-        self._circle = self._going_round() if has_circles else []
-        for route in self._circle:
+        self._circling = self._going_round() if has_circles else {}
+        for route in self._circling:
             self._calls[route], self._is_blocked[route] = {}, True
         for key in keys.keys() & reach.services.keys():
             self._is_down[key] |= not any(self._calls[route] for route in reach.services[key].clients)
@@ -89,8 +89,8 @@ class _CallGraph:
         while failing := [route for route, succeeds in self._succeeds.items() if succeeds and self._must_fail(route)]:
             self._succeeds |= dict.fromkeys(failing, False)
 
-    def _going_round(self) -> list[RequestRoute]:
-        """The routes of requests that come back to them, whichever server gets them."""
+    def _going_round(self) -> dict[RequestRoute, list[RequestRoute]]:
+        """The routes of requests that come back to them, whichever server gets them; each with the next routes."""
         made = {
             route: [[other for other, need in calls if need.is_call] for calls in of_servers]
             for route, of_servers in self._calls.items() if of_servers
@@ -98,7 +98,14 @@ class _CallGraph:
         while ending := [route for route, each in made.items() if any(made.keys().isdisjoint(one) for one in each)]:
             for route in ending:
                 del made[route]
-        return on_circles({route: [other for one in each for other in one] for route, each in made.items()})
+        following = {route: [other for one in each for other in one] for route, each in made.items()}
+        return {route: following[route] for route in on_circles(following)}
+
+    def _circle_from(self, first: RequestRoute) -> tuple[str, ...]:
+        routes = [first]
+        for route in routes:  # it grows
+            routes += [each for each in self._circling[route] if each in self._circling and each not in routes]
+        return (*sorted({each.service for each in routes}),)
 
     def _must_fail(self, route: RequestRoute) -> bool:
         return not any(all(self._succeeds[other] for other, _ in calls) for calls in self._calls[route])
@@ -109,16 +116,16 @@ class _CallGraph:
         is_assumed = not self._blocked_behind(clients, follows_assumed=False) and bool(service.working())
         if not any(self._succeeds[route] for route in clients):
             blocked = [route for route in blocked if self._rank(route) < 2] or blocked
-        circle = (*dict.fromkeys(each.service for each in self._circle),) if {*blocked} & {*self._circle} else ()
+        circles = (*dict.fromkeys(self._circle_from(route) for route in blocked if route in self._circling),)
         if self._is_down[key]:
-            return Standing("down", "", is_assumed, (*sorted(blocked, key=lambda route: route.service != key),), circle)
+            return Standing("down", "", is_assumed, (*sorted(blocked, key=lambda each: each.service != key),), circles)
         if not blocked:
             return Standing()
         is_partly = any(self._succeeds[route] for route in clients)
         is_own = is_partly and any(self._is_blocked[route] for route in clients)
         root = key if is_own else blocked[0].service if self._rank(blocked[0]) in (0, 2) else DNS
         because = "" if root == key else root
-        return Standing("partly" if is_partly else "failing", because, is_assumed, (*blocked,), circle)
+        return Standing("partly" if is_partly else "failing", because, is_assumed, (*blocked,), circles)
 
     def _rank(self, route: RequestRoute) -> int:
         """A Service that is down explains most; then a name that does not resolve; then anything else."""
