@@ -3,17 +3,35 @@
 import pytest
 
 from orrery.cli.application import run
+from orrery.kernel import SECOND
 from orrery.simtest.mutants import hunt
+from orrery.simtest.script import ScriptedFault
 from orrery.witness import profile
 from orrery.witness.mutants import DIAGNOSIS_MUTANTS
 
 PROFILE = "orrery.witness.profile"
 
 
+def script(*mishaps):
+    """Each is "SECOND KIND MEMBER... SECONDS_UNTIL_ITS_REPAIR"."""
+    return [
+        ScriptedFault(int(at_s) * SECOND, kind, (*members,), int(for_s) * SECOND)
+        for at_s, kind, *members, for_s in map(str.split, mishaps)
+    ]
+
+
 @pytest.mark.integration
-@pytest.mark.parametrize("seed", [6, 12, 19, 5025, 13232])
-def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed):
-    outcome = profile.run(seed, 1)
+@pytest.mark.parametrize(("seed", "mishaps"), [
+    (8, None),
+    (19, None),
+    (12, script("0 crash-host worker-2 40")),
+    (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),
+    (5025, script("0 cut-link worker-4 lb 65", "6 deny-ingress orders 65", "28 hang-process worker-1/kube-proxy 0")),
+    (13232, script("0 wrong-selector api 65", "6 crash-host worker-1 15")),
+    (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
+])
+def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):
+    outcome = profile.run(seed, 1, mishaps)
     assert outcome.broken == ()
     assert outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] > 0
     assert outcome.facts[profile.UNKNOWN] == outcome.facts.get(profile.IN_VAIN, 0) == 0
@@ -21,7 +39,7 @@ def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed):
 
 @pytest.mark.integration
 def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
-    outcome = profile.run(5159, 1)
+    outcome = profile.run(5159, 1, script("0 isolate cp-1 65"))
     assert outcome.broken == () and outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] == 0
 
 
@@ -40,10 +58,10 @@ def test_a_planted_bug_is_found(name):
 @pytest.mark.long
 def test_a_failure_prints_the_fewest_mishaps_that_repeat_it(capsys):
     with DIAGNOSIS_MUTANTS["policies-are-not-foreseen"].plant():
-        assert run(["chaos", "--profile", "diagnosis", "--first", "15", "--seeds", "1"]) == 1
+        assert run(["chaos", "--profile", "diagnosis", "--first", "6", "--seeds", "1"]) == 1
     printed = capsys.readouterr().out
-    assert "seed 15: UpSucceeds: " in printed and "1 of 3 faults are enough" in printed
-    assert "deny-ingress orders" in printed and "again: orrery chaos --profile diagnosis" in printed
+    assert "seed 6: UpSucceeds: " in printed and "1 of 3 faults are enough" in printed
+    assert "deny-ingress cart" in printed and "again: orrery chaos --profile diagnosis" in printed
 
 
 def test_too_many_unknown_causes_or_useless_offers_fail_a_run_of_many_seeds():

@@ -9,6 +9,7 @@ from orrery.records.availability import ConsequenceRecord, DowntimeRecord
 from orrery.records.machines import OutageRecord
 from orrery.records.stories import WaitRecord
 from orrery.records.workloads import NodeRecord, PodRecord
+from orrery.run.projections.downtime import NO_BREAK_NS
 from orrery.simtest.outcome import BrokenInvariant
 from orrery.witness.applications import NAMESPACE
 from orrery.witness.requests import EVERY_NS, WitnessedRequest
@@ -69,7 +70,8 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
 
 
 def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
-    """"Was down for ..." is said only when no Service is down, and some Service gave no answer for that long."""
+    """"Was down for ..." is said only when no Service is down, some Service gave no answer for that long, and the
+    lanes have an outage of that length."""
     for second in world.seconds:
         line = second.records.get("consequence")
         if not isinstance(line, ConsequenceRecord) or (said := _WAS_DOWN.search(line.text.en)) is None:
@@ -89,6 +91,18 @@ def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
                 "Duration", f"requests failed for at most {seen_ns / SECOND:.0f} s, but: {line.text.en}"
             )
             return
+        most_ns = least_ns + (SECOND if said[2] == "s" else 60 * SECOND)
+        if not any(least_ns - ALLOWED_NS <= each <= most_ns + ALLOWED_NS for each in _outages_ns(world, second)):
+            yield BrokenInvariant("Duration", f"no outage in the lanes has that length: {line.text.en}")
+            return
+
+
+def _outages_ns(world: WitnessedRun, second: Second) -> list[int]:
+    """The lengths of the outages that have ended. `_states` compares their times with the requests."""
+    every = (each for service in world.application.services for each in world.downtimes(service))
+    outages = (each for each in every if each.state != "partly" and not each.is_starting)
+    ended = [(each.from_ns, each.until_ns) for each in outages if each.until_ns and each.until_ns <= second.time_ns]
+    return _joined_ns(ended, NO_BREAK_NS)
 
 
 def _longest_silence_ns(world: WitnessedRun, until_ns: int) -> int:
@@ -98,11 +112,16 @@ def _longest_silence_ns(world: WitnessedRun, until_ns: int) -> int:
         answers = sorted(each.sent_ns for each in _requests(world, service) if not each.problem)
         times = (world.begun_ns, *(each for each in answers if each < until_ns), until_ns)
         gaps += [gap for gap in pairwise(times) if gap[1] - gap[0] > EVERY_NS + SECOND // 2]
-    longest_ns = from_ns = end_ns = 0
-    for begin_ns, over_ns in sorted(gaps):
-        from_ns, end_ns = from_ns if begin_ns <= end_ns else begin_ns, max(end_ns, over_ns)
-        longest_ns = max(longest_ns, end_ns - from_ns)
-    return longest_ns
+    return max(_joined_ns(gaps, 0), default=0)
+
+
+def _joined_ns(periods: list[tuple[int, int]], gap_ns: int) -> list[int]:
+    """The lengths of periods, after joining those that are at most `gap_ns` apart."""
+    joined: list[tuple[int, int]] = []
+    for begin_ns, end_ns in sorted(periods):
+        from_ns, until_ns = joined.pop() if joined and begin_ns <= joined[-1][1] + gap_ns else (begin_ns, end_ns)
+        joined.append((from_ns, max(until_ns, end_ns)))
+    return [until_ns - from_ns for from_ns, until_ns in joined]
 
 
 def _countdowns(world: WitnessedRun) -> Iterator[BrokenInvariant]:

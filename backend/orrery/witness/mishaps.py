@@ -67,6 +67,9 @@ class Saboteur(NamedTuple):
         actions, service = self.run.actions, self.application.document("Service", name)
         return Mishap(actions.delete("services", NAMESPACE, name), lambda: actions.apply([service]))
 
+    def remove_selector(self, name: str) -> Mishap:
+        return self.edit("Service", name, lambda spec: spec.update(selector=None))
+
     def drain(self, node: str) -> Mishap:
         trials = self.run.trials
         uncordon = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}, "spec": {"unschedulable": False}}
@@ -84,6 +87,7 @@ KINDS: dict[str, tuple[str, Callable[..., Mishap]]] = {
     "isolate": ("host", Saboteur.apart),
     "split": ("workers", Saboteur.apart),
     "cut-link": ("link", lambda saboteur, a, b: saboteur.fault("cut-link", a=a, b=b)),
+    "cut-one-way": ("link", lambda saboteur, a, b: saboteur.fault("cut-link", a=a, b=b, one_way=True)),
     "drop-link": ("link", lambda saboteur, a, b: saboteur.fault("drop-link", a=a, b=b, probability=0.5)),
     "slow-link": ("link", lambda saboteur, a, b: saboteur.fault("slow-link", a=a, b=b, extra_ns=2_500_000_000)),
     "crash-process": ("process", lambda saboteur, name: saboteur.fault("crash-process", component=name)),
@@ -103,6 +107,7 @@ KINDS: dict[str, tuple[str, Callable[..., Mishap]]] = {
         "service",
         lambda saboteur, name: saboteur.edit("Service", name, lambda spec: spec.update(selector={"app": "typo"})),
     ),
+    "no-selector": ("service", Saboteur.remove_selector),
     "wrong-port": (
         "service",
         lambda saboteur, name: saboteur.edit("Service", name, lambda spec: spec["ports"][0].update(port=81)),

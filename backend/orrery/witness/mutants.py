@@ -26,7 +26,7 @@ def the_first_fault_is_blamed() -> Planted:
 DIAGNOSIS_MUTANTS = {
     mutant.name: mutant
     for mutant in (
-        Mutant(policies_are_not_foreseen, "the forecast ignores NetworkPolicies", profile="diagnosis", first=15),
+        Mutant(policies_are_not_foreseen, "the forecast ignores NetworkPolicies", profile="diagnosis", first=6),
         Mutant(
             calls_are_not_followed,
             "a Service counts as up although one that it calls is down",
@@ -34,7 +34,7 @@ DIAGNOSIS_MUTANTS = {
             first=2,
         ),
         Mutant(
-            the_first_fault_is_blamed, "every outage is blamed on the run's first fault", profile="diagnosis", first=18
+            the_first_fault_is_blamed, "every outage is blamed on the run's first fault", profile="diagnosis", first=17
         ),
     )
 }
