@@ -78,6 +78,18 @@ def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(
     stage.expect(lambda: "applied NetworkPolicy deny" in " ".join(stage.shown("why").split()))
 
 
+def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stage):
+    add_shop(stage)
+    assert stage.server.post("/api/delete", {"resource": "services", "namespace": "shop", "name": "cart"})[0] == 200
+    box = stage.part("open-object:object/services/shop/cart")
+    stage.expect(lambda: "the Service cart does not exist" in stage.shown("closing-line"))
+    stage.expect(lambda: "does not exist" in stage.shown("service-row"))
+    stage.go("applications")
+    stage.expect(lambda: stage.part("service-row").count() == 0 and box.count() == 1)
+    box.click()
+    stage.expect(lambda: "deleted Service cart" in stage.shown("why"))
+
+
 @pytest.mark.long
 def test_an_outage_tells_its_story_when_it_is_over(stage):
     add_shop(stage)

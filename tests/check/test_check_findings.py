@@ -254,3 +254,11 @@ def test_a_service_that_clients_miss_without_any_failure_is_not_called_sound():
 def test_a_port_that_only_stands_in_a_text_does_not_keep_a_service_from_being_checked():
     report = checked(workload("web"), service("web"), *naming("http://web:81"), quick=True)
     assert report.unchecked == () and ("one-replica", "web") in causes_in(report)
+
+
+@pytest.mark.long
+def test_a_service_whose_clients_ask_for_a_pod_that_it_lacks_is_not_called_sound():
+    db = workload("db", 2, kind="StatefulSet", serviceName="db")
+    headless = {**service("db"), "spec": {**service("db")["spec"], "clusterIP": "None"}}
+    report = checked(db, headless, *naming("http://db-2.db:8080"), quick=True)
+    assert "db-2" in {each.subject: each.reason for each in report.unchecked}["default/Service/db"]

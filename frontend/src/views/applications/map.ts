@@ -1,6 +1,6 @@
 /** Many applications as a map: who asks whom, and who names whom. Pure functions. */
 import { box } from '../../pictures/figure/make';
-import { serviceAddress, toneOf, troubleText } from '../../pictures/services/services';
+import { serviceAddress, serviceName, standingText, toneOf, troubleText } from '../../pictures/services/services';
 import { groupBy } from '../../model/groupBy';
 import type { AppRecord, AvailabilityRecord, Box, NeedsRecord, TrafficRecord } from '../../wire';
 import { type Application, concerns, type Deployed, leadsTo, podsOf, type Selection } from './applications';
@@ -50,6 +50,8 @@ export function mapOf(
       ),
     ]),
   );
+  const missing = [...services.values()].filter(({ service, is_missing }) => is_missing && !behind.has(service));
+  for (const { service } of missing) behind.set(service, []);
   const targetsOf = (key: string) =>
     behind.get(key)?.length ? behind.get(key)!.map((each) => each.key) : behind.has(key) ? [serviceAddress(key)] : [];
   const chosen = new Set(applications);
@@ -111,7 +113,11 @@ export function mapOf(
     ),
     ...listed
       .filter((each) => behind.get(keyOf(each))!.length === 0)
-      .map((each) => objectBox(each, { title: shortened(each.name, MOST_LETTERS - 3), round: true })),
+      .map((each) => ({
+        ...objectBox(each, { title: shortened(each.name, MOST_LETTERS - 3), round: true }),
+        ...troubleOf(standingOf([keyOf(each)])),
+      })),
+    ...missing.map(missingPlace).filter(({ id }) => ends.has(id)),
   ].map((place) => ({ ...place, kind: place.state ? '' : place.kind }));
   const ids = new Set(places.map(({ id }) => id));
   const drawn = roads.filter(({ source, target }) => ids.has(source) && ids.has(target));
@@ -122,10 +128,19 @@ export function mapOf(
 
 const isDown = (service: AvailabilityRecord | undefined) => service !== undefined && toneOf(service) === 'bad';
 
+function troubleOf(service: AvailabilityRecord | undefined): Partial<Box> {
+  if (!service || service.state === 'up') return {};
+  return { tone: toneOf(service), state: service.is_missing ? standingText(service) : troubleText(service) };
+}
+
+function missingPlace(record: AvailabilityRecord): Box {
+  const address = serviceAddress(record.service);
+  return box(address, serviceName(record.service, MOST_LETTERS - 3), { address, round: true, ...troubleOf(record) });
+}
+
 /** If its Service is not up, that is its state. */
 function placeOf(application: Application, service: AvailabilityRecord | undefined): Box[] {
   const [{ top, name, key }, [pod]] = [application, podsOf(application)];
   const drawn = top ? objectBox(top) : pod && livePodBox(pod);
-  const trouble = service && service.state !== 'up' ? { tone: toneOf(service), state: troubleText(service) } : {};
-  return drawn ? [{ ...drawn, id: key, title: shortened(name, MOST_LETTERS), lines: [], ...trouble }] : [];
+  return drawn ? [{ ...drawn, id: key, title: shortened(name, MOST_LETTERS), lines: [], ...troubleOf(service) }] : [];
 }
