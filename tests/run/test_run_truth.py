@@ -175,6 +175,7 @@ def test_a_disruption_budget_that_blocks_a_drain_is_named(driver: RunDriver) -> 
     terminal.run("kubectl drain worker-2 --ignore-daemonsets --timeout=3s")
     found = driver.outages()["eviction"]
     assert found.what.en.startswith("worker-2 is not drained") and "requires 6 healthy Pods, and 6 are" in found.why.en
+    assert found.is_of_drain
     terminal.run("kubectl delete pdb web")
     assert not driver.outages()
     terminal.run("kubectl uncordon worker-2")

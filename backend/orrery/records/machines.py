@@ -76,6 +76,7 @@ class OutageRecord(Model):
     kind: OutageKind
     what: Words                 # "No Pod is evicted."
     why: Words
+    is_of_drain: bool = False   # only a drain is held up; the Pods of a lost node are still evicted
 
 
 class FaultRecord(Model):

@@ -22,12 +22,12 @@ export function nodeActions(name: string): Action[] {
   const node = store.table('node').get(`node/${name}`);
   if (!node) return [];
   const uncordon = () => kubectl(`uncordon ${name}`);
-  const closing = (words: string, watch: string) => () => {
+  const closing = (words: string, watch: string, instead = () => '') => () => {
     kubectl(words);
     canUndo(uncordon);
-    toasts.watch(watch, uncordon, stalledText);
+    toasts.watch(watch, uncordon, () => stalledText() || instead());
   };
-  const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, lastNodeText(name) || t('act.watch.drain', { node: name })) };
+  const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name }), () => lastNodeText(name)) };
   return node.unschedulable
     ? [{ id: 'uncordon', label: t('act.uncordon'), icon: 'tick', run: uncordon }, drain]
     : [{ id: 'cordon', label: t('act.cordon'), icon: 'cordon', run: closing(`cordon ${name}`, t('act.watch.cordon', { node: name })) }, drain];

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 19e4a0a8e894e50d377683c3ee30447e4359c751160d71750143723676ff3c04
+// schema sha256 5120abb059fd2554d7223d566af3ea115ba0643b90e11ac95f8009ca455894d3
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2434,6 +2434,7 @@ export interface SettingsRecord {
  */
 export interface OutageRecord {
   id: string;
+  is_of_drain: boolean;
   kind: "api" | "entry" | "quorum" | "scheduler" | "controllers" | "eviction";
   type: "outage";
   what: Words;

@@ -249,6 +249,7 @@ class Outages:
                     "축출할 수 없습니다. 레플리카를 늘리거나 예산을 낮추면 kubectl drain이 끝납니다.",
                     budget=undrained.budget, wanted=undrained.wanted, healthy=undrained.healthy,
                 ),
+                is_of_drain=True,
             )
 
 
@@ -294,5 +295,5 @@ def _works(process: Process) -> bool:
     return process.state == "running" and process.host.up
 
 
-def _record(kind: OutageKind, what: str, why: str) -> OutageRecord:
-    return OutageRecord(id=f"outage/{kind}", kind=kind, what=words(what), why=words(why))
+def _record(kind: OutageKind, what: str, why: str, *, is_of_drain: bool = False) -> OutageRecord:
+    return OutageRecord(id=f"outage/{kind}", kind=kind, what=words(what), why=words(why), is_of_drain=is_of_drain)

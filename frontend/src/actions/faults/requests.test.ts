@@ -78,8 +78,22 @@ it.each([
   show(...worker('a', false), ...other);
   const watch = vi.spyOn(toasts, 'watch').mockImplementation(() => {});
   void nodeActions('a').find(({ id }) => id === 'drain')!.run();
-  expect(watch.mock.lastCall![0]).toContain(expected);
+  const [usual, , instead] = watch.mock.lastCall!;
+  expect(instead!() || usual).toContain(expected);
   watch.mockRestore();
+});
+
+it('expects evictions after a crash although a drain is blocked, until it learns that the other worker is closed', async () => {
+  const sent = vi.spyOn(api, 'fault').mockResolvedValue({ flow: 1 } as never);
+  const drain = { type: 'outage', id: 'outage/eviction', kind: 'eviction', is_of_drain: true, what: { en: 'Not drained.', ko: '' } } as AnyRecord;
+  show(...worker('a', true), ...worker('b', false), drain);
+  await fault({ fault: 'crash-host', host: 'a' });
+  const { instead } = toasts.items.at(-1)!;
+  expect(instead!()).toBe('');
+  show(...worker('a', true), ...worker('b', true));
+  expect(instead!()).toContain('no other worker');
+  sent.mockRestore();
+  toasts.unwatch();
 });
 
 it('expects no new Pods when the last open worker goes', () => {

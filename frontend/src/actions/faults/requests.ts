@@ -29,16 +29,21 @@ export function watchText(request: FaultRequest): string {
   return usual && (stalledFor(request) || usual);
 }
 
-/** What to watch instead of the usual, as long as the control plane cannot act. */
+/** What to watch instead of the usual, as long as the control plane cannot act or no other worker could take the Pods. */
 export function stalledFor(request: FaultRequest): string {
-  return stalledText(placesOf(request).some((place) => ['worker', 'kubelet'].includes(place)));
+  const evicts = placesOf(request).some((place) => ['worker', 'kubelet'].includes(place));
+  return stalledText(evicts) || (evicts ? lastNodeText(hostLostBy(request)) : '');
+}
+
+function hostLostBy({ fault, host, component, groups }: FaultRequest): string {
+  if (Array.isArray(groups)) return (groups as string[][]).find(({ length }) => length === 1)?.[0] ?? '';
+  return fault === 'crash-host' ? String(host) : String(component ?? '').split('/')[0]!;
 }
 
 export function usualText(request: FaultRequest): string {
   const watch = definitions.get(request.fault)?.watch ?? {};
   const found = undoOf(request) && [...placesOf(request), ''].map((place) => watch[place]).find((text) => text !== undefined);
-  if (!found) return '';
-  return (request.fault === 'crash-host' && lastNodeText(String(request.host))) || fillWords(found);
+  return found ? fillWords(found) : '';
 }
 
 /** What to expect when a worker goes and no other could take its Pods; empty if one could. */
@@ -55,7 +60,7 @@ export function lastNodeText(name: string): string {
 /** What to expect while the control plane cannot act; empty if it can. `evicts`: the fault should lead to evictions. */
 export function stalledText(evicts = false): string {
   const kinds = ['api', 'quorum', ...(evicts ? ['entry', 'controllers', 'eviction'] : [])];
-  const outage = [...store.table('outage').values()].find(({ kind }) => kinds.includes(kind));
+  const outage = [...store.table('outage').values()].find(({ kind, is_of_drain }) => kinds.includes(kind) && !is_of_drain);
   return outage ? t('faults.stalled', { what: localize(outage.what) }) : '';
 }
 

@@ -44,6 +44,15 @@ export function inCallOrder(records: Iterable<AvailabilityRecord>): Availability
   return ordered.reverse();
 }
 
+/** How many requests have failed since a Service was last up, whatever states it has had. */
+export function failedSinceUp(downtimes: readonly DowntimeRecord[]): number {
+  let sinceNs: number | null = null;
+  let count = 0;
+  for (const each of downtimes.toSorted((a, b) => b.from_ns - a.from_ns))
+    if (each.until_ns === sinceNs) [sinceNs, count] = [each.from_ns, count + each.failed];
+  return count;
+}
+
 export function toneOf({ state, is_starting }: Standing): Tone {
   return state === 'up' ? 'ok' : state === 'partly' || is_starting ? 'wait' : 'bad';
 }

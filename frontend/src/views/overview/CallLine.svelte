@@ -4,6 +4,7 @@
   import { useFit } from '../../pictures/figure/fit.svelte';
   import { arrow } from '../../pictures/figure/make';
   import Traveller from '../../pictures/figure/Traveller.svelte';
+  import { failedSinceUp } from '../../pictures/services/services';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
 
@@ -13,10 +14,9 @@
   const count = $derived(
     [...store.table('traffic').values()].reduce((sum, way) => sum + (way.service === service ? way.count : 0), 0),
   );
-  const downtime = $derived(
-    [...store.table('downtime').values()].find((each) => each.service === service && each.until_ns === null),
-  );
-  const [failed, trouble] = $derived([downtime?.failed ?? 0, downtime?.state]);
+  const downtimes = $derived([...store.table('downtime').values()].filter((each) => each.service === service));
+  const trouble = $derived(downtimes.find(({ until_ns }) => until_ns === null)?.state);
+  const failed = $derived(failedSinceUp(downtimes));
   const tone = $derived(failed > 0 && trouble !== 'partly' ? 'bad' : count > 0 ? 'pink' : 'plain');
   const points = $derived([
     { x: 0, y: 0 },
