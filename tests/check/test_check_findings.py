@@ -262,3 +262,12 @@ def test_a_service_whose_clients_ask_for_a_pod_that_it_lacks_is_not_called_sound
     headless = {**service("db"), "spec": {**service("db")["spec"], "clusterIP": "None"}}
     report = checked(db, headless, *naming("http://db-2.db:8080"), quick=True)
     assert "db-2" in {each.subject: each.reason for each in report.unchecked}["default/Service/db"]
+
+
+@pytest.mark.long
+def test_a_service_whose_image_calls_a_missing_one_is_not_called_sound():
+    image = {"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "my/web"}}
+    web = workload("web")
+    web["spec"]["template"]["spec"]["containers"][0]["image"] = "my/web:1"
+    report = checked(image | {"spec": {"ports": [8080], "calls": ["nope"]}}, web, service("web"), quick=True)
+    assert "default/nope" in {each.subject: each.reason for each in report.unchecked}["default/Service/web"]

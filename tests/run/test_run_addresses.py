@@ -71,15 +71,17 @@ def test_the_port_of_an_address(text, port):
 def test_a_wrong_port_is_an_outage_and_its_requests_are_counted(spec, url, cause):
     cluster = started(WEB, service(**spec), asking=client(url))
     assert not succeeds(cluster) and cluster.states() == {"web": "down"}
-    assert cluster.closing_line().startswith(f"web is down: {cause}. This assumes")
+    assert cluster.closing_line() == f"web is down: {cause}."
     assert cluster.downtimes("web")[-1].failed >= 3
 
 
 @pytest.mark.integration
-def test_a_port_that_only_stands_in_a_text_raises_no_alarm():
-    asking = client("http://web", ASKS.replace("$URL", "$URL:8080"))
-    cluster = started(WEB, service(ports=[{"port": 8080, "targetPort": 80}]), asking=asking)
-    assert succeeds(cluster) and cluster.states() == {"web": "up"} and cluster.closing_line() == ""
+@pytest.mark.parametrize(("spec", "port"), [
+    ({"ports": [{"port": 8080, "targetPort": 80}]}, 8080), ({"clusterIP": "None", "ports": [{"port": 1234}]}, 80),
+])
+def test_a_port_that_only_stands_in_a_text_raises_no_alarm(spec, port):
+    cluster = started(WEB, service(**spec), asking=client("http://web", ASKS.replace("$URL", f"$URL:{port}")))
+    assert succeeds(cluster) and cluster.states() == {"web": "up"} and "is down" not in cluster.closing_line()
 
 
 @pytest.mark.integration
@@ -138,3 +140,52 @@ def test_why_names_the_edit_of_a_client_and_not_an_earlier_one_of_the_service():
     story = "\n".join(cluster.why("object:object/services/default/web"))
     assert "does not ask the cluster's DNS" in story
     assert "kubectl patch deployment client" in story and "annotate" not in story
+
+
+@pytest.mark.integration
+def test_a_client_keeps_the_address_in_its_variable_until_it_restarts():
+    cluster = started(WEB, service(), asking=client("", ASKS.replace("$URL", "http://$WEB_SERVICE_HOST")))
+    cluster.run("kubectl delete service web; sleep 8")
+    assert not succeeds(cluster) and cluster.closing_line() == "web is down: the Service web does not exist."
+    cluster.apply(json.dumps(service()))
+    assert not succeeds(cluster) and "a client has an old address of web in WEB_SERVICE_HOST" in cluster.closing_line()
+    cluster.run("kubectl delete pod -l app=client; sleep 15")
+    assert succeeds(cluster) and cluster.states() == {"web": "up"}
+
+
+@pytest.mark.integration
+def test_variables_from_a_config_map_count_as_they_were_when_the_client_started():
+    asking = client("", ASKS.replace("$URL", "$WEB_HOST:$WEB_PORT"), enableServiceLinks=False)
+    asking["spec"]["template"]["spec"]["containers"][0]["envFrom"] = [{"configMapRef": {"name": "where"}}]
+    where = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "where"}}
+    right, wrong = ({**where, "data": {"WEB_HOST": "web", "WEB_PORT": port}} for port in ("80", "9090"))
+    cluster = started(WEB, service(ports=TWO_PORTS), right, asking=asking)
+    cluster.apply(json.dumps(wrong))
+    assert succeeds(cluster) and cluster.states() == {"web": "up"}
+    cluster.run("kubectl delete pod -l app=client; sleep 15")
+    cluster.apply(json.dumps(right))
+    assert not succeeds(cluster) and cluster.closing_line() == "web is down: no web Pod listens on port 9090."
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(("command", "missing"), [
+    ("kubectl delete service old", "old"),
+    ("""kubectl patch service old -p '{"spec":{"externalName":"typo.default.svc.cluster.local"}}'""", "typo"),
+])
+def test_a_broken_alias_shows_without_traffic(command, missing):
+    image = {"apiVersion": "orrery.dev/v1", "kind": "Image", "metadata": {"name": "my/front"}}
+    image["spec"] = {"ports": [80], "calls": ["old"]}
+    alias = service("old", type="ExternalName", externalName="web.default.svc.cluster.local", selector=None)
+    cluster = started(image, WEB, service(), alias, service("front"), asking=workload("front", {"image": "my/front:1"}))
+    assert cluster.states() == {"web": "up", "front": "up"}
+    cluster.wait(60)
+    cluster.run(f"{command}; sleep 5")
+    assert cluster.closing_line() == f"front is down: the Service {missing} does not exist."
+
+
+@pytest.mark.integration
+def test_a_short_outage_is_not_given_the_duration_of_a_long_one_beside_it():
+    cluster = started(WEB, service(), service("other"), asking=workload("other", {"image": "nginx:1.27"}))
+    for name, replicas in (("web", 0), ("other", 0), ("other", 1), ("web", 1)):
+        cluster.run(f"kubectl scale deployment {name} --replicas={replicas}; sleep 10")
+    assert cluster.closing_line().startswith("web was down for 3") and "other" not in cluster.closing_line()

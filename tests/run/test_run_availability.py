@@ -146,6 +146,8 @@ def test_needs_follow_config_maps_and_may_form_a_circle():
     cluster.run("kubectl scale deployment b --replicas=0; sleep 2")
     assert cluster.states() == {"a": "failing b", "b": "down"}
     cluster.run("""kubectl patch configmap peers -p '{"data": {"PEER_URL": ""}}'; sleep 1""")
+    assert cluster.states() == {"a": "failing b", "b": "down"}, "a running Pod keeps its variables"
+    cluster.run("kubectl delete pod -l app=a; sleep 10")
     assert cluster.states() == {"a": "up", "b": "down"}
 
 

@@ -89,6 +89,9 @@ def test_a_full_disk_is_blamed_from_the_start(cluster):
     while not (line := cluster.closing_line()).startswith("The shop application"):
         cluster.wait(0.02)
     assert f"{node} ran out of disk space" in line
+    cluster.wait(15)
+    cluster.fault("heal-all", 30)
+    assert f"The node {node} reports DiskPressure." in [each.title.en for each in cluster.records("problem")]
 
 
 def test_a_wrong_image_is_one_cause_and_is_named(cluster):
@@ -100,8 +103,9 @@ def test_a_wrong_image_is_one_cause_and_is_named(cluster):
 def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
     cluster.fault("crash-host", 1, host="registry")
     cluster.run(f"{RECREATE}; kubectl -n shop set image deployment/cart '*=example.com/shop/cart:2.0'")
-    cluster.wait(90)
-    assert "registry is off" in cluster.closing_line()
+    for seconds in (8, 82):  # before and after the first pull has failed
+        cluster.wait(seconds)
+        assert "registry is off" in cluster.closing_line()
     (pod,) = (each for each in cluster.records("problem") if each.about == "workload")
     assert pod.text.en.endswith("The registry does not answer: registry is off.") and not pod.needs_edit
     cluster.fault("heal-all", 2)
@@ -170,6 +174,7 @@ def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster)
 def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
     cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
     assert cluster.closing_line() == "The shop application is down: cart has no selector to keep its endpoints current."
+    assert "at first for another reason. Now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
 
 
 def test_a_cut_in_one_direction_is_told_as_such(cluster):
@@ -210,3 +215,20 @@ def test_an_error_in_the_line_about_a_second_try_does_not_stop_its_faults(cluste
     run.trials.repeat([RepeatedStep(after_ns=0, fault="crash-host", arguments={"host": "worker-1"})])
     cluster.wait(1)
     assert not run.kernel.hosts["worker-1"].up and "display-error" in [mark.kind for mark in run.store.marks]
+
+
+@pytest.mark.parametrize(("command", "is_offered"), [
+    ("create quota few --hard=pods=9", True),
+    ("create quota few --hard=pods=8", False),
+    ("autoscale deployment cart --min=1 --max=1", False),
+])
+def test_a_second_replica_is_offered_only_if_it_can_be_had(cluster, command, is_offered):
+    cluster.run(f"kubectl -n shop {command}; sleep 3")
+    cluster.fault("crash-host", 5, host=cluster.node_of("cart"))
+    assert [each.improvement is not None for each in cluster.records("consequence")] == [is_offered]
+
+
+def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes(cluster):
+    cluster.fault("crash-host", 30, host="cp-1")
+    cluster.fault("restart-host", 40, host="cp-1")
+    assert "were at risk: cp-1 lost power, and CoreDNS ran there." in cluster.closing_line()

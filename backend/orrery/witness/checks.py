@@ -97,12 +97,12 @@ def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
             return
 
 
-def _outages_ns(world: WitnessedRun, second: Second) -> list[int]:
-    """The lengths of the outages that have ended. `_states` compares their times with the requests."""
-    every = (each for service in world.application.services for each in world.downtimes(service))
-    outages = (each for each in every if each.state != "partly" and not each.is_starting)
-    ended = [(each.from_ns, each.until_ns) for each in outages if each.until_ns and each.until_ns <= second.time_ns]
-    return _joined_ns(ended, NO_BREAK_NS)
+def _outages_ns(world: WitnessedRun, second: Second) -> Iterator[int]:
+    """The lengths of each Service's outages that have ended. `_states` compares their times with the requests."""
+    for service in world.application.services:
+        outages = (each for each in world.downtimes(service) if each.state != "partly" and not each.is_starting)
+        ended = [(each.from_ns, each.until_ns) for each in outages if each.until_ns and each.until_ns <= second.time_ns]
+        yield from _joined_ns(ended, NO_BREAK_NS)
 
 
 def _longest_silence_ns(world: WitnessedRun, until_ns: int) -> int:

@@ -134,7 +134,7 @@ def _charged(write: Write, quota: Document, asked: Usage) -> Document:
     name, hard = name_of(quota), dig(quota, "status", "hard", default={})
     used = dig(quota, "status", "used", default={})
     total = {**used, **{each: quantity.add(used.get(each, "0"), amount) for each, amount in asked.items()}}
-    over = [each for each in sorted(asked) if each in hard and quantity.compare(total[each], hard[each]) > 0]
+    over = quotas.exceeded_by(quota, asked)
     if over and write.exchange.info.subresource != "status":
         parts = ("requested", asked), ("used", used), ("limited", hard)
         texts = (f"{word}: {','.join(f'{each}={amounts[each]}' for each in over)}" for word, amounts in parts)

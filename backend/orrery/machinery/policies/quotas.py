@@ -126,6 +126,13 @@ def usage(quota: Object, objects: Iterable[tuple[Resource, Object]], now_ns: int
 # -- which objects
 
 
+def exceeded_by(quota: Object, asked: Usage) -> list[str]:
+    """The names of the amounts for which a quota has no room."""
+    hard, used = (dig(quota, "status", part, default={}) for part in ("hard", "used"))
+    totals = {name: quantity.add(used.get(name, "0"), asked[name]) for name in sorted(asked) if name in hard}
+    return [name for name, amount in totals.items() if quantity.compare(amount, hard[name]) > 0]
+
+
 def scopes_of(quota: Object) -> list[Object]:
     """The quota's scopes, those of ``spec.scopes`` as selectors too."""
     spec = quota.get("spec") or {}

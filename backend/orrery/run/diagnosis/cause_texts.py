@@ -57,6 +57,10 @@ FACTS: dict[CauseKind, Forms] = {
         localized("the Service {name} does not exist", "{name} 서비스 없음"),
         localized("the Service {name} did not exist", "{name} 서비스 없음"),
     ),
+    "old-address": (
+        localized("a client has an old address of {name} in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+        localized("a client had an old address of {name} in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+    ),
     "no-port": (
         localized("the Service {name} has no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
         localized("the Service {name} had no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
@@ -141,7 +145,7 @@ FACTS: dict[CauseKind, Forms] = {
     "evicted": (localized("a Pod of {name} was evicted", "{name} Pod 축출"),),
     "preempted": (localized("a Pod of {name} was preempted", "{name} Pod 선점"),),
     "node-deleted": (localized("the Node {subject} was deleted", "노드 {subject} 삭제"),),
-    "rebooted": (localized("{subject} restarted", "{subject} 재시작"),),
+    "rebooted": (localized("{subject} had to boot again", "{subject} 재부팅"),),
     "early": (
         localized("a Pod of {name} counts as ready before it listens", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"),
         localized(

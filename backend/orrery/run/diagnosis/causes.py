@@ -21,7 +21,7 @@ FaultKind = Literal[
 FieldKind = Literal[
     "policy", "no-service", "no-port", "closed", "port-name", "no-match", "no-replicas", "local-policy", "no-route",
     "unschedulable", "refused", "pod-fails", "no-image", "no-member", "no-owner", "circle", "errors", "corefile",
-    "dns-policy", "tainted", "no-selector",
+    "dns-policy", "tainted", "no-selector", "old-address",
 ]
 EventKind = Literal["deleted", "drained", "evicted", "preempted", "node-deleted", "rebooted", "early"]
 # These say what is observed, or what the cluster is about to finish. They count only if nothing else is known.
@@ -53,9 +53,10 @@ Effect = Literal[
 _EFFECTS = get_args(Effect)
 LOSSES = ("pinned", "only", "all", "named", "some", "not-ready", "unstarted")  # of Pods, which have to be replaced
 # The first says more, if the same input did both.
-_PARTS = {
-    "workers-off": "host-off",
-    **dict.fromkeys(("no-replicas", "no-member", "no-owner", "no-image", "pod-fails"), "deleted"),
+_PARTS: dict[str, tuple[str, ...]] = {
+    "workers-off": ("host-off", "rebooted"),
+    "host-off": ("rebooted",),
+    **dict.fromkeys(("no-replicas", "no-member", "no-owner", "no-image", "pod-fails"), ("deleted",)),
 }
 
 
@@ -95,7 +96,7 @@ def distinct(causes: Iterable[OutageCause]) -> tuple[OutageCause, ...]:
         best = min(known, each, key=lambda one: (_EFFECTS.index(one.effect), one.is_past))
         found[each.key] = best._replace(inputs=tuple(dict.fromkeys(filter(None, (*known.inputs, *each.inputs)))))
     for whole in [each for each in found.values() if each.kind in _PARTS]:
-        for part in [each for each in found.values() if each.kind == _PARTS[whole.kind]]:
+        for part in [each for each in found.values() if each.kind in _PARTS[whole.kind]]:
             if all(flow in whole.inputs for flow in part.inputs):
                 del found[part.key]
     return tuple(each for each in found.values() if each.kind not in SYMPTOMS) or tuple(found.values())[:1]

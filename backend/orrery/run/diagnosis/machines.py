@@ -2,10 +2,12 @@
 
 from collections.abc import Iterator
 
-from orrery.kernel import Kernel
+from orrery.kernel import SECOND, Kernel
 from orrery.kernel.faults import partition_groups
 from orrery.run.diagnosis.causes import OutageCause
 from orrery.run.diagnosis.origins import Origins
+
+RESTARTS_WITHIN_NS = 30 * SECOND  # after a boot, the processes and Pods of a host run again
 
 
 class MachineFaults:
@@ -33,11 +35,15 @@ class MachineFaults:
             return self.of_host(host)
         if process.state == "running":
             return []
-        return [
-            OutageCause(
-                "hung" if process.state == "hung" else "stopped", host, self._origins.of_fault(process.id), name
-            )
-        ]
+        inputs = self._origins.of_fault(process.id)
+        if not inputs and (booting := self.of_boot(host)):
+            return booting
+        return [OutageCause("hung" if process.state == "hung" else "stopped", host, inputs, name)]
+
+    def of_boot(self, host: str) -> list[OutageCause]:
+        """The crash from which a host is still recovering."""
+        inputs, up_ns = self._origins.of_fault(host), self._kernel.now_ns - self._kernel.hosts[host].booted_ns
+        return [OutageCause("rebooted", host, inputs, is_past=True)] if inputs and up_ns < RESTARTS_WITHIN_NS else []
 
     def between(self, a: str, b: str) -> list[OutageCause]:
         """Why nothing gets from one host to another and back."""

@@ -109,9 +109,10 @@ class Origins:
 
     def _broken(self, event: TraceEvent) -> None:
         host, _, name = event.source.partition("/")
-        if ":" in name or (name and not self._kernel.hosts[host].up):
-            return  # a command in a container; or it ends with its host
-        if flow := self._injected(event):
+        if ":" in name:
+            return  # a command in a container
+        ends_with_host = bool(name) and not self._kernel.hosts[host].up
+        if not ends_with_host and (flow := self._injected(event)):
             _keep(self._faults, event.source, flow, EDITS_KEPT)
         else:
             self._faults.pop(event.source, None)

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 
 from orrery.cluster import Cluster
-from orrery.kernel import SECOND
 from orrery.machinery.objects import (
     Object,
     condition_is_true,
@@ -28,9 +27,9 @@ from orrery.run.diagnosis.origins import Departure, Origins
 from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.projections.reach.endpoints import ListedEndpoint
 from orrery.run.projections.reach.service import ReachedService
+from orrery.userland.image import parse_reference
 
 MOST_PODS = 50  # of one Service that are examined
-RESTARTS_WITHIN_NS = 30 * SECOND  # after a boot, the Pods of a node run again
 PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff")
 _ON_ITS_WAY = ("ContainerCreating", "PodInitializing")  # reasons for which a container waits
 
@@ -193,10 +192,23 @@ class ServicePods:
         if runs and machine is not None and not machine.machine.containers_of(uid_of(pod.document)):
             yield from self._why_exited(node)  # its status does not say so yet
         yield from hitting(self._control_plane.why_unwell(node), key, "unstarted")
+        if (faults := self._control_plane.why_no_images(node)) and self._has_to_pull(pod.document, node):
+            yield from hitting(faults, key, "unstarted")
         yield from self._of_disk(node)
         if stored is not None and not condition_is_true(stored.document, "Ready"):
             yield OutageCause("node-not-ready", node, service=key)
         yield OutageCause("not-ready" if runs else "starting", service=key)
+
+    def _has_to_pull(self, pod: Object, node: str) -> bool:
+        """Whether a container that has not started lacks its image, as far as the Node's status lists them."""
+        stored = self._objects.get(NODES, "", node)
+        images = dig(stored and stored.document, "status", "images") or ()
+        held = {name for each in images for name in each.get("names") or ()}
+        waiting = (each for each in dig(pod, "status", "containerStatuses") or () if not each.get("imageID"))
+        try:
+            return any(str(parse_reference(each["image"])) not in held for each in waiting)
+        except ValueError:
+            return False  # the kubelet will report the wrong name
 
     def at_server(self, obstacle: Obstacle | None, pod: Stored | None) -> Iterator[OutageCause]:
         """Why an endpoint whose host is on does not answer."""
@@ -223,9 +235,8 @@ class ServicePods:
             yield from self._why_exited(obstacle.node)
 
     def _why_exited(self, node: str) -> Iterator[OutageCause]:
-        host, key = self._cluster.kernel.hosts[node], self._service.key
-        if host.kernel.now_ns - host.booted_ns < RESTARTS_WITHIN_NS and (inputs := self._origins.of_fault(node)):
-            yield OutageCause("rebooted", node, inputs, service=key, effect=self.share_on(node), is_past=True)
+        key = self._service.key
+        yield from hitting(self._faults.of_boot(node), key, self.share_on(node))
         yield from hitting(self._control_plane.why_unwell(node), key, "unstarted")
         yield from (*self._of_disk(node), OutageCause("exited", service=key))
 

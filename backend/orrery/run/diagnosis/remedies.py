@@ -7,8 +7,10 @@ from orrery.cluster import Cluster
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.kernel.faults import FAULTS
 from orrery.kernel.faults.injector import AppliedFault
-from orrery.machinery.objects import condition_is_true, dig
-from orrery.machinery.resources import DEPLOYMENTS, NODES, STATEFULSETS
+from orrery.machinery.objects import Object, condition_is_true, dig
+from orrery.machinery.policies import quotas
+from orrery.machinery.resource import Resource
+from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, NODES, PODS, RESOURCEQUOTAS, STATEFULSETS
 from orrery.machinery.workloads.own_data import keeps_data
 from orrery.machinery.workloads.tolerations import untolerated
 from orrery.records.actions import MOST_REPEATED, RepeatedStep
@@ -52,10 +54,24 @@ def weakness_of(lost: Sequence[ListedEndpoint], namespace: str, objects: Objects
         node.name for node in nodes if node is not None and condition_is_true(node.document, "Ready")
         and untolerated(dig(node.document, "spec", "taints") or (), tolerations, ("NoSchedule", "NoExecute")) is None
     ]
-    if not spare or top.resource not in (DEPLOYMENTS, STATEFULSETS):
+    if not spare or top.resource not in (DEPLOYMENTS, STATEFULSETS) or not _may_grow(top, pod, objects):
         return None
     left = origins.departure(lost[0].uid)
     return Weakness(top, lost[0].node, tuple(spare), left.cordon if left is not None else None)
+
+
+def _may_grow(workload: Stored, pod: Stored, objects: Objects) -> bool:
+    """False if a quota has no room for one more Pod, or an autoscaler would take a second replica away again."""
+    def beside(resource: Resource) -> list[Object]:
+        return [each.document for each in objects.all_of(resource) if each.namespace == workload.namespace]
+
+    targets = (each["spec"]["scaleTargetRef"] for each in beside(HORIZONTALPODAUTOSCALERS))
+    is_scaled = any((each["kind"], each["name"]) == (workload.resource.kind, workload.name) for each in targets)
+    if is_scaled and dig(workload.document, "spec", "replicas") == 1:
+        return False
+    asked = quotas.usage_of(PODS, {"metadata": {}, "spec": pod.document["spec"]}, 0)
+    limiting = (each for each in beside(RESOURCEQUOTAS) if quotas.matches(each, PODS, pod.document))
+    return not any(quotas.exceeded_by(each, asked) for each in limiting)
 
 
 def is_due_to(weakness: Weakness, causes: Sequence[OutageCause]) -> bool:

@@ -14,6 +14,7 @@ from orrery.run.diagnosis.origins import WHOLE, Origins
 from orrery.run.diagnosis.pods import ServicePods
 from orrery.run.diagnosis.sentences import MOST_NAMES
 from orrery.run.projections.dependencies import ServiceNeed
+from orrery.run.projections.named_services import variable_of
 from orrery.run.projections.objects import Objects
 from orrery.run.projections.reach.callers import DNS
 from orrery.run.projections.reach.endpoints import ListedEndpoint
@@ -86,6 +87,10 @@ class RequestDiagnosis:
             return
         nodes = [node for node, routes in service.routes.items() if route in routes.values()]
         yield from self._why_none_works(service)
+        if route.kept_ip not in ("", service.cluster_ip):
+            inputs = self._of_field(service.key, "clusterIP")
+            yield OutageCause("old-address", service.key, inputs, variable_of(service.key), service.key)
+            return
         if service.lacks(route.member):
             yield from self._pods_of(service).why_lacking(route.member) if service.working() else ()
             return
@@ -133,6 +138,7 @@ class RequestDiagnosis:
         elif listed is None or not is_listed:
             yield from self._why_outdated(obstacle, service, nodes) if not self._why_none_works(service) else ()
         else:
+            listed = listed._replace(node=listed.node or (target.node if target else ""))  # it may be written by hand
             yield from self._on_the_way(obstacle, service, listed)
             at_end = service.server(target).obstacle if target is not None else None
             yield from hitting(self._faults.of_host(listed.node), key, self._pods_of(service).share_on(listed.node))

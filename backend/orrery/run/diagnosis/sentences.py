@@ -4,11 +4,13 @@ from collections.abc import Sequence
 
 from orrery.kernel import SECOND, localized
 from orrery.run.diagnosis.cause_texts import EFFECTS, FACTS, OF_SEVERAL, ONLY_DELETED
-from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.causes import Effect, OutageCause
 from orrery.run.projections.reach.callers import DNS
 
 MOST_NAMES = 3
 MOST_CAUSES = 3
+# Causes with these effects can share a clause, which then has the more general effect.
+_GENERAL: dict[Effect, Effect] = {"pinned": "some", "only": "some", "all": "some", "named": "some", "old-pod": "stale"}
 
 
 def span_text(span_ns: int) -> str:
@@ -31,7 +33,7 @@ def clauses(causes: Sequence[OutageCause], *, is_over: bool = False) -> list[str
     """Causes that differ only in their subject share a clause."""
     groups: dict[tuple[object, ...], list[OutageCause]] = {}
     for each in causes:
-        alike = (each.kind, each.detail, each.service, each.is_past or is_over)
+        alike = (each.kind, each.detail, each.service, _GENERAL.get(each.effect, each.effect), each.is_past or is_over)
         groups.setdefault(alike if each.kind in OF_SEVERAL else (*alike, each.subject), []).append(each)
     is_mixed = len({each.service.partition("/")[0] for each in causes if each.service not in ("", DNS)}) > 1
     return [_clause(group, is_over or group[0].is_past, is_mixed) for group in groups.values()]
@@ -62,17 +64,19 @@ def _clause(group: list[OutageCause], is_over: bool, with_namespace: bool) -> st
     cause, tense = group[0], -1 if is_over else 0
     name = cause.service if with_namespace else cause.service.partition("/")[2]
     name = "CoreDNS" if cause.service == DNS and cause.kind != "no-service" else name
-    parts = {"subject": listed(sorted(map(_subject, group))), "detail": cause.detail, "name": name}
+    subjects = sorted(_subject(each, with_namespace) for each in group)
+    parts = {"subject": listed(subjects), "detail": cause.detail, "name": name}
     if (cause.kind, cause.detail) == ("deleted", "only"):
         return ONLY_DELETED.filled(parts)
     fact = (OF_SEVERAL if len(group) > 1 else FACTS)[cause.kind][tense].filled(parts)
-    effect = "some" if len(group) > 1 and cause.effect in ("only", "all") else cause.effect
+    is_general = len(group) > 1 and any(each.effect != "old-pod" for each in group)
+    effect = _GENERAL.get(cause.effect, cause.effect) if is_general else cause.effect
     if not effect or cause.kind == "workers-off":
         return fact
     return EFFECTS[effect][tense].filled({"fact": fact, "name": name})
 
 
-def _subject(cause: OutageCause) -> str:
+def _subject(cause: OutageCause, with_namespace: bool) -> str:
     if cause.kind in ("link-lossy", "link-slow"):
         return listed(cause.subject.split("|"))
-    return cause.subject.rpartition("/")[2].replace("|", " – ")
+    return (cause.subject if with_namespace else cause.subject.rpartition("/")[2]).replace("|", " – ")

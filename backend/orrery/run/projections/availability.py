@@ -266,6 +266,7 @@ class Availability:
             met = history.downtime or self._begin(
                 history, Downtime(0, key, "partly", "", request.sent_ns, is_erring=True)
             )
+        if not met.failed:
             self._touch(now_ns, key)
         met.failed, met.failed_ns = met.failed + 1, now_ns
         self._show(now_ns, met)
@@ -282,7 +283,7 @@ class Availability:
         self._store.touch(t_ns, record_id, lambda: DowntimeRecord(
             id=record_id, service=downtime.service, state=downtime.state, because=downtime.because,
             is_starting=downtime.is_starting, from_ns=downtime.from_ns, until_ns=downtime.until_ns,
-            failed=downtime.failed, is_erring=downtime.is_erring, is_assumed=downtime.is_assumed,
+            failed=downtime.failed, is_erring=downtime.is_erring, is_assumed=downtime.is_unconfirmed,
         ) if downtime.number in self.downtimes else None)
 
     def _touch(self, t_ns: int, key: str) -> None:
@@ -301,7 +302,7 @@ class Availability:
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
             working=count, endpoints=max(listed, count), needs=service.needs,
             is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
-            is_assumed=bool(now and now.is_assumed), is_missing=not service.exists,
+            is_assumed=bool(now and now.is_unconfirmed), is_missing=not service.exists,
         )
 
 

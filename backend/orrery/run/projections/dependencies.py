@@ -14,7 +14,7 @@ from orrery.machinery.objects import Object, controller_of, dig, labels_of, pod_
 from orrery.machinery.resources import CONFIGMAPS, PODS, SERVICES
 from orrery.machinery.workloads.references import CONFIG_MAP, ConfigReference, config_references
 from orrery.records.availability import NeedsRecord
-from orrery.run.projections.named_services import NamedAddress, addresses_in, member_at, services_at
+from orrery.run.projections.named_services import NamedAddress, addresses_in, member_at, services_at, variable_texts
 from orrery.run.projections.objects import Objects, Stored
 from orrery.run.record_store import RecordStore
 from orrery.userland.http_client import parse
@@ -59,11 +59,13 @@ def behind_alias(service: str, objects: Objects) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class _Group:
-    """The Pods of one owner. `pod`: the newest. `needs` keeps a Service that is deleted: they still need it."""
+    """The Pods of one owner. `pod`: the newest. `needs` keeps a Service that is deleted: they still need it.
+    `started_with`: the data of their ConfigMaps when a container last started, since variables do not follow edits."""
 
     pod: Stored
     pods: dict[str, Stored] = field(default_factory=dict)  # by uid
     config_maps: tuple[str, ...] = ()
+    started_with: dict[str, Object] = field(default_factory=dict)
     named: dict[str, None] = field(default_factory=dict)
     needs: tuple[ServiceNeed, ...] = ()
 
@@ -94,9 +96,9 @@ class Dependencies:
         """By uid."""
         return self._groups[group].pods if group in self._groups else {}
 
-    def is_called(self, service: str) -> bool:
-        """Whether the image of a Pod that has started calls it."""
-        groups = (group for group, need in self.needing.get(service, {}).items() if need.is_call)
+    def is_needed(self, service: str, *, for_calls: bool) -> bool:
+        """Whether a Pod that has started needs it. `for_calls`: naming it is not enough."""
+        groups = (group for group, need in self.needing.get(service, {}).items() if need.is_call or not for_calls)
         pods = (pod.document for group in groups for pod in self.pods_of(group).values())
         return any(pod_is_active(pod) and dig(pod, "status", "podIP") for pod in pods)
 
@@ -109,7 +111,7 @@ class Dependencies:
         assert either is not None
         if either.resource is PODS:
             self._pod_changed(event.time_ns, before, after)
-        elif either.resource is SERVICES and (before is None or _alias_of(before) != _alias_of(either)):
+        elif either.resource is SERVICES and (before is None or _alias_of(before) != _alias_of(after)):
             for key, group in self._groups.items():
                 if f"{either.namespace}/{either.name}" in group.named:
                     self._read(event.time_ns, key, tuple(need.service for need in group.needs))
@@ -130,8 +132,9 @@ class Dependencies:
             group = self._groups.setdefault(new, _Group(after))
             is_new = old != new and (not group.pods or _settings(group.pod.document) != _settings(after.document))
             group.pods[uid_of(after.document)] = after
-            if is_new:
-                group.pod = after
+            is_outdated = any(data != self._data(group, name) for name, data in group.started_with.items())
+            if is_new or (is_outdated and _container_ids(after) - _container_ids(before)):
+                group.pod, group.started_with = after, {}
                 self._read(t_ns, new)
             if group.needs:
                 self.on_pod(uid_of(after.document), new)
@@ -150,7 +153,8 @@ class Dependencies:
             need = _call(name, called[name]) if name in called else self._assumed(name, addresses, group.pod)
             for service in behind_alias(name, self._objects):
                 group.named |= dict.fromkeys((name, service))
-                is_sure = service in known or (service in called and _is_short(need.host))
+                target = _alias_of(self._objects.get(SERVICES, *name.split("/"))) or need.host
+                is_sure = service in known or (name in called and _is_of_cluster(target))
                 if is_sure or self._objects.get(SERVICES, *service.split("/")):
                     host = need.host if service == name else need_by_name(service, namespace, is_assumed=True).host
                     needs.setdefault(service, need._replace(service=service, host=host))
@@ -202,22 +206,24 @@ class Dependencies:
     def _texts(self, group: _Group) -> Iterator[str]:
         for container in _containers(group.pod.document):
             yield " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
-            yield from (f"{one.get('name')}={one['value']}" for one in container.get("env") or () if "value" in one)
+            yield from variable_texts({one["name"]: one.get("value", "") for one in container.get("env") or ()})
         for each in _config_maps(group.pod.document):
             data = self._data(group, each.name)
+            if data and not each.is_volume:
+                data = group.started_with.setdefault(each.name, data)
             if each.is_one_variable:
                 yield f"{dig(each.holder, *each.path[2:4], 'name')}={data.get(each.source.get('key', ''), '')}"
             else:
-                yield from (f"{key}={value}" for key, value in data.items())
+                yield from variable_texts(data)
 
     def _data(self, group: _Group, name: str) -> Object:
         stored = self._objects.get(CONFIGMAPS, group.pod.namespace, name) if name else None
         return (stored.document.get("data") or {}) if stored is not None else {}
 
 
-def _is_short(host: str) -> bool:
+def _is_of_cluster(host: str) -> bool:
     """Whether a name can only be that of a Service."""
-    return "." not in host and not is_loopback(host)
+    return "svc" in host.split(".")[2:4] or ("." not in host and not is_loopback(host))
 
 
 def _call(service: str, url: SplitResult) -> ServiceNeed:
@@ -233,6 +239,11 @@ def _containers(pod: Object) -> list[Object]:
     """Without init containers that end: what only they ask is not needed afterwards."""
     sidecars = (each for each in dig(pod, "spec", "initContainers", default=()) if each.get("restartPolicy"))
     return [*sidecars, *dig(pod, "spec", "containers", default=())]
+
+
+def _container_ids(pod: Stored | None) -> set[str]:
+    statuses = dig(pod and pod.document, "status", "containerStatuses") or ()
+    return {each["containerID"] for each in statuses if each.get("containerID")}
 
 
 def _settings(pod: Object) -> list[object]:

@@ -40,6 +40,11 @@ class Downtime:
         tuple[int, tuple[OutageCause, ...]], ...
     ] = ()  # causes, each with the time at which others took over
 
+    @property
+    def is_unconfirmed(self) -> bool:
+        """It rests on an assumed call. A failed request confirms a client, but not what the Service's Pods need."""
+        return self.is_assumed and bool(self.because or not self.failed)
+
     def causes_at(self, at_ns: int) -> tuple[OutageCause, ...]:
         return next((causes for until_ns, causes in self._earlier if at_ns < until_ns), self.causes)
 

@@ -1,5 +1,6 @@
 """Sums up some downtimes in a sentence."""
 
+from collections import Counter
 from collections.abc import Collection, Sequence
 from typing import Literal, NamedTuple
 
@@ -24,8 +25,8 @@ _UNKNOWN = localized("Orrery does not know why.", "Orrery는 그 원인을 알�
 
 
 class Harm(NamedTuple):
-    """`title`: what has happened, without a full stop. `texts`: the same with its causes. `downtimes`: those that it
-    tells of, the one of the Service that is at fault first. `span_ns`: None while it lasts."""
+    """`title`: what has happened, without a full stop. `texts`: the same with its causes. `downtimes`: those of its
+    time, the one of the Service that is at fault first. `span_ns`: None while it lasts."""
 
     title: str
     texts: tuple[str, ...]
@@ -57,13 +58,14 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
     outages = [each for each in downtimes if each.state != "partly"]
     if not outages:
         return _partial(downtimes, services) if downtimes else None
-    told, span_ns = _worst(outages)
+    worst = _worst(outages)
+    told, span_ns = worst.told, worst.span_ns
     hit, namespace = dict.fromkeys(each.service for each in told), told[0].service.partition("/")[0]
     neighbours = {key for key in services if key.startswith(f"{namespace}/")}
     is_whole = len(hit) > 1 and namespace != "default" and hit.keys() == neighbours
     whole = localized("The {name} application", "{name} 애플리케이션", name=namespace)
-    subject = whole if is_whole else _names([*hit], services)
-    form = _OUTAGE[span_ns is None, len(hit) > 1 and not is_whole]
+    subject = whole if is_whole else _names(worst.named, services)
+    form = _OUTAGE[span_ns is None, len(worst.named) > 1 and not is_whole]
     harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
     if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
         still = localized(
@@ -72,11 +74,11 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
             names=_roots(left, services),
         )
         harm = harm._replace(texts=(*harm.texts, with_causes(still, ())))
-    return harm._replace(tone="bad" if span_ns is None else "wait")
+    return harm._replace(tone="bad" if span_ns is None else "wait", downtimes=(*worst.period,))
 
 
 def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
-    told, span_ns = _worst(downtimes)
+    _, told, _, span_ns = _worst(downtimes)
     if span_ns is None:
         title = localized(
             "Some requests to {names} can fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
@@ -84,7 +86,8 @@ def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
         )
     else:
         title = localized(
-            "For {time}, some requests to {names} failed", "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패했습니다",
+            "For {time}, some requests to {names} were at risk",
+            "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패할 수 있었습니다",
             time=span_text(span_ns), names=_roots(told, services),
         )
     if all(each.is_erring for each in told):
@@ -97,21 +100,45 @@ def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
 
 def _harm(title: str, told: list[Downtime], span_ns: int | None) -> Harm:
     causes = distinct(cause for each in told for cause in (each.causes if span_ns is None else each.all_causes))
-    notes = [_ASSUMED] if any(each.is_assumed for each in told) else [] if causes else [_UNKNOWN]
+    notes = [_ASSUMED] if any(each.is_unconfirmed for each in told) else [] if causes else [_UNKNOWN]
     text = with_causes(title, causes, is_over=span_ns is not None)
     return Harm(title, (text, *notes), "wait" if span_ns is None else "ok", tuple(told), causes, span_ns)
 
 
-def _worst(downtimes: Sequence[Downtime]) -> tuple[list[Downtime], int | None]:
-    """Those that last; or else those of the longest time without a break, and its length. One without a known cause
-    is not told beside others, whose causes would seem to be its own."""
-    told, span_ns = [each for each in downtimes if each.until_ns is None], None
-    if not told:
-        from_ns, until_ns, told = max(unbroken_periods(downtimes), key=lambda each: each.until_ns - each.from_ns)
-        span_ns = until_ns - from_ns
-    told = [each for each in told if each.all_causes] or told
-    blamed = [each.because for each in told]
-    return sorted(told, key=lambda each: (bool(each.because), -blamed.count(each.service))), span_ns
+class _Worst(NamedTuple):
+    """`period`: the downtimes of one time without a break. `told`: those of the `named` Services, which were in trouble
+    for `span_ns`, and of the Services that are to blame for that."""
+
+    period: list[Downtime]
+    told: list[Downtime]
+    named: list[str]
+    span_ns: int | None
+
+
+def _worst(downtimes: Sequence[Downtime]) -> _Worst:
+    """The trouble that lasts; or else the longest that one Service has had without a break."""
+    if lasting := _ordered([each for each in downtimes if each.until_ns is None]):
+        return _Worst(lasting, lasting, [each.service for each in lasting], None)
+    by_service: dict[str, list[Downtime]] = {}
+    for each in downtimes:
+        by_service.setdefault(each.service, []).append(each)
+    periods = [one for own in by_service.values() for one in unbroken_periods(own)]
+    from_ns, until_ns, _ = max(periods, key=lambda each: each.until_ns - each.from_ns)
+    alike = (each for each in periods if abs(each.from_ns - from_ns) + abs(each.until_ns - until_ns) <= BRIEF_NS)
+    longest = _ordered([one for each in alike for one in each.downtimes])
+    period = next(each.downtimes for each in unbroken_periods(downtimes) if each.until_ns >= until_ns)
+    named = dict.fromkeys(each.service for each in longest)
+    blamed = {each.because for each in longest} - named.keys()
+    roots = (each for each in period if each.service in blamed and each.from_ns < until_ns)
+    return _Worst(_ordered(period), _ordered([*longest, *roots]), [*named], until_ns - from_ns)
+
+
+def _ordered(downtimes: list[Downtime]) -> list[Downtime]:
+    """The Service that is at fault comes first. A downtime without a known cause is not told beside others, whose
+    causes would seem to be its own."""
+    told = [each for each in downtimes if each.all_causes] or downtimes
+    blamed = Counter(each.because for each in told)
+    return sorted(told, key=lambda each: (bool(each.because), -blamed[each.service]))
 
 
 def _roots(downtimes: Sequence[Downtime], services: Collection[str]) -> str:

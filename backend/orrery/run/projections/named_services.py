@@ -1,7 +1,7 @@
 """Finds the Services that a text may name as an address. Pure functions."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 MOST_TEXT = 64 << 10  # characters of one variable or file that are searched
@@ -37,6 +37,18 @@ def addresses_in(text: str) -> Iterator[NamedAddress]:
         yield NamedAddress(found["host"], int(port[1:] or 0) if port else _USUAL_PORTS.get(scheme, 0), bool(scheme))
     for name in _VARIABLE.findall(text[:MOST_TEXT]):
         yield NamedAddress(name.lower().replace("_", "-"), is_looked_up=False)
+
+
+def variable_texts(variables: Mapping[str, str]) -> Iterator[str]:
+    """Each as "NAME=value". DB_HOST=db and DB_PORT=8080 are one address."""
+    for name, value in variables.items():
+        port = variables.get(f"{name.removesuffix('HOST')}PORT", "") if name.endswith("HOST") else ""
+        yield f"{name}={value}:{port}" if port.isdecimal() and ":" not in value else f"{name}={value}"
+
+
+def variable_of(service: str) -> str:
+    """The name of the variable with a Service's address."""
+    return f"{service.partition('/')[2].upper().replace('-', '_')}_SERVICE_HOST"
 
 
 def member_at(host: str, service: str) -> str:

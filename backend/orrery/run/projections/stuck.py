@@ -27,10 +27,11 @@ from orrery.run.diagnosis.causes import distinct
 from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.pods import PULL_ERRORS
-from orrery.run.diagnosis.sentences import with_causes
+from orrery.run.diagnosis.sentences import listed, with_causes
 from orrery.run.projections.dependencies import group_of
 from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.stories.names import pod_name
+from orrery.run.stories.objects import PRESSURES
 from orrery.run.stories.steps import StepLog
 
 PLACED_WITHIN_NS = 5 * SECOND
@@ -38,6 +39,10 @@ READY_WITHIN_NS = 30 * SECOND  # after that, a Pod is examined although it repor
 STARTS_WITHIN_NS = 120 * SECOND
 EXAMINED_FOR_NS = 15 * SECOND  # so long a diagnosis holds, unless its object changes
 _FAILURES = ("BackOff", "Err", "OOMKilled", "Invalid")  # in a Pod's status
+_PRESSURE_STAYS = localized(
+    "Its kubelet keeps that condition for a while after the shortage has ended.",
+    "kubelet은 부족이 해소된 뒤에도 한동안 이 컨디션을 유지합니다.",
+)
 _NO_IMAGES = localized("The registry does not answer", "레지스트리가 응답하지 않습니다")
 
 
@@ -80,13 +85,20 @@ class StuckObjects:
     def _of_node(self, node: Stored) -> Iterator[ProblemRecord]:
         """A host that is off is a problem as a fault already."""
         host = self._cluster.kernel.hosts.get(node.name)
-        if host is None or host.up:
-            title = localized("The node {name} is NotReady", "노드 {name}(이/가) NotReady입니다", name=node.name)
-            causes = distinct(self._control_plane.why_unwell(node.name))
-            yield ProblemRecord(
-                id=f"problem/{node.id}", about="node", address=f"host:{node.name}", title=words(with_causes(title, ())),
-                text=words(with_causes(title, causes)),
+        if host is not None and not host.up:
+            return
+        if condition_is_true(node.document, "Ready"):
+            title: str = localized(
+                "The node {name} reports {conditions}.", "노드 {name}(이/가) {conditions} 상태입니다.",
+                name=node.name, conditions=listed(_pressures(node)),
             )
+            text = words(title, _PRESSURE_STAYS)
+        else:
+            state = localized("The node {name} is NotReady", "노드 {name}(이/가) NotReady입니다", name=node.name)
+            causes = distinct(self._control_plane.why_unwell(node.name))
+            title, text = with_causes(state, ()), words(with_causes(state, causes))
+        address = f"host:{node.name}"
+        yield ProblemRecord(id=f"problem/{node.id}", about="node", address=address, title=words(title), text=text)
 
     def _of_refused(self, replica_set: Stored) -> ProblemRecord:
         top = top_owner(replica_set, self._objects) or replica_set
@@ -106,7 +118,8 @@ class StuckObjects:
         if any(word in status for word in _FAILURES):
             stopped = (self._faults.of_process(node, each["name"]) for each in pod.document["spec"]["containers"])
             return "" if any(one.inputs for each in stopped for one in each) else "fails"
-        is_lost = (stored := self._objects.get(NODES, "", node)) is not None and stored.id in self._suspects
+        stored = self._objects.get(NODES, "", node)
+        is_lost = stored is not None and not condition_is_true(stored.document, "Ready")
         return "" if is_lost or age_ns < READY_WITHIN_NS else "unready" if status == "Running" else "slow"
 
     def _of_pods(self, state: str, pods: list[Stored]) -> Iterator[ProblemRecord]:
@@ -138,8 +151,12 @@ def _is_suspect(stored: Stored) -> bool:
     if stored.resource is PODS:
         return not (pod_is_ready(document) or is_deleting(document) or pod_is_terminal(document))
     if stored.resource is NODES:
-        return not condition_is_true(document, "Ready")
+        return not condition_is_true(document, "Ready") or bool(_pressures(stored))
     return stored.resource is REPLICASETS and condition_is_true(document, "ReplicaFailure")
+
+
+def _pressures(node: Stored) -> list[str]:
+    return [each for each in PRESSURES if condition_is_true(node.document, each)]
 
 
 def _name(stored: Stored) -> str:

@@ -2,7 +2,7 @@
 
 from orrery.kernel import localized
 from orrery.records.stories import Story
-from orrery.run.diagnosis.causes import OutageCause
+from orrery.run.diagnosis.causes import OutageCause, is_known
 from orrery.run.diagnosis.remedies import is_due_to
 from orrery.run.diagnosis.sentences import MOST_CAUSES, clauses, joined, span_text
 from orrery.run.projections.downtime import BRIEF_NS, Downtime
@@ -21,6 +21,10 @@ _STATES = {
     (True, True): localized("has been partly down for {time}", "{time}째 일부 중단 상태입니다"),
     (True, False): localized("was partly down for {time}", "{time} 동안 일부 중단되었습니다"),
 }
+_WITH_CAUSES = (
+    localized("{text}: {causes}", "{text}. 원인: {causes}"),
+    localized("{text}, at first for another reason. Now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
+)
 _NEEDS = (
     localized("needs {other}, and failed with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다"),
     localized(
@@ -124,7 +128,9 @@ class DowntimeStories(RunAtInstant):
             text = _STATES[downtime.state == "partly", lasts].filled({"time": time})
         if causes and (not downtime.because or self._root_of(downtime) is None):
             found = clauses(causes, is_over=not lasts)[:MOST_CAUSES]
-            text = localized("{text}: {causes}", "{text}. 원인: {causes}", text=text, causes=joined(found))
+            first = downtime.causes_at(downtime.from_ns)
+            has_changed = lasts and is_known(first) and not {one.key for one in first} & {one.key for one in causes}
+            text = _WITH_CAUSES[has_changed].filled({"text": text, "causes": joined(found)})
         weakness = downtime.weakness
         is_alone = weakness is not None and weakness.has_one_replica and is_due_to(weakness, downtime.all_causes)
         return StoryStep(

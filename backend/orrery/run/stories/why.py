@@ -241,7 +241,10 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             )
             yield self._running(names.NODE_CONTROLLER, text, since)
         if any(condition_is_true(node, each) for each in PRESSURES):
-            text = localized("evicts Pods until enough is free", "여유가 생길 때까지 Pod를 축출합니다")
+            text = localized(
+                "evicts Pods while too little is free, and keeps the condition for a while after that",
+                "여유가 부족한 동안 Pod를 축출하고, 그 뒤에도 한동안 컨디션을 유지합니다",
+            )
             yield self._running("kubelet", text, since)
 
     def _node_state(self, name: str) -> list[StoryStep]:

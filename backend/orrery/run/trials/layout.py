@@ -184,7 +184,7 @@ def _services(
 
 
 def _refusal(reach: ServiceReach, key: str) -> str:
-    """Why clients do not reach a Service although nothing has failed; "" if they do."""
+    """Why requests to a Service fail although nothing is broken; "" if they succeed."""
     service, asked = reach.services[key], reach.asked_of(key)
     ways = [route.way for route in service.clients]
     policy = next((each.names[0] for way in ways for each in way.obstacles if each.kind == "policy"), "")
@@ -192,6 +192,11 @@ def _refusal(reach: ServiceReach, key: str) -> str:
         return localized(
             "the NetworkPolicy {name} refuses all Pods that name it",
             "네트워크 정책 {name}(이/가) 이 서비스를 지정한 Pod를 모두 차단합니다", name=policy,
+        )
+    if missing := next(filter(reach.is_missing, service.called), ""):
+        return localized(
+            "its image calls the Service {name}, which is not in the input",
+            "이미지가 호출하는 {name} 서비스가 입력에 없습니다", name=missing,
         )
     if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):
         return localized(

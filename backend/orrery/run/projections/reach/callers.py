@@ -1,7 +1,7 @@
 """The running Pods that need a Service, and the imagined client of a Service that has none."""
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from orrery.cluster import Cluster
@@ -24,11 +24,13 @@ class Caller(NamedTuple):
     pod: str
     uid: str
     read: ReadFile
+    variables: Mapping[str, str]
 
 
 def caller_in(container: Running, pod: Stored, group: str) -> Caller:
     kind = (group, *labels_of(pod.document).items())
-    return Caller(container.host.name, kind, container.ip, pod.name, container.pod_uid, container.files.read)
+    read, variables = container.files.read, container.launch.environment
+    return Caller(container.host.name, kind, container.ip, pod.name, container.pod_uid, read, variables)
 
 
 class Callers:
@@ -88,7 +90,7 @@ class Callers:
         node = self._cluster.pods.nodes[next((name for name in places if name in preferred), places[0])]
         dns = self._cluster.config.dns
         files = {"/etc/resolv.conf": f"search {namespace}.svc.{dns.domain}\nnameserver {dns.server}\n"}
-        return Caller(node.host.name, (), str(node.pods[-2]), "", "", files.get)
+        return Caller(node.host.name, (), str(node.pods[-2]), "", "", files.get, {})
 
     def _healthiest(self) -> list[str]:
         """Workers come first."""

@@ -11,8 +11,10 @@ from orrery.node.proxy.rules import Destination
 from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Target, TargetServer, Way, joined
 from orrery.node.traffic.name_forecast import Lookup, forecast_lookup
 from orrery.run.projections.dependencies import MOST_NEEDS, ServiceNeed
-from orrery.run.projections.reach.callers import Caller
+from orrery.run.projections.named_services import variable_of
+from orrery.run.projections.reach.callers import DNS, Caller
 from orrery.run.projections.reach.endpoints import ListedEndpoint
+from orrery.userland.resolver import is_address
 
 NEEDS, NEEDS_NOT = "orrery.dev/needs", "orrery.dev/does-not-need"  # annotations: "namespace/name", with commas
 _PORT_RANKS = {"starting": 1, "not-listening": 2, "closed": 3}
@@ -21,7 +23,8 @@ _PORT_RANKS = {"starting": 1, "not-listening": 2, "closed": 3}
 @dataclass(frozen=True, eq=False)
 class RequestRoute:
     """How the requests of some clients would go to a Service. `way` goes on as if the name were resolved. `port`: the
-    one that they ask for; `member`: the one Pod, if they do. Equal routes are one object."""
+    one that they ask for; `member`: the one Pod, if they do. `kept_ip`: the address that they have in a
+    variable, if they look up no name. Equal routes are one object."""
 
     service: str
     port: int = 0
@@ -29,6 +32,7 @@ class RequestRoute:
     resolves: bool = True
     of_lookup: tuple[Obstacle, ...] = ()
     member: str = ""
+    kept_ip: str = ""
 
 
 class ReachedService:
@@ -116,7 +120,9 @@ class ReachedService:
         yield from filter(None, (self.server(target).obstacle for target in route.way.targets))
 
     def route(self, caller: Caller, need: ServiceNeed) -> RequestRoute:
-        known, key = self.routes.setdefault(caller.node, {}), (caller.kind, need)
+        kept_ip = "" if need.host or self.key == DNS else caller.variables.get(variable_of(self.key), "")
+        kept_ip = kept_ip if is_address(kept_ip) else ""
+        known, key = self.routes.setdefault(caller.node, {}), (caller.kind, need, kept_ip)
         if (found := known.get(key)) is None:
             if need.is_assumed and not need.is_seen and (self.port_for(need) or {}).get("port") != need.port:
                 need = need._replace(port=0)
@@ -124,8 +130,9 @@ class ReachedService:
             client = ForecastClient(caller.node, caller.ip, CONNECT_NS if is_known else 0, is_admitted=not caller.pod)
             asks = self._looks_up and bool(need.host) and not self.lacks(need.member)
             lookup = forecast_lookup(self._forecast, client, caller.read, need.host) if asks else Lookup()
-            way = self._way(client, need, lookup.addresses)
-            fields = (self.key, need.port, way, bool(lookup.addresses) or not asks, lookup.obstacles, need.member)
+            way = self._way(client, need, (kept_ip,) if kept_ip else lookup.addresses)
+            resolves = bool(lookup.addresses) or not asks
+            fields = (self.key, need.port, way, resolves, lookup.obstacles, need.member, kept_ip)
             found = known[key] = self._equal.setdefault(fields, RequestRoute(*fields))
         return found
 
@@ -155,6 +162,9 @@ class ReachedService:
         ready = (each for each in self.used if each.is_ready and need.member in ("", each.pod))
         listed = [target for each in ready if (target := each.target(self.port)) is not None]
         number = need.port or (listed[0].port if listed else port.get("port", 0))
+        at_port = self.server(listed[0]).obstacle if listed and need.is_assumed and not need.port else None
+        if at_port is not None and at_port.kind == "closed":
+            number = 0  # any: a headless Service does not bind its clients to the ports that it lists
         if not (listed or addresses):
             return Way((), (Obstacle("no-endpoint", client.node),))
         return joined([

@@ -197,13 +197,14 @@ class ServiceReach:
             self._unsettle([*self.services])
 
     def _is_judged(self, key: str, stored: Stored | None) -> bool:
-        """The loss of its selector ends no outage, and neither does its deletion while Pods call it."""
+        """The loss of its selector ends no outage, and neither does its deletion while Pods need it."""
         spec = dig(stored and stored.document, "spec", default={})
         if spec.get("type") == "ExternalName":
             return False
         if spec.get("selector") or self._is_derived:
             return bool(spec.get("selector"))
-        return (stored is not None and key in self.services) or self._dependencies.is_called(key)
+        was_judged = key in self.services
+        return (was_judged and stored is not None) or self._dependencies.is_needed(key, for_calls=not was_judged)
 
     def _reconsider(self, keys: Iterable[str]) -> None:
         """Services whose callers have changed."""
@@ -275,7 +276,7 @@ class ServiceReach:
 
     def _caller_changed(self, uid: str, group: str) -> None:
         needs = self._dependencies.of(group)
-        self._reconsider(need.service for need in needs if need.is_call)
+        self._reconsider(need.service for need in needs)
         if needs and self.callers.look_again(uid, group):
             needed = [*(need.service for need in needs), DNS]
             (self._note if self._is_derived else self._unsettle)(needed)
