@@ -81,7 +81,7 @@ def test_a_wrong_port_is_an_outage_and_its_requests_are_counted(spec, url, cause
 ])
 def test_a_port_that_only_stands_in_a_text_raises_no_alarm(spec, port):
     cluster = started(WEB, service(**spec), asking=client("http://web", ASKS.replace("$URL", f"$URL:{port}")))
-    assert succeeds(cluster) and cluster.states() == {"web": "up"} and "is down" not in cluster.closing_line()
+    assert succeeds(cluster) and cluster.states() == {"web": "up"} and cluster.closing_line() == ""
 
 
 @pytest.mark.integration
@@ -165,6 +165,9 @@ def test_variables_from_a_config_map_count_as_they_were_when_the_client_started(
     cluster.run("kubectl delete pod -l app=client; sleep 15")
     cluster.apply(json.dumps(right))
     assert not succeeds(cluster) and cluster.closing_line() == "web is down: no web Pod listens on port 9090."
+    cluster.apply(json.dumps(wrong))
+    cluster.run("kubectl set env deployment/client WEB_PORT=80; sleep 15")
+    assert succeeds(cluster) and cluster.states() == {"web": "up"}
 
 
 @pytest.mark.integration
@@ -178,9 +181,8 @@ def test_a_broken_alias_shows_without_traffic(command, missing):
     alias = service("old", type="ExternalName", externalName="web.default.svc.cluster.local", selector=None)
     cluster = started(image, WEB, service(), alias, service("front"), asking=workload("front", {"image": "my/front:1"}))
     assert cluster.states() == {"web": "up", "front": "up"}
-    cluster.wait(60)
     cluster.run(f"{command}; sleep 5")
-    assert cluster.closing_line() == f"front is down: the Service {missing} does not exist."
+    assert cluster.closing_line() == f"{missing} and front are down: the Service {missing} does not exist."
 
 
 @pytest.mark.integration

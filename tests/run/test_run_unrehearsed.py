@@ -156,6 +156,8 @@ def test_a_deleted_service_is_down_for_as_long_as_pods_call_it(cluster):
     assert cluster.states() == ALL_UP and cluster.closing_line().startswith("frontend was down for 1")
     cluster.run("kubectl -n shop delete service/frontend deployment/visitors; sleep 3")
     assert cluster.states() == {"api": "up", "cart": "up"} and cluster.closing_line() == ""
+    cluster.run("kubectl -n shop expose deployment frontend --port=80 --target-port=8080; sleep 5")
+    assert cluster.simulation.projections.consequences.harm() is None
 
 
 def test_a_deleted_namespace_leaves_no_service_behind(cluster):

@@ -80,6 +80,11 @@ class Availability:
         """Those that are judged now."""
         return self._histories.keys()
 
+    def is_judged(self, downtime: Downtime) -> bool:
+        """False if its Service was uninstalled, even if another one has taken its name since."""
+        service = self._reach.services.get(downtime.service)
+        return service is not None and (downtime.until_ns is None or service.created_ns < downtime.until_ns)
+
     def lasting(self) -> list[Downtime]:
         return [history.downtime for history in self._histories.values() if history.downtime is not None]
 
@@ -192,7 +197,7 @@ class Availability:
     def _set(self, t_ns: int, key: str, history: _History, standing: Standing) -> list[Downtime]:
         """Returns the downtime that begins."""
         before, history.standing, now = history.standing, standing, history.downtime
-        history.was_up |= standing.state == "up"
+        history.was_up |= standing.state == "up" or self._reach.is_missing(key)  # then it is not starting either
         if standing[:3] == before[:3]:
             return []
         self._end(t_ns, history)

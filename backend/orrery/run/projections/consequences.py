@@ -184,9 +184,9 @@ class Consequences:
         """What the closing line says about the Services."""
         if (incident := self._incident) is None or incident.is_outdated:
             return None
-        services = self._availability.services
-        every = [each for each in incident.downtimes.values() if each.until_ns != each.from_ns]
-        return harm_of(_told([each for each in every if each.service in services], incident.began_ns), services)
+        judged = filter(self._availability.is_judged, incident.downtimes.values())
+        downtimes = [each for each in judged if each.until_ns != each.from_ns]
+        return harm_of(_told(downtimes, incident.began_ns), self._availability.services)
 
     def _record(self) -> ConsequenceRecord | None:
         incident, crash, harm = self._incident, self._latest, self.harm()

@@ -60,7 +60,7 @@ def behind_alias(service: str, objects: Objects) -> tuple[str, ...]:
 @dataclass(slots=True)
 class _Group:
     """The Pods of one owner. `pod`: the newest. `needs` keeps a Service that is deleted: they still need it.
-    `started_with`: the data of their ConfigMaps when a container last started, since variables do not follow edits."""
+    `started_with`: the variables of each container at its last start, since they do not follow their ConfigMaps."""
 
     pod: Stored
     pods: dict[str, Stored] = field(default_factory=dict)  # by uid
@@ -114,7 +114,7 @@ class Dependencies:
         elif either.resource is SERVICES and (before is None or _alias_of(before) != _alias_of(after)):
             for key, group in self._groups.items():
                 if f"{either.namespace}/{either.name}" in group.named:
-                    self._read(event.time_ns, key, tuple(need.service for need in group.needs))
+                    self._read(event.time_ns, key)
         elif either.resource is CONFIGMAPS:
             for key, group in self._groups.items():
                 if either.name in group.config_maps and either.namespace == group.pod.namespace:
@@ -132,15 +132,26 @@ class Dependencies:
             group = self._groups.setdefault(new, _Group(after))
             is_new = old != new and (not group.pods or _settings(group.pod.document) != _settings(after.document))
             group.pods[uid_of(after.document)] = after
-            is_outdated = any(data != self._data(group, name) for name, data in group.started_with.items())
-            if is_new or (is_outdated and _container_ids(after) - _container_ids(before)):
+            if is_new:
                 group.pod, group.started_with = after, {}
+                self._read(t_ns, new)
+            if group.config_maps and self._note_starts(group, before, after):
                 self._read(t_ns, new)
             if group.needs:
                 self.on_pod(uid_of(after.document), new)
 
-    def _read(self, t_ns: int, key: str, known: tuple[str, ...] = ()) -> None:
+    def _note_starts(self, group: _Group, before: Stored | None, after: Stored) -> bool:
+        """Whether a container has started with other variables than last time."""
+        started, has_changed = dict(_container_ids(after).items() - _container_ids(before).items()), False
+        for container in (each for each in _containers(group.pod.document) if each["name"] in started):
+            variables = self._variables(group, container)
+            has_changed |= group.started_with.get(container["name"], variables) != variables
+            group.started_with[container["name"]] = variables
+        return has_changed
+
+    def _read(self, t_ns: int, key: str) -> None:
         group = self._groups[key]
+        known = [need.service for need in group.needs]
         pod, namespace = group.pod.document, group.pod.namespace
         group.config_maps = tuple(dict.fromkeys(each.name for each in _config_maps(pod)))
         called = {name: url for url in self._called(pod) for name in services_at(url.hostname or "", namespace)}
@@ -206,15 +217,21 @@ class Dependencies:
     def _texts(self, group: _Group) -> Iterator[str]:
         for container in _containers(group.pod.document):
             yield " ".join((*(container.get("command") or ()), *(container.get("args") or ())))
-            yield from variable_texts({one["name"]: one.get("value", "") for one in container.get("env") or ()})
+            variables = group.started_with.get(container["name"])
+            yield from variable_texts(self._variables(group, container) if variables is None else variables)
         for each in _config_maps(group.pod.document):
-            data = self._data(group, each.name)
-            if data and not each.is_volume:
-                data = group.started_with.setdefault(each.name, data)
+            yield from variable_texts(self._data(group, each.name)) if each.is_volume else ()
+
+    def _variables(self, group: _Group, container: Object) -> dict[str, str]:
+        """Those that it would get now. `env` overrides `envFrom`."""
+        found, own = {}, {one["name"]: one.get("value", "") for one in container.get("env") or ()}
+        for each in (one for one in _config_maps(group.pod.document) if one.holder is container):
+            data, entry = self._data(group, each.name), dig(container, *each.path[2:4])
             if each.is_one_variable:
-                yield f"{dig(each.holder, *each.path[2:4], 'name')}={data.get(each.source.get('key', ''), '')}"
+                own[entry["name"]] = data.get(each.source.get("key", ""), "")
             else:
-                yield from variable_texts(data)
+                found |= {f"{entry.get('prefix', '')}{key}": value for key, value in data.items()}
+        return found | own
 
     def _data(self, group: _Group, name: str) -> Object:
         stored = self._objects.get(CONFIGMAPS, group.pod.namespace, name) if name else None
@@ -241,9 +258,10 @@ def _containers(pod: Object) -> list[Object]:
     return [*sidecars, *dig(pod, "spec", "containers", default=())]
 
 
-def _container_ids(pod: Stored | None) -> set[str]:
-    statuses = dig(pod and pod.document, "status", "containerStatuses") or ()
-    return {each["containerID"] for each in statuses if each.get("containerID")}
+def _container_ids(pod: Stored | None) -> dict[str, str]:
+    kinds = ("initContainerStatuses", "containerStatuses")
+    statuses = (each for kind in kinds for each in dig(pod and pod.document, "status", kind) or ())
+    return {each["name"]: each["containerID"] for each in statuses if each.get("containerID")}
 
 
 def _settings(pod: Object) -> list[object]:

@@ -162,7 +162,7 @@ class ReachedService:
         ready = (each for each in self.used if each.is_ready and need.member in ("", each.pod))
         listed = [target for each in ready if (target := each.target(self.port)) is not None]
         number = need.port or (listed[0].port if listed else port.get("port", 0))
-        at_port = self.server(listed[0]).obstacle if listed and need.is_assumed and not need.port else None
+        at_port = self.server(listed[0]).obstacle if listed and not need.port else None
         if at_port is not None and at_port.kind == "closed":
             number = 0  # any: a headless Service does not bind its clients to the ports that it lists
         if not (listed or addresses):

@@ -113,7 +113,8 @@ class _CallGraph:
     def standing(self, service: ReachedService) -> Standing:
         key, clients = service.key, service.clients
         blocked = sorted(self._blocked_behind(clients, follows_assumed=True), key=self._rank)
-        is_assumed = not self._blocked_behind(clients, follows_assumed=False) and bool(service.working())
+        is_assumed = all(map(clients.get, self._blocked_behind(clients, follows_assumed=False)))
+        is_assumed &= bool(service.working()) or not service.exists
         if not any(self._succeeds[route] for route in clients):
             blocked = [route for route in blocked if self._rank(route) < 2] or blocked
         circles = (*dict.fromkeys(self._circle_from(route) for route in blocked if route in self._circling),)
@@ -131,9 +132,9 @@ class _CallGraph:
         """A Service that is down explains most; then a name that does not resolve; then anything else."""
         return 0 if self._is_down[route.service] else 1 if not route.resolves else 2 if self._is_blocked[route] else 3
 
-    def _blocked_behind(self, clients: dict[RequestRoute, bool], *, follows_assumed: bool) -> list[RequestRoute]:
+    def _blocked_behind(self, clients: Iterable[RequestRoute], *, follows_assumed: bool) -> list[RequestRoute]:
         """The routes with obstacles that requests would take, nearest first."""
-        routes = [route for route, is_assumed in clients.items() if follows_assumed or not is_assumed]
+        routes = [*clients]
         seen = dict.fromkeys(routes)
         for route in routes:  # it grows
             for other, need in (call for calls in self._calls[route] for call in calls if route.resolves):
