@@ -194,7 +194,7 @@ def test_work_stops_until_another_replica_takes_over_the_lease(driver: RunDriver
     driver.fault("resume-process", component=leader)
     for host in ("cp-1", "cp-2", "cp-3"):
         driver.fault("crash-process", component=f"{host}/{name}")
-    assert driver.outages()[kind].why.en == f"No {name} is running."
+    assert driver.outages()[kind].why.en == f"No {name} is working."
     for host in ("cp-1", "cp-2", "cp-3"):
         driver.fault("restart-process", component=f"{host}/{name}")
     driver.until(lambda: not driver.outages())

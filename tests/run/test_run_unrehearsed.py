@@ -234,3 +234,13 @@ def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes(cluster):
     cluster.fault("crash-host", 30, host="cp-1")
     cluster.fault("restart-host", 40, host="cp-1")
     assert "were at risk: cp-1 lost power, and CoreDNS ran there." in cluster.closing_line()
+    assert "requests to frontend have failed." in cluster.closing_line()
+
+
+def test_old_rules_never_make_a_service_count_more_pods_than_it_has(cluster):
+    node = cluster.node_of("cart")
+    other = next(each.node for each in cluster.records("pod") if each.name.startswith("api-") and each.node != node)
+    cluster.fault("hang-process", 0, component=f"{other}/kube-proxy")
+    cluster.fault("hang-process", 0, component=f"{node}/kubelet")
+    cluster.run(f"kubectl cordon {node}; kubectl -n shop delete pod -l app=cart --wait=false; sleep 15")
+    assert [(each.working, each.endpoints) for each in cluster.records("availability") if "cart" in each.id] == [(1, 1)]

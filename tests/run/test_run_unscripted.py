@@ -185,3 +185,9 @@ def test_a_repeat_refuses_invalid_steps_and_goes_on_after_impossible_ones(shop):
     kernel.run_for(6 * SECOND)
     assert kernel.hosts["client"].up and not kernel.hosts["worker-2"].up
     assert not trials.is_busy and kernel.faults.bugs == []
+
+
+def test_a_crash_that_makes_the_outage_behind_a_cut_link_total_is_named_too(shop):
+    shop.fault("cut-link", 5, a="worker-2", b="worker-3")
+    shop.fault("crash-host", 5, host="worker-4")
+    assert "is down, for 2 reasons" in shop.closing_line() and "worker-4 is off" in shop.closing_line()

@@ -58,6 +58,7 @@ export function fault(request: FaultRequest): Promise<void> {
     if (repair) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
     if (watch) toasts.watch(watch, repair ? back : undefined, () => stalledFor(request));
+    else toasts.unwatch(); // what was expected before a repair may not hold after it
   });
   return attempt(done);
 }

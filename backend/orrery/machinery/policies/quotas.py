@@ -5,7 +5,7 @@ Source: Kubernetes, pkg/quota/v1/evaluator/core.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from orrery.machinery import quantity
 from orrery.machinery.objects import Object, dig, is_deleting, meta, pod_is_terminal
@@ -126,7 +126,7 @@ def usage(quota: Object, objects: Iterable[tuple[Resource, Object]], now_ns: int
 # -- which objects
 
 
-def exceeded_by(quota: Object, asked: Usage) -> list[str]:
+def exceeded_by(quota: Object, asked: Mapping[str, str]) -> list[str]:
     """The names of the amounts for which a quota has no room."""
     hard, used = (dig(quota, "status", part, default={}) for part in ("hard", "used"))
     totals = {name: quantity.add(used.get(name, "0"), asked[name]) for name in sorted(asked) if name in hard}

@@ -47,7 +47,16 @@ class RequestDiagnosis:
             if route not in self._of_route:
                 self._of_route[route] = [*self._on_route(route)]
             found += self._of_route[route]
+        if standing.state == "down" and any(each.kind in ("link-cut", "one-way") for each in found):
+            found += self._of_lost_clients(service)
         return distinct((*found, *map(self._of_circle, standing.circles)))
+
+    def _of_lost_clients(self, service: ReachedService) -> Iterator[OutageCause]:
+        """A cut link stops all requests only because the clients with an intact link are off."""
+        for node in self._reach.callers.nodes_of(service.key):
+            off = self._faults.of_host(node)
+            if off and any(not self._faults.between(node, each.node) for each in service.working()):
+                yield from hitting(off, service.key, "client")
 
     def _of_circle(self, keys: tuple[str, ...]) -> OutageCause:
         """The latest change of a selector or of a Pod template has closed it."""

@@ -300,12 +300,13 @@ class Availability:
             return None
         now, working = history.downtime, service.working()
         used = {each.uid for each in service.used}
-        listed = sum(not each.is_terminating or uid in used for uid, each in service.endpoints.items())
-        count = len(service.answering() | {each.ip for each in working if now is None})
+        listed = [each.ip for uid, each in service.endpoints.items() if not each.is_terminating or uid in used]
+        answering = service.answering() | {each.ip for each in working if now is None}
+        count = sum(ip in answering for ip in listed) if listed else len(answering)
         return AvailabilityRecord(
             id=f"availability/{key}", service=key, created_ns=service.created_ns, state=now.state if now else "up",
             because=now.because if now else "", is_starting=bool(now and now.is_starting),
-            working=count, endpoints=max(listed, count), needs=service.needs,
+            working=count, endpoints=len(listed) or count, needs=service.needs,
             is_unreachable=bool(now and now.state == "down" and working), is_erring=bool(now and now.is_erring),
             is_assumed=bool(now and now.is_unconfirmed), is_missing=not service.exists,
         )

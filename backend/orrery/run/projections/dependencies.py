@@ -224,7 +224,7 @@ class Dependencies:
 
     def _variables(self, group: _Group, container: Object) -> dict[str, str]:
         """Those that it would get now. `env` overrides `envFrom`."""
-        found, own = {}, {one["name"]: one.get("value", "") for one in container.get("env") or ()}
+        found, own = dict[str, str](), {one["name"]: one.get("value", "") for one in container.get("env") or ()}
         for each in (one for one in _config_maps(group.pod.document) if one.holder is container):
             data, entry = self._data(group, each.name), dig(container, *each.path[2:4])
             if each.is_one_variable:

@@ -17,6 +17,10 @@ _OUTAGE = {
     (False, False): localized("{subject} was down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
     (False, True): localized("{subject} were down for {time}", "{subject}(이/가) {time} 동안 중단되었습니다"),
 }
+_FAILED = (
+    localized("{count} request to {name} has failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다"),
+    localized("{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다"),
+)
 _ASSUMED = localized(
     "This assumes that a Pod needs each Service that it names.",
     "Pod가 설정에 적힌 서비스를 필요로 한다고 가정했습니다.",
@@ -78,7 +82,7 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
 
 
 def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
-    _, told, _, span_ns = _worst(downtimes)
+    period, told, _, span_ns = _worst(downtimes)
     if span_ns is None:
         title = localized(
             "Some requests to {names} can fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
@@ -90,12 +94,14 @@ def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
             "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패할 수 있었습니다",
             time=span_text(span_ns), names=_roots(told, services),
         )
-    if all(each.is_erring for each in told):
-        title = localized(
-            "{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다",
-            count=told[0].failed, name=_names([told[0].service], services),
-        )
-    return _harm(title, told, span_ns)
+    is_erring, failed = all(each.is_erring for each in told), Counter[str]()
+    for each in period:
+        failed[each.service] += each.failed
+    ((name, count),) = failed.most_common(1)
+    observed = _FAILED[count != 1].filled({"count": count, "name": _names([name], services)})
+    harm = _harm(observed if is_erring else title, told, span_ns)
+    has_count = count > 0 and span_ns is not None and not is_erring
+    return harm._replace(texts=(*harm.texts, with_causes(observed, ()))) if has_count else harm
 
 
 def _harm(title: str, told: list[Downtime], span_ns: int | None) -> Harm:

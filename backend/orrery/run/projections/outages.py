@@ -116,7 +116,7 @@ class Outages:
         servers = self._control_plane.processes(API_SERVER)
         if servers and not any(map(_works, servers)):
             yield _record("api", _NO_API, localized(
-                "None of the {count} API servers is running. That stops no running Pod.",
+                "None of the {count} API servers is working. That stops no running Pod.",
                 "API 서버 {count}개가 모두 동작하지 않습니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 count=len(servers),
             ))
@@ -205,7 +205,7 @@ class Outages:
         processes = self._control_plane.processes(name)
         holder = next((each for each in processes if self._machines.leads.get(each.id)), None)
         if not any(map(_works, processes)):
-            return localized("No {name} is running.", "실행 중인 {name}(이/가) 없습니다.", name=name)
+            return localized("No {name} is working.", "동작하는 {name}(이/가) 없습니다.", name=name)
         if holder is None:
             return localized("No {name} holds the leader lease.", "리더 리스를 가진 {name}(이/가) 없습니다.", name=name)
         if not _works(holder):

@@ -120,6 +120,11 @@ class DowntimeStories(RunAtInstant):
                 "had working Pods, but requests failed. Applications shows where they ended",
                 "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
+        elif downtime.because and downtime.state == "partly" and not downtime.is_assumed:
+            text = localized(
+                "needs {other}, and was partly down with it for {time}",
+                "{other}(이/가) 필요해 {time} 동안 함께 일부 중단되었습니다", other=_name(downtime.because), time=time,
+            )
         elif downtime.because == DNS:
             text = localized("could not be looked up for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
         elif downtime.because:

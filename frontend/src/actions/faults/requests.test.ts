@@ -161,6 +161,7 @@ it('does not undo a fault that is already repaired, which would restart a runnin
   }
   await fault({ fault: 'fill-disk', host: 'a' });
   await fault({ fault: 'heal-fill-disk', host: 'b' });
+  expect(toasts.items).toEqual([]);
   undo();
   await until(() => expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' }));
   expect(toasts.items).toEqual([]);

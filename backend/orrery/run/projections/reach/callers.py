@@ -51,6 +51,12 @@ class Callers:
             groups = {group: ServiceNeed(DNS, "", 0, need.is_assumed) for group, need in every if need.host}
         return [(caller, need) for group, need in groups.items() for caller in self.in_group(group)]
 
+    def nodes_of(self, service: str) -> list[str]:
+        """Where the Pods that need it are, whether they run or not."""
+        groups = map(self._dependencies.pods_of, self._dependencies.needing.get(service, ()))
+        pods = (pod.document for group in groups for pod in group.values() if not is_deleting(pod.document))
+        return [*dict.fromkeys(filter(None, map(node_name_of, pods)))]
+
     def in_group(self, group: str) -> list[Caller]:
         if (known := self._known.get(group)) is None:
             pods = self._dependencies.pods_of(group)
