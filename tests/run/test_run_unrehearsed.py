@@ -244,3 +244,11 @@ def test_old_rules_never_make_a_service_count_more_pods_than_it_has(cluster):
     cluster.fault("hang-process", 0, component=f"{node}/kubelet")
     cluster.run(f"kubectl cordon {node}; kubectl -n shop delete pod -l app=cart --wait=false; sleep 15")
     assert [(each.working, each.endpoints) for each in cluster.records("availability") if "cart" in each.id] == [(1, 1)]
+
+
+def test_an_outage_of_unknown_cause_does_not_inherit_the_cause_of_another_service(cluster):
+    cluster.run("kubectl -n shop scale deployment cart --replicas=0; sleep 5")
+    cluster.run("kubectl -n shop delete endpointslice -l kubernetes.io/service-name=api; sleep 5")
+    downtimes = cluster.simulation.projections.availability.downtimes.values()
+    own = [each for each in downtimes if (each.service, each.state, each.is_starting) == ("shop/api", "down", False)]
+    assert own and "no-replicas" not in [cause.kind for cause in own[-1].all_causes]

@@ -209,8 +209,9 @@ class Availability:
         begun = self._begin(history, Downtime(
             0, key, standing.state, standing.because, t_ns, is_starting, standing.is_assumed, history.lost,
         ))
-        if now is not None and not now.is_starting:
-            begun.causes = now.causes  # they still explain it, unless others are found
+        earlier = now if now is not None and now.because == standing.because else needed and needed.downtime
+        if earlier is not None and not earlier.is_starting:
+            begun.causes = earlier.causes  # those of the same Service's trouble explain it, unless others are found
         if standing.state == "down" and not is_starting:
             begun.weakness = weakness_of(history.lost, key.partition("/")[0], self._objects, self._origins)
         return [begun]
