@@ -28,6 +28,9 @@ def script(*mishaps):
     (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),
     (5025, script("0 cut-link worker-4 lb 65", "6 deny-ingress orders 65", "28 hang-process worker-1/kube-proxy 0")),
     (13232, script("0 wrong-selector api 65", "6 crash-host worker-1 15")),
+    (50041, script(
+        "0 crash-host worker-2 40", "22 cut-link worker-3 cp-1 65", "28 crash-process cp-1/kube-apiserver 65",
+    )),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
 ])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):

@@ -32,6 +32,7 @@ ObstacleKind = Literal[
     "process",  # one that the connection has to pass hangs, or does not run
     "host-off",
     "no-pod",  # no container runs at the address
+    "other-pod",  # a Pod of another Service has got the address, and what it answers is not known
     "starting",  # a server that will listen at the port does not yet
     "not-listening",  # a shell or a program has not opened the port, but might
     "closed",  # nothing there will ever listen at the port

@@ -66,7 +66,8 @@ class ServicePods:
 
     def _is_outdated(self, endpoint: ListedEndpoint) -> bool:
         found = self._service.server_of(endpoint).obstacle
-        return self._origins.departure(endpoint.uid) is not None or (found is not None and found.kind == "no-pod")
+        has_moved = found is not None and found.kind in ("no-pod", "other-pod")
+        return has_moved or self._origins.departure(endpoint.uid) is not None
 
     def share_on(self, node: str) -> Effect:
         """How much of the Service is lost with a node."""

@@ -1,22 +1,26 @@
 """One Service: the routes of its clients, and the servers at their ends. Both are kept until they are forgotten."""
 
+from collections import deque
 from collections.abc import Iterator
 from dataclasses import dataclass
 from weakref import WeakValueDictionary
 
 from orrery.images.apps.calls import CONNECT_NS
 from orrery.machinery.ip_families import cluster_ips
-from orrery.machinery.objects import Object, annotations_of, dig
+from orrery.machinery.objects import Object, annotations_of, dig, labels_of
+from orrery.machinery.resources import PODS
 from orrery.node.proxy.rules import Destination
 from orrery.node.traffic.forecast import Forecast, ForecastClient, Obstacle, Target, TargetServer, Way, joined
 from orrery.node.traffic.name_forecast import Lookup, forecast_lookup
 from orrery.run.projections.dependencies import MOST_NEEDS, ServiceNeed
 from orrery.run.projections.named_services import variable_of
+from orrery.run.projections.objects import Objects
 from orrery.run.projections.reach.callers import DNS, Caller
 from orrery.run.projections.reach.endpoints import ListedEndpoint
 from orrery.userland.resolver import is_address
 
 NEEDS, NEEDS_NOT = "orrery.dev/needs", "orrery.dev/does-not-need"  # annotations: "namespace/name", with commas
+FORMER_KEPT = 1_000
 _PORT_RANKS = {"starting": 1, "not-listening": 2, "closed": 3}
 
 
@@ -39,7 +43,7 @@ class ReachedService:
     """`used`: the endpoints that should get requests. `clients`: the routes of its clients, each with whether it is
     only assumed that they call. `needs`: of its Pods. `looks_up` False: DNS is assumed to work."""
 
-    def __init__(self, key: str, created_ns: int, forecast: Forecast, *, looks_up: bool) -> None:
+    def __init__(self, key: str, created_ns: int, forecast: Forecast, objects: Objects, *, looks_up: bool) -> None:
         self.key, self.created_ns = key, created_ns
         self.exists = False
         self.document: Object = {}  # its last version: daemons that are cut off still act on that
@@ -52,7 +56,8 @@ class ReachedService:
         self.clients: dict[RequestRoute, bool] = {}
         self.routes: dict[str, dict[tuple[object, ...], RequestRoute]] = {}  # by the caller's node
         self.servers: dict[str, dict[Target, TargetServer]] = {}  # by node
-        self._forecast = forecast
+        self.former: deque[str] = deque(maxlen=FORMER_KEPT)  # the uids of endpoints that are not listed any more
+        self._forecast, self._objects = forecast, objects
         self._looks_up = looks_up
         self._equal: WeakValueDictionary[tuple[object, ...], RequestRoute] = WeakValueDictionary()
 
@@ -96,8 +101,19 @@ class ReachedService:
     def server(self, target: Target) -> TargetServer:
         known = self.servers.setdefault(target.node, {})
         if (found := known.get(target)) is None:
-            found = known[target] = self._forecast.server(target)
+            found = self._forecast.server(target)
+            if found.may_answer and found.containers and not self._owns(found, target):
+                found = TargetServer(found.uid, (), Obstacle("other-pod", target.node, target=target, is_certain=False))
+            known[target] = found
         return found
+
+    def _owns(self, server: TargetServer, target: Target) -> bool:
+        """A node that has rebooted deals out its addresses again. An endpoint without a Pod has its address as uid."""
+        if any(each in self.endpoints or each in self.former for each in (server.uid, target.ip)):
+            return True
+        pod = self._objects.get(PODS, self.key.partition("/")[0], server.containers[0].launch.pod)
+        selector = dig(self.document, "spec", "selector")
+        return bool(pod and selector and selector.items() <= labels_of(pod.document).items())
 
     def server_of(self, endpoint: ListedEndpoint, port: Object | None = None) -> TargetServer:
         target = endpoint.target(port or self.port)

@@ -221,7 +221,8 @@ class ServiceReach:
         else:
             if (service := self.services.get(key)) is None:
                 now_ns, looks_up = self._cluster.kernel.now_ns, not self._is_derived
-                service = self.services[key] = ReachedService(key, now_ns, self.forecast, looks_up=looks_up)
+                service = ReachedService(key, now_ns, self.forecast, self._objects, looks_up=looks_up)
+                self.services[key] = service
             service.exists, service.document = stored is not None, stored.document if stored else service.document
             service.forget()
             self._list(service)
@@ -247,6 +248,7 @@ class ServiceReach:
         family = service_families(service.document)[0]
         slices = (listed for one, listed in self._slices.get(service.key, {}).values() if one["addressType"] == family)
         before, service.endpoints = service.endpoints, {each.uid: each for listed in slices for each in listed}
+        service.former.extend(uid for uid in before if uid not in service.endpoints)
         every, known = service.endpoints.values(), service.groups
         service.used = [each for each in every if each.is_ready] or [each for each in every if each.is_serving]
         service.groups = {each.uid: known.get(each.uid) or self._group(service, each) for each in every}
