@@ -148,7 +148,7 @@ def test_a_client_keeps_the_address_in_its_variable_until_it_restarts():
     cluster.run("kubectl delete service web; sleep 8")
     assert not succeeds(cluster) and cluster.closing_line() == "web is down: the Service web does not exist."
     cluster.apply(json.dumps(service()))
-    assert not succeeds(cluster) and "a client has an old address of web in WEB_SERVICE_HOST" in cluster.closing_line()
+    assert not succeeds(cluster) and "a client has an old address in WEB_SERVICE_HOST" in cluster.closing_line()
     cluster.run("kubectl delete pod -l app=client; sleep 15")
     assert succeeds(cluster) and cluster.states() == {"web": "up"}
 

@@ -58,8 +58,8 @@ FACTS: dict[CauseKind, Forms] = {
         localized("the Service {name} did not exist", "{name} 서비스 없음"),
     ),
     "old-address": (
-        localized("a client has an old address of {name} in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
-        localized("a client had an old address of {name} in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+        localized("a client has an old address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+        localized("a client had an old address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
     ),
     "no-port": (
         localized("the Service {name} has no port {detail}", "{name} 서비스에 {detail} 포트 없음"),

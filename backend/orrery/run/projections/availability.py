@@ -209,7 +209,8 @@ class Availability:
         begun = self._begin(history, Downtime(
             0, key, standing.state, standing.because, t_ns, is_starting, standing.is_assumed, history.lost,
         ))
-        earlier = now if now is not None and now.because == standing.because else needed and needed.downtime
+        of_needed = needed.downtime if needed is not None else None
+        earlier = now if now is not None and now.because == standing.because else of_needed
         if earlier is not None and not earlier.is_starting:
             begun.causes = earlier.causes  # those of the same Service's trouble explain it, unless others are found
         if standing.state == "down" and not is_starting:
