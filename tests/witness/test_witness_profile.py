@@ -24,6 +24,7 @@ def script(*mishaps):
 @pytest.mark.parametrize(("seed", "mishaps"), [
     (8, None),
     (19, None),
+    (70183, script("0 no-replicas frontend 65", "12 crash-host worker-1 15")),
     (12, script("0 crash-host worker-2 40")),
     (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),
     (5025, script("0 cut-link worker-4 lb 65", "6 deny-ingress orders 65", "28 hang-process worker-1/kube-proxy 0")),

@@ -70,8 +70,8 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
 
 
 def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
-    """"Was down for ..." is said only when no Service is down, some Service gave no answer for that long, and the
-    lanes have an outage of that length."""
+    """"Was down for ..." is said only of Services that are not down now, some Service gave no answer for that long,
+    and the lanes have an outage of that length."""
     for second in world.seconds:
         line = second.records.get("consequence")
         if not isinstance(line, ConsequenceRecord) or (said := _WAS_DOWN.search(line.text.en)) is None:
@@ -80,7 +80,8 @@ def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
         lasting = [
             each for each in downtimes if each.until_ns is None and each.state != "partly" and not each.is_starting
         ]
-        if any(each.service.startswith(NAMESPACE) and second.time_ns - each.from_ns > ALLOWED_NS for each in lasting):
+        meant = _services_meant(world, line.text.en[: said.start()])
+        if any(each.service in meant and second.time_ns - each.from_ns > ALLOWED_NS for each in lasting):
             yield BrokenInvariant(
                 "EndedOutage", f"at {_at(world, second.time_ns)} a Service is down, but: {line.text.en}"
             )
@@ -95,6 +96,12 @@ def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
         if not any(least_ns - ALLOWED_NS <= each <= most_ns + ALLOWED_NS for each in _outages_ns(world, second)):
             yield BrokenInvariant("Duration", f"no outage in the lanes has that length: {line.text.en}")
             return
+
+
+def _services_meant(world: WitnessedRun, subject: str) -> list[str]:
+    """All of them, unless the subject of a sentence names each of its Services."""
+    named = [each for each in world.application.services if each in subject and "more Services" not in subject]
+    return [f"{NAMESPACE}/{each}" for each in named or world.application.services]
 
 
 def _outages_ns(world: WitnessedRun, second: Second) -> Iterator[int]:
