@@ -4,10 +4,10 @@ import pytest
 from watched_cluster import WatchedCluster
 
 from orrery.cluster import default_config
-from orrery.images.addons import documents
 from orrery.kernel import SECOND
 from orrery.run.projections.named_services import addresses_in, services_at
 from orrery.run.simulation import Simulation
+from orrery.witness.applications import small_shop
 
 ALL_UP = {"frontend": "up", "api": "up", "cart": "up"}
 LONE = "kubectl create deployment lone --image=nginx:1.27; kubectl expose deployment lone --port=80"
@@ -204,7 +204,7 @@ def test_a_server_that_is_ready_before_it_listens_is_down_until_it_does():
 def test_a_request_that_is_refused_before_kube_proxy_has_its_rules_belongs_to_the_start():
     run = Simulation(7, default_config())
     run.kernel.run_for(4 * int(0.37 * SECOND))  # at this instant a visitor asks just after the cart has become ready
-    run.actions.apply(documents("shop"))
+    run.actions.apply(small_shop())
     run.kernel.run_for(10 * SECOND)
     downtimes = [each for each in run.projections.availability.downtimes.values() if each.service == "shop/cart"]
     assert all(each.is_starting for each in downtimes) and sum(each.failed for each in downtimes) == 1

@@ -4,8 +4,8 @@ import yaml
 from terminal_client import Simulation, TerminalClient
 
 from orrery.cluster import parse
-from orrery.images.addons import documents
 from orrery.run.stories.why import WhyStories
+from orrery.witness.applications import small_shop
 
 CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 3}"
 LAG_NS = 1_100_000_000
@@ -17,7 +17,7 @@ class WatchedCluster(TerminalClient):
         _ = self.simulation.history
         self.wait(0 if simulation else 5)
         if shop:
-            wanted = [each for each in documents("shop") if visitors or each["metadata"]["name"] != "visitors"]
+            wanted = [each for each in small_shop() if visitors or each["metadata"]["name"] != "visitors"]
             self.simulation.actions.apply(wanted)
             self.wait(10)
 

@@ -70,6 +70,8 @@ class PodRecord(Model):
     message: str = ""           # why it is pending, or why its node has refused or ended it
     scheduler: str = ""         # its spec.schedulerName
     decision: str | None = None # id of its last scheduling decision
+    cpu_milli: int = 0          # its share of what is requested on its node; 0 once it has ended
+    memory_bytes: int = 0
 
 
 class ObjectRecord(Model):

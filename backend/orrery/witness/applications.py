@@ -28,9 +28,18 @@ class CallingApplication(NamedTuple):
         return found
 
 
+def small_shop() -> list[Document]:
+    """The demo shop with small, equal requests, so that any number of its Pods fits on any worker."""
+    made: list[Document] = deep_copy(documents("shop"))
+    for deployment in (each for each in made if each["kind"] == "Deployment"):
+        container = deployment["spec"]["template"]["spec"]["containers"][0]
+        container["resources"] = {"requests": {"cpu": "100m", "memory": "64Mi"}}
+    return made
+
+
 def application_of(seed: int) -> CallingApplication:
     shop = CallingApplication(
-        documents("shop"), {VISITORS: ["frontend"], "frontend": ["api"], "api": ["cart"], "cart": []}
+        small_shop(), {VISITORS: ["frontend"], "frontend": ["api"], "api": ["cart"], "cart": []}
     )
     application = shop if seed % 2 == 0 else _random(shop, RandomStream(seed, "application"))
     made = deep_copy(application.documents)

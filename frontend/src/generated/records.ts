@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5120abb059fd2554d7223d566af3ea115ba0643b90e11ac95f8009ca455894d3
+// schema sha256 5cc22c5441277027d852af8c9e644801434bfb15fbc7a2b15d143e7d39ef7bd1
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -681,12 +681,14 @@ export interface NodeRecord {
 export interface PodRecord {
   actual: ("running" | "hung" | "stopped" | "off") | null;
   containers: ContainerView[];
+  cpu_milli: number;
   created_ns: number;
   decision: string | null;
   flow: number;
   id: string;
   ip: string | null;
   lost: boolean;
+  memory_bytes: number;
   message: string;
   name: string;
   namespace: string;

@@ -108,6 +108,7 @@ class Workloads:
             restarts=sum(container.restarts for container in containers), created_ns=stored.created_ns,
             flow=stored.flow, message=_notice(pod, scheduled),
             scheduler=dig(pod, "spec", "schedulerName", default=""), decision=self._decisions.get(uid),
+            cpu_milli=_requests(pod, "cpu", milli), memory_bytes=_requests(pod, "memory", units),
         )
 
     # -- nodes
@@ -158,7 +159,7 @@ class Workloads:
         node = stored.document
         allocatable = dig(node, "status", "allocatable", default={})
         pods = [p.document for p in self._by_node.get(name, {}).values()]
-        active = [p for p in pods if dig(p, "status", "phase") not in ("Succeeded", "Failed")]
+        active = [p for p in pods if _is_active(p)]
         lease = self._objects.get(LEASES, "kube-node-lease", name)
         return NodeRecord(
             id=f"node/{name}", name=name, host=name, ready=readiness(node),
@@ -219,6 +220,10 @@ def _notice(pod: Mapping[str, Any], scheduled: Mapping[str, Any]) -> str:
     return ": ".join(filter(None, (dig(pod, "status", "reason"), dig(pod, "status", "message")))).strip()
 
 
+def _is_active(pod: Mapping[str, Any]) -> bool:
+    return dig(pod, "status", "phase") not in ("Succeeded", "Failed")
+
+
 def _requests(pod: Mapping[str, Any], resource: str, measure: Any) -> int:
-    containers = dig(pod, "spec", "containers", default=[])
+    containers = dig(pod, "spec", "containers", default=[]) if _is_active(pod) else []
     return sum(measure(dig(c, "resources", "requests", resource, default="0")) for c in containers)

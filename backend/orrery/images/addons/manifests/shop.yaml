@@ -1,4 +1,5 @@
 # The demo shop: visitors ask the front end, which calls the API, which calls the cart. The cart has one replica.
+# The requests differ, so that the scheduler has a reason to prefer one worker.
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
@@ -35,7 +36,7 @@ spec:
           ports: [{containerPort: 8080}]
           readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
           resources:
-            requests: {cpu: 100m, memory: 64Mi}
+            requests: {cpu: 400m, memory: 512Mi}
 ---
 apiVersion: v1
 kind: Service
@@ -61,7 +62,7 @@ spec:
           ports: [{containerPort: 8080}]
           readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
           resources:
-            requests: {cpu: 100m, memory: 64Mi}
+            requests: {cpu: 750m, memory: 1Gi}
 ---
 apiVersion: v1
 kind: Service
@@ -87,7 +88,7 @@ spec:
           ports: [{containerPort: 8080}]
           readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
           resources:
-            requests: {cpu: 100m, memory: 64Mi}
+            requests: {cpu: 1100m, memory: 2Gi}
 ---
 apiVersion: v1
 kind: Service
@@ -112,4 +113,4 @@ spec:
           image: orrery/visitors:1.0
           args: [http://frontend]
           resources:
-            requests: {cpu: 100m, memory: 64Mi}
+            requests: {cpu: 100m, memory: 128Mi}

@@ -1,0 +1,38 @@
+"""The demo shop's requests: they differ, and they leave room."""
+
+import pytest
+from terminal_client import Simulation
+from watched_cluster import WatchedCluster
+
+from orrery.cluster import parse
+from orrery.images.addons import documents
+
+pytestmark = pytest.mark.integration
+
+SAMPLE = """{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+  spec: {containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: 250m, memory: 128Mi}}}]}}}}"""
+
+
+def shop_on(workers, seed):
+    config = parse(f"{{apiVersion: orrery.dev/v1, kind: Cluster, workers: {workers}}}")
+    cluster = WatchedCluster(simulation=Simulation(seed, config))
+    cluster.simulation.actions.apply(documents("shop"))
+    cluster.wait(5)
+    return cluster
+
+
+@pytest.mark.parametrize("seed", [1, 5])
+def test_the_workers_differ_by_what_their_pods_request(seed):
+    cluster = shop_on(4, seed)
+    loads = {node.name: node.cpu_requested_milli for node in cluster.records("node") if node.name.startswith("worker")}
+    assert (len({*loads.values()}), sum(loads.values())) == (4, 4000)
+    assert loads == {name: sum(pod.cpu_milli for pod in cluster.records("pod") if pod.node == name) for name in loads}
+
+
+def test_two_workers_have_room_for_the_sample_deployment_and_a_second_cart():
+    cluster = shop_on(2, 1)
+    cluster.apply(SAMPLE)
+    cluster.run("kubectl -n shop scale deployment cart --replicas 2")
+    cluster.wait(10)
+    assert [pod.ready for pod in cluster.records("pod") if pod.namespace != "kube-system"] == [True] * 12
