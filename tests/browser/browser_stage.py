@@ -68,15 +68,20 @@ async (part) => {
 """
 # The buttons that are in a menu, by the button that opens it.
 MENUS = {
-    "tools": ("paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "kubeconfig"),
-    "step-menu": ("step-message", "step-event", "step-milestone", "skip", "previous-milestone", "play-backward"),
-    "view-more": tuple(
-        f"view-{view}" for view in ("raft", "sequence", "scheduling", "events", "charts", "compare", "access", "check")
+    "tools": (
+        "paste-yaml", "share", "terminal-toggle", "panel-toggle", "beside", "theme", "keys", "kubeconfig", "run-info"
     ),
+    "step-menu": ("step-message", "step-event", "step-milestone", "skip", "previous-milestone", "play-backward"),
+    "view-more": tuple(f"view-{view}" for view in ("pictures", "events", "charts", "compare", "access")),
+}
+PLACES = ("cluster", "course", "scenes", "check")
+PHONE_MENUS = {
+    "places": tuple(f"view-{place}" for place in PLACES),
+    "view-more": ("view-stage", "view-applications", "view-objects"),
 }
 # The views that are reached with a switch: their entry in the navigation, and the switch.
 SWITCHED = {
-    **{view: ("cluster", f"picture-{view}") for view in ("overview", "stage", "applications")},
+    "exercises": ("course", "view-exercises"),
     "explain": ("scheduling", "switch-explain"),
     "atlas": ("scenes", "switch-atlas"),
 }
@@ -206,16 +211,17 @@ class Stage:
         """Opens a view with the navigation."""
         self.wait("no dialog is open", lambda: not self.page.locator("dialog[open]").count())  # a menu would close too
         entry, switch = SWITCHED.get(view, (view, ""))
+        if entry not in PLACES and not self.part("view-more").count():
+            self.part("view-cluster").click()
         self.part(f"view-{entry}").click()
         if switch:
             self.part(switch).click()
 
     def part(self, test_id: str) -> Any:
         """A part of the page. If it is in a menu, the menu is opened; by script, as a dialog may cover its button."""
-        may_move = test_id in ("view-pictures", "view-objects")
-        is_tucked_away = may_move and self.page.locator("html[data-upright]").count() > 0
-        for menu, items in MENUS.items():
-            if test_id in items or (is_tucked_away and menu == "view-more"):
+        is_on_phone = test_id.startswith("view-") and self.page.locator("html[data-phone]").count() > 0
+        for menu, items in (*MENUS.items(), *(PHONE_MENUS.items() if is_on_phone else ())):
+            if test_id in items:
                 self.page.get_by_test_id(menu).evaluate("menu => menu.ariaExpanded === 'true' || menu.click()")
         return self.page.get_by_test_id(test_id)
 

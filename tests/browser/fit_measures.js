@@ -7,7 +7,9 @@
   const isIn = (a, b) => a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
   const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
   const name = (element) => element.innerText.replaceAll('\n', ' ').slice(0, 40) || element.querySelector('button')?.ariaLabel;
-  const problems = all('[data-host], .fig-box, .fig-chip').filter((each) => !isIn(rect(each), rect(figure))).map((each) => `outside: ${name(each)}`);
+  // On a phone the Overview may scroll.
+  const room = (innerWidth < 600 && figure.querySelector('[data-testid=overview]')) || figure;
+  const problems = all('[data-host], .fig-box, .fig-chip').filter((each) => !isIn(rect(each), rect(room))).map((each) => `outside: ${name(each)}`);
   for (const words of all('.fig-title, .fig-line, .fig-chip, .countdown')) {
     const box = words.parentElement.closest('.fig-box, .fig-border');
     if (box && !isIn(rect(words), rect(box))) problems.push(`leaves its box: ${name(words)}`);

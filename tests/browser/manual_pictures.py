@@ -30,7 +30,6 @@ def wait_for_pods(page: Page, word: str, count: int) -> None:
 def save_live(browser: Browser, server: LiveServer) -> None:
     page = open_page(browser)
     page.goto(f"{server.address}/?lang=en&theme=dark")
-    page.get_by_test_id("first-dismiss").click()
     server.real_time(5)
     page.get_by_test_id("run-deployment").click()
     wait_for_pods(page, "Running", 3)
@@ -43,11 +42,10 @@ def save_live(browser: Browser, server: LiveServer) -> None:
 
     phone = open_page(browser, (390, 844))
     phone.goto(f"{server.address}/?lang=ko&theme=light")
-    phone.get_by_test_id("first-dismiss").click()
     save(phone, "phone")
     phone.close()
 
-    page.get_by_test_id("picture-overview").click()
+    page.get_by_test_id("view-overview").click()
     server.post("/api/fault", {"fault": "crash-host", "host": "worker-1"})
     server.post("/api/control", {"action": "play"})
     server.real_time(60)
@@ -77,7 +75,6 @@ def save_crash(browser: Browser, state: Path) -> None:
         page = open_page(browser)
         page.emulate_media(reduced_motion="no-preference")
         page.goto(f"{server.address}/?lang=en&theme=dark")
-        page.get_by_test_id("first-dismiss").click()
         page.mouse.move(0, 0)
         host = page.locator("[data-host]", has_text="cart-").get_attribute("data-host")
         page.wait_for_timeout(3000)
@@ -85,7 +82,7 @@ def save_crash(browser: Browser, state: Path) -> None:
         def crash() -> None:
             page.wait_for_timeout(4000)
             server.post("/api/fault", {"fault": "crash-host", "host": host})
-            page.get_by_test_id("closing-line").get_by_text("was down").wait_for()
+            page.get_by_test_id("narration").get_by_text("was down").wait_for()
             page.wait_for_timeout(5000)
 
         frames = [picture_of(frame) for frame in film(page, crash, format="png")[:: 2 * SPEED]]

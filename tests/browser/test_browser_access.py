@@ -61,7 +61,7 @@ def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: L
     viewer = enter()
     before = classroom.get("/api/run")[1]["inputs"]
     viewer.expect(lambda: viewer.part("own-branch").is_visible())
-    for name in ("run-deployment", "first-visit", "faults", "heal-all", "speed-mode", "step", "view-terminal", "skip",
+    for name in ("run-deployment", "first-pod", "faults", "heal-all", "speed-mode", "step", "view-terminal", "skip",
                  "paste-yaml", "terminal-toggle", "kubeconfig"):
         viewer.expect(lambda name=name: not viewer.part(name).is_visible(), name)
     viewer.part("component-cp-1/etcd").click()

@@ -19,11 +19,7 @@ WATCH = """() => {
       const now = played.at(-1);
       const place = (find('message-dot') ?? find('followed')?.parentElement)?.style.translate;
       if (!now.places.includes(place)) now.places.push(place);
-      const card = find('followed')?.getBoundingClientRect();
-      const meets = (a) => a.left < card.right && card.left < a.right && a.top < card.bottom && card.top < a.bottom;
-      const boxes = [...document.querySelectorAll('[data-host] :is(.fig-box, .head)')];
-      now.covers = card ? boxes.filter((box) => meets(box.getBoundingClientRect())).length : null;
-      now.text = find('animation').innerText;
+      now.text = find('overview').innerText;
     }
     requestAnimationFrame(look);
   };
@@ -45,20 +41,22 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
     watch(stage, 3)
     stage.apply(POD % ("web", 1))
     stage.expect(stage.part("show-again").is_visible)
-    stage.wait("all was played", lambda: "Running" in stage.page.evaluate("played.at(-1).text"))
+    stage.wait("all was played", lambda: "Running" in stage.shown("etcd-entry"))
     played = stage.page.evaluate("played")
     last = {each["moment"]: each for each in played}
     assert list(last) == [
         "message", "stored", "asks", "fits", "score", "lot", "choice", "bound", "sandbox", "image", "container"
     ]
-    assert "needs 1 CPU" in last["asks"]["text"] and "CPU free" in last["asks"]["text"]
+    assert "needs 1 CPU" in last["asks"]["text"] and " free" in last["asks"]["text"]
     assert "same for all" in last["score"]["text"] and "drawn by lot" in last["choice"]["text"]
-    assert "10.244." in last["sandbox"]["text"] and last["container"]["covers"] == 0
+    assert "10.244." in last["sandbox"]["text"] and "container" in last["container"]["text"].split()
     if motion == "reduce":
         assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"
     else:
         assert sum(len(each["places"]) > 2 for each in played) >= 4
-    stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("animation"))
+    stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("overview"))
+    stage.wait("its traces fade", lambda: "drawn by lot" not in stage.shown("overview"))
+    stage.expect(lambda: stage.page.locator("[data-arrow]").count() == 0)
     stage.time.release()
     stage.expect(lambda: stage.violations() == [])
 
@@ -72,7 +70,7 @@ def test_the_page_is_behind_pauses_catches_up_and_shows_it_again(stage):
     at = stage.at_rest(lambda: stage.part("clock").get_attribute("data-ns"))
     stage.keeps(lambda: stage.part("clock").get_attribute("data-ns") == at and stage.shown("behind"), "it is paused")
     stage.page.keyboard.press("End")
-    stage.expect(lambda: "too little CPU" in stage.shown("verdict-worker-1") and stage.part("behind").count() == 0)
+    stage.expect(lambda: "too little CPU" in stage.shown("notes-worker-1") and stage.part("behind").count() == 0)
     stage.part("show-again").click()
     stage.expect(stage.part("followed").is_visible)
     stage.part("catch-up").click()

@@ -34,7 +34,7 @@ def test_a_beginner_takes_the_first_steps_beside_the_picture(stage: Stage) -> No
     page = stage.page
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{stage.server.address}/?lang=en")
-    stage.part("first-learn").click()
+    stage.part("view-course").click()
     stage.part("course-go").click()
     stage.part("step-next").click()
     reach(stage, "nodes", "working")
@@ -131,7 +131,7 @@ def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Sta
     page = stage.page
     page.set_viewport_size({"width": 1366, "height": 768})
     page.goto(f"{stage.server.address}/?lang=en")
-    stage.part("first-learn").wait_for()
+    stage.part("view-course").wait_for()
     page.evaluate(DROP, EXERCISE.replace("id: dropped", "id: pictured\nallow: [pictures]"))
     type_line(stage, "for name in a b; do kubectl create deployment $name --image nginx:1.27 --replicas 4; done")
     for _ in range(20):

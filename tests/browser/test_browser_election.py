@@ -26,6 +26,8 @@ def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     stage.page.keyboard.press("End")
     stage.part("mark-no-leader").last.dispatch_event("click")
     stage.expect(lambda: told[0] in stage.shown("election"), "the past shows it too")
-    stage.page.set_viewport_size({"width": 390, "height": 500})
-    box = stage.part("election").bounding_box
-    stage.expect(lambda: box()["width"] == 390 and 400 < box()["height"] <= 500 - box()["y"], "a phone has all of it")
+    for width, height in ((1280, 720), (390, 844)):
+        stage.page.set_viewport_size({"width": width, "height": height})
+        parts = (stage.part("election"), stage.page.locator("[data-thing=kube-apiserver]"))
+        box, api = stage.at_rest(lambda parts=parts: [part.bounding_box() for part in parts])
+        assert box["x"] > api["x"] + api["width"] or box["y"] > api["y"] + api["height"], "the API server stays in view"

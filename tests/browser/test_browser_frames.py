@@ -4,7 +4,7 @@ import pytest
 from browser_stage import connect
 from live_server import PageApi
 from playwright.sync_api import Browser, expect
-from scene_frames import MEASURES, faults_of, open_page, present
+from scene_frames import MEASURES, faults_of, open_page, present, teach
 
 pytestmark = pytest.mark.integration
 
@@ -74,6 +74,22 @@ def test_the_measures_find_small_covered_and_cut_off_words(chromium: Browser) ->
     page.close()
 
 
+def test_at_hand_text_may_scroll_or_end_with_an_ellipsis_but_not_leave_its_box(chromium: Browser) -> None:
+    page = open_page(chromium)
+    styles = {
+        "scrolls": "overflow: auto", "shortened": "overflow: hidden; text-overflow: ellipsis",
+        "clipped": "overflow: hidden", "overflows": "border: 1px solid",
+    }
+    page.set_content("".join(f'<p style="width: 30px; {style}">{word}</p>' for word, style in styles.items()))
+    assert page.evaluate(MEASURES, {"isAtHand": True})["problems"] == ["cut off: clipped", "leaves its box: overflows"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("lesson", ["lecture", "raft", "scheduling"])
+def test_no_step_of_a_lesson_ends_with_broken_text(chromium: Browser, live_server: PageApi, lesson: str) -> None:
+    assert faults_of([*teach(open_page(chromium), live_server, lesson, ("en", "ko"))]) == []
+
+
 def test_the_measures_find_broken_words_and_lines_through_boxes(chromium: Browser) -> None:
     page = open_page(chromium)
     page.set_content(
@@ -90,7 +106,8 @@ def test_the_measures_find_broken_words_and_lines_through_boxes(chromium: Browse
 def test_on_a_phone_traffic_passes_no_box_and_no_title(chromium: Browser, shared_server: PageApi) -> None:
     page = open_page(chromium, (390, 844))
     connect(page, shared_server)
-    problems = [page.evaluate(MEASURES, ".figure")["problems"] for _ in present(page, shared_server, "traffic", ["en"])]
+    steps = present(page, shared_server, "traffic", ["en"])
+    problems = [page.evaluate(MEASURES, {"within": ".figure"})["problems"] for _ in steps]
     page.close()
     assert problems == [[]] * 5
 

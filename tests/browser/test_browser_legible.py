@@ -2,6 +2,7 @@
 
 import pytest
 from browser_stage import VIEWS, Stage
+from scene_frames import MEASURES
 
 pytestmark = pytest.mark.integration
 
@@ -24,6 +25,7 @@ TEXTS = """
     const element = walker.currentNode.parentElement;
     if (!text || !element || ['SCRIPT', 'STYLE', 'NOSCRIPT'].includes(element.tagName)) continue;
     if (element.closest('.sr, .skip, .xterm-accessibility')) continue;  // for screen readers
+    if (element.closest('[data-upright] [data-testid=stage]')) continue;  // scaled to a phone, and zoomed by hand
     if (!element.checkVisibility({opacityProperty: true, visibilityProperty: true})) continue;
     const range = document.createRange();
     range.selectNodeContents(walker.currentNode);
@@ -44,77 +46,56 @@ OVER = """
 OUTSIDE = """
 () => [...document.querySelectorAll('button, select, [data-testid]')].filter((part) => {
   const box = part.getBoundingClientRect();
-  const scrolls = part.closest('.scroll, .cm-scroller, dialog:not([open]), svg');
+  let scrolls = !!part.closest('dialog:not([open]), svg');
+  for (let at = part.parentElement; at; at = at.parentElement) scrolls ||= /auto/.test(getComputedStyle(at).overflow);
   return !scrolls && box.width > 0
     && (Math.min(box.left, box.top) < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1);
 }).map((part) => part.dataset.testid || part.textContent.trim())
 """
-
-
-# Text that is cut off without an ellipsis.
-CUT = """
-() => {
-  const found = [];
-  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) {
-    const words = walker.currentNode.textContent.trim();
-    const element = walker.currentNode.parentElement;
-    if (!words || !element || element.closest('script, style, noscript, svg, .sr, .skip, .xterm, .cm-editor')) continue;
-    if (!element.checkVisibility({opacityProperty: true, visibilityProperty: true})) continue;
-    const range = document.createRange();
-    range.selectNodeContents(walker.currentNode);
-    const {left, right, width} = range.getBoundingClientRect();
-    if (width < 2) continue;
-    for (let at = element; at && at !== document.body; at = at.parentElement) {
-      const {overflowX, textOverflow} = getComputedStyle(at);
-      if (textOverflow === 'ellipsis' || ['auto', 'scroll'].includes(overflowX)) break;
-      if (overflowX === 'visible') continue;
-      const box = at.getBoundingClientRect();
-      if (right > box.right + 1.5 || left < box.left - 1.5) found.push(words);
-      break;
-    }
-  }
-  return found;
-}
-"""
-# Windows: width, height, language, and smallest allowed font size.
-WINDOWS = [(1280, 720, "en", 13.0), (1280, 720, "ko", 13.0), (1024, 768, "en", 13.0)]
+WINDOWS = [(1024, 600), (1280, 720), (1920, 1080), (390, 844)]
+FAULTS = (
+    {"fault": "crash-host", "host": "worker-1"}, {"fault": "fill-disk", "host": "worker-2"},
+    {"fault": "crash-process", "component": "cp-2/etcd"},
+    {"fault": "partition", "groups": [["worker-4", "registry"], ["lb", "cp-1", "cp-2", "cp-3", "worker-3"]]},
+)
 
 
 @pytest.mark.long
-def test_text_is_readable_and_nothing_overflows_at_any_window_size(stage: Stage) -> None:
+@pytest.mark.needs_server("a site draws the same views")
+@pytest.mark.parametrize("injected", [(), FAULTS], ids=["healthy", "broken"])
+def test_no_view_has_small_overprinted_clipped_or_overflowing_text(stage: Stage, injected) -> None:
+    stage.page.emulate_media(reduced_motion="reduce")
     stage.open()
-    stage.run_deployment()
-    stage.server.post("/api/fault", {"fault": "crash-host", "host": "worker-2"})
-    stage.part("play-pause").click()
-    stage.show_pause()
+    stage.server.real_time()
+    assert stage.server.post("/api/shop", {})[0] == 200
+    stage.pause()
+    stage.advance(15)
+    assert all(stage.server.post("/api/fault", fault)[0] == 200 for fault in injected)
+    stage.advance(60 if injected else 1)
     wrong: list[str] = []
-    for width, height, language, least_px in WINDOWS:
-        stage.set_appearance((width, height), "dark", language)
-        where = f"{width}x{height} {language} from {least_px} px"
-        for view in VIEWS:
-            stage.go(view)
-            wrong += check(stage, f"{where} {view}", least_px)
-        stage.part("component-cp-1/etcd").click()
-        wrong += check(stage, f"{where} inspector", least_px)
-        stage.page.keyboard.press("Escape")
-        stage.part("paste-yaml").click()
-        wrong += check(stage, f"{where} dialog", least_px)
-        stage.page.keyboard.press("Escape")
+    for size in WINDOWS:
+        for language in ("en", "ko"):
+            stage.set_appearance(size, "dark", language)
+            for address in (*VIEWS, "course", "exercises", "?problems=all", "stage?component=cp-1/etcd"):
+                stage.page.evaluate("(address) => (location.hash = `#/${address}`)", address)
+                wrong += check(stage, f"{size} {language} {address}")
+            stage.part("paste-yaml").click()
+            wrong += check(stage, f"{size} {language} dialog", "dialog[open]")
+            stage.page.keyboard.press("Escape")
     assert wrong == [], "\n".join(wrong)
 
 
-def check(stage: Stage, where: str, least_px: float) -> list[str]:
+def check(stage: Stage, where: str, within: str = "body") -> list[str]:
     """Faults that remain once everything has moved to its place."""
-    return stage.at_rest(lambda: faults(stage, where, least_px))
+    return stage.at_rest(lambda: faults(stage, where, within))
 
 
-def faults(stage: Stage, where: str, least_px: float) -> list[str]:
+def faults(stage: Stage, where: str, within: str) -> list[str]:
     """Text that is too small or cut off, and elements outside the window."""
     texts = stage.page.evaluate(TEXTS)
-    assert len(texts) > 20, where
-    small = [f"{text!r} has {size:.1f} px" for text, size in texts if size < least_px - 0.05]
-    cut = [f"{text!r} is cut off" for text in stage.page.evaluate(CUT)]
+    assert len(texts) > 5, where
+    small = [f"{text!r} has {size:.1f} px" for text, size in texts if size < 12.95]
+    cut = stage.page.evaluate(MEASURES, {"within": within, "isAtHand": True})["problems"]
     outside = [f"{part!r} is outside the window" for part in stage.page.evaluate(OUTSIDE)]
     over = ["the page overflows"] if max(stage.page.evaluate(OVER)) > 0 else []
     return [f"{where}: {line}" for line in [*small, *cut, *outside, *over]]

@@ -60,7 +60,7 @@ def test_every_view_and_dialog_fits_a_phone(chromium: Browser, shared_server: Pa
             for view in VIEWS:
                 phone.go(view)
                 wrong += faults(phone, f"{width} {view}")
-            for buttons in ("paste-yaml", "share", "find", "branches runs", "clock-expand faults"):
+            for buttons in ("paste-yaml", "share", "find", "branches runs", "clock-expand tools faults"):
                 for button in buttons.split():
                     phone.part(button).tap()
                     wrong += faults(phone, f"{width} {button}")

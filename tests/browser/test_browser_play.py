@@ -34,7 +34,7 @@ def test_drawing_a_line_cuts_links_and_sliders_add_faults_to_a_host(stage: Stage
     stage.page.mouse.up()
     stage.wait("the hosts are partitioned", partition.count)
     stage.expect(lambda: stage.part("cut-overlay").count() == 0)
-    stage.part("toast-undo").first.wait_for()
+    stage.part("undo-fault").first.wait_for()
     stage.save_screenshots("7-cut-drawn")
     stage.page.keyboard.press("Control+z")  # the notification may already have closed
     stage.wait("the partition is undone", lambda: partition.count() == 0)

@@ -24,30 +24,16 @@ def choose(stage: Stage, search: str, kind: str) -> None:
 
 
 @pytest.mark.long
-def test_a_first_visit_offers_three_things_until_they_are_tried_or_dismissed(stage: Stage) -> None:
+def test_a_first_visit_has_four_places_the_views_and_three_things_to_try(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.page.goto(f"{stage.server.address}/?lang=en")
-    offers = stage.part("first-visit").locator(".button")
-    stage.wait("there are three ways in", lambda: offers.count() == 3 and stage.part("first-learn").is_visible())
-    stage.part("first-explore").click()
-    stage.wait("there are three offers", lambda: offers.count() == 3 and stage.part("first-pod").is_visible())
-    entries = ["Cluster", "Course", "Scenes", "Exercises", "Pictures", "Objects", "Terminal"]
-    stage.expect(lambda: stage.page.locator("nav a").all_inner_texts() == entries)
+    offers = stage.page.locator("[data-testid^=first-]")
+    stage.expect(lambda: offers.all_inner_texts() == ["Create a Pod", "Crash worker-1", "Crash the etcd leader"])
+    entries = "Cluster Learn Teach Check Overview Machines Applications Sequence Raft Scheduling Objects Terminal"
+    stage.expect(lambda: stage.page.locator("nav a").all_inner_texts() == entries.split())
     stage.expect(lambda: stage.page.locator(BARS).count() <= 30)
-    offer, picture = stage.part("first-visit").bounding_box(), stage.part("figure").bounding_box()
-    assert offer["y"] + offer["height"] <= picture["y"]
-    stage.part("run-deployment").click()
-    note = stage.part("toast").bounding_box()
-    assert note["y"] + note["height"] <= picture["y"] == stage.part("figure").bounding_box()["y"]
-    stage.server.real_time(5)
-    stage.part("first-kubectl").click()
-    stage.wait("kubectl lists Pods", lambda: "kube-system" in stage.shown("terminal"))
-    stage.page.reload()
-    stage.wait("two offers are left", lambda: offers.count() == 2)
-    stage.part("first-dismiss").click()
-    stage.page.reload()
-    stage.part("run-info").wait_for()
-    stage.expect(lambda: stage.part("first-visit").count() == 0)
+    stage.part("first-leader").click()
+    stage.expect(lambda: "crashed" in stage.page.locator("[data-thing=etcd]").inner_text() and not offers.count())
 
 
 def test_the_search_finds_views_objects_actions_pictures_concepts_and_scenes(stage: Stage) -> None:
@@ -70,7 +56,7 @@ def test_the_search_finds_views_objects_actions_pictures_concepts_and_scenes(sta
     stage.wait("etcd runs again", lambda: stage.state("cp-2/etcd") == "running")
     choose(stage, "who-may", "scene")
     stage.part("scene").wait_for()
-    stage.expect(lambda: stage.part("first-visit").count() == 0)
+    stage.expect(lambda: stage.part("narrator").count() == 0)
 
 
 def test_the_end_of_a_scene_leads_to_the_next_one(stage: Stage) -> None:

@@ -1,4 +1,4 @@
-"""The demo shop, and what a crash does to it: requests, lanes, the closing line, and a second try."""
+"""The demo shop, and what a crash does to it: requests, lanes, the narration, and a second try."""
 
 from contextlib import closing
 
@@ -49,14 +49,16 @@ def test_requests_fail_after_a_crash_and_a_line_says_why(stage):
     stage.page.evaluate(COUNT_TRAVELS)
     stage.wait("requests travel", lambda: stage.page.evaluate("travels") > 2)
 
-    stage.part("first-explore").click()
+    stage.part("lanes-toggle").click()
+    stage.expect(stage.part("first-crash").is_visible)
     stage.part("first-crash").click()
-    stage.expect(lambda: "is off, and the only cart Pod runs there" in stage.shown("closing-line"))
+    stage.expect(lambda: "is off, and the only cart Pod runs there" in stage.shown("narration"))
     stage.expect(lambda: "node-monitor-grace-period=50s" in stage.shown("worker-wait"))
     stage.expect(lambda: stage.page.locator("[data-watch]").count() == 5)
     stage.expect(lambda: "requests failed" in stage.part("lane-shop/cart").get_attribute("aria-label"))
     stage.expect(lambda: last_state_in(stage, "shop/cart") == ["down"])
     stage.expect(lambda: last_state_in(stage, "shop/frontend") == ["failing"])
+    stage.expect(stage.part("summary-lane").locator(".bad").count)
     stage.time.release()
     stage.expect(lambda: stage.violations() == [])
 
@@ -67,8 +69,8 @@ def test_the_list_of_problems_repairs_a_fault_and_keeps_what_an_edit_has_broken(
         spec: {podSelector: {matchLabels: {app: cart}}, policyTypes: [Ingress]}}""")
     for host in ("worker-1", "worker-2"):  # harmless, wherever the Pods run
         assert stage.server.post("/api/fault", {"fault": "slow-disk", "host": host, "extra_ms": 5})[0] == 200
-    stage.expect(lambda: stage.shown("more-problems") == "2 more problems")
-    stage.part("more-problems").click()
+    stage.expect(lambda: stage.shown("open-problems") == "3 problems")
+    stage.part("open-problems").click()
     for left in (1, 0):
         stage.part("problem-repair").first.click()
         stage.expect(lambda left=left: stage.part("problem-repair").count() == left)
@@ -82,7 +84,7 @@ def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stag
     add_shop(stage)
     assert stage.server.post("/api/delete", {"resource": "services", "namespace": "shop", "name": "cart"})[0] == 200
     box = stage.part("open-object:object/services/shop/cart")
-    stage.expect(lambda: "the Service cart does not exist" in stage.shown("closing-line"))
+    stage.expect(lambda: "the Service cart does not exist" in stage.shown("narration"))
     stage.expect(lambda: "does not exist" in stage.shown("service-row"))
     stage.go("applications")
     stage.expect(lambda: stage.part("service-row").count() == 0 and box.count() == 1)
@@ -93,10 +95,12 @@ def test_a_deleted_service_keeps_its_box_its_story_and_its_place_on_the_map(stag
 @pytest.mark.long
 def test_an_outage_tells_its_story_when_it_is_over(stage):
     add_shop(stage)
-    stage.part("first-explore").click()
     stage.part("first-crash").click()
-    stage.part("closing-line").wait_for()
-    stage.advance_until("it is over", lambda: "was down for 6 minutes" in stage.shown("closing-line"), 10)
+    stage.part("open-problems").wait_for()
+    stage.expect(lambda: not is_up(stage))
+    stage.advance_until("it is over", lambda: is_up(stage), 10)
+    stage.expect(lambda: "was down for 6 minutes" in stage.shown("narration"))
+    stage.part("lanes-toggle").click()
     stage.part("lane-shop/frontend").locator("[data-state=failing]").first.click()
     stage.expect(lambda: stage.shown("downtime-length").split()[:2] in (["5", "min"], ["6", "min"]))
     stage.expect(lambda: "tolerationSeconds=300" in stage.shown("why") and "needs cart" in stage.shown("why"))
@@ -108,10 +112,9 @@ def test_an_outage_tells_its_story_when_it_is_over(stage):
 @pytest.mark.long
 def test_a_second_try_with_two_replicas_stands_below_the_first(stage):
     add_shop(stage)
-    stage.part("first-explore").click()
     stage.part("first-crash").click()
     stage.part("try-again").click()
-    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("closing-line"))
+    stage.wait("the crash is repeated", lambda: "No Service" in stage.shown("narration"))
     stage.expect(lambda: last_state_in(stage, "earlier-shop/cart") == ["down"])
     stage.expect(lambda: last_state_in(stage, "shop/cart") == ["partly"])
 
@@ -138,6 +141,5 @@ def test_a_site_opens_with_the_shop(chromium, tmp_path, bundle):
         stage = Stage(chromium.new_page(), None, False)
         stage.page.goto(f"{address}?lang=en")
         stage.expect(lambda: is_up(stage))
-        stage.part("first-explore").click()
         stage.part("first-crash").click()
-        stage.wait("it is live", lambda: "the only cart Pod runs there" in stage.shown("closing-line"))
+        stage.wait("it is live", lambda: "the only cart Pod runs there" in stage.shown("narration"))

@@ -12,7 +12,7 @@ from orrery.bench.server import Server
 Say = Callable[[str], object]
 
 PICTURES = {"Overview": "", "Machines": "stage", "Applications": "applications"}
-IDLE_PERCENT, SHOP_PERCENT = 20.0, 30.0
+IDLE_PERCENT, SHOP_PERCENT = 20.0, 25.0
 FRAMES = 60.0
 SETTLE_S = 30  # the page first shows how CoreDNS starts
 RESTS_S, IDLE_S = 8, 15

@@ -9,9 +9,10 @@ import { fillWords, t, type TextArgs } from '../text/index.svelte';
 import type { ComponentRecord, ControlRequest, FaultDefinition, FaultRequest, HostRecord, ObjectRecord, PodRecord } from '../wire';
 import { activeAt, activeFaults } from './faults/active';
 import { amountOf, definitions } from '../state/definitions.svelte';
-import { repairs, stalledFor, undoOf, usualText, watchText } from './faults/requests';
+import { repairs, undoOf, usualText, watchText } from './faults/requests';
 import { inThePresent } from './branches';
 import { nodeActions } from './nodes';
+import { expectation } from '../state/expectation.svelte';
 import { toasts } from '../state/toasts.svelte';
 
 export interface Action {
@@ -57,8 +58,8 @@ export function fault(request: FaultRequest): Promise<void> {
     };
     if (repair) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
-    if (watch) toasts.watch(watch, repair ? back : undefined, () => stalledFor(request));
-    else toasts.unwatch(); // what was expected before a repair may not hold after it
+    if (watch) expectation.set(() => watchText(request), repair ? back : undefined);
+    else expectation.clear(); // what was expected before a repair may not hold after it
   });
   return attempt(done);
 }
@@ -76,7 +77,7 @@ export function canUndo(back: () => void, repair: FaultRequest | null = null): v
 /** Forgets the last action once it is undone: undoing it again would restart a running process. */
 function forget(): void {
   last = null;
-  toasts.unwatch();
+  expectation.clear();
 }
 
 /** Undoes the last fault, cordon or drain. */

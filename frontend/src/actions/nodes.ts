@@ -8,7 +8,7 @@ import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import { type Action, canUndo } from './actions';
 import { lastNodeText, stalledText } from './faults/requests';
-import { toasts } from '../state/toasts.svelte';
+import { expectation } from '../state/expectation.svelte';
 
 /** Options for draining a node of the lecture: DaemonSet Pods stay, emptyDir data is deleted. */
 const DRAIN = '--ignore-daemonsets --delete-emptydir-data';
@@ -25,7 +25,7 @@ export function nodeActions(name: string): Action[] {
   const closing = (words: string, watch: string, instead = () => '') => () => {
     kubectl(words);
     canUndo(uncordon);
-    toasts.watch(watch, uncordon, () => stalledText() || instead());
+    expectation.set(() => stalledText() || instead() || watch, uncordon);
   };
   const drain: Action = { id: 'drain', label: t('act.drain'), icon: 'drain', run: closing(`drain ${name} ${DRAIN}`, t('act.watch.drain', { node: name }), () => lastNodeText(name)) };
   return node.unschedulable

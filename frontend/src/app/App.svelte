@@ -9,7 +9,7 @@
   import { faultPanel } from '../state/panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
   import { player } from '../player/player.svelte';
-  import { hasClosingLine, hasLanes, mayHaveStepLanes } from './availability/shown.svelte';
+  import { lanes, mayHaveLanes, mayHaveStepLanes } from './availability/shown.svelte';
   import BottomBar from './BottomBar.svelte';
   import BudgetNotice from './BudgetNotice.svelte';
   import BlankScreen from './BlankScreen.svelte';
@@ -20,9 +20,8 @@
   import { attempt } from '../actions/actions';
   import { openCluster, open as openRun } from '../actions/branches';
   import { dialogs } from '../state/dialogs.svelte';
-  import FirstVisit from './FirstVisit.svelte';
   import Menu from './Menu.svelte';
-  import Narration from './Narration.svelte';
+  import Narration from './narrator/Narration.svelte';
   import ViewBar from './ViewBar.svelte';
   import PresentControls from './PresentControls.svelte';
   import RunNotice from './RunNotice.svelte';
@@ -66,15 +65,16 @@
   /** A phone that follows the presenter shows the picture and its caption, and little else. */
   const following = $derived(phone && access.follows && !presentation.on);
   const hasBars = $derived(!presentation.on && !following);
-  /** The row above the view. Notes go there if they fit, so that they do not move the picture. A phone's sheet needs its room. */
-  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (!phone || (upright && !(route.isCluster && (faultPanel.open || side.panel)))));
+  /** The row above the view. Notes go there if they fit, so that they do not move the picture. */
+  const hasHead = $derived(hasBars && hasSwitch() && access.may('pictures') && (!phone || upright));
   const notesInHead = $derived(hasHead && !phone);
   const hasDrawer = $derived(drawer.open && !store.prepared && route.view !== 'terminal' && !route.isExercises && access.actsHere);
   const hasFaults = $derived(faultPanel.open && access.may('faults'));
   /** On a phone, a sheet, a caption or the terminal takes the place of the clock. */
   const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
   const hasClock = $derived(hasBars && !route.isExercises && route.view !== 'check' && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
-  const welcomes = $derived(route.isCluster && !exercise.record && !player.on && !teaching.playing && !crowded && (phone ? !hasClosingLine() : toasts.items.length === 0));
+  /** A lesson has its caption instead. */
+  const hasNarrator = $derived(!player.on && !(teaching.playing && teaching.leads) && !route.isExercises && (hasBars ? (phone ? route.isCluster && !crowded : hasClock) : access.may('why')));
 
   $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications', 'exercise'].includes(route.view) && !side.two));
 
@@ -148,12 +148,11 @@
     <TopBar />
     <ViewBar />
   {:else if following}<FollowingBars />{/if}
-  <main class="column min-w-0 min-h-0" id="stage">
+  <main class="relative column min-w-0 min-h-0" id="stage">
     {#if exercise.record && route.view !== 'exercise' && route.view !== 'course'}{#await import('../views/exercises/ExerciseBar.svelte') then { default: ExerciseBar }}<ExerciseBar />{/await}{/if}
     {#if hasHead}
       <div class="head aligned gap-4-8 pad-4-8" class:wrapping={upright}>
         <ViewSwitch />
-        {#if welcomes}<FirstVisit />{/if}
         {#if notesInHead}<div class="flex min-w-0 push-end"><Toasts /></div>{/if}
       </div>
     {/if}
@@ -173,16 +172,17 @@
       {#if presentation.on}<PresentControls />{/if}
       {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
     </div>
-    {#if !notesInHead}<div class="notes flex" class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
-    {#if presentation.on && hasLanes()}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}{/if}
+    {#if !notesInHead}<div class="notes flex" class:floating={route.isCluster} class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
+    {#if presentation.on && route.isCluster && mayHaveLanes()}
+      {#if lanes.areOpen}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<div class="pad-4-8"><ServiceLanes /></div>{/await}
+      {:else}<div class="summary relative">{#await import('./availability/SummaryLane.svelte') then { default: SummaryLane }}<SummaryLane />{/await}</div>{/if}
+    {/if}
     {#if mayHaveStepLanes()}{#await import('./availability/StepLanes.svelte') then { default: StepLanes }}<StepLanes />{/await}{/if}
-    {#if hasClosingLine() && !crowded}{#await import('./availability/ClosingLine.svelte') then { default: ClosingLine }}<ClosingLine />{/await}{/if}
     {#if hasDrawer}
       {#await import('../views/terminal/TerminalDrawer.svelte') then { default: TerminalDrawer }}<TerminalDrawer />{/await}
     {/if}
     {#if teaching.recording}{#await import('../teaching/Recorder.svelte') then { default: Recorder }}<Recorder />{/await}{/if}
     {#if hasStrip}{#await import('../teaching/CaptionStrip.svelte') then { default: CaptionStrip }}<CaptionStrip />{/await}{/if}
-    {#if !player.on && !(teaching.playing && teaching.leads) && !route.isExercises && access.may('why') && (presentation.on || following || (phone && route.isCluster && !crowded && (!hasClosingLine() || store.replayable !== null)))}<div class="said grid justify-center one-column" class:on-bar={!phone}><Narration /></div>{/if}
     {#if hasBars && phone && access.view.is_class && !access.actsHere && !side.panel && !route.isExercises}<div class="flex pad-4-8"><JoinButton /></div>{/if}
   </main>
   {#if guided}
@@ -196,6 +196,7 @@
       {#if phone && !route.choice}<span class="close absolute"><IconButton icon="cross" label={t('panel.close')} onclick={() => side.toggle()} /></span>{/if}
     </aside>
   {/if}
+  {#if hasNarrator}<Narration />{/if}
   {#if hasClock}<BottomBar />{/if}
 </div>
 <YamlDialog bind:open={dialogs.yaml} />
@@ -216,11 +217,18 @@
     grid-template:
       'top top top' 3.5rem
       'rail main side' minmax(0, 1fr)
+      'narrator narrator narrator' auto
       'bottom bottom bottom' auto / auto minmax(0, 1fr) auto;
   }
 
   main {
     grid-area: main;
+  }
+
+  /* Words for screen readers in a list that scrolls would otherwise make the page longer. */
+  .shell {
+    position: relative;
+    overflow: clip;
   }
 
   main > :global(:not(.place)) {
@@ -235,8 +243,16 @@
     font-size: var(--text-32);
   }
 
-  .said {
-    padding: var(--space-16);
+  .summary {
+    height: 1.25rem;
+  }
+
+  /* In a row of their own, they would move the map. */
+  .floating {
+    position: absolute;
+    z-index: 10;
+    inset: 0 0 auto auto;
+    padding-block: 0;
   }
 
   .two {
@@ -249,7 +265,7 @@
   }
 
   .presenting {
-    grid-template: 'main side' minmax(0, 1fr) / minmax(0, 1fr) auto;
+    grid-template: 'main side' minmax(0, 1fr) 'narrator narrator' auto / minmax(0, 1fr) auto;
   }
 
   /* A lesson's buttons would cover them below the picture. */
@@ -288,6 +304,7 @@
     grid-template:
       'top top top' 3.3rem
       'rail main side' minmax(0, 1fr)
+      'rail narrator narrator' auto
       'rail bottom bottom' auto / auto minmax(0, 1fr) auto;
   }
 
@@ -296,13 +313,9 @@
     overflow-y: auto;
   }
 
-  .phone .said {
-    padding: var(--space-4) var(--space-8);
-  }
-
   /* On an upright phone the column next to the view is a sheet below it. */
   .shell.phone.upright {
-    grid-template: 'top' auto 'main' minmax(0, 1fr) 'side' auto 'bottom' auto 'rail' auto / minmax(0, 1fr);
+    grid-template: 'top' auto 'main' minmax(0, 1fr) 'side' auto 'narrator' auto 'bottom' auto 'rail' auto / minmax(0, 1fr);
   }
 
   .upright > :global(header) {

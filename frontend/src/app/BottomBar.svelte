@@ -8,7 +8,7 @@
   import IconButton from '../parts/IconButton.svelte';
   import { attempt } from '../actions/actions';
   import { fork } from '../actions/branches';
-  import { hasLanes } from './availability/shown.svelte';
+  import { hasLanes, lanes } from './availability/shown.svelte';
   import Speed from './Speed.svelte';
   import TimeBar from './TimeBar.svelte';
   import Transport from './Transport.svelte';
@@ -45,14 +45,14 @@
   }
 </script>
 
-<footer class="grid line-top on-bar" class:phone={settings.phone} class:brief>
-  {#if hasLanes()}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<ServiceLanes />{/await}{/if}
-  <div class="left grid gap-4">
+<footer class="grid on-bar" class:phone={settings.phone} class:brief>
+  {#if hasLanes() && lanes.areOpen}{#await import('./availability/ServiceLanes.svelte') then { default: ServiceLanes }}<ServiceLanes />{/await}{/if}
+  <div class="left aligned gap-8">
     <Transport {brief} />
     {#if !brief}<div data-need={backend.hasEnd ? undefined : 'act'}><Speed /></div>{/if}
   </div>
   <div class="clock grid min-w-0" class:idle={store.live}>
-    <output class="mono time weight-500 tight text-24" class:past={!store.live || store.isBehind} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
+    <output class="mono time weight-500 tight text-20" class:past={!store.live || store.isBehind} data-testid="clock" data-ns={store.ns} aria-label={t('clock.label')}>{digits}</output>
     <p class="muted aligned nowrap gap-8">
       {#if !store.live}
         <button class="live touch weight-650 rounded-card on-brass" onclick={() => store.backToLive()} data-testid="back-to-live">{t(backend.hasEnd ? 'saved.end' : 'clock.live')}</button>
@@ -63,14 +63,14 @@
         <span class="waiting clip text-amber weight-600" title={t('clock.waiting', { count: store.pace.waiting_requests })}>{t('clock.waiting', { count: store.pace.waiting_requests })}</span>
       {:else}
         <span class="rate text-ink weight-650" data-testid="rate">{rate < 1e-4 ? t('speed.still') : t('speed.rate', { rate: rateText(rate) })}</span>
-        {#if store.run}
-          <span class="mono run clip tight" title={t('clock.digest', { digest: store.run.digest })} data-testid="run-info"
-            >{t('clock.seed', { seed: store.run.seed })} · {store.run.digest.slice(0, 6)}</span
-          >
-        {/if}
       {/if}
     </p>
   </div>
+  {#if !brief || lanes.areOpen}
+    <div class="aligned">
+      <button class="services touch aligned push-end gap-4 muted weight-600" class:unseen={!hasLanes()} title={t('service.lanes')} aria-expanded={lanes.areOpen} data-testid="lanes-toggle" onclick={() => (lanes.areOpen = !lanes.areOpen)}>{t('service.all')}<Icon name="chevron" size={1} /></button>
+    </div>
+  {/if}
   <div class="line grid min-w-0"><TimeBar /></div>
   {#if settings.phone}<IconButton icon="chevron" label={t('transport.all')} aria-expanded={expanded} data-testid="clock-expand" onclick={() => (expanded = !expanded)} />{/if}
 </footer>
@@ -79,11 +79,10 @@
   footer {
     grid-area: bottom;
     /* The text next to the clock changes in width; the timeline must stay in place under the pointer. */
-    grid-template-columns: auto 15.4rem minmax(0, 1fr);
-    grid-template-rows: auto 5.25rem;
-    align-items: stretch;
-    column-gap: var(--space-24);
-    padding: var(--space-12) var(--space-16) var(--space-8) var(--space-16);
+    grid-template-columns: auto 14.5rem 5.6rem minmax(0, 1fr);
+    grid-template-rows: auto 3.5rem;
+    column-gap: var(--space-12);
+    padding: 0 var(--space-16) var(--space-2);
   }
 
   footer > div {
@@ -91,10 +90,9 @@
   }
 
   footer > :global(section) {
-    --name-width: 15.4rem;
-    --name-gap: var(--space-24);
-    grid-area: 1 / 2 / 2 / 4;
-    margin-top: calc(-1 * var(--space-8));
+    --name-width: 20.85rem;
+    --name-gap: var(--space-12);
+    grid-area: 1 / 2 / 2 / 5;
   }
 
   .phone > :global(section) {
@@ -104,24 +102,26 @@
     margin-block: calc(-1 * var(--space-4));
   }
 
-  .left {
-    align-content: space-between;
-  }
-
   .clock {
-    align-content: space-between;
+    align-content: center;
+    line-height: 1.1;
   }
 
-  .time {
-    line-height: 2.9rem;
+  .services {
+    min-height: 2rem;
+  }
+
+  .services[aria-expanded='false'] > :global(svg) {
+    rotate: 180deg;
   }
 
   .past {
     color: var(--brass);
   }
 
-  p {
-    min-height: 2rem;
+  p,
+  p button {
+    min-height: 24px;
   }
 
   .rate {
@@ -137,9 +137,9 @@
     border: var(--stroke) solid var(--brass);
   }
 
-  @media (max-width: 1000px) {
-    .run {
-      display: none;
+  @media (max-width: 900px) {
+    footer {
+      column-gap: var(--space-4);
     }
   }
 

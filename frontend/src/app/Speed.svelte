@@ -2,15 +2,11 @@
   import { backend } from '../backends/current';
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
-  import Icon from '../parts/Icon.svelte';
-  import { faultPanel } from '../state/panel.svelte';
-  import { heal } from '../actions/actions';
   import { type PaceChoice, paceChoice as mode, paceFactor as factor } from './clock.svelte';
 
   const FACTORS = [0.001, 0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1000];
   const MODES: PaceChoice[] = !backend.isLive ? ['cinematic', 'real-time', 'fastest'] : ['cinematic', 'messages', 'real-time', 'fastest'];
   const factors = $derived(FACTORS.includes(factor.value) ? FACTORS : [...FACTORS, factor.value].sort((a, b) => a - b));
-  const broken = $derived(store.table('fault').size + store.table('chaos').size > 0);
 </script>
 
 <div class="flex gap-8">
@@ -33,26 +29,10 @@
       {#each factors as factor (factor)}<option value={String(factor)}>{t('speed.rate', { rate: factor })}</option>{/each}
     </select>
   {/if}
-  <button class="button small" class:open={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-need="faults" data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1} />{t('faults.break')}</button>
-  <button class="button small" class:needed={broken} data-need="repair" data-testid="heal-all" title={t('top.fault.heal')} onclick={heal}><Icon name="heal" size={1} />{t('faults.heal')}</button>
 </div>
 
 <style>
   select {
-    height: 2rem;
-  }
-
-  .button {
-    color: var(--muted);
-  }
-
-  .open {
-    border-color: var(--red);
-    color: var(--red-ink);
-  }
-
-  .needed {
-    border-color: var(--ok);
-    color: var(--ok);
+    height: 2.5rem;
   }
 </style>

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { faultPeriodsOf } from '../model/faultPeriods';
   import Icon from '../parts/Icon.svelte';
-  import { middled } from '../parts/ends';
   import { subjectName } from '../parts/names';
   import { currentBranch } from '../state/currentBranch.svelte';
+  import { route } from '../state/route.svelte';
+  import { hasLanes } from './availability/shown.svelte';
   import { settings } from '../settings/settings.svelte';
   import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
@@ -20,12 +21,12 @@
   let dragging = false;
   let resting: ReturnType<typeof setTimeout> | undefined;
   const REST_MS = 60;
-  const WORDS_REM = 9.9; // width of the longest label of a mark, with a margin
   const FORK_REM = 1.4;
 
   const end = $derived(Math.max(store.endNs, store.ns));
   const span = $derived(timeZoom.window);
-  const marks = $derived(placeMarks(store.marks, span, (WORDS_REM * settings.rem) / Math.max(300, width)));
+  const marks = $derived(placeMarks(store.marks, span, 0));
+  const hasTerms = $derived(route.view === 'raft');
   const head = $derived(Math.min(1, Math.max(0, shareOf(span, store.ns))));
   /** In whole pixels: what moves by less is not drawn again. */
   const percent = (share: number) => `${((100 * Math.round(Math.min(1, Math.max(0, share)) * width)) / Math.max(1, width)).toFixed(3)}%`;
@@ -74,7 +75,7 @@
 
 <div class="timebar min-w-0 relative" bind:clientWidth={width}>
   <div
-    class="track touch relative rounded on-card"
+    class="track touch relative rounded-small on-chip"
     bind:this={bar}
     role="slider"
     tabindex="0"
@@ -86,7 +87,6 @@
     aria-valuenow={store.second}
     aria-valuetext={clockText(store.second * 1e9)}
     data-testid="time-bar"
-    style:--foot={periods.length > 0 ? '0.62rem' : '0rem'}
     onkeydown={keys}
     onpointerdown={(event) => {
       dragging = true;
@@ -98,7 +98,8 @@
     onpointerup={() => (dragging = false)}
   >
     <div class="known absolute" style:width={percent(shareOf(span, end))}></div>
-    {#each store.bands as band (band.fromNs)}
+    {#if hasLanes() && !hasTerms}{#await import('./availability/SummaryLane.svelte') then { default: SummaryLane }}<SummaryLane />{/await}{/if}
+    {#each hasTerms ? store.bands : [] as band (band.fromNs)}
       {@const from = shareOf(span, band.fromNs)}
       {@const to = shareOf(span, Math.min(end, Math.max(band.toNs, band.fromNs)))}
       {#if to > 0 && from < 1}
@@ -112,7 +113,7 @@
       {@const from = shareOf(span, period.fromNs)}
       {@const to = shareOf(span, Math.min(period.toNs, end))}
       {#if to > 0 && from < 1}
-        <div class="period {period.kind} absolute no-pointer" style:left={percent(from)} style:width="calc({percent(Math.min(1, to) - Math.max(0, from))})" style:--row={period.row} title={subjectName(period.subject)} data-testid="period"></div>
+        <div class="period {period.kind} no-phone absolute no-pointer" style:left={percent(from)} style:width="calc({percent(Math.min(1, to) - Math.max(0, from))})" style:--row={period.row} title={subjectName(period.subject)} data-testid="period"></div>
       {/if}
     {/each}
     {#each forks as fork, i (fork.id)}
@@ -129,20 +130,17 @@
     </button>
   {/if}
   <div class="marks no-phone relative overflow-hidden">
-    {#each marks as { mark, share, worded, late } (mark.id)}
+    {#each marks as { mark, share } (mark.id)}
       <button
         class="mark {TONE[mark.kind] ?? 'plain'} grid gap-2 leading-tight absolute justify-center"
-        class:worded
-        class:late={worded && late}
         style:left={percent(share)}
         title="{clockText(mark.t_ns)}  {markSentence(mark)}"
-        tabindex={worded ? 0 : -1}
+        tabindex="-1"
         data-testid="mark-{mark.kind}"
         onclick={() => store.scrubTo(mark.t_ns)}
       >
         <i></i>
         <span class="sr">{markSentence(mark)}</span>
-        {#if worded}<span class="clip" aria-hidden="true">{mark.kind === 'no-leader' ? '' : middled(subjectName(mark.subject), 13)} {t(`mark.${mark.kind}`)}</span>{/if}
       </button>
     {/each}
   </div>
@@ -154,7 +152,7 @@
   }
 
   .track {
-    height: 2rem;
+    height: max(24px, 1.6rem);
     cursor: ew-resize;
     touch-action: none;
   }
@@ -165,10 +163,10 @@
     background: color-mix(in srgb, var(--line) 45%, transparent);
   }
 
-  /* How long a fault lasted: red lines at the bottom of the bar; dashed for a node that is not ready. */
+  /* How long a fault lasted: red lines below the bar; dashed for a node that is not ready. */
   .period {
     z-index: 1;
-    bottom: calc(0.06rem + var(--row) * 0.19rem);
+    top: calc(100% + 0.06rem + var(--row) * 0.19rem);
     height: 0.15rem;
     min-width: 0.2rem;
     border-radius: var(--radius-small);
@@ -188,7 +186,7 @@
 
   .band {
     top: 0;
-    bottom: var(--foot);
+    bottom: 0;
     container-type: inline-size;
     background: var(--shade);
     color: var(--ink-on);
@@ -237,26 +235,14 @@
   }
 
   .marks {
-    height: 2.8rem;
+    height: 1.25rem;
   }
 
   .mark {
-    top: 0.3rem;
+    z-index: 2;
+    top: 0.25rem;
+    padding: 0.15rem;
     translate: -50% 0;
-    color: var(--muted);
-  }
-
-  .late {
-    justify-items: end;
-    translate: calc(0.33rem - 100%) 0;
-  }
-
-  .mark .clip {
-    max-width: 9.5rem;
-  }
-
-  .mark:hover {
-    color: var(--ink);
   }
 
   i {
@@ -290,7 +276,7 @@
     z-index: 4;
     right: 0;
     top: 0.35rem;
-    padding: 0.45rem;
+    padding: 0.38rem;
   }
 
   .whole:hover {
@@ -299,5 +285,9 @@
 
   :global([data-phone]) .timebar {
     padding: 0;
+  }
+
+  :global([data-phone]) .head {
+    inset-block: 0;
   }
 </style>

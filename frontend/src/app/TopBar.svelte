@@ -5,6 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import { saveLinked } from '../actions/serverFile';
   import { currentBranch } from '../state/currentBranch.svelte';
+  import { faultPanel } from '../state/panel.svelte';
   import { route } from '../state/route.svelte';
   import { backend, inClass } from '../backends/current';
   import { settings } from '../settings/settings.svelte';
@@ -15,11 +16,11 @@
   import { dialogs } from '../state/dialogs.svelte';
   import LanguageButton from '../parts/LanguageButton.svelte';
   import Logo from './Logo.svelte';
-  import Narration from './Narration.svelte';
+  import Places from './Places.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
   const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'share', 'save-svg', 'save-png', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
-  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'paste-yaml', 'add-shop', 'share', 'panel-toggle', 'present', 'theme'];
+  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'faults', 'paste-yaml', 'add-shop', 'share', 'panel-toggle', 'present', 'theme'];
   let busy = $state(false);
   const { phone } = $derived(settings);
   const narrow = $derived(settings.units < 1320);
@@ -33,21 +34,22 @@
 </script>
 
 <header class="grid items-center line-bottom on-bar" class:phone>
-  <div class="brand aligned min-w-0 gap-8">
-    <Logo />
-    <h1 class="weight-650 tight text-20" class:sr={phone}>{t('app.name')}</h1>
-    {#if store.run && settings.width > 1100}<span class="muted clip" data-testid="cluster">/ {store.run.cluster}</span>{/if}
+  <div class="aligned h-full min-w-0 gap-8">
+    {#if !settings.upright}<Logo />{/if}
+    <h1 class="weight-650 tight text-20" class:sr={phone || narrow}>{t('app.name')}</h1>
+    <Places />
     {#if !backend.isLive}<button class="button small" title={t('saved.about')} data-testid="saved-badge" onclick={COMMANDS.share.run}><Icon name="file" size={1} />{t('saved.badge')}</button>
     {:else}<Branches />{/if}
   </div>
-  {#if !phone && !route.isExercises && access.may('why')}<Narration />{:else}<div>{#if phone && !settings.upright}<ViewSwitch />{/if}</div>{/if}
-  <div class="tools flex" data-keeps-following>
+  <div>{#if phone && !settings.upright}<ViewSwitch />{/if}</div>
+  <div class="tools flex nowrap" data-keeps-following>
     <AccessTools {narrow} />
     {#if access.may('faults') && !phone && !route.isExercises}
-      <button class="button create nowrap weight-650" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} />{t('lesson.start')}</button>
+      <button class="button" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} /><span class:sr={narrow}>{t('lesson.start')}</span></button>
       <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={() => create('run-deployment')}>
         <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
       </button>
+      <button class="button" class:danger={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} />{t('faults.break')}</button>
     {/if}
     <button class="button" data-testid="find" aria-label={t('find.title')} title={t('find.button')} onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
     {#if !phone}<button class="button" data-testid="present" aria-label={t('top.present')} title={t('top.present')} onclick={COMMANDS.present.run}><Icon name="projector" /></button>{/if}
@@ -62,6 +64,9 @@
       {#if access.view.is_class && !backend.runsHere(currentBranch.id)}
         <a class="list-row text-ink" href={currentBranch.path('/api/kubeconfig')} download="orrery.kubeconfig" onclick={saveLinked} data-need="act" data-testid="kubeconfig"><Icon name="save" />{t('access.kubeconfig')}</a>
       {/if}
+      {#if store.run}
+        <p class="muted line-top pad-6-8" title={t('clock.digest', { digest: store.run.digest })} data-testid="run-info">{store.run.cluster} · {t('clock.seed', { seed: store.run.seed })} · {store.run.digest.slice(0, 6)}</p>
+      {/if}
     </Dropdown>
   </div>
 </header>
@@ -70,7 +75,7 @@
   header {
     grid-area: top;
     grid-template-columns: minmax(9rem, auto) minmax(0, 1fr) auto;
-    gap: var(--space-24);
+    gap: var(--space-8);
     padding: 0 var(--space-16);
   }
 
@@ -80,10 +85,6 @@
     padding: 0 var(--space-8);
   }
 
-  .brand {
-    max-width: 26rem;
-  }
-
   .tools {
     gap: var(--space-6);
   }
@@ -91,10 +92,6 @@
   .tools > :global(.button) {
     min-width: 2.5rem;
     padding: 0 var(--space-8);
-  }
-
-  .create {
-    border-color: var(--brass);
   }
 
   a {

@@ -20,7 +20,7 @@
   }
 </script>
 
-<div class="transport flex gap-6">
+<div class="transport flex gap-4">
   {#if !brief}
     <button class="button" data-testid="step-back" aria-label={t(`transport.back.${step}`)} title={t(`transport.back.${step}`)} onclick={() => stepBack(step)}>
       <Icon name="back" fill size={1.2} />
@@ -49,8 +49,8 @@
 
 <style>
   .transport > :global(.button) {
-    min-width: 3.2rem;
-    height: 2.75rem;
+    min-width: 2.5rem;
+    height: 2.5rem;
     padding: 0;
   }
 </style>

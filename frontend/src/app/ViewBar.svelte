@@ -1,48 +1,35 @@
 <script lang="ts">
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { exercise } from '../state/exercise.svelte';
-  import { formatAddress, route } from '../state/route.svelte';
   import { settings } from '../settings/settings.svelte';
   import { t } from '../text/index.svelte';
-  import { type Entry, entriesOf, keyOf, viewOf } from './entries';
+  import { currentPlace, type Entry, entriesOf, isCurrent } from './entries';
+  import ViewLink from './ViewLink.svelte';
 
-  const { main, more } = $derived(entriesOf(settings.upright));
-  const view = $derived(route.view === 'exercise' && exercise.record?.steps ? 'course' : route.view);
-  const other = $derived(more.find(({ views }) => views.includes(route.view)));
+  const { main, more } = $derived(entriesOf(currentPlace(), settings.phone));
 </script>
 
 {#snippet link(entry: Entry, look: string)}
-  <a
-    class={look}
-    href={formatAddress({ view: viewOf(entry), choice: route.choice })}
-    aria-current={entry.views.includes(view) ? 'page' : undefined}
-    data-testid="view-{entry.id}"
-    data-need={entry.need}
-    title="{t(entry.word)} ({keyOf(entry)})"
-    onclick={(event) => {
-      event.preventDefault();
-      if (settings.phone) route.choice = null; // its sheet would take half of the next view
-      route.go(viewOf(entry));
-    }}
-  >
-    <Icon name={entry.icon} size={1.45} /><span>{t(entry.word)}</span>
-  </a>
+  <ViewLink {entry} view={entry.views[0]!} {look} isCurrent={isCurrent(entry)}><Icon name={entry.icon} size={1.45} /><span>{t(entry.word)}</span></ViewLink>
 {/snippet}
 
-<nav class="flex on-bar" class:across={settings.upright} aria-label={t('view.navigation')}>
-  {#each main as entry (entry.id)}{@render link(entry, 'entry')}{/each}
-  <Dropdown class="entry" label={t('view.more')} testid="view-more" opens={settings.upright ? 'above-end' : 'beside'} aria-current={other ? 'page' : undefined}>
-    {#snippet face()}<Icon name="ellipsis" size={1.45} /><span>{t('view.more')}</span>{/snippet}
-    {#each more as entry (entry.id)}{@render link(entry, 'list-row')}{/each}
-  </Dropdown>
-</nav>
+{#if main.length > 0}
+  <nav class="flex on-bar" class:across={settings.upright} aria-label={t('view.navigation')}>
+    {#each main as entry (entry.id)}{@render link(entry, 'entry')}{/each}
+    {#if more.length > 0}
+      <Dropdown class="entry" label={t('view.more')} testid="view-more" opens={settings.upright ? 'above-end' : 'beside'} aria-current={more.some(isCurrent) ? 'page' : undefined}>
+        {#snippet face()}<Icon name="ellipsis" size={1.45} /><span>{t('view.more')}</span>{/snippet}
+        {#each more as entry (entry.id)}{@render link(entry, 'list-row')}{/each}
+      </Dropdown>
+    {/if}
+  </nav>
+{/if}
 
 <style>
   nav {
     grid-area: rail;
     flex-direction: column;
-    width: 5.8rem;
+    width: 6.5rem;
     padding: var(--space-4);
     border-right: var(--stroke) solid var(--line);
     overflow-y: auto;
@@ -59,11 +46,6 @@
     color: var(--muted);
     letter-spacing: -0.03em;
     white-space: nowrap;
-  }
-
-  a {
-    color: inherit;
-    text-decoration: none;
   }
 
   nav :global(.entry:hover) {
@@ -84,6 +66,7 @@
   .across {
     flex-direction: row;
     width: auto;
+    padding-inline: 0;
     border-top: var(--stroke) solid var(--line);
     border-right: 0;
   }

@@ -4,16 +4,15 @@
   import { backend } from '../backends/current';
 
   const SCHEDULING = ['scheduling', 'explain'] as const;
-  export const hasSwitch = () => route.isCluster || (backend.isLive && SCHEDULING.some((view) => view === route.view));
+  export const hasSwitch = () => backend.isLive && SCHEDULING.some((view) => view === route.view);
 </script>
 
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
   import { t } from '../text/index.svelte';
-  import PictureSwitch from './PictureSwitch.svelte';
 </script>
 
-{#if route.isCluster}<PictureSwitch />{:else if hasSwitch()}
+{#if hasSwitch()}
   <div class="joined switch" role="group" aria-label={t('view.scheduling')}>
     {#each SCHEDULING as view (view)}
       <button class="button" aria-pressed={route.view === view} data-testid="switch-{view}" onclick={() => route.go(view)}><Icon name={view} size={1.1} />{t(`switch.${view}`)}</button>

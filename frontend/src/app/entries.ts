@@ -1,7 +1,8 @@
-/** The entries of the navigation. One entry can have several views, with a switch between them. */
+/** The places and entries of the navigation. One entry can have several views, with a switch between them. */
 import type { Need } from '../state/access.svelte';
 import type { IconName } from '../parts/icons';
 import { CLUSTER_PICTURES, route, type ViewName } from '../state/route.svelte';
+import { exercise } from '../state/exercise.svelte';
 import { backend } from '../backends/current';
 import type { TextKey } from '../text/index.svelte';
 
@@ -19,32 +20,47 @@ const isHidden = (view: ViewName) => (!backend.hasEnd ? view === 'pictures' || (
 
 const entry = (view: ViewName & IconName, ...others: ViewName[]): Entry => ({ id: view, word: `view.${view}`, icon: view, views: [view, ...others], need: isHidden(view) ? 'server' : undefined });
 
-const EXERCISES = entry('exercises', 'exercise');
-const [COURSE, PICTURES, OBJECTS] = [entry('course'), entry('pictures'), entry('objects')];
+const CLUSTER: Entry = { id: 'cluster', word: 'view.cluster', icon: 'overview', views: CLUSTER_PICTURES };
+const [OVERVIEW, MACHINES, APPLICATIONS] = [entry('overview'), entry('stage'), entry('applications')];
+const [SEQUENCE, RAFT, SCHEDULING] = [entry('sequence'), entry('raft'), entry('scheduling', 'explain')];
+const [COURSE, EXERCISES, SCENES] = [entry('course'), entry('exercises', 'exercise'), entry('scenes', 'atlas')];
+const [PICTURES, OBJECTS] = [entry('pictures'), entry('objects')];
+const TERMINAL: Entry = { ...entry('terminal'), need: 'act' };
 const CHECK: Entry = { ...entry('check'), need: 'present' };
-const MAIN_ENTRIES: readonly Entry[] = [
-  { id: 'cluster', word: 'view.cluster', icon: 'overview', views: CLUSTER_PICTURES },
-  COURSE,
-  entry('scenes', 'atlas'),
-  EXERCISES,
-  PICTURES,
-  OBJECTS,
-  { ...entry('terminal'), need: 'act' },
-];
-const MORE_ENTRIES: readonly Entry[] = [entry('raft'), entry('sequence'), entry('scheduling', 'explain'), entry('events'), entry('charts'), entry('compare'), entry('access'), CHECK];
+const OTHERS = [entry('events'), entry('charts'), entry('compare'), entry('access')];
 /** In the order of their keys. */
-export const ENTRIES = [...MAIN_ENTRIES.filter((each) => each !== EXERCISES && each !== COURSE), ...MORE_ENTRIES.filter((each) => each !== CHECK), EXERCISES, COURSE, CHECK];
+export const ENTRIES = [CLUSTER, SCENES, PICTURES, OBJECTS, TERMINAL, RAFT, SEQUENCE, SCHEDULING, ...OTHERS, EXERCISES, COURSE, CHECK];
 
-/** The entries in the bar and those under "More". The bar of an upright phone has room for five. */
-export function entriesOf(upright: boolean): { main: readonly Entry[]; more: readonly Entry[] } {
-  return upright ? { main: MAIN_ENTRIES.filter((each) => each !== PICTURES && each !== OBJECTS), more: [PICTURES, OBJECTS, ...MORE_ENTRIES] } : { main: MAIN_ENTRIES, more: MORE_ENTRIES };
+/** `home`: what it opens. `entries`: those of its bar, if it has one. */
+interface Place {
+  word: TextKey;
+  home: Entry;
+  entries: readonly Entry[];
+}
+
+export const PLACES: readonly Place[] = [
+  { word: 'view.cluster', home: CLUSTER, entries: [OVERVIEW, MACHINES, APPLICATIONS, SEQUENCE, RAFT, SCHEDULING, OBJECTS, TERMINAL, PICTURES, ...OTHERS] },
+  { word: 'place.learn', home: COURSE, entries: [{ ...COURSE, id: 'chapters' }, EXERCISES] },
+  { word: 'place.teach', home: SCENES, entries: [] },
+  { word: 'place.check', home: CHECK, entries: [] },
+];
+
+/** A chapter of the course is opened like an exercise. */
+export const isCurrent = ({ views }: Entry): boolean => views.includes(route.view === 'exercise' && exercise.record?.steps ? 'course' : route.view);
+export const currentPlace = (): Place => PLACES.find(({ home, entries }) => [home, ...entries].some(isCurrent))!;
+
+/** The entries in the bar and those under "More". The bar of a phone has room for five. */
+export function entriesOf({ entries }: Place, isPhone: boolean): { main: readonly Entry[]; more: readonly Entry[] } {
+  const tucked = [PICTURES, ...OTHERS, ...(isPhone ? [MACHINES, APPLICATIONS, OBJECTS] : [])];
+  return { main: entries.filter((each) => !tucked.includes(each)), more: entries.filter((each) => tucked.includes(each)) };
 }
 
 /** The view that an entry opens: for the cluster, the picture that was shown last. */
 export const viewOf = ({ views }: Entry): ViewName => (views.includes(route.cluster) ? route.cluster : views[0]!);
 
-/** The key of an entry: its position; from the tenth on with Shift, which adds ten. */
+/** The key of an entry: its position; from the tenth on with Shift, which adds ten. V goes through the cluster's pictures. */
 export function keyOf(entry: Entry): string {
-  const number = ENTRIES.indexOf(entry) + 1;
+  const number = ENTRIES.findIndex(({ views }) => views === entry.views) + 1;
+  if (number === 0) return 'V';
   return number < 10 ? String(number) : `Shift ${number - 10}`;
 }

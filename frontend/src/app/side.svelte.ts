@@ -10,7 +10,7 @@ import { player } from '../player/player.svelte';
 import { presentation } from '../settings/presentation.svelte';
 
 /** Minimum width, in units, for a view with the panel next to it. */
-const WIDTHS: Partial<Record<ViewName, number>> = { overview: 1900, stage: 1500, applications: 1900, pictures: Infinity, terminal: Infinity };
+const WIDTHS: Partial<Record<ViewName, number>> = { overview: Infinity, stage: 1500, applications: 1900, pictures: Infinity, terminal: Infinity };
 const WIDTH = 1720;
 /** Minimum width for the stage, a view and the panel in a row. */
 const THREE = 1880;

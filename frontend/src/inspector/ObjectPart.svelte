@@ -1,6 +1,7 @@
 <script lang="ts">
   import { store } from '../state/store.svelte';
   import { t } from '../text/index.svelte';
+  import '../text/later';
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';

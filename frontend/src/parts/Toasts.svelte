@@ -1,4 +1,4 @@
-<!-- Short notes. They have a place of their own in the layout, so they cover nothing. -->
+<!-- Short notes about what the user has just done. -->
 <script lang="ts">
   import Icon from './Icon.svelte';
   import IconButton from './IconButton.svelte';
@@ -13,10 +13,7 @@
   {#each toasts.items as toast (toast.id)}
     <p class="{toast.tone} aligned min-w-0 gap-8 leading-tight break-anywhere rounded on-card-high" data-testid="toast">
       <Icon name={ICONS[toast.tone]} size={1.1} tone={toast.tone === 'bad' ? 'red-ink' : 'ok'} />
-      <span class="grow">{toast.instead?.() || toast.text}</span>
-      {#if toast.undo}
-        <button class="button small rigid" data-testid="toast-undo" onclick={() => { toast.undo?.(); toasts.dismiss(toast.id); }}>{t('faults.undo')}</button>
-      {/if}
+      <span class="grow">{toast.text}</span>
       <IconButton icon="cross" size={0.9} label={t('toast.close')} onclick={() => toasts.dismiss(toast.id)} />
     </p>
   {/each}

@@ -51,7 +51,15 @@ export function endsText(source: string, target: string | null): string {
 /** The name of a mark's subject: a component's, or an object's without its namespace. */
 export function subjectName(subject: string): string {
   if (store.table('component').has(subject)) return fullName(subject);
-  return shortObject(subject);
+  return subject.includes(' / ') ? sidesOf(subject) : shortObject(subject);
+}
+
+const MOST_ON_A_SIDE = 3;
+
+/** The sides of a partition, the smallest first. The largest is only counted if it has many machines. */
+function sidesOf(partition: string): string {
+  const sides = partition.split(' / ').map((side) => side.split(',')).sort((a, b) => a.length - b.length);
+  return sides.map((side) => (side === sides.at(-1) && side.length > MOST_ON_A_SIDE ? t('name.otherMachines', { count: side.length }) : side.join(', '))).join(' / ');
 }
 
 /** "default/web-5d9f8c7b6-x7k2p" without namespace and hash: "web-x7k2p". */

@@ -13,7 +13,6 @@ interface Kept {
   theme?: Theme;
   panel?: boolean;
   beside?: boolean;
-  tried?: string[];
 }
 
 function kept(): Kept {
@@ -44,8 +43,6 @@ class Settings {
   panel = $state(true);
   /** The stage is shown next to the current view. */
   beside = $state(false);
-  /** The offers of the first visit that were tried or dismissed. */
-  tried = $state.raw<readonly string[]>([]);
   /** Pixels of one rem. */
   rem = $state(16);
   width = $state(1920);
@@ -91,7 +88,6 @@ class Settings {
     presentation.on = query.has('projector');
     this.panel = saved.panel ?? true;
     this.beside = saved.beside ?? false;
-    this.tried = Array.isArray(saved.tried) ? saved.tried : [];
     const measure = () => {
       this.width = innerWidth;
       this.height = innerHeight;
@@ -117,10 +113,10 @@ class Settings {
     root.dataset['presenting'] = String(presentation.on);
     root.toggleAttribute('data-phone', this.phone);
     root.toggleAttribute('data-upright', this.upright);
-    const { language, panel, beside, tried } = this;
+    const { language, panel, beside } = this;
     const theme = this.chosenTheme ?? undefined;
     try {
-      localStorage.setItem(KEY, JSON.stringify({ language, theme, panel, beside, tried }));
+      localStorage.setItem(KEY, JSON.stringify({ language, theme, panel, beside }));
     } catch {
       // Without storage the settings are lost on reload.
     }

@@ -4,9 +4,6 @@ export interface Toast {
   id: number;
   text: string;
   tone: 'good' | 'bad' | 'watch';
-  undo?: () => void;
-  /** What to say instead, once the text is no longer true; empty while it is. */
-  instead?: () => string;
 }
 
 const STANDS_MS = { good: 3500, bad: 9000, watch: 9000 };
@@ -19,15 +16,9 @@ class Toasts {
     this.add({ text, tone: bad ? 'bad' : 'good' });
   }
 
-  /** What to watch after a fault, with a button to undo it. One at a time. */
-  watch(text: string, undo?: () => void, instead?: () => string): void {
-    this.unwatch();
-    this.add({ text, tone: 'watch', ...(undo ? { undo } : {}), ...(instead ? { instead } : {}) });
-  }
-
-  /** Removes that note, because the fault is repaired. */
-  unwatch(): void {
-    this.items = this.items.filter((toast) => toast.tone !== 'watch');
+  /** Something to know, which is neither a success nor an error. */
+  watch(text: string): void {
+    this.add({ text, tone: 'watch' });
   }
 
   dismiss(id: number): void {

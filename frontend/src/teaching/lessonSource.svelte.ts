@@ -10,7 +10,7 @@ import { StepPlayback } from '../player/stepPlayback.svelte';
 import { currentBranch, PREPARED } from '../state/currentBranch.svelte';
 import { parseAddress, route } from '../state/route.svelte';
 import { store } from '../state/store.svelte';
-import { toasts } from '../state/toasts.svelte';
+import { expectation } from '../state/expectation.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import type { PlayingLesson, PreparedStep, Words } from '../wire';
@@ -136,7 +136,7 @@ class LessonSource implements Source {
     const hasJoined = this.position?.playing.shown.move === shown.move || (!this.position && waits);
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
-    if (this.position?.playing.is_live) toasts.unwatch(); // its Undo was for the live cluster
+    if (this.position?.playing.is_live) expectation.clear(); // its Undo was for the live cluster
     this.arrive(position);
     if (!playback) return store.goTo(branch);
     drawer.open = false; // a terminal needs the live cluster

@@ -1,11 +1,27 @@
 /** Adds the texts that are loaded with their view, to keep the first screen small. */
 import { en } from './en';
+import { charts } from './en/charts';
 import { check } from './en/check';
+import { explain } from './en/explain';
+import { legacy } from './en/legacy';
+import { objects } from './en/objects';
 import { rights } from './en/rights';
 import { ko } from './ko';
+import { charts as chartsInKorean } from './ko/charts';
 import { check as checkInKorean } from './ko/check';
+import { explain as explainInKorean } from './ko/explain';
+import { legacy as legacyInKorean } from './ko/legacy';
+import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
 
-Object.assign(en, check, rights);
-Object.assign(ko, checkInKorean satisfies Record<keyof typeof check, string>);
-Object.assign(ko, rightsInKorean satisfies Record<keyof typeof rights, string>);
+const english = { ...charts, ...check, ...explain, ...legacy, ...objects, ...rights };
+const korean: Record<keyof typeof english, string> = {
+  ...chartsInKorean,
+  ...checkInKorean,
+  ...explainInKorean,
+  ...legacyInKorean,
+  ...objectsInKorean,
+  ...rightsInKorean,
+};
+Object.assign(en, english);
+Object.assign(ko, korean);

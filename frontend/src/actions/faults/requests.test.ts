@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { until } from '../../model/until.fixture';
 import { actionsFor, fault, undo } from '../actions';
-import { toasts } from '../../state/toasts.svelte';
+import { expectation } from '../../state/expectation.svelte';
 import { api } from '../../state/api';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
@@ -10,7 +10,7 @@ import { nodeActions } from '../nodes';
 import { activeFaults, faultText } from './active';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from './faults.fixture';
-import { undoOf, watchText } from './requests';
+import { undoOf, usualText, watchText } from './requests';
 
 const host = (name: string) => ({ type: 'host', id: `host/${name}`, name, role: 'etcd', order: 0, up: true }) as AnyRecord;
 const process = (id: string, state = 'running') => ({ type: 'component', id, host: id.split('/')[0], name: id.split('/')[1], state }) as AnyRecord;
@@ -57,12 +57,12 @@ it('expects the usual again once the cluster can act', async () => {
   const sent = vi.spyOn(api, 'fault').mockResolvedValue({ flow: 1 } as never);
   show(...parts, { type: 'outage', id: 'outage/eviction', kind: 'eviction', what: { en: 'No eviction.', ko: '' } } as AnyRecord);
   await fault(crash);
-  const said = () => toasts.items.filter(({ tone }) => tone === 'watch').map(({ text, instead }) => instead?.() || text);
+  const said = () => [expectation.current!.words()];
   expect(said()[0]).toContain('No eviction.');
   show(...parts);
   expect(said()).toEqual([watchText(crash)]);
   sent.mockRestore();
-  toasts.unwatch();
+  expectation.clear();
 });
 
 const worker = (name: string, unschedulable: boolean, ...taints: string[]) => [
@@ -76,11 +76,9 @@ it.each([
   ['recreated on other nodes', worker('b', false, 'gpu=yes:PreferNoSchedule')],
 ])('expects of a drain: %s', (expected, other) => {
   show(...worker('a', false), ...other);
-  const watch = vi.spyOn(toasts, 'watch').mockImplementation(() => {});
   void nodeActions('a').find(({ id }) => id === 'drain')!.run();
-  const [usual, , instead] = watch.mock.lastCall!;
-  expect(instead!() || usual).toContain(expected);
-  watch.mockRestore();
+  expect(expectation.current!.words()).toContain(expected);
+  expectation.clear();
 });
 
 it('expects evictions after a crash although a drain is blocked, until it learns that the other worker is closed', async () => {
@@ -88,12 +86,12 @@ it('expects evictions after a crash although a drain is blocked, until it learns
   const drain = { type: 'outage', id: 'outage/eviction', kind: 'eviction', is_of_drain: true, what: { en: 'Not drained.', ko: '' } } as AnyRecord;
   show(...worker('a', true), ...worker('b', false), drain);
   await fault({ fault: 'crash-host', host: 'a' });
-  const { instead } = toasts.items.at(-1)!;
-  expect(instead!()).toBe('');
+  const { words } = expectation.current!;
+  expect(words()).toBe(usualText({ fault: 'crash-host', host: 'a' }));
   show(...worker('a', true), ...worker('b', true));
-  expect(instead!()).toContain('no other worker');
+  expect(words()).toContain('no other worker');
   sent.mockRestore();
-  toasts.unwatch();
+  expectation.clear();
 });
 
 it('expects no new Pods when the last open worker goes', () => {
@@ -153,18 +151,18 @@ it('does not undo a fault that is already repaired, which would restart a runnin
   ] as const;
   for (const [broke, repair] of repaired) {
     await fault(broke);
-    expect(toasts.items.map((toast) => toast.tone)).toEqual(['watch']);
+    expect(expectation.current?.undo).toBeDefined();
     await fault(repair);
-    expect(toasts.items).toEqual([]);
+    expect(expectation.current).toBeNull();
     undo();
     expect(sent).toHaveBeenLastCalledWith(repair);
   }
   await fault({ fault: 'fill-disk', host: 'a' });
   await fault({ fault: 'heal-fill-disk', host: 'b' });
-  expect(toasts.items).toEqual([]);
+  expect(expectation.current).toBeNull();
   undo();
   await until(() => expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' }));
-  expect(toasts.items).toEqual([]);
+  expect(expectation.current).toBeNull();
   sent.mockRestore();
 });
 

@@ -30,7 +30,7 @@ export function watchText(request: FaultRequest): string {
 }
 
 /** What to watch instead of the usual, as long as the control plane cannot act or no other worker could take the Pods. */
-export function stalledFor(request: FaultRequest): string {
+function stalledFor(request: FaultRequest): string {
   const evicts = placesOf(request).some((place) => ['worker', 'kubelet'].includes(place));
   return stalledText(evicts) || (evicts ? lastNodeText(hostLostBy(request)) : '');
 }

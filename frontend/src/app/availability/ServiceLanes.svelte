@@ -1,29 +1,15 @@
 <!-- A lane for each Service, on the timeline's scale. In a branch, the lanes of the run that it has left stand above its own. -->
 <script lang="ts">
-  import { drawer } from '../../state/drawer.svelte';
-  import { present } from '../../state/present.svelte';
   import { settings } from '../../settings/settings.svelte';
-  import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
-  import { side } from '../side.svelte';
   import { timeZoom } from '../timezoom.svelte';
   import { earlier } from './earlier.svelte';
-  import { hasTrouble, lanesOf } from './lanes';
+  import { lanesOf } from './lanes';
   import ServiceLane from './ServiceLane.svelte';
+  import { shownAvailability } from './shown.svelte';
 
-  const LOW_REM = 50;
-  const isCramped = $derived(settings.phone || drawer.open || settings.height < LOW_REM * settings.rem || side.under);
-  const room = $derived(isCramped ? 1 : 4);
-  /** While an animation is behind the run, the records do not tell yet when an outage ends. */
-  const knownNs = $derived(store.live && store.isBehind ? store.ns : store.endNs);
-  const all = $derived(
-    lanesOf(
-      { services: present.all('availability'), downtimes: present.all('downtime'), endNs: knownNs },
-      timeZoom.window,
-      room,
-    ),
-  );
-  const own = $derived(isCramped && !earlier.run ? all.filter(hasTrouble) : all);
+  const room = $derived(settings.phone ? 1 : 4);
+  const own = $derived(lanesOf(shownAvailability(), timeZoom.window, room));
   const before = $derived(
     earlier.run
       ? lanesOf(earlier.run, timeZoom.window, room, true)
@@ -39,7 +25,7 @@
 {#if own.length > 0}
   <section
     class="lanes grid"
-    style:--rows={own.length > room && !isCramped ? rows + 0.4 : rows}
+    style:--rows={own.length > room ? rows + 0.4 : rows}
     aria-label={t('service.lanes')}
     data-testid="service-lanes"
   >

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
-import { downtimeAt, lanesOf, outagesOfStep } from './lanes';
+import { downtimeAt, lanesOf, outagesOfStep, summaryOf } from './lanes';
 
 const service = (key: string, ...needs: string[]) =>
   ({ service: key, needs, because: '', created_ns: 0, state: 'up' }) as unknown as AvailabilityRecord;
@@ -18,6 +18,21 @@ const names = (...given: Parameters<typeof lanes>) => lanes(...given).map(({ ser
 
 it('has a lane for each Service of the users, callers first', () => {
   expect(names([])).toEqual(['web', 'api', 'cart']);
+});
+
+it('sums all lanes up in one, which shows the worst state at each time', () => {
+  const { downtimes } = summaryOf(
+    lanes([
+      downtime('shop/web', 15, null, { state: 'partly' }),
+      downtime('shop/cart', 20, 30, { state: 'down' }),
+      downtime('shop/api', 25, 40, { state: 'failing' }),
+    ]),
+  )!;
+  expect(downtimes.map(({ state, from_ns, until_ns }) => `${state} ${from_ns} ${until_ns}`)).toEqual([
+    'partly 15 20',
+    'down 20 40',
+    'partly 40 null',
+  ]);
 });
 
 it('puts those with trouble in the window first if not all fit', () => {

@@ -1,7 +1,9 @@
 /** The lanes of the timeline: when each Service was up, and when not. Pure functions. */
 import { groupBy } from '../../model/groupBy';
 import type { Window } from '../../model/timebar';
-import { inCallOrder, isOwn, nameAmong } from '../../pictures/services/services';
+import { inCallOrder, isOwn, nameAmong, troubleText } from '../../pictures/services/services';
+import { secondsText } from '../../text/format';
+import { t } from '../../text/index.svelte';
 import type { AvailabilityRecord, DowntimeRecord } from '../../wire';
 
 export interface RunAvailability {
@@ -30,7 +32,7 @@ const BEFORE_OUTAGE = 0.1;
 const isMomentary = ({ state, failed, from_ns, until_ns }: DowntimeRecord) =>
   state === 'partly' && failed === 0 && until_ns !== null && until_ns - from_ns < 1.1e9;
 
-export const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
+const hasTrouble = ({ downtimes }: Lane): boolean => downtimes.length > 0;
 const urgency = (lane: Lane) =>
   Number(hasTrouble(lane)) +
   (lane.downtimes.at(-1)?.until_ns === null
@@ -87,6 +89,32 @@ export function outagesOfStep(
     .filter(hasTrouble)
     .slice(0, most);
   return lanes.length > 0 ? { lanes, window } : null;
+}
+
+/** From the longest to the shortest. */
+export function wordingsOf({ toNs }: Lane, downtime: DowntimeRecord): string[] {
+  const time = secondsText((downtime.until_ns ?? toNs) - downtime.from_ns);
+  const both = `${troubleText(downtime)} · ${time}`;
+  return [...(downtime.failed > 0 ? [`${both} · ${t('service.failed', { count: downtime.failed })}`] : []), both, time];
+}
+
+/** All lanes as one, whose downtimes do not overlap. It counts no requests: one can fail at several Services. */
+export function summaryOf(lanes: readonly Lane[]): Lane | undefined {
+  const all = lanes.flatMap(({ downtimes }) => downtimes);
+  const weight = ({ state, is_starting }: DowntimeRecord) => (is_starting ? 0 : state === 'partly' ? 1 : 2);
+  const worstFirst = all.toSorted((a, b) => weight(b) - weight(a));
+  const instants = [...new Set(all.flatMap(({ from_ns, until_ns }) => [from_ns, until_ns ?? from_ns]))].sort(
+    (a, b) => a - b,
+  );
+  const downtimes: DowntimeRecord[] = [];
+  instants.forEach((ns, at) => {
+    const worst = worstFirst.find(({ from_ns, until_ns }) => from_ns <= ns && ns < (until_ns ?? Infinity));
+    const [last, until_ns] = [downtimes.at(-1), instants[at + 1] ?? null];
+    if (!worst) return;
+    if (last?.until_ns === ns && weight(last) === weight(worst)) last.until_ns = until_ns;
+    else downtimes.push({ ...worst, id: String(ns), because: '', failed: 0, from_ns: ns, until_ns });
+  });
+  return lanes[0] && { ...lanes[0], fromNs: Math.min(...lanes.map(({ fromNs }) => fromNs)), downtimes };
 }
 
 /** The downtime at an instant, or else the nearest one within `nearNs`. */

@@ -1,22 +1,23 @@
-/** When the lanes and the closing line are on the screen. A lesson or a scene has a caption instead of the line. */
+/** When the lanes are on the screen, and what they show. */
 import { isOwn } from '../../pictures/services/services';
 import { player } from '../../player/player.svelte';
 import { access } from '../../state/access.svelte';
 import { present } from '../../state/present.svelte';
-import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
+import type { RunAvailability } from './lanes';
 
-let dismissed = $state('');
+/** The summary lane has been expanded into one for each Service. */
+export const lanes = $state({ areOpen: false });
 
-function lineKey(): string {
-  const record = store.table('consequence').get('consequence');
-  return record ? `${store.run?.id} ${record.began_ns} ${record.text.en}` : '';
-}
-
-const isFree = () => route.isCluster && !player.on && !store.prepared && access.may('why');
-
-export const hasLanes = (): boolean => isFree() && present.all('availability').some(({ service }) => isOwn(service));
+export const mayHaveLanes = (): boolean => !player.on && !store.prepared && access.may('why');
+export const hasLanes = (): boolean =>
+  mayHaveLanes() && present.all('availability').some(({ service }) => isOwn(service));
 export const mayHaveStepLanes = (): boolean =>
   !!store.prepared && !!player.focus && (store.stepTables.at(-1)?.table('downtime').size ?? 0) > 0;
-export const hasClosingLine = (): boolean => isFree() && ![dismissed, ''].includes(lineKey());
-export const dismissClosingLine = (): void => void (dismissed = lineKey());
+
+/** While an animation is behind the run, the records do not tell yet when an outage ends. */
+export const shownAvailability = (): RunAvailability => ({
+  services: present.all('availability'),
+  downtimes: present.all('downtime'),
+  endNs: store.live && store.isBehind ? store.ns : store.endNs,
+});

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Icon from '../Icon.svelte';
   import { t, tryText } from '../../text/index.svelte';
+  import '../../text/later';
   import type { PreemptionView, VictimView } from '../../wire';
   import { shortPod } from './why';
 

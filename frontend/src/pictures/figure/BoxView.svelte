@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import Countdown from '../../parts/Countdown.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { Box } from '../../wire';
@@ -14,16 +13,7 @@
   import { isUnseen } from '../../parts/Unseen.svelte';
 
   const { box }: { box: Box } = $props();
-  /** The box as it was last drawn: a step begins before the page draws it. */
-  let drawn: Box;
-  $effect(() => void (drawn = box));
-  const isSeen = !isUnseen();
-  onMount(() => {
-    if (!isSeen) return;
-    const read = () => drawn;
-    changes.shown.add(read);
-    return () => changes.shown.delete(read);
-  });
+  if (!isUnseen()) changes.follow(() => box);
 </script>
 
 <div

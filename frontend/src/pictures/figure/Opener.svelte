@@ -6,14 +6,15 @@
   import { choiceOf } from './addresses';
   import { isUnseen } from '../../parts/Unseen.svelte';
 
-  const { address, name }: { address: string; name: string } = $props();
+  /** `isSpare`: a button within the thing does the same, and the keyboard stops only there. */
+  const { address, name, isSpare = false }: { address: string; name: string; isSpare?: boolean } = $props();
   const isSeen = !isUnseen();
   const choice = $derived(address && isSeen ? choiceOf(address) : null);
   const chosen = $derived(choice !== null && route.choice?.kind === choice.kind && route.choice.id === choice.id);
 </script>
 
 {#if choice && presentation.hasControls}
-  <button class="cover" aria-label={name} aria-current={chosen || undefined} data-testid="open-{address}" onclick={() => route.choose(choice)} oncontextmenu={(event) => openMenu(event, choice)}></button>
+  <button class="cover" tabindex={isSpare ? -1 : undefined} aria-label={name} aria-current={chosen || undefined} data-testid="open-{address}" onclick={() => route.choose(choice)} oncontextmenu={(event) => openMenu(event, choice)}></button>
 {/if}
 
 <style>

@@ -9,7 +9,7 @@ const lookOf = ({ id, title, state, tone, lines, chips, missing }: Box, words: b
 
 class Changes {
   /** The boxes on the screen. */
-  readonly shown = new Set<() => Box>();
+  private readonly shown = new Set<Box>();
   private before = $state.raw<readonly Box[]>([]);
   private language = $state('');
   private readonly words = $derived(this.language === settings.language);
@@ -18,7 +18,16 @@ class Changes {
   /** A step begins. Without `samePicture` nothing is marked. */
   step(samePicture: boolean): void {
     this.language = untrack(() => settings.language);
-    this.before = samePicture ? [...this.shown].map((box) => box()) : [];
+    this.before = samePicture ? [...this.shown] : [];
+  }
+
+  /** Call it while the component of a box is made. It keeps the box as last drawn: a step begins before the page draws it. */
+  follow(box: () => Box): void {
+    $effect(() => {
+      const drawn = box();
+      this.shown.add(drawn);
+      return () => this.shown.delete(drawn);
+    });
   }
 
   has(box: Box): boolean {

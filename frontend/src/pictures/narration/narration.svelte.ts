@@ -1,29 +1,32 @@
 /**
- * The sentence at the top: what is happening now.
+ * The narrating line: what is happening now.
  *
  * It tells the moment that an animation plays, or follows the story of the flow in focus. Other sentences stay long enough to be read, unless they are no longer true or
  * something breaks: marks of the timeline, then the newest message in focus if the pace shows every message or the flow has
- * no story. While nothing happens, it names the worst problem or says that the cluster is idle.
+ * no story. After a fault it says what to expect, unless an application is down or etcd is electing. While nothing happens, it says what
+ * the latest failure means for the applications, names the worst problem, or says that all is well.
  */
 import { settings } from '../../settings/settings.svelte';
+import { expectation } from '../../state/expectation.svelte';
 import { store } from '../../state/store.svelte';
 import { localize } from '../../text/index.svelte';
-import type { Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
+import type { ConsequenceRecord, Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
 import { readingMs } from '../../model/reading';
 import { hopSentence, markSentence, storySentence } from './sentences';
+import { isOwn } from '../services/services';
 import { problemsAt } from './problems';
-import { calmSentence, isStillTrue } from './situation';
+import { calmSentence, isOutdated, isStillTrue } from './situation';
 
 export interface Sentence {
   text: string;
   tone: 'calm' | 'good' | 'bad' | 'busy';
   protocol: Protocol | null;
-  /** How many problems there are beside the one that it names. */
-  more?: number;
 }
 
 /** Events older than this are not reported any more. */
 const NEWS_MS = 6000;
+/** Once nothing is wrong any more, the summary of a failure gives way to the offers after this time. */
+const SUMMARY_MS = 30_000;
 const LOOK_MS = 90;
 /** Instants this close count as the same. */
 const NEAR_NS = 1000;
@@ -39,11 +42,21 @@ const SILENT = ['request'];
 /** A story tells these in its own words. */
 const IN_STORIES = ['deploy', 'scale', 'delete', 'scheduled', 'pod-running'];
 const toneOf = (mark: Mark) => (BAD.includes(mark.kind) ? 'bad' : GOOD.includes(mark.kind) ? 'good' : 'busy');
+const isRoutineOfAddon = ({ kind, subject }: Mark) => ['scheduled', 'pod-running'].includes(kind) && !isOwn(subject);
 const rank = (mark: Mark) => ['busy', 'good', 'bad'].indexOf(toneOf(mark));
 const table: Parameters<typeof isStillTrue>[1] = (type) => store.table(type);
+const keyOf = ({ began_ns, text }: ConsequenceRecord) => `${store.run?.id} ${began_ns} ${text.en}`;
 
 class Narrator {
   current = $state.raw<Sentence>({ text: '', tone: 'calm', protocol: null });
+  readonly problems = $derived(problemsAt(table).length);
+  private dismissed = $state('');
+  /** What the latest failure means for the applications, until it is dismissed or the user has gone on to something else. */
+  readonly consequence = $derived.by(() => {
+    const record = table('consequence').get('consequence');
+    const marks = () => store.marks.filter(({ t_ns }) => t_ns < (store.second + 1) * 1e9);
+    return record && keyOf(record) !== this.dismissed && !isOutdated(record, table, marks()) ? record : undefined;
+  });
   /** Whether the current sentence is still true; null: it describes the idle state. */
   private holds: ((ns: number) => boolean) | null = null;
   /** The message that the sentence describes. */
@@ -51,6 +64,7 @@ class Narrator {
   /** Makes the current sentence again, when the language changes. */
   private words = () => '';
   private language = settings.language;
+  private told: typeof expectation.current = null;
   private saidMs = 0;
   private news: Mark | null = null;
   private newsMs = 0;
@@ -84,6 +98,10 @@ class Narrator {
     };
   }
 
+  dismiss(): void {
+    if (this.consequence) this.dismissed = keyOf(this.consequence);
+  }
+
   private look(ns: number): void {
     if (this.language !== settings.language) this.current = { ...this.current, text: this.words() };
     this.language = settings.language;
@@ -104,10 +122,11 @@ class Narrator {
     if (this.line && !news && (!holds || this.saidMs >= LINE_MS)) return this.sayLine(this.line);
     if (holds && this.saidMs < readingMs(this.current.text) && !urgent) return;
     if (news) return this.sayMark(news);
+    if (this.sayExpected()) return;
     const next = this.hopAt(from, ns, story !== undefined);
     if (next) return this.sayHop(next, ns);
     // Otherwise another sentence would appear briefly between two messages of a flow.
-    if (holds && this.saidMs < 2 * readingMs(this.current.text)) return;
+    if (holds && this.consequence?.tone !== 'bad' && this.saidMs < 2 * readingMs(this.current.text)) return;
     this.sayRest(ns);
   }
 
@@ -129,7 +148,7 @@ class Narrator {
     for (const mark of store.timeline.marks) {
       if (mark.t_ns < from || mark.t_ns > ns || (mark.t_ns === from && mark.id <= this.heardId)) continue;
       this.heardId = Math.max(this.heardId, mark.id);
-      if (SILENT.includes(mark.kind) || (story && IN_STORIES.includes(mark.kind))) continue;
+      if (SILENT.includes(mark.kind) || isRoutineOfAddon(mark) || (story && IN_STORIES.includes(mark.kind))) continue;
       if (this.news && this.newsMs < NEWS_MS && rank(this.news) > rank(mark)) continue;
       this.news = mark;
       this.newsMs = 0;
@@ -178,10 +197,23 @@ class Narrator {
     this.hop = message;
   }
 
+  private sayExpected(): boolean {
+    const expected = expectation.current;
+    const isOvertaken = () => this.consequence?.tone === 'bad' || table('quorum').get('quorum')?.state === 'open';
+    if (!expected || expected === this.told || !store.live || isOvertaken()) return false;
+    this.told = expected;
+    const holds = () => expectation.current === expected && expected.words() === this.current.text && !isOvertaken();
+    this.say(expected.words, { tone: 'busy', protocol: null }, holds);
+    return true;
+  }
+
   private sayRest(ns: number): void {
-    const { length } = problemsAt(table);
-    const words = () => problemsAt(table)[0]?.title ?? calmSentence(table, store.pace.paused, ns);
-    this.say(words, { tone: length > 0 ? 'bad' : 'calm', protocol: null, more: Math.max(0, length - 1) }, null);
+    const [{ consequence }, [worst]] = [this, problemsAt(table)];
+    if (consequence && (consequence.tone === 'bad' || !worst?.isStall)) {
+      const tone = ({ bad: 'bad', wait: 'busy', ok: 'good' } as const)[consequence.tone];
+      this.say(() => localize(consequence.text), { tone, protocol: null }, null);
+      if (!worst && store.live && !store.pace.paused && this.saidMs > SUMMARY_MS) this.dismiss();
+    } else this.say(() => worst?.title ?? calmSentence(table, store.pace.paused, ns), { tone: worst ? 'bad' : 'calm', protocol: null }, null);
   }
 
   private say(words: () => string, look: Omit<Sentence, 'text'>, holds: Narrator['holds']): void {
@@ -189,7 +221,7 @@ class Narrator {
     this.words = words;
     this.holds = holds;
     this.hop = null;
-    if (next.text === this.current.text && next.tone === this.current.tone && next.more === this.current.more) return;
+    if (next.text === this.current.text && next.tone === this.current.tone) return;
     this.saidMs = 0;
     this.current = next;
   }

@@ -2,6 +2,7 @@ import { afterAll, beforeEach, expect, it } from 'vitest';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from '../../actions/faults/faults.fixture';
 import { settings } from '../../settings/settings.svelte';
+import { expectation } from '../../state/expectation.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, Batch, Mark, MessageView, MessageOutcome, Pace, RecordSnapshot } from '../../wire';
 import { narrator } from './narration.svelte';
@@ -59,7 +60,7 @@ it('reports an idle cluster only while nothing is broken', () => {
   expect(narration()).toBe('Host worker-1 is down.');
   tell(6000, { records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')], gone: [down('worker-1')], pace: { focus: null } });
   expect(narration()).toBe('etcd has no leader: writes must wait.');
-  expect(narrator.current.more).toBe(1);
+  expect(narrator.problems).toBe(2);
   tell(6000, { records: [process('cp-1/etcd')], gone: [crashed('cp-1/etcd')], pace: { focus: null } });
   expect(narration()).toContain('ready');
 });
@@ -81,7 +82,22 @@ it('puts an outage before a fault, and a fault before a Pod', () => {
   tell(6000, { records: [host('worker-1', false), down('worker-1')], ...rest });
   expect(narration()).toBe('Host worker-1 is down.');
   tell(6000, { records: [problem('cart', 'service', 'cart is down.', { is_outage: true })], ...rest });
-  expect([narration(), narrator.current.more]).toEqual(['cart is down.', 2]);
+  expect([narration(), narrator.problems]).toEqual(['cart is down.', 3]);
+});
+
+it('tells what to expect, then the outage, and its summary until the next action', () => {
+  const rest = { pace: { focus: null } };
+  const consequence = (tone: string, text: string) => ({ type: 'consequence', id: 'consequence', began_ns: 0, hosts: [], text: words(text), tone }) as unknown as AnyRecord;
+  expectation.set(() => 'Expected: trouble.');
+  tell(500, rest);
+  expect(narration()).toBe('Expected: trouble.');
+  tell(1000, { records: [consequence('bad', 'cart is down.')], ...rest });
+  expect(narration()).toBe('cart is down.');
+  tell(6000, { records: [consequence('ok', 'cart was down.')], ...rest });
+  expect(narration()).toBe('cart was down.');
+  tell(12_000, { marks: [mark(12, 'delete', 'default/web')], ...rest });
+  expect(narrator.current.tone).toBe('calm');
+  expectation.clear();
 });
 
 it('says after a repair what an edit has left broken', () => {

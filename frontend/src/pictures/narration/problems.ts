@@ -19,6 +19,8 @@ export interface Problem {
   fault?: FaultRecord;
   /** Repairing all faults does not end it. */
   needsEdit?: boolean;
+  /** The control plane does not do a part of its work. */
+  isStall?: boolean;
 }
 
 const STALLED: Record<OutageRecord['kind'], string> = {
@@ -42,6 +44,7 @@ export function problemsAt(table: Tables): Problem[] {
   const stalls = [...table('outage').values()].map(({ id, kind, what, why }) => ({
     id,
     address: componentNamed(STALLED[kind], table),
+    isStall: true,
     title: localize(what),
     text: `${localize(what)} ${localize(why)}`,
   }));

@@ -1,7 +1,8 @@
 /** Whether a past event still holds, and what to say while nothing happens. Pure functions of an instant's records. */
 import { definitions } from '../../state/definitions.svelte';
 import { t } from '../../text/index.svelte';
-import type { Mark, PodRecord } from '../../wire';
+import type { ConsequenceRecord, Mark, PodRecord } from '../../wire';
+import { isOwn } from '../services/services';
 import { hasLeader, type Tables } from './problems';
 
 /** `later`: the marks after it, up to the instant. Marks of a moment, rather than of a state, stay true. */
@@ -46,8 +47,20 @@ const podOf = (subject: string, table: Tables): PodRecord | undefined =>
 
 const memberOf = (subject: string, table: Tables) => [...table('raft').values()].find((raft) => raft.component === subject || raft.member === subject);
 
-/** What to say while no event is told and nothing is wrong: that clients send requests, or that the cluster is idle. */
+const ACTIONS = ['fault', 'deploy', 'scale', 'delete'];
+const SAME_ACTION_NS = 1e9;
+
+/** A failure is over, or has done no harm, and somebody has done something else since. */
+export function isOutdated({ tone, began_ns, hosts }: ConsequenceRecord, table: Tables, marks: readonly Mark[]): boolean {
+  const ends = [...table('downtime').values()].filter(({ state, is_starting }) => state !== 'partly' && !is_starting).map(({ until_ns }) => until_ns ?? 0);
+  const sinceNs = Math.max(began_ns + SAME_ACTION_NS, ...ends);
+  return tone !== 'bad' && marks.some(({ kind, t_ns, subject }) => t_ns > sinceNs && ACTIONS.includes(kind) && !hosts.includes(subject));
+}
+
+/** What to say while no event is told and nothing is wrong: that the Services are up, that clients send requests, or that the cluster is idle. */
 export function calmSentence(table: Tables, paused: boolean, ns: number): string {
+  const services = [...table('availability').values()].filter(({ service }) => isOwn(service));
+  if (!paused && services.length > 1 && services.every(({ state }) => state === 'up')) return t('say.up');
   const load = table('load').get('load');
   if (!paused && load && ns < load.until_ns) return t('say.load', { server: load.server });
   const used = [...table('object').values()].some((object) => object.resource === 'deployments') || [...table('pod').values()].some((pod) => pod.namespace === 'default');

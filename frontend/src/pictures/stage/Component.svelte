@@ -9,7 +9,8 @@
   import HostProblems from './HostProblems.svelte';
   import { justRepaired } from './justRepaired.svelte';
   import { rem } from './units';
-  import { CLOUD_MANAGER, type ComponentBox, hasRoomForAddress, type HostLook } from './layout';
+  import { CLOUD_MANAGER } from './folded';
+  import { type ComponentBox, hasRoomForAddress, type HostLook } from './layout';
   import LogStrip from './LogStrip.svelte';
 
   const { box, look, record }: { box: ComponentBox; look: HostLook; record: ComponentRecord } = $props();
@@ -66,7 +67,7 @@
   {#if kind === 'etcd' && raft}
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
-      <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={1} fill />{:else if state !== 'running'}<Icon name={mark} size={1} />{/if}<span class:sr={tiny}>{role}</span></span>
+      <span class="role inline-aligned min-w-0 nowrap muted gap-4">{#if leads}<Icon name="star" size={1} fill />{:else if state !== 'running'}<Icon name={mark} size={1} />{/if}<span class="clip" title={role} class:sr={tiny}>{role}</span></span>
     </span>
     {#if box.slim}
       <span class="clip muted">{t('raft.term', { term: raft.term })}</span>
@@ -88,7 +89,7 @@
   {:else}
     <span class="row aligned between min-w-0 gap-8">
       <span class="name clip aligned weight-650 gap-4">{name}</span>
-      {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class:sr={tiny}>{role}</span></span>
+      {#if role}<span class="role inline-aligned min-w-0 nowrap muted gap-4"><Icon name={mark} size={0.95} /><span class="clip" title={role} class:sr={tiny}>{role}</span></span>
       {:else if record.name === 'kube-apiserver' && !box.slim}<span class="count flex nowrap muted" class:two-lines={box.w < 320}><span>{t('api.requests')}</span> <span class="mono">{record.requests}</span></span>{/if}
     </span>
     {#if (look === 'client' || look === 'outside') && hasRoomForAddress(box, look)}<span class="clip mono muted">{address}</span>{/if}

@@ -1,7 +1,8 @@
 /** The control plane when it gives its space to the workers: one low row of hosts, with an icon for each component. */
 import type { ComponentRecord, HostRecord } from '../../wire';
-import { CLOUD_MANAGER, type StageLayout, STRIP, TITLE } from './layout';
+import { type StageLayout, STRIP, TITLE } from './layout';
 
+export const CLOUD_MANAGER = 'cloud-controller-manager';
 const ORDER = ['kubelet', 'etcd', 'kube-scheduler', 'kube-controller-manager', CLOUD_MANAGER, 'kube-apiserver'];
 const ICON = { least: 19, most: 110, h: 32, gap: 2 };
 const MARGIN = 5;

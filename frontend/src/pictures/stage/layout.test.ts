@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { CLOUD_MANAGER } from './folded';
 import type { PodRecord } from '../../wire';
-import { type Box, CLOUD_MANAGER, fitStage, hasRoomForAddress, layoutStage } from './layout';
+import { type Box, fitStage, hasRoomForAddress, layoutStage } from './layout';
 import { placeAt, routeOf } from './path';
 import { hasWorkloadPods, placePods, podMismatch, podLook, shortPodName } from './pods';
 import { Router } from './routes';
@@ -19,6 +20,12 @@ const DEPTHS = ['near', 'far'] as const;
 const overlaps = (a: Box, b: Box) => a.x < b.x + b.w - 0.5 && b.x < a.x + a.w - 0.5 && a.y < b.y + b.h - 0.5 && b.y < a.y + a.h - 0.5;
 const inside = (a: Box, b: Box) => a.x >= b.x - 0.5 && a.y >= b.y - 0.5 && a.x + a.w <= b.x + b.w + 0.5 && a.y + a.h <= b.y + b.h + 0.5;
 const firstOverlap = (boxes: Box[]) => boxes.flatMap((box, i) => boxes.slice(i + 1).filter((other) => overlaps(box, other)).map((other) => [box, other]))[0];
+
+it('folds the control plane before it cuts off the workers', () => {
+  const { hosts, components } = topology(3, 4, 0);
+  const layout = fitStage(hosts, components, { ...LOW_ROOM, workloadPods: true, subject: 'control-plane' }, 'near');
+  expect([layout.folded, layout.height]).toEqual([true, LOW_ROOM.h]);
+});
 
 describe.each([...ROOMS, LOW_ROOM])('in a window of $w by $h', (room) => {
   const cases = room === LOW_ROOM ? CASES.filter(({ workers }) => workers <= 4) : CASES;
@@ -39,7 +46,7 @@ describe.each([...ROOMS, LOW_ROOM])('in a window of $w by $h', (room) => {
       expect(cards.filter((box) => !inside(box, boxOf.get(box.host)!))).toEqual([]);
       expect(firstOverlap(cards.filter((box) => !box.inTile))).toBeUndefined();
       // The minimum size at which a chip's text or icon is readable.
-      expect(cards.filter((box) => !box.inTile && box.w / box.k < 28)).toEqual([]);
+      expect(cards.filter((box) => !box.inTile && box.w / box.k < (box.folded ? 19 : 28))).toEqual([]);
       expect([...layout.podAreas].filter(([name, area]) => !inside(area, boxOf.get(name)!) || area.h / boxOf.get(name)!.k < 10)).toEqual([]);
     }
   });
@@ -189,7 +196,7 @@ function args({ hosts, components }: ReturnType<typeof topology>) {
 
 const pod = (i: number, node: string | null): PodRecord => ({
   type: 'pod', id: `pod/${i}`, uid: String(i), namespace: 'default', name: `web-5d9f8c7b6-${i}`, node, phase: 'Running', status: 'Running', ready: true,
-  actual: 'running', running: 1, lost: false, terminating: false, ip: null, owner: 'ReplicaSet/web-5d9f8c7b6', containers: [], restarts: 0, created_ns: i, flow: 1, message: '', scheduler: 'default-scheduler', decision: null,
+  actual: 'running', running: 1, cpu_milli: 0, memory_bytes: 0, lost: false, terminating: false, ip: null, owner: 'ReplicaSet/web-5d9f8c7b6', containers: [], restarts: 0, created_ns: i, flow: 1, message: '', scheduler: 'default-scheduler', decision: null,
 });
 
 describe('Pods', () => {

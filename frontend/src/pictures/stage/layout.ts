@@ -9,10 +9,10 @@
  * that no line crosses text.
  *
  * Depending on its size on the screen, a worker is drawn as a card with its components and Pods, or as a tile in the same
- * place. When the workers are the subject, or their Pods would lose their names, the control plane folds (`folded.ts`).
+ * place. When the workers are the subject, or their Pods would lose their names, or they would be cut off, the control plane folds (`folded.ts`).
  */
 import type { ComponentRecord, HostRecord } from '../../wire';
-import { foldedRow, placeFolded } from './folded';
+import { CLOUD_MANAGER, foldedRow, placeFolded } from './folded';
 import { holdsNamed } from './pods';
 import type { Subject } from './subject';
 import { type Depth, gridOf, PAGER, type Pager, placeTrays, placeWorkers } from './workers';
@@ -108,8 +108,7 @@ export const STRIP = 34;
 export const MOST_NAMED = 8;
 /** A narrower window shows a stage of this width, scaled down. */
 export const UPRIGHT_WIDTH = 520;
-export const CLOUD_MANAGER = 'cloud-controller-manager';
-/** Its row, above scheduler and controllers. */
+/** The cloud controllers' row, above scheduler and controllers. */
 const CLOUD_ROW = 32;
 
 /** Whether the card of a client or of a host outside the cluster has room for its address below its name. */
@@ -142,7 +141,7 @@ export function fitStage(hosts: readonly HostRecord[], components: readonly Comp
   if (fits(full) && names(full)) return full;
   const low = make('low');
   if (fits(low) && names(low)) return low;
-  if (!names(low) && room.subject !== 'control-plane') {
+  if (low.height > room.h || (!names(low) && room.subject !== 'control-plane')) {
     const last = make('folded');
     if (fits(last)) return last;
   }

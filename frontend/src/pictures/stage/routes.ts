@@ -4,7 +4,8 @@
  * Every component is connected to the trunk. Some pairs have a shorter route: scheduler and controllers to their API server,
  * API server to etcd, etcd members to each other, kubelet to runtime, and the registry to the workers.
  */
-import { between, type Box, CLOUD_MANAGER, type ComponentBox, type HostBox, PAD, type StageLayout } from './layout';
+import { CLOUD_MANAGER } from './folded';
+import { between, type Box, type ComponentBox, type HostBox, PAD, type StageLayout } from './layout';
 import { type Point, type Route, reversed, routeOf } from './path';
 
 const cx = (box: Box) => box.x + box.w / 2;

@@ -1,6 +1,7 @@
 /** The permanent lines of the stage, each with the hosts and components at its ends. */
 import { RUNTIMES } from '../../parts/runtimes';
-import { CLOUD_MANAGER, type ComponentBox, type StageLayout } from './layout';
+import { CLOUD_MANAGER } from './folded';
+import { type ComponentBox, type StageLayout } from './layout';
 import { type Point, type Route, routeOf } from './path';
 import type { Router } from './routes';
 

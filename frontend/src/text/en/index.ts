@@ -4,21 +4,21 @@ import { acts } from './acts';
 import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
-import { charts } from './charts';
+import type { charts } from './charts';
 import type { check } from './check';
 import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
-import { explain } from './explain';
+import type { explain } from './explain';
 import { faults } from './faults';
 import { inside } from './inside';
 import { hops } from './hops';
 import { inspector } from './inspector';
-import { legacy } from './legacy';
+import type { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
 import { navigation } from './navigation';
-import { objects } from './objects';
+import type { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
 import type { rights } from './rights';
@@ -40,20 +40,16 @@ export const en = {
   ...applications,
   ...atlas,
   ...branches,
-  ...charts,
   ...course,
   ...events,
   ...exercises,
-  ...explain,
   ...faults,
   ...inside,
   ...hops,
   ...inspector,
-  ...legacy,
   ...names,
   ...narration,
   ...navigation,
-  ...objects,
   ...pictures,
   ...raft,
   ...saved,
@@ -70,4 +66,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof typeof check | keyof typeof rights;
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof explain & typeof legacy & typeof objects & typeof rights);

@@ -93,7 +93,7 @@ export const inside = {
   'inside.scored': 'best {score}',
   'inside.bindingCycle': 'Binding cycle',
   'inside.bindingCycleHint': 'runs in parallel',
-  'inside.openScheduling': 'Open the Schedule view',
+  'inside.openScheduling': 'Open the Scheduling view',
   'inside.standby': 'Standby: it keeps trying to get the lease and does nothing else until then.',
   'inside.openLeader': 'Open {name}',
 

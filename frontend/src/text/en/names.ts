@@ -40,4 +40,5 @@ export const names = {
   'protocol.probe': 'probe',
   'protocol.tcp': 'TCP',
   'protocol.legend': 'Messages',
+  'name.otherMachines': '{count} other machines',
 } as const;

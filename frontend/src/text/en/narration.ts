@@ -66,7 +66,6 @@ export const narration = {
   'say.alert': 'Alertmanager notifies {receiver}: {alerts}. {summary}',
   'say.alert-resolved': 'Alertmanager tells {receiver} that {alerts} is resolved.',
   'say.node-not-ready.itself': '{subject} reports that it is not ready.',
-  'say.now.more': '{more} more {more|problem|problems}',
   'problems.title': 'Current problems',
   'problems.none': 'Orrery sees no problem.',
   'problems.open': 'Show',
@@ -85,4 +84,7 @@ export const narration = {
   'flow.stands': '{member} starts an election',
   'flow.chaos': 'chaos begins',
   'flow.heal': 'chaos ends',
+  'say.up': 'All Services are up.',
+  'narrator.label': 'What is happening',
+  'narrator.problems': '{count} {count|problem|problems}',
 } as const;

@@ -1,6 +1,5 @@
 export const services = {
   'service.title': 'Service {name}',
-  'service.all': 'Services',
   'service.clients': 'clients',
   'service.lanes': 'When each Service was up',
   'service.down': 'down',
@@ -24,8 +23,10 @@ export const services = {
   'service.requests': 'Requests',
   'service.toBeginning': 'Go to its beginning',
   'service.open': 'Open the Service',
-  'again.label': 'What it means for the applications',
   'again.notReady':
     '{name} did not become ready after the change, so the faults were not repeated. “Why?” on one of its Pods gives the reason.',
   'shop.add': 'Add a demo shop',
+  'service.missing.brief': 'missing',
+  'service.needs': 'needs {name}',
+  'service.all': 'Services',
 } as const;

@@ -13,7 +13,7 @@ export const shell = {
   'view.pictures': 'Pictures',
   'view.sequence': 'Sequence',
   'view.raft': 'Raft',
-  'view.scheduling': 'Schedule',
+  'view.scheduling': 'Scheduling',
   'view.explain': 'Explain',
   'view.objects': 'Objects',
   'view.events': 'Events',

@@ -77,7 +77,7 @@ export const teaching = {
   'teach.leftInPart': 'Left in this part',
   'teach.left': 'Left',
   'teach.lost': 'The server does not answer. This window reconnects by itself.',
-  'teach.none': 'No lesson is being taught. Start one under Scenes.',
+  'teach.none': 'No lesson is being taught. Start one under Teach.',
   'teach.notPresenter': "Only the presenter sees notes and votes. Open the private address from the server's terminal first.",
   'teach.record': 'Record a lesson',
   'teach.recording': 'Recording: {count} {count|step|steps}',

@@ -5,20 +5,16 @@ import { acts } from './acts';
 import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
-import { charts } from './charts';
 import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
-import { explain } from './explain';
 import { faults } from './faults';
 import { inside } from './inside';
 import { hops } from './hops';
 import { inspector } from './inspector';
-import { legacy } from './legacy';
 import { names } from './names';
 import { narration } from './narration';
 import { navigation } from './navigation';
-import { objects } from './objects';
 import { pictures } from './pictures';
 import { raft } from './raft';
 import { saved } from './saved';
@@ -39,20 +35,16 @@ export const ko: Record<keyof typeof en, string> = {
   ...applications,
   ...atlas,
   ...branches,
-  ...charts,
   ...course,
   ...events,
   ...exercises,
-  ...explain,
   ...faults,
   ...inside,
   ...hops,
   ...inspector,
-  ...legacy,
   ...names,
   ...narration,
   ...navigation,
-  ...objects,
   ...pictures,
   ...raft,
   ...saved,

@@ -40,4 +40,5 @@ export const names = {
   'protocol.probe': '프로브',
   'protocol.tcp': 'TCP',
   'protocol.legend': '메시지',
+  'name.otherMachines': '나머지 머신 {count}대',
 };

@@ -66,7 +66,6 @@ export const narration = {
   'say.alert': 'Alertmanager가 {receiver}에 알립니다: {alerts}. {summary}',
   'say.alert-resolved': 'Alertmanager가 {receiver}에 {alerts} 해소를 알립니다.',
   'say.node-not-ready.itself': '{subject}(이/가) 준비되지 않았다고 보고했습니다.',
-  'say.now.more': '다른 문제 {more}건',
   'problems.title': '현재 문제',
   'problems.none': '발견된 문제가 없습니다.',
   'problems.open': '보기',
@@ -85,4 +84,7 @@ export const narration = {
   'flow.stands': '{member}의 선거 시작',
   'flow.chaos': '카오스 시작',
   'flow.heal': '카오스 끝',
+  'say.up': '모든 서비스가 정상입니다.',
+  'narrator.label': '지금 일어나는 일',
+  'narrator.problems': '문제 {count}개',
 };

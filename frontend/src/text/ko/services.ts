@@ -1,6 +1,5 @@
 export const services = {
   'service.title': '서비스 {name}',
-  'service.all': '서비스',
   'service.clients': '클라이언트',
   'service.lanes': '서비스별 가용 시간',
   'service.down': '중단',
@@ -24,8 +23,10 @@ export const services = {
   'service.requests': '요청',
   'service.toBeginning': '시작 시점으로 이동',
   'service.open': '서비스 열기',
-  'again.label': '애플리케이션에 미친 영향',
   'again.notReady':
     '변경 후 {name}(이/가) 준비되지 않아 장애를 다시 일으키지 않았습니다. 이유는 해당 Pod의 “왜?”에서 확인하세요.',
   'shop.add': '데모 쇼핑몰 추가',
+  'service.missing.brief': '없음',
+  'service.needs': '{name} 필요',
+  'service.all': '서비스',
 } as const;

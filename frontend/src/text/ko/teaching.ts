@@ -77,7 +77,7 @@ export const teaching = {
   'teach.leftInPart': '이 부분 남은 시간',
   'teach.left': '남은 시간',
   'teach.lost': '서버가 응답하지 않습니다. 자동으로 다시 연결합니다.',
-  'teach.none': '진행 중인 수업이 없습니다. 장면 목록에서 수업을 시작하세요.',
+  'teach.none': '진행 중인 수업이 없습니다. 가르치기에서 수업을 시작하세요.',
   'teach.notPresenter': '노트와 투표는 발표자만 볼 수 있습니다. 서버 터미널의 발표자 주소를 먼저 여세요.',
   'teach.record': '수업 녹화',
   'teach.recording': '녹화 중: {count}단계',

@@ -195,7 +195,7 @@
 </script>
 
 <figure class="card grid" data-testid="chart-{plan.id}">
-  <figcaption class="flex items-baseline min-w-0 nowrap gap-8"><h3 class="text-16">{t(`chart.${plan.id}`)}</h3> <span class="muted">{unit}</span></figcaption>
+  <figcaption class="flex wrapping items-baseline min-w-0 gap-0-8"><h3 class="text-16">{t(`chart.${plan.id}`)}</h3> <span class="muted">{unit}</span></figcaption>
   <div
     class="place min-w-0 relative overflow-hidden"
     role="img"

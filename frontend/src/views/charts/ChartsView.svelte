@@ -7,6 +7,7 @@
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import type { MetricsReply } from '../../wire';
   import Chart from './Chart.svelte';
   import { around, chartsOf, following, type TimeSpan, zoomed } from './charts';

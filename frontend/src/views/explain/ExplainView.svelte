@@ -10,6 +10,7 @@
   import { shortPod } from '../../parts/decision/why';
   import Icon from '../../parts/Icon.svelte';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import { differs, pairsOf } from './compare';
   import InputPanel from './InputPanel.svelte';
   import { explaining } from './explaining.svelte';

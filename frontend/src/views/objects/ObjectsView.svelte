@@ -8,6 +8,7 @@
   import { store } from '../../state/store.svelte';
   import { clockText, secondsText } from '../../text/format';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import type { ObjectRow } from '../../wire';
   import { ObjectBrowser } from './browser.svelte';
   import Detail from './Detail.svelte';

@@ -7,6 +7,7 @@ import { Annotation, Compartment, EditorState, Prec } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type ViewUpdate } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
 import { t } from '../../text/index.svelte';
+import '../../text/later';
 import { codeTheme } from './codetheme';
 import { samePlace } from './cursor';
 import { noiseIn } from './noise';

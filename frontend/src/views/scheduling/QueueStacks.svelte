@@ -51,12 +51,12 @@
 
 <div class="queues grid gap-12" data-testid="queues">
   <h3>{t('sched.queues')} <span class="muted">{fullName(queue.component)}</span></h3>
-  <div class="stack hand grid gap-6 rounded pad-8-12" data-testid="queue-in-hand">
+  <div class="queue hand grid gap-6 rounded pad-8-12" data-testid="queue-in-hand">
     <h4 class="flex between weight-650"><span>{t('sched.inHand')}</span></h4>
     {#if queue.in_hand}{@render card(queue.in_hand, 'in-hand')}{:else}<p class="muted none leading-tight">{t('sched.idle')}</p>{/if}
   </div>
   {#if queue.permits.length > 0}
-    <div class="stack permit grid gap-6 rounded pad-8-12" data-testid="queue-permit">
+    <div class="queue permit grid gap-6 rounded pad-8-12" data-testid="queue-permit">
       <h4 class="flex between weight-650"><span>{t('sched.permits')}</span><b>{queue.permits.length}</b></h4>
       {#each queue.permits.slice(0, SHOWN) as pod (pod.uid)}
         <button class="card pod grid w-full" onclick={() => route.choose({ kind: 'pod', id: pod.uid })}>
@@ -67,13 +67,13 @@
     </div>
   {/if}
   {#if queue.nominated.length > 0}
-    <div class="stack nominated grid gap-6 rounded pad-8-12" data-testid="queue-nominated">
+    <div class="queue nominated grid gap-6 rounded pad-8-12" data-testid="queue-nominated">
       <h4 class="flex between weight-650"><span>{t('sched.nominated')}</span><b>{queue.nominated.length}</b></h4>
       {#each queue.nominated.slice(0, SHOWN) as one (one.pod)}<p class="nominee flex gap-6"><span class="mono clip name tight" title={one.pod}><Name text={listedPod(one.pod)} /></span> <span aria-hidden="true">→</span> <span>{one.node}</span></p>{/each}
     </div>
   {/if}
   {#each LISTS as list, i (list)}
-    <div class="stack {list} grid gap-6 rounded pad-8-12" data-testid="queue-{list}">
+    <div class="queue {list} grid gap-6 rounded pad-8-12" data-testid="queue-{list}">
       <h4 class="flex between weight-650"><span>{t(`sched.${list}`)}</span><b>{queue.counts[i]}</b></h4>
       {#each queue[list].slice(0, SHOWN) as pod (pod.uid)}{@render card(pod, list)}{:else}<p class="muted none leading-tight">{t('sched.empty')}</p>{/each}
       {#if queue.counts[i]! > SHOWN}<p class="muted more text-end">{t('sched.more', { count: queue.counts[i]! - Math.min(SHOWN, queue[list].length) })}</p>{/if}
@@ -98,7 +98,7 @@
     font-weight: 400;
   }
 
-  .stack {
+  .queue {
     --tone: var(--blue);
     border: var(--stroke) solid var(--line);
     border-left: 0.25rem solid var(--tone);

@@ -7,6 +7,7 @@
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import type { DecisionRecord } from '../../wire';
   import CycleRail from '../../parts/decision/CycleRail.svelte';
   import DecisionMatrix from '../../parts/decision/DecisionMatrix.svelte';

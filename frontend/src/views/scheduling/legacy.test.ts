@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import '../../text/later';
 import { en } from '../../text/en';
 import { LEGACY, legacyNames } from './legacy';
 

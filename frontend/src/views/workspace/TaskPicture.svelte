@@ -1,7 +1,6 @@
 <!-- The live picture beside a task. What the last change has added is marked, and what it has removed stays crossed out. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import FigureView from '../../pictures/figure/FigureView.svelte';
   import { settings } from '../../settings/settings.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
@@ -10,7 +9,6 @@
   import OverviewView from '../overview/OverviewView.svelte';
   import Beyond from './Beyond.svelte';
   import { type Named, withDetails } from './details';
-  import { nodesGraph } from './nodes';
 
   type Picture = NonNullable<ExerciseRecord['show']>;
   const {
@@ -28,10 +26,14 @@
     machines: 'view.stage',
   } as const;
   const PICTURES = Object.keys(ICONS) as Picture[];
-  /** The student's choice lasts until the task suits another picture. */
-  let shown = $derived(suited);
-  let room = $state<HTMLElement>();
   const details = $derived(store.table('details').get('details'));
+  /** The nodes have no place for other objects. */
+  const first = $derived(
+    suited === 'nodes' && (details?.related.length || details?.namespaces.length) ? 'applications' : suited,
+  );
+  /** The student's choice lasts until the task suits another picture. */
+  let shown = $derived(first);
+  let room = $state<HTMLElement>();
   const names = $derived(
     new Map<string, Named>([
       ...[...store.table('app').values()].map((each) => [each.address, each] as const),
@@ -40,26 +42,6 @@
   );
   const isSideBySide = $derived(settings.upright && shown === 'applications');
   const decorate = (graph: Graph) => withDetails(graph, names, details, isSideBySide);
-  const before = $derived([...store.tablesAt(changedNs).table('pod').values()]);
-  // Records change all the time, but seldom in what is drawn here.
-  const nodesText = $derived(
-    shown === 'nodes'
-      ? JSON.stringify(
-          decorate(
-            nodesGraph(
-              {
-                nodes: [...store.table('node').values()],
-                hosts: [...store.table('host').values()],
-                pods: [...store.table('pod').values()],
-                changedNs,
-                before,
-              },
-              withCpu,
-            ),
-          ),
-        )
-      : '',
-  );
 </script>
 
 <section
@@ -70,21 +52,12 @@
   data-testid="task-picture"
   data-shows={shown}
 >
-  <div
-    class="grow min-w-0 min-h-0 relative"
-    class:compact={(shown === 'applications' && !isSideBySide) || shown === 'nodes'}
-    bind:this={room}
-  >
+  <div class="grow min-w-0 min-h-0 relative" class:compact={shown === 'applications' && !isSideBySide} bind:this={room}>
     {#if shown === 'applications'}<ApplicationsView
         task={{ changedNs, decorate, choosesNamespace: !isChapter, hasRelated: !!details?.related.length }}
       />
-    {:else if shown === 'nodes'}<FigureView
-        figure={{ across: false, panels: [{ title: '', body: JSON.parse(nodesText) as Graph }] }}
-        label={t('workspace.nodes')}
-        most={1.6}
-        isLow={!settings.upright}
-      />
-    {:else if shown === 'overview'}<OverviewView />
+    {:else if shown === 'nodes'}<OverviewView task={{ withCpu, changedNs, lines: details?.lines ?? {} }} />
+    {:else if shown === 'overview'}<OverviewView {isChapter} />
     {:else}{#await import('../../pictures/stage/Stage.svelte') then { default: Stage }}<Stage />{/await}{/if}
     {#if !settings.upright}<Beyond {room} isOnEdges />{/if}
   </div>
@@ -162,9 +135,5 @@
   .compact :global(.fig-badge) {
     position: static;
     order: 1;
-  }
-
-  [data-shows='nodes'] :global(.fig-border) {
-    min-width: 11em;
   }
 </style>

@@ -1,58 +1,14 @@
 import { expect, it } from 'vitest';
-import type { Border, HostRecord, NodeRecord, PodRecord } from '../../wire';
+import { border, box } from '../../pictures/figure/make';
+import type { Border, Graph } from '../../wire';
 import { blocksOf, isCommand, spansOf } from '../exercises/markup';
 import { withDetails } from './details';
-import { nodesGraph } from './nodes';
 
-const node = (name: string) =>
-  ({
-    name,
-    host: name,
-    ready: 'True',
-    unschedulable: false,
-    taints: [],
-    cpu_milli: 4000,
-    cpu_requested_milli: 0,
-  }) as unknown as NodeRecord;
-const pod = (name: string, on: string | null, created_ns = 0, namespace = 'default') =>
-  ({
-    uid: name,
-    name,
-    namespace,
-    node: on,
-    created_ns,
-    owner: null,
-    phase: 'Running',
-    status: 'Running',
-    ready: true,
-    actual: 'running',
-    restarts: 0,
-  }) as PodRecord;
-const hosts = [
-  { name: 'cp-1', role: 'control-plane', up: true },
-  { name: 'worker-1', role: 'worker', up: true },
-] as HostRecord[];
-const pods = [
-  pod('old', 'worker-1'),
-  pod('new', 'worker-1', 9),
-  pod('waits', null),
-  pod('dns', 'cp-1', 0, 'kube-system'),
-];
-const graph = nodesGraph(
-  { nodes: [node('cp-1'), node('worker-1')], hosts, pods, changedNs: 5, before: [pods[0]!, pod('gone', 'worker-1')] },
-  false,
-);
-
-it("draws the users' Pods on their nodes, with what the last change did", () => {
-  const drawn = (graph.columns.flat() as Border[]).map(({ id, items }) => [
-    id,
-    ...items.map((item) => item.type === 'box' && `${item.id}${item.added ? '+' : ''}${item.removed ? '-' : ''}`),
-  ]);
-  expect(drawn).toEqual([
-    ['no node', 'pod:waits'],
-    ['host:worker-1', 'pod:gone-', 'pod:old', 'pod:new+'],
-  ]);
-});
+const graph: Graph = {
+  form: 'graph',
+  columns: [[], [border('web', 'web', [box('pod:old', 'old'), box('pod:new', 'new')])]],
+  arrows: [],
+};
 
 it('adds lines, and arrows only from what is drawn', () => {
   const related = [

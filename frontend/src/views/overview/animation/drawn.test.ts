@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { moment } from '../../../model/moments.fixture';
-import { cardOf, decisionOf, drawnAt, totalOf, verdictsOf } from './drawn';
-import { marksOf } from './marks';
+import { cardOf, decisionOf, drawnAt, totalOf, traceOf, verdictsOf } from './drawn';
 import { pointAlong } from './ways';
 
 const pod = { pod: 'a', subject: 'Pod web' };
@@ -43,14 +42,13 @@ test('each node has its result', () => {
   ]);
 });
 
-test('workers that are chips are crossed out or get their scores, as long as the decision is played', () => {
-  const decision = WAY.slice(3, 7).map((each) => ({ ...each, time_ns: 4 }));
-  expect(Object.fromEntries(marksOf(decision, decision.at(-1)!))).toEqual({
-    'host:w0': { points: 400 },
-    'host:w1': { points: 414 },
-    'host:w2': { tone: 'bad', refusal: 'taint' },
-  });
-  expect(marksOf(decision, WAY[9]!).size).toBe(0);
+test('each worker keeps its result in one line', () => {
+  const traces = [...verdictsOf(WAY.slice(3, 7)).values()].map((each) => traceOf(each)!);
+  expect(traces.map(({ text, brief, tone }) => `${brief ?? text} ${tone}`).sort()).toEqual([
+    '400 plain',
+    '414 plain',
+    'taint bad',
+  ]);
 });
 
 test('a lot passes all tied nodes and ends at the winner', () => {

@@ -1,6 +1,8 @@
 /** What an animation has drawn after some of its moments. Pure functions. */
 import type { Tone } from '../../../pictures/figure/tones';
+import { localize, t } from '../../../text/index.svelte';
 import type { DisplayText, MomentRecord } from '../../../wire';
+import type { Note } from '../troubles';
 
 export const STAGES = ['sandbox', 'image', 'container'] as const;
 const SCHEDULER = 'kube-scheduler';
@@ -87,6 +89,16 @@ export function verdictsOf(decision: readonly MomentRecord[]): Map<string, Verdi
 }
 
 export const totalOf = ({ scores }: Verdict): number => scores.reduce((sum, { points }) => sum + points, 0);
+
+/** A verdict in one line, which stays after the decision. */
+export function traceOf(verdict: Verdict): Note | undefined {
+  const { refusal, evicts, wins, scores } = verdict;
+  const total = scores.length > 0 ? String(totalOf(verdict)) : '';
+  if (evicts) return { text: localize(evicts), tone: 'wait', icon: 'minus' };
+  if (refusal) return { text: localize(refusal), tone: 'bad', icon: 'cross' };
+  if (wins) return { text: `${total} ${localize(wins)}`.trim(), brief: total, tone: 'ok', icon: 'tick' };
+  return total ? { text: t('animation.points', { points: total }), brief: total, tone: 'plain' } : undefined;
+}
 
 /** The node that a draw by lot points at. It slows down, and stops at the winner. */
 export function drawnAt({ nodes, node }: MomentRecord, progress: number): string {

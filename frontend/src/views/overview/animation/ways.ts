@@ -1,69 +1,40 @@
 /** The ways along which an animation's messages and its object travel. Pure functions. */
 import { clamp, middle, type Point, type Rect } from '../../../pictures/figure/geometry';
 import type { MomentRecord } from '../../../wire';
-import { API, courseOf, type Plan, sidesOf } from '../arrows';
+import { courseOf, type Plan } from '../layout/courses';
+import { API } from '../layout/plane';
+import { rightOf } from '../layout/rects';
 import type { Card, Place } from './drawn';
 
-/** `size`: of the object's card. `room`: the whole picture. */
-export interface Layout extends Plan {
-  size: Pick<Rect, 'w' | 'h'>;
-  room: Pick<Rect, 'w' | 'h'>;
-}
-
-/** The row with a worker's name, within its frame, and the room that is left in it. */
-export interface Title extends Pick<Rect, 'y' | 'h'> {
-  spareEm: number;
-}
-
 export const wayOf = ({ source, target }: MomentRecord, plan: Plan): Point[] =>
-  courseOf(sidesOf(source, target), [[source, target]], plan)?.lines[0] ?? [];
+  courseOf(source, target, plan)?.points ?? [];
 
-/** The centre of the card. */
-function pointOf(place: Place, card: Card, layout: Layout): Point | undefined {
-  const { rectOf, em, size, upright } = layout;
-  if (typeof place === 'object') return wayOf(place, layout).at(-1);
-  const slot = place === 'node' ? rectOf('slot') : undefined;
-  if (slot) return { x: slot.x + size.w / 2, y: middle(slot).y };
-  const rect =
-    place === 'node'
-      ? (rectOf(`pod:${card.pod}`) ?? rectOf(`host:${card.node}`))
-      : rectOf(place === 'etcd' ? 'etcd' : 'kube-scheduler');
-  if (!rect) return undefined;
-  const { x, y } = middle(rect);
-  if (place === 'etcd') return { x, y: rect.y + rect.h + size.h / 2 };
-  if (place === 'waiting')
-    return upright
-      ? { x, y: rect.y + rect.h + size.h / 2 - em * 0.1 }
-      : { x: rect.x - size.w / 2 - em * 0.5, y: Math.min(y, rect.y + rect.h - size.h / 2 - em * 0.6) };
-  const frame = rectOf(`host:${card.node}`) ?? rect;
-  // A Pod without a box keeps clear of the counts on the left.
-  return {
-    x: within(rect === frame ? Infinity : x, size.w + em / 2, frame.x, frame.w),
-    y: Math.min(Math.max(y, rect.y + size.h / 2), frame.y + frame.h - em * 2 - size.h / 2),
+/** The way of the card's centre from its last place to its present one. `slot`: the Pod's place on its node. */
+export function cardWay(
+  { moved, place, last }: Card,
+  plan: Plan,
+  slot: Rect | undefined,
+  size: Pick<Rect, 'w' | 'h'>,
+): Point[] {
+  const pointOf = (at: Place): Point | undefined => {
+    if (typeof at === 'object') return wayOf(at, plan).at(-1);
+    if (at === 'waiting') return { x: rightOf(plan.waiting) - size.w / 2, y: middle(plan.waiting).y };
+    return at === 'etcd' ? middle(plan.roles.get('etcd')!) : slot && middle(slot);
   };
-}
-
-const within = (centre: number, size: number, from: number, room: number) =>
-  size > room ? from + room / 2 : clamp(centre, from + size / 2, from + room - size / 2);
-
-/** From its last place to its present one. */
-export function cardWay(card: Card, layout: Layout): Point[] {
-  const { moved, place, last } = card;
-  const [start, end] = [last ? pointOf(last, card, layout) : undefined, pointOf(place, card, layout)];
-  const api = layout.rectOf(API);
+  const [start, end] = [last ? pointOf(last) : undefined, pointOf(place)];
+  const api = plan.roles.get(API);
   const between =
     moved?.protocol === 'watch' && api
       ? [middle(api)]
       : last && moved?.kind === 'stored'
-        ? wayOf(moved, layout)
+        ? wayOf(moved, plan)
         : !last && moved?.source && moved.protocol !== 'cri'
-          ? wayOf(moved, layout).slice(0, 1)
+          ? wayOf(moved, plan).slice(0, 1)
           : [];
-  const { size, room } = layout;
   return end
     ? [...(start ? [start] : []), ...between, end].map(({ x, y }) => ({
-        x: within(x, size.w, 0, room.w),
-        y: within(y, size.h, 0, room.h),
+        x: clamp(x, size.w / 2, plan.width - size.w / 2),
+        y: clamp(y, size.h / 2, plan.height - size.h / 2),
       }))
     : [];
 }

@@ -1,0 +1,28 @@
+<!-- While an animation keeps the screen behind the run, it catches up. Afterwards it plays the animation again, or brings its arrows back. -->
+<script lang="ts">
+  import Icon from '../../parts/Icon.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { store } from '../../state/store.svelte';
+  import { traces } from '../../state/traces.svelte';
+  import { t } from '../../text/index.svelte';
+
+  const words = $derived(t(store.isBehind ? 'animation.catchUp' : 'animation.again'));
+
+  function showAgain(): void {
+    traces.areFaded = false;
+    store.showAgain();
+  }
+</script>
+
+{#if store.isBehind || store.replayable !== null || traces.areFaded}
+  <button
+    class="button rigid"
+    class:primary={store.isBehind}
+    aria-label={words}
+    title={store.isBehind ? t('animation.behindHint') : words}
+    data-testid={store.isBehind ? 'catch-up' : 'show-again'}
+    onclick={() => (store.isBehind ? store.backToLive() : showAgain())}
+  >
+    <Icon name={store.isBehind ? 'skip' : 'again'} fill={store.isBehind} size={1} />{#if !settings.phone}{words}{/if}
+  </button>
+{/if}

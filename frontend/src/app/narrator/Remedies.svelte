@@ -1,0 +1,89 @@
+<!-- Beside the narrating line: the open problems, and what can be done about them. -->
+<script lang="ts">
+  import { attempt, heal } from '../../actions/actions';
+  import { tryAgain } from '../../actions/tryAgain';
+  import IconButton from '../../parts/IconButton.svelte';
+  import { narrator } from '../../pictures/narration/narration.svelte';
+  import { presentation } from '../../settings/presentation.svelte';
+  import { settings } from '../../settings/settings.svelte';
+  import { access } from '../../state/access.svelte';
+  import { expectation } from '../../state/expectation.svelte';
+  import { route } from '../../state/route.svelte';
+  import { store } from '../../state/store.svelte';
+  import { localize, t } from '../../text/index.svelte';
+  import type { Improvement } from '../../wire';
+  import { lanes } from '../availability/shown.svelte';
+
+  const consequence = $derived(access.may('why') ? narrator.consequence : undefined);
+  const improvement = $derived(
+    consequence?.improvement && consequence.improvement.from_ns > store.horizonNs ? consequence.improvement : null,
+  );
+  const undo = $derived(expectation.current?.undo);
+  let isTrying = $state(false);
+
+  /** The lanes compare the two tries. */
+  async function again(chosen: Improvement): Promise<void> {
+    isTrying = lanes.areOpen = true;
+    expectation.clear();
+    await attempt(tryAgain(chosen));
+    isTrying = false;
+  }
+</script>
+
+{#if presentation.hasControls}
+  {#if undo && !(improvement && settings.phone)}
+    <button
+      class="button"
+      data-testid="undo-fault"
+      onclick={() => {
+        undo();
+        expectation.clear();
+      }}
+    >
+      {t('faults.undo')}
+    </button>
+  {/if}
+  {#if improvement}
+    <button
+      class="button"
+      data-need="branch"
+      disabled={isTrying}
+      data-testid="try-again"
+      onclick={() => again(improvement)}
+    >
+      {localize(improvement.label)}
+    </button>
+  {/if}
+{/if}
+{#if narrator.problems > 0 && access.may('why')}
+  <button
+    class="button danger"
+    data-testid="open-problems"
+    onclick={() => route.choose({ kind: 'problems', id: 'all' })}
+  >
+    {t('narrator.problems', { count: narrator.problems })}
+  </button>
+{/if}
+{#if presentation.hasControls}
+  {#if store.table('fault').size + store.table('chaos').size > 0}
+    <button class="button repair" data-need="repair" data-testid="heal-all" title={t('top.fault.heal')} onclick={heal}>
+      {t('faults.heal')}
+    </button>
+  {:else if consequence && consequence.tone !== 'bad'}
+    <IconButton
+      icon="cross"
+      label={t('toast.close')}
+      data-testid="narration-dismiss"
+      onclick={() => narrator.dismiss()}
+    />
+  {/if}
+{/if}
+
+<style>
+  .button.repair,
+  .button.repair:hover {
+    border-color: transparent;
+    background: var(--ok);
+    color: var(--card);
+  }
+</style>

@@ -1,0 +1,76 @@
+<!-- What a scheduling decision says of a worker: why a filter refuses it, or its score and the plugins that gave it. -->
+<script lang="ts">
+  import Sign from '../../../pictures/figure/Sign.svelte';
+  import { hueOf } from '../../../pictures/figure/tones';
+  import { store } from '../../../state/store.svelte';
+  import { localize, t } from '../../../text/index.svelte';
+  import { useMap } from '../map.svelte';
+  import NoteView from '../NoteView.svelte';
+  import type { Note } from '../troubles';
+  import { totalOf, traceOf, type Verdict } from './drawn';
+
+  const { verdict, worker }: { verdict: Verdict; worker: string } = $props();
+  /** The share of the bar for what all nodes get, in per cent. It is not drawn to scale. */
+  const SAME = 22;
+  const map = useMap();
+  const { played } = map;
+  const { lines, notes: area } = $derived(map.plan.inside);
+  const { scores, wins } = $derived(verdict);
+  const result = $derived<Note>(traceOf(verdict) ?? { text: t('animation.fits'), tone: 'ok', icon: 'tick' });
+  const isTied = $derived(store.moment?.kind === 'lot' && store.moment.nodes.some(({ node }) => node === worker));
+  const notes = $derived<Note[]>([
+    ...(wins
+      ? [{ text: localize(wins), tone: 'ok' as const }]
+      : isTied
+        ? [{ text: t('animation.tied'), tone: 'wait' as const }]
+        : []),
+    ...scores
+      .map(({ label, tone, points }, at) => ({ points, tone, brief: `${at > 0 ? '+' : ''}${points}`, label }))
+      .filter(({ points }) => points > 0)
+      .map(({ tone, brief, label }) => ({ text: `${brief} ${localize(label)}`, brief, tone }))
+      .reverse(),
+  ]);
+  const widthOf = ({ moment, points }: Verdict['scores'][number], at: number) =>
+    (at > 0 ? ((100 - SAME) * points) / played.mostPoints : played.mostPoints > 0 ? SAME : 100) *
+    (moment === store.moment ? Math.min(1, played.progress * 1.6) : 1);
+</script>
+
+{#if scores.length === 0 || verdict.refusal}
+  <div class="aligned middle grow gap-4 hue weight-650" class:large={lines > 2} style:--hue={hueOf(result.tone)}>
+    <Sign name={result.icon} /><span class:clip={lines < 2} title={result.text}>{result.text}</span>
+  </div>
+{:else}
+  {#each notes.slice(0, lines - 1) as note, at (at)}<NoteView {note} room={area.w} />{/each}
+  <div class="words" style:--hue="var(--{wins || played.drawn === worker ? 'ok' : 'ink'})">
+    <b class="total hue">{totalOf(verdict)}</b>
+    <div class="bar flex grow">
+      {#each scores as score, at (at)}<i
+          class:cut={at === 0 && played.mostPoints > 0}
+          style:width="{widthOf(score, at)}%"
+          style:background={hueOf(score.tone)}
+        ></i>{/each}
+    </div>
+    <span class="flex" class:unseen={!wins}><Sign name="tick" /></span>
+  </div>
+{/if}
+
+<style>
+  .large > :global(svg) {
+    font-size: 1.8em;
+  }
+
+  .total {
+    font-size: 1.25em;
+    line-height: 1;
+    min-width: 2.2em;
+  }
+
+  i {
+    height: 1em;
+    border-radius: 0.2em;
+  }
+
+  .cut {
+    mask: linear-gradient(100deg, var(--ink) 42%, transparent 44% 56%, var(--ink) 58%);
+  }
+</style>

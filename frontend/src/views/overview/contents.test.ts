@@ -1,0 +1,99 @@
+import { beforeEach, expect, it } from 'vitest';
+import { settings } from '../../settings/settings.svelte';
+import type { AvailabilityRecord, ComponentRecord, HostRecord, LinkRecord, NodeRecord, PodRecord } from '../../wire';
+import { addonChips, roleBox } from './plane/roles';
+import { atMost, chainOf, inSteadyOrder } from './services/chain';
+import { Subjects } from './subjects';
+import { taskBox } from './task';
+import { machinesOf } from './troubles';
+import { onLines, statesOf, taintsOf } from './workers/notes';
+
+const HOSTS = ['a', 'b', 'c', 'd', 'lb'].map(
+  (name) => ({ name, role: name === 'lb' ? 'load-balancer' : 'worker', up: true, clock_skew_ns: 0 }) as HostRecord,
+);
+const link = (a: string, b: string, fields = {}) => ({ a, b, cut: 'both', ...fields }) as LinkRecord;
+const etcd = (host: string, fields = {}) =>
+  ({ id: `${host}/etcd`, host, name: 'etcd', state: 'running', leader: false, ...fields }) as ComponentRecord;
+const service = (name: string, needs: string[] = [], state = 'up') =>
+  ({ service: `x/${name}`, needs, state, because: '', created_ns: 0 }) as AvailabilityRecord;
+const told = (...links: LinkRecord[]) =>
+  [...machinesOf(HOSTS, [], links, new Map())].flatMap(([name, { troubles }]) =>
+    troubles.map(({ text }) => `${name} ${text}`),
+  );
+
+beforeEach(() => void (settings.language = 'en'));
+
+it('tells a faulty link at both ends, and a partition at its smaller side', () => {
+  expect(told(link('a', 'b', { cut: 'a-to-b' }))).toEqual(['a cannot send to b', 'b cannot hear a']);
+  expect(told(...['b', 'c', 'd', 'lb'].map((peer) => link('a', peer)))).toEqual(['a cut off']);
+  expect(told(...['c', 'd', 'lb'].flatMap((peer) => [link('a', peer), link('b', peer)]))).toEqual([
+    'a no link to 3 machines',
+    'b no link to 3 machines',
+  ]);
+});
+
+it('is loud about a replica that has crashed, but not about one that only waits for another', () => {
+  const boxWith = (fields: object) =>
+    roleBox(
+      'etcd',
+      machinesOf(HOSTS, [etcd('a', { leader: true }), etcd('b', fields)], [], new Map()),
+      true,
+      new Subjects([]),
+    );
+  expect(boxWith({ state: 'crashed' })).toMatchObject({
+    state: 'b crashed',
+    tone: 'wait',
+    chips: [{ tone: 'leader' }, { tone: 'bad' }],
+  });
+  expect(boxWith({ blocked: 'why' })).toMatchObject({ state: 'b cannot serve', tone: 'green' });
+});
+
+it('names the conditions and taints of a worker once, and counts what has no line', () => {
+  const node = {
+    ready: 'True',
+    unschedulable: true,
+    taints: ['node.kubernetes.io/disk-pressure:NoSchedule', 'gpu=yes:NoSchedule'],
+  } as NodeRecord;
+  const notes = [...statesOf(machinesOf(HOSTS, [], [], new Map()).get('a')!, node), ...taintsOf(node)];
+  expect(notes.map(({ text }) => text)).toEqual(['DiskPressure', 'cordoned', 'taint gpu=yes:NoSchedule']);
+  expect(onLines(notes, 1)[0]!.brief).toBe('DiskPressure +2');
+});
+
+it('of many add-ons puts the one in trouble first', () => {
+  const pods = ['Running', 'CrashLoopBackOff'].map(
+    (status) => ({ name: status, status, phase: 'Running', ready: status === 'Running', owner: null }) as PodRecord,
+  );
+  expect(addonChips(pods, []).map(({ tone }) => tone)).toEqual(['bad', 'ok']);
+});
+
+it('beside a task, gives a Pod its whole name and its details, and marks it if it is new', () => {
+  const pod = {
+    uid: 'a',
+    name: 'web-766486c5b6-z62ct',
+    owner: 'ReplicaSet/web-766486c5b6',
+    node: 'a',
+    created_ns: 9,
+  } as PodRecord;
+  const task = { withCpu: false, changedNs: 5, lines: { 'pod:a': ['nginx:1.27'] } };
+  expect(taskBox(pod, task)).toMatchObject({ title: pod.name, added: true, lines: [{ text: 'nginx:1.27' }] });
+  expect(taskBox({ ...pod, node: null, created_ns: 1 }, task)).toMatchObject({
+    added: false,
+    state: 'Pending · nginx:1.27',
+  });
+});
+
+it('keeps the order of Services when the Pods that call are gone', () => {
+  const ordered = inSteadyOrder([service('api'), service('web')], new Map([['x/web', ['x/api']]]));
+  expect(chainOf(ordered, false).map(({ service, isCalled }) => [service, isCalled])).toEqual([
+    ['x/web', false],
+    ['x/api', true],
+  ]);
+});
+
+it('names a Service in trouble that has no place of its own', () => {
+  const links = chainOf([service('a'), service('b'), service('c', [], 'down')], false);
+  expect(atMost(links, 2).map(({ box }) => [box.title, box.tone])).toEqual([
+    ['a', 'ok'],
+    ['c +1', 'bad'],
+  ]);
+});

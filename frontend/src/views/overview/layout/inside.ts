@@ -1,0 +1,77 @@
+/** The places within a worker, at one of three levels of detail. All workers have the same. Pure functions. */
+import { clamp, type Rect } from '../../../pictures/figure/geometry';
+import { LINE, rect } from './rects';
+
+export const PARTS = ['kubelet', 'runtime', 'kube-proxy'] as const;
+export type Part = (typeof PARTS)[number];
+
+/** What a worker in full detail keeps room for. A lesson asks only for what its step is about. */
+export interface Details {
+  parts: 'all' | 'no-proxy' | 'none';
+  bars: readonly ('cpu' | 'memory')[];
+  /** Lines for faults, countdowns, taints and scores. */
+  notes: number;
+  /** The height that the Pods keep before the notes get more than two lines. */
+  pods: number;
+  /** The width that a Pod's card needs, and its lines below name and state. */
+  card: number;
+  cardLines: number;
+}
+
+export const ALL_DETAILS: Details = {
+  parts: 'all',
+  bars: ['cpu', 'memory'],
+  notes: 4,
+  pods: 8.25,
+  card: 7.4,
+  cardLines: 0,
+};
+
+export interface Inside {
+  level: 'full' | 'brief' | 'tile';
+  parts: Partial<Record<Part, Rect>>;
+  pods: Rect;
+  notes: Rect;
+  lines: number;
+  bars: Rect;
+  title: Rect;
+}
+
+const [PAD, PART, TITLE, ONE_POD] = [0.4, 1.85, 2, 2.7];
+const [FULL_WIDTH, ONE_ROW_WIDTH, BRIEF] = [11.5, 17, { w: 7, h: 5 }];
+
+/** The gap after the kubelet is for its arrow to the runtime. */
+function partsOf(width: number, hasProxy: boolean): Inside['parts'] {
+  const at = (from: number, to: number, row = 0) =>
+    rect(PAD + from * (width - 2 * PAD), PAD + row * (PART + 0.2), (to - from) * (width - 2 * PAD), PART);
+  if (hasProxy && width >= ONE_ROW_WIDTH)
+    return { kubelet: at(0, 0.24), runtime: at(0.3, 0.635), 'kube-proxy': at(0.648, 1) };
+  return { kubelet: at(0, 0.38), runtime: at(0.5, 1), ...(hasProxy && { 'kube-proxy': at(0, 1, 1) }) };
+}
+
+/** The height that a worker without parts needs for all but its Pods. */
+export const besidePods = ({ notes, bars }: Details): number => PAD + (notes + bars.length) * LINE + TITLE + 0.2;
+
+export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Inside {
+  const parts = details.parts === 'none' ? {} : partsOf(w, details.parts === 'all');
+  const belowParts = Math.max(PAD, ...Object.values(parts).map(({ y }) => y + PART + 0.35));
+  const free = h - belowParts - details.bars.length * LINE - TITLE - 0.2;
+  const fewest = Math.min(details.notes, 2);
+  const isFull = w >= FULL_WIDTH && free >= ONE_POD + fewest * LINE;
+  const level = isFull ? 'full' : w >= BRIEF.w && h >= BRIEF.h ? 'brief' : 'tile';
+  const { top, lines, bars, title, pad } = {
+    full: {
+      top: belowParts,
+      lines: clamp(Math.floor((free - details.pods) / LINE), fewest, details.notes),
+      bars: details.bars.length * LINE,
+      title: TITLE,
+      pad: PAD,
+    },
+    brief: { top: 0.3, lines: Math.min(fewest, h < 8.4 ? 1 : 2), bars: 0, title: 1.85, pad: 0.3 },
+    tile: { top: 0.2, lines: 0, bars: 0, title: 1.15, pad: 0.15 },
+  }[level];
+  let y = h - 0.15;
+  const above = (height: number) => rect(pad, (y -= height), w - 2 * pad, height);
+  const rows = { title: above(title), bars: above(bars), notes: above(lines * LINE) };
+  return { level, parts: isFull ? parts : {}, lines, ...rows, pods: above(y - top) };
+}

@@ -1,0 +1,81 @@
+/**
+ * The places on the map, in em. They follow from the space and from what the cluster consists of. This function is told
+ * of no fault, message or Pod, so none of them can move anything.
+ */
+import { clamp, type Rect } from '../../../pictures/figure/geometry';
+import { type Grid, gridOf, type Zone } from './grid';
+import { type Plane, planeOf } from './plane';
+import { bottomOf, cellOf, MARGIN, rect } from './rects';
+
+/** In pixels. `rem`: the smallest type. */
+export interface Space {
+  width: number;
+  height: number;
+  rem: number;
+  isUpright: boolean;
+}
+
+export interface Shape {
+  zones: readonly Zone[];
+  hasCloud: boolean;
+  hasServices: boolean;
+  /** It has larger type, and no frames around zones. */
+  isLesson: boolean;
+}
+
+export interface Layout extends Plane, Grid {
+  /** Pixels of one em. */
+  em: number;
+  width: number;
+  isUpright: boolean;
+  scrolls: boolean;
+  services: Rect;
+}
+
+/** The room that the map needs before its type grows, and the height below which the control plane is low. */
+const NEEDS = { lesson: { w: 64, h: 28, low: 26 }, live: { w: 84, h: 40, low: 38 } };
+const LARGEST_REM = 1.4;
+const NARROWEST = 36;
+export const MOST_IN_CHAIN = { wide: 5, upright: 3 };
+
+export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson }: Shape): Layout {
+  const { rem } = space;
+  const isUpright = space.isUpright || space.width < NARROWEST * rem;
+  const needs = NEEDS[isLesson ? 'lesson' : 'live'];
+  const em = clamp(Math.floor(Math.min(space.width / needs.w, space.height / needs.h)), rem, rem * LARGEST_REM);
+  const [width, offered] = [space.width / em, space.height / em];
+  const plane = planeOf(width, isUpright, offered < needs.low + (hasCloud ? 5 : 0), hasCloud);
+  const margin = isUpright ? 0.3 : MARGIN;
+  const top = bottomOf(plane.bus);
+  const [row, strip] = [hasServices ? 3.9 : 0.4, isUpright ? plane.addons.h : 0];
+  const area = rect(margin, top, width - 2 * margin, Math.max(0, offered - top - row - strip));
+  const isFramed = !isLesson && zones.some(({ name }) => name);
+  const grid = gridOf(zones, area, isUpright, isFramed, isLesson && isUpright ? 10.5 : isUpright ? 8.42 : 5.4);
+  const height = top + grid.height + row + strip;
+  const atFoot = (place: Rect) => (isUpright ? { ...place, y: height - strip } : place);
+  return {
+    ...plane,
+    ...grid,
+    addons: atFoot(plane.addons),
+    outside: atFoot(plane.outside),
+    services: rect(margin, top + grid.height + 0.35, area.w, Math.max(0, row - 0.7)),
+    em,
+    width,
+    height,
+    isUpright,
+    scrolls: height > offered + 0.01,
+  };
+}
+
+/** The places for `count` Services: one row with room for the calls between them, or two rows. Some may get none. */
+export function servicePlaces({ services: area, isUpright }: Layout, count: number): Rect[] {
+  if (count > MOST_IN_CHAIN[isUpright ? 'upright' : 'wide']) {
+    const columns = Math.min(Math.ceil(count / 2), isUpright ? 3 : 8);
+    const taller = rect(area.x, area.y - 0.25, area.w, area.h + 0.55);
+    return Array.from({ length: Math.min(count, 2 * columns) }, (_, at) => cellOf(taller, columns, 2, at, 0.3, 0.05));
+  }
+  const gap = isUpright ? 1.5 : clamp((area.w - count * 14) / count, 2, 7);
+  const width = Math.min(area.w, count * (16 + gap) - gap);
+  const row = { ...area, x: area.x + (area.w - width) / 2, w: width };
+  return Array.from({ length: count }, (_, at) => cellOf(row, count, 1, at, gap));
+}

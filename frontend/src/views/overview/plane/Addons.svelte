@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { box, line } from '../../../pictures/figure/make';
+  import Opener from '../../../pictures/figure/Opener.svelte';
+  import { signOf } from '../../../pictures/figure/tones';
+  import { isOwn, serviceAddress, serviceName } from '../../../pictures/services/services';
+  import { access } from '../../../state/access.svelte';
+  import { localize, t } from '../../../text/index.svelte';
+  import { all, steady, useMap } from '../map.svelte';
+  import NoteView from '../NoteView.svelte';
+  import Thing from '../Thing.svelte';
+  import { isAddon } from '../workers/pods';
+  import { addonChips } from './roles';
+
+  const map = useMap();
+  const chips = steady(() =>
+    addonChips(
+      all('pod').filter((pod) => isAddon(pod, map.subjects)),
+      all('availability')
+        .filter(
+          ({ service, state, is_starting }) => access.may('why') && !isOwn(service) && state === 'down' && !is_starting,
+        )
+        .map(({ service }) => line(serviceName(service), { tone: 'bad', address: serviceAddress(service) })),
+    ),
+  );
+  const [first] = $derived(chips());
+</script>
+
+{#if first}
+  <Thing
+    box={box('addons', t('overview.addons'), { tone: first.tone })}
+    rect={map.plan.addons}
+    name={chips()
+      .map(({ text }) => localize(text))
+      .join(', ')}
+  >
+    <div class="flex wrapping middle gap-0-8">
+      <span class="minor muted nowrap">{t('overview.addons')}{chips().length > 1 ? ` ×${chips().length}` : ''}</span>
+      <NoteView note={{ text: localize(first.text), tone: first.tone, icon: signOf(first.tone)! }} />
+    </div>
+    <Opener address={first.address} name={localize(first.text)} />
+  </Thing>
+{/if}

@@ -1,0 +1,82 @@
+<!-- A Pod as a card with two lines, a chip with one, or a dot. -->
+<script lang="ts">
+  import Countdown from '../../../parts/Countdown.svelte';
+  import { podTitle } from '../../../pictures/figure/make';
+  import Sign from '../../../pictures/figure/Sign.svelte';
+  import { signOf } from '../../../pictures/figure/tones';
+  import { shortPodName } from '../../../pictures/stage/pods';
+  import { store } from '../../../state/store.svelte';
+  import { localize, t } from '../../../text/index.svelte';
+  import type { PodRecord } from '../../../wire';
+  import { firstFitting, textWidth } from '../layout/rects';
+  import { type Form, slotRect } from '../layout/seats';
+  import { useMap } from '../map.svelte';
+  import { taskBox } from '../task';
+  import Thing from '../Thing.svelte';
+  import { applicationOf, ghostOf, inShort, spelledOut } from './pods';
+
+  const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
+  const [LETTER, TIMER, BESIDE_KIND] = [1.2, 5, 7.5];
+  const KIND = 'Pod';
+  const map = useMap();
+  const rect = $derived(slotRect(form, at));
+  const isGone = $derived(!store.table('pod').has(pod.id));
+  const box = $derived.by(() => {
+    if (isGone) return ghostOf(pod, map.isLesson);
+    if (map.task) return taskBox(pod, map.task);
+    const isOther = map.subjects.marks.some((mark) => mark.startsWith('pod:')) && !map.subjects.has(`pod:${pod.uid}`);
+    return map.isLesson ? { ...spelledOut(pod), faint: isOther && !pod.terminating } : inShort(pod, isCutOff);
+  });
+  const sign = $derived(box.faint ? '' : signOf(box.tone));
+  const isCard = $derived(form.level === 'card');
+  const isSignAbove = $derived(isCard ? !map.isLesson : box.tone !== 'ok' || rect.w > 6.8);
+  const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
+  const title = $derived(firstFitting(titles, rect.w - (isSignAbove ? 2.2 : 0.95)) ?? shortPodName(pod).app);
+  const state = $derived(firstFitting([localize(box.state)], rect.w - 2) ?? localize(box.state).split(' · ')[0]);
+  const restarts = $derived(
+    isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
+  );
+</script>
+
+<Thing
+  {box}
+  {rect}
+  look="{form.level === 'dot' ? 'dot' : ''} {map.played.card?.pod === pod.uid ? 'followed' : ''}"
+  colour={map.colourOf(applicationOf(pod))}
+  name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}"
+>
+  {#if form.level !== 'dot'}
+    <i class="colour absolute no-pointer"></i>
+    <span class="words">
+      {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
+      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>{title}</b>
+      {#if restarts}<span class="minor flex">
+          <Countdown address={box.address} brief />
+        </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
+          {t('apps.new')}
+        </b>{:else if isSignAbove}<Sign name={sign} />{/if}
+    </span>
+    {#if isCard}
+      <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
+        {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">{state}</span>
+      </span>
+      {#each box.lines as { text }, number (number)}<span class="clip" title={localize(text)}>
+          {localize(text)}
+        </span>{/each}
+    {/if}
+  {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />
+  {:else if rect.w >= LETTER}<span class="minor">{title[0]}</span>{/if}
+</Thing>
+
+<style>
+  .fig-badge {
+    position: static;
+  }
+
+  .colour {
+    inset: 0.2em auto 0.2em 0.12em;
+    width: 0.32em;
+    border-radius: 0.2em;
+    background: var(--app);
+  }
+</style>

@@ -1,0 +1,53 @@
+<!-- The Pods of a worker, each in its slot. -->
+<script lang="ts">
+  import type { Rect } from '../../../pictures/figure/geometry';
+  import { styleOf } from '../layout/rects';
+  import { useMap } from '../map.svelte';
+  import PodView from './PodView.svelte';
+
+  const { worker, area }: { worker: string; area: Rect } = $props();
+  const map = useMap();
+  const { pods, form, slots } = $derived(map.seatsOf(worker));
+  const isCutOff = $derived(map.machines.get(worker)?.isCutOff ?? false);
+</script>
+
+<div class="pods absolute no-pointer" style={styleOf(area)} data-pods={form.level}>
+  {#each pods.filter(({ uid }) => uid !== map.played.travelling) as pod (pod.uid)}
+    <PodView {pod} {form} at={slots.indexOf(pod.uid)} {isCutOff} />
+  {/each}
+</div>
+
+<style>
+  .pods > :global(.thing) {
+    align-items: stretch;
+    padding: 0 0.2em 0 0.65em;
+    border-radius: 0.45em;
+    line-height: 1.2;
+    text-align: start;
+    pointer-events: auto;
+  }
+
+  .pods > :global(.thing.followed) {
+    box-shadow: 0 0 0 0.2em color-mix(in srgb, var(--hue) 45%, transparent);
+  }
+
+  .pods > :global(.thing.dot) {
+    align-items: center;
+    padding: 0;
+    border-radius: 25%;
+  }
+
+  /* A dot in trouble differs in shape too. */
+  .pods > :global(.thing.dot:not(.ok)) {
+    border-radius: 50%;
+  }
+
+  .pods > :global(.thing.dot.ok) {
+    border-color: var(--app);
+    background: color-mix(in srgb, var(--app) 35%, var(--card));
+  }
+
+  .pods :global(.dot .fig-sign) {
+    max-height: 100%;
+  }
+</style>

@@ -1,0 +1,105 @@
+<!-- What the applications on a node have requested. During a decision, the waiting Pod's request stands dashed beside it. -->
+<script lang="ts">
+  import { groupBy } from '../../../model/groupBy';
+  import { t } from '../../../text/index.svelte';
+  import type { NodeRecord } from '../../../wire';
+  import { steady, useMap } from '../map.svelte';
+  import { applicationOf } from './pods';
+
+  const { node, resource }: { node: NodeRecord; resource: 'cpu' | 'memory' } = $props();
+  const FIELDS = {
+    cpu: { own: 'cpu_milli', used: 'cpu_requested_milli', unit: 1000 },
+    memory: { own: 'memory_bytes', used: 'memory_requested_bytes', unit: 2 ** 30 },
+  } as const;
+  const map = useMap();
+  const { own, used, unit } = $derived(FIELDS[resource]);
+  const percent = (amount: number) => (100 * amount) / Math.max(1, node[own]);
+  const shares = steady(() => {
+    const pods = map.pods.filter((pod) => pod.node === node.name && pod[own] > 0);
+    return [...groupBy(pods, applicationOf)].map(([name, each]) => ({
+      name,
+      width: percent(each.reduce((sum, pod) => sum + pod[own], 0)),
+    }));
+  });
+  const asked = $derived(map.played.isDeciding ? map.played.decision[0]![own] : 0);
+  const free = $derived(Math.max(0, node[own] - node[used]));
+  const label = $derived(t(`overview.${resource}`));
+</script>
+
+<div class="requests words grow muted" data-testid="requests-{resource}">
+  <span class="label minor rigid">{label}</span>
+  <div
+    class="bar flex grow relative"
+    role="img"
+    aria-label={t('overview.requested', {
+      resource: label,
+      shares: shares()
+        .map(({ name, width }) => `${name} ${Math.round(width)}%`)
+        .join(', '),
+    })}
+  >
+    <i class="used absolute h-full" style:width="{Math.min(100, percent(node[used]))}%"></i>
+    {#each shares() as { name, width } (name)}<i
+        class="share relative"
+        style:width="{width}%"
+        style:background={map.colourOf(name)}
+        title="{name} {Math.round(width)}%"
+      ></i>{/each}
+    {#if asked > 0}<i
+        class="asked absolute"
+        class:over={asked > free}
+        style:left="{100 - percent(free)}%"
+        style:width="{Math.min(percent(asked), percent(free) + 4)}%"
+      ></i>{/if}
+  </div>
+  <span class="amount minor rigid text-end" class:wide={asked > 0} class:text-red={asked > free}>
+    {map.task
+      ? t('workspace.cpu', { used: node[used] / unit, all: node[own] / unit })
+      : asked > 0
+        ? t(`overview.${resource}.free`, { amount: Number((free / unit).toFixed(resource === 'cpu' ? 2 : 1)) })
+        : `${Math.round(percent(node[used]))}%`}
+  </span>
+</div>
+
+<style>
+  .requests {
+    padding-inline: 0.2em;
+  }
+
+  .label,
+  .amount {
+    min-width: 2.9em;
+  }
+
+  .wide {
+    min-width: 5em;
+  }
+
+  .bar {
+    height: 0.7em;
+    border-radius: 0.2em;
+    background: color-mix(in srgb, var(--line) 45%, transparent);
+  }
+
+  i {
+    border-radius: inherit;
+  }
+
+  .used {
+    background: var(--line-strong);
+  }
+
+  .share {
+    border-right: 1px solid var(--card);
+  }
+
+  .asked {
+    inset-block: -0.12em;
+    min-width: 0.3em;
+    border: 0.12em dashed var(--amber);
+  }
+
+  .over {
+    border-color: var(--red-ink);
+  }
+</style>

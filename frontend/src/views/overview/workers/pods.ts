@@ -1,0 +1,38 @@
+/** The Pods on the map: which there are, their applications, and their words. Pure functions. */
+import { ADDON_NAMESPACES } from '../../../parts/namespaces';
+import { box, podBox, podTitle, REMOVED } from '../../../pictures/figure/make';
+import { podLook, shortPodName } from '../../../pictures/stage/pods';
+import { localize, t } from '../../../text/index.svelte';
+import type { Box, PodRecord } from '../../../wire';
+import type { Subjects } from '../subjects';
+
+const COLOURS = 8;
+
+export const byAge = (a: PodRecord, b: PodRecord): number => a.created_ns - b.created_ns || (a.name < b.name ? -1 : 1);
+export const isHealthy = (pod: PodRecord): boolean => ['running', 'done'].includes(podLook(pod));
+export const isAddon = (pod: PodRecord, { marks }: Subjects): boolean =>
+  ADDON_NAMESPACES.test(pod.namespace) && !marks.includes(`pod:${pod.uid}`);
+export const applicationOf = (pod: PodRecord): string => `${pod.namespace}/${shortPodName(pod).app}`;
+export const colourAt = (slot: number): string => (slot < 0 ? 'var(--grey)' : `var(--app-${slot % COLOURS})`);
+
+/** In a lesson, a Pod has its whole name, its state, and what the API says if that differs. */
+export function spelledOut(pod: PodRecord): Box {
+  const made = podBox(pod);
+  return { ...made, lines: [], state: [made.state, ...made.lines.map(({ text }) => text)].map(localize).join(' · ') };
+}
+
+/** Elsewhere a healthy Pod is quiet: it has the end of its name in the place of its state. */
+export function inShort(pod: PodRecord, isCutOff: boolean): Box {
+  const { app, suffix } = shortPodName(pod);
+  const made = podBox(pod, { title: app, lines: [] });
+  if (made.tone !== 'ok') return made;
+  if (isCutOff) return { ...made, tone: 'bad', state: t('service.unreachable') };
+  return pod.lost ? { ...made, tone: 'wait', state: t('pod.api.unheard') } : { ...made, state: suffix || made.state };
+}
+
+export const ghostOf = (pod: PodRecord, isLesson: boolean): Box =>
+  box(`pod:${pod.uid}`, isLesson ? podTitle(pod) : shortPodName(pod).app, {
+    ...REMOVED,
+    tone: 'unknown',
+    state: t('apps.deleted'),
+  });

@@ -1,0 +1,76 @@
+"""Nothing moves the Overview's components, workers and Services, and every fault is drawn where it is."""
+
+import pytest
+
+pytestmark = [pytest.mark.integration, pytest.mark.needs_server("a site draws the same map")]
+
+# Notes in every frame what has moved or gone.
+WATCH = """() => {
+  const read = () => new Map([...document.querySelectorAll('main [data-thing]:not([data-thing^="pod:"])')].map(
+    (thing) => [thing.dataset.thing, thing.getBoundingClientRect()]));
+  const first = read();
+  window.moved = new Set();
+  const look = () => {
+    const now = read();
+    for (const [id, place] of first)
+      if (!['left', 'top', 'right', 'bottom'].every((side) => Math.abs(place[side] - now.get(id)?.[side]) <= 2))
+        moved.add(id);
+    requestAnimationFrame(look);
+  };
+  look();
+  return first.size;
+}"""
+OTHERS = ["client", "lb", "registry", "cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-4"]
+ARGUMENTS = {
+    "host": "worker-3", "component": "worker-3/kube-proxy", "peer": "worker-1", "groups": [["worker-3"], OTHERS],
+    "extra_ms": 50, "probability": 0.2, "skew_ms": 5000,
+}
+
+
+def open_map(stage):
+    stage.open()
+    stage.page.set_viewport_size({"width": 1280, "height": 720})
+    stage.go("overview")
+    stage.server.real_time()
+    return stage.page.locator("[data-host=worker-3]")
+
+
+@pytest.mark.long
+def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage):
+    worker = open_map(stage)
+    stage.part("add-shop").click()
+    stage.advance_until("the shop has visitors", lambda: "visitors" in stage.shown("service-row"))
+    room = stage.at_rest(stage.part("figure").bounding_box)
+    assert room["width"] * room["height"] > 0.7 * 1280 * 720
+    assert stage.page.evaluate(WATCH) > 24
+    stage.part("speed-mode").select_option("cinematic")
+    stage.part("create-pod").click()
+    stage.expect(lambda: "best: free resources" in stage.shown("overview"), "the first decision has a winner")
+    stage.expect(lambda: "Running" in stage.shown("etcd-entry"))
+    stage.server.real_time()
+    for fault in ({"fault": "crash-host", "host": "worker-3"}, {"fault": "partition", "groups": ARGUMENTS["groups"]}):
+        assert stage.server.post("/api/fault", fault)[0] == 200
+        stage.advance_until("the eviction is counted down", lambda: "evicted in" in worker.inner_text(), 10)
+        assert stage.part("figure").bounding_box() == room
+        stage.part("heal-all").click()
+        stage.advance_until("it is back", lambda: worker.get_attribute("data-tone") == "plain", 5)
+    other = stage.page.context.browser.new_page()  # a drain opens the terminal, which may shrink the map
+    other.goto(f"{stage.server.address}/#/?host=worker-3")
+    other.get_by_test_id("action-drain").click()
+    stage.advance_until("it is drained", lambda: not worker.locator("[data-pod]").count())
+    assert "cordoned" in worker.inner_text() and stage.page.evaluate("[...moved]") == []
+
+
+def test_every_fault_that_a_plain_worker_can_have_is_named_on_it(stage):
+    worker, said = open_map(stage), set()
+    stage.pause()
+    known = stage.server.get("/api/faults")[1]
+    faults = [each for each in known if each["undo"] and each["name"] not in ("break-gpu", "corrupt-disk")]
+    for each in faults:
+        given = {one["name"]: ARGUMENTS[one["name"]] for one in each["arguments"] if one["name"] in ARGUMENTS}
+        assert stage.server.post("/api/fault", {"fault": each["name"], **given})[0] == 200
+        stage.advance_until(each["name"], lambda: worker.get_attribute("data-tone") != "plain", 0.1)
+        said.add(worker.locator(".words.hue").last.inner_text())
+        assert stage.server.post("/api/fault", {"fault": "heal-all"})[0] == 200
+        stage.advance_until("it is repaired", lambda: worker.get_attribute("data-tone") == "plain")
+    assert len(said) == len(faults) > 10
