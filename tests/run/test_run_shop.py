@@ -6,6 +6,10 @@ from watched_cluster import WatchedCluster
 
 from orrery.cluster import parse
 from orrery.images.addons import documents
+from orrery.kernel import DEFAULT_EPOCH_S
+from orrery.runner.demo import begin_with_shop
+from orrery.runner.live_run import LiveRun
+from orrery.runner.run_clock import RunClock
 
 pytestmark = pytest.mark.integration
 
@@ -36,3 +40,10 @@ def test_two_workers_have_room_for_the_sample_deployment_and_a_second_cart():
     cluster.run("kubectl -n shop scale deployment cart --replicas 2")
     cluster.wait(10)
     assert [pod.ready for pod in cluster.records("pod") if pod.namespace != "kube-system"] == [True] * 12
+
+
+def test_in_a_cloud_the_shop_waits_until_all_workers_are_open():
+    config = parse("{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, cloud: {}}")
+    run = LiveRun(21, config, epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
+    begin_with_shop(run)
+    assert len({each.node for each in run.snapshot().records if each.type == "pod" and each.namespace == "shop"}) == 4
