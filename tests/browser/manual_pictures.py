@@ -24,30 +24,38 @@ def save(page: Page, name: str) -> None:
 
 
 def wait_for_pods(page: Page, word: str, count: int) -> None:
-    page.locator("main [data-pod]", has_text=word).nth(count - 1).wait_for()
+    page.locator(f"main [data-pod][title$={word}]").nth(count - 1).wait_for()
 
 
-def save_live(browser: Browser, server: LiveServer) -> None:
+def save_shop(browser: Browser, state: Path) -> None:
+    with closing(LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
+        phone = open_page(browser, (390, 844))
+        phone.goto(f"{server.address}/?lang=ko&theme=light")
+        phone.get_by_test_id("first-pod").wait_for()
+        phone.wait_for_timeout(3000)
+        save(phone, "phone")
+        phone.close()
+
+        page = open_page(browser)
+        page.goto(f"{server.address}/?lang=en&theme=dark")
+        page.get_by_test_id("first-pod").click()
+        page.mouse.move(0, 0)
+        page.get_by_test_id("etcd-entry").get_by_text("Running").wait_for()
+        page.get_by_test_id("show-again").wait_for()
+        save(page, "overview")
+        page.keyboard.press("v")
+        page.get_by_test_id("stage").wait_for()
+        save(page, "machines")
+        page.close()
+
+
+def save_why(browser: Browser, server: LiveServer) -> None:
     page = open_page(browser)
     page.goto(f"{server.address}/?lang=en&theme=dark")
     server.real_time(5)
     page.get_by_test_id("run-deployment").click()
     wait_for_pods(page, "Running", 3)
-    server.post("/api/control", {"action": "pause"})
-    page.mouse.move(0, 0)
-    page.wait_for_timeout(8000)  # until the note about the Deployment has gone
-    save(page, "overview")
-    page.keyboard.press("v")
-    save(page, "machines")
-
-    phone = open_page(browser, (390, 844))
-    phone.goto(f"{server.address}/?lang=ko&theme=light")
-    save(phone, "phone")
-    phone.close()
-
-    page.get_by_test_id("view-overview").click()
     server.post("/api/fault", {"fault": "crash-host", "host": "worker-1"})
-    server.post("/api/control", {"action": "play"})
     server.real_time(60)
     page.locator("main [data-pod]").nth(3).wait_for()
     wait_for_pods(page, "Running", 3)
@@ -76,7 +84,7 @@ def save_crash(browser: Browser, state: Path) -> None:
         page.emulate_media(reduced_motion="no-preference")
         page.goto(f"{server.address}/?lang=en&theme=dark")
         page.mouse.move(0, 0)
-        host = page.locator("[data-host]", has_text="cart-").get_attribute("data-host")
+        host = page.locator("[data-host]", has_text="cart").get_attribute("data-host")
         page.wait_for_timeout(3000)
 
         def crash() -> None:
@@ -100,9 +108,10 @@ def main() -> int:
     FOLDER.mkdir(exist_ok=True)
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
         save_crash(browser, Path(state))
+        save_shop(browser, Path(state))
         server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
         try:
-            save_live(browser, server)
+            save_why(browser, server)
             page = open_page(browser)
             for name, (scene, step) in FRAMES.items():
                 for frame in present(page, server, scene, ["en"]):

@@ -20,6 +20,8 @@ WATCH = """() => {
   look();
   return first.size;
 }"""
+GUEST = """{apiVersion: v1, kind: Pod, metadata: {name: guest},
+spec: {nodeName: cp-1, containers: [{name: web, image: "nginx:1.27"}]}}"""
 OTHERS = ["client", "lb", "registry", "cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-4"]
 ARGUMENTS = {
     "host": "worker-3", "component": "worker-3/kube-proxy", "peer": "worker-1", "groups": [["worker-3"], OTHERS],
@@ -48,6 +50,8 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
     stage.expect(lambda: "best: free resources" in stage.shown("overview"), "the first decision has a winner")
     stage.expect(lambda: "Running" in stage.shown("etcd-entry"))
     stage.server.real_time()
+    assert stage.server.post("/api/apply", {"text": GUEST})[0] == 200
+    stage.expect(lambda: "guest" in stage.shown("overview"))
     for fault in ({"fault": "crash-host", "host": "worker-3"}, {"fault": "partition", "groups": ARGUMENTS["groups"]}):
         assert stage.server.post("/api/fault", fault)[0] == 200
         stage.advance_until("the eviction is counted down", lambda: "evicted in" in worker.inner_text(), 10)

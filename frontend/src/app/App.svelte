@@ -74,7 +74,7 @@
   const crowded = $derived(phone && (guided || hasFaults || side.panel || hasDrawer || player.on || (hasStrip && store.lesson?.question?.phase === 'voting')));
   const hasClock = $derived(hasBars && !route.isExercises && route.view !== 'check' && access.may('pictures') && !(phone && store.live && (crowded || ['terminal', 'scenes', 'atlas', 'explain'].includes(route.view))));
   /** A lesson has its caption instead. */
-  const hasNarrator = $derived(!player.on && !(teaching.playing && teaching.leads) && !route.isExercises && (hasBars ? (phone ? route.isCluster && !crowded : hasClock) : access.may('why')));
+  const hasNarrator = $derived(!player.on && !(teaching.playing && teaching.leads) && !route.isExercises && (access.may('why') || access.may('repair')) && (!hasBars || (phone ? route.isCluster && !crowded : hasClock)));
 
   $effect(() => store.setShowsNoMessages(['terminal', 'objects', 'applications', 'exercise'].includes(route.view) && !side.two));
 

@@ -6,6 +6,9 @@
   import { traces } from '../../state/traces.svelte';
   import { t } from '../../text/index.svelte';
 
+  /** The start of the demo shop was never in focus, so nobody has seen it yet. */
+  let hasHadFocus = $state(false);
+  $effect(() => void (hasHadFocus ||= store.isBehind || store.pace.focus !== null));
   const words = $derived(t(store.isBehind ? 'animation.catchUp' : 'animation.again'));
 
   function showAgain(): void {
@@ -14,7 +17,7 @@
   }
 </script>
 
-{#if store.isBehind || store.replayable !== null || traces.areFaded}
+{#if store.isBehind || (store.replayable !== null && hasHadFocus) || traces.areFaded}
   <button
     class="button rigid"
     class:primary={store.isBehind}

@@ -8,6 +8,7 @@
  */
 import { settings } from '../../settings/settings.svelte';
 import { expectation } from '../../state/expectation.svelte';
+import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import { localize } from '../../text/index.svelte';
 import type { ConsequenceRecord, Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
@@ -35,6 +36,8 @@ const JUST_NS = 2e9;
 
 /** A line of a story stays at least this long: a little less than the pace stays at it. */
 const LINE_MS = 900;
+/** The pace does not wait for the map. There, lines are left out so that the others can be read. */
+const LINE_ON_MAP_MS = 2500;
 
 const BAD = ['no-leader', 'fault', 'node-not-ready', 'unschedulable', 'component-crash', 'eviction', 'alert', 'budget'];
 const GOOD = ['leader', 'heal', 'node-ready', 'pod-running', 'alert-resolved'];
@@ -65,6 +68,8 @@ class Narrator {
   private words = () => '';
   private language = settings.language;
   private told: typeof expectation.current = null;
+  /** The id of the problem that the sentence names. */
+  private problem = '';
   private saidMs = 0;
   private news: Mark | null = null;
   private newsMs = 0;
@@ -112,6 +117,10 @@ class Narrator {
     if (store.moment?.sentence) return this.sayMoment(store.moment);
     // Between the moments of a followed Pod, the story would tell of other Pods.
     if (store.isBehind && store.timeline.moments.findLast(({ from_ns }) => from_ns <= ns)?.pod) this.line = null;
+    // The map tells an outage, and not each of its side effects.
+    const isOnMap = route.view === 'overview' && !store.pace.every_message;
+    const staysAtOutage = isOnMap && this.consequence?.tone === 'bad';
+    if (staysAtOutage) this.line = null;
     const stepped = this.steppedTo(ns);
     if (stepped) return this.sayHop(stepped, ns);
     const { hop } = this;
@@ -119,11 +128,11 @@ class Narrator {
     const news = this.news && this.newsMs < NEWS_MS && isStillTrue(this.news, table, marksAfter(this.news, ns)) ? this.news : null;
     const urgent = news !== null && toneOf(news) === 'bad' && this.current.tone !== 'bad';
     const holds = this.holds?.(ns) ?? false;
-    if (this.line && !news && (!holds || this.saidMs >= LINE_MS)) return this.sayLine(this.line);
+    if (this.line && !news && (!holds || this.saidMs >= (isOnMap ? LINE_ON_MAP_MS : LINE_MS))) return this.sayLine(this.line);
     if (holds && this.saidMs < readingMs(this.current.text) && !urgent) return;
     if (news) return this.sayMark(news);
     if (this.sayExpected()) return;
-    const next = this.hopAt(from, ns, story !== undefined);
+    const next = staysAtOutage ? undefined : this.hopAt(from, ns, story !== undefined);
     if (next) return this.sayHop(next, ns);
     // Otherwise another sentence would appear briefly between two messages of a flow.
     if (holds && this.consequence?.tone !== 'bad' && this.saidMs < 2 * readingMs(this.current.text)) return;
@@ -213,12 +222,18 @@ class Narrator {
       const tone = ({ bad: 'bad', wait: 'busy', ok: 'good' } as const)[consequence.tone];
       this.say(() => localize(consequence.text), { tone, protocol: null }, null);
       if (!worst && store.live && !store.pace.paused && this.saidMs > SUMMARY_MS) this.dismiss();
-    } else this.say(() => worst?.title ?? calmSentence(table, store.pace.paused, ns), { tone: worst ? 'bad' : 'calm', protocol: null }, null);
+    } else if (!worst) this.say(() => calmSentence(table, store.pace.paused, ns), { tone: 'calm', protocol: null }, null);
+    // The words of one problem can alternate, as between ErrImagePull and ImagePullBackOff.
+    else if (this.problem !== worst.id || this.saidMs > LINE_ON_MAP_MS) {
+      this.say(() => (worst.isStall && worst.text) || worst.title, { tone: 'bad', protocol: null }, null);
+      this.problem = worst.id;
+    }
   }
 
   private say(words: () => string, look: Omit<Sentence, 'text'>, holds: Narrator['holds']): void {
     const next = { ...look, text: words() };
     this.words = words;
+    this.problem = '';
     this.holds = holds;
     this.hop = null;
     if (next.text === this.current.text && next.tone === this.current.tone) return;

@@ -3,6 +3,7 @@ import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from '../../actions/faults/faults.fixture';
 import { settings } from '../../settings/settings.svelte';
 import { expectation } from '../../state/expectation.svelte';
+import { route } from '../../state/route.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, Batch, Mark, MessageView, MessageOutcome, Pace, RecordSnapshot } from '../../wire';
 import { narrator } from './narration.svelte';
@@ -44,6 +45,7 @@ const message = (id: number, source: string, target: string, protocol: MessageVi
   ({ id, event: id, source, target, protocol, label, sent_ns: now + MS, arrives_ns: now + tookMs * MS, flow: 7, cause: 0, count: 1, quiet: false, kind: label });
 
 beforeEach(() => {
+  route.view = 'stage';
   definitions.set(DEFINITIONS);
   settings.language = 'en';
   now += 1000 * MS;
@@ -67,8 +69,8 @@ it('reports an idle cluster only while nothing is broken', () => {
 
 it('says what the cluster cannot do at present', () => {
   const what = { en: 'Nobody schedules Pods', ko: 'Pod를 스케줄링하지 않습니다' };
-  tell(6000, { records: [{ type: 'outage', id: 'outage/scheduler', kind: 'scheduler', what, why: what } as AnyRecord], pace: { focus: null } });
-  expect(narration()).toBe(what.en);
+  tell(6000, { records: [{ type: 'outage', id: 'outage/scheduler', kind: 'scheduler', what, why: { en: 'because none runs.', ko: '' } } as AnyRecord], pace: { focus: null } });
+  expect(narration()).toBe(`${what.en} because none runs.`);
 });
 
 const words = (en: string) => ({ en, ko: en });
@@ -93,6 +95,10 @@ it('tells what to expect, then the outage, and its summary until the next action
   expect(narration()).toBe('Expected: trouble.');
   tell(1000, { records: [consequence('bad', 'cart is down.')], ...rest });
   expect(narration()).toBe('cart is down.');
+  route.view = 'overview';
+  tell(300, { messages: [message(90, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Txn', 5000)] });
+  pass(1000);
+  expect(narration(), 'on the map, no message displaces it').toBe('cart is down.');
   tell(6000, { records: [consequence('ok', 'cart was down.')], ...rest });
   expect(narration()).toBe('cart was down.');
   tell(12_000, { marks: [mark(12, 'delete', 'default/web')], ...rest });

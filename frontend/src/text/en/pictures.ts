@@ -59,4 +59,8 @@ export const pictures = {
   'overview.requested': '{resource} requested: {shares}',
   'overview.crash': 'Crash {name}',
   'overview.start': 'Start {name} again',
+  'overview.stateOn': '{state} on {hosts}',
+  'overview.stateOf': '{hosts} {state}',
+  'overview.unheard': 'no report',
+  'overview.notRunning': 'not running',
 } as const;

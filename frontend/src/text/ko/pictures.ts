@@ -59,4 +59,8 @@ export const pictures = {
   'overview.requested': '{resource} 요청량: {shares}',
   'overview.crash': '{name} 끄기',
   'overview.start': '{name} 다시 켜기',
+  'overview.stateOn': '{hosts}에서 {state}',
+  'overview.stateOf': '{hosts} {state}',
+  'overview.unheard': '보고 없음',
+  'overview.notRunning': '실행 안 됨',
 } as const;

@@ -84,7 +84,7 @@
   {#each wires() as { id, points, tone, watches } (id)}
     {#if !id.startsWith('link/')}<path
         class="wire"
-        class:unseen={isTaken(id)}
+        class:unseen={isTaken(id) && tone === 'plain'}
         d={pathIn(points)}
         data-wire={id}
         data-watch={watches ? id : undefined}

@@ -7,6 +7,7 @@ import { Subjects } from './subjects';
 import { taskBox } from './task';
 import { machinesOf } from './troubles';
 import { onLines, statesOf, taintsOf } from './workers/notes';
+import { initialsOf } from './workers/pods';
 
 const HOSTS = ['a', 'b', 'c', 'd', 'lb'].map(
   (name) => ({ name, role: name === 'lb' ? 'load-balancer' : 'worker', up: true, clock_skew_ns: 0 }) as HostRecord,
@@ -41,7 +42,7 @@ it('is loud about a replica that has crashed, but not about one that only waits 
       new Subjects([]),
     );
   expect(boxWith({ state: 'crashed' })).toMatchObject({
-    state: 'b crashed',
+    state: 'crashed on b',
     tone: 'wait',
     chips: [{ tone: 'leader' }, { tone: 'bad' }],
   });
@@ -80,6 +81,10 @@ it('beside a task, gives a Pod its whole name and its details, and marks it if i
     added: false,
     state: 'Pending · nginx:1.27',
   });
+});
+
+it('gives applications with similar names different initials', () => {
+  expect([...initialsOf(['x/cart', 'x/cache', 'x/web', 'x/web-2']).values()]).toEqual(['c', 'ce', 'w', 'w2']);
 });
 
 it('keeps the order of Services when the Pods that call are gone', () => {

@@ -7,7 +7,7 @@ import { player } from '../../player/player.svelte';
 import { settings } from '../../settings/settings.svelte';
 import { access } from '../../state/access.svelte';
 import { store, type Tables } from '../../state/store.svelte';
-import type { PodRecord, RecordOf, RecordType } from '../../wire';
+import type { HostRecord, PodRecord, RecordOf, RecordType } from '../../wire';
 import { Played } from './animation/played.svelte';
 import { detailsOf, widthOfCard } from './details';
 import type { Plan } from './layout/courses';
@@ -21,7 +21,7 @@ import { memoryOf } from './memory';
 import { Subjects } from './subjects';
 import { detailsOfTask, type Task, taskBox } from './task';
 import { machinesOf } from './troubles';
-import { applicationOf, byAge, colourAt, isAddon } from './workers/pods';
+import { applicationOf, byAge, colourAt, initialsOf, isAddon } from './workers/pods';
 
 export interface Seats {
   pods: readonly PodRecord[];
@@ -29,6 +29,9 @@ export interface Seats {
   slots: readonly string[];
 }
 
+/** In the place of a worker's name: all machines that are not drawn as workers. */
+export const GUESTS = '*';
+const PLANE_TAINT = 'node-role.kubernetes.io/control-plane';
 const MOST_ZONES = 8;
 const MOST_GHOSTS = 4;
 
@@ -78,17 +81,18 @@ export class ClusterMap {
   );
   private readonly podsOn = $derived(groupBy([...this.ghosts, ...this.pods], ({ node }) => node ?? ''));
 
-  /** A machine of the control plane stands among the workers once it has run a Pod of a user; beside a task, also while it is not Ready. */
+  /** A machine of the control plane stands among the workers if it is open to all Pods, or matters to a lesson or task. */
+  private standsAmongWorkers({ name, role }: HostRecord): boolean {
+    const node = store.table('node').get(`node/${name}`);
+    if (role === 'worker' || !node) return role === 'worker';
+    if (!this.isLesson) return !node.taints.some((taint) => taint.startsWith(PLANE_TAINT));
+    return [this.podsOn, ...this.coming].some((each) => each.has(name)) || (!!this.task && node.ready !== 'True');
+  }
+
   private readonly shape = steady((): Shape => {
     const { zones } = this.memory;
     const hosts = all('host')
-      .filter(
-        ({ name, role }) =>
-          role === 'worker' ||
-          (!!this.task && (store.table('node').get(`node/${name}`)?.ready ?? 'True') !== 'True') ||
-          (!this.isLesson && zones.has(name)) ||
-          [this.podsOn, ...this.coming].some((each) => each.has(name)),
-      )
+      .filter((host) => this.standsAmongWorkers(host))
       .sort((a, b) => b.role.localeCompare(a.role) || a.order - b.order);
     for (const { name } of hosts)
       zones.set(name, store.table('node').get(`node/${name}`)?.zone ?? zones.get(name) ?? '');
@@ -125,12 +129,16 @@ export class ClusterMap {
     const [{ task }, { card, cardLines }, fewest] = [this, this.details(), this.isLesson ? 1 : 2];
     const waiting = task ? (this.podsOn.get('') ?? []).map((pod) => widthOfCard(taskBox(pod, task))) : [card];
     return [
-      formsOf(this.layout.queue, Math.max(ALL_DETAILS.card, ...waiting), fewest),
+      formsOf(
+        this.layout.queue,
+        Math.max(ALL_DETAILS.card, Math.min(Math.max(...waiting), this.layout.queue.w / waiting.length - 0.2)),
+        fewest,
+      ),
       formsOf(this.plan.inside.pods, card, fewest, cardLines),
     ];
   });
   private readonly seats = $derived(
-    Object.fromEntries(['', ...this.layout.workers.keys()].map((name) => [name, this.seat(name)])),
+    Object.fromEntries(['', GUESTS, ...this.layout.workers.keys()].map((name) => [name, this.seat(name)])),
   );
   private readonly applications = steady(() => {
     const { memory } = this;
@@ -138,8 +146,13 @@ export class ClusterMap {
     return (memory.applications = slotsOf(memory.applications, [...present.keys()]));
   });
 
+  readonly initials = $derived(initialsOf(this.applications()));
+
   private seat(name: string): Seats {
-    const [pods, forms] = [(this.podsOn.get(name) ?? []).slice(0, MOST_SEATS), this.forms[Number(name !== '')]!];
+    const here =
+      name === GUESTS ? this.pods.filter(({ node }) => node && !this.layout.workers.has(node)) : this.podsOn.get(name);
+    const forms = name === GUESTS ? formsOf(this.layout.guests, ALL_DETAILS.card) : this.forms[Number(name !== '')]!;
+    const pods = (here ?? []).slice(0, MOST_SEATS);
     const [before, room] = [
       this.memory.seatings.get(name),
       forms.map(({ capacity }) => capacity).join() + store.prepared,
@@ -165,7 +178,7 @@ export class ClusterMap {
     const [frame, { form, slots }] = [this.layout.workers.get(worker), this.seatsOf(worker)];
     return frame && slots.includes(pod)
       ? within(within(frame, this.plan.inside.pods), slotRect(form, slots.indexOf(pod)))
-      : frame;
+      : (frame ?? this.layout.guests);
   }
 
   colourOf(application: string): string {

@@ -165,7 +165,7 @@
   }
 
   .decision {
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template-columns: auto minmax(45%, 1fr) auto;
   }
 
   .time {

@@ -179,9 +179,9 @@
     <div class="heads on-ground" style:height={rem(HEAD_HEIGHT)}>
       {#each lifelines as line (line.id)}
         {@const head = headOf(line.id)}
-        <div class="head grid text-center tight leading-tight absolute justify-center boxed" style:left={rem(line.x)} style:max-width={rem(diagram.column - 4)} data-lifeline={line.id} title={line.id}>
+        <div class="head grid one-column text-center tight leading-tight absolute justify-center boxed" style:left={rem(line.x)} style:max-width={rem(diagram.column - 4)} data-lifeline={line.id} title={line.id}>
           <b class="keep-words weight-600">{head.name}</b>
-          {#if head.host}<span class="mono nowrap muted">{head.host}</span>{/if}
+          {#if head.host}<span class="mono clip max-w-full muted">{head.host}</span>{/if}
         </div>
       {/each}
     </div>

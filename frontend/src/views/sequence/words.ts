@@ -2,6 +2,7 @@
 import { componentName, fullName } from '../../parts/names';
 import { upperBound } from '../../model/timeline';
 import { shortLabel } from '../../pictures/stage/words';
+import { titlerOf } from '../../parts/workerTitles';
 import { store } from '../../state/store.svelte';
 import { durationText } from '../../text/format';
 import { localize, t, tryText } from '../../text/index.svelte';
@@ -14,7 +15,12 @@ export function headOf(id: string): { name: string; host: string } {
   const record = store.table('component').get(id);
   const name = tryText(`sequence.head.${part}`, record ? componentName(record) : part || host);
   const alike = [...store.table('component').values()].filter((other) => other.name === part).length;
-  return { name, host: alike > 1 ? host : '' };
+  return { name, host: alike > 1 ? shortHost(host) : '' };
+}
+
+function shortHost(name: string): string {
+  const role = store.table('host').get(`host/${name}`)?.role;
+  return titlerOf([...store.table('host').values()].filter((host) => host.role === role))(name, 10);
 }
 
 export function nameOfEnd(id: string): string {

@@ -39,6 +39,8 @@ export interface Inside {
 
 const [PAD, PART, TITLE, ONE_POD] = [0.4, 1.85, 2, 2.7];
 const [FULL_WIDTH, ONE_ROW_WIDTH, BRIEF] = [11.5, 17, { w: 7, h: 5 }];
+/** From this height on, a worker that is too narrow for its parts still has its bars and all notes. */
+const TALL = 15;
 
 /** The gap after the kubelet is for its arrow to the runtime. */
 function partsOf(width: number, hasProxy: boolean): Inside['parts'] {
@@ -67,7 +69,13 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
       title: TITLE,
       pad: PAD,
     },
-    brief: { top: 0.3, lines: Math.min(fewest, h < 8.4 ? 1 : 2), bars: 0, title: 1.85, pad: 0.3 },
+    brief: {
+      top: 0.3,
+      lines: Math.min(details.notes, h < 8.4 ? 1 : h < TALL ? 2 : 4),
+      bars: h < TALL ? 0 : details.bars.length * LINE,
+      title: 1.85,
+      pad: 0.3,
+    },
     tile: { top: 0.2, lines: 0, bars: 0, title: 1.15, pad: 0.15 },
   }[level];
   let y = h - 0.15;

@@ -56,6 +56,7 @@ it('gives everything a place of its own on the map, and each worker one in its z
       addons,
       outside,
       head,
+      layout.guests,
       ...servicePlaces(layout, between(1, 30)),
     ];
     expect(misplaced(places, rect(0, 0, layout.width, layout.height))).toEqual([]);

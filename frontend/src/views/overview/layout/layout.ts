@@ -50,7 +50,7 @@ export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson 
   const [row, strip] = [hasServices ? 3.9 : 0.4, isUpright ? plane.addons.h : 0];
   const area = rect(margin, top, width - 2 * margin, Math.max(0, offered - top - row - strip));
   const isFramed = !isLesson && zones.some(({ name }) => name);
-  const grid = gridOf(zones, area, isUpright, isFramed, isLesson && isUpright ? 10.5 : isUpright ? 8.42 : 5.4);
+  const grid = gridOf(zones, area, isUpright, isFramed, isUpright && !isLesson ? 8.42 : 5.4);
   const height = top + grid.height + row + strip;
   const atFoot = (place: Rect) => (isUpright ? { ...place, y: height - strip } : place);
   return {

@@ -12,6 +12,8 @@ export interface Plane {
   ground: Rect;
   /** Its name, and its machines that have a fault. */
   head: Rect;
+  /** Users' Pods that run on its machines. */
+  guests: Rect;
   roles: Map<string, Rect>;
   /** The box for Pods without a node, and their room within it. */
   waiting: Rect;
@@ -63,7 +65,8 @@ export function planeOf(width: number, isUpright: boolean, isLow: boolean, hasCl
       };
   return {
     ground,
-    head: rect(left + 0.6, top, ground.w - 1.2, HEAD),
+    head: rect(left + 0.6, top, columns.right[0] * unit - left - 0.8, HEAD),
+    guests: { ...at(columns.right, 0), y: top + 0.05, h: HEAD - 0.1 },
     roles,
     ...beside,
     queue: rect(0.3, LINE + 0.15, beside.waiting.w - 0.6, beside.waiting.h - LINE - 0.2),

@@ -1,4 +1,5 @@
 /** Rectangles and texts of the map. All lengths are in em. Pure functions. */
+import { middled } from '../../../parts/ends';
 import type { Rect } from '../../../pictures/figure/geometry';
 
 export const MARGIN = 0.6;
@@ -25,5 +26,12 @@ function letterWidth(letter: string): number {
 
 /** An estimate for bold type, so that a wording can be chosen without measuring the page. */
 export const textWidth = (text: string): number => [...text].reduce((sum, letter) => sum + letterWidth(letter), 0);
+/** A name that is too long loses its middle: similar names differ at their ends. */
+export function fitted(name: string, room: number): string {
+  let letters = name.length;
+  while (letters > 4 && textWidth(middled(name, letters)) > room) letters -= 1;
+  return middled(name, letters);
+}
+
 export const firstFitting = (texts: readonly string[], room: number): string | undefined =>
   texts.find((text) => text.split('\n').every((line) => textWidth(line) <= room));

@@ -7,10 +7,11 @@
   import type { HostRecord } from '../../../wire';
   import { API, CLIENT, ROLES } from '../layout/plane';
   import { styleOf } from '../layout/rects';
-  import { all, steady, useMap } from '../map.svelte';
+  import { all, GUESTS, steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
   import type { Machine } from '../troubles';
   import { joined } from '../workers/notes';
+  import Pods from '../workers/Pods.svelte';
   import Addons from './Addons.svelte';
   import MachineTag from './MachineTag.svelte';
   import { roleBox } from './roles';
@@ -24,6 +25,8 @@
   const isTroubled = ({ troubles }: Machine) => troubles.length > 0;
   const isShown = (machine: Machine) => !map.isLesson || isTroubled(machine);
   const troubled = $derived(machinesAs('control-plane', 'etcd').filter(isTroubled));
+  const [TITLE, TAG] = [7, 11];
+  const hasTitle = $derived(TITLE + troubled.length * TAG < plan.head.w);
   const outside = $derived(machinesAs('outside').filter(isShown));
   const boxes = steady(() => {
     const [client, trouble] = [
@@ -54,13 +57,13 @@
 </script>
 
 {#if !plan.isUpright}<div class="ground absolute" style={styleOf(plan.ground)}></div>{/if}
-<div class="absolute aligned gap-8" class:middle={plan.isUpright} style={styleOf(plan.head)}>
-  {#if !plan.isUpright || troubled.length === 0}<span class="minor muted weight-600 nowrap">
+<div class="absolute aligned gap-8" style={styleOf(plan.head)}>
+  {#if hasTitle}<span class="minor muted weight-600 nowrap">
       {t('caption.controlPlane')}
     </span>{/if}
   {#each troubled as machine (machine.host.name)}<MachineTag
       {machine}
-      room={(plan.head.w - 7) / troubled.length - 1.3}
+      room={(plan.head.w - (hasTitle ? TITLE : 0)) / troubled.length - 1.3}
     />{/each}
 </div>
 <div class="absolute aligned gap-4" style={styleOf(plan.outside)}>
@@ -81,6 +84,7 @@
     {/if}
   </RoleView>
 {/each}
+<Pods worker={GUESTS} area={plan.guests} />
 {#if subjects.all}<Addons />{/if}
 {#if hasElected}{#await import('./Election.svelte') then { default: Election }}<Election {isElecting} />{/await}{/if}
 

@@ -25,6 +25,7 @@ export function roleBox(
   const healthy = replicas.length - ailing.length;
   const isLeaderless = healthy > 0 && replicas.some(({ leader }) => leader !== null) && !tones.includes('leader');
   const isLost = role === 'etcd' && !hasQuorum;
+  const isOwnFault = (each: ComponentRecord) => each.state !== 'running' && machineOf(each).host.up;
   const wordOf = (each: ComponentRecord) => {
     const { host, isCutOff } = machineOf(each);
     return t(
@@ -39,7 +40,15 @@ export function roleBox(
   };
   const [word, other] = new Set(ailing.map(wordOf));
   const count = word ? t('overview.healthy', { healthy, count: replicas.length }) : '';
-  const who = !word || other ? count : healthy === 0 ? word : `${ailing.map(({ host }) => host).join(', ')} ${word}`;
+  const who =
+    !word || other
+      ? count
+      : healthy === 0
+        ? word
+        : t(ailing.every(isOwnFault) ? 'overview.stateOn' : 'overview.stateOf', {
+            hosts: ailing.map(({ host }) => host).join(', '),
+            state: word,
+          });
   const whole = isLost ? t('overview.noQuorum') : isLeaderless ? t('overview.noLeader') : '';
   // A replica that only waits for another component is not where the fault is.
   const hasFault = tones.some((tone) => tone === 'bad' || tone === 'wait');

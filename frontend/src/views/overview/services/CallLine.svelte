@@ -40,7 +40,7 @@
   {#if failed > 0}<span class="minor absolute nowrap weight-600 text-red">
       {firstFitting([t('apps.failed', { count: failed })], place.w - 1)}
     </span>{/if}
-  <Traveller {points} beat={count} {tone} />
+  <Traveller points={[points[0]!, { x: (place.w - 1.2) * map.plan.em, y: 0 }]} beat={count} {tone} />
 </div>
 
 <style>

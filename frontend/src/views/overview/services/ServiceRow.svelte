@@ -8,7 +8,7 @@
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
   import { MOST_IN_CHAIN, servicePlaces } from '../layout/layout';
-  import { firstFitting, styleOf } from '../layout/rects';
+  import { firstFitting, fitted, styleOf } from '../layout/rects';
   import { all, steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
@@ -51,7 +51,8 @@
         <span class="words">
           <i class="circle rigid"></i>
           <b class="clip weight-650">
-            {(service && !isLow && !plan.isUpright && firstFitting([t('service.title', { name })], rect.w - 3)) || name}
+            {(service && !isLow && !plan.isUpright && firstFitting([t('service.title', { name })], rect.w - 3)) ||
+              fitted(name, rect.w - (isLow ? 3 : 1.7))}
           </b>
           {#if isLow}<Sign name={signOf(box.tone)} />{/if}
         </span>

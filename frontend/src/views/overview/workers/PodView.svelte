@@ -8,7 +8,7 @@
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
   import type { PodRecord } from '../../../wire';
-  import { firstFitting, textWidth } from '../layout/rects';
+  import { firstFitting, fitted, textWidth } from '../layout/rects';
   import { type Form, slotRect } from '../layout/seats';
   import { useMap } from '../map.svelte';
   import { taskBox } from '../task';
@@ -16,7 +16,7 @@
   import { applicationOf, ghostOf, inShort, spelledOut } from './pods';
 
   const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
-  const [LETTER, TIMER, BESIDE_KIND] = [1.2, 5, 7.5];
+  const [LETTER, TIMER, BESIDE_KIND] = [1.05, 5, 7.5];
   const KIND = 'Pod';
   const map = useMap();
   const rect = $derived(slotRect(form, at));
@@ -31,7 +31,10 @@
   const isCard = $derived(form.level === 'card');
   const isSignAbove = $derived(isCard ? !map.isLesson : box.tone !== 'ok' || rect.w > 6.8);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
-  const title = $derived(firstFitting(titles, rect.w - (isSignAbove ? 2.2 : 0.95)) ?? shortPodName(pod).app);
+  const title = $derived(
+    firstFitting(titles, rect.w - (isSignAbove ? 2.2 : 0.95)) ??
+      fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.1 : 0.85)),
+  );
   const state = $derived(firstFitting([localize(box.state)], rect.w - 2) ?? localize(box.state).split(' · ')[0]);
   const restarts = $derived(
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
@@ -43,7 +46,10 @@
   {rect}
   look="{form.level === 'dot' ? 'dot' : ''} {map.played.card?.pod === pod.uid ? 'followed' : ''}"
   colour={map.colourOf(applicationOf(pod))}
-  name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}"
+  name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{pod.node &&
+  !map.plan.workers.has(pod.node)
+    ? `, ${pod.node}`
+    : ''}"
 >
   {#if form.level !== 'dot'}
     <i class="colour absolute no-pointer"></i>
@@ -65,7 +71,9 @@
         </span>{/each}
     {/if}
   {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />
-  {:else if rect.w >= LETTER}<span class="minor">{title[0]}</span>{/if}
+  {:else if rect.w >= LETTER}<span class="minor tight">
+      {firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w)}
+    </span>{/if}
 </Thing>
 
 <style>

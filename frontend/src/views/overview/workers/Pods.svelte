@@ -37,9 +37,10 @@
     border-radius: 25%;
   }
 
-  /* A dot in trouble differs in shape too. */
+  /* A dot in trouble differs in shape too, and keeps its application's colour at its foot. */
   .pods > :global(.thing.dot:not(.ok)) {
     border-radius: 50%;
+    box-shadow: 0 -0.3em var(--app) inset;
   }
 
   .pods > :global(.thing.dot.ok) {

@@ -18,7 +18,7 @@
 
 {#if presentation.hasControls && access.actsHere && !host.deleted && access.may(isUp ? 'faults' : 'repair')}
   <button
-    class="relative centered rigid push-end border rounded {isUp ? 'muted' : 'off'}"
+    class="relative centered rigid push-end border rounded {isUp ? 'muted' : 'on-brass'}"
     aria-label={label}
     title={label}
     disabled={store.restoring}
@@ -39,11 +39,6 @@
   .muted:hover {
     border-color: var(--red);
     color: var(--red-ink);
-  }
-
-  .off {
-    background: var(--ok);
-    color: var(--card);
   }
 
   :global([data-phone]) button::after {

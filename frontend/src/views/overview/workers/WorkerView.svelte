@@ -52,9 +52,9 @@
 
   const hasButton = $derived(!map.isLesson && inside.title.w >= 7.6 && !isTile);
   const titleRoom = $derived(inside.title.w - (hasButton ? BUTTON : 0) - (isTile ? 0 : 0.3));
-  const title = $derived(
-    (map.task && firstFitting([`${t('apps.node')} ${name}`], titleRoom)) || map.titleOf(name, titleRoom / 0.6),
-  );
+  /** Beside a state, a bare number would read as a count. */
+  const shortName = $derived(map.titleOf(name, titleRoom / 0.6).replace(/^\d+$/, isTile ? '$&' : '…-$&'));
+  const title = $derived((map.task && firstFitting([`${t('apps.node')} ${name}`], titleRoom)) || shortName);
   /** As many states as fit stand beside the name. */
   const beside = $derived.by(() => {
     const room = titleRoom - textWidth(title) - SIGN - 0.5;
@@ -71,7 +71,7 @@
     let free = inside.lines - first.length - Number(counts);
     const take = (isWanted: boolean) => isWanted && (free -= 1) >= 0;
     const [hasTrace, hasSetting] = [
-      take(!!trace),
+      take(!!trace && (inside.lines > 2 || !played.card)),
       take(counts && !map.isLesson && textWidth(localize(wait!.setting)) * 0.9 < inside.notes.w),
     ];
     return { first, counts, hasTrace, hasSetting, taints: onLines(taints, free) };
@@ -98,9 +98,10 @@
   {#if inside.lines > 0}
     <div class="notes absolute column no-pointer" style={styleOf(inside.notes)} data-testid="notes-{name}">
       {#if played.isDeciding && verdict}<VerdictView {verdict} worker={name} />
-      {:else if played.card?.node === name && played.card.place === 'node' && !played.travelling}<Starting
-          card={played.card}
-        />
+      {:else if played.card?.node === name && played.card.place === 'node' && !played.travelling}{#if trace && inside.lines > 2}<NoteView
+            note={trace}
+            room={inside.notes.w}
+          />{/if}<Starting card={played.card} />
       {:else}
         {#if lines().hasTrace && trace}<NoteView note={trace} room={inside.notes.w} />{/if}
         {#each [...lines().first, ...lines().taints] as note, at (at)}<NoteView {note} room={inside.notes.w} />{/each}
@@ -122,7 +123,7 @@
     {#if !isTile}
       <b class="clip">{title}</b>
       {#if beside.length > 0}<NoteView note={joined(beside)!} />
-      {:else if tone === 'plain' && (!map.isLesson || map.task) && textWidth(`${title}  Ready`) < titleRoom}<span
+      {:else if !isLost && node && (!map.isLesson || map.task) && textWidth(`${title}  Ready`) < titleRoom}<span
           class="minor muted"
         >
           {t('mark.node-ready')}
@@ -133,9 +134,9 @@
           {firstFitting([trace.brief ?? ''], titleRoom)}
         </b>{/if}
     {:else}
-      {@const room = titleRoom - (tone === 'plain' ? 0 : 1)}
-      <Sign name={states()[0]?.icon} /><span class="minor nowrap tight">
-        {firstFitting([title, map.titleOf(name, 0)], room * 1.05)}
+      {@const words = firstFitting([title, map.titleOf(name, 0)], titleRoom * 1.05) ?? ''}
+      {#if textWidth(words) + 0.9 < titleRoom}<Sign name={states()[0]?.icon} />{/if}<span class="minor nowrap tight">
+        {words}
       </span>
     {/if}
   </div>

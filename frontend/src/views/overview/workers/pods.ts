@@ -15,6 +15,20 @@ export const isAddon = (pod: PodRecord, { marks }: Subjects): boolean =>
 export const applicationOf = (pod: PodRecord): string => `${pod.namespace}/${shortPodName(pod).app}`;
 export const colourAt = (slot: number): string => (slot < 0 ? 'var(--grey)' : `var(--app-${slot % COLOURS})`);
 
+/** For each application its first letter, with a second one if an earlier application has taken that. */
+export function initialsOf(applications: readonly string[]): Map<string, string> {
+  const taken = new Set<string>();
+  return new Map(
+    applications.map((key) => {
+      const [first = '', ...others] = key.split('/')[1]!.replace(/\W/g, '');
+      const initials =
+        [first, ...others.toReversed().map((other) => first + other)].find((each) => !taken.has(each)) ?? first;
+      taken.add(initials);
+      return [key, initials];
+    }),
+  );
+}
+
 /** In a lesson, a Pod has its whole name, its state, and what the API says if that differs. */
 export function spelledOut(pod: PodRecord): Box {
   const made = podBox(pod);
@@ -25,9 +39,10 @@ export function spelledOut(pod: PodRecord): Box {
 export function inShort(pod: PodRecord, isCutOff: boolean): Box {
   const { app, suffix } = shortPodName(pod);
   const made = podBox(pod, { title: app, lines: [] });
+  if (pod.terminating) return { ...made, tone: 'unknown', state: t('pod.terminating') };
   if (made.tone !== 'ok') return made;
   if (isCutOff) return { ...made, tone: 'bad', state: t('service.unreachable') };
-  return pod.lost ? { ...made, tone: 'wait', state: t('pod.api.unheard') } : { ...made, state: suffix || made.state };
+  return pod.lost ? { ...made, tone: 'wait', state: t('overview.unheard') } : { ...made, state: suffix || made.state };
 }
 
 export const ghostOf = (pod: PodRecord, isLesson: boolean): Box =>
