@@ -1,7 +1,7 @@
 """The one browser test of `make test`, which skips it on a machine without Chromium."""
 
 
-def test_a_click_on_crash_takes_a_worker_down_and_another_brings_it_back(stage):
+def test_a_click_on_crash_takes_a_worker_down(stage):
     stage.open(held=True)
     stage.go("overview")
     worker = stage.page.locator("[data-host='worker-2']")

@@ -62,7 +62,8 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
     other.goto(f"{stage.server.address}/#/?host=worker-3")
     other.get_by_test_id("action-drain").click()
     stage.advance_until("it is drained", lambda: not worker.locator("[data-pod]").count())
-    assert "cordoned" in worker.inner_text() and stage.page.evaluate("[...moved]") == []
+    stage.expect(lambda: "cordoned" in worker.inner_text())
+    assert stage.page.evaluate("[...moved]") == []
 
 
 def test_every_fault_that_a_plain_worker_can_have_is_named_on_it(stage):

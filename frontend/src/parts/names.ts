@@ -2,6 +2,7 @@
 import { store } from '../state/store.svelte';
 import { t, tryText } from '../text/index.svelte';
 import type { ComponentRecord } from '../wire';
+import { titlerOf } from './workerTitles';
 
 /** "etcd-2", "scheduler", "kube-apiserver": a component's name without its host. */
 export function componentName(component: Pick<ComponentRecord, 'id' | 'name'>): string {
@@ -78,6 +79,13 @@ export function memberName(member: string): string {
 /** An etcd member's host, for places where it is clear that hosts stand for members. */
 export function memberHost(member: string): string {
   return store.table('component').get(member)?.host ?? member;
+}
+
+/** A name of about `most` letters that tells a machine from the others of its role. */
+export function shortHost(name: string, most = 10): string {
+  if (name.length <= most) return name;
+  const role = store.table('host').get(`host/${name}`)?.role;
+  return titlerOf([...store.table('host').values()].filter((host) => host.role === role))(name, most);
 }
 
 export function hostUp(host: string): boolean {

@@ -8,3 +8,8 @@ it('shortens the name of a worker only as far as its card demands', () => {
   expect([60, 20, 12].map((most) => titleOf(names[1]!, most))).toEqual([names[1], 'ip-10-0-101-217', '101']);
   expect(titleOf('a-control-plane-host', 12)).toBe('a-control-plane-host');
 });
+
+it('keeps the word before a number if there is room', () => {
+  const hosts = [1, 2].map((number) => ({ name: `gke-production-pool-${number}-west` }) as HostRecord);
+  expect([8, 3].map((most) => titlerOf(hosts)(hosts[1]!.name, most))).toEqual(['pool-2', '2']);
+});

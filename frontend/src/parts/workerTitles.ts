@@ -24,10 +24,11 @@ export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, 
   return new Map([...titles.keys()].map((name, at) => [name, all[at]!.join('-')]));
 }
 
-/** Gives a host the longest title that has at most `most` letters: its name, that without its domain, or else the part in which it differs. */
+/** Gives a host the longest title that has at most `most` letters: its name, that without its domain, or else the part in which it differs, such as "pool-2" or "2". */
 export function titlerOf(hosts: readonly HostRecord[]): (name: string, most: number) => string {
   const bare = titlesOf(hosts, 28);
   const parts = distinctParts(bare);
+  const withWord = (name: string) => name.match(/[a-z]+-\d+/g)?.find((pair) => pair.endsWith(`-${parts.get(name)}`));
   return (name, most) =>
-    [name, bare.get(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
+    [name, bare.get(name), withWord(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
 }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { fault } from '../../actions/actions';
   import { groupBy } from '../../model/groupBy';
-  import { titlerOf } from '../../parts/workerTitles';
+  import { shortHost } from '../../parts/names';
   import { ADDON_NAMESPACES } from '../../parts/namespaces';
   import { shortPodName } from '../../pictures/stage/pods';
   import { settings } from '../../settings/settings.svelte';
@@ -29,7 +29,6 @@
     );
     return [...groups.values()].sort((a, b) => a.length - b.length)[0]?.[0]?.node ?? workers[0];
   });
-  const titleOf = $derived(titlerOf([...store.table('host').values()].filter(({ role }) => role === 'worker')));
   const leader = $derived([...store.table('component').values()].find(({ name, leader }) => name === 'etcd' && leader));
 
   function crash(request: FaultRequest): void {
@@ -43,7 +42,7 @@
   <button class="button" data-testid="first-pod" onclick={startPod}>{t('first.pod')}</button>
   {#if worker}
     <button class="button" data-testid="first-crash" onclick={() => crash({ fault: 'crash-host', host: worker })}>
-      {t('overview.crash', { name: titleOf(worker, 15) })}
+      {t('overview.crash', { name: shortHost(worker, 15) })}
     </button>
   {/if}
   {#if leader}

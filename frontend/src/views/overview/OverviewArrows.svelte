@@ -18,6 +18,12 @@
   const keyOf = ({ arrow }: Exchange) => `${arrow.source}>${arrow.target}`;
   const coursesOf = (ends: Exchange['ends']) =>
     ends.flatMap(([source, target]) => courseOf(source, target, plan) ?? []);
+  /** Workers without parts have no arrow to their runtime, which must leave no gap in the numbers. */
+  const exchanges = $derived(
+    map.played.exchanges
+      .filter(({ ends }) => coursesOf(ends).length > 0)
+      .map((each, at) => ({ ...each, arrow: { ...each.arrow, number: at + 1 } })),
+  );
 
   function labelOf({ labels }: Exchange, { room, isTall }: Course): string {
     const last = labels.at(-1) ?? '';
@@ -41,7 +47,7 @@
 {#if !traces.areFaded}
   <div out:fade={{ duration: reducedMotion() ? 0 : FADES_MS }}>
     <svg class="fig-lines overlay" aria-hidden="true">
-      {#each map.played.exchanges as each (keyOf(each))}
+      {#each exchanges as each (keyOf(each))}
         {#each coursesOf(each.lost) as { points }, at (at)}
           <ArrowLine arrow={{ ...each.arrow, tone: 'bad', refused: true }} points={inPixels(points, plan.em)} />
         {/each}
@@ -51,7 +57,7 @@
           />{/each}
       {/each}
     </svg>
-    {#each map.played.exchanges as each (keyOf(each))}
+    {#each exchanges as each (keyOf(each))}
       {@const [course] = coursesOf(each.ends)}
       {#if course}
         <div

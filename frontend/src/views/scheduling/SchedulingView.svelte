@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
   import Name from '../../parts/Name.svelte';
-  import { fullName } from '../../parts/names';
+  import { fullName, shortHost } from '../../parts/names';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
@@ -101,7 +101,7 @@
             >
               <Icon name={decision.selected ? 'tick' : decision.preemption ? 'hang' : 'cross'} size={1} tone={decision.selected ? 'ok' : 'red-ink'} />
               <span class="mono clip" title={decision.pod}><Name text={listedPod(decision.pod)} /></span>
-              <span class="muted clip">{decision.selected ?? (decision.preemption ? t('explain.nominated', { node: decision.preemption.node }) : t(decision.failed ? 'sched.broken' : 'mark.unschedulable'))}</span>
+              <span class="muted clip">{decision.selected ? shortHost(decision.selected) : (decision.preemption ? t('explain.nominated', { node: decision.preemption.node }) : t(decision.failed ? 'sched.broken' : 'mark.unschedulable'))}</span>
               <span class="mono muted time">{clockText(decision.time_ns).slice(3)}</span>
             </button>
           </li>

@@ -1,8 +1,7 @@
 /** Names and labels in the diagram, in the page's language. */
-import { componentName, fullName } from '../../parts/names';
+import { componentName, fullName, shortHost } from '../../parts/names';
 import { upperBound } from '../../model/timeline';
 import { shortLabel } from '../../pictures/stage/words';
-import { titlerOf } from '../../parts/workerTitles';
 import { store } from '../../state/store.svelte';
 import { durationText } from '../../text/format';
 import { localize, t, tryText } from '../../text/index.svelte';
@@ -16,11 +15,6 @@ export function headOf(id: string): { name: string; host: string } {
   const name = tryText(`sequence.head.${part}`, record ? componentName(record) : part || host);
   const alike = [...store.table('component').values()].filter((other) => other.name === part).length;
   return { name, host: alike > 1 ? shortHost(host) : '' };
-}
-
-function shortHost(name: string): string {
-  const role = store.table('host').get(`host/${name}`)?.role;
-  return titlerOf([...store.table('host').values()].filter((host) => host.role === role))(name, 10);
 }
 
 export function nameOfEnd(id: string): string {

@@ -90,7 +90,7 @@
   }
 
   .share {
-    border-right: 1px solid var(--card);
+    box-shadow: -0.07em 0 var(--card) inset;
   }
 
   .asked {
