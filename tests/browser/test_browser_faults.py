@@ -126,6 +126,7 @@ def test_a_line_previews_both_sides_and_leaves_one_border(stage: Stage) -> None:
     stage.go("overview")
     stage.page.keyboard.press("x")
     stage.part("draw-cut").click()
+    stage.part("cut-overlay").wait_for()
     stage.part("host-worker-4").wait_for()
     top, bottom = stage.at_rest(lambda: [stage.part(f"host-{name}").bounding_box() for name in ("cp-3", "worker-4")])
     stage.page.mouse.move(top["x"] - 8, top["y"] - 8)

@@ -4,7 +4,6 @@
   import { access } from '../state/access.svelte';
   import FollowingBars from './access/FollowingBars.svelte';
   import JoinButton from './access/JoinButton.svelte';
-  import CutOverlay from './faults/CutOverlay.svelte';
   import { definitions } from '../state/definitions.svelte';
   import { faultPanel } from '../state/panel.svelte';
   import IconButton from '../parts/IconButton.svelte';
@@ -170,7 +169,7 @@
         {#if side.panel && side.under}<aside class="under min-h-0 line-left on-bar line-top">{@render panel()}</aside>{/if}
       </div>
       {#if presentation.on}<PresentControls />{/if}
-      {#if faultPanel.cutting && route.view === 'stage'}<CutOverlay />{/if}
+      {#if faultPanel.cutting && route.view === 'stage'}{#await import('./faults/CutOverlay.svelte') then { default: CutOverlay }}<CutOverlay />{/await}{/if}
     </div>
     {#if !notesInHead}<div class="notes flex" class:floating={route.isCluster} class:pad-4-8={toasts.items.length > 0}><Toasts /></div>{/if}
     {#if presentation.on && route.isCluster && mayHaveLanes()}
