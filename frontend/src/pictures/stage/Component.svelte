@@ -73,7 +73,7 @@
       <span class="clip muted">{t('raft.term', { term: raft.term })}</span>
       <span class="clip muted">{t('etcd.commit', { commit: raft.commit })}</span>
     {:else}
-      <span class="row clip aligned between min-w-0 gap-8 muted">{t('raft.termCommit', { term: raft.term, commit: raft.commit })}</span>
+      <span class="row rigid clip aligned between min-w-0 gap-8 muted">{t('raft.termCommit', { term: raft.term, commit: raft.commit })}</span>
       {#if box.h >= 76}<LogStrip {raft} />{/if}
     {/if}
   {:else if kind === 'manager'}
@@ -112,7 +112,7 @@
 
   .etcd {
     justify-content: space-between;
-    padding: 0.4rem 0.75rem 0.45rem;
+    padding: 0.3rem 0.75rem;
   }
 
   .etcd.slim {
