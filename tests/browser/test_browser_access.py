@@ -64,6 +64,10 @@ def test_a_viewer_is_offered_no_action_and_is_refused(enter: Enter, classroom: L
     for name in ("run-deployment", "first-pod", "faults", "heal-all", "speed-mode", "step", "view-terminal", "skip",
                  "paste-yaml", "terminal-toggle", "kubeconfig"):
         viewer.expect(lambda name=name: not viewer.part(name).is_visible(), name)
+    viewer.go("overview")
+    viewer.page.locator("[data-level=full] [data-host=worker-1]").wait_for()
+    viewer.expect(lambda: viewer.part("power-worker-1").count() == 0)
+    viewer.go("stage")
     viewer.part("component-cp-1/etcd").click()
     viewer.part("purpose").wait_for()
     viewer.part("host-worker-2").locator("button.title").click(button="right")

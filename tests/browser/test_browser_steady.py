@@ -20,6 +20,7 @@ WATCH = """() => {
   look();
   return first.size;
 }"""
+FONT_SIZE = "(line) => parseFloat(getComputedStyle(line).fontSize)"
 GUEST = """{apiVersion: v1, kind: Pod, metadata: {name: guest},
 spec: {nodeName: cp-1, containers: [{name: web, image: "nginx:1.27"}]}}"""
 OTHERS = ["client", "lb", "registry", "cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-4"]
@@ -55,15 +56,51 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
     for fault in ({"fault": "crash-host", "host": "worker-3"}, {"fault": "partition", "groups": ARGUMENTS["groups"]}):
         assert stage.server.post("/api/fault", fault)[0] == 200
         stage.advance_until("the eviction is counted down", lambda: "evicted in" in worker.inner_text(), 10)
+        if fault["fault"] == "partition":
+            stage.advance_until("its Pods are evicted", lambda: "Terminating" in worker.inner_text(), 30)
         assert stage.part("figure").bounding_box() == room
         stage.part("heal-all").click()
         stage.advance_until("it is back", lambda: worker.get_attribute("data-tone") == "plain", 5)
     other = stage.page.context.browser.new_page()  # a drain opens the terminal, which may shrink the map
-    other.goto(f"{stage.server.address}/#/?host=worker-3")
+    other.goto(f"{stage.server.address}/#/?host=worker-2")
+    worker = stage.page.locator("[data-host=worker-2]")
     other.get_by_test_id("action-drain").click()
     stage.advance_until("it is drained", lambda: not worker.locator("[data-pod]").count())
     stage.expect(lambda: "cordoned" in worker.inner_text())
     assert stage.page.evaluate("[...moved]") == []
+
+
+def test_an_application_has_one_paint_and_a_long_sentence_can_be_read_on_a_phone(stage):
+    open_map(stage)
+    stage.part("add-shop").click()
+    stage.advance_until("the shop has visitors", lambda: "visitors" in stage.shown("service-row"))
+
+    def paints(name):
+        marks = stage.page.locator(f".thing[title^={name}] .painted, .painted[title^='shop/{name}']")
+        return marks.evaluate_all("(all) => all.map((each) => getComputedStyle(each).background)")
+
+    stage.expect(lambda: len(paints("cart")) == 4, "its Pod, its shares of two bars, and its Service")
+    assert len({*paints("cart")}) == len({*paints("api")}) == 1 and paints("cart")[0] != paints("api")[0]
+    stage.expect(lambda: 19 <= stage.part("narration").evaluate(FONT_SIZE) <= 21)
+
+    stage.page.set_viewport_size({"width": 320, "height": 700})
+    room = stage.at_rest(stage.part("figure").bounding_box)
+    for host in ("worker-1", "worker-2", "worker-3", "cp-1", "cp-2"):
+        assert stage.server.post("/api/fault", {"fault": "crash-host", "host": host})[0] == 200
+    stage.part("narration-more").click()
+    stage.expect(lambda: stage.shown("narration-whole") == stage.shown("narration"))
+    assert stage.part("figure").bounding_box() == room
+
+
+def test_a_deleted_pod_stays_crossed_out_in_its_slot(stage):
+    worker = open_map(stage)
+    assert stage.server.post("/api/apply", {"text": GUEST.replace("cp-1", "worker-3")})[0] == 200
+    pod = worker.locator(".thing[title^=guest]")
+    stage.advance_until("it runs", lambda: "Running" in worker.inner_text())
+    stage.pause()
+    pod.click()
+    stage.part("action-delete").click()
+    stage.advance_until("it is gone", lambda: pod.locator(".fig-struck").count() == 1)
 
 
 def test_every_fault_that_a_plain_worker_can_have_is_named_on_it(stage):

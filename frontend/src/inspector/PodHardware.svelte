@@ -1,5 +1,6 @@
 <!-- What a Pod has for itself on its node: exclusive CPUs, and devices with their health. -->
 <script lang="ts">
+  import '../text/later';
   import Facts from '../parts/Facts.svelte';
   import { RUNTIMES } from '../parts/runtimes';
   import DeviceLine from '../pictures/stage/inside/DeviceLine.svelte';

@@ -70,6 +70,7 @@
     class="relative column gap-6 on-bar"
     class:presenting={presentation.on}
     class:slim={playing?.is_live && teaching.leads}
+    class:asks={question}
     data-testid="scene"
     data-state={step?.state}
     data-waits={step?.waits ?? false}
@@ -254,5 +255,10 @@
 
   :global([data-upright]) .words {
     flex-basis: 100%;
+  }
+
+  /* A shorter caption must not move the picture. */
+  :global([data-upright]) section:not(.slim, .asks) .words {
+    min-height: calc(3 * 1.25 * var(--text-20));
   }
 </style>

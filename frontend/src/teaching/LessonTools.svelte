@@ -23,7 +23,7 @@
 <div class="flex items-center gap-8" class:wrapping={!settings.phone} class:floating={!isInline} class:on-bar={!isInline} data-stays>
   {#if hasRoom}
     <Dropdown class="button min-w-0" label="{localize(playing.lesson.parts[playing.part]!.title)}: {t('teach.parts')}" testid="lesson-parts" opens="above-end">
-      {#snippet face()}<span class="clip">{localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
+      {#snippet face()}<span class="clip">{settings.upright ? `${playing.part + 1}/${playing.lesson.parts.length}` : localize(playing.lesson.parts[playing.part]!.title)}</span><Icon name="chevron" size={1} />{/snippet}
       {#each playing.lesson.parts as part, number (number)}<button class="list-row" aria-current={number === playing.part} onclick={() => teaching.send('part', { number })}>{number + 1}. {localize(part.title)}</button>{/each}
     </Dropdown>
   {/if}

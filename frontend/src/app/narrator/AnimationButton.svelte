@@ -6,7 +6,7 @@
   import { traces } from '../../state/traces.svelte';
   import { t } from '../../text/index.svelte';
 
-  /** The start of the demo shop was never in focus, so nobody has seen it yet. */
+  /** The start of the demo shop is not in focus, so there is nothing to show again until something else is. */
   let hasHadFocus = $state(false);
   $effect(() => void (hasHadFocus ||= store.isBehind || store.pace.focus !== null));
   const words = $derived(t(store.isBehind ? 'animation.catchUp' : 'animation.again'));

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import Glyph from '../../parts/Glyph.svelte';
   import Icon from '../../parts/Icon.svelte';
+  import IconButton from '../../parts/IconButton.svelte';
   import { narrator } from '../../pictures/narration/narration.svelte';
   import { presentation } from '../../settings/presentation.svelte';
   import { settings } from '../../settings/settings.svelte';
@@ -24,14 +25,15 @@
   );
   let words = $state<HTMLElement>();
   let width = $state(0);
-  let scrolls = $state(false);
+  let isLong = $state(false);
+  let isWanted = $state(false);
   onMount(() => narrator.start());
 
   $effect(() => {
     void [sentence.text, width, settings.rem];
     const line = words;
     if (!line) return;
-    scrolls = !SIZES.slice(settings.phone ? 2 : presentation.on ? 0 : 1).some((size) => {
+    isLong = !SIZES.slice(settings.phone ? 2 : presentation.on ? 0 : 1).some((size) => {
       line.style.fontSize = `${size}rem`;
       return line.scrollHeight <= line.clientHeight + 2;
     });
@@ -39,7 +41,7 @@
 </script>
 
 <section
-  class="narrator grid items-center line-top on-bar"
+  class="narrator relative grid items-center line-top on-bar"
   class:presenting={presentation.on}
   class:upright={settings.upright}
   aria-label={t('narrator.label')}
@@ -50,11 +52,8 @@
       {#if sentence.protocol}<Glyph protocol={sentence.protocol} />
       {:else if sentence.tone === 'bad'}<Icon name="cross" size={1.5} tone="red-ink" />
       {:else if sentence.tone === 'good'}<Icon name="tick" size={1.5} tone="ok" />{/if}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <p
         class="grow min-w-0 weight-650 leading-tight keep-words"
-        class:scroll={scrolls}
-        tabindex={scrolls ? 0 : undefined}
         role="status"
         data-testid="narration"
         data-tone={sentence.tone}
@@ -62,6 +61,21 @@
       >
         {sentence.text}
       </p>
+      {#if isLong}
+        <IconButton
+          icon={isWanted ? 'cross' : 'dots'}
+          label={t('narrator.whole')}
+          aria-expanded={isWanted}
+          data-testid="narration-more"
+          onclick={() => (isWanted = !isWanted)}
+        />
+        {#if isWanted}<b
+            class="whole absolute pad-8-16 on-bar line-top text-18 keep-words"
+            data-testid="narration-whole"
+          >
+            {sentence.text}
+          </b>{/if}
+      {/if}
     {/if}
   </div>
   <div class="buttons aligned gap-6">
@@ -88,7 +102,18 @@
     padding-inline: var(--space-8);
   }
 
+  .whole {
+    z-index: 10;
+    inset: auto 0 100%;
+    box-shadow: var(--shadow);
+  }
+
   p {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+    overflow: hidden;
     max-height: 100%;
     font-feature-settings: 'cv11' 1;
     font-size: var(--text-24);

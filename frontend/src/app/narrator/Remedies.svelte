@@ -23,10 +23,10 @@
 
   /** The lanes compare the two tries. */
   async function again(chosen: Improvement): Promise<void> {
-    isTrying = lanes.areOpen = true;
+    isTrying = true;
     expectation.clear();
     await attempt(tryAgain(chosen));
-    isTrying = false;
+    [isTrying, lanes.areOpen] = [false, true];
   }
 </script>
 

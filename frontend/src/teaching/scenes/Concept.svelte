@@ -1,5 +1,6 @@
 <!-- A concept of the lecture, on the card of the scene that shows it. -->
 <script lang="ts">
+  import '../../text/later';
   import { shownRequest, stageKey } from '../../pictures/stage/inside/pipeline';
   import { spotlight } from '../../pictures/stage/inside/spotlight.svelte';
   import { route } from '../../state/route.svelte';

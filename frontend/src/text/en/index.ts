@@ -11,7 +11,7 @@ import { events } from './events';
 import { exercises } from './exercises';
 import type { explain } from './explain';
 import { faults } from './faults';
-import { inside } from './inside';
+import type { inside } from './inside';
 import { hops } from './hops';
 import { inspector } from './inspector';
 import type { legacy } from './legacy';
@@ -44,7 +44,6 @@ export const en = {
   ...events,
   ...exercises,
   ...faults,
-  ...inside,
   ...hops,
   ...inspector,
   ...names,
@@ -66,4 +65,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof explain & typeof legacy & typeof objects & typeof rights);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights);

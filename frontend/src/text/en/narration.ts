@@ -87,4 +87,5 @@ export const narration = {
   'say.up': 'All Services are up.',
   'narrator.label': 'What is happening',
   'narrator.problems': '{count} {count|problem|problems}',
+  'narrator.whole': 'Read the whole sentence',
 } as const;

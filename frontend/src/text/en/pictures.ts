@@ -63,4 +63,9 @@ export const pictures = {
   'overview.stateOf': '{hosts} {state}',
   'overview.unheard': 'no report',
   'overview.notRunning': 'not running',
+  'overview.noPods': 'no Pods',
+  'overview.link.only': 'reaches only {peers}',
+  'overview.workers': '{count} workers',
+  'overview.guests': 'on {hosts}:',
+  'overview.balancer.brief': 'balancer',
 } as const;

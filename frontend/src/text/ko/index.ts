@@ -9,7 +9,6 @@ import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
 import { faults } from './faults';
-import { inside } from './inside';
 import { hops } from './hops';
 import { inspector } from './inspector';
 import { names } from './names';
@@ -39,7 +38,6 @@ export const ko: Record<keyof typeof en, string> = {
   ...events,
   ...exercises,
   ...faults,
-  ...inside,
   ...hops,
   ...inspector,
   ...names,

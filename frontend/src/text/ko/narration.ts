@@ -87,4 +87,5 @@ export const narration = {
   'say.up': '모든 서비스가 정상입니다.',
   'narrator.label': '지금 일어나는 일',
   'narrator.problems': '문제 {count}개',
+  'narrator.whole': '문장 전체 보기',
 };

@@ -11,7 +11,7 @@ export const pictures = {
   'overview.etcd': 'etcd',
   'overview.addons': '애드온',
   'overview.waiting': '노드 미배정',
-  'overview.others': '{count}대 더',
+  'overview.others': '{count}개 더',
   'overview.healthy': '{count}대 중 {healthy}대',
   'overview.noQuorum': '쿼럼 없음',
   'overview.noLeader': '리더 없음',
@@ -63,4 +63,9 @@ export const pictures = {
   'overview.stateOf': '{hosts} {state}',
   'overview.unheard': '보고 없음',
   'overview.notRunning': '실행 안 됨',
+  'overview.noPods': 'Pod 없음',
+  'overview.link.only': '{peers}에만 연결됨',
+  'overview.workers': '워커 {count}대',
+  'overview.guests': '{hosts}에서 실행:',
+  'overview.balancer.brief': '밸런서',
 } as const;

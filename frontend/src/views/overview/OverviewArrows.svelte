@@ -62,7 +62,9 @@
       {#if course}
         <div
           class="label fig-loose"
-          style:translate="calc({course.label.x}em - {course.align * 100}%) calc({course.label.y}em - 50%)"
+          style:translate="calc({course.label.x}em - {course.align * 100}%) calc({course.label.y}em - {50 -
+            50 * (course.side ?? 0)}%)"
+          class:beside={course.side}
           data-testid="hop-{keyOf(each)}"
         >
           <ArrowLabel arrow={{ ...each.arrow, label: labelOf(each, course) }} />
@@ -77,5 +79,10 @@
   .label {
     --label-width: none;
     line-height: 1.1;
+  }
+
+  .beside > :global(.fig-label) {
+    padding: 0.15em 0;
+    background: none;
   }
 </style>

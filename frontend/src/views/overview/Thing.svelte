@@ -10,15 +10,15 @@
   import type { Box } from '../../wire';
   import { styleOf } from './layout/rects';
 
-  /** `colour`: that of its application. `name`: for the pointer and for screen readers. */
+  /** `paint`: that of its application. `name`: for the pointer and for screen readers. */
   const {
     box,
     rect,
     look = '',
-    colour,
+    paint = '',
     name,
     children,
-  }: { box: Box; rect: Rect; look?: string; colour?: string; name?: string; children: Snippet } = $props();
+  }: { box: Box; rect: Rect; look?: string; paint?: string; name?: string; children: Snippet } = $props();
   const title = $derived(name ?? [box.title, box.state].map(localize).join(' ').trim());
   changes.follow(() => box);
 </script>
@@ -28,9 +28,8 @@
   class:faint={box.faint}
   class:missing={box.missing}
   class:changed={changes.has(box)}
-  style={styleOf(rect)}
+  style="{styleOf(rect)};{paint}"
   style:--hue={hueOf(box.tone)}
-  style:--app={colour}
   {title}
   data-thing={box.id}
   data-tone={box.tone}

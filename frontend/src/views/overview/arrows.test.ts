@@ -48,6 +48,12 @@ it('keeps the order of a replaced Pod free of the endpoints that change meanwhil
   ]);
 });
 
+it('keeps the label of the message whose number an arrow has', () => {
+  const labels = ['change Node', 'change Endpoints', 'change EndpointSlice'];
+  const [only] = exchangesOf(labels.map((label, at) => hop('kube-controller-manager', 'kube-apiserver', label, at)));
+  expect(only!.labels).toEqual(['change Node', 'change EndpointSlice']);
+});
+
 it('crosses out only the messages that were lost', () => {
   const watch = (worker: string, event: number, failed: boolean) => ({
     ...hop('kube-apiserver', `${worker}/kube-proxy`, 'watch', event),

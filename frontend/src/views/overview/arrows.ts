@@ -45,10 +45,10 @@ function byCauses(hops: readonly HopRecord[], atEnd: readonly HopRecord[]): HopR
   return others;
 }
 
-/** An arrow has the number of its first message, so one that tells of Pods keeps its first labels; any other has the last ones. */
+/** An arrow has the number of its first message, so one that is used again and again keeps its first label. */
 function shortened(labels: readonly string[], keepsFirst: boolean): string[] {
   const ofPod = labels.slice(1).find((each) => each.includes('Pod')) ?? labels.find((each) => each.includes('Pod'));
-  return keepsFirst && ofPod ? [...new Set([labels[0]!, ofPod])] : labels.slice(-MOST_LABELS);
+  return keepsFirst && labels[0] ? [...new Set([labels[0], ofPod ?? labels.at(-1)!])] : labels.slice(-MOST_LABELS);
 }
 
 /** Endpoints change before and after a Pod is placed. On the same arrows, they would confuse the order of its messages. */

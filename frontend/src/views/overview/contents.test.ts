@@ -1,13 +1,24 @@
 import { beforeEach, expect, it } from 'vitest';
 import { settings } from '../../settings/settings.svelte';
-import type { AvailabilityRecord, ComponentRecord, HostRecord, LinkRecord, NodeRecord, PodRecord } from '../../wire';
+import type { Tables } from '../../state/store.svelte';
+import type {
+  AvailabilityRecord,
+  ComponentRecord,
+  FaultRecord,
+  HostRecord,
+  LinkRecord,
+  MomentRecord,
+  NodeRecord,
+  PodRecord,
+} from '../../wire';
+import { detailsOf } from './details';
 import { addonChips, roleBox } from './plane/roles';
 import { atMost, chainOf, inSteadyOrder } from './services/chain';
 import { Subjects } from './subjects';
 import { taskBox } from './task';
 import { machinesOf } from './troubles';
 import { onLines, statesOf, taintsOf } from './workers/notes';
-import { initialsOf } from './workers/pods';
+import { initialsOf, paintAt } from './workers/pods';
 
 const HOSTS = ['a', 'b', 'c', 'd', 'lb'].map(
   (name) => ({ name, role: name === 'lb' ? 'load-balancer' : 'worker', up: true, clock_skew_ns: 0 }) as HostRecord,
@@ -28,9 +39,43 @@ it('tells a faulty link at both ends, and a partition at its smaller side', () =
   expect(told(link('a', 'b', { cut: 'a-to-b' }))).toEqual(['a cannot send to b', 'b cannot hear a']);
   expect(told(...['b', 'c', 'd', 'lb'].map((peer) => link('a', peer)))).toEqual(['a cut off']);
   expect(told(...['c', 'd', 'lb'].flatMap((peer) => [link('a', peer), link('b', peer)]))).toEqual([
-    'a no link to 3 machines',
-    'b no link to 3 machines',
+    'a reaches only b',
+    'b reaches only a',
   ]);
+  expect(told(link('a', 'lb'))[0]).toBe('a no link to Load balancer');
+});
+
+it('names a broken GPU and a damaged disk on their machine', () => {
+  const faults = new Map([['fault/break-gpu/a', {} as FaultRecord]]);
+  const machines = machinesOf([HOSTS[0]!, { ...HOSTS[1]!, disk_damaged: true }], [], [], faults);
+  expect([...machines.values()].map(({ troubles }) => troubles.map(({ icon, tone }) => [icon, tone]))).toEqual([
+    [['chip', 'bad']],
+    [['disk', 'bad']],
+  ]);
+});
+
+it('gives the step of a lesson only the details that it is about', () => {
+  const components = new Map([['proxy', etcd('a', { id: 'a/kube-proxy', name: 'kube-proxy' })]]);
+  const instant = { table: (type: string) => (type === 'component' ? components : new Map()) } as Tables;
+  const detailsFor = (mark: string, ...kinds: string[]) =>
+    detailsOf(
+      new Subjects([mark]),
+      [instant],
+      kinds.map((kind) => ({ kind, cpu_milli: 100 }) as MomentRecord),
+    );
+  expect(detailsFor('component:a/kube-proxy', 'asks')).toMatchObject({ parts: 'all', bars: [] });
+  expect(detailsFor('component:a/kube-scheduler', 'asks', 'bound')).toMatchObject({
+    parts: 'no-proxy',
+    bars: ['cpu'],
+    notes: 2,
+  });
+  expect(detailsFor('component:a/kube-scheduler', 'asks')).toMatchObject({ parts: 'none', bars: ['cpu'], notes: 4 });
+});
+
+it('tells 7 applications apart without colour, and 56 with it', () => {
+  const paints = Array.from({ length: 56 }, (_, slot) => paintAt(slot));
+  expect(new Set(paints).size).toBe(56);
+  expect(new Set(paints.slice(0, 7).map((paint) => paint.split(';')[1])).size).toBe(7);
 });
 
 it('is loud about a replica that has crashed, but not about one that only waits for another', () => {

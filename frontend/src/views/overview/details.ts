@@ -1,4 +1,5 @@
 /** The details that a step of a lesson is about, from its subjects and from its records at all instants. Pure functions. */
+import { groupBy } from '../../model/groupBy';
 import type { Tables } from '../../state/store.svelte';
 import { localize } from '../../text/index.svelte';
 import type { Box, MomentRecord } from '../../wire';
@@ -18,21 +19,24 @@ export const widthOfCard = ({ title, state, lines }: Box): number =>
 
 export function detailsOf(subjects: Subjects, instants: readonly Tables[], moments: readonly MomentRecord[]): Details {
   const components = instants.flatMap((each) => [...each.table('component').values()]);
-  const pods = new Set(instants.flatMap((each) => [...each.table('pod').values()]));
-  const widths = [...pods]
-    .filter((pod) => !isAddon(pod, subjects))
-    .map(spelledOut)
-    .map(widthOfCard);
-  const asks = moments.filter(({ kind }) => kind === 'asks');
+  const pods = instants.map((each) => [...each.table('pod').values()].filter((pod) => !isAddon(pod, subjects)));
+  const widths = [...new Set(pods.flat())].map(spelledOut).map(widthOfCard);
+  const counts = pods.flatMap((each) =>
+    [...groupBy(each, ({ node }) => node ?? '')].map(([node, own]) => (node ? own.length : 0)),
+  );
+  const hasProxy = components.some(({ id, name }) => name === 'kube-proxy' && subjects.hasRole(id));
+  const asks = moments.filter(({ kind }) => kind === 'asks' && subjects.hasRole('kube-scheduler'));
+  const onlyDecides = asks.length > 0 && !moments.some(({ kind }) => kind === 'bound');
   return {
-    parts: components.some(({ id, name }) => name === 'kube-proxy' && subjects.hasRole(id)) ? 'all' : 'no-proxy',
+    parts: hasProxy ? 'all' : onlyDecides ? 'none' : 'no-proxy',
     bars: [
       ...(asks.some(({ cpu_milli }) => cpu_milli > 0) ? ['cpu' as const] : []),
       ...(asks.some(({ memory_bytes }) => memory_bytes > 0) ? ['memory' as const] : []),
     ],
-    notes: asks.length > 0 && !moments.some(({ kind }) => kind === 'bound') ? 4 : 2,
+    notes: onlyDecides ? 4 : 2,
     pods: 2.7,
     card: Math.max(7, ...widths),
     cardLines: 0,
+    cards: Math.max(0, ...counts),
   };
 }

@@ -11,17 +11,17 @@ import type { HostRecord, PodRecord, RecordOf, RecordType } from '../../wire';
 import { Played } from './animation/played.svelte';
 import { detailsOf, widthOfCard } from './details';
 import type { Plan } from './layout/courses';
-import { ALL_DETAILS, type Details, insideOf } from './layout/inside';
+import { ALL_DETAILS, type Details, insideForStep, insideOf } from './layout/inside';
 import { layoutOf, type Shape } from './layout/layout';
 import { CLOUD } from './layout/plane';
-import { rect, within } from './layout/rects';
+import { rect, scaled, within } from './layout/rects';
 import { type Form, formsOf, MOST_SEATS, NOBODY, seatingOf, slotRect, slotsOf } from './layout/seats';
 import { workersOnly } from './layout/workersOnly';
 import { memoryOf } from './memory';
 import { Subjects } from './subjects';
 import { detailsOfTask, type Task, taskBox } from './task';
 import { machinesOf } from './troubles';
-import { applicationOf, byAge, colourAt, initialsOf, isAddon } from './workers/pods';
+import { applicationOf, byAge, initialsOf, isAddon, paintAt } from './workers/pods';
 
 export interface Seats {
   pods: readonly PodRecord[];
@@ -118,15 +118,19 @@ export class ClusterMap {
       ? workersOnly(space, this.shape().zones[0]?.workers ?? [], this.details(), this.fullest)
       : layoutOf(space, this.shape());
   });
-  readonly plan: Plan = $derived({
-    ...this.layout,
-    inside: insideOf([...this.layout.workers.values()][0] ?? rect(0, 0, 20, 20), this.details()),
+  readonly plan: Plan = $derived.by(() => {
+    const [{ layout }, [frame = rect(0, 0, 20, 20)]] = [this, this.layout.workers.values()];
+    const inside =
+      this.isLesson && !this.task
+        ? insideForStep(frame, this.details(), layout.em, settings.rem)
+        : insideOf(frame, this.details());
+    return { ...layout, inside };
   });
   readonly titleOf = $derived(titlerOf(all('host').filter(({ name }) => this.layout.workers.has(name))));
 
   /** Of the Pods without a node, and of the others. */
   private readonly forms = $derived.by(() => {
-    const [{ task }, { card, cardLines }, fewest] = [this, this.details(), this.isLesson ? 1 : 2];
+    const [{ task }, { card }, fewest] = [this, this.details(), this.isLesson ? 1 : 2];
     const waiting = task ? (this.podsOn.get('') ?? []).map((pod) => widthOfCard(taskBox(pod, task))) : [card];
     return [
       formsOf(
@@ -134,7 +138,7 @@ export class ClusterMap {
         Math.max(ALL_DETAILS.card, Math.min(Math.max(...waiting), this.layout.queue.w / waiting.length - 0.2)),
         fewest,
       ),
-      formsOf(this.plan.inside.pods, card, fewest, cardLines),
+      formsOf(this.plan.inside.pods, card, fewest, this.plan.inside.cardLines),
     ];
   });
   private readonly seats = $derived(
@@ -176,13 +180,14 @@ export class ClusterMap {
 
   slotOf(pod: string, worker: string): Rect | undefined {
     const [frame, { form, slots }] = [this.layout.workers.get(worker), this.seatsOf(worker)];
+    const { pods, scale } = this.plan.inside;
     return frame && slots.includes(pod)
-      ? within(within(frame, this.plan.inside.pods), slotRect(form, slots.indexOf(pod)))
+      ? within(frame, scaled(within(pods, slotRect(form, slots.indexOf(pod))), scale))
       : (frame ?? this.layout.guests);
   }
 
-  colourOf(application: string): string {
-    return colourAt(this.applications().indexOf(application));
+  paintOf(application: string): string {
+    return paintAt(this.applications().indexOf(application));
   }
 
   isLeftOut(role: string): boolean {

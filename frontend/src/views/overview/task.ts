@@ -28,7 +28,8 @@ export function taskBox(pod: PodRecord, { changedNs, lines }: Task): Box {
 }
 
 /** A card has room for this much from the start, so that it need not grow with each new state. */
-const USUAL_CARD = 17;
+const USUAL_CARD = 15;
+const PADDING_LINES = 0.25;
 
 export function detailsOfTask(task: Task, pods: readonly PodRecord[]): Details {
   const cards = pods.filter(({ node }) => node).map((pod) => taskBox(pod, task));
@@ -37,7 +38,8 @@ export function detailsOfTask(task: Task, pods: readonly PodRecord[]): Details {
     bars: task.withCpu ? ['cpu'] : [],
     notes: 2,
     pods: 0,
+    cards: 0,
     card: Math.max(USUAL_CARD, ...cards.map(widthOfCard)),
-    cardLines: Math.max(0, ...cards.map(({ lines }) => lines.length)),
+    cardLines: PADDING_LINES + Math.max(0, ...cards.map(({ lines }) => lines.length)),
   };
 }

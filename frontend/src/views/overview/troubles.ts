@@ -2,8 +2,7 @@
 import { groupBy } from '../../model/groupBy';
 import type { IconName } from '../../parts/icons';
 import type { Tone } from '../../pictures/figure/tones';
-import { diskProblems } from '../../pictures/stage/diskProblems';
-import { durationText } from '../../text/format';
+import { hardwareProblems } from '../../pictures/stage/hardware';
 import { t } from '../../text/index.svelte';
 import type { ComponentRecord, FaultRecord, HostRecord, LinkRecord } from '../../wire';
 import { CLIENT, ROLES } from './layout/plane';
@@ -38,35 +37,35 @@ export function toneOf({ state, blocked, leader }: ComponentRecord, isUp: boolea
   return blocked ? 'unknown' : leader ? 'leader' : 'ok';
 }
 
-function linkNotes(name: string, links: readonly LinkRecord[]): Note[] {
+function namesOf(hosts: readonly HostRecord[], most = MOST_PEERS): string {
+  if (hosts.length <= most)
+    return hosts.map(({ name, role }) => (role === 'load-balancer' ? t('name.load-balancer') : name)).join(', ');
+  return t(hosts.every(({ role }) => role === 'worker') ? 'overview.workers' : 'overview.machines', {
+    count: hosts.length,
+  });
+}
+
+/** A machine that has lost most of its links names its own side of the partition instead. */
+function linkNotes(name: string, links: readonly LinkRecord[], hosts: readonly HostRecord[]): Note[] {
   const kindsOf = ({ a, cut, slow_ns, drop }: LinkRecord) => {
     if (cut === 'no') return [...(drop > 0 ? ['lossy' as const] : []), ...(slow_ns > 0 ? ['slow' as const] : [])];
     return [cut === 'both' ? 'cut' : (cut === 'a-to-b') === (a === name) ? 'mute' : 'deaf'] as const;
   };
   const ends = links.flatMap((link) => kindsOf(link).map((kind) => ({ kind, peer: peerOf(link, name) })));
   return [...groupBy(ends, ({ kind }) => kind)].map(([kind, all]) => {
-    const say = (peers: string) => t(`overview.link.${kind}`, { peers });
-    const whole = say(all.map(({ peer }) => peer).join(', '));
+    const names = new Set(all.map(({ peer }) => peer));
+    const peers = hosts.filter((host) => names.has(host.name));
+    const others = hosts.filter((host) => host.name !== name && !names.has(host.name));
+    const [key, named] = kind === 'cut' && others.length < peers.length ? (['only', others] as const) : [kind, peers];
+    const say = (most?: number) => t(`overview.link.${key}`, { peers: namesOf(named, most) });
     return {
-      text: all.length > MOST_PEERS ? say(t('overview.machines', { count: all.length })) : whole,
+      text: say(),
       brief: t(kind === 'slow' || kind === 'lossy' ? `overview.link.${kind}.brief` : 'overview.link.cut.brief'),
-      whole,
+      whole: say(Infinity),
       tone: kind === 'slow' || kind === 'lossy' ? 'wait' : 'bad',
       icon: kind === 'slow' ? 'clock' : 'cut',
     };
   });
-}
-
-function hardwareNotes(host: HostRecord, hasBrokenGpu: boolean): Note[] {
-  const skew = { sign: host.clock_skew_ns > 0 ? '+' : '−', time: durationText(Math.abs(host.clock_skew_ns)) };
-  const notes = diskProblems(host).map((problem): Note => ({
-    text: t(`hostProblem.${problem}`, { time: durationText(host.disk_slow_ns) }),
-    tone: problem === 'slow' ? 'wait' : 'bad',
-    icon: 'disk',
-  }));
-  if (hasBrokenGpu) notes.push({ text: t('hostProblem.gpu'), tone: 'bad', icon: 'chip' });
-  if (host.clock_skew_ns) notes.push({ text: t('hostProblem.skew', skew), tone: 'wait', icon: 'clock' });
-  return notes;
 }
 
 /** The control plane's roles tell of themselves, in their own boxes. */
@@ -115,9 +114,9 @@ export function machinesOf(
         ...(host.up
           ? []
           : [{ text: t(host.deleted ? 'state.deleted' : 'overview.off'), tone: 'bad', icon: 'power' } as const]),
-        ...(isCutOff ? [{ text: t('overview.cut'), tone: 'bad', icon: 'cut' } as const] : linkNotes(name, told)),
+        ...(isCutOff ? [{ text: t('overview.cut'), tone: 'bad', icon: 'cut' } as const] : linkNotes(name, told, hosts)),
         ...processNotes(host, own, faults),
-        ...hardwareNotes(host, faults.has(`fault/break-gpu/${name}`)),
+        ...hardwareProblems(host, faults),
       ].sort((a, b) => Number(b.tone === 'bad') - Number(a.tone === 'bad'));
       const wire = !toEntry ? 'plain' : toEntry.cut === 'no' ? 'wait' : 'bad';
       return [name, { host, components: own, isCutOff, wire, troubles }];

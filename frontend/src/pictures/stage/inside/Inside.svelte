@@ -1,4 +1,5 @@
 <script lang="ts">
+  import '../../../text/later';
   import { t } from '../../../text/index.svelte';
   import type { Box } from '../layout';
 

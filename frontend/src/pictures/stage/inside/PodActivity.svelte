@@ -1,5 +1,6 @@
 <!-- What a Pod does: the work of an add-on, and what NetworkPolicies decided. Shown in its card and in the side panel. -->
 <script lang="ts">
+  import '../../../text/later';
   import Ago from '../../../parts/Ago.svelte';
   import LongName from '../../../parts/LongName.svelte';
   import { programOf, shortObject } from '../../../parts/names';

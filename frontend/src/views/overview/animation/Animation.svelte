@@ -5,7 +5,7 @@
   import { player } from '../../../player/player.svelte';
   import { store } from '../../../state/store.svelte';
   import { localize } from '../../../text/index.svelte';
-  import { ENTRY_WIDTH } from '../layout/courses';
+  import { entryWidth } from '../layout/courses';
   import { bottomOf, firstFitting, rightOf } from '../layout/rects';
   import { useMap } from '../map.svelte';
   import { cardWay, pointAlong, wayOf } from './ways';
@@ -37,7 +37,7 @@
   aria-hidden={isOn}
 >
   {#if entry && !map.isLeftOut('etcd')}
-    {@const [room, label] = [plan.isUpright ? plan.width * 0.38 : ENTRY_WIDTH - 1, localize(entry.label)]}
+    {@const [room, label] = [entryWidth(plan), localize(entry.label)]}
     <div
       class="entry fig-loose flex middle gap-0-8"
       class:wrapping={plan.isUpright}
@@ -71,7 +71,7 @@
       bind:offsetWidth={size.w}
       bind:offsetHeight={size.h}
     >
-      <div class="object fig-box wait" style:max-width="{Math.max(10, plan.waiting.w)}em" data-testid="followed">
+      <div class="object fig-box wait" style:max-width="{Math.max(11.5, plan.waiting.w)}em" data-testid="followed">
         <b class="clip max-w-full">{card.subject}</b>
         {#if card.label}<span class="hue weight-600">{localize(card.label)}</span>{/if}
       </div>
@@ -82,7 +82,7 @@
     <b
       class="phase fig-loose fig-label"
       style:translate="0.6em {plan.bus.y + 0.1}em"
-      style:--label-width="{plan.width - ENTRY_WIDTH}em"
+      style:--label-width="{plan.width - entryWidth(plan) - 2}em"
     >
       {localize(moment.sentence)}
     </b>

@@ -6,6 +6,8 @@ import { API } from '../layout/plane';
 import { rightOf } from '../layout/rects';
 import type { Card, Place } from './drawn';
 
+const HALO = 0.25;
+
 export const wayOf = ({ source, target }: MomentRecord, plan: Plan): Point[] =>
   courseOf(source, target, plan)?.points ?? [];
 
@@ -33,7 +35,7 @@ export function cardWay(
           : [];
   return end
     ? [...(start ? [start] : []), ...between, end].map(({ x, y }) => ({
-        x: clamp(x, size.w / 2, plan.width - size.w / 2),
+        x: clamp(x, size.w / 2 + HALO, plan.width - size.w / 2),
         y: clamp(y, size.h / 2, plan.height - size.h / 2),
       }))
     : [];

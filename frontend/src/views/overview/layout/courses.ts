@@ -3,7 +3,7 @@ import { middle, type Point, type Rect, straight } from '../../../pictures/figur
 import type { Inside, Part } from './inside';
 import type { Layout } from './layout';
 import { API, CLIENT } from './plane';
-import { bottomOf, rightOf, within } from './rects';
+import { bottomOf, rightOf, scaled, within } from './rects';
 
 export interface Plan extends Layout {
   inside: Inside;
@@ -14,6 +14,8 @@ export interface Course {
   /** The label's anchor, and the share of its width that lies left of it. */
   label: Point;
   align: number;
+  /** -1: the label stands above the anchor; 1: below it. */
+  side?: number;
   /** The width that the label's words may have, and whether they may take two lines. */
   room: number;
   isTall: boolean;
@@ -22,7 +24,7 @@ export interface Course {
 /** Of an arrow's number, with the padding of its label. */
 const NUMBER = 2.9;
 /** Of the entry below etcd. */
-export const ENTRY_WIDTH = 16;
+export const entryWidth = ({ width, isUpright }: Layout): number => width * (isUpright ? 0.38 : 0.245);
 
 export const hostOf = (role: string): string => role.split('/')[0]!;
 const isOnWorker = (role: string) => role.includes('/');
@@ -34,7 +36,7 @@ export function partOf(role: string): Part {
 
 function placeOf(role: string, { roles, workers, inside }: Plan): Rect | undefined {
   const [frame, part] = [workers.get(hostOf(role)), inside.parts[partOf(role)]];
-  return isOnWorker(role) ? frame && part && within(frame, part) : roles.get(role);
+  return isOnWorker(role) ? frame && part && within(frame, scaled(part, inside.scale)) : roles.get(role);
 }
 
 export const isInFirstRow = (frame: Rect, plan: Layout): boolean => !plan.isUpright && frame.y < bottomOf(plan.bus) + 1;
@@ -69,7 +71,7 @@ export function courseOf(source: string, target: string, plan: Plan): Course | n
     const points = trunk(isDown ? target : source, isDown ? -1 : 1, plan);
     if (points.length === 0) return null;
     const label = { x: points[0]!.x + (isDown ? -0.3 : 0.3), y: plan.bus.y + 0.8 };
-    const room = plan.isUpright ? 0 : (isDown ? label.x : plan.width - ENTRY_WIDTH - label.x) - NUMBER;
+    const room = plan.isUpright ? 0 : (isDown ? label.x : plan.width - entryWidth(plan) - label.x) - NUMBER;
     return { points: isDown ? points : points.reverse(), label, align: Number(isDown), room, isTall: false };
   }
   const [from, to] = [placeOf(source, plan), placeOf(target, plan)];
@@ -81,10 +83,18 @@ export function courseOf(source: string, target: string, plan: Plan): Course | n
   }
   // What usually comes first lies above: a person's request, a watch event, a write to etcd.
   const isAbove = [source, target].includes(CLIENT) ? source === CLIENT : source === API;
-  const points = straight(from, to, (isAbove ? -1 : 1) * (plan.isLow ? 0.88 : 1.1));
+  const side = isAbove ? -1 : 1;
+  // The gaps in the first row are so short that a label on the arrow would hide it.
+  const isBeside = !plan.isUpright && from.y === to.y;
+  const points = straight(
+    from,
+    to,
+    isBeside ? side * 0.38 - (plan.isLow ? 0 : 0.25) : side * 0.88 + (plan.isLow ? 0 : 0.15),
+  );
   const [start, end] = points;
   const label = { x: (start.x + end.x) / 2 + Math.sign(start.x - end.x) * 0.35, y: start.y };
-  return { points, label, align: 0.5, room: Math.abs(end.x - start.x) - NUMBER - 0.7, isTall: !isAbove && !plan.isLow };
+  const room = Math.abs(end.x - start.x) - NUMBER - (isBeside ? 0 : 0.7);
+  return { points, label, align: 0.5, ...(isBeside && { side }), room, isTall: isBeside && !isAbove && !plan.isLow };
 }
 
 export const inPixels = (points: readonly Point[], em: number): Point[] =>

@@ -1,6 +1,7 @@
 /** The places within a worker, at one of three levels of detail. All workers have the same. Pure functions. */
 import { clamp, type Rect } from '../../../pictures/figure/geometry';
-import { LINE, rect } from './rects';
+import { LINE, rect, scaled } from './rects';
+import { formsOf } from './seats';
 
 export const PARTS = ['kubelet', 'runtime', 'kube-proxy'] as const;
 export type Part = (typeof PARTS)[number];
@@ -16,6 +17,8 @@ export interface Details {
   /** The width that a Pod's card needs, and its lines below name and state. */
   card: number;
   cardLines: number;
+  /** The number of cards for which the type may get smaller. */
+  cards: number;
 }
 
 export const ALL_DETAILS: Details = {
@@ -25,12 +28,16 @@ export const ALL_DETAILS: Details = {
   pods: 8.25,
   card: 7.4,
   cardLines: 0,
+  cards: 0,
 };
 
 export interface Inside {
   level: 'full' | 'brief' | 'tile';
+  /** The size of its type, as a share of the map's. Its places are in em of that type. */
+  scale: number;
   parts: Partial<Record<Part, Rect>>;
   pods: Rect;
+  cardLines: number;
   notes: Rect;
   lines: number;
   bars: Rect;
@@ -81,5 +88,26 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
   let y = h - 0.15;
   const above = (height: number) => rect(pad, (y -= height), w - 2 * pad, height);
   const rows = { title: above(title), bars: above(bars), notes: above(lines * LINE) };
-  return { level, parts: isFull ? parts : {}, lines, ...rows, pods: above(y - top) };
+  return {
+    level,
+    scale: 1,
+    cardLines: details.cardLines,
+    parts: isFull ? parts : {},
+    lines,
+    ...rows,
+    pods: above(y - top),
+  };
+}
+
+/** In a lesson, the frames stay as they are, and their type is the largest from `em` to `rem` pixels at which the step's details fit. */
+export function insideForStep(frame: Rect, details: Details, em: number, rem: number): Inside {
+  const scales = Array.from({ length: Math.floor(em - rem) + 1 }, (_, at) => (em - at) / em);
+  const all = scales.map((scale) => ({ ...insideOf(scaled(frame, 1 / scale), details), scale }));
+  const full = all.filter(({ level }) => level === 'full');
+  const whole = full.filter(({ lines }) => lines === details.notes);
+  const hasCards = ({ pods, cardLines }: Inside) =>
+    formsOf(pods, details.card, 1, cardLines)[0]!.capacity >= details.cards;
+  // A state that is too wide for its card takes a second line.
+  const wrapped = whole.map((each) => ({ ...each, cardLines: Number(each.pods.w < details.card) }));
+  return wrapped.find(hasCards) ?? full.at(-1) ?? all[0]!;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Rect } from '../../../pictures/figure/geometry';
 import { courseOf } from './courses';
-import { ALL_DETAILS, insideOf } from './inside';
+import { ALL_DETAILS, insideForStep, insideOf } from './inside';
 import { type Layout, layoutOf, servicePlaces, type Shape, type Space } from './layout';
 import { API } from './plane';
 import { bottomOf, rect, rightOf } from './rects';
@@ -124,6 +124,16 @@ it.each([
 ])('fits twice %i workers into 1280x720: %s', (count, level) => {
   const layout = layoutOf(space(1195, 576), shape(count, count));
   expect([layout.scrolls, insideOf(firstWorker(layout), ALL_DETAILS).level]).toEqual([false, level]);
+});
+
+it('has type of 23 px in a lesson at 1280x720, and smaller type only within workers that need it', () => {
+  const layout = layoutOf(space(1280, 612, 17), { ...shape(4), isLesson: true, hasServices: false });
+  const insideWith = (cards: number, card = 7) =>
+    insideForStep(firstWorker(layout), { ...ALL_DETAILS, bars: [], notes: 2, pods: 2.7, card, cards }, layout.em, 17);
+  expect([layout.em, insideWith(1).scale]).toEqual([23, 1]);
+  expect(formsOf(insideWith(4).pods, 7)[0]!.capacity).toBeGreaterThanOrEqual(4);
+  expect(insideWith(100).scale * 23).toBeCloseTo(17);
+  expect(insideWith(1, 20).cardLines).toBe(1);
 });
 
 it('beside a task, has a whole card for each of up to six Pods of a worker', () => {

@@ -33,9 +33,11 @@ export interface Layout extends Plane, Grid {
 }
 
 /** The room that the map needs before its type grows, and the height below which the control plane is low. */
-const NEEDS = { lesson: { w: 64, h: 28, low: 26 }, live: { w: 84, h: 40, low: 38 } };
+const NEEDS = { lesson: { w: 55.5, h: 26, low: 25 }, live: { w: 84, h: 40, low: 38 } };
 const LARGEST_REM = 1.4;
 const NARROWEST = 36;
+/** Below this width, arrows have only their numbers, and the boxes get the room. */
+const FOR_LABELS = 55;
 export const MOST_IN_CHAIN = { wide: 5, upright: 3 };
 
 export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson }: Shape): Layout {
@@ -44,7 +46,8 @@ export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson 
   const needs = NEEDS[isLesson ? 'lesson' : 'live'];
   const em = clamp(Math.floor(Math.min(space.width / needs.w, space.height / needs.h)), rem, rem * LARGEST_REM);
   const [width, offered] = [space.width / em, space.height / em];
-  const plane = planeOf(width, isUpright, offered < needs.low + (hasCloud ? 5 : 0), hasCloud);
+  const arrangement = isUpright ? 'upright' : width < FOR_LABELS ? 'narrow' : isLesson ? 'lesson' : 'wide';
+  const plane = planeOf(width, arrangement, offered < needs.low + (hasCloud ? 5 : 0), hasCloud);
   const margin = isUpright ? 0.3 : MARGIN;
   const top = bottomOf(plane.bus);
   const [row, strip] = [hasServices ? 3.9 : 0.4, isUpright ? plane.addons.h : 0];

@@ -29,16 +29,18 @@ export interface Plane {
 
 const [HEAD, GAP] = [1.85, 0.35];
 /** Where the columns begin and end, in 64ths of the width. The gaps hold the labels of arrows. */
-const WIDE = { client: [7, 13.1], scheduler: [13.9, 21.6], api: [30.9, 38.1], right: [51.6, 63.1] } as const;
-/** Below this width, arrows have only their numbers, and the boxes get the room. */
-const FOR_LABELS = 58;
-const NARROW = { ...WIDE, scheduler: [13.9, 25], api: [31, 43], right: [49, 63.1] } as const;
-const UPRIGHT = { client: [1, 18], scheduler: [1, 18], api: [23.5, 40.5], right: [46, 63] } as const;
+const COLUMNS = {
+  wide: { client: [7, 13.1], scheduler: [13.9, 21.6], api: [30.9, 38.1], right: [51.6, 63.1] },
+  lesson: { client: [4.4, 11.9], scheduler: [12.7, 21.4], api: [31.6, 39], right: [53.8, 63.1] },
+  narrow: { client: [7, 13.1], scheduler: [13.9, 25], api: [31, 43], right: [49, 63.1] },
+  upright: { client: [1, 17.5], scheduler: [1, 17.5], api: [24.3, 39.7], right: [46.5, 63] },
+} as const;
+export type Arrangement = keyof typeof COLUMNS;
 
-export function planeOf(width: number, isUpright: boolean, isLow: boolean, hasCloud: boolean): Plane {
-  const [unit, columns] = [width / 64, isUpright ? UPRIGHT : width < FOR_LABELS ? NARROW : WIDE];
-  const top = isUpright ? 0.1 : 0.3;
-  const [rowHeight, rows] = [isUpright || isLow ? 3.3 : 4.5, hasCloud ? 3 : 2];
+export function planeOf(width: number, arrangement: Arrangement, isLow: boolean, hasCloud: boolean): Plane {
+  const [unit, columns, isUpright] = [width / 64, COLUMNS[arrangement], arrangement === 'upright'];
+  const top = isUpright ? 0.1 : 0.2;
+  const [rowHeight, rows] = [isUpright || isLow ? 3.3 : arrangement === 'lesson' ? 4.2 : 4.5, hasCloud ? 3 : 2];
   const at = ([from, to]: readonly [number, number], row: number, span = 1) =>
     rect(from * unit, top + HEAD + row * (rowHeight + GAP), (to - from) * unit, span * (rowHeight + GAP) - GAP);
   const bottom = top + HEAD + rows * (rowHeight + GAP);
@@ -50,19 +52,21 @@ export function planeOf(width: number, isUpright: boolean, isLow: boolean, hasCl
     ['etcd', at(columns.right, rows - 1)],
   ]);
   if (hasCloud) roles.set(CLOUD, at(columns.right, 1));
-  const left = isUpright ? 0 : 13.45 * unit;
+  const left = isUpright ? 0 : (columns.scheduler[0] - 0.45) * unit;
   const ground = rect(left, top, 63.5 * unit - left, bottom - top);
-  const beside = isUpright
-    ? {
-        waiting: rect(unit, bottom, 25 * unit, 2.9),
-        addons: rect(unit, 0, 34 * unit, HEAD),
-        outside: rect(36 * unit, 0, 27 * unit, HEAD),
-      }
-    : {
-        waiting: rect(MARGIN, HEAD, 13.1 * unit - MARGIN, (rows - 1) * (rowHeight + GAP) + top - 0.05),
-        addons: at([MARGIN / unit, 6.7], rows - 1),
-        outside: rect(MARGIN, 0, 13 * unit - MARGIN, HEAD),
-      };
+  const corner = rect(MARGIN, 0, columns.client[1] * unit - MARGIN, HEAD);
+  const waiting = { ...corner, y: HEAD, h: (rows - 1) * (rowHeight + GAP) + top - 0.05 };
+  const usual = { waiting, addons: at([MARGIN / unit, 6.7], rows - 1), outside: corner };
+  const beside = {
+    wide: usual,
+    narrow: usual,
+    lesson: { waiting, addons: { ...corner, y: top, h: HEAD - top }, outside: { ...corner, y: bottom - GAP } },
+    upright: {
+      waiting: rect(unit, bottom, 25 * unit, 2.9),
+      addons: rect(unit, 0, 34 * unit, HEAD),
+      outside: rect(36 * unit, 0, 27 * unit, HEAD),
+    },
+  }[arrangement];
   return {
     ground,
     head: rect(left + 0.6, top, columns.right[0] * unit - left - 0.8, HEAD),

@@ -9,6 +9,7 @@ export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, 
 export const rightOf = ({ x, w }: Rect): number => x + w;
 export const bottomOf = ({ y, h }: Rect): number => y + h;
 export const within = (outer: Rect, inner: Rect): Rect => ({ ...inner, x: outer.x + inner.x, y: outer.y + inner.y });
+export const scaled = ({ x, y, w, h }: Rect, by: number): Rect => rect(x * by, y * by, w * by, h * by);
 export const styleOf = ({ x, y, w, h }: Rect): string =>
   `left:${x.toFixed(3)}em;top:${y.toFixed(3)}em;width:${w.toFixed(3)}em;height:${h.toFixed(3)}em`;
 

@@ -8,7 +8,7 @@ import { cardStep } from './seats';
 const [LARGEST_REM, GAP, WAITING, NARROWEST] = [1.6, 0.5, 3.3, 14];
 /** A worker has room for at least so many cards, and grows for up to so many: a student reads the details in them. */
 const CARDS = { least: 2, most: 6 };
-const USUAL = { w: 19, h: 13.5 };
+const USUAL = { w: 16, h: 13.5 };
 const NOWHERE = rect(0, 0, 0, 0);
 
 /** `fullest`: the number of Pods on the worker that has most. */
@@ -16,7 +16,8 @@ export function workersOnly(space: Space, names: readonly string[], details: Det
   const { rem, isUpright } = space;
   const columns = clamp(Math.floor(space.width / rem / NARROWEST), 1, names.length);
   const rows = Math.ceil(names.length / columns);
-  const lowest = besidePods(details) + clamp(fullest, CARDS.least, CARDS.most) * cardStep(details.cardLines);
+  const lowest =
+    besidePods(details) + clamp(fullest, isUpright ? 1 : CARDS.least, CARDS.most) * cardStep(details.cardLines);
   // The frames have a scale of their own, so that they stay in place when more details make the type smaller.
   const largest = clamp(
     Math.floor(Math.min(space.width / columns / USUAL.w, space.height / (WAITING + rows * USUAL.h))),

@@ -5,12 +5,14 @@
   import { isOwn, serviceAddress, serviceName } from '../../../pictures/services/services';
   import { access } from '../../../state/access.svelte';
   import { localize, t } from '../../../text/index.svelte';
+  import { LINE, textWidth } from '../layout/rects';
   import { all, steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
   import { isAddon } from '../workers/pods';
   import { addonChips } from './roles';
 
+  const [PADDING, SIGN] = [1, 1.3];
   const map = useMap();
   const chips = steady(() =>
     addonChips(
@@ -23,6 +25,10 @@
     ),
   );
   const [first] = $derived(chips());
+  const name = $derived(localize(first?.text ?? ''));
+  const title = $derived(`${t('overview.addons')}${chips().length > 1 ? ` ×${chips().length}` : ''}`);
+  const { w, h } = $derived(map.plan.addons);
+  const isTall = $derived(h > 2 * LINE);
 </script>
 
 {#if first}
@@ -33,10 +39,16 @@
       .map(({ text }) => localize(text))
       .join(', ')}
   >
-    <div class="flex wrapping middle gap-0-8">
-      <span class="minor muted nowrap">{t('overview.addons')}{chips().length > 1 ? ` ×${chips().length}` : ''}</span>
-      <NoteView note={{ text: localize(first.text), tone: first.tone, icon: signOf(first.tone)! }} />
+    <div class="flex middle gap-0-8" class:wrapping={isTall}>
+      {#if isTall || textWidth(title + name) + (first.tone === 'ok' ? PADDING : PADDING + SIGN) < w}<span
+          class="minor muted nowrap"
+        >
+          {title}
+        </span>{/if}
+      <NoteView
+        note={{ text: name, tone: first.tone, ...((isTall || first.tone !== 'ok') && { icon: signOf(first.tone)! }) }}
+      />
     </div>
-    <Opener address={first.address} name={localize(first.text)} />
+    <Opener address={first.address} {name} />
   </Thing>
 {/if}

@@ -26,7 +26,9 @@
   const isShown = (machine: Machine) => !map.isLesson || isTroubled(machine);
   const troubled = $derived(machinesAs('control-plane', 'etcd').filter(isTroubled));
   const [TITLE, TAG] = [7, 11];
-  const hasTitle = $derived(TITLE + troubled.length * TAG < plan.head.w);
+  const hosts = $derived([...new Set(map.seatsOf(GUESTS).pods.map(({ node }) => node))]);
+  const hasRoom = $derived(TITLE + troubled.length * TAG < plan.head.w);
+  const hasTitle = $derived(plan.isUpright ? troubled.length + hosts.length === 0 : hasRoom);
   const outside = $derived(machinesAs('outside').filter(isShown));
   const boxes = steady(() => {
     const [client, trouble] = [
@@ -58,13 +60,16 @@
 
 {#if !plan.isUpright}<div class="ground absolute" style={styleOf(plan.ground)}></div>{/if}
 <div class="absolute aligned gap-8" style={styleOf(plan.head)}>
-  {#if hasTitle}<span class="minor muted weight-600 nowrap">
+  {#if hasTitle}<span class="minor muted weight-600 nowrap" class:push-end={plan.isUpright}>
       {t('caption.controlPlane')}
     </span>{/if}
   {#each troubled as machine (machine.host.name)}<MachineTag
       {machine}
       room={(plan.head.w - (hasTitle ? TITLE : 0)) / troubled.length - 1.3}
     />{/each}
+  {#if hosts.length > 0 && hasRoom}<span class="minor muted clip push-end">
+      {t('overview.guests', { hosts: hosts.join(', ') })}
+    </span>{/if}
 </div>
 <div class="absolute aligned gap-4" style={styleOf(plan.outside)}>
   {#each outside as machine (machine.host.name)}<MachineTag
@@ -77,9 +82,17 @@
   {@const rect = plan.roles.get(each.id)!}
   <RoleView box={each} {rect}>
     {#if each.id === API}
-      {#if writes > 0}<NoteView note={{ text: t('election.waiting', { count: writes }), tone: 'wait' }} />{/if}
+      {#if writes > 0 && !plan.isLow}<NoteView
+          note={{ text: t('election.waiting', { count: writes }), tone: 'wait' }}
+        />{/if}
       {#each machinesAs('load-balancer').filter(isShown) as machine (machine.host.name)}
-        <MachineTag {machine} name={t('name.load-balancer')} room={rect.w - 1} isTall />
+        <MachineTag
+          {machine}
+          name={t('name.load-balancer')}
+          brief={t('overview.balancer.brief')}
+          room={rect.w - 1}
+          isTall
+        />
       {/each}
     {/if}
   </RoleView>

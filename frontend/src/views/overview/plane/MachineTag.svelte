@@ -3,6 +3,7 @@
   import type { IconName } from '../../../parts/icons';
   import Opener from '../../../pictures/figure/Opener.svelte';
   import { hueOf } from '../../../pictures/figure/tones';
+  import { firstFitting } from '../layout/rects';
   import NoteView from '../NoteView.svelte';
   import type { Machine } from '../troubles';
   import { joined } from '../workers/notes';
@@ -11,10 +12,11 @@
   const {
     machine,
     name = machine.host.name,
+    brief = name,
     icon = 'node',
     room,
     isTall = false,
-  }: { machine: Machine; name?: string; icon?: IconName; room: number; isTall?: boolean } = $props();
+  }: { machine: Machine; name?: string; brief?: string; icon?: IconName; room: number; isTall?: boolean } = $props();
   const trouble = $derived(joined(machine.troubles));
   const whole = $derived(trouble ? `${name}: ${trouble.whole ?? trouble.text}` : name);
 </script>
@@ -28,11 +30,15 @@
   data-testid="machine-{machine.host.name}"
 >
   {#if isTall}
-    <NoteView note={{ text: name, brief: machine.host.name, tone: trouble?.tone ?? 'plain' }} {room} />
+    <NoteView note={{ text: name, brief, tone: trouble?.tone ?? 'plain' }} {room} />
     {#if trouble}<NoteView note={trouble} {room} />{/if}
   {:else if trouble}
     <NoteView
-      note={{ ...trouble, text: `${name}: ${trouble.text}`, brief: `${name}: ${trouble.brief ?? trouble.text}` }}
+      note={{
+        ...trouble,
+        text: `${name}: ${trouble.text}`,
+        brief: firstFitting([`${name}: ${trouble.brief ?? trouble.text}`], room - 1) ?? name,
+      }}
       {room}
     />
   {:else}<NoteView note={{ text: name, tone: 'plain', icon }} />{/if}

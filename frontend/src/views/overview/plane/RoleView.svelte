@@ -7,28 +7,33 @@
   import { hueOf, signOf } from '../../../pictures/figure/tones';
   import { localize, tryText } from '../../../text/index.svelte';
   import type { Box } from '../../../wire';
-  import { textWidth } from '../layout/rects';
+  import { firstFitting } from '../layout/rects';
   import NoteView from '../NoteView.svelte';
   import Thing from '../Thing.svelte';
 
   const { box, rect, children }: { box: Box; rect: Rect; children?: Snippet } = $props();
-  const [ICON, THREE_LINES] = [1.55, 4.4];
+  const [ICON, LINE] = [1.55, 1.38];
   const room = $derived(rect.w - 0.75);
+  const spareLines = $derived(Math.floor(rect.h / LINE) - 2 - Number(!!box.state));
+  /** Its icon stands beside the name, or above it in a tall box. */
   const title = $derived.by(() => {
     const whole = localize(box.title);
-    return textWidth(whole) <= room ? whole : tryText(`overview.${box.id}.brief`, whole);
+    const wordings = [whole, ...(spareLines === 1 ? [whole.replace(' ', '\n')] : [])];
+    const beside = firstFitting(wordings, room - ICON);
+    const text = beside ?? firstFitting(wordings, room) ?? tryText(`overview.${box.id}.brief`, whole);
+    return { text, icon: firstFitting([text], room - ICON) ? 'beside' : spareLines > 2 ? 'above' : 'none' };
   });
   const note = $derived({
     text: localize(box.state),
     brief: localize(box.lines[0]?.text ?? box.state),
     tone: signOf(box.tone) ? box.tone : ('plain' as const),
   });
-  const chips = $derived(rect.h >= THREE_LINES || !box.state ? box.chips : []);
+  const chips = $derived(spareLines >= 0 ? box.chips : []);
 </script>
 
 <Thing box={{ ...box, chips }} {rect}>
-  <b class="words weight-650">
-    {#if textWidth(title) + ICON <= room}<Sign name={box.symbol} symbol />{/if}<span class="clip">{title}</span>
+  <b class="words weight-650" class:above={title.icon === 'above'}>
+    {#if title.icon !== 'none'}<Sign name={box.symbol} symbol />{/if}<span class="title clip">{title.text}</span>
   </b>
   {#if chips.length > 0}
     <div class="flex">
@@ -49,6 +54,14 @@
 </Thing>
 
 <style>
+  .above {
+    flex-direction: column;
+  }
+
+  .title {
+    white-space: pre;
+  }
+
   .replica {
     height: max(24px, 1.4em);
     width: max(24px, 1.6em);

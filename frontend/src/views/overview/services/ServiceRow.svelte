@@ -32,13 +32,13 @@
   });
 
   /** That of the Pods that it selects, or else of those with its name. */
-  function colourOf(service: string): string {
+  function paintOf(service: string): string {
     const app = store.table('app').get(`app/${service.replace('/', '/Service/')}`);
     const pod = map.pods.find(
       ({ namespace, owner, uid }) =>
         namespace === app?.namespace && app.pods.some((each) => each === owner || each === uid),
     );
-    return map.colourOf(pod ? applicationOf(pod) : service);
+    return map.paintOf(pod ? applicationOf(pod) : service);
   }
 </script>
 
@@ -47,9 +47,9 @@
     {#each row() as { box, service, application, brief, isCalled, rect }, at (box.id)}
       {@const [name, isLow] = [localize(box.title), rect.h < 2.5]}
       {#if isCalled && !isLow}<CallLine {service} from={row()[at - 1]!.rect} to={rect} />{/if}
-      <Thing {box} {rect} colour={service ? colourOf(service) : map.colourOf(application)}>
+      <Thing {box} {rect} paint={service ? paintOf(service) : map.paintOf(application)}>
         <span class="words">
-          <i class="circle rigid"></i>
+          <i class="painted rigid"></i>
           <b class="clip weight-650">
             {(service && !isLow && !plan.isUpright && firstFitting([t('service.title', { name })], rect.w - 3)) ||
               fitted(name, rect.w - (isLow ? 3 : 1.7))}
@@ -73,8 +73,8 @@
   }
 
   i {
-    width: 0.75em;
-    height: 0.75em;
-    background: var(--app);
+    width: 0.85em;
+    height: 0.85em;
+    border-radius: 25%;
   }
 </style>

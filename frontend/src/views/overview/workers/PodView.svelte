@@ -9,7 +9,7 @@
   import { localize, t } from '../../../text/index.svelte';
   import type { PodRecord } from '../../../wire';
   import { firstFitting, fitted, textWidth } from '../layout/rects';
-  import { type Form, slotRect } from '../layout/seats';
+  import { cardStep, type Form, slotRect } from '../layout/seats';
   import { useMap } from '../map.svelte';
   import { taskBox } from '../task';
   import Thing from '../Thing.svelte';
@@ -29,13 +29,21 @@
   });
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
-  const isSignAbove = $derived(isCard ? !map.isLesson : box.tone !== 'ok' || rect.w > 6.8);
+  const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > 6.8);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
   const title = $derived(
     firstFitting(titles, rect.w - (isSignAbove ? 2.2 : 0.95)) ??
       fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.1 : 0.85)),
   );
-  const state = $derived(firstFitting([localize(box.state)], rect.w - 2) ?? localize(box.state).split(' · ')[0]);
+  const [state, ...rest] = $derived(
+    firstFitting([localize(box.state)], rect.w - 2) ? [localize(box.state)] : localize(box.state).split(' · '),
+  );
+  const lines = $derived(
+    [...box.lines.map(({ text }) => localize(text)), rest.join(' · ')].filter(
+      (text, number) => text && cardStep(number + 1) <= form.step.y + 0.01,
+    ),
+  );
+  const initials = $derived(rect.w >= LETTER && firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w));
   const restarts = $derived(
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
   );
@@ -45,14 +53,14 @@
   {box}
   {rect}
   look="{form.level === 'dot' ? 'dot' : ''} {map.played.card?.pod === pod.uid ? 'followed' : ''}"
-  colour={map.colourOf(applicationOf(pod))}
+  paint={map.paintOf(applicationOf(pod))}
   name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{pod.node &&
   !map.plan.workers.has(pod.node)
     ? `, ${pod.node}`
     : ''}"
 >
   {#if form.level !== 'dot'}
-    <i class="colour absolute no-pointer"></i>
+    <i class="colour painted absolute no-pointer"></i>
     <span class="words">
       {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
       <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>{title}</b>
@@ -60,20 +68,21 @@
           <Countdown address={box.address} brief />
         </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
           {t('apps.new')}
-        </b>{:else if isSignAbove}<Sign name={sign} />{/if}
+        </b>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard && box.tone !== 'ok' && sign}<i
+          class="corner absolute flex circle on-card no-pointer"
+        >
+          <Sign name={sign} />
+        </i>{/if}
     </span>
     {#if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
         {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">{state}</span>
       </span>
-      {#each box.lines as { text }, number (number)}<span class="clip" title={localize(text)}>
-          {localize(text)}
-        </span>{/each}
+      {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}
     {/if}
   {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />
-  {:else if rect.w >= LETTER}<span class="minor tight">
-      {firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w)}
-    </span>{/if}
+  {:else if initials}<span class="minor tight">{initials}</span>
+  {:else}<i class="painted small cover no-pointer"></i>{/if}
 </Thing>
 
 <style>
@@ -81,10 +90,21 @@
     position: static;
   }
 
+  i.painted.small {
+    inset: 0;
+    opacity: 0.7;
+  }
+
+  /* Beside the name, it would leave a narrow chip only a few letters. */
+  .corner {
+    inset: -0.45em -0.25em auto auto;
+    border: 0.1em solid var(--hue);
+    scale: 0.8;
+  }
+
   .colour {
     inset: 0.2em auto 0.2em 0.12em;
     width: 0.32em;
     border-radius: 0.2em;
-    background: var(--app);
   }
 </style>

@@ -39,6 +39,7 @@
 
   /* A dot in trouble differs in shape too, and keeps its application's colour at its foot. */
   .pods > :global(.thing.dot:not(.ok)) {
+    border-style: solid;
     border-radius: 50%;
     box-shadow: 0 -0.3em var(--app) inset;
   }

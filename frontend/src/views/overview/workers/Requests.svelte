@@ -40,9 +40,9 @@
   >
     <i class="used absolute h-full" style:width="{Math.min(100, percent(node[used]))}%"></i>
     {#each shares() as { name, width } (name)}<i
-        class="share relative"
+        class="share painted relative"
         style:width="{width}%"
-        style:background={map.colourOf(name)}
+        style={map.paintOf(name)}
         title="{name} {Math.round(width)}%"
       ></i>{/each}
     {#if asked > 0}<i

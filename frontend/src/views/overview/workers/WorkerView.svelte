@@ -10,7 +10,7 @@
   import { traceOf } from '../animation/drawn';
   import Starting from '../animation/Starting.svelte';
   import VerdictView from '../animation/VerdictView.svelte';
-  import { firstFitting, styleOf, textWidth } from '../layout/rects';
+  import { firstFitting, scaled, styleOf, textWidth } from '../layout/rects';
   import { steady, useMap } from '../map.svelte';
   import NoteView from '../NoteView.svelte';
   import type { Machine } from '../troubles';
@@ -46,7 +46,9 @@
       .filter(({ kind }) => kind !== 'restart')
       .sort((a, b) => a.due_ns - b.due_ns)[0],
   );
-  const verdict = $derived(played.verdicts.get(name));
+  const verdict = $derived(
+    played.isDeciding || map.subjects.hasRole('kube-scheduler') ? played.verdicts.get(name) : undefined,
+  );
   const trace = $derived(verdict && traceOf(verdict));
   const ring = $derived(!played.isDeciding ? undefined : played.drawn === name ? 'ok' : trace?.tone);
 
@@ -62,7 +64,7 @@
   });
   /** A beginner sees only the taints that people have set. */
   const taints = $derived(
-    taintsOf(node).filter(({ whole }) => !map.isLesson || (map.task && !whole?.includes('node.kubernetes.io/'))),
+    taintsOf(node).filter(({ whole }) => !map.isLesson || (map.task && !whole?.includes('.kubernetes.io/'))),
   );
   const lines = steady(() => {
     const left = states().slice(beside.length);
@@ -84,7 +86,8 @@
   class:tile={isTile}
   class:faint={isFaint}
   class:ringed={ring && ring !== 'plain'}
-  style={styleOf(rect)}
+  style={styleOf(scaled(rect, 1 / inside.scale))}
+  style:font-size="{inside.scale}em"
   style:--hue={hueOf(ring && ring !== 'plain' ? ring : tone)}
   title={said}
   data-thing="host:{name}"
@@ -95,6 +98,12 @@
   <Opener address="host:{name}" name={said} />
   <Parts {machine} />
   <Pods worker={name} area={inside.pods} />
+  {#if map.task && map.seatsOf(name).pods.length === 0}<span
+      class="absolute centered muted no-pointer"
+      style={styleOf(inside.pods)}
+    >
+      {t('overview.noPods')}
+    </span>{/if}
   {#if inside.lines > 0}
     <div class="notes absolute column no-pointer" style={styleOf(inside.notes)} data-testid="notes-{name}">
       {#if played.isDeciding && verdict}<VerdictView {verdict} worker={name} />

@@ -7,13 +7,22 @@ import type { Box, PodRecord } from '../../../wire';
 import type { Subjects } from '../subjects';
 
 const COLOURS = 8;
+/** The angles of each pattern's lines. There is one pattern fewer than colours, so that their pairs repeat late. */
+const PATTERNS = [[], [135], [0], [45], [90], [45, 135], [0, 90]];
 
 export const byAge = (a: PodRecord, b: PodRecord): number => a.created_ns - b.created_ns || (a.name < b.name ? -1 : 1);
 export const isHealthy = (pod: PodRecord): boolean => ['running', 'done'].includes(podLook(pod));
 export const isAddon = (pod: PodRecord, { marks }: Subjects): boolean =>
   ADDON_NAMESPACES.test(pod.namespace) && !marks.includes(`pod:${pod.uid}`);
 export const applicationOf = (pod: PodRecord): string => `${pod.namespace}/${shortPodName(pod).app}`;
-export const colourAt = (slot: number): string => (slot < 0 ? 'var(--grey)' : `var(--app-${slot % COLOURS})`);
+
+/** An application's colour, and the pattern that stands for it where no name fits, as CSS properties. */
+export function paintAt(slot: number): string {
+  const lines = (PATTERNS[slot % PATTERNS.length] ?? []).map(
+    (angle) => `repeating-linear-gradient(${angle}deg, var(--hatch))`,
+  );
+  return `--app:var(--${slot < 0 ? 'grey' : `app-${slot % COLOURS}`});--pattern:${lines.join() || 'none'}`;
+}
 
 /** For each application its first letter, with a second one if an earlier application has taken that. */
 export function initialsOf(applications: readonly string[]): Map<string, string> {
