@@ -51,7 +51,7 @@ def test_a_cell_plays_its_failure(stage):
     stage.part("check-cell-default/cart-0").click()
     stage.part("check-watch").click()
     said = "and the only cart Pod r"
-    stage.wait("the outage is on the screen", lambda: said in stage.page.locator("main").inner_text())
+    stage.wait("the outage is on the screen", lambda: said in stage.shown("narration"))
 
 
 def test_a_file_that_cannot_be_read_is_named_with_its_line(stage):

@@ -1,5 +1,9 @@
 """The demo shop's requests: they differ, and they leave room."""
 
+import re
+from pathlib import Path
+from string import Template
+
 import pytest
 from terminal_client import Simulation
 from watched_cluster import WatchedCluster
@@ -13,9 +17,8 @@ from orrery.runner.run_clock import RunClock
 
 pytestmark = pytest.mark.integration
 
-SAMPLE = """{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
-  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
-  spec: {containers: [{name: web, image: "nginx:1.27", resources: {requests: {cpu: 250m, memory: 128Mi}}}]}}}}"""
+ACTIONS = Path(__file__).parents[2] / "frontend" / "src" / "actions" / "actions.ts"
+SAMPLE = Template(re.search("`(apiVersion: apps/v1[^`]*)`", ACTIONS.read_text())[1]).substitute(name="web", replicas=3)
 
 
 def shop_on(workers, seed):

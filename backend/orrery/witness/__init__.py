@@ -8,5 +8,5 @@
     profile       one seed: the run, its replay without the blamed inputs, and "Try again"
     mutants       planted bugs in the diagnosis
 
-The witness knows who calls whom from how the application was made, and shares no code with the diagnosis.
+The witness knows who calls whom from how the application was made, and shares no logic with the diagnosis.
 """
