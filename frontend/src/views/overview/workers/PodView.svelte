@@ -52,7 +52,9 @@
 <Thing
   {box}
   {rect}
-  look="{form.level === 'dot' ? 'dot' : ''} {map.played.card?.pod === pod.uid ? 'followed' : ''}"
+  look="{form.level !== 'dot' ? '' : initials ? 'dot' : 'dot small'} {map.played.card?.pod === pod.uid
+    ? 'followed'
+    : ''}"
   paint={map.paintOf(applicationOf(pod))}
   name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{pod.node &&
   !map.plan.workers.has(pod.node)
@@ -81,18 +83,12 @@
       {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}
     {/if}
   {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />
-  {:else if initials}<span class="minor tight">{initials}</span>
-  {:else}<i class="painted small cover no-pointer"></i>{/if}
+  {:else if initials}<span class="minor tight">{initials}</span>{/if}
 </Thing>
 
 <style>
   .fig-badge {
     position: static;
-  }
-
-  i.painted.small {
-    inset: 0;
-    opacity: 0.7;
   }
 
   /* Beside the name, it would leave a narrow chip only a few letters. */

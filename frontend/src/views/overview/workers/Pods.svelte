@@ -49,6 +49,22 @@
     background: color-mix(in srgb, var(--app) 35%, var(--card));
   }
 
+  .pods > :global(.thing.dot.small.ok) {
+    border: 0;
+    background: var(--pattern), color-mix(in srgb, var(--app) 50%, var(--card));
+  }
+
+  /* Among hundreds, only a full colour stands out. */
+  .pods > :global(.thing.dot.small:is(.bad, .wait)) {
+    background: var(--hue);
+    box-shadow: 0 0.15em var(--app);
+    outline: none;
+  }
+
+  .pods :global(.small:is(.bad, .wait) .fig-sign) {
+    stroke: var(--card);
+  }
+
   .pods :global(.dot .fig-sign) {
     max-height: 100%;
   }
