@@ -11,7 +11,7 @@ from orrery.teaching.scenes.scene import START, Do, Expect, Scene, SceneRun, Wai
 from orrery.teaching.scenes.waiting import seconds_pass
 
 # Ready while the file is there, which is from second 5 to second 25 of its life; alive for 40 seconds.
-SCRIPT = "sleep 5; touch /tmp/ready; sleep 20; rm /tmp/ready; sleep 600"
+SCRIPT = "echo ok > index.html; httpd; sleep 5; touch /tmp/ready; sleep 20; rm /tmp/ready; sleep 600"
 
 
 def _probe(path: str, **more: int) -> dict[str, Any]:
