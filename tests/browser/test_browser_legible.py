@@ -52,6 +52,7 @@ OUTSIDE = """
     && (Math.min(box.left, box.top) < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1);
 }).map((part) => part.dataset.testid || part.textContent.trim())
 """
+BEGINS_S = 20  # the same instant on every machine, so that the views have the same texts
 WINDOWS = [(1024, 600), (1280, 720), (1920, 1080), (390, 844)]
 FAULTS = (
     {"fault": "crash-host", "host": "worker-1"}, {"fault": "fill-disk", "host": "worker-2"},
@@ -65,10 +66,11 @@ FAULTS = (
 @pytest.mark.parametrize("injected", [(), FAULTS], ids=["healthy", "broken"])
 def test_no_view_has_small_overprinted_clipped_or_overflowing_text(stage: Stage, injected) -> None:
     stage.page.emulate_media(reduced_motion="reduce")
-    stage.open()
     stage.server.real_time()
-    assert stage.server.post("/api/shop", {})[0] == 200
-    stage.pause()
+    stage.server.pause_all()
+    stage.server.advance(BEGINS_S - stage.server.move_clock()["now_ns"] / 1e9)
+    stage.open()
+    assert stage.server.post("/api/shop", {})[0] in (200, 202)
     stage.advance(15)
     assert all(stage.server.post("/api/fault", fault)[0] == 200 for fault in injected)
     stage.advance(60 if injected else 1)

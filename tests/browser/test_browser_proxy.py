@@ -18,6 +18,9 @@ from orrery.server.web.pki import credentials
 
 NAME = "class.localhost"  # Chromium takes it for this machine, and the server does not
 RECIPE = dict(BLOCK.findall((ROOT / "docs" / "guides" / "proxy.md").read_text()))
+TO_ITS_END = """fetch('api/lesson', {
+  method: 'POST', headers: {'content-type': 'application/json'}, body: '{"action": "seek"}',
+}).then((answer) => answer.ok)"""
 pytestmark = [pytest.mark.long, pytest.mark.needs("nginx")]
 
 
@@ -38,7 +41,7 @@ def nginx(folder: Path, port: int, server: LiveServer, *, removes_path: bool) ->
 
 def arrive(page: Page, step: int) -> None:
     page.locator(f"[data-testid=scene][data-step='{step}']").wait_for()
-    page.evaluate("fetch('api/scene/hurry' + location.search, {method: 'POST'})")
+    assert page.evaluate(TO_ITS_END)  # the desk's key goes by the server's clock, which may be behind the page's
     page.locator(f"[data-testid=scene][data-step='{step}'][data-waits=true]").wait_for()
 
 

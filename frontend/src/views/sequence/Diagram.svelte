@@ -289,6 +289,15 @@
     translate: -50% 0;
   }
 
+  .head b {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+  }
+
   .head span {
     letter-spacing: -0.04em;
   }
