@@ -76,4 +76,10 @@
     min-width: var(--touch);
     min-height: 3.2rem;
   }
+
+  @media (max-width: 380px) {
+    .across :global(.entry) {
+      font-size: 0.87em;
+    }
+  }
 </style>

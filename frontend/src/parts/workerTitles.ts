@@ -1,4 +1,5 @@
 /** Short titles for workers with long names. Pure functions. */
+import { groupBy } from '../model/groupBy';
 import { middled } from './ends';
 import type { HostRecord } from '../wire';
 
@@ -24,11 +25,28 @@ export function distinctParts(titles: ReadonlyMap<string, string>): Map<string, 
   return new Map([...titles.keys()].map((name, at) => [name, all[at]!.join('-')]));
 }
 
-/** Gives a host the longest title that has at most `most` letters: its name, that without its domain, or else the part in which it differs, such as "pool-2" or "2". */
+/** From the longest: its endings, and then its last word after a part of an earlier one, as in "default…a1". */
+function abbreviationsOf(title: string): string[] {
+  const words = title.split('-');
+  const earlier = words.slice(0, -1);
+  return [
+    ...earlier.map((_, at) => `…${words.slice(at + 1).join('-')}`),
+    ...[Infinity, 4, 1].flatMap((length) => earlier.map((word) => `${word.slice(0, length)}…${words.at(-1)}`)),
+  ];
+}
+
+/** Gives a host the longest title that has at most `most` letters: its name, that without its domain, the part in which it differs, such as "pool-2" or "2", or an abbreviation that fits no other. */
 export function titlerOf(hosts: readonly HostRecord[]): (name: string, most: number) => string {
   const bare = titlesOf(hosts, 28);
   const parts = distinctParts(bare);
   const withWord = (name: string) => name.match(/[a-z]+-\d+/g)?.find((pair) => pair.endsWith(`-${parts.get(name)}`));
-  return (name, most) =>
-    [name, bare.get(name), withWord(name)].find((title) => title && title.length <= most) ?? parts.get(name) ?? name;
+  const abbreviations = groupBy(
+    [...parts.values()].flatMap((part) => [...new Set(abbreviationsOf(part))]),
+    (each) => each,
+  );
+  return (name, most) => {
+    const part = parts.get(name) ?? name;
+    const own = abbreviationsOf(part).filter((each) => abbreviations.get(each)?.length === 1);
+    return [name, bare.get(name), withWord(name), part, ...own].find((title) => title && title.length <= most) ?? part;
+  };
 }

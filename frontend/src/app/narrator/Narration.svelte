@@ -63,7 +63,7 @@
       </p>
       {#if isLong}
         <IconButton
-          icon={isWanted ? 'cross' : 'dots'}
+          icon={isWanted ? 'cross' : 'plus'}
           label={t('narrator.whole')}
           aria-expanded={isWanted}
           data-testid="narration-more"

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { attempt, heal } from '../../actions/actions';
   import { tryAgain } from '../../actions/tryAgain';
-  import IconButton from '../../parts/IconButton.svelte';
   import { narrator } from '../../pictures/narration/narration.svelte';
   import { presentation } from '../../settings/presentation.svelte';
   import { settings } from '../../settings/settings.svelte';
@@ -70,12 +69,9 @@
       {t('faults.heal')}
     </button>
   {:else if consequence && consequence.tone !== 'bad'}
-    <IconButton
-      icon="cross"
-      label={t('toast.close')}
-      data-testid="narration-dismiss"
-      onclick={() => narrator.dismiss()}
-    />
+    <button class="button" data-testid="narration-dismiss" onclick={() => narrator.dismiss()}>
+      {t('narrator.dismiss')}
+    </button>
   {/if}
 {/if}
 

@@ -126,7 +126,7 @@ class Narrator {
     const { hop } = this;
     if (hop && outcomeAt(hop, ns) && !this.holds?.(ns)) return this.sayHop(hop, ns); // reports at once how the message ended
     const news = this.news && this.newsMs < NEWS_MS && isStillTrue(this.news, table, marksAfter(this.news, ns)) ? this.news : null;
-    const urgent = news !== null && toneOf(news) === 'bad' && this.current.tone !== 'bad';
+    const urgent = news !== null && (news.kind === 'leader' ? hop !== null : toneOf(news) === 'bad' && this.current.tone !== 'bad');
     const holds = this.holds?.(ns) ?? false;
     if (this.line && !news && (!holds || this.saidMs >= (isOnMap ? LINE_ON_MAP_MS : LINE_MS))) return this.sayLine(this.line);
     if (holds && this.saidMs < readingMs(this.current.text) && !urgent) return;

@@ -49,11 +49,11 @@
   style:height={rem(box.h / box.k)}
 >
   <button
-    class="title aligned between w-full gap-12"
+    class="title aligned between w-full gap-4"
     onclick={() => route.choose({ kind: 'host', id: record.name })}
     oncontextmenu={(event) => openMenu(event, { kind: 'host', id: record.name })}
   >
-    <span class="name clip weight-650 text-18">{title}</span>
+    <span class="name clip weight-650 text-18" class:rigid={!worker} title={record.name}>{title}</span>
     {#if word}
       <span class="inline-aligned nowrap weight-650 gap-4 text-{unready || !record.up ? 'red' : node?.unschedulable ? 'amber' : 'ok'}" data-testid="host-state-{record.name}">
         <Icon name={unready || !record.up ? 'cross' : node?.unschedulable ? 'hang' : 'tick'} size={0.95} />{word}
@@ -88,10 +88,6 @@
     text-decoration: underline;
     text-underline-offset: 0.2em;
     text-decoration-color: var(--line-strong);
-  }
-
-  .name {
-    overflow: visible;
   }
 
   .load {

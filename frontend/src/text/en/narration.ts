@@ -88,4 +88,5 @@ export const narration = {
   'narrator.label': 'What is happening',
   'narrator.problems': '{count} {count|problem|problems}',
   'narrator.whole': 'Read the whole sentence',
+  'narrator.dismiss': 'Got it',
 } as const;

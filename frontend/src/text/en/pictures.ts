@@ -68,4 +68,5 @@ export const pictures = {
   'overview.workers': '{count} workers',
   'overview.guests': 'on {hosts}:',
   'overview.balancer.brief': 'balancer',
+  'overview.silent': 'heartbeat is late',
 } as const;

@@ -88,4 +88,5 @@ export const narration = {
   'narrator.label': '지금 일어나는 일',
   'narrator.problems': '문제 {count}개',
   'narrator.whole': '문장 전체 보기',
+  'narrator.dismiss': '확인',
 };

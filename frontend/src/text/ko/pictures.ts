@@ -20,7 +20,7 @@ export const pictures = {
   'overview.cordoned': '스케줄링 중지',
   'election.title': 'etcd: {sentence}',
   'election.timers': '리더가 없어 선거 타이머가 줄어듭니다',
-  'election.asks': '{name}의 사전 투표: {needed}표 중 {count}표',
+  'election.asks': '{name}의 예비 투표: {needed}표 중 {count}표',
   'election.stands': '{name}의 투표 요청: {needed}표 중 {count}표',
   'election.won': '{name}(이/가) {count}표를 얻어 리더가 되었습니다',
   'election.noWrites': '지금은 쓸 수 없습니다',
@@ -68,4 +68,5 @@ export const pictures = {
   'overview.workers': '워커 {count}대',
   'overview.guests': '{hosts}에서 실행:',
   'overview.balancer.brief': '밸런서',
+  'overview.silent': '하트비트 지연',
 } as const;

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { settings } from '../../settings/settings.svelte';
 import type { Tables } from '../../state/store.svelte';
 import type {
+  AppRecord,
   AvailabilityRecord,
   ComponentRecord,
   FaultRecord,
@@ -18,7 +19,7 @@ import { Subjects } from './subjects';
 import { taskBox } from './task';
 import { machinesOf } from './troubles';
 import { onLines, statesOf, taintsOf } from './workers/notes';
-import { initialsOf, paintAt } from './workers/pods';
+import { applicationsByAge, initialsOf, ownWordsOf, paintAt } from './workers/pods';
 
 const HOSTS = ['a', 'b', 'c', 'd', 'lb'].map(
   (name) => ({ name, role: name === 'lb' ? 'load-balancer' : 'worker', up: true, clock_skew_ns: 0 }) as HostRecord,
@@ -42,6 +43,7 @@ it('tells a faulty link at both ends, and a partition at its smaller side', () =
     'a reaches only b',
     'b reaches only a',
   ]);
+  expect(told(link('a', 'b'), link('a', 'c'), link('a', 'd'), link('b', 'c'))).toContain('b no link to a, c');
   expect(told(link('a', 'lb'))[0]).toBe('a no link to Load balancer');
 });
 
@@ -70,6 +72,21 @@ it('gives the step of a lesson only the details that it is about', () => {
     notes: 2,
   });
   expect(detailsFor('component:a/kube-scheduler', 'asks')).toMatchObject({ parts: 'none', bars: ['cpu'], notes: 4 });
+});
+
+it('keeps the order of applications when their Pods are replaced', () => {
+  const apps = ['web', 'db'].map(
+    (name, created_ns) => ({ kind: 'StatefulSet', namespace: 'x', name, created_ns, gone_ns: null }) as AppRecord,
+  );
+  const pods = ['db', 'web'].map(
+    (name, at) =>
+      ({ namespace: 'x', name: `${name}-0`, owner: `StatefulSet/${name}`, created_ns: 5 + at }) as PodRecord,
+  );
+  expect(applicationsByAge(pods, apps)).toEqual(['x/web', 'x/db']);
+});
+
+it('shortens a long name to a word that no other application has', () => {
+  expect([...ownWordsOf(['x/payment-gateway', 'x/payment-worker-v2']).values()]).toEqual([['gateway'], ['worker']]);
 });
 
 it('tells 7 applications apart without colour, and 56 with it', () => {
@@ -109,7 +126,8 @@ it('of many add-ons puts the one in trouble first', () => {
   const pods = ['Running', 'CrashLoopBackOff'].map(
     (status) => ({ name: status, status, phase: 'Running', ready: status === 'Running', owner: null }) as PodRecord,
   );
-  expect(addonChips(pods, []).map(({ tone }) => tone)).toEqual(['bad', 'ok']);
+  expect(addonChips(pods, [], () => false).map(({ tone }) => tone)).toEqual(['bad', 'ok']);
+  expect(addonChips(pods.slice(0, 1), [], () => true)[0]!.tone).toBe('bad');
 });
 
 it('beside a task, gives a Pod its whole name and its details, and marks it if it is new', () => {

@@ -11,7 +11,7 @@ import type { HostRecord, PodRecord, RecordOf, RecordType } from '../../wire';
 import { Played } from './animation/played.svelte';
 import { detailsOf, widthOfCard } from './details';
 import type { Plan } from './layout/courses';
-import { ALL_DETAILS, type Details, insideForStep, insideOf } from './layout/inside';
+import { ALL_DETAILS, type Details, heightFor, insideForStep, insideOf } from './layout/inside';
 import { layoutOf, type Shape } from './layout/layout';
 import { CLOUD } from './layout/plane';
 import { rect, scaled, within } from './layout/rects';
@@ -21,7 +21,7 @@ import { memoryOf } from './memory';
 import { Subjects } from './subjects';
 import { detailsOfTask, type Task, taskBox } from './task';
 import { machinesOf } from './troubles';
-import { applicationOf, byAge, initialsOf, isAddon, paintAt } from './workers/pods';
+import { applicationsByAge, byAge, initialsOf, isAddon, ownWordsOf, paintAt } from './workers/pods';
 
 export interface Seats {
   pods: readonly PodRecord[];
@@ -113,10 +113,15 @@ export class ClusterMap {
   });
   private readonly fullest = $derived(Math.max(0, ...[...this.podsOn].map(([node, pods]) => (node ? pods.length : 0))));
   private readonly layout = $derived.by(() => {
-    const space = { width: this.width, height: this.height, rem: settings.rem, isUpright: settings.upright };
+    const space = {
+      width: this.width,
+      height: this.height,
+      rem: settings.rem,
+      isUpright: settings.upright || (!this.isLesson && settings.height > settings.width),
+    };
     return this.task
       ? workersOnly(space, this.shape().zones[0]?.workers ?? [], this.details(), this.fullest)
-      : layoutOf(space, this.shape());
+      : layoutOf(space, { ...this.shape(), workerHeight: heightFor(this.details()) });
   });
   readonly plan: Plan = $derived.by(() => {
     const [{ layout }, [frame = rect(0, 0, 20, 20)]] = [this, this.layout.workers.values()];
@@ -146,10 +151,11 @@ export class ClusterMap {
   );
   private readonly applications = steady(() => {
     const { memory } = this;
-    const present = groupBy([...this.pods, ...this.ghosts], applicationOf);
-    return (memory.applications = slotsOf(memory.applications, [...present.keys()]));
+    const present = applicationsByAge([...this.pods, ...this.ghosts], all('app'));
+    return (memory.applications = slotsOf(memory.applications, present));
   });
 
+  readonly ownWords = $derived(ownWordsOf(this.applications()));
   readonly initials = $derived(initialsOf(this.applications()));
 
   private seat(name: string): Seats {

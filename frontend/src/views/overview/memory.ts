@@ -1,5 +1,6 @@
 /** What the map remembers of a run, so that things keep their places and colours, also while another view is open. */
 import type { Seating } from './layout/seats';
+import type { Link } from './services/chain';
 
 class Memory {
   /** By worker. A deleted Node no longer says which zone its machine is in. */
@@ -8,6 +9,8 @@ class Memory {
   readonly seatings = new Map<string, Seating & { room: string }>();
   /** The applications, in the order of their colours. */
   applications: readonly string[] = [];
+  /** The clients of the first Service, which keep their box when their Pods are replaced. */
+  clients: { of: string; link: Link } | undefined;
   /** By Service, the Services that it has ever needed. Without Pods, it needs none. */
   needs: ReadonlyMap<string, readonly string[]> = new Map();
 }

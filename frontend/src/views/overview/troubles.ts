@@ -88,7 +88,7 @@ function processNotes(
     }));
 }
 
-/** By name. A faulty link is told at the end that has more of them, so a partition is told at its smaller side. */
+/** By name. A faulty link is told at the end that has more of them, so a partition is told at its smaller side. That end counts all of its own. */
 export function machinesOf(
   hosts: readonly HostRecord[],
   components: readonly ComponentRecord[],
@@ -109,7 +109,7 @@ export function machinesOf(
       const [faulty, own] = [(ends.get(name) ?? []).map(({ link }) => link), processes.get(name) ?? []];
       const isCutOff = faulty.filter(({ cut }) => cut === 'both').length >= Math.max(1, hosts.length - 1);
       const toEntry = faulty.find((link) => peerOf(link, name) === entry);
-      const told = faulty.filter((link) => ends.get(peerOf(link, name))!.length <= faulty.length);
+      const told = faulty.some((link) => ends.get(peerOf(link, name))!.length <= faulty.length) ? faulty : [];
       const troubles: Note[] = [
         ...(host.up
           ? []

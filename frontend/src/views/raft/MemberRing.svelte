@@ -157,12 +157,13 @@
     >
       <span class="sr">{memberName(raft.member)}</span>
       <span class="name weight-650" aria-hidden="true">{memberHost(raft.member)}</span>
-      <span class="hue inline-aligned wrapping justify-center nowrap weight-650 gap-4">
-        {#if !member.up && !outside}<Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1} />{t(member.component.state === 'running' ? 'state.down' : `state.${member.component.state}`)}
+      <span class="hue inline-aligned wrapping justify-center nowrap tight weight-650 gap-4">
+        {#if !member.up && !outside}{t(member.component.state === 'running' ? 'state.down' : `state.${member.component.state}`)}
         {:else if raft.standing !== 'voter'}{t(`raft.${raft.standing}`)}
         {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && (large || ring.radius < 58) ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}
       </span>
-      {#if (!large && ring.radius >= 58) || (member.up && !outside)}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
+      {#if !member.up && !outside && (large || ring.radius < 58)}<span class="hue flex"><Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1.2} /></span>
+      {:else if (!large && ring.radius >= 58) || !outside}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
     </svelte:element>
     <svg class="timer absolute no-pointer" style:left={rem(place.x - halo - 6)} style:top={rem(place.y - halo - 6)} style:width={rem(2 * halo + 12)} style:height={rem(2 * halo + 12)} viewBox="{-halo - 6} {-halo - 6} {2 * halo + 12} {2 * halo + 12}" aria-hidden="true">
       {#if left}
@@ -174,7 +175,7 @@
       {#if cast}
         <span class="cast inline-aligned weight-650 gap-4 on-ground rounded-small pad-0-8 text-{cast.granted ? 'ok' : 'red'}" class:pre={cast.pre} data-testid="cast-{raft.member}"><Icon name={cast.granted ? 'tick' : 'cross'} size={0.9} />{memberHost(cast.candidate)}</span>
       {:else if left && timer?.beat_ns === null}
-        <span class="mono weight-600" style:color="var(--{left.share < 0.35 ? 'amber' : 'violet'})">{durationText(left.ns)}</span>
+        <span class="mono weight-600 on-ground rounded-small" style:color="var(--{left.share < 0.35 ? 'amber' : 'violet'})">{durationText(left.ns)}</span>
       {/if}
     </p>
   {/each}

@@ -123,7 +123,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
         if most := max(each.points for each in more):
             label, tone = scorer_words(plugin, place)
             yield DecisionPart("score", localized(
-                "{plugin} gives some nodes more: up to {points} points.",
+                "{plugin} gives some nodes more points: up to {points}.",
                 "{plugin}(이/가) 일부 노드에 최대 {points}점을 더 줍니다.", plugin=plugin, points=most,
             ), {"label": label, "tone": tone, "nodes": tuple(more)})
 

@@ -18,6 +18,9 @@
   const { scores, wins } = $derived(verdict);
   const result = $derived<Note>(traceOf(verdict) ?? { text: t('animation.fits'), tone: 'ok', icon: 'tick' });
   const isTied = $derived(store.moment?.kind === 'lot' && store.moment.nodes.some(({ node }) => node === worker));
+  /** If not all have a line, the plugin that is being told comes first, and then those that gave most. */
+  const weightOf = ({ at, moment, points }: { at: number; moment: unknown; points: number }) =>
+    scores.length < lines || at === 0 ? 0 : moment === store.moment ? Number.MAX_VALUE : points;
   const notes = $derived<Note[]>([
     ...(wins
       ? [{ text: localize(wins), tone: 'ok' as const }]
@@ -25,8 +28,16 @@
         ? [{ text: t('animation.tied'), tone: 'wait' as const }]
         : []),
     ...scores
-      .map(({ label, tone, points }, at) => ({ points, tone, brief: `${at > 0 ? '+' : ''}${points}`, label }))
+      .map(({ label, tone, points, moment }, at) => ({
+        at,
+        moment,
+        points,
+        tone,
+        brief: `${at > 0 ? '+' : ''}${points}`,
+        label,
+      }))
       .filter(({ points }) => points > 0)
+      .sort((a, b) => weightOf(a) - weightOf(b))
       .map(({ tone, brief, label }) => ({ text: `${brief} ${localize(label)}`, brief, tone }))
       .reverse(),
   ]);

@@ -150,6 +150,14 @@ export class Played {
       void shown;
       return () => (traces.areFaded = false);
     });
+    // What was old already when the map was opened does not appear at all.
+    let isOpening = true;
+    $effect.pre(() => {
+      if (!isOpening || store.table('host').size === 0) return;
+      isOpening = false;
+      if (shown && !isPaused && this.hops.every(({ last_ns }) => last_ns < store.ns - FADES_AFTER_MS * 1e6))
+        traces.areFaded = true;
+    });
     $effect(() => {
       if (!shown || isPaused || traces.areFaded) return;
       const timer = setTimeout(() => (traces.areFaded = true), FADES_AFTER_MS);

@@ -61,6 +61,12 @@ function partsOf(width: number, hasProxy: boolean): Inside['parts'] {
 /** The height that a worker without parts needs for all but its Pods. */
 export const besidePods = ({ notes, bars }: Details): number => PAD + (notes + bars.length) * LINE + TITLE + 0.2;
 
+/** That for all details, with one or two rows of cards. */
+export const heightFor = (details: Details): number =>
+  besidePods(details) +
+  { none: 0, 'no-proxy': 1, all: 2 }[details.parts] * (PART + 0.35) +
+  (details.cards > 2 ? 2 : 1) * ONE_POD;
+
 export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Inside {
   const parts = details.parts === 'none' ? {} : partsOf(w, details.parts === 'all');
   const belowParts = Math.max(PAD, ...Object.values(parts).map(({ y }) => y + PART + 0.35));
@@ -101,7 +107,7 @@ export function insideOf({ w, h }: Pick<Rect, 'w' | 'h'>, details: Details): Ins
 
 /** In a lesson, the frames stay as they are, and their type is the largest from `em` to `rem` pixels at which the step's details fit. */
 export function insideForStep(frame: Rect, details: Details, em: number, rem: number): Inside {
-  const scales = Array.from({ length: Math.floor(em - rem) + 1 }, (_, at) => (em - at) / em);
+  const scales = Array.from({ length: Math.ceil(em - rem) + 1 }, (_, at) => Math.max(rem, em - at) / em);
   const all = scales.map((scale) => ({ ...insideOf(scaled(frame, 1 / scale), details), scale }));
   const full = all.filter(({ level }) => level === 'full');
   const whole = full.filter(({ lines }) => lines === details.notes);

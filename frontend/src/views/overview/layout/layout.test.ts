@@ -136,6 +136,14 @@ it('has type of 23 px in a lesson at 1280x720, and smaller type only within work
   expect(insideWith(1, 20).cardLines).toBe(1);
 });
 
+it('takes the room for a question from the workers, and shrinks the rest only when they have none left', () => {
+  const [whole, asked, crowded] = [612, 510, 450].map((height) =>
+    layoutOf(space(1280, height, 17), { ...shape(4), isLesson: true, hasServices: false, workerHeight: 10 }),
+  );
+  expect([asked!.em, asked!.roles, firstWorker(asked!).y]).toEqual([whole!.em, whole!.roles, firstWorker(whole!).y]);
+  expect(firstWorker(crowded!).h * crowded!.em).toBeGreaterThanOrEqual(10 * 17);
+});
+
 it('beside a task, has a whole card for each of up to six Pods of a worker', () => {
   for (const [room] of CASES) {
     const [details, count] = [

@@ -5,7 +5,7 @@
 import { clamp, type Rect } from '../../../pictures/figure/geometry';
 import { type Grid, gridOf, type Zone } from './grid';
 import { type Plane, planeOf } from './plane';
-import { bottomOf, cellOf, MARGIN, rect } from './rects';
+import { bottomOf, cellOf, MARGIN, rect, scaled } from './rects';
 
 /** In pixels. `rem`: the smallest type. */
 export interface Space {
@@ -21,6 +21,8 @@ export interface Shape {
   hasServices: boolean;
   /** It has larger type, and no frames around zones. */
   isLesson: boolean;
+  /** In a lesson, the height that a worker needs for the details of the step, in em of the smallest type. */
+  workerHeight?: number;
 }
 
 export interface Layout extends Plane, Grid {
@@ -30,24 +32,32 @@ export interface Layout extends Plane, Grid {
   isUpright: boolean;
   scrolls: boolean;
   services: Rect;
+  /** The type of the waiting Pods, as a share of the map's. `queue` is in em of that type. */
+  queueScale: number;
 }
 
 /** The room that the map needs before its type grows, and the height below which the control plane is low. */
-const NEEDS = { lesson: { w: 55.5, h: 26, low: 25 }, live: { w: 84, h: 40, low: 38 } };
+const LIVE = { w: 84, h: 40, low: 35 };
+/** `besideWorkers`: the height of the rest. A question or a longer caption takes its room from the workers alone, while they have it. */
+const LESSON = { w: 55.5, besideWorkers: 14.4 };
+const CLOUD_ROW = 4.9;
 const LARGEST_REM = 1.4;
 const NARROWEST = 36;
 /** Below this width, arrows have only their numbers, and the boxes get the room. */
 const FOR_LABELS = 55;
 export const MOST_IN_CHAIN = { wide: 5, upright: 3 };
 
-export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson }: Shape): Layout {
+export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson, workerHeight = 0 }: Shape): Layout {
   const { rem } = space;
   const isUpright = space.isUpright || space.width < NARROWEST * rem;
-  const needs = NEEDS[isLesson ? 'lesson' : 'live'];
-  const em = clamp(Math.floor(Math.min(space.width / needs.w, space.height / needs.h)), rem, rem * LARGEST_REM);
+  const cloud = hasCloud ? CLOUD_ROW : 0;
+  const forHeight = isLesson
+    ? (space.height - workerHeight * rem) / (LESSON.besideWorkers + cloud)
+    : space.height / LIVE.h;
+  const em = clamp(Math.floor(Math.min(space.width / (isLesson ? LESSON : LIVE).w, forHeight)), rem, rem * LARGEST_REM);
   const [width, offered] = [space.width / em, space.height / em];
   const arrangement = isUpright ? 'upright' : width < FOR_LABELS ? 'narrow' : isLesson ? 'lesson' : 'wide';
-  const plane = planeOf(width, arrangement, offered < needs.low + (hasCloud ? 5 : 0), hasCloud);
+  const plane = planeOf(width, arrangement, isLesson ? forHeight < rem : offered < LIVE.low + cloud, hasCloud);
   const margin = isUpright ? 0.3 : MARGIN;
   const top = bottomOf(plane.bus);
   const [row, strip] = [hasServices ? 3.9 : 0.4, isUpright ? plane.addons.h : 0];
@@ -55,10 +65,13 @@ export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson 
   const isFramed = !isLesson && zones.some(({ name }) => name);
   const grid = gridOf(zones, area, isUpright, isFramed, isUpright && !isLesson ? 8.42 : 5.4);
   const height = top + grid.height + row + strip;
+  const queueScale = isLesson ? rem / em : 1;
   const atFoot = (place: Rect) => (isUpright ? { ...place, y: height - strip } : place);
   return {
     ...plane,
     ...grid,
+    queueScale,
+    queue: scaled(plane.queue, 1 / queueScale),
     addons: atFoot(plane.addons),
     outside: atFoot(plane.outside),
     services: rect(margin, top + grid.height + 0.35, area.w, Math.max(0, row - 0.7)),

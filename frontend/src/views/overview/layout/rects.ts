@@ -20,6 +20,7 @@ export function cellOf(area: Rect, columns: number, rows: number, at: number, ga
 }
 
 function letterWidth(letter: string): number {
+  if (letter === '…') return 1.15;
   if (letter >= '\u1100' || /[mwMW%]/.test(letter)) return 0.92;
   if (/[\sijlI.,:·]/.test(letter)) return 0.29;
   return /[frt()/]/.test(letter) ? 0.4 : /[A-Z]/.test(letter) ? 0.7 : /[a-z]/.test(letter) ? 0.59 : 0.65;

@@ -46,7 +46,7 @@ export function workersOnly(space: Space, names: readonly string[], details: Det
       bus: NOWHERE,
       services: NOWHERE,
     },
-    ...{ em, width, height, isUpright, isLow: false, gutter: GAP, roles: new Map(), zones: [] },
+    ...{ em, width, height, isUpright, isLow: false, queueScale: 1, gutter: GAP, roles: new Map(), zones: [] },
     waiting: rect(margin, 0.2, area.w, WAITING - 0.4),
     queue: rect(8.6, 0.15, area.w - 8.8, WAITING - 0.65),
     workers: new Map(names.map((name, at) => [name, cellOf(area, columns, rows, at, gap)])),

@@ -22,6 +22,7 @@
           ({ service, state, is_starting }) => access.may('why') && !isOwn(service) && state === 'down' && !is_starting,
         )
         .map(({ service }) => line(serviceName(service), { tone: 'bad', address: serviceAddress(service) })),
+      ({ node }) => map.machines.get(node ?? '')?.isCutOff ?? false,
     ),
   );
   const [first] = $derived(chips());

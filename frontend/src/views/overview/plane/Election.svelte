@@ -87,7 +87,7 @@
     box-shadow: var(--shadow);
   }
 
-  .election > :global(*) {
+  b {
     font-size: var(--text-18);
   }
 

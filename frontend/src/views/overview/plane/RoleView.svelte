@@ -28,7 +28,9 @@
     brief: localize(box.lines[0]?.text ?? box.state),
     tone: signOf(box.tone) ? box.tone : ('plain' as const),
   });
-  const chips = $derived(spareLines >= 0 ? box.chips : []);
+  /** A low box has room for its signs or its words. While a replica leads, the signs say more. */
+  const hasWords = $derived(spareLines >= 0 || !box.chips.some(({ tone }) => tone === 'leader') || box.tone === 'bad');
+  const chips = $derived(spareLines >= 0 || !hasWords ? box.chips : []);
 </script>
 
 <Thing box={{ ...box, chips }} {rect}>
@@ -49,7 +51,7 @@
       {/each}
     </div>
   {/if}
-  {#if box.state}<NoteView {note} {room} />{/if}
+  {#if box.state && hasWords}<NoteView {note} {room} />{/if}
   {@render children?.()}
 </Thing>
 

@@ -23,7 +23,10 @@ export function roleBox(
   const tones = replicas.map((each) => toneOf(each, machineOf(each).host.up && !machineOf(each).isCutOff));
   const ailing = replicas.filter((_, at) => tones[at] !== 'ok' && tones[at] !== 'leader');
   const healthy = replicas.length - ailing.length;
-  const isLeaderless = healthy > 0 && replicas.some(({ leader }) => leader !== null) && !tones.includes('leader');
+  const isLeaderless =
+    healthy > 0 &&
+    replicas.some(({ leader }) => leader !== null) &&
+    !replicas.some(({ leader }, at) => leader && (tones[at] === 'leader' || tones[at] === 'unknown'));
   const isLost = role === 'etcd' && !hasQuorum;
   const isOwnFault = (each: ComponentRecord) => each.state !== 'running' && machineOf(each).host.up;
   const wordOf = (each: ComponentRecord) => {
@@ -74,17 +77,23 @@ export function roleBox(
  * One chip for each program: the Pod that is worst off. Those in trouble come first. `down`: the add-ons' Services that do
  * not answer; a program without Pods has no other trace.
  */
-export function addonChips(pods: readonly PodRecord[], down: readonly Line[]): Line[] {
+export function addonChips(
+  pods: readonly PodRecord[],
+  down: readonly Line[],
+  isCutOff: (pod: PodRecord) => boolean,
+): Line[] {
   const programs = groupBy(
     pods.filter((pod) => !pod.owner?.startsWith('Node/') && !isProxyPod(pod)),
     (pod) => shortPodName(pod).app,
   );
   const chips = [...programs].map(([name, own]): Line => {
-    const chip = podChip(own.find((pod) => !isHealthy(pod)) ?? own[0]!);
+    const serves = (pod: PodRecord) => isHealthy(pod) && !isCutOff(pod);
+    const worst = own.find((pod) => !serves(pod)) ?? own[0]!;
+    const chip: Line = { ...podChip(worst), ...(isCutOff(worst) && { tone: 'bad' }) };
     return {
       ...chip,
       text: name.replace(/-controller$/, ''),
-      tone: chip.tone === 'bad' && own.some(isHealthy) ? 'wait' : chip.tone,
+      tone: chip.tone === 'bad' && own.some(serves) ? 'wait' : chip.tone,
     };
   });
   return [...down, ...chips.sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok'))];

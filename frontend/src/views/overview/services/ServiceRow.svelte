@@ -23,7 +23,11 @@
     const services = inSteadyOrder(all('availability'), memory.needs);
     memory.needs = new Map(services.map(({ service, needs }) => [service, needs]));
     const hasRoom = !plan.isUpright && services.length > 0 && services.length < MOST_IN_CHAIN.wide;
-    const clients = hasRoom ? clientsLink(services[0]!.service, all('traffic'), store.table('pod')) : undefined;
+    const first = hasRoom ? services[0]!.service : '';
+    const link = first ? clientsLink(first, all('traffic'), store.table('pod')) : undefined;
+    if (link) memory.clients = { of: first, link };
+    const known = memory.clients?.of === first ? memory.clients.link : undefined;
+    const clients = link ?? (map.pods.some((pod) => applicationOf(pod) === known?.application) ? known : undefined);
     const places = servicePlaces(plan, services.length + Number(hasRoom));
     const links = atMost(chainOf(services, !!clients), places.length);
     return [...(hasRoom ? [clients] : []), ...links].flatMap((link, at) =>

@@ -16,7 +16,7 @@
   import { applicationOf, ghostOf, inShort, spelledOut } from './pods';
 
   const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
-  const [LETTER, TIMER, BESIDE_KIND] = [1.05, 5, 7.5];
+  const [LETTER, BOTH, TIMER, BESIDE_KIND] = [1.05, 1.5, 5, 7.5];
   const KIND = 'Pod';
   const map = useMap();
   const rect = $derived(slotRect(form, at));
@@ -29,11 +29,13 @@
   });
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
-  const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > 6.8);
+  const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3));
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
   const title = $derived(
-    firstFitting(titles, rect.w - (isSignAbove ? 2.2 : 0.95)) ??
-      fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.1 : 0.85)),
+    firstFitting(
+      [...titles, shortPodName(pod).app, ...(map.ownWords.get(applicationOf(pod)) ?? [])],
+      rect.w - (isSignAbove ? 2.2 : 0.95),
+    ) ?? fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.3 : 1)),
   );
   const [state, ...rest] = $derived(
     firstFitting([localize(box.state)], rect.w - 2) ? [localize(box.state)] : localize(box.state).split(' · '),
@@ -48,6 +50,12 @@
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
   );
 </script>
+
+{#snippet corner()}
+  {#if box.tone !== 'ok' && sign && pod.node}<i class="corner absolute flex circle on-card no-pointer">
+      <Sign name={sign} />
+    </i>{/if}
+{/snippet}
 
 <Thing
   {box}
@@ -70,11 +78,7 @@
           <Countdown address={box.address} brief />
         </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
           {t('apps.new')}
-        </b>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard && box.tone !== 'ok' && sign}<i
-          class="corner absolute flex circle on-card no-pointer"
-        >
-          <Sign name={sign} />
-        </i>{/if}
+        </b>{:else if isSignAbove}<Sign name={sign} />{:else if !isCard}{@render corner()}{/if}
     </span>
     {#if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
@@ -82,8 +86,10 @@
       </span>
       {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}
     {/if}
-  {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />
-  {:else if initials}<span class="minor tight">{initials}</span>{/if}
+  {:else if initials && (box.tone === 'ok' || rect.w >= BOTH)}<span class="minor tight">
+      {initials}
+    </span>{@render corner()}
+  {:else if box.tone !== 'ok'}<Sign name={signOf(box.tone)} />{/if}
 </Thing>
 
 <style>
@@ -93,9 +99,9 @@
 
   /* Beside the name, it would leave a narrow chip only a few letters. */
   .corner {
-    inset: -0.45em -0.25em auto auto;
+    inset: -0.55em -0.4em auto auto;
     border: 0.1em solid var(--hue);
-    scale: 0.8;
+    scale: 0.72;
   }
 
   .colour {

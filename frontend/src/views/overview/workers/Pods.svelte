@@ -41,7 +41,7 @@
   .pods > :global(.thing.dot:not(.ok)) {
     border-style: solid;
     border-radius: 50%;
-    box-shadow: 0 -0.3em var(--app) inset;
+    box-shadow: 0 -0.2em var(--app) inset;
   }
 
   .pods > :global(.thing.dot.ok) {
@@ -56,6 +56,9 @@
 
   /* Among hundreds, only a full colour stands out. */
   .pods > :global(.thing.dot.small:is(.bad, .wait)) {
+    z-index: 1;
+    min-width: 0.7em;
+    min-height: 0.7em;
     background: var(--hue);
     box-shadow: 0 0.15em var(--app);
     outline: none;

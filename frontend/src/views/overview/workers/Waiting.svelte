@@ -13,7 +13,7 @@
 {#if count > 0 && map.played.card?.place !== 'waiting'}
   <div class="waiting absolute" style={styleOf(map.plan.waiting)} data-testid="waiting">
     <NoteView note={{ text: `${t('overview.waiting')}${count > 1 ? ` ×${count}` : ''}`, tone: 'wait' }} />
-    <Pods worker="" area={map.plan.queue} />
+    <div style:font-size="{map.plan.queueScale}em"><Pods worker="" area={map.plan.queue} /></div>
   </div>
 {/if}
 

@@ -26,6 +26,7 @@
   const { played } = map;
   const { inside } = $derived(map.plan);
   const { name } = $derived(machine.host);
+  const room = $derived(inside.notes.w - 0.4);
   const isTile = $derived(inside.level === 'tile');
   const node = $derived(store.table('node').get(`node/${name}`));
   const states = steady(() => statesOf(machine, node, !!map.task));
@@ -67,7 +68,10 @@
     taintsOf(node).filter(({ whole }) => !map.isLesson || (map.task && !whole?.includes('.kubernetes.io/'))),
   );
   const lines = steady(() => {
-    const left = states().slice(beside.length);
+    const isUnexplained = wait?.address === `host:${name}` && states().length === 0 && inside.lines > 1;
+    const left = isUnexplained
+      ? [{ text: t('overview.silent'), tone: 'wait' as const }]
+      : states().slice(beside.length);
     const counts = !!wait && inside.lines > Math.min(1, left.length);
     const first = onLines(left, inside.lines - Number(counts));
     let free = inside.lines - first.length - Number(counts);
@@ -109,11 +113,11 @@
       {#if played.isDeciding && verdict}<VerdictView {verdict} worker={name} />
       {:else if played.card?.node === name && played.card.place === 'node' && !played.travelling}{#if trace && inside.lines > 2}<NoteView
             note={trace}
-            room={inside.notes.w}
+            {room}
           />{/if}<Starting card={played.card} />
       {:else}
-        {#if lines().hasTrace && trace}<NoteView note={trace} room={inside.notes.w} />{/if}
-        {#each [...lines().first, ...lines().taints] as note, at (at)}<NoteView {note} room={inside.notes.w} />{/each}
+        {#if lines().hasTrace && trace}<NoteView note={trace} {room} />{/if}
+        {#each [...lines().first, ...lines().taints] as note, at (at)}<NoteView {note} {room} />{/each}
         {#if lines().counts && wait}
           <div class="column" data-testid="worker-wait">
             <Countdown address={wait.address} brief={inside.notes.w < COUNTDOWN} />
@@ -144,7 +148,9 @@
         </b>{/if}
     {:else}
       {@const words = firstFitting([title, map.titleOf(name, 0)], titleRoom * 1.05) ?? ''}
-      {#if textWidth(words) + 0.9 < titleRoom}<Sign name={states()[0]?.icon} />{/if}<span class="minor nowrap tight">
+      <span class="flex" class:above={textWidth(words) + 0.9 >= titleRoom}><Sign name={states()[0]?.icon} /></span><span
+        class="minor nowrap tight"
+      >
         {words}
       </span>
     {/if}
@@ -195,6 +201,11 @@
   .name {
     gap: 0.4em;
     padding-left: 0.2em;
+  }
+
+  .above {
+    position: absolute;
+    inset: auto 0 100% auto;
   }
 
   .tile .name {

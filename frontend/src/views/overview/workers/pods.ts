@@ -1,16 +1,20 @@
 /** The Pods on the map: which there are, their applications, and their words. Pure functions. */
+import { groupBy } from '../../../model/groupBy';
 import { ADDON_NAMESPACES } from '../../../parts/namespaces';
 import { box, podBox, podTitle, REMOVED } from '../../../pictures/figure/make';
 import { podLook, shortPodName } from '../../../pictures/stage/pods';
 import { localize, t } from '../../../text/index.svelte';
-import type { Box, PodRecord } from '../../../wire';
+import type { AppRecord, Box, PodRecord } from '../../../wire';
 import type { Subjects } from '../subjects';
 
+type Aged = Pick<PodRecord, 'name' | 'created_ns'>;
+
+const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet'];
 const COLOURS = 8;
 /** The angles of each pattern's lines. There is one pattern fewer than colours, so that their pairs repeat late. */
 const PATTERNS = [[], [135], [0], [45], [90], [45, 135], [0, 90]];
 
-export const byAge = (a: PodRecord, b: PodRecord): number => a.created_ns - b.created_ns || (a.name < b.name ? -1 : 1);
+export const byAge = (a: Aged, b: Aged): number => a.created_ns - b.created_ns || (a.name < b.name ? -1 : 1);
 export const isHealthy = (pod: PodRecord): boolean => ['running', 'done'].includes(podLook(pod));
 export const isAddon = (pod: PodRecord, { marks }: Subjects): boolean =>
   ADDON_NAMESPACES.test(pod.namespace) && !marks.includes(`pod:${pod.uid}`);
@@ -24,6 +28,18 @@ export function paintAt(slot: number): string {
   return `--app:var(--${slot < 0 ? 'grey' : `app-${slot % COLOURS}`});--pattern:${lines.join() || 'none'}`;
 }
 
+/** By the age of their workloads, which outlive their Pods, so that a page that is opened later gives them the same colours. */
+export function applicationsByAge(pods: readonly PodRecord[], apps: readonly AppRecord[]): string[] {
+  const workloads = apps
+    .filter(
+      ({ kind, namespace, gone_ns }) =>
+        WORKLOADS.includes(kind) && gone_ns === null && !ADDON_NAMESPACES.test(namespace),
+    )
+    .map(({ namespace, name, created_ns }) => ({ name: `${namespace}/${name}`, created_ns }));
+  const all = [...workloads, ...pods.map((pod) => ({ name: applicationOf(pod), created_ns: pod.created_ns }))];
+  return [...new Set(all.sort(byAge).map(({ name }) => name))];
+}
+
 /** For each application its first letter, with a second one if an earlier application has taken that. */
 export function initialsOf(applications: readonly string[]): Map<string, string> {
   const taken = new Set<string>();
@@ -35,6 +51,21 @@ export function initialsOf(applications: readonly string[]): Map<string, string>
       taken.add(initials);
       return [key, initials];
     }),
+  );
+}
+
+/** For each application the words of its name that no other has, the longest first. One of them can stand for a long name. */
+export function ownWordsOf(applications: readonly string[]): Map<string, string[]> {
+  const wordsOf = (key: string) => key.split('/')[1]!.split('-');
+  const uses = groupBy(applications.flatMap(wordsOf), (word) => word);
+  const isOwn = (word: string) => word.length > 2 && uses.get(word)!.length === 1;
+  return new Map(
+    applications.map((key) => [
+      key,
+      wordsOf(key)
+        .filter(isOwn)
+        .sort((a, b) => b.length - a.length),
+    ]),
   );
 }
 
