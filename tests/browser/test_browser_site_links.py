@@ -135,7 +135,9 @@ def test_a_hand_in_from_a_server_continues_on_a_site(chromium, live_server, site
 
     stage = follow(chromium, site_address, link)
     stage.part("resume-yes").click()
-    stage.page.locator("[data-testid=exercise-run-this-pod][data-state=passed]").click()
+    passed = stage.page.locator("[data-testid=exercise-run-this-pod][data-state=passed]")
+    stage.wait(lambda: f"{handed} is continued; the dialog: {stage.shown('resume-dialog')!r}", passed.count)
+    passed.click()
     stage.part("debrief").wait_for()
     again = hand_in(stage)
     assert again == handed, f"not solved by the same inputs at the same step:\n{again}\n{handed}"

@@ -114,6 +114,7 @@ class Narrator {
     this.lookedNs = ns;
     const story = this.story();
     this.hear(from, ns, story);
+    if (this.news?.kind === 'leader') this.told = expectation.current; // it has come true
     if (store.moment?.sentence) return this.sayMoment(store.moment);
     // Between the moments of a followed Pod, the story would tell of other Pods.
     if (store.isBehind && store.timeline.moments.findLast(({ from_ns }) => from_ns <= ns)?.pod) this.line = null;

@@ -30,11 +30,11 @@
   });
   const hue = $derived(record.name === 'etcd' ? 'var(--violet)' : small ? 'transparent' : 'var(--blue)');
   // Only the role's icon is shown: the card is narrow, or its host says that it is down.
-  const tiny = $derived((state === 'down' && look === 'control-plane') || (box.slim && box.w < (record.leader === null || record.name === 'etcd' ? 132 : record.name === CLOUD_MANAGER ? 240 : 176)));
+  const tiny = $derived((state === 'down' && look === 'control-plane') || (box.slim && box.w < (record.name === CLOUD_MANAGER || record.name === 'kube-apiserver' ? 240 : record.leader === null || record.name === 'etcd' ? 132 : 176)));
   // So low that the role's icon is in the corner.
   const flat = $derived(record.leader !== null && !box.slim && box.h / box.k < 40);
   const name = $derived.by(() => {
-    if (record.name === 'kube-apiserver' && box.w < (state !== 'running' ? 260 : box.slim ? 152 : 232)) return record.name.replace('kube-', '');
+    if (record.name === 'kube-apiserver' && box.w < (role ? 260 : box.slim ? 152 : 232)) return record.name.replace('kube-', '');
     if (record.name === CLOUD_MANAGER && box.w < 184) return t('cloud.slim');
     return box.slim && record.name === 'registry' ? t('registry.slim') : componentName(record);
   });

@@ -1,4 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
+import { line } from '../../pictures/figure/make';
 import { settings } from '../../settings/settings.svelte';
 import type { Tables } from '../../state/store.svelte';
 import type {
@@ -127,6 +128,11 @@ it('of many add-ons puts the one in trouble first', () => {
     (status) => ({ name: status, status, phase: 'Running', ready: status === 'Running', owner: null }) as PodRecord,
   );
   expect(addonChips(pods, [], () => false).map(({ tone }) => tone)).toEqual(['bad', 'ok']);
+  const partly = [line('kube-dns', { tone: 'wait' })];
+  expect([pods.slice(0, 1), pods].map((each) => addonChips(each, partly, () => false)[0]!.text)).toEqual([
+    'kube-dns',
+    'CrashLoopBackOff',
+  ]);
   expect(addonChips(pods.slice(0, 1), [], () => true)[0]!.tone).toBe('bad');
 });
 

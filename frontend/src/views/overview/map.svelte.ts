@@ -1,5 +1,6 @@
 /** The map at the instant on the screen: its layout, and what stands where. Its parts read it with `useMap`. */
 import { getContext, setContext } from 'svelte';
+import { teaching } from '../../actions/teaching.svelte';
 import { groupBy } from '../../model/groupBy';
 import { titlerOf } from '../../parts/workerTitles';
 import type { Rect } from '../../pictures/figure/geometry';
@@ -34,6 +35,7 @@ export const GUESTS = '*';
 const PLANE_TAINT = 'node-role.kubernetes.io/control-plane';
 const MOST_ZONES = 8;
 const MOST_GHOSTS = 4;
+const TALLEST_NOTES_REM = 16.5;
 
 export const all = <T extends RecordType>(type: T, tables: Tables = store): RecordOf<T>[] => [
   ...tables.table(type).values(),
@@ -111,12 +113,14 @@ export class ClusterMap {
     if (this.task) return detailsOfTask(this.task, this.pods);
     return detailsOf(this.subjects, store.prepared ? store.stepTables : [store], this.played.ofStep);
   });
+  private readonly isStudied = $derived(!!teaching.playing?.alone && !teaching.playing.lesson.scene);
   private readonly fullest = $derived(Math.max(0, ...[...this.podsOn].map(([node, pods]) => (node ? pods.length : 0))));
   private readonly layout = $derived.by(() => {
     const space = {
       width: this.width,
       height: this.height,
       rem: settings.rem,
+      leastHeight: this.isStudied ? settings.height - TALLEST_NOTES_REM * settings.rem : Infinity,
       isUpright: settings.upright || (!this.isLesson && settings.height > settings.width),
     };
     return this.task

@@ -45,7 +45,7 @@ function namesOf(hosts: readonly HostRecord[], most = MOST_PEERS): string {
   });
 }
 
-/** A machine that has lost most of its links names its own side of the partition instead. */
+/** A machine that has lost nearly all of its links names its own side of the partition instead. */
 function linkNotes(name: string, links: readonly LinkRecord[], hosts: readonly HostRecord[]): Note[] {
   const kindsOf = ({ a, cut, slow_ns, drop }: LinkRecord) => {
     if (cut === 'no') return [...(drop > 0 ? ['lossy' as const] : []), ...(slow_ns > 0 ? ['slow' as const] : [])];
@@ -56,7 +56,10 @@ function linkNotes(name: string, links: readonly LinkRecord[], hosts: readonly H
     const names = new Set(all.map(({ peer }) => peer));
     const peers = hosts.filter((host) => names.has(host.name));
     const others = hosts.filter((host) => host.name !== name && !names.has(host.name));
-    const [key, named] = kind === 'cut' && others.length < peers.length ? (['only', others] as const) : [kind, peers];
+    const [key, named] =
+      kind === 'cut' && others.length <= MOST_PEERS && peers.length > MOST_PEERS
+        ? (['only', others] as const)
+        : [kind, peers];
     const say = (most?: number) => t(`overview.link.${key}`, { peers: namesOf(named, most) });
     return {
       text: say(),

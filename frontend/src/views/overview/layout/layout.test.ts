@@ -144,6 +144,14 @@ it('takes the room for a question from the workers, and shrinks the rest only wh
   expect(firstWorker(crowded!).h * crowded!.em).toBeGreaterThanOrEqual(10 * 17);
 });
 
+it('keeps room for the longest notes of a lesson that is studied alone', () => {
+  const sizes = [520, 460, 400].map(
+    (height) =>
+      layoutOf({ ...space(1366, height, 15), leastHeight: 400 }, { ...shape(4), isLesson: true, workerHeight: 10 }).em,
+  );
+  expect(sizes).toEqual([17, 17, 17]);
+});
+
 it('beside a task, has a whole card for each of up to six Pods of a worker', () => {
   for (const [room] of CASES) {
     const [details, count] = [

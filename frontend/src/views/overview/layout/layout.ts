@@ -13,6 +13,8 @@ export interface Space {
   height: number;
   rem: number;
   isUpright: boolean;
+  /** What is left of its height above the longest notes of a lesson that is studied alone. */
+  leastHeight?: number;
 }
 
 export interface Shape {
@@ -39,7 +41,7 @@ export interface Layout extends Plane, Grid {
 /** The room that the map needs before its type grows, and the height below which the control plane is low. */
 const LIVE = { w: 84, h: 40, low: 35 };
 /** `besideWorkers`: the height of the rest. A question or a longer caption takes its room from the workers alone, while they have it. */
-const LESSON = { w: 55.5, besideWorkers: 14.4 };
+const LESSON = { w: 55.5, besideWorkers: 14.4, worker: 10 };
 const CLOUD_ROW = 4.9;
 const LARGEST_REM = 1.4;
 const NARROWEST = 36;
@@ -51,9 +53,11 @@ export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson,
   const { rem } = space;
   const isUpright = space.isUpright || space.width < NARROWEST * rem;
   const cloud = hasCloud ? CLOUD_ROW : 0;
-  const forHeight = isLesson
-    ? (space.height - workerHeight * rem) / (LESSON.besideWorkers + cloud)
-    : space.height / LIVE.h;
+  const aboveWorkers = Math.min(
+    space.height - workerHeight * rem,
+    (space.leastHeight ?? Infinity) - LESSON.worker * rem,
+  );
+  const forHeight = isLesson ? aboveWorkers / (LESSON.besideWorkers + cloud) : space.height / LIVE.h;
   const em = clamp(Math.floor(Math.min(space.width / (isLesson ? LESSON : LIVE).w, forHeight)), rem, rem * LARGEST_REM);
   const [width, offered] = [space.width / em, space.height / em];
   const arrangement = isUpright ? 'upright' : width < FOR_LABELS ? 'narrow' : isLesson ? 'lesson' : 'wide';

@@ -19,9 +19,12 @@
       all('pod').filter((pod) => isAddon(pod, map.subjects)),
       all('availability')
         .filter(
-          ({ service, state, is_starting }) => access.may('why') && !isOwn(service) && state === 'down' && !is_starting,
+          ({ service, state, is_starting }) =>
+            access.may('why') && !isOwn(service) && (state === 'down' || state === 'partly') && !is_starting,
         )
-        .map(({ service }) => line(serviceName(service), { tone: 'bad', address: serviceAddress(service) })),
+        .map(({ service, state }) =>
+          line(serviceName(service), { tone: state === 'down' ? 'bad' : 'wait', address: serviceAddress(service) }),
+        ),
       ({ node }) => map.machines.get(node ?? '')?.isCutOff ?? false,
     ),
   );

@@ -4,7 +4,7 @@
   import Icon from '../../../parts/Icon.svelte';
   import IconButton from '../../../parts/IconButton.svelte';
   import { memberHost } from '../../../parts/names';
-  import { middle } from '../../../pictures/figure/geometry';
+  import { clamp, middle } from '../../../pictures/figure/geometry';
   import { reducedMotion } from '../../../settings/settings.svelte';
   import { store } from '../../../state/store.svelte';
   import { t } from '../../../text/index.svelte';
@@ -50,9 +50,14 @@
 
   /** Beside the API server, whose writes are waiting; on a phone, below it. */
   const place = $derived.by(() => {
-    const { width, height, bus, roles, isUpright } = map.plan;
+    const { width, height, bus, roles, isUpright, em } = map.plan;
     const x = isUpright ? 0.2 : rightOf(roles.get(API)!) + 0.8;
-    return rect(x, isUpright ? bus.y : 0.2, width - x - 0.3, isUpright ? 26 : Math.min(33, height - 0.4));
+    return rect(
+      x,
+      isUpright ? bus.y : 0.2,
+      width - x - 0.3,
+      isUpright ? clamp(map.height / em - bus.y, 22, 26) : Math.min(33, height - 0.4),
+    );
   });
   const origin = $derived(middle(map.plan.roles.get('etcd')!));
 </script>

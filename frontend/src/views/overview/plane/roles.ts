@@ -75,7 +75,7 @@ export function roleBox(
 
 /**
  * One chip for each program: the Pod that is worst off. Those in trouble come first. `down`: the add-ons' Services that do
- * not answer; a program without Pods has no other trace.
+ * not answer everyone; a program without Pods has no other trace.
  */
 export function addonChips(
   pods: readonly PodRecord[],
@@ -96,5 +96,9 @@ export function addonChips(
       tone: chip.tone === 'bad' && own.some(serves) ? 'wait' : chip.tone,
     };
   });
-  return [...down, ...chips.sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok'))];
+  const isExplained = chips.some(({ tone }) => tone !== 'ok');
+  return [
+    ...down.filter(({ tone }) => tone === 'bad' || !isExplained),
+    ...chips.sort((a, b) => Number(a.tone === 'ok') - Number(b.tone === 'ok')),
+  ];
 }

@@ -77,7 +77,7 @@
     let free = inside.lines - first.length - Number(counts);
     const take = (isWanted: boolean) => isWanted && (free -= 1) >= 0;
     const [hasTrace, hasSetting] = [
-      take(!!trace && (inside.lines > 2 || !played.card)),
+      take(!!trace && (map.isLesson || !node?.unschedulable) && (inside.lines > 2 || !played.card)),
       take(counts && !map.isLesson && textWidth(localize(wait!.setting)) * 0.9 < inside.notes.w),
     ];
     return { first, counts, hasTrace, hasSetting, taints: onLines(taints, free) };
