@@ -30,7 +30,8 @@
   );
   const [first] = $derived(chips());
   const name = $derived(localize(first?.text ?? ''));
-  const title = $derived(`${t('overview.addons')}${chips().length > 1 ? ` ×${chips().length}` : ''}`);
+  const count = $derived(chips().filter(({ address }) => address.startsWith('pod:')).length);
+  const title = $derived(`${t('overview.addons')}${count > 1 ? ` ×${count}` : ''}`);
   const { w, h } = $derived(map.plan.addons);
   const isTall = $derived(h > 2 * LINE);
 </script>
@@ -45,7 +46,7 @@
   >
     <div class="flex middle gap-0-8" class:wrapping={isTall}>
       {#if isTall || textWidth(title + name) + (first.tone === 'ok' ? PADDING : PADDING + SIGN) < w}<span
-          class="minor muted nowrap"
+          class="minor muted clip"
         >
           {title}
         </span>{/if}

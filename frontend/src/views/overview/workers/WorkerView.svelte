@@ -47,9 +47,11 @@
       .filter(({ kind }) => kind !== 'restart')
       .sort((a, b) => a.due_ns - b.due_ns)[0],
   );
-  const verdict = $derived(
-    played.isDeciding || map.subjects.hasRole('kube-scheduler') ? played.verdicts.get(name) : undefined,
+  /** In a lesson, equal scores explain nothing once the lot is drawn. */
+  const keepsScores = $derived(
+    !map.isLesson || (map.subjects.hasRole('kube-scheduler') && !played.decision.some(({ kind }) => kind === 'lot')),
   );
+  const verdict = $derived(played.isDeciding || keepsScores ? played.verdicts.get(name) : undefined);
   const trace = $derived(verdict && traceOf(verdict));
   const ring = $derived(!played.isDeciding ? undefined : played.drawn === name ? 'ok' : trace?.tone);
 
