@@ -1,4 +1,4 @@
-"""The demo shop's requests: they differ, and they leave room."""
+"""The demo shop: its requests, probes, logs and versions, and its use of CPU."""
 
 import re
 from pathlib import Path
@@ -50,3 +50,41 @@ def test_in_a_cloud_the_shop_waits_until_all_workers_are_open():
     run = LiveRun(21, config, epoch_s=DEFAULT_EPOCH_S, clock=RunClock(held=True))
     begin_with_shop(run)
     assert len({each.node for each in run.snapshot().records if each.type == "pod" and each.namespace == "shop"}) == 4
+
+
+def test_a_broken_cart_shows_in_the_logs_and_restarts_no_caller():
+    cluster = shop_on(4, 1)
+    cluster.run("kubectl config set-context --current --namespace shop")
+    cluster.run("kubectl set image deploy/cart cart=example.com/shop/cart:1.1; sleep 20")
+    log = cluster.run("kubectl logs deploy/cart")
+    assert "version 1.1" in log and re.search(r"INFO 10\.244\.\S+ GET / 200", log) and "healthz" not in log
+    cluster.run("kubectl set image deploy/cart cart=example.com/shop/cart:broken; sleep 20")
+    assert "ERROR cannot start" in cluster.run("kubectl logs -l app=cart")
+    assert cluster.states()["frontend"] == "up"
+    cluster.run("kubectl scale deploy/cart --replicas 0")
+    cluster.wait(40)
+    assert "GET / 500 (GET http://cart: connection refused)" in cluster.run("kubectl logs -l app=api")
+    assert {(pod.ready, pod.restarts) for pod in cluster.records("pod") if pod.namespace == "shop"} == {(True, 0)}
+
+
+def test_autoscalers_add_pods_only_when_the_traffic_doubles():
+    def ready():
+        return [sum(pod.ready for pod in cluster.records("pod") if pod.name.startswith(name)) for name in usual]
+
+    cluster, usual = shop_on(4, 1), {"frontend": 3, "api": 2, "cart": 1}
+    cluster.simulation.actions.apply(documents("metrics-server"))
+    for name, replicas in usual.items():
+        cluster.run(f"kubectl -n shop autoscale deployment {name} --cpu=50% --min={replicas} --max=10")
+    cluster.wait(120)
+    assert ready() == [3, 2, 1]
+    cluster.run("kubectl -n shop scale deployment visitors --replicas 4")
+    cluster.wait(60)
+    assert all(now > before for now, before in zip(ready(), usual.values(), strict=True))
+
+
+def test_visitors_with_a_command_visit_any_service():
+    cluster = WatchedCluster()
+    cluster.run("kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80")
+    cluster.run("kubectl create deployment visitors-web --image=orrery/visitors:1.0 -- visitors http://web:80")
+    cluster.wait(15)
+    assert "GET /" in cluster.run("kubectl logs deployment/web")

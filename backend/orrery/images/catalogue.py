@@ -110,7 +110,8 @@ class Catalogue:
         if definition is None:
             return image
         is_imitated = image.described or not image.is_stand_in
-        image = replace(definition.image(image if is_imitated else None), has_certificate=image.has_certificate)
+        defined = definition.image(image if is_imitated else None, reference.tag)
+        image = replace(defined, has_certificate=image.has_certificate)
         return image if is_imitated or use is None else with_entry_point(image, use)
 
     def _built_in(self, reference: Reference, use: ContainerPurpose | None) -> ContainerImage:

@@ -29,6 +29,10 @@ class ServerLog(Protocol):
     def write_error(self, text: str) -> None: ...
 
 
+class ServerMeter(Protocol):
+    def work(self, now_ns: int, cpu_ns: int) -> int: ...
+
+
 class ServerContainer(Protocol):
     """What an imitated server may use of its container. It keeps in ``state`` what is not in its files."""
 
@@ -49,6 +53,8 @@ class ServerContainer(Protocol):
     def image(self) -> ImageProfile: ...
     @property
     def log(self) -> ServerLog: ...
+    @property
+    def meter(self) -> ServerMeter: ...
     def memory_bytes(self) -> int: ...
 
 
@@ -80,6 +86,7 @@ class Imitation:
 
     answer: Answer = names_its_pod
     finish: Callable[[Request, HttpPage, str | None], HttpPage] | None = None  # with the output of ``HttpPage.asks``
+    on_answer: Callable[[ServerContainer, Request, HttpPage], None] | None = None  # sees each final answer
     query: Callable[[ServerContainer, str], HttpPage | None] | None = None  # answers the body of a QUERY
     wire: Wire | None = None  # its own protocol, for real clients
     hangs_up: tuple[int, ...] = ()  # ports at which it closes the connections of HTTP clients

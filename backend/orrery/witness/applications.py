@@ -29,8 +29,11 @@ class CallingApplication(NamedTuple):
 
 
 def small_shop() -> list[Document]:
-    """The demo shop with small, equal requests, so that any number of its Pods fits on any worker."""
+    """The demo shop with small, equal requests, so that any number of its Pods fits on any worker. Its programs
+    need almost no CPU, so that any number of requests is answered at once."""
     made: list[Document] = deep_copy(documents("shop"))
+    for image in (each for each in made if each["kind"] == "Image"):
+        del image["spec"]["cpuPerRequest"]
     for deployment in (each for each in made if each["kind"] == "Deployment"):
         container = deployment["spec"]["template"]["spec"]["containers"][0]
         container["resources"] = {"requests": {"cpu": "100m", "memory": "64Mi"}}

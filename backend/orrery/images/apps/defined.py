@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from orrery.images.apps.admission import review_or_name
-from orrery.kernel import MILLISECOND
+from orrery.kernel import MILLISECOND, SECOND
 from orrery.machinery import quantity
 from orrery.machinery.encoding.config_values import ConfigValue
+from orrery.machinery.ip_families import without_port
 from orrery.machinery.objects import Object
+from orrery.machinery.time import format_time
 from orrery.userland.container_image import ContainerImage, Imitation, ServerContainer, ServerUsage
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.http import CALLS, HttpPage, Request
@@ -23,6 +26,7 @@ IMAGE_TYPE = ("orrery.dev/v1", "Image")
 MAX_DEFINITIONS = 1000  # of a run; each tag is one
 MAX_ITEMS, MAX_TEXT = 100, 4096  # of a definition's lists, and of their texts
 _SHORTEST_NS = 400 * MILLISECOND  # of a program that runs once
+_MAX_LOGGED = 200  # characters of a path, and of the reason for an error
 _OF_ANY_IMAGE = ("size", "user", "command")  # the other keys describe a server
 
 
@@ -50,9 +54,13 @@ class ImageDefinition:
     log: tuple[str, ...] = ()
     calls: tuple[str, ...] = ()
     keys: tuple[str, ...] = ()
+    health_path: str = ""
+    request_cpu_ns: int = 0
+    logs_requests: bool = False
 
-    def image(self, known: ContainerImage | None = None) -> ContainerImage:
-        """``known``: Orrery's own imitation of the image, which stays wherever the definition says nothing."""
+    def image(self, known: ContainerImage | None = None, tag: str = "") -> ContainerImage:
+        """``known``: Orrery's own imitation of the image, which stays wherever the definition says nothing.
+        ``tag``: the one that the container runs."""
         if known is None or not (_has_server(known) or {*self.keys} <= {*_OF_ANY_IMAGE}):
             known = ContainerImage(
                 self.name, self.size_bytes, cmd=(self.name.rpartition("/")[2],), ready_ns=self.ready_ns,
@@ -64,24 +72,44 @@ class ImageDefinition:
             usage=ServerUsage(mib, mib, 1, 1000) if mib else old.usage,
             hangs_up=() if self.paths else self.ports if self.ports and old.hangs_up else old.hangs_up,
             speaks_first=old.speaks_first and not self.paths,
+            on_answer=self._log_request if self.logs_requests else old.on_answer,
         )
+        log = tuple(line.replace("{tag}", tag) for line in self.log)
         return replace(
             known, imitation=imitation, is_defined=True, cmd=self.command or known.cmd, user=self.user or known.user,
             ports=self.ports or known.ports, paths=() if self.paths else known.paths,
             size_bytes=self.size_bytes if "size" in self.keys else known.size_bytes,
             ready_ns=self.ready_ns if "startup" in self.keys else known.ready_ns,
             stop_ns=self.stop_ns if "shutdown" in self.keys else known.stop_ns,
-            log=self.log if self.log or "log" in self.keys else known.log,
+            log=log if log or "log" in self.keys else known.log,
             latency_ns=self.latency_ns or known.latency_ns, error_percent=self.error_percent or known.error_percent,
         )
 
     def _answer(
         self, known: ContainerImage, container: ServerContainer, port: int, request: Request
     ) -> HttpPage | None:
+        if self._is_health_check(request):
+            return HttpPage(code=HTTPStatus.OK.value, text="ok\n")
+        if self.request_cpu_ns:
+            container.meter.work(container.host.kernel.now_ns, self.request_cpu_ns)
         page = self._own_answer(known, container, port, request)
         if page is None or page.asks or not self.calls:
             return page
         return replace(page, asks=(CALLS, *self.calls))
+
+    def _is_health_check(self, request: Request) -> bool:
+        return bool(self.health_path) and request.path.partition("?")[0] == self.health_path
+
+    def _log_request(self, container: ServerContainer, request: Request, page: HttpPage) -> None:
+        if self._is_health_check(request):
+            return
+        time = format_time(container.host.wall_ns())
+        line = f"{without_port(request.source) or '-'} {request.method} {request.path[:_MAX_LOGGED]} {page.code}"
+        if page.code >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            reason = " ".join(page.text[:_MAX_LOGGED].split()) or page.reason
+            container.log.write_error(f"{time} ERROR {line} ({reason})\n")
+        else:
+            container.log.write(f"{time} INFO {line}\n")
 
     def _own_answer(
         self, known: ContainerImage, container: ServerContainer, port: int, request: Request
@@ -173,9 +201,14 @@ def _runs(value: ConfigValue) -> dict[str, Any]:
     return {"ends": False, "lifetime_ns": value.span_ns(1, None)}
 
 
-def _path(path: object, value: ConfigValue) -> tuple[str, int, str]:
+def _checked_path(path: object, value: ConfigValue) -> str:
     if not isinstance(path, str) or not path.startswith("/") or len(path) > MAX_TEXT:
         raise value.error("a path begins with /, such as /healthz")
+    return path
+
+
+def _path(key: object, value: ConfigValue) -> tuple[str, int, str]:
+    path = _checked_path(key, value)
     status, text = (value, None) if isinstance(value.value, int) else (None, value)
     if isinstance(value.value, dict):
         status, text = value.get("status"), value.get("text")
@@ -199,9 +232,15 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
     "paths": ("its answers: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths give 404; "
               "without any, each names the Pod", lambda value: {
         "paths": tuple(_path(*item) for item in _items(value, value.items()))}),
-    "calls": ("the Services that it asks for each request, but not for probes: `[cart, api:8080/items]`. It answers "
+    "calls": ("the Services that it asks for each request or HTTP probe: `[cart, api:8080/items]`. It answers "
               "500 if one does, refuses, or takes 2 s to connect", lambda value: {
         "calls": tuple(map(_address, _items(value, value.list())))}),
+    "healthPath": ("a path for probes, such as `/healthz`. It answers 200 there, without `calls`, `cpuPerRequest` or "
+                   "`logRequests`", lambda value: {"health_path": _checked_path(value.value, value)}),
+    "cpuPerRequest": ("the extra CPU time that a request needs, such as `50ms`; at most `10s`. The answer waits for it",
+                      lambda value: {"request_cpu_ns": value.span_ns(0, 10 * SECOND)}),
+    "logRequests": ("`true`: it logs each request with its client and status, and the reason for a status from 500 on",
+                    lambda value: {"logs_requests": value.flag()}),
     "errorPercent": ("the share of requests and probes that get 500", lambda value: {
         "error_percent": value.integer(0, 100)}),
     "latency": ("the time before each answer", lambda value: {"latency_ns": value.span_ns()}),
@@ -210,7 +249,8 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
     "runs": ("`forever`; `once`: it ends after `startup`; or how long it serves before it ends, such as `30s`", _runs),
     "exitCode": ("with which it ends. Without a duration in `runs`, any but 0 ends it at its start", lambda value: {
         "exit_code": value.integer(0, 255)}),
-    "log": ("the lines that it prints at its start", lambda value: {"log": _texts(value)}),
+    "log": ("the lines that it prints at its start; `{time}`, `{pod}` and `{tag}` are filled in", lambda value: {
+        "log": _texts(value)}),
     "user": ("the number of its user; without one, root", lambda value: {"user": str(value.integer(0))}),
     "memory": ("what it needs: a lower limit gives `OOMKilled`", lambda value: {"memory_bytes": _bytes(value)}),
     "size": ("what a node pulls", lambda value: {"size_bytes": _bytes(value)}),

@@ -15,6 +15,8 @@ _TLS_FLAGS = ("--tls-cert-file", "--auto-generate-certificates")
 def page(running: Running, port: int, request: Request) -> HttpPage | None:
     """The answer of a container; None: it closes the connection without one."""
     answer = _answer(running, port, request)
+    if answer is not None and not answer.asks:
+        _report(running, request, answer)
     if answer is not None and running.ignores:
         answer = replace(answer, note=f"[orrery] {running.launch.pod}: {running.ignores}\n{answer.note}")
     return encrypted(running, port, request, answer)
@@ -43,6 +45,17 @@ def encrypted(running: Running, port: int, request: Request, answer: HttpPage | 
 
 def passed_on(running: Running, request: Request, first: HttpPage, output: str | None) -> HttpPage:
     """The answer of a server that has passed a request on; ``output`` None: that failed."""
+    answer = _finished(running, request, first, output)
+    _report(running, request, answer)
+    return answer
+
+
+def _report(running: Running, request: Request, answer: HttpPage) -> None:
+    if (on_answer := running.image.imitation.on_answer) is not None and request.method != QUERY:
+        on_answer(running, request, answer)
+
+
+def _finished(running: Running, request: Request, first: HttpPage, output: str | None) -> HttpPage:
     if first.asks[0] == CALLS:
         return replace(first, asks=()) if output == "" else replace(first, code=500, text=output or "", asks=())
     finish = running.image.imitation.finish

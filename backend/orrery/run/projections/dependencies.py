@@ -211,7 +211,7 @@ class Dependencies:
                 definition, image = self._images.defined.find(reference), self._images.described(reference)
                 urls = definition.calls if definition else ()
                 if image is not None and image.executable is not None and image.executable.calls_arguments:
-                    urls = (*urls, *(container.get("args") or ()))
+                    urls = (*urls, *(container.get("command") or ())[1:], *(container.get("args") or ()))
                 yield from map(parse, urls)
 
     def _texts(self, group: _Group) -> Iterator[str]:

@@ -1,5 +1,6 @@
 # The demo shop: visitors ask the front end, which calls the API, which calls the cart. The cart has one replica.
 # The requests differ, so that the scheduler has a reason to prefer one worker.
+# With two visitors, each Deployment uses about 35 % of the CPU that it requests.
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
@@ -7,17 +8,49 @@ metadata: {name: shop}
 apiVersion: orrery.dev/v1
 kind: Image
 metadata: {name: example.com/shop/frontend}
-spec: {ports: [8080], size: 20Mi, calls: [api]}
+spec:
+  ports: [8080]
+  size: 20Mi
+  calls: [api]
+  healthPath: /healthz
+  cpuPerRequest: 420ms
+  logRequests: true
+  log: ["{time} INFO starting frontend, version {tag}", "{time} INFO listening on :8080"]
+  tags:
+    broken:
+      exitCode: 1
+      log: ["{time} INFO starting frontend, version {tag}", "{time} ERROR cannot start: config.yaml is missing"]
 ---
 apiVersion: orrery.dev/v1
 kind: Image
 metadata: {name: example.com/shop/api}
-spec: {ports: [8080], size: 20Mi, calls: [cart]}
+spec:
+  ports: [8080]
+  size: 20Mi
+  calls: [cart]
+  healthPath: /healthz
+  cpuPerRequest: 520ms
+  logRequests: true
+  log: ["{time} INFO starting api, version {tag}", "{time} INFO listening on :8080"]
+  tags:
+    broken:
+      exitCode: 1
+      log: ["{time} INFO starting api, version {tag}", "{time} ERROR cannot start: config.yaml is missing"]
 ---
 apiVersion: orrery.dev/v1
 kind: Image
 metadata: {name: example.com/shop/cart}
-spec: {ports: [8080], size: 20Mi}
+spec:
+  ports: [8080]
+  size: 20Mi
+  healthPath: /healthz
+  cpuPerRequest: 380ms
+  logRequests: true
+  log: ["{time} INFO starting cart, version {tag}", "{time} INFO listening on :8080"]
+  tags:
+    broken:
+      exitCode: 1
+      log: ["{time} INFO starting cart, version {tag}", "{time} ERROR cannot start: config.yaml is missing"]
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -34,9 +67,12 @@ spec:
         - name: frontend
           image: example.com/shop/frontend:1.0
           ports: [{containerPort: 8080}]
-          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2, timeoutSeconds: 2}
+          livenessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5, timeoutSeconds: 4,
+                          terminationGracePeriodSeconds: 5}
           resources:
             requests: {cpu: 400m, memory: 512Mi}
+            limits: {memory: 512Mi}
 ---
 apiVersion: v1
 kind: Service
@@ -60,9 +96,12 @@ spec:
         - name: api
           image: example.com/shop/api:1.0
           ports: [{containerPort: 8080}]
-          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2, timeoutSeconds: 2}
+          livenessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5, timeoutSeconds: 4,
+                          terminationGracePeriodSeconds: 5}
           resources:
             requests: {cpu: 750m, memory: 1Gi}
+            limits: {memory: 1Gi}
 ---
 apiVersion: v1
 kind: Service
@@ -86,9 +125,12 @@ spec:
         - name: cart
           image: example.com/shop/cart:1.0
           ports: [{containerPort: 8080}]
-          readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}
+          readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 2, timeoutSeconds: 2}
+          livenessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5, timeoutSeconds: 4,
+                          terminationGracePeriodSeconds: 5}
           resources:
             requests: {cpu: 1100m, memory: 2Gi}
+            limits: {memory: 2Gi}
 ---
 apiVersion: v1
 kind: Service
@@ -114,3 +156,4 @@ spec:
           args: [http://frontend]
           resources:
             requests: {cpu: 100m, memory: 128Mi}
+            limits: {memory: 128Mi}
