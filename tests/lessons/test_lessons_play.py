@@ -219,3 +219,22 @@ parts:
 def _uid(run: Simulation) -> str:
     return next(each.document["metadata"]["uid"] for each in run.projections.objects.by_key.values()
                 if (each.resource.kind, each.name) == ("Namespace", "default"))
+
+
+@pytest.mark.integration
+def test_a_lesson_adds_and_removes_workers(tmp_path: Path) -> None:
+    (tmp_path / "lesson.yaml").write_text("""
+format: lesson/1
+title: Workers
+parts:
+  - title: Replace one
+    steps:
+      - do:
+          - addWorker: {}
+          - wait: nodes['worker-5'].ready
+          - removeWorker: worker-1
+          - wait: "!('worker-1' in nodes)"
+        say: A new worker has replaced the first one.
+""")
+    result = CliRunner().invoke(command, ["check", str(tmp_path / "lesson.yaml"), "--seeds", "1"])
+    assert result.exit_code == 0, result.output

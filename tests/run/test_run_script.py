@@ -8,7 +8,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
+from orrery.cli.commands.run import command
 from orrery.cli.trace_file import trace_file
 from orrery.kernel import MINUTE, SECOND
 from orrery.run.script import ScriptError, read_script
@@ -63,12 +65,28 @@ def test_steps_are_sorted_by_time(tmp_path: Path) -> None:
         ("- at: 1s\n  apply: 5", "step 1: apply needs the name of a file"),
         ("- at: 1s\n  scale: {name: web}", "step 1: scale needs namespace, name, replicas"),
         ("- at: 1s\n  apply: web.yaml\n  twice: yes", "step 1 has an unknown field 'twice'"),
+        ("- at: 1s\n  run: [ls]", "step 1: run needs a command line"),
+        ("- at: 1s\n  addWorker: {cpu: 2}", "step 1: addWorker needs {}, or a zone"),
+        ("- at: 1s\n  removeWorker:", "step 1: removeWorker needs the name of a worker"),
         ("- at: [", "line"),
     ],
 )
 def test_the_error_for_a_bad_script_names_the_step(tmp_path: Path, text: str, sentence: str) -> None:
     with pytest.raises(ScriptError, match=sentence):
         read_script(script(tmp_path, text))
+
+
+@pytest.mark.integration
+def test_a_script_changes_the_workers_and_prints_the_output_of_its_lines(tmp_path: Path) -> None:
+    steps = """
+- {at: 0s, addWorker: {zone: zone-b}}
+- {at: 10s, removeWorker: worker-3}
+- {at: 15s, run: kubectl get nodes -o name -l topology.kubernetes.io/zone=zone-b}
+- {at: 16s, run: hostname, host: worker-5}
+"""
+    result = CliRunner().invoke(command, ["--for", "17s", "--script", str(script(tmp_path, steps))])
+    assert [one for one in result.stderr.split() if "worker" in one] == ["node/worker-4", "node/worker-5", "worker-5"]
+    assert json.loads(result.stdout)["virtual_s"] == 17
 
 
 def run(*arguments: str, hash_seed: str = "0") -> "subprocess.CompletedProcess[str]":

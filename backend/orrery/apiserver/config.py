@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -75,6 +75,6 @@ class ApiServerConfig:
     service_account_issuer: str = "https://kubernetes.default.svc.cluster.local"
     access: AccessConfig = AccessConfig()
     arguments: tuple[str, ...] = ()
-    node_labels: tuple[tuple[str, str], ...] = ()
+    node_labels: Container[tuple[str, str]] = ()
     pod_budget: int = 0
     object_budget: int = 0

@@ -28,6 +28,7 @@ from orrery.cluster.kubelet_setup import KubeletSetup, kubelet_client
 from orrery.cluster.kubelets import configured, machine_of, settings_for
 from orrery.cluster.loadbalancer import LoadBalancer
 from orrery.cluster.mounted_files import FilesOfHost
+from orrery.cluster.new_workers import PodSubnets
 from orrery.cluster.packages import add_repository
 from orrery.cluster.program_flags import API_SERVER, CONTROLLER_MANAGER, SCHEDULER
 from orrery.cluster.proxying import proxy_image
@@ -98,11 +99,13 @@ def build(kernel: Kernel, config: ClusterConfig) -> Cluster:
         add_cloud(cluster, config.cloud)
     _add(cluster, config.load_balancer.name, LOAD_BALANCER,
          lambda process: LoadBalancer(process, config.endpoint.port, backends))
+    ipv6 = config.ipv6_pod_cidrs()
     if config.control_plane_nodes:
         for host, pod_cidr in zip(config.control_planes, config.control_plane_cidrs(), strict=True):
-            _add_control_plane_node(cluster, host, pod_cidr, registry, pods[host.name])
+            subnets = PodSubnets(pod_cidr, ipv6.get(host.name, "") if pod_cidr else "")
+            _add_control_plane_node(cluster, host, subnets, registry, pods[host.name])
     for worker, pod_cidr in zip(config.workers, config.pod_cidrs(), strict=True):
-        _add_worker(cluster, worker, pod_cidr, registry)
+        _add_worker(cluster, worker, PodSubnets(pod_cidr, ipv6.get(worker.name, "")), registry)
     _install_images(cluster)
     if config.is_managed:
         cluster.pods.routers.update(dict.fromkeys(host.name for host in config.control_planes))
@@ -136,16 +139,19 @@ def join_etcd(cluster: Cluster, host: HostConfig) -> Process:
     return process
 
 
-def join_worker(cluster: Cluster, worker: WorkerConfig, pod_cidr: str) -> None:
-    """Add a worker to a cluster that runs. Its Node must exist if it has labels that a kubelet may not set."""
+def join_worker(cluster: Cluster, worker: WorkerConfig, subnets: PodSubnets, ip6: str = "") -> None:
+    """Add a worker to a cluster that runs."""
     kernel, config = cluster.kernel, cluster.config
     host = kernel.add_host(worker.name, ip=worker.ip, role="worker")
+    if ip6:
+        host.add_ipv6(ip6)
     host.announce()
     add_repository(config, host)
     outside = LinkProfile(config.latency.outside_ns, config.latency.outside_jitter_ns)
     kernel.network.set_profile(worker.name, config.registry.name, outside)
     cluster.joined[worker.name] = worker
-    _add_worker(cluster, worker, pod_cidr, _registry_of(config))
+    cluster.pods.nodes.pop(subnets.reused_from, None)
+    _add_worker(cluster, worker, subnets, _registry_of(config))
 
 
 def _install_images(cluster: Cluster) -> None:
@@ -228,14 +234,14 @@ def _add_control_plane(cluster: Cluster, host: HostConfig, pods: Mapping[str, St
 
 
 def _add_control_plane_node(
-    cluster: Cluster, host: HostConfig, pod_cidr: str, registry: RegistryConfig, pods: Mapping[str, StaticPod]
+    cluster: Cluster, host: HostConfig, subnets: PodSubnets, registry: RegistryConfig, pods: Mapping[str, StaticPod]
 ) -> None:
     """A control plane is a Node with a taint, and its components are static Pods."""
     config = cluster.config
     kubelet_config = KubeletConfig(
-        node_name=host.name, pod_cidr=pod_cidr, labels=dict.fromkeys(CONTROL_PLANE_LABELS, ""),
+        node_name=host.name, pod_cidr=subnets.ipv4, labels=dict.fromkeys(CONTROL_PLANE_LABELS, ""),
         taints=({"key": CONTROL_PLANE_LABELS[0], "effect": "NoSchedule"},), version=config.kubernetes_version,
-        dns=config.dns,
+        dns=config.dns, pod_cidr_ipv6=subnets.ipv6,
     )
     _add_node(cluster, kubelet_config, registry)
     machine = cluster.pods.nodes[host.name].machine
@@ -249,10 +255,10 @@ def _add_control_plane_node(
         machine.components[name] = component
 
 
-def _add_worker(cluster: Cluster, worker: WorkerConfig, pod_cidr: str, registry: RegistryConfig) -> None:
+def _add_worker(cluster: Cluster, worker: WorkerConfig, subnets: PodSubnets, registry: RegistryConfig) -> None:
     zone = {_ZONE: worker.zone} if worker.zone and cluster.config.cloud is None else {}
     kubelet_config = KubeletConfig(
-        node_name=worker.name, pod_cidr=pod_cidr,
+        node_name=worker.name, pod_cidr=subnets.ipv4, pod_cidr_ipv6=subnets.ipv6,
         labels={**zone, **worker.labels}, taints=worker.taints, version=cluster.config.kubernetes_version,
         os=worker.os, dns=cluster.config.dns, runtime_version=RUNTIMES[worker.runtime].reported,
     )
@@ -266,8 +272,9 @@ def _add_node(
     if cluster.config.cloud is not None:  # as with kubelet --cloud-provider=external
         kubelet_config = replace(kubelet_config, taints=(*kubelet_config.taints, UNINITIALIZED))
     config, name, pod_cidr = cluster.config, kubelet_config.node_name, kubelet_config.pod_cidr
-    pod_cidr_ipv6 = config.ipv6_pod_cidrs().get(name, "") if pod_cidr else ""
-    bare = replace(kubelet_config, pod_cidr_ipv6=pod_cidr_ipv6, runtime_endpoint=runtime.endpoint)
+    pod_cidr_ipv6 = kubelet_config.pod_cidr_ipv6
+    cluster.node_labels.update((name, key) for key in kubelet_config.labels)
+    bare = replace(kubelet_config, runtime_endpoint=runtime.endpoint)
     kubelet_config = configured(bare, settings_for(config.replace(workers=cluster.workers), name))
     machine = Machine(cluster.kernel.hosts[name], cluster.images)
     setup = KubeletSetup(config, machine, bare, kubelet_config) if kubelet_config.os == "linux" else None

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable
 from typing import Protocol
 
+from orrery.cluster.cloud.provider import Cloud
 from orrery.cluster.config import ClusterConfig, WorkerConfig
 from orrery.cluster.readiness import Readiness
 from orrery.images.catalogue import Catalogue
@@ -35,6 +36,7 @@ class Cluster:
     intervals and election timeouts that were changed during the run. ``pods`` is the network of the Pods,
     ``network_storage`` the data of volumes that all nodes can mount. ``parts`` has the component that runs, or ran
     last, in each process; callers must not change it. ``joined``: the workers that were added during the run.
+    ``node_labels``: the labels that Nodes may register with, as pairs of name and key.
     """
 
     def __init__(self, kernel: Kernel, config: ClusterConfig, images: Catalogue) -> None:
@@ -48,12 +50,19 @@ class Cluster:
         self.parts: dict[str, Component] = {}
         self.etcd_timings: dict[str, RaftTiming] = {}
         self.joined: dict[str, WorkerConfig] = {}
+        self.node_labels: set[tuple[str, str]] = set()
+        self.cloud: Cloud | None = None
         self._readiness = Readiness(kernel, config)
 
     @property
     def workers(self) -> tuple[WorkerConfig, ...]:
         """Also those that have joined, and those that are deleted."""
         return (*self.config.workers, *self.joined.values())
+
+    @property
+    def present_workers(self) -> list[WorkerConfig]:
+        """The workers that are not deleted, whether they are on or off."""
+        return [worker for worker in self.workers if not self.kernel.hosts[worker.name].deleted]
 
     @property
     def hosts(self) -> list[Host]:

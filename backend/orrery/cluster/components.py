@@ -23,7 +23,6 @@ from orrery.cluster.joining import joining_objects
 from orrery.cluster.program_flags import API_SERVER, StartFailure
 from orrery.cluster.proxying import proxy_objects
 from orrery.cluster.scheduling import scheduler_config
-from orrery.cluster.static_pods import CONTROL_PLANE_LABELS
 from orrery.cluster.uploads import DEFAULT_STORAGE_CLASS, KUBEADM_POLICY, coredns, kubeadm_config
 from orrery.controllers.config import ControllerManagerConfig
 from orrery.controllers.manager import ControllerManager
@@ -81,10 +80,7 @@ def api_server(cluster: Cluster, process: Process, start: ComponentStart) -> Api
         kubelet_certificate=links.certificate(start, "kubelet-client-certificate", "kubelet-client-key"),
         proxy_certificate=links.certificate(start, "proxy-client-cert-file", "proxy-client-key-file"),
         etcd_endpoints=links.etcd_endpoints(config, start),
-        node_labels=(
-            *((each.name, key) for each in config.control_planes for key in CONTROL_PLANE_LABELS),
-            *((each.name, key) for each in config.workers for key in each.labels),
-        ),
+        node_labels=cluster.node_labels,
         pod_budget=config.pod_budget, object_budget=config.object_budget,
         uploads=_uploads(cluster) if cluster.booted_ns is None else (),
         restored=config.objects if cluster.booted_ns is None else (), calls_endpoints=config.is_managed,

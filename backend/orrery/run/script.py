@@ -10,6 +10,12 @@
       scale: {namespace: default, name: web, replicas: 5}
     - at: 2m
       delete: {resource: deployments, namespace: default, name: web}
+    - at: 3m
+      run: kubectl get nodes     # a line for the terminal, optionally with a host
+    - at: 4m
+      addWorker: {zone: zone-a}  # or {}
+    - at: 5m
+      removeWorker: worker-1
 
 Times are virtual, from the beginning of the run.
 """
@@ -24,7 +30,7 @@ from orrery.machinery.encoding.documents import read_document, read_documents
 from orrery.machinery.encoding.text import read_text
 from orrery.machinery.time import duration_setting
 
-VERBS = ("apply", "fault", "scale", "delete")
+VERBS = ("apply", "fault", "scale", "delete", "run", "addWorker", "removeWorker")
 NEEDED = {"scale": ("namespace", "name", "replicas"), "delete": ("resource", "namespace", "name")}
 
 
@@ -34,7 +40,7 @@ class ScriptError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """What to do at a virtual time: a method of `UserActions` with its arguments."""
+    """What to do at a virtual time: one of `VERBS` with its arguments."""
 
     at_ns: int
     verb: str
@@ -65,11 +71,31 @@ def _step(step: object, place: str, folder: Path) -> Step:
     arguments = {key: value for key, value in step.items() if key not in ("at", verb)}
     if verb == "fault":
         return Step(at_ns, verb, _fault(step[verb], arguments, place))
+    host = arguments.pop("host", "") if verb == "run" else ""
     if arguments:
         raise ScriptError(f"{place} has an unknown field {next(iter(arguments))!r}")
     if verb == "apply":
         return Step(at_ns, verb, {"documents": _documents(step[verb], place, folder)})
+    if verb == "run":
+        return Step(at_ns, verb, {"line": _text(step[verb], f"{place}: run needs a command line"), "host": str(host)})
+    if verb == "addWorker":
+        return Step(at_ns, verb, _zone(step[verb], place))
+    if verb == "removeWorker":
+        return Step(at_ns, verb, {"name": _text(step[verb], f"{place}: removeWorker needs the name of a worker")})
     return Step(at_ns, verb, _named(verb, step[verb], place))
+
+
+def _text(what: object, problem: str) -> str:
+    if not isinstance(what, str) or not what.strip():
+        raise ScriptError(problem)
+    return what.strip()
+
+
+def _zone(what: object, place: str) -> dict[str, str]:
+    problem = f"{place}: addWorker needs {{}}, or a zone as in {{zone: zone-a}}"
+    if not isinstance(what, dict) or what.keys() - {"zone"}:
+        raise ScriptError(problem)
+    return {key: _text(value, problem) for key, value in what.items()}
 
 
 def _fault(name: object, given: Mapping[str, Any], place: str) -> dict[str, Any]:

@@ -15,10 +15,12 @@ from orrery.run.actions.chaos import Chaos
 from orrery.run.actions.client_streams import ClientStreams
 from orrery.run.actions.raft_timing import RaftTimingControl
 from orrery.run.actions.user_actions import UserActions
+from orrery.run.actions.workers import Workers
 from orrery.run.events.history import EventHistory
 from orrery.run.generated.index import GeneratedIndex
 from orrery.run.generated.references import References
 from orrery.run.projections import Projections
+from orrery.run.projections.deleted_machines import DeletedMachines
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions
 from orrery.terminal import Terminal
@@ -42,6 +44,7 @@ class Simulation:
         self.cluster: Cluster = build(self.kernel, config)
         self.store = RecordStore()
         self.projections = Projections(self.store, self.cluster)
+        DeletedMachines(self.kernel, self.projections.objects, self.projections.machines)
         self.terminal = Terminal(self.cluster)
         generated = GeneratedIndex(self.projections.objects)
         self.references = References(self.kernel.inbox, generated, self.terminal, self.store.guard)
@@ -54,6 +57,7 @@ class Simulation:
         self.etcd_calls = EtcdCalls(self.kernel, self.kernel.process(CLIENT))
         self.raft_timing = RaftTimingControl(self.cluster)
         self.etcd_hosts = EtcdHosts(self.cluster)
+        self.workers = Workers(self.cluster)
         self.trials = TrialActions(self.cluster)
         self.trials.on_repeat = self.projections.repeat_began
         self.notes: dict[str, Any] = {}

@@ -6,28 +6,28 @@ only during a call, as fast as it can.
 | operation | arguments | result |
 | --- | --- | --- |
 | trace | | never ends; its items are lines of the trace. It must be called first |
-| begin | `document`: the seed and the cluster of a new run | |
+| begin | `document`: the seed and the cluster of a new run; `terminal`: whether lines will be typed | |
 | repeat | `document`: an earlier run, as its file or the code of its link | how far it reaches |
-| act | `verb`: a method of `UserActions`, and its `arguments` | |
-| play | `until_ns`, except for an earlier run | whether more is left, the time, the number of events |
+| act | `verb`: that of a script's step, and its `arguments` | |
+| play | `until_ns`, except for an earlier run | whether more is left, the time, the number of events, the output |
 | digest | | that of the run, of all lines of its trace, and how it compares with the saved one |
 """
 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 
 from orrery.cluster import build
 from orrery.kernel import Kernel
 from orrery.run.actions.chaos import Chaos
 from orrery.run.actions.user_actions import UserActions
+from orrery.run.actions.workers import Workers
 from orrery.run.documents import RunDocument, difference, read_run
 from orrery.run.release import release
 from orrery.runner.calls import OpenCall, Operation
 
 CLIENT = "client/kubectl"
-VERBS = ("apply", "delete", "fault", "scale")
 
 
 class CommandRun:
@@ -39,7 +39,8 @@ class CommandRun:
         self._digest_of_lines = hashlib.sha256()
         self._document: RunDocument
         self._kernel: Kernel
-        self._actions: UserActions
+        self._verbs: dict[str, Callable[..., object]] = {}
+        self._take_output: Callable[[], str] = str
         self._repeating: Generator[int, None, None] | None = None
 
     def operations(self) -> dict[str, Operation]:
@@ -59,9 +60,20 @@ class CommandRun:
         if self._tracing is not None:
             kernel.trace.subscribe_lines(self._lines.append)
         cluster = build(kernel, config)
-        self._actions = UserActions(
+        actions = UserActions(
             kernel, kernel.process(CLIENT), cluster.api_address, Chaos(kernel), cluster.images.defined
         )
+        workers = Workers(cluster)
+        self._verbs = {
+            "apply": actions.apply, "delete": actions.delete, "fault": actions.fault, "scale": actions.scale,
+            "addWorker": workers.add, "removeWorker": workers.remove,
+        }
+        if call.arguments.get("terminal"):  # its journals cost time for every event
+            from orrery.runner.script_lines import ScriptLines
+            from orrery.terminal import Terminal
+
+            lines = ScriptLines(Terminal(cluster))
+            self._verbs["run"], self._take_output = lines.run, lines.take_output
         call.end()
 
     def _repeat(self, call: OpenCall) -> None:
@@ -71,16 +83,16 @@ class CommandRun:
         config = document.cluster()
         on_line = self._lines.append if self._tracing is not None else None
         run = LiveRun(document.seed, config, epoch_s=document.epoch_s, on_line=on_line)
-        self._kernel, self._actions = run.kernel, run.actions
+        self._kernel = run.kernel
         self._repeating = run.replay(document.taken(), document.until_ns, document.until_steps, sending=False)
         call.end({"until_ns": document.until_ns})
 
     def _act(self, call: OpenCall) -> None:
         """Raises ValueError with a sentence for people."""
         verb = call.arguments["verb"]
-        if verb not in VERBS:
+        if verb not in self._verbs:
             raise ValueError(f"there is no action {verb!r}")
-        getattr(self._actions, verb)(**call.arguments["arguments"])
+        self._verbs[verb](**call.arguments["arguments"])
         call.end()
 
     def _play(self, call: OpenCall) -> None:
@@ -90,7 +102,8 @@ class CommandRun:
             self._kernel.run_until(call.arguments["until_ns"])
             left = True
         self._send_lines()
-        call.end({"left": left, "now_ns": self._kernel.now_ns, "events": self._kernel.trace.count})
+        kernel = self._kernel
+        call.end({"left": left, "now_ns": kernel.now_ns, "events": kernel.trace.count, "output": self._take_output()})
 
     def _digest(self, call: OpenCall) -> None:
         digest, saved = self._kernel.trace.digest(), self._document.digest

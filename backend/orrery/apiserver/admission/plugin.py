@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Container, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -30,7 +30,7 @@ class PluginTools:
     authorizer: Authorizer
     caller: RemoteCaller
     static: StaticManifests
-    node_labels: tuple[tuple[str, str], ...]
+    node_labels: Container[tuple[str, str]]
     state: dict[str, Any] = field(default_factory=dict)
 
 

@@ -74,10 +74,12 @@ def command(
         component: cp-1/etcd
       - at: 1m
         scale: {namespace: default, name: web, replicas: 5}
+      - at: 2m
+        run: kubectl get pods
 
     --faults lists the faults and their arguments.
 
-    Progress goes to stderr. The last line on stdout is one JSON object:
+    Progress and the output of commands go to stderr. The last line on stdout is one JSON object:
 
     \b
       virtual_s  virtual seconds run
@@ -99,7 +101,8 @@ def command(
         run = LocalRun()
         if write is not None:
             run.listen("trace", write)
-        run.ask("begin", document=to_text(new_run(seed, cluster_config, DEFAULT_EPOCH_S)))
+        document = to_text(new_run(seed, cluster_config, DEFAULT_EPOCH_S))
+        run.ask("begin", document=document, terminal=any(step.verb == "run" for step in steps))
         playing = _Playing(run, span_ns, progress, begin_s, write)
         for step in steps:
             playing.advance(step.at_ns)
@@ -160,6 +163,7 @@ class _Playing:
         while self.now_ns < until_ns:
             reached = self.run.ask("play", until_ns=min(self.now_ns + SLICE_NS, until_ns))
             self.now_ns, self.events = reached["now_ns"], reached["events"]
+            click.echo(reached["output"], err=True, nl=False)
             if self.trace is not None:
                 self.trace.check()
             if self.progress.is_due():

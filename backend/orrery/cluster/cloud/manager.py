@@ -6,7 +6,7 @@ from typing import Any
 
 from orrery.client import ApiClient
 from orrery.cluster.cloud.nodes import CloudNodeController, CloudNodeLifecycleController
-from orrery.cluster.cloud.provider import Cloud
+from orrery.cluster.cloud.provider import PROCESS, Cloud
 from orrery.cluster.cloud.routes import RouteController
 from orrery.cluster.cloud.services import ServiceController
 from orrery.cluster.cluster import Cluster
@@ -50,7 +50,8 @@ _CONTROLLERS = (CloudNodeController, CloudNodeLifecycleController, ServiceContro
 def add_cloud(cluster: Cluster, settings: CloudConfig) -> None:
     """Adds the cloud's API, and a cloud-controller-manager to each control plane."""
     cloud, hosts = Cloud(cluster.config, settings, cluster.pods), cluster.kernel.hosts
-    hosts[settings.host.name].add_process("cloud-api", cloud.run)
+    cluster.cloud = cloud
+    hosts[settings.host.name].add_process(PROCESS, cloud.run)
 
     async def main(process: Process) -> None:
         api = ApiClient(process, Address(process.host.name, API_PORT), user=USER, user_agent=NAME)

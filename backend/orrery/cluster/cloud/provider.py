@@ -9,14 +9,14 @@ from ipaddress import IPv4Network, ip_network
 
 from orrery.cluster.cloud.balancing import CloudLoadBalancer
 from orrery.cluster.cloud.events import CloudBalancerChanged, CloudMachineChanged, CloudRouteChanged
-from orrery.cluster.config import CloudConfig, ClusterConfig
-from orrery.kernel import MILLISECOND, SECOND, Call, Process, RpcFailure, sleep
+from orrery.cluster.config import CloudConfig, ClusterConfig, WorkerConfig
+from orrery.kernel import MILLISECOND, SECOND, Call, Kernel, Process, RpcFailure, sleep
 from orrery.machinery.ip_families import IPV4, canonical, family_of
 from orrery.machinery.objects import Object
 from orrery.node.proxy.health import HEALTHZ_PORT
 from orrery.node.traffic.network import PodNetwork
 
-PORT, PROTOCOL = 443, "api"
+PROCESS, PORT, PROTOCOL = "cloud-api", 443, "api"
 NOT_FOUND = "NotFound"
 _CALL_NS, _CREATE_NS = 60 * MILLISECOND, 3 * SECOND  # a load balancer takes longer
 
@@ -47,14 +47,26 @@ class Cloud:
         self.balancers: dict[str, CloudLoadBalancer] = {}
         self.routes: dict[str, str] = {}  # Pod network: node
         network.routes = self.routes
-        zones = {worker.name: worker.zone for worker in config.workers}
-        usual = next((worker.zone for worker in config.workers[:1]), "") or f"{settings.region}-a"
-        machines = [(host.name, host.ip, "4") for host in config.control_planes]
-        machines += [(worker.name, worker.ip, worker.cpu) for worker in config.workers]
-        for number, (name, ip, cpu) in enumerate(machines):
-            outside = str(IPv4Network(settings.machine_addresses)[number + 1])
-            self.instances[name] = Instance(name, ip, outside, zones.get(name) or usual, f"standard-{cpu}")
-            network.public[outside] = ip
+        self._usual_zone = next((worker.zone for worker in config.workers[:1]), "") or f"{settings.region}-a"
+        for machine in (*(WorkerConfig(host.name, host.ip) for host in config.control_planes), *config.workers):
+            self._register(machine)
+
+    def _register(self, machine: WorkerConfig) -> Instance:
+        public, zone = self._network.public, machine.zone or self._usual_zone
+        outside = next(ip for ip in map(str, IPv4Network(self.settings.machine_addresses).hosts()) if ip not in public)
+        public[outside] = machine.ip
+        self.instances[machine.name] = Instance(machine.name, machine.ip, outside, zone, f"standard-{machine.cpu}")
+        return self.instances[machine.name]
+
+    def add_machine(self, kernel: Kernel, worker: WorkerConfig) -> None:
+        """Adds a machine to the inventory during the run."""
+        _report_machine(kernel.hosts[self.settings.host.name].processes[PROCESS], self._register(worker))
+
+    def forget_machine(self, kernel: Kernel, name: str) -> None:
+        """Removes a machine from the inventory, and frees its external address."""
+        if (instance := self.instances.pop(name, None)) is not None:
+            del self._network.public[instance.external_ip]
+            _report_machine(kernel.hosts[self.settings.host.name].processes[PROCESS], instance, deleted=True)
 
     async def run(self, process: Process) -> None:
         for instance in self.instances.values():
@@ -109,8 +121,7 @@ class Cloud:
     async def _terminate(self, process: Process, body: Object) -> object:
         """Switches a machine off for ever."""
         instance = self._instance(body["name"])
-        del self.instances[instance.name], self._network.public[instance.external_ip]
-        _report_machine(process, instance, deleted=True)
+        self.forget_machine(process.kernel, instance.name)
         process.kernel.hosts[instance.name].delete()
         return {}
 

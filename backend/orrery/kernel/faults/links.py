@@ -92,8 +92,12 @@ def _join_groups(kernel: "Kernel", groups: Sequence[Sequence[str]] | None) -> No
         for link in [link for link in network.links() if link.cut]:
             network.join(link.a, link.b)
     else:
+        name = partition_name(groups)
         for a, b in _between(groups):
-            network.join(a, b, by=partition_name(groups))
+            network.join(a, b, by=name)
+        for link in network.links():  # of hosts that were added during the partition
+            if name and any(name in cuts for cuts in link.cut.values()):
+                network.join(link.a, link.b, by=name)
 
 
 NETWORK_FAULTS = (

@@ -6,5 +6,6 @@ chaos              random faults
 fault_definitions  the definitions of faults for the page
 fault_texts        their texts in English and Korean
 add_member         adds hosts with an etcd member
+workers            adds and removes workers
 raft_timing        changes heartbeat and election timeout of running members
 """

@@ -76,8 +76,7 @@ class UserActions:
         host = self._kernel.hosts.get(str(arguments.get("host") or arguments.get("component")).partition("/")[0])
         if host is not None and host.deleted:
             raise ValueError(localized(
-                "the machine {host} was deleted in the cloud", "{host} 머신은 클라우드에서 삭제되었습니다.",
-                host=host.name,
+                "the machine {host} was deleted", "{host} 머신은 삭제되었습니다.", host=host.name,
             ))
         return int(self._kernel.inbox.take("fault", {"name": name, "arguments": arguments}))
 

@@ -1,6 +1,6 @@
 """Hosts, their processes, and the links between them."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import cast
 
 from orrery.apiserver.events import RequestAudited
@@ -38,6 +38,8 @@ class Machines:
         self._requests: dict[str, int] = {}  # answered, by API server
         self._ignored: dict[str, list[str]] = {}
         self._blocked: dict[str, str] = {}
+        self._gone: set[str] = set()
+        self.on_host_changed: Callable[[int, str], object] = lambda t_ns, name: None
         self.leads: dict[str, bool] = {}  # by component: whether it leads, for those that have a leader
 
     def handlers(self) -> Handlers:
@@ -60,13 +62,22 @@ class Machines:
         """Makes a record of every host, component and broken link."""
         now_ns = self._kernel.now_ns
         for host in self._kernel.hosts.values():
-            self._touch_host(now_ns, host.name)
-            for process in host.processes.values():
-                if ":" not in process.name:
-                    self.touch_component(now_ns, process.id)
+            self._touch_machine(now_ns, host.name)
         for link in self._kernel.network.links():
             if not link.healthy:
                 self._touch_link(now_ns, link.a, link.b)
+
+    def set_gone(self, t_ns: int, name: str, is_gone: bool) -> None:
+        """A host that is gone has no records, and neither have its components."""
+        if is_gone != (name in self._gone):
+            self._gone ^= {name}
+            self._touch_machine(t_ns, name)
+
+    def _touch_machine(self, t_ns: int, name: str) -> None:
+        self._touch_host(t_ns, name)
+        for process in self._kernel.hosts[name].processes.values():
+            if ":" not in process.name:
+                self.touch_component(t_ns, process.id)
 
     def touch_component(self, t_ns: int, component: str) -> None:
         self._store.touch(t_ns, component, lambda: self._component(component))
@@ -85,6 +96,7 @@ class Machines:
 
     def _host_changed(self, event: TraceEvent) -> None:
         self._touch_host(event.time_ns, event.source)
+        self.on_host_changed(event.time_ns, event.source)
 
     def _touch_host(self, t_ns: int, name: str) -> None:
         self._store.touch(t_ns, f"host/{name}", lambda: self._host(name))
@@ -117,7 +129,9 @@ class Machines:
     def _touch_link(self, t_ns: int, a: str, b: str) -> None:
         self._store.touch(t_ns, f"link/{a}|{b}", lambda: self._link(a, b))
 
-    def _host(self, name: str) -> HostRecord:
+    def _host(self, name: str) -> HostRecord | None:
+        if name in self._gone:
+            return None
         hosts = self._kernel.hosts
         host = hosts[name]
         order = [other.name for other in hosts.values() if other.role == host.role].index(name)
@@ -131,8 +145,8 @@ class Machines:
     def _component(self, component: str) -> ComponentRecord | None:
         host, _, name = component.partition("/")
         process: Process | None = self._kernel.hosts[host].processes.get(name)
-        if process is None or process.name == SHELL:
-            return None  # its container is gone, or it is a shell of the page's terminal
+        if process is None or process.name == SHELL or host in self._gone:
+            return None  # its container or host is gone, or it is a shell of the page's terminal
         return ComponentRecord(
             id=component, host=process.host.name, name=process.name, state=cast(ProcessState, process.state),
             restarts=process.restarts, leader=self.leads.get(component), since_ns=self._since_ns.get(component, 0),

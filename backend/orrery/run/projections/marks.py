@@ -6,7 +6,7 @@ The page has the text for each kind of mark.
 from orrery.apiserver.events import BudgetExceeded
 from orrery.etcd.events import EtcdApplied, RaftStateChanged, VotesCounted
 from orrery.images.addons.events import AlertsNotified
-from orrery.kernel import MINUTE, FlowStarted, ProcessExited, ProcessStarted
+from orrery.kernel import MINUTE, FlowStarted, HostDeleted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS
 from orrery.node.kubelet.registration import shutdown
@@ -35,6 +35,7 @@ class Marks:
     def handlers(self) -> Handlers:
         return {
             FlowStarted: self._flow_started,
+            HostDeleted: self._host_deleted,
             ProcessStarted: self._process_started,
             ProcessExited: self._process_exited,
             RaftStateChanged: self._raft_changed,
@@ -68,6 +69,10 @@ class Marks:
             )
         elif event.kind == "request":
             self._mark(event.time_ns, event.flow, "request", event.subject, title=event.title)
+
+    def _host_deleted(self, event: HostDeleted) -> None:
+        over = self._troubles.end_on(event.source)
+        self._mark(event.time_ns, event.flow, "delete", event.source, prominent=True, over=over, what="Node")
 
     def _process_started(self, event: ProcessStarted) -> None:
         """A supervisor restarts a process that hangs: nobody had to repair it."""

@@ -26,6 +26,15 @@ class OpenFaults:
         """Whether this host, component or link has a fault."""
         return any(place in open_fault.places for open_fault in self._open)
 
+    def end_on(self, host: str) -> tuple[int, ...]:
+        """Drops a deleted host with its components and links; returns the marks of the faults that end with it."""
+        def is_elsewhere(place: str) -> bool:
+            return not _is_in(place, host) and host not in place.split("|")
+
+        left = [each._replace(places=tuple(filter(is_elsewhere, each.places))) for each in self._open]
+        self._open = [each for each in left if each.places]
+        return tuple(each.mark for each in left if not each.places)
+
     def follow(self, mark: int, fault: str, subject: str) -> tuple[int, ...]:
         """Adds a fault or repair that has a mark; returns the marks of the faults that end with it."""
         left = [

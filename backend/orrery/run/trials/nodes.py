@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from ipaddress import IPv4Address, IPv4Network
+from ipaddress import IPv4Address
 from itertools import count
 
 from orrery.client import ApiClient
 from orrery.cluster import Cluster
 from orrery.cluster.build import join_worker
-from orrery.cluster.config import MAX_WORKERS, NODE_MASK
+from orrery.cluster.new_workers import MOST_JOINED, free_subnets
 from orrery.kernel import SECOND, sleep
 from orrery.machinery.objects import (
     Document,
@@ -31,7 +31,6 @@ RETRY_NS = 5 * SECOND  # of an eviction, as in kubectl
 HOSTNAME = "kubernetes.io/hostname"
 CONTROL_PLANE = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
 OUTDATED = "orrery.dev/outdated"  # a taint
-MOST_JOINED = 2 * MAX_WORKERS
 _FIRST_JOINED = IPv4Address("10.0.4.1")
 
 
@@ -82,7 +81,8 @@ async def add_node(api: ApiClient, cluster: Cluster, like: str) -> None:
     first, dot, domain = like.partition(".")
     names = (f"{first[:54]}-new{number if number > 1 else ''}{dot}{domain}" for number in count(1))
     name = next(each for each in names if each not in cluster.kernel.hosts)
-    labels, cidr = {**labels_of(old), HOSTNAME: name}, _free_network(cluster)
+    labels, subnets = {**labels_of(old), HOSTNAME: name}, free_subnets(cluster)._replace(ipv6="")
+    cidr = subnets.ipv4
     worker = next(each for each in cluster.workers if each.name == like)
     worker = replace(worker, name=name, ip=str(_FIRST_JOINED + len(cluster.joined)), labels=labels)
     extended = {key: value for key, value in dig(old, "status", "capacity", default={}).items() if "/" in key}
@@ -91,21 +91,9 @@ async def add_node(api: ApiClient, cluster: Cluster, like: str) -> None:
         "metadata": {"name": name, "labels": labels, "annotations": annotations_of(old)},
         "spec": {"podCIDR": cidr, "podCIDRs": [cidr], "taints": [*worker.taints]}, "status": {"capacity": extended},
     })
-    join_worker(cluster, worker, cidr)
+    join_worker(cluster, worker, subnets)
     while not condition_is_true(await api.get(NODES, name), "Ready"):
         await sleep(SECOND)
-
-
-def _free_network(cluster: Cluster) -> str:
-    """For the Pods of a new node: one that no node has had, or else that of a deleted node. Raises ValueError."""
-    nodes = cluster.pods.nodes
-    taken = {node.pods for node in nodes.values()}
-    parts = IPv4Network(cluster.config.pod_subnet).subnets(new_prefix=NODE_MASK)
-    if (free := next((part for part in parts if part not in taken), None)) is not None:
-        return str(free)
-    if (deleted := next((name for name, node in nodes.items() if node.host.deleted), None)) is None:
-        raise ValueError("the Pod subnet has no room for another node; choose a larger network.podSubnet")
-    return str(nodes.pop(deleted).pods)
 
 
 async def mark_outdated(api: ApiClient) -> None:

@@ -7,7 +7,9 @@ from orrery.images.apps.defined import IMAGE_TYPE
 from orrery.kernel import localized
 from orrery.kernel.faults import FAULTS, Repair
 from orrery.records.exercises import Shortcut
+from orrery.run.actions.workers import ADD_WORKER, REMOVE_WORKER
 
+SIMULATOR_INPUTS = ("chaos", "repeat", "etcd-join", "raft-timing", ADD_WORKER, REMOVE_WORKER)
 _WHY_NOT: Mapping[Shortcut, str] = {
     "repair": localized(
         "Repair is off in this exercise: use kubectl or the terminal, as on a real cluster",
@@ -40,4 +42,4 @@ def _shortcut_of(kind: str, payload: Any) -> Shortcut | None:
     documents = payload["documents"] if kind == "apply" else ()
     if any((each.get("apiVersion"), each.get("kind")) == IMAGE_TYPE for each in documents):
         return "images"
-    return "faults" if kind in ("chaos", "repeat", "etcd-join", "raft-timing") else None
+    return "faults" if kind in SIMULATOR_INPUTS else None

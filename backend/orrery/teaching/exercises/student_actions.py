@@ -14,6 +14,7 @@ from orrery.run.actions.user_actions import WRITES
 from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.command_kinds import has_acted, only_looks, only_reads
+from orrery.teaching.exercises.shortcuts import SIMULATOR_INPUTS
 from orrery.terminal.typed_command import TypedCommand
 
 KEPT = 200
@@ -21,7 +22,7 @@ LONGEST = 200  # characters of an action's text
 _VERBS = ("create", "update", "patch", "delete", "deletecollection")
 _NOT_STORED = ("exec", "attach", "portforward", "proxy", "token")
 _STARTS_A_JOB = re.compile(r"(?<![&>|])&(?![&>])")
-_DIRECT = ("fault", "chaos", "repeat", "etcd-join", "raft-timing")
+_DIRECT = ("fault", *SIMULATOR_INPUTS)
 
 
 class StudentActions:

@@ -30,6 +30,10 @@ def steps_of(action: LessonAction, place: str, *, may_fail: bool = False) -> tup
         return (Do(place, explained(lambda run: _save(run, saved))),)
     if action.fault is not None:
         return (Do(place, explained(lambda run: _fault(run, action))),)
+    if (worker := action.add_worker) is not None:
+        return (Do(place, explained(lambda run: run.workers.add(str(observer_of(run).filled(worker.zone))))),)
+    if (name := action.remove_worker) is not None:
+        return (Do(place, explained(lambda run: run.workers.remove(str(observer_of(run).filled(name))))),)
     sent = Do(place, explained(lambda run: _type(run, action) if action.run is not None else _request(run, action)))
     if action.background:
         return (sent,)

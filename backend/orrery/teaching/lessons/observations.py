@@ -198,7 +198,7 @@ class Observer:
                 "upgradedTo": run.terminal.upgraded.get(name, ""),
                 "kubeletUpgradedAt": self._kubelet_upgraded_at(name),
             }
-            for name in config.node_names if name in run.kernel.hosts
+            for name in (*config.node_names, *run.cluster.joined) if name in run.kernel.hosts
         }
 
     def _kubelet_upgraded_at(self, name: str) -> str:

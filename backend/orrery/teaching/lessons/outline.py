@@ -293,7 +293,7 @@ class Outline:
         for at, column in enumerate(table.columns):
             step = _step(column if column != _unshown(column) else row, column.title, column.do)
             columns.append(PlacedStep(place=f"{place}.columns[{at}]", step=step, check=column.check))
-        harmless = tuple(each for each in columns if not any(action.fault for action in each.step.do))
+        harmless = tuple(each for each in columns if not any(one.fault or one.remove_worker for one in each.step.do))
         own = PlacedStep(
             place=f"{place}.rows[{number}]", step=_step(row, row.title, row.do),
             watched=harmless if table.settle else None,

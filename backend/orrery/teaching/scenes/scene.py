@@ -12,6 +12,7 @@ from orrery.cluster import ClusterConfig
 from orrery.kernel import SECOND, LocalizedText, localized
 from orrery.records.scenes import SceneFocus
 from orrery.run.actions.user_actions import UserActions
+from orrery.run.actions.workers import Workers
 from orrery.teaching.pictures import PictureRun
 from orrery.teaching.scenes.scene_actions import SceneActions
 from orrery.terminal import Terminal
@@ -28,6 +29,8 @@ class SceneRun(PictureRun, Protocol):
     def actions(self) -> UserActions | SceneActions: ...
     @property
     def terminal(self) -> Terminal: ...
+    @property
+    def workers(self) -> Workers: ...
 
 
 Show = Callable[[SceneRun], SceneFocus]

@@ -3,6 +3,7 @@
 from typing import Any, Protocol
 
 from orrery.run.actions.user_actions import UserActions
+from orrery.run.actions.workers import Workers
 from orrery.teaching.pictures import PictureRun
 from orrery.teaching.scenes.scene_actions import SceneActions
 from orrery.teaching.scenes.terminal import Screen
@@ -19,6 +20,8 @@ class PlayableRun(PictureRun, Protocol):
     def actions(self) -> UserActions: ...
     @property
     def terminal(self) -> Terminal: ...
+    @property
+    def workers(self) -> Workers: ...
 
 
 class SceneContext:
@@ -31,6 +34,7 @@ class SceneContext:
         self.projections = run.projections
         self.history = run.history
         self.terminal = run.terminal
+        self.workers = run.workers
         self.actions = SceneActions(run.actions, run.kernel, run.projections.objects, scene_id)
         self.notes: dict[str, Any] = {}
         self.started_ns = self.step_ns = run.kernel.now_ns

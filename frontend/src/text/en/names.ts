@@ -20,7 +20,7 @@ export const names = {
   'state.hung': 'hung',
   'state.crashed': 'crashed',
   'state.stopped': 'stopped',
-  'state.deleted': 'deleted in the cloud',
+  'state.deleted': 'deleted',
   'state.down': 'host down',
   'state.leader': 'leader',
   'state.standby': 'standby',

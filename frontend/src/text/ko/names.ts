@@ -20,7 +20,7 @@ export const names = {
   'state.hung': '응답 없음',
   'state.crashed': '강제 종료됨',
   'state.stopped': '정지',
-  'state.deleted': '클라우드에서 삭제됨',
+  'state.deleted': '삭제됨',
   'state.down': '호스트 다운',
   'state.leader': '리더',
   'state.standby': '대기',

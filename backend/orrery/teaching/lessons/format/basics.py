@@ -10,7 +10,7 @@ from orrery.kernel import LocalizedText, localized
 from orrery.records.base import Words
 
 MOST_STEPS, MOST_ACTIONS = 100, 50  # of a part; of a step
-VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save")
+VERBS = ("run", "apply", "scale", "delete", "fault", "wait", "expect", "save", "add_worker", "remove_worker")
 
 
 class Keys(BaseModel):
@@ -31,7 +31,7 @@ class ExtendedKeys(Keys):
 def one_of(model: BaseModel, *keys: str) -> None:
     if sum(getattr(model, key) is not None for key in keys) != 1:
         raise ValueError(localized(
-            "write exactly one of these keys: {keys}", "다음 키 중 하나만 쓰세요: {keys}", keys=keys
+            "write exactly one of these keys: {keys}", "다음 키 중 하나만 쓰세요: {keys}", keys=[*map(to_camel, keys)]
         ))
 
 
@@ -91,11 +91,16 @@ class Deletion(Keys):
     namespace: Name = "default"
 
 
-class LessonAction(Keys):
+class NewWorker(Keys):
+    zone: str = Field("", max_length=253, description="By default the zone with the fewest workers.")
+
+
+class LessonAction(ExtendedKeys):
     """One thing to do or to wait for. A fault has its arguments beside it. ${{ … }} inserts the value of an
     expression."""
 
-    model_config = ConfigDict(extra="allow", json_schema_extra=schema_of_one(*VERBS))
+    model_config = ConfigDict(extra="allow", json_schema_extra=schema_of_one(*map(to_camel, VERBS)))
+    later = ("add_worker", "remove_worker")
 
     run: Sentences | None = Field(None, description="A line for the terminal.")
     apply: str | dict[str, Any] | list[dict[str, Any]] | None = Field(
@@ -107,6 +112,8 @@ class LessonAction(Keys):
     wait: Expression | None = Field(None, description="A time such as 30s, or a condition.")
     expect: Expression | None = Field(None, description="A condition that must be true now.")
     save: dict[Name, Expression] | None = Field(None, description="Values to keep, as saved.NAME.")
+    add_worker: NewWorker | None = Field(None, description="Adds a worker: {} or {zone: zone-a}.")
+    remove_worker: Name | None = Field(None, description="The worker to switch off for good; its Node is deleted.")
     host: Name | None = Field(None, description="Where the line is typed, or what the fault hits.")
     background: bool = Field(False, description="Do not wait until the command ends.")
     may_fail: bool = Field(False, description="The lesson goes on if the command or request fails.")
