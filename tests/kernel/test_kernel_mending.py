@@ -55,7 +55,8 @@ def repair_of(fault: str) -> str:
 
 
 def test_every_fault_is_tested_here_or_is_itself_a_repair() -> None:
-    assert {*BROKEN, *MENDS} == set(FAULTS)
+    of_clusters = {name for name, fault in FAULTS.items() if fault.target in ("container", "zone")}
+    assert {*BROKEN, *MENDS, *of_clusters, "shutdown-host"} == set(FAULTS)  # see test_run_cluster_faults.py
 
 
 @pytest.mark.parametrize("fault", BROKEN)

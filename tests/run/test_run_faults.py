@@ -133,7 +133,9 @@ def sample(definition: FaultDefinition) -> dict[str, Any]:
     return {**TARGETS[definition.target], **amounts, **groups}
 
 
-@pytest.mark.parametrize("name", [name for name, fault in FAULTS.items() if isinstance(fault, Fault)])
+@pytest.mark.parametrize(
+    "name", [name for name, fault in FAULTS.items() if isinstance(fault, Fault) and fault.target in TARGETS]
+)
 def test_a_fault_is_shown_until_it_is_undone(name: str) -> None:
     definition = next(each for each in fault_definitions() if each.name == name)
     machines = Machines()

@@ -240,6 +240,12 @@ class Disk:
             file.durable = None
             file.synced = max(file.synced, length)
 
+    def flush(self) -> None:
+        """Make every file durable, as unmounting does."""
+        for file in () if self.lies else self._files.values():
+            if not (file.packed and file.synced):
+                file.durable, file.synced = None, len(file.records)
+
     def map(self, path: str, process: "Process", flipped: Callable[[int], object]) -> None:
         """Notify a process when a bit flips in a file that it has mapped, with the offset. Ends when the host loses
         power."""

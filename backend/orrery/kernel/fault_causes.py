@@ -34,7 +34,8 @@ class FaultCauses:
 
     def note(self, thing: str, event: int) -> None:
         """Record that something is faulty since that event, or fine again (0). `thing` is a host, a process, a link
-        "a|b", the disk of a host, "disk a", or the "settings a/b" of a process."""
+        "a|b", the disk of a host, "disk a", the "program uid/container" of a Pod, or the
+        "settings a/b" of a process."""
         if event:
             self._events[thing] = event
         else:

@@ -30,6 +30,7 @@ class Host:
         self.ip6 = ""  # its IPv6 address, if it has one
         self.role = role
         self.up = True
+        self.off_by = ""  # what turns it off, other than a crash of its own: a shutdown, or the loss of its zone
         self.deleted = False
         self.boots = 1  # connections of an earlier boot are unknown
         self.booted_ns = kernel.now_ns
@@ -41,6 +42,7 @@ class Host:
         self.listeners: dict[int, PortListener] = {}
         self.closed: dict[int, int] = {}  # ports that were closed, and the event that closed them
         self.on_crash: list[Callable[[str], object]] = []  # each is called once, with the host's name
+        self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # delays a shutdown, as a kubelet may
         kernel.network.register(self)
 
     def add_ipv6(self, ip6: str) -> None:
@@ -146,7 +148,7 @@ class Host:
         """Power on: every supervised process starts, except those that somebody crashed or disabled."""
         if self.up or self.deleted:
             return
-        self.up = True
+        self.up, self.off_by = True, ""
         self.boots += 1
         self.booted_ns = self.kernel.now_ns
         number = self.kernel.trace.emit(HostStarted(source=self.name))

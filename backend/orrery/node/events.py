@@ -156,6 +156,17 @@ class RequestEnded(TraceEvent):
     duration_ns: int
 
 
+@event("ProgramFaultChanged")
+class ProgramFaultChanged(TraceEvent):
+    """An injected fault of a container's program has begun or ended on the host ``source``."""
+
+    pod: str
+    uid: str
+    container: str
+    fault: str
+    is_present: bool
+
+
 @event("ProbeResult")
 class ProbeResult(TraceEvent):
     """A probe's verdict changed (``probe``: liveness, readiness, startup)."""

@@ -38,7 +38,7 @@ class FaultDefinition(Model):
     """GET /api/faults: a fault or a repair. In its texts {subject} is what it hits."""
 
     name: str
-    target: Literal["process", "host", "clock", "disk", "link", "network"]
+    target: Literal["process", "host", "clock", "disk", "link", "network", "container", "zone"]
     arguments: tuple[FaultArgument, ...]    # those that name the target first
     undo: str | None            # the repair that undoes it; None: it is a repair
     action: Words               # on its button or at its slider

@@ -13,6 +13,7 @@ from orrery.kernel import DEFAULT_EPOCH_S, Kernel
 from orrery.run.actions.add_member import EtcdHosts
 from orrery.run.actions.chaos import Chaos
 from orrery.run.actions.client_streams import ClientStreams
+from orrery.run.actions.fault_targets import FaultTargets
 from orrery.run.actions.raft_timing import RaftTimingControl
 from orrery.run.actions.user_actions import UserActions
 from orrery.run.actions.workers import Workers
@@ -42,6 +43,7 @@ class Simulation:
         if on_line is not None:
             self.kernel.trace.subscribe_lines(on_line)
         self.cluster: Cluster = build(self.kernel, config)
+        self.kernel.faults.targets = FaultTargets(self.cluster)
         self.store = RecordStore()
         self.projections = Projections(self.store, self.cluster)
         DeletedMachines(self.kernel, self.projections.objects, self.projections.machines)

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 5cc22c5441277027d852af8c9e644801434bfb15fbc7a2b15d143e7d39ef7bd1
+// schema sha256 6bf625e4a3c0d80834dfc02a093b2c7e9e9dbbe30e38d607aec8c776d8eb52b8
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3665,7 +3665,7 @@ export interface FaultDefinition {
   name: string;
   needs: string;
   sentence: Words;
-  target: "process" | "host" | "clock" | "disk" | "link" | "network";
+  target: "process" | "host" | "clock" | "disk" | "link" | "network" | "container" | "zone";
   title: Words;
   undo: string | null;
   variants: FaultVariant[];

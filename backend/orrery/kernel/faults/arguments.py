@@ -55,7 +55,7 @@ class Argument:
 
 
 class Name(Argument):
-    """The name of a host or a component."""
+    """The name of a host, a component, a Pod, a container or a zone."""
 
     kind = "name"
 

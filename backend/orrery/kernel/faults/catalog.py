@@ -1,13 +1,18 @@
 """Every fault and every repair by name."""
 
+from orrery.kernel.faults.containers import CONTAINER_FAULTS
 from orrery.kernel.faults.definition import Fault, Operation, Repair, Values
 from orrery.kernel.faults.hosts import CLOCK_FAULTS, DISK_FAULTS, HOST_FAULTS, HOST_REPAIRS
 from orrery.kernel.faults.links import LINK_FAULTS, LINK_REPAIRS, NETWORK_FAULTS, NETWORK_REPAIRS
 from orrery.kernel.faults.processes import PROCESS_FAULTS, PROCESS_REPAIRS
 from orrery.kernel.faults.repairs import REPAIRS_OF_ALL
+from orrery.kernel.faults.zones import ZONE_FAULTS
 
 # Chaos draws from this list by number: an order that changes is another chaos.
-_BREAKING = (*PROCESS_FAULTS, *HOST_FAULTS, *LINK_FAULTS, *NETWORK_FAULTS, *DISK_FAULTS, *CLOCK_FAULTS)
+_BREAKING = (
+    *PROCESS_FAULTS, *HOST_FAULTS, *LINK_FAULTS, *NETWORK_FAULTS, *DISK_FAULTS, *CLOCK_FAULTS, *CONTAINER_FAULTS,
+    *ZONE_FAULTS,
+)
 _REPAIRS = (
     *PROCESS_REPAIRS, *HOST_REPAIRS, *LINK_REPAIRS, *NETWORK_REPAIRS,
     *(

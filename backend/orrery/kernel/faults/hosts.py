@@ -10,10 +10,32 @@ from orrery.kernel.units import HOUR, MILLISECOND, SECOND
 if TYPE_CHECKING:
     from orrery.kernel.host import Host
 
+SHUTDOWN = "shutdown"  # as a host's `off_by`
+
 
 def _restart(host: "Host") -> None:
     host.crash()
     host.start()
+
+
+def _cannot_shut_down(host: "Host") -> str:
+    if host.up and not host.off_by:
+        return ""
+    return localized(
+        "{host} is already off or shutting down", "{host}(은/는) 이미 꺼졌거나 종료 중입니다.", host=host.name
+    )
+
+
+def _shut_down(host: "Host") -> None:
+    async def work() -> None:
+        if host.on_shutdown is not None:
+            await host.on_shutdown()
+        host.disk.flush()
+        host.crash()
+
+    host.off_by = SHUTDOWN
+    task = host.kernel.spawn(work(), name=f"shutdown of {host.name}")
+    host.on_crash.append(lambda name: task.kill())
 
 
 def _break_device(host: "Host", device: str) -> None:
@@ -31,11 +53,20 @@ HOST_FAULTS = (
         name="crash-host",
         target="host",
         run=lambda host: host.crash(),
-        present=lambda host: [] if host.up else [{}],
+        present=lambda host: [] if host.up or host.off_by else [{}],
         repaired_by="restart-host",
         ends=("hang-process",),
         in_chaos=True,
         stops=True,
+    ),
+    Fault(
+        name="shutdown-host",
+        target="host",
+        run=_shut_down,
+        refusal=_cannot_shut_down,
+        present=lambda host: [{}] if host.off_by == SHUTDOWN else [],
+        repaired_by="restart-host",
+        ends=("hang-process",),
     ),
     Fault(
         name="break-gpu",  # the programs that offer the host's devices notice it
@@ -46,7 +77,9 @@ HOST_FAULTS = (
         repair=_repair_devices,
     ),
 )
-HOST_REPAIRS = (Repair(name="restart-host", target="host", run=_restart, undoes=("crash-host", "hang-process")),)
+HOST_REPAIRS = (
+    Repair(name="restart-host", target="host", run=_restart, undoes=("crash-host", "shutdown-host", "hang-process")),
+)
 
 
 CLOCK_FAULTS = (

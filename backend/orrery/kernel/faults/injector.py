@@ -4,6 +4,7 @@ from collections import deque
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from orrery.kernel.faults.catalog import find_fault, undo_of
+from orrery.kernel.faults.cluster_targets import ClusterTargets
 from orrery.kernel.faults.definition import Fault
 from orrery.kernel.faults.targets import find_target
 
@@ -28,6 +29,7 @@ class FaultInjector:
 
     def __init__(self, kernel: "Kernel") -> None:
         self._kernel = kernel
+        self.targets = ClusterTargets()
         self.applied: deque[AppliedFault] = deque(maxlen=APPLIED_KEPT)
         self.bugs: list[tuple[str, BaseException]] = []  # (component, error): crashes by a bug, for tests to look at
 

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from orrery.kernel.faults.arguments import Groups, Share, Switch, Time
 from orrery.kernel.faults.definition import Fault, Repair, Values
-from orrery.kernel.faults.targets import Ends, partition_groups, partition_name
+from orrery.kernel.faults.targets import Ends, partition_groups, partition_name, tagged_zone
 from orrery.kernel.units import MILLISECOND, SECOND
 
 if TYPE_CHECKING:
@@ -82,7 +82,7 @@ def _partition(kernel: "Kernel", groups: Sequence[Sequence[str]]) -> None:
 def _partitions(kernel: "Kernel") -> Sequence[Values]:
     """Each partition that still cuts a link."""
     names = {name: None for link in kernel.network.links() for cuts in link.cut.values() for name in cuts if name}
-    return [{"groups": partition_groups(name)} for name in names]
+    return [{"groups": partition_groups(name)} for name in names if not tagged_zone(name)]
 
 
 def _join_groups(kernel: "Kernel", groups: Sequence[Sequence[str]] | None) -> None:

@@ -13,7 +13,8 @@ if TYPE_CHECKING:
     from orrery.kernel.network import Network
     from orrery.kernel.process import Process
 
-Target = Literal["process", "host", "clock", "disk", "link", "network"]
+Target = Literal["process", "host", "clock", "disk", "link", "network", "container", "zone"]
+_OF_ZONE = "zone "
 
 _HOST = (Name(name="host", request_name="host"),)
 NAMED_BY: Mapping[Target, tuple[Argument, ...]] = {
@@ -23,6 +24,8 @@ NAMED_BY: Mapping[Target, tuple[Argument, ...]] = {
     "disk": _HOST,
     "link": (Name(name="a", request_name="host"), Name(name="b", request_name="peer")),
     "network": (),
+    "container": (Name(name="pod"), Name(name="container", default="")),
+    "zone": (Name(name="zone"),),
 }
 """The arguments that name a target."""
 
@@ -39,9 +42,41 @@ class Ends(NamedTuple):
         return self.network.link(self.a, self.b)
 
 
+class TargetZone(NamedTuple):
+    kernel: "Kernel"
+    name: str
+
+    @property
+    def hosts(self) -> "list[Host]":
+        return [self.kernel.hosts[name] for name in self.kernel.faults.targets.hosts_in(self.name)]
+
+    @property
+    def tag(self) -> str:
+        """Marks the hosts that are off, and the links that are cut, because of this zone."""
+        return f"{_OF_ZONE}{self.name}"
+
+
+def tagged_zone(tag: str) -> str:
+    """The zone that a host's `off_by` or the name of a cut refers to; "" if it refers to none."""
+    return tag.removeprefix(_OF_ZONE) if tag.startswith(_OF_ZONE) and " / " not in tag else ""
+
+
+def faulty_zones(kernel: "Kernel") -> list[TargetZone]:
+    """The zones that have a fault."""
+    cuts = (name for link in kernel.network.links() for name in link.cut.get(link.a, ()))
+    tags = dict.fromkeys((*(host.off_by for host in kernel.hosts.values()), *cuts))
+    return [TargetZone(kernel, name) for name in map(tagged_zone, tags) if name]
+
+
 def find_target(kernel: "Kernel", target: Target, values: Mapping[str, Any]) -> tuple[str, Any]:
     """The target's name in the trace, and what the functions of a fault get: the process, the host (also for its clock
-    and its disk), the Ends of the link, or the kernel for the whole network. Raises ValueError with a sentence."""
+    and its disk), the Ends of the link, the container, the zone, or the kernel for the whole network. Raises
+    ValueError with a sentence."""
+    if target == "container":
+        container = kernel.faults.targets.container(values["pod"], values.get("container", ""))
+        return container.place, container
+    if target == "zone":
+        return values["zone"], _zone(kernel, values["zone"])
     if target == "process":
         return values["component"], _process(kernel, values["component"])
     if target == "link":
@@ -77,6 +112,16 @@ def _process(kernel: "Kernel", component: str) -> "Process":
         raise ValueError(localized(
             "there is no component '{component}'", "{component} 컴포넌트가 없습니다.", component=component,
         )) from None
+
+
+def _zone(kernel: "Kernel", name: str) -> TargetZone:
+    zone = TargetZone(kernel, name)
+    if not zone.hosts and zone not in faulty_zones(kernel):
+        raise ValueError(localized(
+            "there is no zone '{zone}': use a value of the Nodes' label topology.kubernetes.io/zone",
+            "{zone} 존이 없습니다. 노드의 topology.kubernetes.io/zone 레이블 값을 쓰세요.", zone=name,
+        ))
+    return zone
 
 
 def find_host(kernel: "Kernel", host: str) -> "Host":

@@ -12,5 +12,5 @@ A ``running`` container has ``contents`` (files, limits, user), a ``log`` and a 
 ``machine_files`` of the machine; ``load_averages`` counts its work; ``confinement``: their profiles,
 and ``seccomp_log`` what these log.
 ``out_of_memory`` is the kernel's killer, ``process_list`` what ``ps`` sees, ``host_root`` the node's own files,
-among them ``log_files``.
+among them ``log_files``. ``program_faults`` crashes a program, hangs it or makes it leak.
 """

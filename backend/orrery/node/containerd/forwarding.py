@@ -74,7 +74,7 @@ def to_containers(machine: Machine, pod_uid: str) -> Connect:
         connection = _connection(machine, server, number, port, write)
 
         async def take(text: str) -> bool:
-            return listening(port) is server and await connection(text)
+            return listening(port) is server and await server.until_resumed() and await connection(text)
 
         return take
 
@@ -102,6 +102,8 @@ def _connection(machine: Machine, server: Running, number: int, port: int, write
 
 async def answer_of(machine: Machine, server: Running, port: int, request: Request) -> HttpPage | None:
     """What a container answers to a client on its machine; None: it closes the connection."""
+    if not await server.until_resumed():
+        return None
     if port in server.handlers:
         return next(iter(await server.answer(port, request)), None)
     first = page(server, port, request)

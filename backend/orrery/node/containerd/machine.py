@@ -24,8 +24,9 @@ from orrery.node.containerd.inside import SIGKILL_CODE, begin_serving, load_conf
 from orrery.node.containerd.log import go_log_time, is_klog
 from orrery.node.containerd.machine_files import machine_files
 from orrery.node.containerd.machine_state import ContainerExit, MachineState
-from orrery.node.containerd.out_of_memory import OutOfMemoryKiller
+from orrery.node.containerd.out_of_memory import OOM_KILLED, OutOfMemoryKiller
 from orrery.node.containerd.process_list import replace_worker
+from orrery.node.containerd.program_faults import ProgramFaults
 from orrery.node.containerd.running import Running
 from orrery.node.containerd.seccomp_log import log_calls
 from orrery.node.containerd.serving import tell_ignored
@@ -63,7 +64,7 @@ class Machine(MachineState):
         self.kernel_files = machine_files(self)
         self.memory = OutOfMemoryKiller(self, self.end)
         self.cpu = CpuSharing(self)
-        self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # set by a kubelet that ends its Pods before
+        self.faults = ProgramFaults(self, self.memory, self.end)
         self.on_manifests: Callable[[], object] = lambda: None  # set by the kubelet: a static Pod's file has changed
         self.manifests = MANIFESTS  # the folder of these files
         host.disk.watch("/", lambda path: path.startswith(f"{self.manifests}/") and self.on_manifests())
@@ -83,8 +84,8 @@ class Machine(MachineState):
         self.host.kernel.spawn(self._power_off(reboot=reboot), name=f"shutdown of {self.host.name}")
 
     async def _power_off(self, *, reboot: bool) -> None:
-        if self.on_shutdown is not None:
-            await self.on_shutdown()
+        if self.host.on_shutdown is not None:
+            await self.host.on_shutdown()
         self.host.crash()
         if reboot:
             await sleep(_BOOT_NS)
@@ -111,6 +112,7 @@ class Machine(MachineState):
         """Starts a container's main program."""
         self._forget_earlier_boots()
         kernel = self.host.kernel
+        usual, behaviour = behaviour, self.faults.at_start(container_id, pod_uid, launch, behaviour)
         running = Running(self.host, container_id, pod_uid, ip, behaviour, launch, interior)
         running.ip6, running.neighbours = self.ipv6_of(ip), lambda: self.at(ip)
         if launch.container:
@@ -121,7 +123,7 @@ class Machine(MachineState):
         self.memory.watch(running)
         log = running.log
         self.logs.add(running)
-        if not behaviour.runs and not behaviour.program:
+        if not usual.runs and not usual.program:
             running.explain()
         for number, line in enumerate(behaviour.log):
             at_ns = self.host.wall_ns() + behaviour.ready_ns * number // len(behaviour.log)
@@ -134,7 +136,7 @@ class Machine(MachineState):
             self._run(running, self.images.executables[behaviour.program[0]], launch)
         elif behaviour.runs:
             running.tasks.append(kernel.spawn(self._run_shell(running), name=f"{launch.pod} {launch.container}"))
-        else:
+        elif behaviour is usual:
             begin_serving(self, running)
         if behaviour.run_ns is not None:
             self._end_at(running, kernel.now_ns + behaviour.run_ns, behaviour.exit_code)
@@ -209,6 +211,9 @@ class Machine(MachineState):
         """A signal from inside a container to a main program. Process 1 ignores signals without a handler.
         ``to_server``: if a shell has started a server, this gets it."""
         running = self.running(container_id)
+        if running is not None and running.is_hung and signal != "KILL":
+            running.postponed[signal] = lambda: self.signal(running.id, signal, is_first=is_first, to_server=to_server)
+            return
         child = running.child if running is not None and to_server else None
         if running is not None and signal == "HUP" and child is running.child and not running.behaviour.runs:
             replace_worker(self, running)
@@ -261,7 +266,14 @@ class Machine(MachineState):
     def _end_at(self, running: Running, time_ns: int, code: int) -> None:
         if running.timer is not None:
             running.timer.cancel()
-        running.timer = self.host.kernel.call_at(time_ns, self._end, running, code, self._boots)
+        running.timer = self.host.kernel.call_at(time_ns, self._exit, running, code, self._boots)
+
+    def _exit(self, running: Running, code: int, boots: int) -> None:
+        """The program ends by itself, which a hung one cannot do."""
+        if running.is_hung:
+            running.postponed["exit"] = lambda: self._end(running, code, boots)
+        else:
+            self._end(running, code, boots)
 
     def _end(self, running: Running, code: int, boots: int, reason: str = "") -> None:
         if not self.host.up or self.host.boots != boots or self._running.get(running.id) is not running:
@@ -282,5 +294,6 @@ class Machine(MachineState):
             message = running.log.tail()
         reason = reason or ("Completed" if code == 0 else "Error")
         self._exits[running.id] = ContainerExit(code, reason, self.host.wall_ns(), message)
+        self.faults.at_end(running, is_out_of_memory=reason == OOM_KILLED)
         if self.on_exit is not None:
             self.on_exit(running.id)

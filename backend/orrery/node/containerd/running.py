@@ -30,7 +30,7 @@ class Running:
         "behaviour", "commands", "console", "handlers", "host", "id", "interior", "ip", "launch", "log", "meter",
         "pod_uid", "process", "receivers", "scripts", "shell", "started_ns", "stopping", "tasks", "timer", "waiting",
         "forked", "ip6", "memory", "state", "worker_after", "files", "hostname", "image", "sites",
-        "neighbours", "jobs", "_note", "ignores", "ignored", "child", "reload", "forecasts",
+        "neighbours", "jobs", "_note", "ignores", "ignored", "child", "reload", "forecasts", "is_hung", "postponed",
     )
 
     def __init__(
@@ -52,6 +52,8 @@ class Running:
         self.meter = Meter(self.started_ns, _load(behaviour, launch, interior), interior.cpu_milli)
         self.memory = ProgramMemory()
         self.stopping = False
+        self.is_hung = False
+        self.postponed: dict[str | Event, Callable[[], object]] = {}  # by a hang: signals, requests, and its exit
         self.timer: Timer | None = None
         self.process: Process | None = None  # of a program that runs as itself
         self.shell: Shell | None = None  # that runs its main program
@@ -79,6 +81,37 @@ class Running:
         """Its main program, the background jobs, and what somebody runs in it."""
         jobs = sum(not task.done for task in self.tasks[1:])
         return 1 + jobs + self.forked + sum(each.alive for each in self.commands)
+
+    @property
+    def processes(self) -> list[Process]:
+        """The host's processes that make up its program: those that write its log."""
+        own = self.process
+        return [each for each in self.host.processes.values() if each.output is own.output] if own else []
+
+    @property
+    def has_postponed_signal(self) -> bool:
+        return any(isinstance(each, str) and each != "exit" for each in self.postponed)
+
+    def resume(self) -> None:
+        """Ends a hang."""
+        kernel, postponed = self.host.kernel, self.postponed
+        self.is_hung, self.postponed = False, {}
+        for work in postponed.values():
+            kernel.call_at(kernel.now_ns, work)
+
+    async def until_resumed(self) -> bool:
+        """Waits while the program hangs. Returns False if the container ends first."""
+        if not self.is_hung:
+            return True
+        over = Event(self.host.kernel)
+        self.waiting.append(over)
+        self.postponed[over] = over.set
+        try:
+            await over.wait()
+        finally:
+            self.waiting.remove(over)
+            self.postponed.pop(over, None)
+        return not self.is_hung
 
     def memory_bytes(self) -> int:
         return self.meter.memory_bytes(self.host.kernel.now_ns)

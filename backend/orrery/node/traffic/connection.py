@@ -71,7 +71,7 @@ class PodConnection:
         self._answer: PacketContents | None = None
         self._expects = ""
         self._timer: Timer | None = None
-        self._stalled: Task | None = None  # the request waits for an NFS server
+        self._stalled: Task | None = None  # the request waits for an NFS server, or for a program that hangs
         self._round_trip_ns = 0
         self._tracked: list[tuple[Netfilter, Key]] = []  # its entries in the tables of the nodes on its way
         self._refused: list[Direction] = []  # by NetworkPolicies, so far
@@ -337,7 +337,7 @@ class PodConnection:
             self._back(RST)
         elif request.has_large_head:
             self._back(answer_packet(encrypted(server, self.port, request, _TOO_LARGE)))
-        elif not self._answering and lost_server(machine, server, server.interior.image.root):
+        elif not self._answering and (server.is_hung or lost_server(machine, server, server.interior.image.root)):
             self._answering = True
             self._back(ACK)
             waiting = self._wait_for_pages(machine, server, request)
@@ -360,7 +360,8 @@ class PodConnection:
             self._kernel.spawn(self._serve(server, request, answers), name=f"request {request.path}")
 
     async def _wait_for_pages(self, machine: Machine, server: Running, request: Request) -> None:
-        """A web server hangs while its pages are on an NFS server that is gone."""
+        """A server does not answer while its program hangs, or its pages are on an NFS server that is gone."""
+        await server.until_resumed()
         if await reach(machine, server, server.interior.image.root) or machine.running(server.id) is not server:
             self._answering = False
             self._on_request(request)

@@ -143,6 +143,8 @@ class _Exchange:
 
     def _deliver(self, host: Host, flow: NewConnection) -> None:
         server = next((one for one in self._at(host, flow.target) if flow.port in one.receivers), None)
+        if server is not None and server.is_hung:
+            return
         if server is not None and server.process is not None:
             server.process.spawn(self._work(server, flow), name=f"query {self._query.name}")
         elif flow.target in host.ips or self._at(host, flow.target):

@@ -36,6 +36,7 @@ ObstacleKind = Literal[
     "starting",  # a server that will listen at the port does not yet
     "not-listening",  # a shell or a program has not opened the port, but might
     "closed",  # nothing there will ever listen at the port
+    "hung",  # the server accepts the connection, but never answers
     "errors",  # the server answers with a status from 500 on
 ]
 
@@ -221,7 +222,9 @@ def _answering(container: Running, target: Target) -> TargetServer:
     is_sick = 0 < sick_ns <= container.host.kernel.now_ns
     percent = 100 if is_sick else container.image.error_percent
     obstacle = None
-    if process is not None and process.state == "hung":
+    if container.is_hung:
+        obstacle = Obstacle("hung", target.node, target=target)
+    elif process is not None and process.state == "hung":
         obstacle = Obstacle("process", target.node, names=(process.name,), target=target)
     elif percent and target.protocol == "TCP":
         obstacle = Obstacle("errors", target.node, target=target, is_certain=percent >= 100)

@@ -4,34 +4,10 @@
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 
-from orrery.kernel import LocalizedText, localized
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Texts:
-    """The texts of one fault or repair."""
-
-    action: LocalizedText
-    """On its button; for a fault with an amount, at its slider."""
-    title: LocalizedText
-    """In lists."""
-    sentence: LocalizedText
-    """When it happens, and as long as it lasts."""
-    watch: LocalizedText | None = None
-    """What to watch after a fault."""
-    watch_at: Mapping[str, LocalizedText] = field(default_factory=dict)
-    """A better one for a component by name, for a host by role, for a host or link of etcd, or for a cut one way."""
-    icon: str = "heal"
-    """From `frontend/src/parts/icons.ts`."""
-    needs: str = ""
-    """It is offered only on hosts that run this component."""
-    always: bool = False
-    """A repair that is offered also where nothing is broken."""
-    variants: tuple[tuple[LocalizedText, Mapping[str, str]], ...] = ()
-    """Further buttons, with arguments of their own."""
-
+from orrery.kernel import localized
+from orrery.run.actions.fault_texts_of_cluster import CONTAINERS, ZONES
+from orrery.run.actions.fault_wording import Texts
 
 PROCESSES = {
     "crash-process": Texts(
@@ -153,6 +129,24 @@ HOSTS = {
                 "Expected: the lease expires, the node becomes NotReady, and its Pods are evicted and recreated on "
                 "other nodes.",
                 "예상 결과: 리스가 만료되어 노드가 NotReady가 되고, Pod는 축출되어 다른 노드에 다시 만들어집니다.",
+            ),
+        },
+    ),
+    "shutdown-host": Texts(
+        icon="power",
+        action=localized("Shut down gracefully", "정상 종료"),
+        title=localized("host {subject} was shut down", "호스트 {subject} 정상 종료됨"),
+        sentence=localized("Host {subject} was told to shut down.", "호스트 {subject}에 종료 명령을 내렸습니다."),
+        watch=localized(
+            "Expected: the host writes its data to disk and powers off. The others notice only by timeouts.",
+            "예상 결과: 호스트가 데이터를 디스크에 쓰고 꺼집니다. 다른 쪽은 타임아웃으로만 알게 됩니다.",
+        ),
+        watch_at={
+            "worker": localized(
+                "Expected: by default it looks like a crash, because shutdownGracePeriod is 0. If that is set, the "
+                "kubelet first ends its Pods, and they are replaced right away.",
+                "예상 결과: 기본값에서는 shutdownGracePeriod가 0이라 갑자기 꺼진 것과 같습니다. 이 값을 설정하면 "
+                "kubelet이 Pod를 먼저 종료하므로 곧바로 대체됩니다.",
             ),
         },
     ),
@@ -413,4 +407,4 @@ NETWORK = {
     ),
 }
 
-FAULT_TEXTS: Mapping[str, Texts] = {**PROCESSES, **HOSTS, **DISKS, **NETWORK}
+FAULT_TEXTS: Mapping[str, Texts] = {**PROCESSES, **HOSTS, **DISKS, **NETWORK, **CONTAINERS, **ZONES}

@@ -3,6 +3,7 @@
     causes         what a diagnosis returns
     origins        which input is behind a fault, a field, or the end of a Pod
     machines       causes in hosts, links and processes
+    programs       causes in the programs of containers: injected crashes, hangs and leaks
     control_plane  which components run but cannot serve, and who cannot reach the API
     requests       from the obstacles on a Service's routes to their causes: begin here
     pods           why a Service's Pods do not answer

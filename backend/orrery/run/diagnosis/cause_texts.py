@@ -13,6 +13,31 @@ FACTS: dict[CauseKind, Forms] = {
         localized("every worker is off", "모든 워커 꺼짐"),
         localized("every worker was off", "모든 워커 꺼짐"),
     ),
+    "shut-down": (
+        localized("{subject} was shut down", "{subject} 정상 종료"),
+    ),
+    "zone-off": (
+        localized("zone {subject} has lost power", "{subject} 존 정전"),
+        localized("zone {subject} lost power", "{subject} 존 정전"),
+    ),
+    "zone-cut-off": (
+        localized("zone {subject} is cut off", "{subject} 존 격리"),
+        localized("zone {subject} was cut off", "{subject} 존 격리"),
+    ),
+    "crash-container": (
+        localized("a container of {name} crashed", "{name} 컨테이너의 비정상 종료"),
+    ),
+    "crash-loop": (
+        localized("a container of {name} keeps crashing", "{name} 컨테이너의 비정상 종료 반복"),
+        localized("a container of {name} kept crashing", "{name} 컨테이너의 비정상 종료 반복"),
+    ),
+    "hang-container": (
+        localized("a container of {name} hangs", "{name} 컨테이너 응답 없음"),
+        localized("a container of {name} hung", "{name} 컨테이너 응답 없음"),
+    ),
+    "leak-memory": (
+        localized("a container of {name} leaked memory until it ran out", "{name} 컨테이너의 메모리 누수"),
+    ),
     "cut-off": (
         localized("{subject} is cut off", "{subject} 격리"),
         localized("{subject} was cut off", "{subject} 격리"),
@@ -262,6 +287,13 @@ EFFECTS: dict[Effect, Forms] = {
     "unknown": (
         localized("{fact}, so CoreDNS does not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
         localized("{fact}, so CoreDNS did not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
+    ),
+    "unnoticed": (
+        localized(
+            "{fact}, and no liveness probe notices, so nothing restarts it",
+            "{fact}(감지할 liveness 프로브가 없어 재시작되지 않음)",
+        ),
+        localized("{fact}, and no liveness probe noticed", "{fact}(감지할 liveness 프로브가 없었음)"),
     ),
     "beyond": (
         localized("{fact}, and {name} runs on the other side", "{fact}({name}(이/가) 반대편에서 실행 중)"),

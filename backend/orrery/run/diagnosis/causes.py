@@ -3,9 +3,14 @@
 from collections.abc import Iterable
 from typing import Literal, NamedTuple, get_args
 
+from orrery.kernel.faults import ContainerFault
+
 FaultKind = Literal[
     "host-off",
     "workers-off",
+    "shut-down",
+    "zone-off",
+    "zone-cut-off",
     "cut-off",
     "split",
     "link-cut",
@@ -17,6 +22,7 @@ FaultKind = Literal[
     "no-quorum",
     "disk-full",
     "flushed",
+    ContainerFault,
 ]
 FieldKind = Literal[
     "policy", "no-service", "no-port", "closed", "port-name", "no-match", "no-replicas", "local-policy", "no-route",
@@ -40,6 +46,7 @@ Effect = Literal[
     "named",
     "some",
     "beyond",
+    "unnoticed",
     "not-ready",
     "unstarted",
     "unreplaced",
@@ -54,16 +61,16 @@ _EFFECTS = get_args(Effect)
 LOSSES = ("pinned", "only", "all", "named", "some", "not-ready", "unstarted")  # of Pods, which have to be replaced
 # The first says more, if the same input did both.
 _PARTS: dict[str, tuple[str, ...]] = {
-    "workers-off": ("host-off", "rebooted"),
-    "host-off": ("rebooted",),
+    "workers-off": ("host-off", "shut-down", "zone-off", "rebooted"),
+    **dict.fromkeys(("host-off", "shut-down", "zone-off"), ("rebooted",)),
     **dict.fromkeys(("no-replicas", "no-member", "no-owner", "no-image", "pod-fails"), ("deleted",)),
 }
 
 
 class OutageCause(NamedTuple):
-    """`subject`: a host, a link "a|b", or an object "namespace/name". `detail`: a process, a port, an image or a
-    status. `inputs`: the flows of the inputs that are to blame. `service`: whose requests it blocks. `is_past`: it is
-    told as over, because it was repaired, or its Pods have left."""
+    """`subject`: a host, a zone, a link "a|b", or an object "namespace/name". `detail`: a process, a port, an image
+    or a status. `inputs`: the flows of the inputs that are to blame. `service`: whose requests it blocks. `is_past`:
+    it is told as over, because it was repaired, or its Pods have left."""
 
     kind: CauseKind
     subject: str = ""

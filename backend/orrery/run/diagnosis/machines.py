@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 from orrery.kernel import SECOND, Kernel
 from orrery.kernel.faults import partition_groups
+from orrery.kernel.faults.hosts import SHUTDOWN
+from orrery.kernel.faults.targets import tagged_zone
 from orrery.run.diagnosis.causes import OutageCause
 from orrery.run.diagnosis.origins import Origins
 
@@ -17,7 +19,7 @@ class MachineFaults:
 
     def of_host(self, name: str) -> list[OutageCause]:
         host = self._kernel.hosts.get(name)
-        if host is None or host.up:
+        if host is None or (host.up and not host.off_by):
             return []
         workers = [each for each in self._kernel.hosts.values() if each.role == "worker" and not each.deleted]
         if host in workers and len(workers) > 1 and not any(each.up for each in workers):
@@ -26,7 +28,16 @@ class MachineFaults:
                     "workers-off", "", tuple(one for each in workers for one in self._origins.of_fault(each.name))
                 )
             ]
-        return [OutageCause("host-off", name, self._origins.of_fault(name))]
+        if zone := tagged_zone(host.off_by):
+            return [OutageCause("zone-off", zone, self._origins.of_fault(name))]
+        return [OutageCause("shut-down" if host.off_by == SHUTDOWN else "host-off", name, self._origins.of_fault(name))]
+
+    def isolates(self, cause: OutageCause, host: str) -> bool:
+        """Whether the cause is that this host, or its zone, is cut off."""
+        if cause.kind == "zone-cut-off":
+            outside = next(each.name for each in self._kernel.hosts.values() if each.role == "outside")
+            return any(each.key == cause.key for each in self.between(host, outside))
+        return (cause.kind, cause.subject) == ("cut-off", host)
 
     def of_process(self, host: str, name: str) -> list[OutageCause]:
         """Why it does not work; nothing if the host has no such process."""
@@ -65,6 +76,9 @@ class MachineFaults:
                 ways = [f"{one} → {other}" for one, other in ((a, b), (b, a)) if name in cuts.get(one, ())]
                 only = "" if ways[1:] else ways[0]
                 yield OutageCause("one-way" if only else "link-cut", link, inputs, only)
+                continue
+            if zone := tagged_zone(name):
+                yield OutageCause("zone-cut-off", zone, inputs)
                 continue
             groups = partition_groups(name)
             has_all = sum(map(len, groups)) > 2  # otherwise it only parts two hosts

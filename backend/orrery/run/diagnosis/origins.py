@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import (
     DiskChanged,
+    FlowStarted,
     HostCrashed,
     Kernel,
     LinkChanged,
@@ -13,6 +14,7 @@ from orrery.kernel import (
     ProcessStarted,
     TraceEvent,
 )
+from orrery.kernel.faults.hosts import SHUTDOWN
 from orrery.machinery.objects import dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
 from orrery.machinery.resources import (
     CONFIGMAPS,
@@ -25,7 +27,7 @@ from orrery.machinery.resources import (
     STATEFULSETS,
     Resource,
 )
-from orrery.node.events import ProxyRulesDeleted
+from orrery.node.events import ProgramFaultChanged, ProxyRulesDeleted
 from orrery.run.projections.handlers import Handlers
 from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.projections.reach.endpoints import ListedEndpoint
@@ -69,10 +71,16 @@ class Origins:
         return {
             **dict.fromkeys((HostCrashed, ProcessExited, ProcessHung), self._broken), LinkChanged: self._link_changed,
             DiskChanged: self._disk_changed, ProxyRulesDeleted: self._flushed, ProcessStarted: self._started,
+            ProgramFaultChanged: self._started, FlowStarted: self._flow_started,
         }
 
     def _started(self, event: TraceEvent) -> None:
         self.version += ":" not in event.source
+
+    def _flow_started(self, event: FlowStarted) -> None:
+        """A shutdown takes Pods away before its host is off."""
+        if event.kind == "fault" and event.title.startswith("shutdown-host "):
+            self._faults[event.subject] = event.flow
 
     def of_fault(self, place: str) -> tuple[int, ...]:
         """`place`: a host, a process, "disk HOST" or "rules HOST"."""
@@ -111,6 +119,9 @@ class Origins:
         host, _, name = event.source.partition("/")
         if ":" in name:
             return  # a command in a container
+        if not name and self._kernel.hosts[host].off_by == SHUTDOWN:
+            self.version += 1
+            return
         ends_with_host = bool(name) and not self._kernel.hosts[host].up
         if not ends_with_host and (flow := self._injected(event)):
             _keep(self._faults, event.source, flow, EDITS_KEPT)

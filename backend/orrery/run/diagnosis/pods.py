@@ -24,6 +24,7 @@ from orrery.run.diagnosis.causes import Effect, OutageCause, hitting
 from orrery.run.diagnosis.control_plane import CONTROLLERS, SCHEDULER, ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.origins import Departure, Origins
+from orrery.run.diagnosis.programs import program_causes
 from orrery.run.projections.objects import Objects, Stored, top_owner
 from orrery.run.projections.reach.endpoints import ListedEndpoint
 from orrery.run.projections.reach.service import ReachedService
@@ -156,12 +157,17 @@ class ServicePods:
             return
         if lost := self._of_node(node, self.share_on(node)):
             yield from lost
+        elif not pod_is_ready(document) and (injected := self._of_program(pod)):
+            yield from (*injected, *hitting(self._control_plane.why_unwell(node), key, "unstarted"))
         elif failure := _failure_of(document):
             yield from self._why_failing(pod, *failure)
         elif (listed := self._service.endpoints.get(uid_of(document))) is not None and listed.is_ready:
             yield from self.at_server(self._service.server_of(listed).obstacle, pod)
         elif not pod_is_ready(document):
             yield from self._why_unready(pod, node)
+
+    def _of_program(self, pod: Stored | None) -> list[OutageCause]:
+        return program_causes(self._cluster, pod.document, self._service.key) if pod is not None else []
 
     def _why_failing(self, pod: Stored, reason: str, image: str) -> list[OutageCause]:
         key, inputs = self._service.key, self._origins.of_template(pod)
@@ -181,7 +187,7 @@ class ServicePods:
         if stored is None or condition_is_true(stored.document, "Ready"):
             return []
         return [
-            each._replace(service=key, effect=share if (each.kind, each.subject) == ("cut-off", node) else "not-ready")
+            each._replace(service=key, effect=share if self._faults.isolates(each, node) else "not-ready")
             for each in self._control_plane.why_unwell(node)
         ]
 
@@ -216,7 +222,9 @@ class ServicePods:
         key = self._service.key
         if obstacle is None:
             return
-        if obstacle.kind == "process":
+        if obstacle.kind in ("hung", "no-pod", "closed", "not-listening") and (injected := self._of_program(pod)):
+            yield from injected
+        elif obstacle.kind == "process":
             yield from hitting(self._faults.of_process(obstacle.node, obstacle.names[0]), key, "")
         elif obstacle.target is None:
             yield OutageCause("port-name", key, self._of_own("ports"), service=key)
@@ -262,6 +270,8 @@ class ServicePods:
             yield OutageCause("drained", node, (cordon.flow, flow), "", key, share, True)
         elif reason == "TerminationByKubelet" and full_disk:
             yield OutageCause("disk-full", node, full_disk, "", key, share, True)
+        elif reason == "TerminationByKubelet" and (injected := self._of_program(pod)):
+            yield from injected
         elif reason == "DeletionByTaintManager":
             if taint := _own_taint(stored):
                 yield OutageCause(

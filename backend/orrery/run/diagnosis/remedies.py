@@ -91,7 +91,7 @@ def improvement_for(
     weakness: Weakness, causes: Sequence[OutageCause], began_ns: int, cluster: Cluster, *, is_stalled: bool
 ) -> Improvement | None:
     """`is_stalled`: the control plane did not work when the outage began, so the change has to come before that."""
-    workload, applied = weakness.workload, [*cluster.kernel.faults.applied]
+    workload, applied = weakness.workload, [*filter(_can_be_repeated, cluster.kernel.faults.applied)]
     if (change := _change(weakness)) is None or any(each.kind in ("unschedulable", "refused") for each in causes):
         return None
     is_drained = any(each.kind == "drained" for each in causes)
@@ -121,9 +121,16 @@ def improvement_for(
     )
 
 
+def _can_be_repeated(fault: AppliedFault) -> bool:
+    """A Pod may have a different name in the next try."""
+    return FAULTS[fault.name].target != "container"
+
+
 def _hits(fault: AppliedFault, weakness: Weakness) -> bool:
     """Whether it might have taken the other replica away too."""
     values = fault.arguments
+    if "zone" in values:
+        return True
     hosts = [str(values[name]).partition("/")[0] for name in ("host", "component", "a", "b") if name in values]
     groups: list[list[str]] = values.get("groups") or [[]]
     hosts += sorted(groups, key=len)[0]

@@ -192,7 +192,8 @@ class RequestDiagnosis:
     def _effect_of_cut(
         self, cause: OutageCause, client: str, service: ReachedService, listed: ListedEndpoint
     ) -> Effect:
-        if cause.kind == "cut-off":
-            return self._pods_of(service).share_on(listed.node) if cause.subject == listed.node else "client"
+        if cause.kind in ("cut-off", "zone-cut-off"):
+            is_inside = self._faults.isolates(cause, listed.node)
+            return self._pods_of(service).share_on(listed.node) if is_inside else "client"
         is_all = all(self._faults.between(client, each.node) for each in service.used)
         return "beyond" if cause.kind == "split" and is_all else "way"

@@ -57,6 +57,7 @@ from orrery.node.events import (
     PodWorkerChanged,
     PolicyDecided,
     ProbeResult,
+    ProgramFaultChanged,
     ProxyRulesChanged,
     ProxyRulesDeleted,
     RequestEnded,
@@ -441,6 +442,10 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         image=e.image, seconds=e.duration_ns / SECOND,
     ),
     ProbeResult: _of_pod,
+    ProgramFaultChanged: lambda e: (
+        localized("{pod}: {fault} begins", "{pod}: {fault} 시작") if e.is_present
+        else localized("{pod}: {fault} ends", "{pod}: {fault} 종료")
+    ).filled({"pod": e.pod, "fault": e.fault}),
     ServiceRouted: _routed,
     PolicyDecided: lambda e: explained(e.direction, e.pod, e.policy, e.rule, e.missed),
     ProxyRulesDeleted: lambda e: localized("rules for {family} deleted", "{family} 규칙 삭제", family=e.family),

@@ -19,7 +19,8 @@ from orrery.kernel import (
     TraceEvent,
 )
 from orrery.kernel.faults import FAULTS, Ends, Fault, Target, partition_name
-from orrery.kernel.faults.targets import NAMED_BY
+from orrery.kernel.faults.targets import NAMED_BY, faulty_zones
+from orrery.node.events import ProgramFaultChanged
 from orrery.records.machines import FaultRecord
 from orrery.run.projections.handlers import Handlers
 from orrery.run.record_store import RecordStore
@@ -31,10 +32,12 @@ FAULTS_OF = {
 }
 EVERYTHING = ""
 NETWORK = "network"
+CONTAINERS, ZONES = "all containers", "all zones"
 
 
 class ActiveFaults:
-    """Looks again at what changed whenever records are made. `places` are hosts, components, links and the network."""
+    """Looks again at what changed whenever records are made. A place is a host, a component, a link, the network,
+    all containers, or all zones."""
 
     def __init__(self, store: RecordStore, kernel: Kernel) -> None:
         self._store = store
@@ -47,7 +50,7 @@ class ActiveFaults:
     def handlers(self) -> Handlers:
         changes = (
             HostCrashed, HostStarted, ClockChanged, DiskChanged, ProcessStarted, ProcessExited, ProcessHung,
-            ProcessResumed, LinkChanged, HostDeleted,
+            ProcessResumed, LinkChanged, HostDeleted, ProgramFaultChanged,
         )
         return {**dict.fromkeys(changes, self._on_event), FlowStarted: self._flow_started}
 
@@ -67,22 +70,25 @@ class ActiveFaults:
 
     def _update_changed(self) -> None:
         changed, self._changed = self._changed, {}
+        places: dict[str, int] = {}
         for place, t_ns in changed.items():
             for name in self._places(place):
-                self._update(name, t_ns)
+                places[name] = max(t_ns, places.get(name, 0))
+        for name, t_ns in places.items():
+            self._update(name, t_ns)
 
     def _places(self, name: str) -> Iterable[str]:
         """The places where faults may have come or gone with a change at one of them."""
         hosts = self._kernel.hosts
         if name in hosts:
-            return (name, *(process.id for process in hosts[name].processes.values()))
+            return (name, *(process.id for process in hosts[name].processes.values()), CONTAINERS, ZONES)
         if "|" in name:
-            return ("|".join(sorted(name.split("|"))), NETWORK)
+            return ("|".join(sorted(name.split("|"))), NETWORK, ZONES)
         if "/" in name and " / " not in name:
-            return (name,)
+            return (name,) if name.partition("/")[0] in hosts else ()  # a container has an event of its own
         processes = (process.id for host in hosts.values() for process in host.processes.values())
         links = (f"{link.a}|{link.b}" for link in self._kernel.network.links())
-        return (*hosts, *processes, *links, NETWORK)
+        return (*hosts, *processes, *links, NETWORK, CONTAINERS, ZONES)
 
     def _update(self, place: str, t_ns: int) -> None:
         records = {record.id: record for record in self._find(place)}
@@ -94,11 +100,15 @@ class ActiveFaults:
             self._shown[place] = set(records)
 
     def _find(self, place: str) -> Iterator[FaultRecord]:
-        kinds, target, named = self._target(place)
-        for kind in kinds:
-            for fault in FAULTS_OF[kind]:
-                for found in fault.present(target):
-                    yield _record(fault, place, {**named, **found})
+        if place == CONTAINERS:
+            for each in self._kernel.faults.targets.faulty_containers():
+                pod, _, name = each.place.rpartition("/")
+                yield from _records(each.place, ("container",), each, {"pod": pod, "container": name})
+        elif place == ZONES:
+            for zone in faulty_zones(self._kernel):
+                yield from _records(zone.name, ("zone",), zone, {"zone": zone.name})
+        else:
+            yield from _records(place, *self._target(place))
 
     def _target(self, place: str) -> tuple[tuple[Target, ...], Any, dict[str, str]]:
         """The kinds of faults that a place can have, what their functions get, and the arguments that name it."""
@@ -115,7 +125,16 @@ class ActiveFaults:
         process = self._kernel.hosts[host].processes.get(name)
         if process is None or name == SHELL or ":" in name:
             return (), None, {}  # it ended with its container, or is a person's shell or command
+        if process.state == "hung" and any(
+            each.has("hang-container") and each.runs(place) for each in self._kernel.faults.targets.faulty_containers()
+        ):
+            return (), None, {}  # the fault is its container's
         return ("process",), process, {"component": place}
+
+
+def _records(place: str, kinds: Iterable[Target], target: Any, named: dict[str, str]) -> Iterator[FaultRecord]:
+    for fault in (fault for kind in kinds for fault in FAULTS_OF[kind]):
+        yield from (_record(fault, place, {**named, **found}) for found in fault.present(target))
 
 
 def _record(fault: Fault, place: str, values: dict[str, Any]) -> FaultRecord:

@@ -9,6 +9,7 @@ from orrery.images.addons.events import AlertsNotified
 from orrery.kernel import MINUTE, FlowStarted, HostDeleted, ProcessExited, ProcessStarted
 from orrery.machinery.objects import dig, find_condition, pod_is_ready
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PODS
+from orrery.node.events import ProgramFaultChanged
 from orrery.node.kubelet.registration import shutdown
 from orrery.records.flows import Mark, MarkKind
 from orrery.run.projections.handlers import Handlers
@@ -38,6 +39,7 @@ class Marks:
             HostDeleted: self._host_deleted,
             ProcessStarted: self._process_started,
             ProcessExited: self._process_exited,
+            ProgramFaultChanged: self._program_fault_changed,
             RaftStateChanged: self._raft_changed,
             VotesCounted: self._votes_counted,
             SchedulingDecision: self._decided,
@@ -79,6 +81,12 @@ class Marks:
         if self._troubles.has(event.source):
             over = self._troubles.follow(self._count + 1, "restart-process", event.source)
             self._mark(event.time_ns, event.flow, "heal", event.source, over=over, fault="restart-process")
+
+    def _program_fault_changed(self, event: ProgramFaultChanged) -> None:
+        """Such a fault also ends without a repair, with its container or Pod."""
+        repair, place = f"heal-{event.fault}", f"{event.pod}/{event.container}"
+        if not event.is_present and (over := self._troubles.follow(self._count + 1, repair, place)):
+            self._mark(event.time_ns, event.flow, "heal", place, over=over, fault=repair)
 
     def _process_exited(self, event: ProcessExited) -> None:
         if event.source in self._leaders:

@@ -27,6 +27,7 @@ from orrery.run.diagnosis.causes import distinct
 from orrery.run.diagnosis.control_plane import ControlPlane
 from orrery.run.diagnosis.machines import MachineFaults
 from orrery.run.diagnosis.pods import PULL_ERRORS
+from orrery.run.diagnosis.programs import why_not_restarted
 from orrery.run.diagnosis.sentences import listed, with_causes
 from orrery.run.projections.dependencies import group_of
 from orrery.run.projections.objects import Objects, Stored, top_owner
@@ -72,6 +73,7 @@ class StuckObjects:
             self._examined.pop(before.id, None)
 
     def problems(self) -> Iterator[ProblemRecord]:
+        yield from self._of_hangs()
         groups: dict[tuple[str, str], list[Stored]] = {}
         for each in self._suspects.values():
             if each.resource is NODES:
@@ -82,8 +84,22 @@ class StuckObjects:
         for (_, state), pods in groups.items():
             yield from self._of_pods(state, pods)
 
+    def _of_hangs(self) -> Iterator[ProblemRecord]:
+        """A hung program that nothing will restart is a problem even if its Pod is ready."""
+        for fault in (each for node in self._cluster.pods.nodes.values() for each in node.machine.faults.present):
+            pod = self._objects.get(PODS, *fault.container.pod.split("/"))
+            if pod is not None and (why := why_not_restarted(fault, pod.document)):
+                title = localized(
+                    "{name} hangs, and nothing restarts it.", "{name}(이/가) 응답하지 않지만 다시 시작되지 않습니다.",
+                    name=_name(pod),
+                )
+                yield ProblemRecord(
+                    id=f"problem/{pod.id}/{fault.container.name}", about="workload",
+                    address=f"pod:{uid_of(pod.document)}", title=words(title), text=words(title, why),
+                )
+
     def _of_node(self, node: Stored) -> Iterator[ProblemRecord]:
-        """A host that is off is a problem as a fault already."""
+        """A host that is off, or in an isolated zone, is a problem as a fault already."""
         host = self._cluster.kernel.hosts.get(node.name)
         if host is not None and not host.up:
             return
@@ -96,6 +112,8 @@ class StuckObjects:
         else:
             state = localized("The node {name} is NotReady", "노드 {name}(이/가) NotReady입니다", name=node.name)
             causes = distinct(self._control_plane.why_unwell(node.name))
+            if any(each.kind == "zone-cut-off" and self._faults.isolates(each, node.name) for each in causes):
+                return
             title, text = with_causes(state, ()), words(with_causes(state, causes))
         address = f"host:{node.name}"
         yield ProblemRecord(id=f"problem/{node.id}", about="node", address=address, title=words(title), text=text)
@@ -115,6 +133,10 @@ class StuckObjects:
         if not (node := node_name_of(pod.document)):
             is_refused = find_condition(pod.document, "PodScheduled") is not None
             return "waits" if is_refused or age_ns > PLACED_WITHIN_NS else ""
+        if (there := self._cluster.pods.nodes.get(node)) and any(
+            each.name == "hang-container" for each in there.machine.faults.of(uid_of(pod.document))
+        ):
+            return ""
         if any(word in status for word in _FAILURES):
             stopped = (self._faults.of_process(node, each["name"]) for each in pod.document["spec"]["containers"])
             return "" if any(one.inputs for each in stopped for one in each) else "fails"

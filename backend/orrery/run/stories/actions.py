@@ -1,15 +1,19 @@
 """Rules for what people do: requests, faults and repairs. Every story reaches back to one of these."""
 
-from orrery.kernel import FlowStarted, LocalizedText, localized
-from orrery.kernel.faults import partition_groups
+from orrery.kernel import FlowStarted, Kernel, LocalizedText, localized
+from orrery.kernel.faults import FAULTS, partition_groups
+from orrery.node.events import ProgramFaultChanged
 from orrery.run.actions.fault_texts import FAULT_TEXTS
 from orrery.run.events.flow_titles import parse_title
 from orrery.run.projections.open_faults import OpenFaults, is_repair
-from orrery.run.stories.names import DELETED, YOU, component_name, cut, object_name
+from orrery.run.stories.names import DELETED, YOU, component_name, cut, object_name, pod_name
 from orrery.run.stories.steps import StepLog, StoryStep
 
 _FAULTS = {
     "crash-host": localized("turned off {subject}", "{subject}의 전원을 껐습니다", subject=""),
+    "shutdown-host": localized("shut down {subject}", "{subject}(을/를) 정상 종료했습니다", subject=""),
+    "crash-zone": localized("turned off zone {subject}", "{subject} 존의 전원을 껐습니다", subject=""),
+    "isolate-zone": localized("isolated zone {subject}", "{subject} 존을 격리했습니다", subject=""),
     "restart-host": localized("turned on {subject}", "{subject}의 전원을 켰습니다", subject=""),
     "crash-process": localized("killed {subject}", "{subject}(을/를) 강제 종료했습니다", subject=""),
     "hang-process": localized("froze {subject}", "{subject}(을/를) 멈췄습니다", subject=""),
@@ -55,8 +59,8 @@ def action_step(event: FlowStarted) -> StoryStep:
 
 
 class ActionRules:
-    def __init__(self, log: StepLog) -> None:
-        self._log = log
+    def __init__(self, log: StepLog, kernel: Kernel) -> None:
+        self._log, self._kernel = log, kernel
         self._open = OpenFaults()
 
     def started(self, event: FlowStarted) -> None:
@@ -69,6 +73,8 @@ class ActionRules:
         fault, repairs = event.title.partition(" ")[0], is_repair(event.title.partition(" ")[0])
         is_link = "|" in event.subject
         subject = cut(event.subject.replace("|", " – ")) if is_link else component_name(event.subject)
+        if fault in FAULTS and FAULTS[fault].target == "container":
+            subject = pod_name(event.subject.split("/")[1])
         if fault in _FAULTS:
             text = _FAULTS[fault].filled({"subject": subject})
         elif fault in _WHOLE:
@@ -91,21 +97,31 @@ class ActionRules:
             detail=event.subject if fault == "partition" else "",
         )
         self._log.add(step, event, None, flow=event.flow)
-        for number in self._open.follow(step.number, fault, event.subject):
-            if (over := self._log.get(number)) is not None:
-                over.ended_ns = event.time_ns
-        step.places = () if repairs else _places(fault, event.subject)
+        self._follow(step.number, fault, event.subject, event.time_ns)
+        step.places = () if repairs else _places(self._kernel, fault, event.subject)
 
     def restarted(self, component: str, time_ns: int) -> None:
         """A supervisor has restarted a process, which ends its fault."""
         if self._open.has(component):
-            for number in self._open.follow(0, "restart-process", component):
-                if (over := self._log.get(number)) is not None:
-                    over.ended_ns = time_ns
+            self._follow(0, "restart-process", component, time_ns)
+
+    def program_fault_changed(self, event: ProgramFaultChanged) -> None:
+        if not event.is_present:
+            self._follow(0, f"heal-{event.fault}", f"{event.pod}/{event.container}", event.time_ns)
+
+    def _follow(self, step: int, fault: str, subject: str, time_ns: int) -> None:
+        for number in self._open.follow(step, fault, subject):
+            if (over := self._log.get(number)) is not None:
+                over.ended_ns = time_ns
 
 
-def _places(fault: str, subject: str) -> tuple[str, ...]:
-    """The component or host that a fault hits; for a fault of the network, the links as "a|b"."""
+def _places(kernel: Kernel, fault: str, subject: str) -> tuple[str, ...]:
+    """The component, container or hosts that a fault hits; for a fault of the network, the links as "a|b"."""
+    if fault == "crash-zone":
+        return tuple(kernel.faults.targets.hosts_in(subject))
+    if fault == "isolate-zone":
+        inside = kernel.faults.targets.hosts_in(subject)
+        return tuple(f"{a}|{b}" for b in kernel.hosts if b not in inside for a in inside)
     if fault != "partition":
         return (subject,)
     groups = partition_groups(subject)

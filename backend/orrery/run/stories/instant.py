@@ -14,7 +14,8 @@ from orrery.run.stories.steps import ORIGINS, StoryStep
 
 # Steps of another Pod that explain something about this one.
 ENDINGS = ("deleted", "evicted", "gone", "ended", "exited", "nominated")
-SILENCING = ("crash-host", "crash-process", "hang-process", "cut-link", "partition")
+POWER_LOSSES = ("crash-host", "shutdown-host", "crash-zone")
+SILENCING = (*POWER_LOSSES, "crash-process", "hang-process", "cut-link", "partition", "isolate-zone")
 CONTROL_PLANE = ("kube-scheduler", "kube-apiserver", "etcd", "load-balancer")
 MOST_FAULTS = 3
 
@@ -114,7 +115,7 @@ class RunAtInstant:
         """The last time in a period that a host was turned off and on again: the fault, and its repair."""
         crashes = [
             fault for fault in self._log.of_kind("fault", until_ns)
-            if fault.part == "crash-host" and fault.places == (host,) and fault.time_ns >= from_ns
+            if fault.part in POWER_LOSSES and host in fault.places and fault.time_ns >= from_ns
         ]
         if not crashes:
             return []

@@ -10,7 +10,7 @@ from orrery.cluster.events import BackendChanged
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
 from orrery.kernel import FlowStarted, ProcessStarted, TraceEvent
 from orrery.machinery.resources import EVENTS, LEASES, PODS
-from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult
+from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult, ProgramFaultChanged
 from orrery.records.stories import StoryRecord
 from orrery.run.events.causes import CauseChains
 from orrery.run.projections.flows import FLOWS_KEPT
@@ -32,7 +32,7 @@ class StoryRecorder:
     def __init__(self, store: RecordStore, cluster: Cluster, objects: Objects) -> None:
         self._store = store
         self.log = log = StepLog()
-        self._actions = ActionRules(log)
+        self._actions = ActionRules(log, cluster.kernel)
         self._components = components = ComponentRules(log, cluster)
         self._objects = ObjectRules(log, cluster)
         self._pods = pods = PodRules(log, cluster, objects)
@@ -47,6 +47,7 @@ class StoryRecorder:
             ImagePulled: pods.pulled,
             ContainerChanged: pods.container_changed,
             ProbeResult: pods.probed,
+            ProgramFaultChanged: self._actions.program_fault_changed,
         }
         self._counts: dict[int, int] = {}  # of the steps of the latest flows
         log.listeners.append(self._added)

@@ -77,6 +77,9 @@ class ProbeChecks:
             outcome = await self._attempt(pod, status, container, spec)
             if not outcome.is_error:
                 break
+        if not outcome.success:
+            causes = self._process.kernel.fault_causes
+            causes.attribute_to(causes.of(f"program {status.pod_uid}/{status.name}"))
         return outcome
 
     async def until_it_may_fail(self, status: ContainerStatus, spec: Mapping[str, Any]) -> None:
@@ -92,6 +95,8 @@ class ProbeChecks:
         self, pod: Pod, status: ContainerStatus, container: Container, spec: Mapping[str, Any]
     ) -> ProbeOutcome:
         if (running := self._machine.running(status.id)) is not None and running.image.is_plain:
+            if running.is_hung and not spec.get("tcpSocket"):
+                return ProbeOutcome(False, "context deadline exceeded")
             return ProbeOutcome(True, "") if running.accepts(0) else ProbeOutcome(False, _STARTING)
         if spec.get("exec"):
             return await self._exec(status, container, spec)
@@ -118,7 +123,7 @@ class ProbeChecks:
         with suppress(TimeoutExpired), self._process.timeout(limit_s * SECOND):
             is_open = await self._send(pod, "", port, None) is not None
             server = next((one for one in self._servers(pod, "") if one.accepts(port) and _speaks_grpc(one)), None)
-            if not is_open or server is None:
+            if not is_open or server is None or server.is_hung:
                 await self._process.event().wait()  # the client tries to connect until its time is over
             elif (knows := server.image.imitation.grpc) is not None and not knows(service):
                 why = "rpc error: code = NotFound desc = unknown service"

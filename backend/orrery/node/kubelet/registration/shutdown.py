@@ -50,7 +50,7 @@ class ShutdownManager:
         self._kubelet = kubelet
         self._periods = periods(kubelet.config)
         if any(period.span_ns for period in self._periods):
-            machine.on_shutdown = self._delay
+            machine.host.on_shutdown = self._delay
 
     def refusal(self) -> Ending | None:
         """Why the node takes no Pods."""

@@ -156,6 +156,8 @@ class PressureManager:
         worker = next(worker for worker in workers if worker.pod is chosen[0])
         grace_s = min(self._kubelet.config.eviction_grace_s, grace_period_s(worker.pod)) if worst.is_soft else GRACE_S
         ending = Ending(EVICTED, message(worst, *chosen), disruption="TerminationByKubelet")
+        if worst.resource == MEMORY:
+            self._machine.faults.at_eviction(worker.uid)
         self._evict(worker, worst.signal, ending, grace_s, event_annotations(worst.resource, *chosen))
         return [worker]
 

@@ -15,6 +15,7 @@ from orrery.machinery.objects import (
 from orrery.run.diagnosis.blockages import claims, containers, placement, probes, references
 from orrery.run.diagnosis.blockages.blockage import Blockage, containers_of
 from orrery.run.diagnosis.blockages.evidence import Evidence
+from orrery.run.diagnosis.programs import SYMPTOMS_OF, fault_behind, fault_in
 from orrery.run.stories import settings
 from orrery.run.stories.names import cut
 
@@ -45,8 +46,13 @@ def _placed(evidence: Evidence, pod: Object) -> Iterator[Blockage | None]:
         container = containers.PodContainer(pod, path, spec, statuses.get(spec["name"], {}))
         yield containers.image(container, obstacle)
         yield containers.user(container)
+        if (fault := fault_behind(evidence.cluster, pod, container.status, evidence.at_ns)) is not None:
+            if not container.runs or fault.until_ns is None or fault.until_ns > evidence.at_ns:
+                yield Blockage(pod, (), SYMPTOMS_OF[fault.name], needs_edit=False)
+            continue
         starts = [step for step in evidence.steps(pod, "started", "restarted") if step.part == spec["name"]]
-        if not (container.runs and starts and evidence.at_ns - starts[-1].time_ns > RECOVERED_NS):
+        has_recovered = container.runs and starts and evidence.at_ns - starts[-1].time_ns > RECOVERED_NS
+        if not has_recovered and fault_in(evidence.cluster, pod, container.last_end) is None:
             yield containers.memory(evidence, container)
             yield probes.of_kill(evidence, container) or containers.command(container)
         yield probes.of_running(evidence, container)

@@ -85,7 +85,8 @@ class Callers:
         node = self._cluster.pods.nodes.get(node_name_of(pod.document))
         if node is None or is_deleting(pod.document) or not dig(pod.document, "status", "podIP"):
             return None
-        working = (each for each in node.machine.containers_of(uid) if not each.process or each.process.state != "hung")
+        awake = (each for each in node.machine.containers_of(uid) if not each.is_hung)
+        working = (each for each in awake if not each.process or each.process.state != "hung")
         return next((caller_in(container, pod, group) for container in working), None)
 
     def imagined(self, namespace: str, preferred: Collection[str]) -> Caller | None:

@@ -18,7 +18,7 @@ from orrery.kernel import (
 from orrery.machinery.ip_families import service_families
 from orrery.machinery.objects import Object, dig, is_deleting, labels_of
 from orrery.machinery.resources import ENDPOINTSLICES, NAMESPACES, NETWORKPOLICIES, PODS, SERVICES
-from orrery.node.events import ContainerChanged, ProxyRulesChanged, ProxyRulesDeleted
+from orrery.node.events import ContainerChanged, ProgramFaultChanged, ProxyRulesChanged, ProxyRulesDeleted
 from orrery.node.proxy.rules import SERVICE_LABEL
 from orrery.node.traffic.connection import PROXY
 from orrery.node.traffic.forecast import Daemons, Forecast, TargetServer
@@ -65,7 +65,7 @@ class ServiceReach:
             ContainerChanged: self._container_changed, HostCrashed: self._host_changed, HostStarted: self._host_changed,
         }
         return found if self._is_derived else {
-            **found, ProxyRulesChanged: self._rules_changed,
+            **found, ProxyRulesChanged: self._rules_changed, ProgramFaultChanged: self._network_changed,
             **dict.fromkeys((ProcessStarted, ProcessExited), self._process_changed),
             **dict.fromkeys((LinkChanged, ProcessHung, ProcessResumed, ProxyRulesDeleted), self._network_changed),
         }
