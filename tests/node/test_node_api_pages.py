@@ -10,6 +10,7 @@ from parts_lab import GIB, MIB, NO, Callee, PartsLab, pod, sandbox, status
 
 from orrery.kernel import MINUTE, SECOND, Address, ConnectionRefused, DeadlineExceeded, RpcFailure
 from orrery.machinery.wire import ApiRequest, ApiResponse, StatusError
+from orrery.node.containerd.log import Log
 from orrery.node.cri import EXITED, PROTOCOL, SANDBOX_NOTREADY, ContainerEvent, address
 from orrery.node.kubelet.api import access
 from orrery.node.kubelet.api.configz import written_configuration
@@ -143,11 +144,12 @@ class ServerLab(PartsLab):
 
     def __init__(self, **config: Any) -> None:
         super().__init__(**config)
-        self.lines, self.runs = [(at_ns(seconds) + 5, f"line{-seconds}") for seconds in (-3, -2, -1)], True
+        self.log = Log(self.process.host)
+        for seconds in (-3, -2, -1):
+            self.log.write(f"line{-seconds}\n", at_ns(seconds) + 5)
         stats = Stats(self.process, self.machine, self.runtime, "n1")
-        read = lambda after_ns: ([line for line in self.lines if line[0] > after_ns], self.runs)  # noqa: E731
         KubeletServer(
-            self.process, self.api, lambda wanted: read, None, list, stats, metrics={}, config=self.config
+            self.process, self.api, lambda wanted: self.log, None, list, stats, metrics={}, config=self.config
         ).start()
         self.channel = self.process.dial(Address("n1", 10250), protocol="api")
 
@@ -184,7 +186,7 @@ def test_a_followed_log_brings_each_new_line_once_within_a_quarter_of_a_second()
     lab.start(follow())
     for seconds in (2.1, 11.1):
         lab.run_to(seconds)
-        lab.lines += [(at_ns(seconds), "a"), (at_ns(seconds) + 1, "b")]
+        lab.log.write("a\nb\n")
     lab.run(1)
     assert got == [("", 1), ("a\nb\n", 2.25), ("a\nb\n", 11.25)]
 

@@ -67,10 +67,10 @@ class ComponentLab(PartsLab):
     def log(self, **options: bool) -> Any:
         wanted = ContainerTarget("kube-system", MIRROR, NAME, **options)
         try:
-            lines, more = self.static.lines(self.static.find(wanted), wanted)(-1)
+            log = self.static.log(self.static.find(wanted), wanted)
         except RpcFailure as error:
             return error.message
-        return [text for _, text in lines], more
+        return [text for _, text in log.lines()], log.ended_ns is None
 
 
 def test_a_component_that_ends_is_restarted_after_a_back_off_and_its_mirror_pod_follows() -> None:

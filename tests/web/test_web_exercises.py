@@ -139,6 +139,7 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.get("story/why", subject="host:worker-1").status_code == 403
     assert student.get("picture", name="any").status_code == 403
     web = {"resource": "deployments", "namespace": "default", "name": "web"}
+    assert student.get("object/logs", **web).status_code == 403
     versions = student.get("object/history", **web).json()["versions"]
     assert [each["changed"] for each in versions if each["t_ns"] <= begun_ns] == [[]]
     assert student.get("object", **web, at_ns=0).json()["object"]["spec"]["replicas"] == 0

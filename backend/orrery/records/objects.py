@@ -8,6 +8,16 @@ from pydantic import Field
 
 from orrery.records.base import DisplayText, Model
 
+Health = Literal["ok", "warning", "failing"]
+RolloutState = Literal["complete", "progressing", "paused", "stuck"]
+
+
+class AgeCell(Model):
+    """A cell with an age between two texts, such as "3 (12s ago)". The page counts it as its clock moves."""
+    before: str
+    since_s: int                # in virtual time
+    after: str
+
 
 class ObjectRow(Model):
     """One object in a list."""
@@ -26,6 +36,8 @@ class ObjectRow(Model):
     summary: str                # in a few words
     cells: tuple[str, ...]      # as `kubectl get` prints it; ages left out
     deleting: bool
+    wide: tuple[str | AgeCell, ...] = ()    # as `kubectl get -o wide` prints it
+    health: Health = "ok"
 
 
 class KindView(Model):
@@ -36,6 +48,7 @@ class KindView(Model):
     namespaced: bool
     short: str                  # "deploy"
     columns: tuple[str, ...]    # of its rows' cells
+    wide_columns: tuple[str, ...] = ()
 
 
 class ObjectList(Model):
@@ -114,6 +127,38 @@ class EventLine(Model):
     last_ns: int
 
 
+class Relative(Model):
+    """An object in a tree of owners."""
+    id: str
+    uid: str
+    resource: str
+    kind: str
+    name: str
+    summary: str
+    health: Health
+    depth: int
+
+
+class RevisionView(Model):
+    """A revision of a Deployment, which is one of its ReplicaSets."""
+    number: int
+    id: str
+    images: tuple[str, ...]
+    cause: str                  # the annotation kubernetes.io/change-cause
+    wanted: int
+    ready: int
+    is_current: bool            # it has the Deployment's template
+
+
+class RolloutView(Model):
+    """The rollout of a Deployment."""
+    state: RolloutState
+    message: str                # of `kubectl rollout status`, or why Pods cannot be created
+    wanted: int
+    awaited: Relative | None    # the least healthy Pod of the current revision, unless all are ready
+    revisions: tuple[RevisionView, ...]     # the newest first
+
+
 class ObjectReply(Model):
     """GET /api/object: an object as it was at an instant, or in a version."""
 
@@ -125,6 +170,36 @@ class ObjectReply(Model):
     standing: tuple[StatusRow, ...] = ()
     observed: tuple[ObservationView, ...] = ()
     events: tuple[EventLine, ...] = ()
+    family: tuple[Relative, ...] = ()       # its owners from the top, itself, and what it owns
+    more_family: int = 0        # owned objects that were left out
+    rollout: RolloutView | None = None
+
+
+class PodLogLine(Model):
+    """A line that a container has printed."""
+    t_ns: int                   # by its node's clock
+    pod: str
+    text: str
+
+
+class PodLogFailure(Model):
+    """Why `kubectl logs` would fail."""
+    pod: str                    # empty if it fails before it gets to a Pod
+    reason: DisplayText
+    message: str                # the error in the words of Kubernetes; may be empty
+
+
+class PodLogs(Model):
+    """GET /api/object/logs: the newest lines of a Pod, or of a workload's Pods merged by time."""
+    command: str                # the equivalent `kubectl logs`
+    pods: tuple[str, ...]
+    more_pods: int              # Pods that were not read
+    containers: tuple[str, ...]
+    container: str
+    lines: tuple[PodLogLine, ...]
+    more_lines: int             # older matching lines that were left out
+    failures: tuple[PodLogFailure, ...]
+    is_past: bool
 
 
 class SchemaReply(Model):

@@ -8,6 +8,7 @@
     actions/      what people and real clients do to it: inputs of the kernel's inbox, recorded and replayed
     generated/    what the generated names and addresses in an input referred to, so that it survives a release
     projections/  trace events in, records for the page out
+    dashboard/    tables, health, owners, rollouts and logs of objects, read without a request
     diagnosis/    why requests fail: causes as data, and in words
     events/       the history of the trace: why something happened, and what it caused
     pace/         how fast virtual time passes for people and clients

@@ -9,10 +9,12 @@ import yaml
 from orrery.kernel import SECOND, Kernel, LocalizedText, localized
 from orrery.machinery.encoding.bodies import ObjectDumper
 from orrery.machinery.objects import controller_of, is_deleting, labels_of, meta, owners_of, uid_of
-from orrery.machinery.resources import RESOURCES, Resource
+from orrery.machinery.resources import EVENTS, RESOURCES, Resource
 from orrery.machinery.serving import tables
 from orrery.machinery.time import parse_time
 from orrery.records.objects import KindView, ObjectRow, VersionView, WriterView
+from orrery.run.dashboard.cells import wide_cells
+from orrery.run.dashboard.health import health_of
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.object_versions import UNKNOWN_WRITER, ObjectTimeline, ObjectVersions, StoredVersion
 from orrery.terminal.kinds import summary
@@ -58,6 +60,7 @@ class Inventory:
                 resource=label_of(r), kind=r.kind, api_version=r.api_version, namespaced=r.namespaced,
                 short=r.short_names[0] if r.short_names else "",
                 columns=tuple(c.name for c in tables.columns(r) if c.priority == 0 and c.name not in CELLS_LEFT_OUT),
+                wide_columns=tuple(c.name for c in tables.columns(r)),
             )
             for r in (*RESOURCES, *self.history.custom.all())
         )
@@ -66,20 +69,26 @@ class Inventory:
         """A kind by the name that the page uses."""
         return next((r for r in (*RESOURCES, *self.history.custom.all()) if label_of(r) == name), None)
 
-    def rows(self, time_ns: int) -> Iterator[ObjectRow]:
-        for past, version in self.history.at(time_ns):
+    def rows(self, time_ns: int, resource: Resource | None = None) -> Iterator[ObjectRow]:
+        for past, version in self.history.at(time_ns, resource):
             yield self.row(past, version)
+
+    def events_about(self, row: ObjectRow, time_ns: int) -> Iterator[tuple[ObjectRow, dict[str, Any]]]:
+        """The Kubernetes Events that name an object of this kind and name."""
+        subject = f"{row.kind.lower()}/{row.name}"
+        for past, version in self.history.at(time_ns, EVENTS):
+            if subject in (event := self.row(past, version)).cells:
+                yield event, self.document(past, version)
 
     def children(self, uid: str, time_ns: int, resource: Resource) -> Iterator[tuple[ObjectRow, dict[str, Any]]]:
         """The objects of one kind that an object owned at an instant."""
-        for past, version in self.history.at(time_ns):
-            if past.resource is resource and self.row(past, version).owner_uid == uid:
+        for past, version in self.history.at(time_ns, resource):
+            if self.row(past, version).owner_uid == uid:
                 yield self.row(past, version), self.document(past, version)
 
     def all_of(self, resource: Resource, time_ns: int) -> Iterator[tuple[ObjectRow, dict[str, Any]]]:
-        for past, version in self.history.at(time_ns):
-            if past.resource is resource:
-                yield self.row(past, version), self.document(past, version)
+        for past, version in self.history.at(time_ns, resource):
+            yield self.row(past, version), self.document(past, version)
 
     def document(self, past: ObjectTimeline, version: StoredVersion) -> dict[str, Any]:
         key = (past.id, version.revision)
@@ -126,7 +135,8 @@ class Inventory:
                 for column, cell in zip(columns, cells, strict=True)
                 if column.priority == 0 and column.name not in CELLS_LEFT_OUT
             ),
-            deleting=is_deleting(document),
+            deleting=is_deleting(document), wide=wide_cells(resource, document, self._kernel.epoch_s),
+            health=health_of(resource, document),
         )
 
     def versions(self, past: ObjectTimeline, before: int | None, limit: int) -> tuple[list[VersionView], bool]:

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 6bf625e4a3c0d80834dfc02a093b2c7e9e9dbbe30e38d607aec8c776d8eb52b8
+// schema sha256 7d8a45a0da8c303bc7913e14ac1f6340b72c8edfbe70752fdcbb5577cc00c16b
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -91,6 +91,17 @@ export interface AccessView {
 export interface Words {
   en: string;
   ko: string;
+}
+/**
+ * A cell with an age between two texts, such as "3 (12s ago)". The page counts it as its clock moves.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "AgeCell".
+ */
+export interface AgeCell {
+  after: string;
+  before: string;
+  since_s: number;
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -3827,6 +3838,7 @@ export interface KindView {
   namespaced: boolean;
   resource: string;
   short: string;
+  wide_columns: string[];
 }
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -4225,6 +4237,7 @@ export interface ObjectRow {
   changed_ns: number;
   created_ns: number;
   deleting: boolean;
+  health: "ok" | "warning" | "failing";
   id: string;
   kind: string;
   labels: {
@@ -4238,6 +4251,7 @@ export interface ObjectRow {
   revision: number;
   summary: string;
   uid: string;
+  wide: (string | AgeCell)[];
 }
 /**
  * GET /api/object: an object as it was at an instant, or in a version.
@@ -4247,15 +4261,34 @@ export interface ObjectRow {
  */
 export interface ObjectReply {
   events: EventLine[];
+  family: Relative[];
   latest: boolean;
+  more_family: number;
   object: {
     [k: string]: unknown;
   };
   observed: ObservationView[];
   revision: number;
+  rollout: RolloutView | null;
   standing: StatusRow[];
   t_ns: number;
   text: string;
+}
+/**
+ * An object in a tree of owners.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "Relative".
+ */
+export interface Relative {
+  depth: number;
+  health: "ok" | "warning" | "failing";
+  id: string;
+  kind: string;
+  name: string;
+  resource: string;
+  summary: string;
+  uid: string;
 }
 /**
  * What a component that manages the object last saw in it, and what it did.
@@ -4272,6 +4305,34 @@ export interface ObservationView {
   saw: Words | string;
   source: string;
   t_ns: number | null;
+}
+/**
+ * The rollout of a Deployment.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RolloutView".
+ */
+export interface RolloutView {
+  awaited: Relative | null;
+  message: string;
+  revisions: RevisionView[];
+  state: "complete" | "progressing" | "paused" | "stuck";
+  wanted: number;
+}
+/**
+ * A revision of a Deployment, which is one of its ReplicaSets.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RevisionView".
+ */
+export interface RevisionView {
+  cause: string;
+  id: string;
+  images: string[];
+  is_current: boolean;
+  number: number;
+  ready: number;
+  wanted: number;
 }
 /**
  * One wanted property of the object and its actual state.
@@ -4382,6 +4443,45 @@ export interface PictureView {
 export interface PodCreation {
   pod: string;
   steps: LectureStep[];
+}
+/**
+ * Why `kubectl logs` would fail.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PodLogFailure".
+ */
+export interface PodLogFailure {
+  message: string;
+  pod: string;
+  reason: Words | string;
+}
+/**
+ * A line that a container has printed.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PodLogLine".
+ */
+export interface PodLogLine {
+  pod: string;
+  t_ns: number;
+  text: string;
+}
+/**
+ * GET /api/object/logs: the newest lines of a Pod, or of a workload's Pods merged by time.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "PodLogs".
+ */
+export interface PodLogs {
+  command: string;
+  container: string;
+  containers: string[];
+  failures: PodLogFailure[];
+  is_past: boolean;
+  lines: PodLogLine[];
+  more_lines: number;
+  more_pods: number;
+  pods: string[];
 }
 /**
  * How many sections of a lesson are prepared.

@@ -82,6 +82,7 @@ export const SCOPES = {
   'GET /api/events': 'read',
   'GET /api/manifest': 'read',
   'GET /api/logs': 'read',
+  'GET /api/object/logs': 'read',
   'GET /api/rights': 'read',
   'GET /api/rights/subjects': 'read',
   'GET /api/rights/question': 'read',

@@ -142,9 +142,7 @@ async def _kubelet_request(
     if pod is None:
         raise StatusError.not_found(exchange.resource, info.name)
     container = _container(exchange, pod)
-    node_name = node_name_of(pod)
-    if not node_name:
-        raise StatusError.bad_request(f"pod {info.name} does not have a host assigned")
+    node_name = assigned_node(pod)
     node = await storage.get(NODES, "", node_name)
     if node is None:
         raise StatusError.not_found(NODES, node_name)
@@ -163,6 +161,13 @@ async def _kubelet_request(
     if only:
         body["logStream"] = only
     return Address(ip, KUBELET_PORT), body
+
+
+def assigned_node(pod: Document) -> str:
+    """The node whose kubelet answers for a Pod. Raises StatusError 400."""
+    if name := node_name_of(pod):
+        return name
+    raise StatusError.bad_request(f"pod {name_of(pod)} does not have a host assigned")
 
 
 def _log_stream(features: frozenset[str], exchange: Exchange) -> str:

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from orrery.kernel import SECOND, Host, Process
 from orrery.machinery.time import format_time
@@ -123,6 +123,10 @@ class Log:
                 self.write("\n", self.ended_ns, is_error=is_error)
         first_ns = self.first_ns if after_ns < 0 else after_ns + 1
         return [each for each in ((self.dropped_ns, _GONE), *self.written) if first_ns <= each[0] <= now_ns + MAX_LINES]
+
+    def peek(self, *, after_ns: int = -1) -> list[tuple[int, str]]:
+        """``lines`` for an observer. That method writes an ended container's unfinished line, so it gets a copy."""
+        return replace(self, written=self.written.copy(), errors=[], begun=[*self.begun]).lines(after_ns=after_ns)
 
     def tail(self) -> str:
         """The end of the log as a termination message."""

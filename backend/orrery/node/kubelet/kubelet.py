@@ -19,10 +19,11 @@ from orrery.machinery.objects import (
 )
 from orrery.machinery.resources import PODS, SERVICES
 from orrery.machinery.time import format_nano_time
+from orrery.node.containerd.log import Log
 from orrery.node.containerd.machine import Machine
 from orrery.node.cri import CREATED, RUNNING, ContainerStatus
 from orrery.node.kubelet.api.metrics import KubeletMetrics
-from orrery.node.kubelet.api.server import ContainerTarget, KubeletServer, Lines
+from orrery.node.kubelet.api.server import ContainerTarget, KubeletServer
 from orrery.node.kubelet.basics import KubeletBasics
 from orrery.node.kubelet.config import KubeletConfig
 from orrery.node.kubelet.containers.container_collector import ContainerCollector
@@ -120,8 +121,8 @@ class Kubelet:
         self._shutdown = ShutdownManager(basics, machine)
         self._agent.errors = lambda: [NOT_READY] if self._shutdown.active else []
         self._agent.devices = lambda: self.devices.amounts
-        self._server = KubeletServer(
-            process, api, self._lines, self._connect, lambda: self._pods.cache.list(), self._stats,
+        self.server = KubeletServer(
+            process, api, self._log, self._connect, lambda: self._pods.cache.list(), self._stats,
             metrics={"/metrics": self.metrics.text, "/metrics/probes": self.prober.metrics.text},
             config=config,
         )
@@ -148,7 +149,7 @@ class Kubelet:
         self._pressure.start()
         await self._agent.register()
         self._agent.start()
-        self._server.start()
+        self.server.start()
         self.statuses.start()
         self._plugins.start()
         self.volumes.start()
@@ -305,18 +306,10 @@ class Kubelet:
             )
         return found
 
-    def _lines(self, wanted: ContainerTarget) -> Lines:
+    def _log(self, wanted: ContainerTarget) -> Log | None:
         if (component := self._static.find(wanted)) is not None:
-            return self._static.lines(component, wanted)
-        status = self._container(wanted)
-        log = self._machine.log_of(status.id)
-
-        def read(after_ns: int) -> tuple[list[tuple[int, str]], bool]:
-            if log is None:
-                return [], False
-            return log.only(wanted.log_stream, log.lines(after_ns=after_ns)), log.ended_ns is None
-
-        return read
+            return self._static.log(component, wanted)
+        return self._machine.log_of(self._container(wanted).id)
 
     async def _connect(self, call: Call, wanted: ContainerTarget, body: dict[str, Any]) -> None:
         if (component := self._static.find(wanted)) is not None:

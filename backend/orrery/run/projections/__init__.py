@@ -105,7 +105,7 @@ class Projections:
         self._add(Applications, store, self.objects)
         self.traffic = self._add(Traffic, store, cluster, self.objects)
         origins = self._add(Origins, kernel, self.objects)
-        faults = MachineFaults(kernel, origins)
+        self.machine_faults = faults = MachineFaults(kernel, origins)
         self.control_plane = plane = ControlPlane(cluster, self.quorum, faults)
         self.outages = self._add(Outages, store, cluster, self.objects, self.machines, self.quorum, plane)
         dependencies = self._add(Dependencies, store, cluster, self.objects)

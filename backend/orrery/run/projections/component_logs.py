@@ -57,6 +57,8 @@ class ComponentLogs:
         return self._kernel.epoch_s * 1_000_000_000 + event.time_ns + self._skews_ns.get(event.id, 0)
 
     def _add(self, event: TraceEvent) -> None:
+        if isinstance(event, ProcessStarted | ProcessExited) and _is_command(event.source):
+            return
         if isinstance(event, LogLine):
             self.lines[event.source] += 1
             host = self._kernel.hosts.get(event.source.partition("/")[0])
@@ -67,6 +69,11 @@ class ComponentLogs:
             self._skews_ns.pop(old, None)
             if writer := self._writers.popleft():
                 self.lines[writer] -= 1
+
+
+def _is_command(process: str) -> bool:
+    """Whether a process is a short task of a Pod, such as a probe or a request. These are named "pod:task"."""
+    return ":" in process
 
 
 def concerns(event: TraceEvent, component: str) -> bool:

@@ -128,10 +128,10 @@ class ObjectVersions:
     def past(self, resource: Resource, namespace: str, name: str) -> ObjectTimeline | None:
         return self._pasts.get(resource.key(namespace if resource.namespaced else "", name))
 
-    def at(self, time_ns: int) -> Iterator[tuple[ObjectTimeline, StoredVersion]]:
-        """Every object that existed at an instant, the oldest first."""
+    def at(self, time_ns: int, resource: Resource | None = None) -> Iterator[tuple[ObjectTimeline, StoredVersion]]:
+        """Every object that existed at an instant, or those of one kind, the oldest first."""
         for past in self._pasts.values():
-            version = past.at(time_ns)
+            version = past.at(time_ns) if resource is None or past.resource is resource else None
             if version is not None:
                 yield past, version
 

@@ -1,24 +1,37 @@
-"""Objects: lists, one object at an instant or in a version, its history, and dry runs of an apply."""
+"""Objects: lists, one object at an instant or in a version, its history, its logs, and dry runs of an apply."""
 
-from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import Annotated
 from weakref import WeakKeyDictionary
 
 from pydantic import Field
 
-from orrery.machinery.objects import dig, uid_of
-from orrery.machinery.resources import EVENTS
+from orrery.kernel import localized
+from orrery.machinery.objects import dig
+from orrery.machinery.resources import DEPLOYMENTS, EVENTS, PODS, REPLICASETS
 from orrery.machinery.selectors import parse_label_selector
-from orrery.records.objects import EventLine, ObjectHistory, ObjectList, ObjectReply, TryReply, TryRequest
+from orrery.records.objects import (
+    EventLine,
+    ObjectHistory,
+    ObjectList,
+    ObjectReply,
+    ObjectRow,
+    PodLogs,
+    TryReply,
+    TryRequest,
+)
+from orrery.run.dashboard.pod_logs import LogQuery, PodLogReader
+from orrery.run.dashboard.relatives import Ownership
+from orrery.run.dashboard.rollouts import rollout_of
 from orrery.run.inventory import Inventory, as_yaml, matching, unknown_resource
 from orrery.run.object_status import observed, status_rows
 from orrery.run.projections.object_versions import ObjectTimeline
-from orrery.runner.api.aids import need_shown, shown_from_ns, shown_instant
+from orrery.runner.api.aids import need_aid, need_shown, shown_from_ns, shown_instant
 from orrery.runner.dry_run import try_documents
 from orrery.runner.live_run import LiveRun
 from orrery.runner.pasted_documents import read_before, read_objects
 from orrery.runner.refusals import Refusal
 from orrery.runner.routes import Routes
+from orrery.terminal.kubectl.verbs.logs import WITH_PODS
 
 MAX_ROWS = 5_000
 MAX_EVENTS = 100
@@ -45,7 +58,8 @@ def objects(
     live_run: LiveRun, at_ns: Instant = None, resource: Text = "", namespace: Text = "", search: Text = "",
     labels: Text = "", limit: Annotated[int, Field(ge=1, le=MAX_ROWS)] = MAX_ROWS,
 ) -> ObjectList:
-    """The objects at an instant (default: now). `labels` is a label selector as in kubectl."""
+    """The objects at an instant (default: now). `labels` is a label selector as in kubectl. Above the limit, Events
+    are left out first, then healthy objects."""
     inventory = inventory_of(live_run)
     at = shown_instant(live_run, at_ns)
     if resource and inventory.find(resource) is None:
@@ -54,9 +68,10 @@ def objects(
     if labels:
         selector = parse_label_selector(labels)
         rows = (row for row in rows if selector.matches(row.labels))
-    found = sorted(rows, key=lambda row: (row.kind, row.namespace, row.name))
+    found = sorted(rows, key=lambda row: (row.resource == EVENTS.plural, row.health == "ok", -row.changed_ns))
+    kept = sorted(found[:limit], key=lambda row: (row.kind, row.namespace, row.name))
     return ObjectList(
-        at_ns=at, kinds=inventory.kinds(), rows=tuple(found[:limit]), more=max(0, len(found) - limit),
+        at_ns=at, kinds=inventory.kinds(), rows=tuple(kept), more=max(0, len(found) - limit),
         whole_from_ns=inventory.history.whole_from_ns(inventory.find(resource) if resource else None),
     )
 
@@ -79,13 +94,37 @@ def object_(
         need_shown(live_run, version.time_ns)
     document = inventory.document(past, version)
     at = at if revision is None else shown_instant(live_run, version.time_ns)
+    row, ownership = inventory.row(past, version), Ownership(inventory.rows(at))
+    family, more_family = ownership.family(row)
+    rollout = None
+    if past.resource is DEPLOYMENTS:
+        rollout = rollout_of(document, list(inventory.children(row.uid, at, REPLICASETS)), ownership)
     return ObjectReply(
         text=as_yaml(document), object=document, revision=version.revision, t_ns=version.time_ns,
         latest=version is past.versions[-1],
         standing=tuple(status_rows(past.resource, document, inventory, at)),
         observed=tuple(observed(past.resource, document, live_run.projections.observations, at)),
-        events=tuple(_events(inventory, past, document, at)),
+        events=tuple(_events(inventory, row, at)), family=family, more_family=more_family, rollout=rollout,
     )
+
+
+@routes.get("/object/logs")
+def pod_logs(
+    live_run: LiveRun, resource: Text, name: Text, namespace: Text = "default", container: Text = "",
+    previous: bool = False, search: Text = "", at_ns: Instant = None,
+) -> PodLogs:
+    """What `kubectl logs` would print for a Pod or for all Pods of a workload. The run is only read."""
+    need_aid(live_run, "pictures")
+    inventory = inventory_of(live_run)
+    kind = inventory.find(resource)
+    if kind is None or kind not in (PODS, *WITH_PODS):
+        message = localized(
+            "'{resource}' have no logs: name a Pod or a workload",
+            "{resource} 리소스에는 로그가 없습니다. Pod나 워크로드를 지정하세요.", resource=resource,
+        )
+        raise Refusal(404, message, "resource")
+    query, at = LogQuery(kind, namespace, name, container, previous, search), shown_instant(live_run, at_ns)
+    return PodLogReader(live_run, inventory, query, at, hides_causes=shown_from_ns(live_run) > 0).read()
 
 
 @routes.get("/object/history")
@@ -124,16 +163,16 @@ def _past(inventory: Inventory, resource: str, namespace: str, name: str) -> Obj
     return past
 
 
-def _events(inventory: Inventory, past: ObjectTimeline, document: Mapping[str, Any], at_ns: int) -> list[EventLine]:
+def _events(inventory: Inventory, subject: ObjectRow, at_ns: int) -> list[EventLine]:
     """The Kubernetes Events about an object at an instant, the newest first."""
     found = []
-    for row, event in inventory.all_of(EVENTS, at_ns):
+    for row, event in inventory.events_about(subject, at_ns):
         about = event.get("involvedObject") or event.get("regarding") or {}
-        if (about.get("kind"), about.get("name")) != (past.resource.kind, past.name):
+        if (about.get("kind"), about.get("name")) != (subject.kind, subject.name):
             continue
-        if past.namespace and about.get("namespace") != past.namespace:
+        if subject.namespace and about.get("namespace") != subject.namespace:
             continue
-        if about.get("uid") not in (None, "", uid_of(document), past.name):  # the kubelet names its Node by its name
+        if about.get("uid") not in (None, "", subject.uid, subject.name):  # the kubelet names its Node by its name
             continue
         first, last = event.get("firstTimestamp"), event.get("lastTimestamp")
         found.append(EventLine(

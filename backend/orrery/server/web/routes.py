@@ -110,7 +110,7 @@ ROUTES: Mapping[str, RouteRule] = {
         /api/components /api/components/metrics /api/components/{host}/{name}/metrics /api/prometheus /api/pictures
         /api/picture /api/objects /api/object /api/object/history /api/event/{number} /api/flow/{number}
         /api/story/flow/{number} /api/story/why /api/story/messages /api/sequence/{flow} /api/events /api/manifest
-        /api/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
+        /api/logs /api/object/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
     """),
     **_all(Need.LOOK, READ, "POST", "/api/answers /api/details"),
     "GET /api/run": RouteRule(Need.LOOK, READ, has_whole_run=True),

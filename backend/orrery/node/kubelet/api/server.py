@@ -15,12 +15,13 @@ from typing import Any
 
 from orrery.client import ApiClient
 from orrery.client.delegated_access import AccessReviews
-from orrery.client.tls import TlsEndpoint
+from orrery.client.tls import TlsEndpoint, client_problem
 from orrery.kernel import MILLISECOND, Call, Process, RpcFailure, sleep
 from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.serving.health import HealthMetrics
 from orrery.machinery.serving.metrics import TEXT_TYPE
 from orrery.machinery.wire import ApiRequest, ApiResponse
+from orrery.node.containerd.log import Log
 from orrery.node.events import KubeletAnswered
 from orrery.node.kubelet.api import serving_certificate
 from orrery.node.kubelet.api.access import refusal
@@ -54,11 +55,11 @@ Connect = Callable[[Call, ContainerTarget, dict[str, Any]], Awaitable[None]]
 
 
 class KubeletServer:
-    """Serves a kubelet's API. ``lines`` and ``connect`` raise RpcFailure with the kubelet's message.
+    """Serves a kubelet's API. ``log`` and ``connect`` raise RpcFailure with the kubelet's message.
     ``pods`` are those of this node, ``stats`` what they use; ``metrics`` has the text of further pages by path."""
 
     def __init__(
-        self, process: Process, api: ApiClient, lines: Callable[[ContainerTarget], Lines], connect: Connect,
+        self, process: Process, api: ApiClient, log: Callable[[ContainerTarget], Log | None], connect: Connect,
         pods: Callable[[], Sequence[Mapping[str, Any]]], stats: Stats, *, metrics: Mapping[str, Callable[[], str]],
         config: KubeletConfig,
     ) -> None:
@@ -72,13 +73,28 @@ class KubeletServer:
         self._process = process
         self._pods = pods
         self._stats = stats
-        self._lines = lines
+        self._log = log
         self._connect = connect
         self._tls = TlsEndpoint(process, partial(serving_certificate.certificate, process.host))
 
     def start(self) -> None:
         self._process.serve(PORT, self._handle, protocol="api")
         serve_locally(self._process, HEALTHZ_PORT, {"/healthz": (lambda: "ok", TEXT)})
+
+    def peek_log(self, wanted: ContainerTarget, certificate: str) -> Log | None:
+        """The log that an API server with this certificate would get. Changes nothing. Raises RpcFailure."""
+        self._admit(certificate and client_problem(self._process, certificate))
+        return self._log(wanted)
+
+    def _trusts(self, certificate_problem: str) -> bool:
+        return self._config.trusts_clients and not certificate_problem
+
+    def _admit(self, certificate_problem: str) -> None:
+        """Raises RpcFailure unless the API server may read logs and run commands."""
+        if not self._trusts(certificate_problem):
+            raise RpcFailure("Unauthorized", "Unauthorized")
+        if not self._config.debugging:
+            raise RpcFailure("MethodNotAllowed", "Debug endpoints are disabled.")
 
     async def _handle(self, call: Call) -> object:
         body = call.body
@@ -90,23 +106,18 @@ class KubeletServer:
             return await refusal(self._reviews, self._config, request) or self._page(body.path)
         if not isinstance(body, dict):
             return ApiResponse(400, "Bad Request")
-        if self._tls.refusal(call.peer, call.certificate.pem if call.certificate else "") or (
-            not self._config.trusts_clients
-        ):
-            if "path" in body:
-                return ApiResponse(401, "Unauthorized", _TEXT)
-            raise RpcFailure("Unauthorized", "Unauthorized")
+        problem = self._tls.refusal(call.peer, call.certificate.pem if call.certificate else "")
         if "path" in body:
-            return self._page(str(body["path"]).partition("?")[0])
-        if not self._config.debugging:
-            raise RpcFailure("MethodNotAllowed", "Debug endpoints are disabled.")
+            path = str(body["path"]).partition("?")[0]
+            return self._page(path) if self._trusts(problem) else ApiResponse(401, "Unauthorized", _TEXT)
+        self._admit(problem)
         wanted = ContainerTarget(
             body["namespace"], body["pod"], body["container"], bool(body.get("previous")), body.get("logStream", "")
         )
         if body.get("stream"):
             await self._connect(call, wanted, body)
             return None
-        read = self._lines(wanted)
+        read = partial(_read, self._log(wanted), wanted.log_stream)
         lines, more = read(-1)
         first = "".join(f"{line}\n" for line in _chosen(lines, body, self._process.wall_ns()))
         self._note(f"/containerLogs/{wanted.namespace}/{wanted.pod}/{wanted.container}", first)
@@ -137,6 +148,10 @@ class KubeletServer:
     def _note(self, path: str, text: str) -> None:
         if self._process.tracing:
             self._process.emit(KubeletAnswered(path=path, lines=text.count("\n")), follow=False)
+
+
+def _read(log: Log | None, stream: str, after_ns: int) -> tuple[list[Line], bool]:
+    return ([], False) if log is None else (log.only(stream, log.lines(after_ns=after_ns)), log.ended_ns is None)
 
 
 async def _follow(read: Lines, lines: list[Line], body: dict[str, Any], *, more: bool) -> AsyncIterator[str]:

@@ -16,9 +16,10 @@ from orrery.machinery.wire import StatusError
 from orrery.node.commands import for_client, not_started
 from orrery.node.containerd.component_pods import CREATING, ComponentPod
 from orrery.node.containerd.forwarding import PortForwarder
+from orrery.node.containerd.log import Log
 from orrery.node.containerd.machine import Machine
 from orrery.node.containerd.streaming import StreamClient, command_io, follow
-from orrery.node.kubelet.api.server import ContainerTarget, Lines
+from orrery.node.kubelet.api.server import ContainerTarget
 from orrery.node.kubelet.basics import KubeletBasics
 from orrery.node.kubelet.manifests.component_runner import ComponentRunner
 from orrery.node.kubelet.manifests.component_status import component_status, last_ended
@@ -122,7 +123,7 @@ class StaticPods:
         key = f"{wanted.namespace}/{wanted.pod}"
         return next((each for each in self._machine.components.values() if each.pod and key_of(each.pod) == key), None)
 
-    def lines(self, component: ComponentPod, wanted: ContainerTarget) -> Lines:
+    def log(self, component: ComponentPod, wanted: ContainerTarget) -> Log:
         """RpcFailure with the kubelet's message."""
         title = f'container "{wanted.container}" in pod "{wanted.pod}"'
         found = last_ended(component) if wanted.previous else next(reversed(component.containers), None)
@@ -134,7 +135,7 @@ class StaticPods:
             raise RpcFailure(
                 "BadRequest", f"previous terminated {title} not found" if wanted.previous else f"{title} {state}"
             )
-        return lambda after_ns: (log.only(wanted.log_stream, log.lines(after_ns=after_ns)), log.ended_ns is None)
+        return log
 
     async def connect(self, call: Call, component: ComponentPod, wanted: ContainerTarget, body: dict[str, Any]) -> None:
         """Serves a client of ``exec``, ``attach`` or ``port-forward``."""
@@ -146,8 +147,8 @@ class StaticPods:
             await self._exec(client, body["command"], tty=body["tty"])
         elif body["stream"] == "attach":
             client.start()
-            read = self.lines(component, wanted)
-            await follow(client, self.process, lambda after_ns: read(after_ns)[0], lambda: process.alive)
+            log = self.log(component, wanted)
+            await follow(client, self.process, lambda after_ns: log.lines(after_ns=after_ns), lambda: process.alive)
             client.end(0)
         else:
             await PortForwarder(call, to_host(self.process), wanted.pod, component.uid).run()

@@ -44,7 +44,7 @@ class TablePrinter:
             self._line(self._decorated([str(column["name"]).upper() for column in columns], None, "EVENT"))
         self._headed = self._headed or bool(rows)
         for row in rows:
-            self._line(self._decorated([_cell(cell) for cell in row["cells"]], row, event))
+            self._line(self._decorated([cell_text(cell) for cell in row["cells"]], row, event))
 
     def _decorated(self, cells: list[str], row: Document | None, event: str) -> list[str]:
         look = self._look
@@ -74,7 +74,7 @@ class TablePrinter:
         self._writer.write("\t".join(cells) + "\n")
 
 
-def _cell(value: Any) -> str:
+def cell_text(value: Any) -> str:
     if value is None:
         return ""
     if isinstance(value, bool):

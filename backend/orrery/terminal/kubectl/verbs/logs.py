@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from orrery.client.api import failure
 from orrery.machinery import selectors
-from orrery.machinery.objects import Document, dig, pod_is_ready
+from orrery.machinery.objects import Document, annotations_of, dig, pod_is_ready
 from orrery.machinery.resources import (
     DAEMONSETS,
     DEPLOYMENTS,
@@ -26,6 +26,7 @@ _USAGE = (
     "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
     "POD or TYPE/NAME is a required argument for the logs command"
 )
+WITH_PODS = (DEPLOYMENTS, REPLICASETS, DAEMONSETS, STATEFULSETS, JOBS, REPLICATIONCONTROLLERS, SERVICES)
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 
 
@@ -49,7 +50,7 @@ async def run(kubectl: Kubectl) -> int:
             raise error(f'{what} in namespace "{kubectl.namespace}"') from None
     container = flags["container"] or (words[1] if len(words) > 1 else "")
     for pod in pods if container else ():
-        _check(pod, container)
+        check_container(pod, container)
     query = _query(kubectl, by_selector=bool(flags["selector"]))
     logs = ((pod, name) for pod in pods for name in _containers(kubectl, pod, container))
     if flags["follow"] and (len(pods) > 1 or flags["all-containers"]):
@@ -73,7 +74,7 @@ async def _pods_of(kubectl: Kubectl, word: str) -> list[Document]:
     if resource is PODS:
         return [await kubectl.api.get(PODS, name, kubectl.namespace)]
     owner = await kubectl.api.get(resource, name, kubectl.namespace if resource.namespaced else "")
-    if resource not in (DEPLOYMENTS, REPLICASETS, DAEMONSETS, STATEFULSETS, JOBS, REPLICATIONCONTROLLERS, SERVICES):
+    if resource not in WITH_PODS:
         raise error(f"cannot get the logs from {resource.group_kind}: selector for {resource.group_kind} not "
                     "implemented")
     text = str(selectors.of_workload(owner))
@@ -90,32 +91,38 @@ def _first(kubectl: Kubectl, pods: list[Document], *, names_choice: bool) -> Doc
     return pods[0]
 
 
+def main_container(pod: Document) -> str:
+    """The annotated default container, or the first one."""
+    names = [str(one["name"]) for one in dig(pod, "spec", "containers", default=())]
+    chosen = annotations_of(pod).get(DEFAULT_CONTAINER, "")
+    return chosen if chosen in names else names[0]
+
+
 def default_container(kubectl: Kubectl, pod: Document) -> str:
-    """The annotated default container, or the first one; prints which if there are several."""
+    """The Pod's main container; prints which it is if kubectl had to choose."""
     names = [str(one["name"]) for one in dig(pod, "spec", "containers", default=())]
     others = (("ephemeralContainers", "ephem"), ("initContainers", "init"))
     every = names + [f"{one['name']} ({kind})" for key, kind in others for one in dig(pod, "spec", key, default=())]
-    chosen = (pod["metadata"].get("annotations") or {}).get(DEFAULT_CONTAINER)
-    name = chosen if chosen in names else names[0]
-    if len(every) > 1 and chosen not in names:
+    name = main_container(pod)
+    if len(every) > 1 and name != annotations_of(pod).get(DEFAULT_CONTAINER):
         kubectl.err(f'Defaulted container "{name}" out of: {", ".join(every)}\n')
-    return str(name)
+    return name
 
 
 def _containers(kubectl: Kubectl, pod: Document, container: str) -> list[str]:
     if kubectl.flags["all-containers"]:
-        return _names(pod)
+        return container_names(pod)
     return [container or default_container(kubectl, pod)]
 
 
-def _names(pod: Document) -> list[str]:
+def container_names(pod: Document) -> list[str]:
     """All containers, in the order in which their logs are shown."""
     kinds = ("initContainers", "containers", "ephemeralContainers")
     return [str(one["name"]) for kind in kinds for one in dig(pod, "spec", kind, default=())]
 
 
-def _check(pod: Document, container: str) -> None:
-    names = _names(pod)
+def check_container(pod: Document, container: str) -> None:
+    names = container_names(pod)
     if container not in names:
         name = pod["metadata"]["name"]
         raise error(f"container {container} is not valid for pod {name} out of: {', '.join(names)}")
