@@ -46,6 +46,7 @@
   import { sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
   import { leaveLessonFor } from './leaving';
   import { drawer } from '../state/drawer.svelte';
+  import { logs } from '../state/logs.svelte';
   import { loadView } from './registry';
   import ViewPlace from './ViewPlace.svelte';
 
@@ -200,6 +201,7 @@
 </div>
 <YamlDialog bind:open={dialogs.yaml} />
 {#await import('./ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog bind:open={dialogs.share} />{/await}
+{#if logs.subject && access.may('pictures')}{#await import('../views/logs/LogViewer.svelte') then { default: LogViewer }}<LogViewer subject={logs.subject} />{/await}{/if}
 <Menu />
 {#if dialogs.finder}<Finder />{/if}
 {#if dialogs.term}{#await import('../views/course/TermDialog.svelte') then { default: TermDialog }}<TermDialog />{/await}{/if}

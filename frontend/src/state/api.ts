@@ -2,7 +2,7 @@
 import type { ChapterText } from '../model/recording';
 import type {
   AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, RepeatRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
-  ObjectList, ObjectReply, RunInfo, RunLink, RunList, SceneView,
+  ObjectList, ObjectReply, PodLogs, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
   Figure, PictureView, ComposedReply, ComposedRequest, AccessAnswer, GrantedRule, RequestBody, Subject,
   EventBrief, Story, KeywordView, LessonList, LessonRequest, LessonState, LessonView, OwnVotes, RecordedLesson, RecordRequest, BallotRequest,
@@ -112,6 +112,7 @@ export function apiOf(branch?: string) {
     tryApply: (text: string, revision: number | null, before: string) => call<TryReply>('POST', '/api/try', { text, revision, before }),
     events: (wanted: Asked) => call<EventPage>('GET', `/api/events?${asked(wanted)}`),
     logs: (wanted: Asked) => call<LogPage>('GET', `/api/logs?${asked(wanted)}`),
+    podLogs: (wanted: Asked) => call<PodLogs>('GET', `/api/object/logs?${asked(wanted)}`),
     metrics: (fromNs: number, toNs: number, points: number) =>
       call<MetricsReply>('GET', `/api/metrics?${asked({ from_ns: Math.max(0, Math.round(fromNs)), to_ns: Math.round(toNs), points: Math.min(1000, Math.max(10, points)) })}`),
     atlas: () => call<ConceptView[]>('GET', '/api/atlas'),

@@ -3,8 +3,6 @@
   import Tabs from '../../parts/Tabs.svelte';
   import { Loader } from '../../inspector/loader.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { attempt } from '../../actions/actions';
-  import { inThePresent } from '../../actions/branches';
   import { api } from '../../state/api';
   import { route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
@@ -15,35 +13,19 @@
   import Overview from './Overview.svelte';
   import YamlTab from './YamlTab.svelte';
 
-  const { id, row, rows, onselect, onclose }: { id: string; row: ObjectRow | undefined; rows: readonly ObjectRow[]; onselect: (row: ObjectRow) => void; onclose: () => void } = $props();
+  const { id, row, isListed, onclose }: { id: string; row: ObjectRow | undefined; isListed: boolean; onclose: () => void } = $props();
 
   const TABS = ['overview', 'yaml', 'history'] as const;
   const tab = $derived(TABS.find((item) => item === route.part) ?? 'overview');
   const show = (item: string) => route.set({ view: 'objects', part: item === 'overview' ? '' : item, choice: route.choice });
-  let sure = $state(false);
   const place = $derived(id.split('/'));
   const name = $derived(place[3] ?? '');
   const loader = new Loader<{ id: string; view: ObjectReply }>();
-  // The controllers' status can change while the object does not, so it is fetched every second while it is shown.
-  const pulse = $derived(tab === 'overview' ? store.second : 0);
   $effect(() => {
     const mine = id;
-    if (row) void loader.ask(`${id} ${row.revision} ${pulse}`, async () => ({ id: mine, view: await api.object(place[1]!, place[2]!, name, { at_ns: Math.round(store.ns) }) }), loader.value?.id === id);
-  });
-  $effect(() => {
-    void id;
-    sure = false;
+    if (row && tab === 'yaml') void loader.ask(`${id} ${row.revision}`, async () => ({ id: mine, view: await api.object(place[1]!, place[2]!, name, { at_ns: Math.round(store.ns) }) }), loader.value?.id === id);
   });
   const view = $derived(loader.value?.id === id ? loader.value.view : null);
-
-  async function remove(): Promise<void> {
-    if (!sure) {
-      sure = true;
-      return;
-    }
-    sure = false;
-    await attempt(inThePresent((run) => run.remove(place[1]!, place[2]!, name)));
-  }
 </script>
 
 <article class="detail column min-w-0 h-full line-left on-bar" data-testid="object-detail" data-object={id}>
@@ -59,9 +41,6 @@
         </p>
       {/if}
     </div>
-    {#if row && store.live}
-      <button class="button danger" data-need="act" data-testid="object-delete" onclick={remove} onblur={() => (sure = false)}><Icon name="trash" size={1} />{t(sure ? 'objects.sure' : 'act.delete')}</button>
-    {/if}
     <IconButton icon="cross" label={t('inspect.close')} onclick={onclose} />
   </header>
   <div class="tabs line-bottom pad-0-16"><Tabs label={name} tabs={TABS} selected={tab} nameOf={(item) => t(`objects.tab.${item}`)} onselect={show} testid="object-tab" /></div>
@@ -69,9 +48,8 @@
     {#if tab === 'history'}<HistoryTab {id} revision={row?.revision ?? 0} />
     {:else if tab === 'yaml' && (row || view)}{#key `${id} ${store.run?.id}`}<YamlTab {id} {view} />{/key}
     {:else if !row}
-      <p class="empty muted">{t(rows.length > 0 ? 'inspect.gone' : 'inspect.loading')}</p>
-    {:else if view}<Overview {view} {row} {rows} {onselect} />
-    {:else}<p class="empty muted">{loader.failed || t('inspect.loading')}</p>{/if}
+      <p class="empty muted">{t(isListed ? 'inspect.gone' : 'inspect.loading')}</p>
+    {:else}{#key id}<Overview {row} />{/key}{/if}
   </div>
   {#if !store.live && row}<p class="asOf aligned text-brass gap-8 line-top"><Icon name="eye" size={0.95} />{t('objects.asOf', { time: clockText(store.ns) })}</p>{/if}
 </article>

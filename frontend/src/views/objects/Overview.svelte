@@ -1,18 +1,23 @@
 <script lang="ts">
+  import Actions from '../../inspector/Actions.svelte';
+  import Related from '../../inspector/Related.svelte';
+  import Rollout from '../../inspector/Rollout.svelte';
+  import { shownObject } from '../../inspector/shownObject.svelte';
   import WhyPart, { WITH_STORY } from '../../inspector/WhyPart.svelte';
   import PodStandIns from '../../inspector/PodStandIns.svelte';
   import Facts from '../../parts/Facts.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { fullName } from '../../parts/names';
-  import { route } from '../../state/route.svelte';
+  import { choiceOf, route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
   import { clockText, durationText } from '../../text/format';
   import { localize, t } from '../../text/index.svelte';
-  import type { ObjectRow, ObjectReply, StatusRow } from '../../wire';
-  import { family } from './rows';
+  import type { ObjectRow, StatusRow } from '../../wire';
 
-  const { view, row, rows, onselect }: { view: ObjectReply; row: ObjectRow; rows: readonly ObjectRow[]; onselect: (row: ObjectRow) => void } = $props();
-  const tree = $derived(family(rows, row));
+  const { row }: { row: ObjectRow } = $props();
+  const { resource, namespace, name } = $derived(row);
+  const shown = shownObject(() => row);
+  const view = $derived(shown.value);
   const labels = $derived(Object.entries(row.labels));
   const pod = $derived(store.table('pod').get(`pod/${row.uid}`));
   const ICONS = { good: 'tick', bad: 'cross', moving: 'arc', unknown: 'question' } as const;
@@ -43,80 +48,56 @@
 </script>
 
 <div class="overview scroll grid content-start h-full gap-24 one-column page">
+  <div class="column gap-8"><Actions choice={choiceOf(row)} /></div>
+  <Rollout {resource} {namespace} {name} />
+  <Related {resource} {namespace} {name} />
   {#if ['pods', 'nodes', ...WITH_STORY].includes(row.id.split('/')[1] ?? '')}<WhyPart address="object:{row.id}" state={row.revision} />{/if}
   {#if pod}<PodStandIns {pod} />{/if}
-  <section class="standing" data-testid="object-standing">
-    <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.title')}</h3>
-    {#if view.standing.length === 0}<p class="muted">{t('objectStatus.nothing')}</p>
-    {:else}
-      <table class="table">
-        <thead><tr><th>{t('objectStatus.what')}</th><th>{t('objectStatus.wanted')}</th><th>{t('objectStatus.actual')}</th><th><span class="sr">{t('objectStatus.state')}</span></th></tr></thead>
-        <tbody>
-          {#each view.standing as item, i (i)}
-            <tr class={item.state}>
-              <th scope="row"><span>{t(`objectStatus.key.${item.key}`)}</span>{#if item.name}<span class="mono name block tight">{item.name}</span>{/if}</th>
-              <td class="mono" class:nowrap={item.wanted_count !== null}>{wanted(item)}</td>
-              <td class="mono">
-                {actual(item)}
-                {#if item.wanted_count}<span class="track block overflow-hidden rounded-small above-4" aria-hidden="true"><span class="block h-full" style:width="{share(item) * 100}%"></span></span>{/if}
-                {#if item.why}<span class="why muted block">{item.why}</span>{/if}
-              </td>
-              <td class="state nowrap"><span class="is inline-aligned gap-6"><Icon name={ICONS[item.state]} size={1} />{t(`objectStatus.is.${item.state}`)}</span></td>
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-    {/if}
-  </section>
+  {#if view}
+    <section class="standing" data-testid="object-standing">
+      <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.title')}</h3>
+      {#if view.standing.length === 0}<p class="muted">{t('objectStatus.nothing')}</p>
+      {:else}
+        <table class="table">
+          <thead><tr><th>{t('objectStatus.what')}</th><th>{t('objectStatus.wanted')}</th><th>{t('objectStatus.actual')}</th><th><span class="sr">{t('objectStatus.state')}</span></th></tr></thead>
+          <tbody>
+            {#each view.standing as item, i (i)}
+              <tr class={item.state}>
+                <th scope="row"><span>{t(`objectStatus.key.${item.key}`)}</span>{#if item.name}<span class="mono name block tight">{item.name}</span>{/if}</th>
+                <td class="mono" class:nowrap={item.wanted_count !== null}>{wanted(item)}</td>
+                <td class="mono">
+                  {actual(item)}
+                  {#if item.wanted_count}<span class="track block overflow-hidden rounded-small above-4" aria-hidden="true"><span class="block h-full" style:width="{share(item) * 100}%"></span></span>{/if}
+                  {#if item.why}<span class="why muted block">{item.why}</span>{/if}
+                </td>
+                <td class="state nowrap"><span class="is inline-aligned gap-6"><Icon name={ICONS[item.state]} size={1} />{t(`objectStatus.is.${item.state}`)}</span></td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      {/if}
+    </section>
 
-  <section data-testid="object-observed">
-    <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.observed')}</h3>
-    {#each view.observed as seen (seen.by)}
-      <div class="card seen">
-        <p class="toolbar"><b class="mono">{seen.by}</b>
-          <button class="link" onclick={() => route.choose({ kind: 'component', id: seen.source })}>{fullName(seen.source)}</button>
-          {#if seen.looked_ns !== null}<span class="muted">{t('objectStatus.looked', { time: durationText(Math.max(0, now - seen.looked_ns)) })}</span>{/if}
-        </p>
-        {#if seen.t_ns !== null}
-          <Facts>
-            <dt>{t('objectStatus.saw')}</dt><dd>{localize(seen.saw)}</dd>
-            {#if seen.difference}<dt>{t('objectStatus.difference')}</dt><dd>{localize(seen.difference)}</dd>{/if}
-            {#if seen.actions.length > 0}<dt>{t('objectStatus.did')}</dt><dd>{seen.actions.map(localize).join(', ')}</dd>{/if}
-            <dt>{t('inspect.when')}</dt><dd><button class="link mono" onclick={() => { store.scrubTo(seen.t_ns!); route.choose({ kind: 'event', id: seen.event }); }}>{clockText(seen.t_ns)}</button></dd>
-          </Facts>
-        {:else}<p class="muted">{t('objectStatus.content')}</p>{/if}
-      </div>
-    {:else}<p class="muted">{t('objectStatus.nobody')}</p>{/each}
-  </section>
-
-  <section data-testid="object-owners">
-    <h3 class="muted weight-600 text-16 below-8">{t('objects.owners')}</h3>
-    <ul>
-      {#each tree.slice(0, 120) as { row: item, self, depth } (item.id)}
-        <li class="aligned min-w-0" style:padding-left="{depth * 1.4}rem">
-          {#if depth > 0}<span class="elbow rigid" aria-hidden="true"></span>{/if}
-          <button class="list-row relative items-baseline max-w-full" class:self aria-current={self ? 'true' : undefined} disabled={self} onclick={() => onselect(item)}>
-            <span class="muted">{item.kind}</span><span class="mono">{item.name}</span><span class="muted clip">{item.deleting ? t('objects.deleting') : item.summary}</span>
-          </button>
-        </li>
-      {/each}
-    </ul>
-    {#if tree.length > 120}<p class="muted">{t('objects.moreRows', { count: tree.length - 120 })}</p>{/if}
-  </section>
-
-  <section data-testid="object-events">
-    <h3 class="muted weight-600 text-16 below-8">{t('objects.events')}</h3>
-    <ul class="lines">
-      {#each view.events as event (event.id)}
-        <li class="grid min-w-0 items-baseline gap-4-16 pad-4-0" class:warning={event.type !== 'Normal'}>
-          <button class="link mono" onclick={() => store.scrubTo(event.last_ns)}>{clockText(event.last_ns)}</button>
-          <b>{event.reason}{event.count > 1 ? ` ×${event.count}` : ''}</b>
-          <span class="message break-anywhere">{event.message}</span>
-          <span class="muted">{event.source}</span>
-        </li>
-      {:else}<li class="muted grid min-w-0 items-baseline gap-4-16 pad-4-0">{t('objects.noEvents')}</li>{/each}
-    </ul>
-  </section>
+    <section data-testid="object-observed">
+      <h3 class="muted weight-600 text-16 below-8">{t('objectStatus.observed')}</h3>
+      {#each view.observed as seen (seen.by)}
+        <div class="card seen">
+          <p class="toolbar"><b class="mono">{seen.by}</b>
+            <button class="link" onclick={() => route.choose({ kind: 'component', id: seen.source })}>{fullName(seen.source)}</button>
+            {#if seen.looked_ns !== null}<span class="muted">{t('objectStatus.looked', { time: durationText(Math.max(0, now - seen.looked_ns)) })}</span>{/if}
+          </p>
+          {#if seen.t_ns !== null}
+            <Facts>
+              <dt>{t('objectStatus.saw')}</dt><dd>{localize(seen.saw)}</dd>
+              {#if seen.difference}<dt>{t('objectStatus.difference')}</dt><dd>{localize(seen.difference)}</dd>{/if}
+              {#if seen.actions.length > 0}<dt>{t('objectStatus.did')}</dt><dd>{seen.actions.map(localize).join(', ')}</dd>{/if}
+              <dt>{t('inspect.when')}</dt><dd><button class="link mono" onclick={() => { store.scrubTo(seen.t_ns!); route.choose({ kind: 'event', id: seen.event }); }}>{clockText(seen.t_ns)}</button></dd>
+            </Facts>
+          {:else}<p class="muted">{t('objectStatus.content')}</p>{/if}
+        </div>
+      {:else}<p class="muted">{t('objectStatus.nobody')}</p>{/each}
+    </section>
+  {:else}<p class="muted">{shown.failed || t('inspect.loading')}</p>{/if}
 
   {#if labels.length > 0}
     <section>
@@ -177,33 +158,6 @@
     margin-top: var(--space-8);
   }
 
-  .relative {
-    opacity: 1;
-    width: auto;
-  }
-
-  .self {
-    border-color: var(--brass);
-    background: var(--card-high);
-  }
-
-  .elbow {
-    width: 0.9rem;
-    height: 0.9rem;
-    margin: calc(-1 * var(--space-8)) var(--space-4) 0 calc(-1 * var(--space-16));
-    border-left: var(--stroke) solid var(--line-strong);
-    border-bottom: var(--stroke) solid var(--line-strong);
-    border-bottom-left-radius: var(--radius-small);
-  }
-
-  .lines li {
-    grid-template-columns: auto minmax(6rem, max-content) minmax(0, 1fr) auto;
-  }
-
-  .warning b {
-    color: var(--amber);
-  }
-
   :global([data-upright]) tr {
     display: flex;
     flex-wrap: wrap;
@@ -218,9 +172,5 @@
   :global([data-upright]) tr > :first-child {
     flex-basis: 100%;
     padding-bottom: 0;
-  }
-
-  :global([data-upright]) .lines li {
-    grid-template-columns: minmax(0, 1fr);
   }
 </style>

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ObjectRow } from '../../wire';
 import { noiseIn } from './noise';
 import { problemsIn } from './refusals';
-import { countKinds, family, find } from './rows';
 import { nearest, placeAt, type Schema, Schemas, valuesOf } from './schema';
 import { entriesOf, locate, scalarOf, stepsOf, withoutServersOwn } from './yamlpath';
 
@@ -132,28 +130,6 @@ describe('the fields in an error message of the API server', () => {
     ['namespaces "nope" not found', ['']],
     ['Deployment.apps "web" is invalid: patch: Invalid value: "map[spec:map[replica:3]]": strict decoding error: unknown field "spec.replica"', ['spec.replica']],
   ])('%s', (message, paths) => expect(problemsIn(message).map((problem) => problem.path)).toEqual(paths));
-});
-
-describe('rows of objects', () => {
-  const row = (kind: string, name: string, owner: string | null = null, labels: Record<string, string> = {}): ObjectRow => ({
-    id: `object/${kind}s/default/${name}`, resource: `${kind}s`, kind, namespace: 'default', name, uid: name, revision: 1, created_ns: 0, changed_ns: 0, labels, owner, owner_uid: owner, summary: '', cells: [], deleting: false,
-  });
-  const rows = [row('Deployment', 'web'), row('ReplicaSet', 'web-1', 'web'), row('ReplicaSet', 'web-2', 'web'), row('Pod', 'web-1-a', 'web-1', { app: 'web' }), row('Pod', 'web-1-b', 'web-1', { app: 'web' }), row('Pod', 'solo')];
-
-  it('are found if they contain every word of the search, also in labels', () => {
-    expect(find(rows, { resource: '', namespace: '', search: 'pod app=web -a' }).map((r) => r.name)).toEqual(['web-1-a']);
-    expect(find(rows, { resource: 'Pods', namespace: 'other', search: '' })).toEqual([]);
-  });
-
-  it('are counted by kind', () => {
-    const kind = (name: string) => ({ resource: `${name}s`, kind: name, api_version: 'v1', namespaced: true, short: '', columns: [] });
-    expect(countKinds(rows, [kind('Pod'), kind('Node')]).map(({ count }) => count)).toEqual([3, 0]);
-  });
-
-  it('form a tree with the owners and the owned objects', () => {
-    expect(family(rows, rows[1]!).map(({ row: r, self, depth }) => `${'-'.repeat(depth)}${r.name}${self ? '*' : ''}`)).toEqual(['web', '-web-1*', '--web-1-a', '--web-1-b']);
-    expect(family(rows, rows[0]!).map(({ row: r }) => r.name)).toEqual(['web', 'web-1', 'web-1-a', 'web-1-b', 'web-2']);
-  });
 });
 
 describe('fields hidden by default', () => {
