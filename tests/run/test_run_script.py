@@ -83,6 +83,7 @@ def test_a_script_changes_the_workers_and_prints_the_output_of_its_lines(tmp_pat
 - {at: 10s, removeWorker: worker-3}
 - {at: 15s, run: kubectl get nodes -o name -l topology.kubernetes.io/zone=zone-b}
 - {at: 16s, run: hostname, host: worker-5}
+- {at: 16s, fault: crash-zone, zone: zone-a}
 """
     result = CliRunner().invoke(command, ["--for", "17s", "--script", str(script(tmp_path, steps))])
     assert [one for one in result.stderr.split() if "worker" in one] == ["node/worker-4", "node/worker-5", "worker-5"]

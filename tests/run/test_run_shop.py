@@ -88,3 +88,15 @@ def test_visitors_with_a_command_visit_any_service():
     cluster.run("kubectl create deployment visitors-web --image=orrery/visitors:1.0 -- visitors http://web:80")
     cluster.wait(15)
     assert "GET /" in cluster.run("kubectl logs deployment/web")
+
+
+def test_a_hung_cart_is_restarted_within_half_a_minute():
+    def restarted():
+        return [pod.name for pod in cluster.records("pod") if pod.restarts and pod.ready]
+
+    cluster = shop_on(4, 1)
+    cart = next(pod.name for pod in cluster.records("pod") if pod.name.startswith("cart"))
+    cluster.fault("hang-container", 14, pod=f"shop/{cart}")
+    assert restarted() == []
+    cluster.wait(16)
+    assert restarted() == [cart]

@@ -106,6 +106,26 @@ def test_an_isolated_host_or_zone_stays_isolated_until_its_repair(isolated, join
     assert cluster.records("fault") == cluster.records("link") == []
 
 
+def test_a_new_worker_avoids_an_isolated_zone_and_cannot_reach_it():
+    cluster = cluster_with("workers: 2")
+    cluster.fault("isolate-zone", 1, zone="zone-a")
+    assert "zone=zone-b" in node(cluster, add(cluster))
+    assert "link/worker-1|worker-3" in [each.id for each in cluster.records("link")]
+    cluster.fault("heal-isolate-zone", 1, zone="zone-a")
+    assert cluster.records("link") == []
+
+
+def test_chaos_leaves_removed_workers_alone():
+    cluster = cluster_with("workers: 4")
+    run = cluster.simulation
+    for worker in run.config.workers:
+        run.workers.remove(worker.name)
+    run.actions.chaos(on=True, seed=1, wild=True)
+    cluster.wait(120)
+    subjects = [mark.subject for mark in run.store.marks if mark.kind == "fault"]
+    assert len(subjects) > 5 and [each for each in subjects if "worker" in each] == []
+
+
 def test_limits_and_wrong_names_are_refused_without_an_input(monkeypatch):
     cluster = cluster_with("workers: 1, network: {podSubnet: 10.244.0.0/23}")
     workers, inputs = cluster.simulation.workers, cluster.simulation.kernel.inbox.inputs

@@ -36,7 +36,7 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
     if zone and zone not in zones:
         raise ValueError(localized(
             "there is no zone '{zone}': leave the zone out, or use one that a worker has",
-            "{zone} 영역이 없습니다. 영역을 생략하거나 워커가 있는 영역을 지정하세요.", zone=zone[:63],
+            "{zone} 존이 없습니다. 존을 생략하거나 워커가 있는 존을 지정하세요.", zone=zone[:63],
         ))
     zone, hosts = zone or min(zones, key=lambda each: _rank(cluster, each)), cluster.kernel.hosts
     model = min(

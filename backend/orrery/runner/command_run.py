@@ -21,6 +21,7 @@ from collections.abc import Callable, Generator
 from orrery.cluster import build
 from orrery.kernel import Kernel
 from orrery.run.actions.chaos import Chaos
+from orrery.run.actions.fault_targets import FaultTargets
 from orrery.run.actions.user_actions import UserActions
 from orrery.run.actions.workers import Workers
 from orrery.run.documents import RunDocument, difference, read_run
@@ -60,6 +61,7 @@ class CommandRun:
         if self._tracing is not None:
             kernel.trace.subscribe_lines(self._lines.append)
         cluster = build(kernel, config)
+        kernel.faults.targets = FaultTargets(cluster)
         actions = UserActions(
             kernel, kernel.process(CLIENT), cluster.api_address, Chaos(kernel), cluster.images.defined
         )

@@ -19,6 +19,7 @@ BETWEEN_WILD_NS = (1 * SECOND, 6 * SECOND)
 LASTS_NS = (8 * SECOND, 45 * SECOND)
 AT_ONCE = 3  # the most faults at once
 AT_ONCE_WILD = 8
+REMOVED = "removed"  # why a removed worker is off; chaos leaves it alone
 ROLES = ("control-plane", "etcd", "worker")
 
 KINDS = tuple(fault for fault in FAULTS.values() if isinstance(fault, Fault) and fault.in_chaos)
@@ -123,7 +124,7 @@ def draw(kernel: Kernel, random: RandomStream, fault: Fault, wild: bool) -> dict
 
 
 def _hosts(kernel: Kernel, *roles: str) -> list[Host]:
-    return [host for host in kernel.hosts.values() if host.role in (roles or ROLES)]
+    return [host for host in kernel.hosts.values() if host.role in (roles or ROLES) and host.off_by != REMOVED]
 
 
 def _lasting(host: Host) -> list[Process]:

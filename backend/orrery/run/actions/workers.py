@@ -14,6 +14,7 @@ from orrery.cluster.new_workers import free_subnets, next_worker, zone_of
 from orrery.kernel import NO_CAUSE, SECOND, RpcError, localized
 from orrery.machinery.resources import NODES
 from orrery.machinery.wire import StatusError
+from orrery.run.actions.chaos import REMOVED
 from orrery.run.actions.user_actions import ADMIN, ADMIN_GROUPS
 
 ADD_WORKER, REMOVE_WORKER = "add-worker", "remove-worker"
@@ -48,13 +49,15 @@ class Workers:
                 "{host} 워커가 없습니다. 'kubectl get nodes'로 이름을 확인하세요.", host=name[:253],
             ))
 
-    def _start_flow(self, title: str, name: str) -> int:
+    def _start_flow(self, verb: str, name: str) -> int:
+        """The page and the stories translate this title as they do that of a request."""
+        title = f"{verb} nodes/{name}"
         return self._kernel.trace.start_flow(kind="request", title=title, subject=f"nodes/{name}", source="outside")
 
     def _add(self, payload: Mapping[str, Any]) -> int:
         cluster = self._cluster
         worker, subnets = next_worker(cluster, str(payload["zone"])), free_subnets(cluster)
-        flow = self._start_flow(localized("add {host}", "{host} 추가", host=worker.name), worker.name)
+        flow = self._start_flow("create", worker.name)
         cuts = self._partitions_around(zone_of(worker))
         join_worker(cluster, worker, subnets, cluster.config.machine_ipv6(worker.ip))
         for other, partition in cuts:
@@ -78,9 +81,10 @@ class Workers:
     def _remove(self, payload: Mapping[str, Any]) -> int:
         name, network = str(payload["host"]), self._kernel.network
         self._check_present(name)
-        flow = self._start_flow(localized("remove {host}", "{host} 제거", host=name), name)
+        flow = self._start_flow("delete", name)
         if self._cluster.cloud is not None:
             self._cluster.cloud.forget_machine(self._kernel, name)
+        self._kernel.hosts[name].off_by = REMOVED
         self._kernel.hosts[name].delete()
         for link in network.links():
             if name in (link.a, link.b) and not link.healthy:

@@ -156,7 +156,7 @@ class Machines:
 
     def _link(self, a: str, b: str) -> LinkRecord | None:
         link = self._kernel.network.link(a, b)
-        if link.healthy:
+        if link.healthy or a in self._gone or b in self._gone:
             return None
         return LinkRecord(
             id=f"link/{a}|{b}", a=a, b=b, cut=_CUTS[(link.is_cut(a), link.is_cut(b))], slow_ns=link.slow_ns,

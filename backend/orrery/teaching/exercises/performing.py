@@ -29,7 +29,7 @@ class Performer:
     def __init__(self, run: Simulation, saved: dict[str, Any]) -> None:
         self.kernel, self.cluster, self.store = run.kernel, run.cluster, run.store
         self._run, self.projections = run, run.projections
-        self.terminal, self.actions = run.terminal, run.actions
+        self.terminal, self.actions, self.workers = run.terminal, run.actions, run.workers
         self.notes: dict[str, Any] = {"stops": []}
         self.started_ns = self.step_ns = run.kernel.now_ns
         self.observer = observer_of(self)
