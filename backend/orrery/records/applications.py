@@ -30,6 +30,7 @@ class AppRecord(Model):
     state: str = ""             # "Complete", "Failed", "Suspended"; the phase of a claim; the type of a Service
     detail: str = ""            # image, schedule, cluster IP and port, size
     outside: str = ""           # the address of its load balancer or of an Ingress; the volume of a claim
+    revision: int = 0           # of a Deployment or its ReplicaSet
     node_port: int = 0
     affinity: bool = False
     # The Pods that it selects or that use it: "ReplicaSet/web-5d9" for all Pods of that owner, or a uid.

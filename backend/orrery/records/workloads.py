@@ -72,6 +72,8 @@ class PodRecord(Model):
     decision: str | None = None # id of its last scheduling decision
     cpu_milli: int = 0          # its share of what is requested on its node; 0 once it has ended
     memory_bytes: int = 0
+    revision: str = ""          # the hash of the template that it was made from
+    tag: str = ""               # of its first container's image
 
 
 class ObjectRecord(Model):

@@ -16,6 +16,7 @@ from orrery.kernel import Input, Process, localized
 from orrery.machinery.etcd_ports import CLIENT_PORT
 from orrery.records.frames import RecordSnapshot
 from orrery.records.time import ControlRequest, Pace, RunInfo
+from orrery.run.actions.clicks import Click
 from orrery.run.documents import RunDocument
 from orrery.run.pace.controller import PaceController
 from orrery.run.pace.patience import Patience
@@ -103,6 +104,7 @@ class LiveRun(Simulation):
         self.clock = clock or RunClock()
         self.begun_ns = self.kernel.now_ns
         self.settings = RunSettings()
+        self.clicks: dict[int, Click] = {}  # the latest actions from menus, by their terminal sessions
         self.exercise = ExerciseRun(self, self._begin_attempt)
         self.memory = RunMemory(self.kernel)
         self.pace = PaceController(self.kernel, self.store, self.projections, self.clock.look_s)

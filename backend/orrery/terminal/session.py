@@ -104,6 +104,16 @@ class TerminalSession:
         self.on_interrupt: Callable[[], bool] | None = None
         self.on_command: Callable[[TypedCommand], object] = lambda command: None
         self.on_screen: Callable[[ScreenUse, str], object] | None = None  # without it, such text is printed
+        self.on_finished: Callable[[], object] | None = None  # with it, the session is over after its first command
+
+    @property
+    def is_single_use(self) -> bool:
+        return self.on_finished is not None
+
+    @property
+    def command(self) -> TypedCommand | None:
+        """The one that is running."""
+        return self._hosts.command
 
     @property
     def shell(self) -> Shell:
@@ -112,7 +122,8 @@ class TerminalSession:
     @property
     def is_orphan(self) -> bool:
         """Whether a replay has opened it, and nothing needs it."""
-        return self.observer is None and not (self._hosts.command is not None and self._hosts.command.must_finish)
+        is_needed = self.is_single_use or (self.command is not None and self.command.must_finish)
+        return self.observer is None and not is_needed
 
     @property
     def state(self) -> ShellState:
@@ -183,7 +194,8 @@ class TerminalSession:
         elif whole.strip():
             self.settings.history.append(whole)
             del self.settings.history[:-MAX_HISTORY]
-            self._hosts.command = TypedCommand(self.number, whole, is_of_person=self.editor is not None)
+            is_of_person = self.editor is not None or self.is_single_use
+            self._hosts.command = TypedCommand(self.number, whole, is_of_person=is_of_person)
             self.on_command(self._hosts.command)
             self._driver = self._kernel.start_task(self._start(whole), f"terminal {self.number}", None, self._ended)
         self._prompt("busy" if self._driver is not None else "more" if self._pending else "ready")
@@ -243,6 +255,8 @@ class TerminalSession:
             self._print("\n" * bool(self._begun) + f"[orrery] {place}: {self.settings.translated(notice)}\n")
         self._end_command(self.shell.status)
         self._driver = None
+        if self.on_finished is not None:
+            self.on_finished()
         while len(self._typed) and self._driver is None:  # typed ahead
             if (line := self._typed.get_nowait()) is not None:
                 self._print(self.prompt_text() + line + "\n")
@@ -405,6 +419,8 @@ class TerminalSession:
 
     async def next_typed(self) -> str | None:
         """The next line that is typed for the running command; None at the end of the input."""
+        if self.is_single_use:
+            return None
         if not len(self._typed):
             self._prompt("reading")
         try:

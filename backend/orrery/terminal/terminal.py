@@ -35,6 +35,8 @@ from orrery.userland.shell.inputs import Io, ScreenUse
 from orrery.userland.shell.interpreter import Shell
 
 MAX_SESSIONS = 32
+MAX_SINGLE_USE = 16
+SINGLE_USE_COLUMNS = 120
 MAX_LINE = 16 << 10
 MAX_NAME = 4096
 CLIENT_PROCESS = "kubectl"
@@ -120,6 +122,27 @@ class Terminal:
         payload = {"session": session, "text": text, "columns": min(max(columns, 20), 500), "language": language}
         self._kernel.inbox.take("terminal-line", payload)
         return text
+
+    def run_once(self, line: str, *, language: str = "en") -> TypedCommand:
+        """Runs one complete command on the client, in a session that ends with it. Raises ValueError."""
+        if len(line) > MAX_LINE:
+            raise ValueError("the line is too long")
+        if sum(session.is_single_use for session in self._sessions.values()) >= MAX_SINGLE_USE:
+            raise ValueError(localized(
+                "{count} commands are still running: let the clock run until one ends, or stop one",
+                "명령 {count}개가 아직 실행 중입니다. 하나가 끝날 때까지 시계를 진행하거나 하나를 중지하세요.",
+                count=MAX_SINGLE_USE,
+            ))
+        number, host = self._count + 1, self._config.client.name
+        self._kernel.inbox.take("terminal-open", {"session": number, "language": language, "host": host, "once": True})
+        session = self._sessions[number]
+        try:
+            self.type(number, line, columns=SINGLE_USE_COLUMNS, language=language)
+        except ValueError:
+            self.close(number)
+            raise
+        assert session.command is not None
+        return session.command
 
     def carried(self, session: int) -> str:
         """The state of a session, for `continue_as`; "" if it has ended or is too large."""
@@ -220,6 +243,8 @@ class Terminal:
             session.shell.aliases["k"] = "kubectl"
         session.settings.language = "ko" if payload["language"] == "ko" else "en"
         session.on_command = lambda command: [listener(command) for listener in self.on_command]
+        if payload.get("once"):
+            session.on_finished = lambda: self._sessions.pop(number, None)
         self._sessions[number] = session
 
     def _continue(self, payload: Mapping[str, Any]) -> None:

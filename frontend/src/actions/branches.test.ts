@@ -55,7 +55,7 @@ async function finish(): Promise<void> {
   if (store.run?.branch !== currentBranch.id) open(currentBranch.id, 40 * S);
 }
 
-const scale = (name: string) => inThePresent((run) => run.scale('default', name, 1));
+const scale = (name: string) => inThePresent((run) => run.act({ action: 'scale-up', of: name }));
 
 beforeEach(() => {
   page.activeElement = null;
@@ -73,7 +73,7 @@ it('creates one branch for all actions at the same instant of the past, and show
   await finish();
   await done;
   expect(currentBranch.id).toBe('b1');
-  expect(sent).toEqual(['/api/fork', '/api/scale?branch=b1', '/api/control?branch=b1', '/api/scale?branch=b1', '/api/control?branch=b1']);
+  expect(sent).toEqual(['/api/fork', '/api/action?branch=b1', '/api/control?branch=b1', '/api/action?branch=b1', '/api/control?branch=b1']);
 });
 
 it('acts in the live run while a branch is being created', async () => {
@@ -81,11 +81,11 @@ it('acts in the live run while a branch is being created', async () => {
   await begun();
   store.backToLive();
   await scale('api');
-  expect(sent).toEqual(['/api/fork', '/api/scale']);
+  expect(sent).toEqual(['/api/fork', '/api/action']);
 
   await finish();
   await past;
-  expect(sent.slice(2)).toEqual(['/api/scale?branch=b1', '/api/control?branch=b1']);
+  expect(sent.slice(2)).toEqual(['/api/action?branch=b1', '/api/control?branch=b1']);
   expect([currentBranch.id, newBranches.offered?.id]).toEqual(['main', 'b1']);
 });
 
@@ -96,7 +96,7 @@ it('does not leave what the user is typing, but offers the new branch', async ()
   await finish();
   await past;
   expect([currentBranch.id, newBranches.offered?.id]).toEqual(['main', 'b1']);
-  expect(sent).toContain('/api/scale?branch=b1');
+  expect(sent).toContain('/api/action?branch=b1');
 });
 
 it('names an unnamed branch after its start time, in the language of the page', () => {

@@ -19,7 +19,7 @@
   import { attempt } from '../actions/actions';
   import { openCluster, open as openRun } from '../actions/branches';
   import { dialogs } from '../state/dialogs.svelte';
-  import Menu from './Menu.svelte';
+  import Popups, { loadPopups } from './clicks/Popups.svelte';
   import Narration from './narrator/Narration.svelte';
   import ViewBar from './ViewBar.svelte';
   import PresentControls from './PresentControls.svelte';
@@ -82,7 +82,7 @@
   $effect(() => void (opened && untrack(() => leaveLessonFor(opened))));
 
   // For the first click, but not on a whole class's phones; `tellMissingPart` tells of a failure.
-  $effect(() => void (access.isKnown && !following && loadPanel().catch(() => undefined)));
+  $effect(() => void (access.isKnown && !following && Promise.all([loadPanel(), loadPopups()]).catch(() => undefined)));
 
   onMount(() => {
     void attempt(access.start());
@@ -202,7 +202,8 @@
 <YamlDialog bind:open={dialogs.yaml} />
 {#await import('./ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog bind:open={dialogs.share} />{/await}
 {#if logs.subject && access.may('pictures')}{#await import('../views/logs/LogViewer.svelte') then { default: LogViewer }}<LogViewer subject={logs.subject} />{/await}{/if}
-<Menu />
+<Popups />
+{#if dialogs.runs}{#await import('./RunsDialog.svelte') then { default: RunsDialog }}<RunsDialog bind:open={dialogs.runs} />{/await}{/if}
 {#if dialogs.finder}<Finder />{/if}
 {#if dialogs.term}{#await import('../views/course/TermDialog.svelte') then { default: TermDialog }}<TermDialog />{/await}{/if}
 <KeysDialog />

@@ -11,11 +11,10 @@
   import type { BranchView } from '../wire';
   import { attempt } from '../actions/actions';
   import { branchName } from '../actions/branches';
-  import RunsDialog from './RunsDialog.svelte';
+  import { dialogs } from '../state/dialogs.svelte';
 
   let place: HTMLElement | undefined;
   let open = $state(false);
-  let listing = $state(false);
   let naming = $state<string | null>(null);
   let name = $state('');
   const current = $derived(store.branches.find((branch) => branch.id === currentBranch.id));
@@ -93,11 +92,10 @@
         </div>
       {/each}
       {#if clients && clients.id !== currentBranch.id}<p class="muted">{t('branch.elsewhere', { name: branchName(clients) })}</p>{/if}
-      <button class="list-row" data-need="present" data-testid="runs" onclick={() => { listing = true; open = false; }}><Icon name="events" size={1.05} />{t('runs.title')}</button>
+      <button class="list-row" data-need="present" data-testid="runs" onclick={() => { dialogs.runs = true; open = false; }}><Icon name="events" size={1.05} />{t('runs.title')}</button>
     </div>
   {/if}
 </div>
-<RunsDialog bind:open={listing} />
 
 <style>
   .chip {

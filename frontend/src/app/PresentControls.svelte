@@ -25,6 +25,7 @@
   <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
     <PictureSwitch />
     <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
+    <button class="button" data-need="faults" aria-haspopup="menu" aria-label={t('act.clusterMenu')} title={t('act.clusterMenu')} data-testid="cluster-menu" onclick={COMMANDS['cluster-menu'].run}><Icon name="rocket" size={1.1} /></button>
     <button class="button" data-need="faults" aria-pressed={faultPanel.open} aria-label={t('key.faults')} title={t('key.faults')} data-testid="present-faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} /></button>
     <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
     <Dropdown class="button" label={t('teach.png')} testid="present-save" opens="below-end">

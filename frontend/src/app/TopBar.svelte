@@ -19,17 +19,17 @@
   import Places from './Places.svelte';
   import ViewSwitch from './ViewSwitch.svelte';
 
-  const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'share', 'save-svg', 'save-png', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
-  const PHONE_MENU: CommandId[] = ['run-deployment', 'create-pod', 'faults', 'paste-yaml', 'add-shop', 'share', 'panel-toggle', 'present', 'theme'];
+  const MENU: CommandId[] = ['paste-yaml', 'add-shop', 'start-over', 'share', 'save-svg', 'save-png', 'record', 'terminal-toggle', 'panel-toggle', 'beside', 'theme', 'keys'];
+  const PHONE_MENU: CommandId[] = ['run-deployment', 'cluster-menu', 'create-pod', 'faults', 'paste-yaml', 'add-shop', 'start-over', 'share', 'panel-toggle', 'present', 'theme'];
   let busy = $state(false);
   const { phone } = $derived(settings);
   const narrow = $derived(settings.units < 1320);
 
   /** A double click creates one. */
-  function create(id: CommandId): void {
+  function create(id: CommandId, event?: MouseEvent): void {
     busy = true;
     setTimeout(() => (busy = false), 1500);
-    COMMANDS[id].run();
+    COMMANDS[id].run(event);
   }
 </script>
 
@@ -46,9 +46,12 @@
     <AccessTools {narrow} />
     {#if access.may('faults') && !phone && !route.isExercises}
       <button class="button" data-testid="create-pod" disabled={busy || store.restoring} title={t('lesson.hint')} onclick={() => create('create-pod')}><Icon name="sequence" size={1.2} /><span class:sr={narrow}>{t('lesson.start')}</span></button>
-      <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={() => create('run-deployment')}>
-        <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
-      </button>
+      <div class="joined gap-2">
+        <button class="button primary" data-testid="run-deployment" disabled={busy || store.restoring} title={t('top.deploy')} onclick={(event) => create('run-deployment', event)}>
+          <Icon name="rocket" /><span class:sr={narrow}>{t('top.deploy')}</span>
+        </button>
+        <button class="button primary" aria-haspopup="menu" aria-label={t('act.clusterMenu')} title={t('act.clusterMenu')} data-testid="cluster-menu" onclick={COMMANDS['cluster-menu'].run}><Icon name="chevron" size={1} /></button>
+      </div>
       <button class="button" class:danger={faultPanel.open} aria-expanded={faultPanel.open} title={t('faults.title')} data-testid="faults" onclick={() => faultPanel.toggle()}><Icon name="bolt" size={1.1} />{t('faults.break')}</button>
     {/if}
     <button class="button" data-testid="find" aria-label={t('find.title')} title={t('find.button')} onclick={() => (dialogs.finder = true)}><Icon name="search" /></button>
@@ -91,6 +94,10 @@
 
   .tools > :global(.button) {
     min-width: 2.5rem;
+    padding: 0 var(--space-8);
+  }
+
+  .joined > .button {
     padding: 0 var(--space-8);
   }
 

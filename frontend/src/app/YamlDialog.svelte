@@ -4,7 +4,8 @@
   import Dialog from '../parts/Dialog.svelte';
   import Icon from '../parts/Icon.svelte';
   import { t } from '../text/index.svelte';
-  import { apply, freshName, sampleDeployment } from '../actions/actions';
+  import { apply } from '../actions/actions';
+  import { freshName, sampleDeployment } from './sampleDeployment';
   import { defineImage, dialogs } from '../state/dialogs.svelte';
 
   let { open = $bindable() }: { open: boolean } = $props();

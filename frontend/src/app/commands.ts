@@ -7,10 +7,12 @@ import { backend } from '../backends/current';
 import { settings } from '../settings/settings.svelte';
 import { store } from '../state/store.svelte';
 import { teaching } from '../actions/teaching.svelte';
-import type { TextKey } from '../text/index.svelte';
+import { t, type TextKey } from '../text/index.svelte';
 import { freshPod, samplePod, sixteenMessages } from '../views/sequence/sixteenMessages.svelte';
 import { drawer } from '../state/drawer.svelte';
-import { addShop, apply, attempt, freshName, heal, sampleDeployment, undo } from '../actions/actions';
+import { addShop, apply, attempt, heal, undo } from '../actions/actions';
+import { activate } from '../actions/menus/click.svelte';
+import { anchorOf, CLUSTER, menu } from '../state/menu.svelte';
 import { dialogs } from '../state/dialogs.svelte';
 import { presentation } from '../settings/presentation.svelte';
 import { side } from './side.svelte';
@@ -20,7 +22,7 @@ import { playOrPause, skip } from './transport';
 export interface Command {
   word: TextKey;
   icon: IconName;
-  run: () => unknown;
+  run: (event?: MouseEvent) => unknown;
   need?: Need;
   /** For a command that switches something on and off. */
   isOn?: () => boolean;
@@ -37,7 +39,9 @@ export function startPod(): unknown {
 
 const commands = {
   'create-pod': { word: 'lesson.start', icon: 'sequence', need: 'faults', run: () => (['stage', 'sequence'].includes(route.view) ? sixteenMessages.begin() : startPod()) },
-  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: () => apply(sampleDeployment(freshName())) },
+  'run-deployment': { word: 'top.deploy', icon: 'rocket', need: 'faults', run: (event) => activate({ label: t('top.deploy'), command: { id: 'run-deployment', of: 'cluster' } }, anchorOf(event)) },
+  'cluster-menu': { word: 'act.clusterMenu', icon: 'plus', need: 'faults', run: (event) => (menu.open = { at: anchorOf(event), subject: CLUSTER }) },
+  'start-over': { word: 'act.startOver', icon: 'again', need: 'present', run: () => (dialogs.runs = true) },
   'add-shop': { word: 'shop.add', icon: 'applications', need: 'faults', run: addShop },
   'paste-yaml': { word: 'top.yaml', icon: 'yaml', need: 'act', run: () => (dialogs.yaml = true) },
   faults: { word: 'faults.title', icon: 'bolt', need: 'faults', run: () => faultPanel.toggle() },

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 7d8a45a0da8c303bc7913e14ac1f6340b72c8edfbe70752fdcbb5577cc00c16b
+// schema sha256 08c5e48a00e06e72249750bb4644332ee718314547f2f2c0e786c0a46a7f67df
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -91,6 +91,74 @@ export interface AccessView {
 export interface Words {
   en: string;
   ko: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ActionOffer".
+ */
+export interface ActionOffer {
+  danger: boolean;
+  effect: "command" | "report" | "terminal" | "logs" | "machine";
+  face: string;
+  form: FormField[] | null;
+  icon: string;
+  id: string;
+  label: Words;
+  line: string;
+  need: "server" | "act" | "faults";
+  note: Words | string;
+  place: "stepper" | "usual" | "more";
+  undo: string;
+  watch: Words | string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "FormField".
+ */
+export interface FormField {
+  choices: string[];
+  is_number: boolean;
+  label: Words;
+  name: string;
+  value: string;
+}
+/**
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ActionProgress".
+ */
+export interface ActionProgress {
+  line: string;
+  number: number;
+  output: string;
+  path: RequestHop[];
+  status: number | null;
+}
+/**
+ * One step on the path of a request.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "RequestHop".
+ */
+export interface RequestHop {
+  is_dns: boolean;
+  is_ok: boolean;
+  pod: string;
+  result: Words | string;
+  service: string;
+}
+/**
+ * POST /api/action runs it; POST /api/action/line only returns its line.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ActionRequest".
+ */
+export interface ActionRequest {
+  action: string;
+  language?: "en" | "ko";
+  of: string;
+  values?: {
+    [k: string]: string;
+  };
 }
 /**
  * A cell with an age between two texts, such as "3 (12s ago)". The page counts it as its clock moves.
@@ -199,6 +267,7 @@ export interface AppRecord {
   owner: string | null;
   pods: string[];
   reaches: (Words | string)[] | null;
+  revision: number;
   role: "owner" | "custom" | "pod" | "service" | "ingress" | "policy" | "claim" | "namespace";
   routes: IngressRoute[];
   state: string;
@@ -708,9 +777,11 @@ export interface PodRecord {
   phase: "Pending" | "Running" | "Succeeded" | "Failed" | "Unknown";
   ready: boolean;
   restarts: number;
+  revision: string;
   running: number;
   scheduler: string;
   status: string;
+  tag: string;
   terminating: boolean;
   type: "pod";
   uid: string;
@@ -4371,6 +4442,19 @@ export interface StatusRow {
   wanted: string;
   wanted_count: number | null;
   why: string;
+}
+/**
+ * GET /api/actions has one for each subject that exists, and one for the workload that owns it.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "OfferGroup".
+ */
+export interface OfferGroup {
+  has_gpu: boolean;
+  kind: string;
+  name: string;
+  of: string;
+  offers: ActionOffer[];
 }
 /**
  * POST /api/class/exam. Closing an exam ends the time of all who are taking it.

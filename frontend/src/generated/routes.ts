@@ -89,6 +89,9 @@ export const SCOPES = {
   'GET /api/rights/body': 'read',
   'POST /api/answers': 'read',
   'POST /api/details': 'read',
+  'GET /api/actions': 'read',
+  'GET /api/action/*': 'read',
+  'POST /api/action/line': 'read',
   'GET /api/run': 'read',
   'GET /api/run/file': 'read',
   'POST /api/control': 'clock',
@@ -107,5 +110,7 @@ export const SCOPES = {
   'POST /api/raft/timing': 'change',
   'POST /api/shop': 'change',
   'POST /api/repeat': 'change',
+  'POST /api/action': 'change',
+  'POST /api/action/*/stop': 'change',
   'POST /api/scene': 'server',
 } as const;

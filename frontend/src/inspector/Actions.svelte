@@ -1,14 +1,17 @@
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
   import { loadPurposes, purposeOf } from '../parts/purpose.svelte';
-  import { actionsFor } from '../actions/actions';
+  import { activate, isStep } from '../actions/menus/click.svelte';
+  import { player } from '../player/player.svelte';
+  import { anchorOf } from '../state/menu.svelte';
+  import ActionCard from './actions/ActionCard.svelte';
   import { open, type Opened } from '../pictures/stage/opened.svelte';
   import { type Choice, route } from '../state/route.svelte';
   import { store } from '../state/store.svelte';
   import { t, tryText } from '../text/index.svelte';
 
   const { choice }: { choice: Choice } = $props();
-  const actions = $derived(actionsFor(choice));
+  let section = $state<HTMLElement>();
   const purpose = $derived(purposeOf(choice));
   /** The card of the choice, if it can be opened on the stage and is not open yet. */
   const card = $derived.by((): Opened | null => {
@@ -20,6 +23,11 @@
   $effect(loadPurposes);
 </script>
 
+{#if choice !== player.chosen}
+  <section aria-label={t('inspect.actions')} bind:this={section}>
+    <ActionCard subject={choice} onchoose={(action, event) => activate(action, isStep(action) ? section!.getBoundingClientRect() : anchorOf(event))} />
+  </section>
+{/if}
 {#if purpose}<p class="leading-wide" data-testid="purpose">{purpose}</p>{/if}
 {#if card}
   <div class="toolbar">
@@ -27,18 +35,6 @@
       <Icon name="eye" size={1.05} />{tryText(`inspect.inside.${program}`, t('inspect.inside'))}
     </button>
   </div>
-{/if}
-{#if actions.length > 0}
-  <section>
-    <h4>{t('inspect.actions')}</h4>
-    <div class="toolbar">
-      {#each actions as action (action.id)}
-        <button class="button max-w-full" class:danger={action.danger} data-testid="action-{action.id}" title={action.hint ?? action.label} disabled={store.restoring} onclick={action.run}>
-          <Icon name={action.icon} size={1.05} />{action.label}
-        </button>
-      {/each}
-    </div>
-  </section>
 {/if}
 
 <style>

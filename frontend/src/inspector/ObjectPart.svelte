@@ -17,13 +17,13 @@
     <h3 data-testid="inspector-title">{record.name}</h3>
     <p class="muted">{record.kind} · {record.summary}</p>
   </section>
+  <Actions choice={{ kind: 'object', id }} />
   {#if WITH_STORY.includes(record.resource)}<WhyPart address="object:{id}" state={record.resource_version} />{/if}
   <Facts>
     {#if record.namespace}<dt>{t('inspect.namespace')}</dt><dd class="mono">{record.namespace}</dd>{/if}
     {#if record.owner}<dt>{t('inspect.owner')}</dt><dd class="mono">{record.owner}</dd>{/if}
     <dt>{t('objects.version')}</dt><dd class="mono">{record.resource_version}</dd>
   </Facts>
-  <Actions choice={{ kind: 'object', id }} />
   <ObjectText resource={record.resource} namespace={record.namespace} name={record.name} version={record.resource_version} open />
 {:else}
   <h3 class="mono">{id.replace('object/', '')}</h3>

@@ -30,6 +30,7 @@
     <h3 data-testid="inspector-title">{pod.name}</h3>
     <p class="muted">{#if lookText !== pod.status}{`${lookText} · `}{/if}<span class="mono">{pod.status}</span></p>
   </section>
+  <Actions choice={{ kind: 'pod', id: uid }} />
   <WhyPart address="pod:{uid}" state={[pod.status, pod.node, pod.containers]} />
   <PodMismatch {pod} />
   {#if pod.message}<p class="notice">{pod.message}</p>{/if}
@@ -42,7 +43,6 @@
     </section>
   {/if}
   {#if pending && decision}<DecisionPart record={decision} pending />{/if}
-  <Actions choice={{ kind: 'pod', id: uid }} />
   <PodActivity {pod} />
   <Facts>
     <dt>{t('inspect.phase')}</dt><dd>{pod.phase}</dd>

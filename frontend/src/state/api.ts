@@ -1,6 +1,7 @@
 /** The server's HTTP API. Errors are thrown with one sentence for the user. */
 import type { ChapterText } from '../model/recording';
 import type {
+  ActionProgress, ActionRequest, OfferGroup,
   AccessView, ApplyReply, BranchView, ChaosRequest, ChapterView, ControlRequest, EventPage, EventView, FaultDefinition, FaultRequest, RepeatRequest, FlowReply, LogPage, Mark, MetricsReply, ObjectHistory, PresenterView,
   ObjectList, ObjectReply, PodLogs, RunInfo, RunLink, RunList, SceneView,
   ClusterLosses, ConceptView, ErrorDetail, ExplainReply, Pace, SchemaReply, SequenceReply, TryReply, TimingRequest,
@@ -95,8 +96,11 @@ export function apiOf(branch?: string) {
     chaos: (request: ChaosRequest) => call<unknown>('POST', '/api/chaos', request),
     apply: (text: string, before?: string) => call<ApplyReply>('POST', '/api/apply', { text, before }),
     addShop: () => call<ApplyReply>('POST', '/api/shop'),
-    scale: (namespace: string, name: string, replicas: number) => call<unknown>('POST', '/api/scale', { namespace, name, replicas }),
-    remove: (resource: string, namespace: string, name: string) => call<unknown>('POST', '/api/delete', { resource, namespace, name }),
+    actions: (of: readonly string[], at_ns: number | null) => call<OfferGroup[]>('GET', `/api/actions?${asked({ of, at_ns })}`),
+    actionLine: (request: ActionRequest, at_ns: number | null) => call<string>('POST', `/api/action/line?${asked({ at_ns })}`, request),
+    act: (request: ActionRequest) => call<ActionProgress>('POST', '/api/action', request),
+    actionProgress: (number: number) => call<ActionProgress>('GET', `/api/action/${number}`),
+    stopAction: (number: number) => call<unknown>('POST', `/api/action/${number}/stop`),
     event: (id: number) => call<EventView>('GET', `/api/event/${id}`),
     sequence: (flow: number, after: number) => call<SequenceReply>('GET', `/api/sequence/${flow}?after=${after}`),
     flow: (id: number) => call<FlowReply>('GET', `/api/flow/${id}`),

@@ -1,18 +1,35 @@
-/** The context menu: opened by right-click, long press or the menu key. */
+/** The menu of actions: opened by a click on the map, and elsewhere by right-click, long press or the menu key. */
 import type { Choice } from './route.svelte';
 
+/** What has a menu. Zones and the cluster have no panel, so they cannot be chosen. */
+export type Subject = Choice | { kind: 'zone'; id: string } | { kind: 'cluster'; id: '' };
+/** The area, in pixels of the window, next to which a popup opens. */
+export type Anchor = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>;
+
+export const CLUSTER: Subject = { kind: 'cluster', id: '' };
+/** A popup opens beside anything smaller, and at the pointer within anything larger. */
+const SMALL = { width: 320, height: 110 };
+
 class MenuState {
-  open = $state.raw<{ x: number; y: number; choice: Choice } | null>(null);
+  open = $state.raw<{ at: Anchor; subject: Subject } | null>(null);
 }
 
 export const menu = new MenuState();
 
-export function openMenu(event: MouseEvent, choice: Choice): void {
-  event.preventDefault();
-  event.stopPropagation();
+const point = (x: number, y: number): Anchor => ({ left: x, right: x, top: y, bottom: y });
+
+/** Where something was clicked; without an event, where the search is. */
+export function anchorOf(event?: MouseEvent): Anchor {
+  if (!event) return point(innerWidth / 3, innerHeight / 5);
   // A target such as the window has no position of its own.
   const place = event.currentTarget instanceof Element ? event.currentTarget : (event.target as Element);
   const box = place.getBoundingClientRect();
   const byKey = event.clientX === 0 && event.clientY === 0;
-  menu.open = { x: byKey ? box.x + 12 : event.clientX, y: byKey ? box.bottom : event.clientY, choice };
+  return byKey || (box.width < SMALL.width && box.height < SMALL.height) ? box : point(event.clientX, event.clientY);
+}
+
+export function openMenu(event: MouseEvent, subject: Subject): void {
+  event.preventDefault();
+  event.stopPropagation();
+  menu.open = { at: anchorOf(event), subject };
 }

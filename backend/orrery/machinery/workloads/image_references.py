@@ -59,6 +59,13 @@ def parse_reference(image: str) -> Reference:
     return Reference(registry, repository, tag or "latest", digest)
 
 
+def split_tag(image: str) -> tuple[str, str]:
+    """The repository as it was written, and the tag if there is one. The reference need not be valid."""
+    folder, slash, last = image.partition("@")[0].rpartition("/")
+    name, _, tag = last.partition(":")
+    return f"{folder}{slash}{name}", tag
+
+
 def _check_digest(digest: str) -> None:
     algorithm, _, digits = digest.partition(":")
     if algorithm not in _DIGITS and algorithm == algorithm.lower():

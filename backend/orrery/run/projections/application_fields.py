@@ -35,9 +35,10 @@ def _custom(document: Object) -> Fields:
 
 def _replicas(document: Object) -> Fields:
     image = dig(document, "spec", "template", "spec", "containers", 0, "image", default="")
+    revision = dig(document, "metadata", "annotations", "deployment.kubernetes.io/revision", default="")[:9]
     return {
         "desired": _number(document, "spec", "replicas"), "actual": _number(document, "status", "readyReplicas") or 0,
-        "detail": image.rpartition("/")[2],
+        "detail": image.rpartition("/")[2], "revision": int(revision) if revision.isdecimal() else 0,
     }
 
 

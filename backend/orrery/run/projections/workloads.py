@@ -15,9 +15,10 @@ from orrery.kernel import (
     TraceEvent,
 )
 from orrery.machinery.kinds.pods import pod_status
-from orrery.machinery.objects import controller_of, dig, find_condition, is_deleting, pod_is_ready
+from orrery.machinery.objects import controller_of, dig, find_condition, is_deleting, labels_of, pod_is_ready
 from orrery.machinery.quantity import milli, units
 from orrery.machinery.resources import LEASES, NODES, PODS
+from orrery.machinery.workloads.image_references import split_tag
 from orrery.machinery.workloads.runtimes import runtime_of
 from orrery.node.events import ContainerChanged
 from orrery.node.kubelet.manifests.static_pods import uid_on_node
@@ -109,6 +110,8 @@ class Workloads:
             flow=stored.flow, message=_notice(pod, scheduled),
             scheduler=dig(pod, "spec", "schedulerName", default=""), decision=self._decisions.get(uid),
             cpu_milli=_requests(pod, "cpu", milli), memory_bytes=_requests(pod, "memory", units),
+            revision=labels_of(pod).get("pod-template-hash") or labels_of(pod).get("controller-revision-hash", ""),
+            tag=split_tag(dig(pod, "spec", "containers", 0, "image", default=""))[1][:128],
         )
 
     # -- nodes

@@ -18,6 +18,7 @@ from orrery.runner.api import (
     manifest,
     metrics,
     objects,
+    offers,
     pictures,
     rights,
     run_file,
@@ -30,7 +31,7 @@ from orrery.runner.routes import Routes
 
 AREAS = (
     actions, answers, clock, components, etcd, event_details, events, logs, manifest, metrics, objects, pictures,
-    rights, run_file, scenes, sequence, stories, timing,
+    offers, rights, run_file, scenes, sequence, stories, timing,
 )
 
 GENERAL = (explain, losses)

@@ -113,6 +113,9 @@ ROUTES: Mapping[str, RouteRule] = {
         /api/logs /api/object/logs /api/rights /api/rights/subjects /api/rights/question /api/rights/body
     """),
     **_all(Need.LOOK, READ, "POST", "/api/answers /api/details"),
+    "GET /api/actions": RouteRule(Need.LOOK, READ),
+    "GET /api/action/{number}": RouteRule(Need.ACT, READ, is_logged=False),
+    "POST /api/action/line": RouteRule(Need.LOOK, READ, is_logged=False),
     "GET /api/run": RouteRule(Need.LOOK, READ, has_whole_run=True),
     "GET /api/run/file": RouteRule(Need.LOOK, READ, has_whole_run=True),
     # Actions in a run
@@ -120,7 +123,7 @@ ROUTES: Mapping[str, RouteRule] = {
     "POST /api/clock": RouteRule(Need.PRESENT, CLOCK, is_logged=False),  # for tests
     **_all(Need.ACT, CHANGE, "POST", """
         /api/fault /api/chaos /api/apply /api/request /api/scale /api/delete /api/etcd/join /api/raft/timing
-        /api/shop /api/repeat
+        /api/shop /api/repeat /api/action /api/action/{number}/stop
     """),
     "POST /api/scene": RouteRule(Need.ACT, SERVER),
     # Ports of their own

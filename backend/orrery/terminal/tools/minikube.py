@@ -7,6 +7,7 @@ from typing import Any
 
 import orjson
 
+from orrery.images.addons.manifests import METRICS_SERVER_URL
 from orrery.kernel import LocalizedText, localized
 from orrery.machinery.objects import dig
 from orrery.terminal.command import Invocation
@@ -18,7 +19,7 @@ from orrery.userland.options import OptionSyntax, ParsedOptions, UsageError
 _IP = OptionSyntax("-n|--node=", harmless="-p|--profile=")
 _SERVICE = OptionSyntax("--url --https --all -n|--namespace=", harmless="-p|--profile=")
 _ADDONS = {
-    "metrics-server": "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
+    "metrics-server": METRICS_SERVER_URL,
     "ingress": "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml",
 }
 _OWN_ADDRESS = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--publish-service="}]'

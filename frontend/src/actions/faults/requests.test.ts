@@ -1,12 +1,13 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { until } from '../../model/until.fixture';
-import { actionsFor, fault, undo } from '../actions';
+import { fault, undo } from '../actions';
+import { faultsFor } from '../menus/faultActions';
 import { expectation } from '../../state/expectation.svelte';
 import { api } from '../../state/api';
 import { settings } from '../../settings/settings.svelte';
 import { store } from '../../state/store.svelte';
 import type { AnyRecord, FaultRecord, RecordSnapshot } from '../../wire';
-import { nodeActions } from '../nodes';
+import { Click } from '../menus/click.svelte';
 import { activeFaults, faultText } from './active';
 import { definitions } from '../../state/definitions.svelte';
 import { DEFINITIONS } from './faults.fixture';
@@ -41,7 +42,7 @@ beforeEach(() => {
   settings.language = 'en';
   show(host('a'), host('b'), process('a/etcd'), process('b/kubelet'));
 });
-const ids = (choice: Parameters<typeof actionsFor>[0]) => actionsFor(choice).map((action) => action.id);
+const ids = (choice: Parameters<typeof faultsFor>[0]) => faultsFor(choice).map((action) => action.id);
 
 it('expects nothing of a cluster that has no quorum', () => {
   const what = { en: 'Nothing can be written.', ko: '' };
@@ -74,9 +75,11 @@ it.each([
   ['no other worker', worker('b', true)],
   ['only if they tolerate', worker('b', false, 'gpu=yes:NoSchedule')],
   ['recreated on other nodes', worker('b', false, 'gpu=yes:PreferNoSchedule')],
-])('expects of a drain: %s', (expected, other) => {
+])('expects of a drain: %s', async (expected, other) => {
   show(...worker('a', false), ...other);
-  void nodeActions('a').find(({ id }) => id === 'drain')!.run();
+  vi.spyOn(api, 'act').mockResolvedValue({ number: 1, line: '', output: '', status: 0, path: [] });
+  const command = { id: 'drain', of: 'host/a', undo: 'uncordon', watch: 'recreated on other nodes' };
+  await new Click({ label: 'Drain', command }, { left: 0, right: 0, top: 0, bottom: 0 }).start();
   expect(expectation.current!.words()).toContain(expected);
   expectation.clear();
 });
@@ -121,7 +124,7 @@ it('offers the possible faults of a target, and repairs for its active ones', ()
   show(host('a'), host('b'), process('a/etcd', 'crashed'), broken('crash-process', 'a/etcd', { component: 'a/etcd' }), broken('fill-disk', 'a', { host: 'a' }), broken('cut-link', 'a|b', { host: 'a', peer: 'b' }));
   expect(ids({ kind: 'component', id: 'a/etcd' })).toEqual(['restart-process', 'crash-host', 'isolate']);
   expect(ids({ kind: 'host', id: 'a' })).toEqual(['crash-host', 'tear-disk', 'tear-disk-2', 'heal-fill-disk', 'isolate', 'heal-cut-link-b']);
-  expect(actionsFor({ kind: 'link', id: 'link/a|b' }).map((action) => action.label)).toEqual(['join b']);
+  expect(faultsFor({ kind: 'link', id: 'link/a|b' }).map((action) => action.label)).toEqual(['join b']);
 });
 
 it('offers nothing for a deleted machine or its components', () => {

@@ -2,7 +2,11 @@
   import IconButton from '../../parts/IconButton.svelte';
   import { onMount } from 'svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { actionsFor, attempt, fault, heal } from '../../actions/actions';
+  import { attempt, fault, heal } from '../../actions/actions';
+  import { activate } from '../../actions/menus/click.svelte';
+  import { groupOf } from '../../actions/menus/groups';
+  import { followOffers } from '../../inspector/actions/offers.svelte';
+  import { anchorOf, CLUSTER } from '../../state/menu.svelte';
   import { inThePresent } from '../../actions/branches';
   import { type Choice, route } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
@@ -37,7 +41,8 @@
   const choice = $derived<Choice | null>(
     faultPanel.target === '' ? null : faultPanel.target.includes('/') ? { kind: 'component', id: faultPanel.target } : { kind: 'host', id: faultPanel.target },
   );
-  const actions = $derived(choice ? actionsFor(choice).filter((action) => action.hint !== undefined && action.icon !== 'heal' && !action.id.startsWith('cut-link')) : []);
+  const offers = followOffers(() => choice ?? CLUSTER);
+  const actions = $derived(groupOf(choice ?? CLUSTER, offers.value ?? []).actions.filter(({ faults, icon, id }) => faults && icon !== 'heal' && !id.startsWith('cut-link')));
   /** A machine that was deleted has no clock, disk or links. */
   const existing = $derived(hosts.filter(({ deleted }) => !deleted));
   const host = $derived(choice?.kind === 'host' && existing.some(({ name }) => name === choice.id) ? choice.id : '');
@@ -89,10 +94,10 @@
       <button class="button" class:on={faultPanel.cutting} aria-pressed={faultPanel.cutting} data-testid="draw-cut" title={t('faults.drawHint')} onclick={() => faultPanel.cut()}><Icon name="cut" size={1.1} />{t('faults.draw')}</button>
     </label>
     {#each actions as action (action.id)}
-      <button class="card fault grid items-center text-start leading-wide" class:danger={action.danger} data-testid="fault-{action.id}" onclick={action.run}>
+      <button class="card fault grid items-center text-start leading-wide" class:danger={action.danger} data-testid="fault-{action.id}" title={action.hint} onclick={(event) => activate(action, anchorOf(event))}>
         <Icon name={action.icon} size={1.2} />
         <b>{action.label}</b>
-        {#if action.hint}<span class="muted">{action.hint}</span>{/if}
+        {#if action.hint && choice}<span class="muted">{action.hint}</span>{/if}
       </button>
     {/each}
     {#if host}

@@ -1,11 +1,14 @@
 <!-- The search of Ctrl-K. It is mounted each time it opens. -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { t } from '../../text/index.svelte';
   import { attempt } from '../../actions/actions';
   import { dialogs } from '../../state/dialogs.svelte';
+  import { fetchOffers } from '../../actions/menus/groups';
+  import { Loader } from '../../inspector/loader.svelte';
+  import { actionFindings, allSubjects, subjectsFor } from './actionFindings';
   import { OF_THE_SERVER, ofTheMachines, ofThePage } from './findings';
   import { type Finding, ranked } from './ranking';
 
@@ -15,7 +18,10 @@
   let at = $state(0);
   let pending = $state(OF_THE_SERVER.length);
   let problem = $state('');
-  const found = $derived(ranked(all, search));
+  const everySubject = allSubjects();
+  const offered = new Loader<Finding[]>();
+  const isBusy = $derived(pending > 0 || offered.loading);
+  const found = $derived(ranked([...all, ...(offered.value ?? [])], search));
   const shown = $derived(found.slice(0, MOST));
 
   onMount(() =>
@@ -25,6 +31,14 @@
       pending -= 1;
     }),
   );
+  $effect(() => {
+    void search;
+    untrack(() => {
+      const subjects = subjectsFor(everySubject, search);
+      const find = async () => actionFindings(subjects, (await attempt(fetchOffers(subjects), (sentence) => (problem = sentence))) ?? []);
+      void offered.ask(JSON.stringify(subjects), find, true);
+    });
+  });
   $effect(() => document.getElementById(`finding-${at}`)?.scrollIntoView({ block: 'nearest' }));
 
   async function choose(finding: Finding | undefined): Promise<void> {
@@ -62,17 +76,17 @@
     oninput={() => (at = 0)}
     onkeydown={keys}
   />
-  <div class="scroll" id="findings" role="listbox" aria-label={t('find.results')} aria-busy={pending > 0}>
+  <div class="scroll" id="findings" role="listbox" aria-label={t('find.results')} aria-busy={isBusy}>
     {#each shown as finding, index (finding)}
       <button class="list-row" id="finding-{index}" role="option" tabindex="-1" aria-selected={index === at} data-testid="finding" data-kind={finding.kind} onclick={() => choose(finding)}>
         <Icon name={finding.icon} tone="brass" />
-        <span class="grow min-w-0 break-anywhere"><b class="weight-600">{finding.title}</b> <span class="muted">{finding.detail}</span></span>
+        <span class="grow min-w-0 break-anywhere"><b class="weight-600">{finding.title}</b> <span class="muted">{finding.detail}</span>{#if finding.line}<span class="block clip mono muted">{finding.line}</span>{/if}</span>
         <span class="muted rigid">{t(`find.kind.${finding.kind}`)}</span>
       </button>
     {/each}
   </div>
   {#snippet actions()}
-    <p class="grow" class:muted={!problem} class:text-red={problem} role="status">{problem || (pending > 0 ? t('inspect.loading') : t(found.length > MOST ? 'find.many' : 'find.count', { count: found.length }))}</p>
+    <p class="grow" class:muted={!problem} class:text-red={problem} role="status">{problem || (isBusy ? t('inspect.loading') : t(found.length > MOST ? 'find.many' : 'find.count', { count: found.length }))}</p>
     <button class="button" onclick={() => (dialogs.finder = false)}>{t('share.close')}</button>
   {/snippet}
 </Dialog>

@@ -1,6 +1,5 @@
 /** Everything that the search can find, and what choosing it does. */
 import { access } from '../../state/access.svelte';
-import { definitions } from '../../state/definitions.svelte';
 import { iconOf } from '../../parts/icons';
 import { searchable } from '../../text/search';
 import { api } from '../../state/api';
@@ -11,7 +10,7 @@ import { inBoth, localize, t, type TextKey } from '../../text/index.svelte';
 import type { DisplayText } from '../../wire';
 import { playScene } from '../../teaching/scenes/playing';
 import { sceneSearch } from '../../teaching/scenes/search.svelte';
-import { actionsFor, nameOf } from '../../actions/actions';
+import { nameOf } from '../../actions/menus/groups';
 import { COMMANDS } from '../commands';
 import { ENTRIES } from '../entries';
 import type { Finding } from './ranking';
@@ -32,17 +31,11 @@ export function ofThePage(): Finding[] {
   return [...views, ...commands.map(({ icon, word, run }) => finding('action', icon, inBoth(word), run))];
 }
 
-/** Machines and their processes, and what can be done to them, to Deployments and to the selection. */
+/** Machines and their processes. */
 export function ofTheMachines(): Finding[] {
   const hosts = [...store.table('host').values()].map(({ name }) => ({ choice: { kind: 'host', id: name } as Choice, icon: 'node' as const }));
   const components = [...store.table('component').values()].map(({ id, name }) => ({ choice: { kind: 'component', id } as Choice, icon: iconOf(name) }));
-  const things = [...hosts, ...components];
-  const selected = route.choice && route.choice.kind !== 'host' && route.choice.kind !== 'component' ? [route.choice] : [];
-  const deployments = [...store.table('object').values()].filter(({ kind, id }) => kind === 'Deployment' && id !== route.choice?.id).map(({ id }): Choice => ({ kind: 'object', id }));
-  const actions = [...selected, ...deployments, ...things.map(({ choice }) => choice)].flatMap((choice) =>
-    actionsFor(choice).map(({ id, icon, label, run }) => ({ ...finding('fault', icon, label, run, nameOf(choice)), names: searchable(label, id, definitions.get(id)?.action ?? '', String(choice.id)) })),
-  );
-  return [...things.map(({ choice, icon }) => finding('object', icon, nameOf(choice), () => route.set({ view: route.cluster, choice }), '', String(choice.id))), ...actions];
+  return [...hosts, ...components].map(({ choice, icon }) => finding('object', icon, nameOf(choice), () => route.set({ view: route.cluster, choice }), '', String(choice.id)));
 }
 
 /** What only the server knows; each list arrives by itself. */

@@ -2,13 +2,16 @@
 import type { IconName } from '../../parts/icons';
 import { matches, wordsOf } from '../../text/search';
 
-/** Equally good results are listed in this order. Faults are last, so that Enter after a name breaks nothing. */
-export const KINDS = ['view', 'action', 'term', 'chapter', 'scene', 'exercise', 'picture', 'concept', 'object', 'fault'] as const;
+/** Equally good results are listed in this order. Commands and faults are last, so that Enter after a name breaks nothing. */
+export const KINDS = ['view', 'action', 'term', 'chapter', 'scene', 'exercise', 'picture', 'concept', 'object', 'command', 'fault'] as const;
+const acts = (kind: Finding['kind']) => kind === 'command' || kind === 'fault';
 
 export interface Finding {
   kind: (typeof KINDS)[number];
   title: string;
   detail: string;
+  /** The command that it runs. */
+  line?: string;
   icon: IconName;
   /** Its names and its description, made with `searchable`. */
   names: string;
@@ -25,7 +28,7 @@ function termsFor(all: readonly Finding[], search: string): Finding[] {
   const names = asked ? [Object.hasOwn(SHORT, asked) ? SHORT[asked]! : asked.replace(/s$/, ''), asked] : [];
   const among = (some: readonly Finding[]) => names.flatMap((name) => byGrade(some, wordsOf(name)));
   const terms = among(all.filter(({ kind }) => kind === 'term'));
-  return terms.length > 0 ? terms : among(all.filter(({ kind }) => kind !== 'fault'));
+  return terms.length > 0 ? terms : among(all.filter(({ kind }) => !acts(kind)));
 }
 
 /** First exact names, then names with all words, then descriptions. Without a search: views and actions. */
@@ -39,7 +42,7 @@ function byGrade(all: readonly Finding[], words: readonly string[]): Finding[] {
   const scored = all.flatMap((finding) => {
     const { kind, names, about } = finding;
     if (!matches(`${names}\n${about}`, words)) return [];
-    const grade = !matches(names, words) ? 2 : kind !== 'fault' && names.split(/\n| ?[()]/).includes(words.join(' ')) ? 0 : 1;
+    const grade = !matches(names, words) ? 2 : !acts(kind) && names.split(/\n| ?[()]/).includes(words.join(' ')) ? 0 : 1;
     return [{ finding, score: grade * KINDS.length + KINDS.indexOf(kind) }];
   });
   return scored.sort((a, b) => a.score - b.score).map(({ finding }) => finding);

@@ -8,7 +8,7 @@ import { topology } from './topology.fixture';
 import { TrafficRoutes } from './traffic';
 
 const pod = (name: string, node: string, order: number): PodRecord => ({
-  type: 'pod', id: `pod/${name}`, uid: name, namespace: 'default', name, node, phase: 'Running', status: 'Running', ready: true, actual: 'running', running: 1, cpu_milli: 0, memory_bytes: 0, lost: false,
+  type: 'pod', id: `pod/${name}`, uid: name, namespace: 'default', name, node, phase: 'Running', status: 'Running', ready: true, actual: 'running', running: 1, cpu_milli: 0, memory_bytes: 0, revision: '', tag: '', lost: false,
   terminating: false, ip: '10.244.1.2', owner: null, containers: [], restarts: 0, created_ns: order, flow: 0, message: '', scheduler: '', decision: null,
 });
 

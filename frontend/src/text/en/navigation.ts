@@ -40,4 +40,5 @@ export const navigation = {
   'first.title': 'Try:',
   'first.pod': 'Create a Pod',
   'first.leader': 'Crash the etcd leader',
+  'find.kind.command': 'Command',
 } as const;

@@ -40,4 +40,5 @@ export const navigation = {
   'first.title': '해 보세요:',
   'first.pod': 'Pod 만들기',
   'first.leader': 'etcd 리더 강제 종료',
+  'find.kind.command': '명령',
 } as const;

@@ -42,7 +42,7 @@ const inOrder = (a: { created_ns: number; name: string }, b: typeof a) => a.crea
 /** What is known of a thing from its name alone. */
 export const namedOnly = (role: AppRecord['role'], namespace: string, kind: string, name: string, address = ''): AppRecord => ({
   type: 'app', id: `app/${namespace}/${kind}/${name}`, address, role, kind, namespace, name, owner: null, created_ns: 0, gone_ns: null, deleting: false,
-  desired: null, actual: 0, state: '', detail: '', outside: '', node_port: 0, affinity: false, pods: [], endpoints: [], routes: [], admits: null, reaches: null,
+  desired: null, actual: 0, state: '', detail: '', outside: '', revision: 0, node_port: 0, affinity: false, pods: [], endpoints: [], routes: [], admits: null, reaches: null,
 });
 
 /** `keeps`: whether a deleted thing is still drawn. */

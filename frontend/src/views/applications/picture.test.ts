@@ -5,7 +5,7 @@ import { OWN, pictureOf, type Wanted } from './picture';
 
 const app = (role: AppRecord['role'], kind: string, name: string, fields: Partial<AppRecord> = {}): AppRecord => ({ ...namedOnly(role, 'default', kind, name, `object:object/${kind.toLowerCase()}s/default/${name}`), ...fields });
 const pod = (name: string, owner: string | null = null): PodRecord => ({
-  type: 'pod', id: `pod/${name}`, uid: name, namespace: 'default', name, node: 'worker-1', phase: 'Running', status: 'Running', ready: true, actual: 'running', running: 1, cpu_milli: 0, memory_bytes: 0, lost: false,
+  type: 'pod', id: `pod/${name}`, uid: name, namespace: 'default', name, node: 'worker-1', phase: 'Running', status: 'Running', ready: true, actual: 'running', running: 1, cpu_milli: 0, memory_bytes: 0, revision: '', tag: '', lost: false,
   terminating: false, ip: null, owner, containers: [], restarts: 0, created_ns: 1, flow: 0, message: '', scheduler: '', decision: null,
 });
 const way = (client: string, fields: Partial<TrafficRecord> = {}): TrafficRecord => ({

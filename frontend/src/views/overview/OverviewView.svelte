@@ -7,7 +7,6 @@
   import { player } from '../../player/player.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
-  import { styleOf } from './layout/rects';
   import './map.css';
   import { ClusterMap, provideMap } from './map.svelte';
   import OverviewArrows from './OverviewArrows.svelte';
@@ -15,6 +14,8 @@
   import ServiceRow from './services/ServiceRow.svelte';
   import type { Task } from './task';
   import Wires from './Wires.svelte';
+  import AddWorker from './workers/AddWorker.svelte';
+  import ZoneView from './workers/ZoneView.svelte';
   import Waiting from './workers/Waiting.svelte';
   import WorkerView from './workers/WorkerView.svelte';
 
@@ -74,11 +75,8 @@
         data-level={plan.inside.level}
         bind:this={root}
       >
-        {#each plan.zones as { name, rect } (name)}
-          <div class="zone absolute flex" style={styleOf(rect)} data-zone={name}>
-            <span class="minor clip muted weight-600" title={name}>{name}</span>
-          </div>
-        {/each}
+        {#each plan.zones as zone (zone.name)}<ZoneView {...zone} />{/each}
+        {#if plan.newWorker}<AddWorker rect={plan.newWorker} />{/if}
         {#if !task}<ControlPlane />{/if}
         <Waiting />
         {#each map.hasWorkers ? plan.workers : [] as [name, rect] (name)}
@@ -98,12 +96,5 @@
 <style>
   section.scroll {
     overflow-x: hidden;
-  }
-
-  .zone {
-    align-items: end;
-    padding: 0 0.9em 0.15em;
-    border-radius: 0.9em;
-    background: color-mix(in srgb, var(--line) 28%, transparent);
   }
 </style>

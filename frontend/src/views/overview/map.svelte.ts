@@ -23,6 +23,7 @@ import { Subjects } from './subjects';
 import { detailsOfTask, type Task, taskBox } from './task';
 import { machinesOf } from './troubles';
 import { applicationsByAge, byAge, initialsOf, isAddon, ownWordsOf, paintAt } from './workers/pods';
+import { versionsOf } from './workers/versions';
 
 export interface Seats {
   pods: readonly PodRecord[];
@@ -68,6 +69,7 @@ export class ClusterMap {
 
   private readonly podsIn = (tables: Tables) => all('pod', tables).filter((pod) => !isAddon(pod, this.subjects));
   readonly pods = $derived(this.podsIn(store).sort(byAge));
+  readonly versions = $derived(versionsOf(this.pods, store.table('app')));
   private readonly changedNs = $derived(this.task?.changedNs);
   private readonly before = $derived(
     this.changedNs === undefined ? this.played.before : store.tablesAt(this.changedNs),

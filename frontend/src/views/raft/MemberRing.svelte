@@ -162,7 +162,7 @@
         {:else if raft.standing !== 'voter'}{t(`raft.${raft.standing}`)}
         {:else}{#if raft.role === 'leader'}<Icon name="star" size={1} fill />{/if}{raft.role === 'pre-candidate' && (large || ring.radius < 58) ? t('raft.preShort') : t(`raft.${raft.role}`)}{/if}
       </span>
-      {#if !member.up && !outside && (large || ring.radius < 58)}<span class="hue flex"><Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1.2} /></span>
+      {#if !member.up && !outside}<span class="hue flex"><Icon name={member.component.state === 'hung' ? 'hang' : 'cross'} size={1.2} /></span>
       {:else if (!large && ring.radius >= 58) || !outside}<span class="muted">{t('raft.term', { term: raft.term })}</span>{/if}
     </svelte:element>
     <svg class="timer absolute no-pointer" style:left={rem(place.x - halo - 6)} style:top={rem(place.y - halo - 6)} style:width={rem(2 * halo + 12)} style:height={rem(2 * halo + 12)} viewBox="{-halo - 6} {-halo - 6} {2 * halo + 12} {2 * halo + 12}" aria-hidden="true">

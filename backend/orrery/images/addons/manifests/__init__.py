@@ -12,6 +12,7 @@ from typing import Any
 import yaml
 
 FOLDER = Path(__file__).parent
+METRICS_SERVER_URL = "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml"
 _PUBLISHED = {
     re.compile(r"https://github\.com/kubernetes-sigs/metrics-server/releases/.*/components\.yaml"): "metrics-server",
     re.compile(r"https://(kubernetes|k8s)\.io/examples/application/php-apache\.yaml"): "php-apache",

@@ -34,6 +34,8 @@ export interface Layout extends Plane, Grid {
   isUpright: boolean;
   scrolls: boolean;
   services: Rect;
+  /** The button that adds a worker. */
+  newWorker?: Rect;
   /** The type of the waiting Pods, as a share of the map's. `queue` is in em of that type. */
   queueScale: number;
 }
@@ -43,6 +45,7 @@ const LIVE = { w: 84, h: 40, low: 35 };
 /** `besideWorkers`: the height of the rest. A question or a longer caption takes its room from the workers alone, while they have it. */
 const LESSON = { w: 55.5, besideWorkers: 14.4, worker: 10 };
 const CLOUD_ROW = 4.9;
+const NEW_WORKER = { w: 1.8, gap: 0.4 };
 const LARGEST_REM = 1.4;
 const NARROWEST = 36;
 /** Below this width, arrows have only their numbers, and the boxes get the room. */
@@ -67,13 +70,15 @@ export function layoutOf(space: Space, { zones, hasCloud, hasServices, isLesson,
   const [row, strip] = [hasServices ? 3.9 : 0.4, isUpright ? plane.addons.h : 0];
   const area = rect(margin, top, width - 2 * margin, Math.max(0, offered - top - row - strip));
   const isFramed = !isLesson && zones.some(({ name }) => name);
-  const grid = gridOf(zones, area, isUpright, isFramed, isUpright && !isLesson ? 8.42 : 5.4);
+  const spare = isLesson || isUpright ? 0 : NEW_WORKER.w + NEW_WORKER.gap;
+  const grid = gridOf(zones, { ...area, w: area.w - spare }, isUpright, isFramed, isUpright && !isLesson ? 8.42 : 5.4);
   const height = top + grid.height + row + strip;
   const queueScale = isLesson ? rem / em : 1;
   const atFoot = (place: Rect) => (isUpright ? { ...place, y: height - strip } : place);
   return {
     ...plane,
     ...grid,
+    ...(spare ? { newWorker: rect(width - margin - NEW_WORKER.w, top, NEW_WORKER.w, grid.height) } : {}),
     queueScale,
     queue: scaled(plane.queue, 1 / queueScale),
     addons: atFoot(plane.addons),

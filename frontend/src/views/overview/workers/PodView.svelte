@@ -1,5 +1,6 @@
 <!-- A Pod as a card with two lines, a chip with one, or a dot. -->
 <script lang="ts">
+  import { clicks } from '../../../actions/menus/click.svelte';
   import Countdown from '../../../parts/Countdown.svelte';
   import { podTitle } from '../../../pictures/figure/make';
   import Sign from '../../../pictures/figure/Sign.svelte';
@@ -27,6 +28,10 @@
     const isOther = map.subjects.marks.some((mark) => mark.startsWith('pod:')) && !map.subjects.has(`pod:${pod.uid}`);
     return map.isLesson ? { ...spelledOut(pod), faint: isOther && !pod.terminating } : inShort(pod, isCutOff);
   });
+  const version = $derived(map.isLesson || isGone ? undefined : map.versions.get(pod.uid));
+  const versionName = $derived(version ? version.tag || t(version.isOld ? 'overview.old' : 'apps.new') : '');
+  /** Its number on the path of the request that is shown; 0 if it is not on it. */
+  const hop = $derived((clicks.shown?.progress?.path.findIndex((each) => each.pod === pod.uid) ?? -1) + 1);
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
   const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3));
@@ -60,15 +65,21 @@
 <Thing
   {box}
   {rect}
-  look="{form.level !== 'dot' ? '' : initials ? 'dot' : 'dot small'} {map.played.card?.pod === pod.uid
+  look="{form.level !== 'dot' ? '' : initials ? 'dot' : 'dot small'} {version?.isOld ? 'old' : ''} {hop ||
+  map.played.card?.pod === pod.uid
     ? 'followed'
     : ''}"
   paint={map.paintOf(applicationOf(pod))}
-  name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{pod.node &&
-  !map.plan.workers.has(pod.node)
-    ? `, ${pod.node}`
-    : ''}"
+  name="{pod.name} {localize(isGone || isCutOff ? box.state : spelledOut(pod).state)}{versionName &&
+    ` (${versionName})`}{pod.node && !map.plan.workers.has(pod.node) ? `, ${pod.node}` : ''}"
 >
+  {#if hop}<b class="flag absolute minor no-pointer on-brass" data-testid="hop">{hop}</b>
+  {:else if version && form.level !== 'dot'}<b
+      class="flag absolute minor no-pointer clip {version.isOld ? 'on-chip muted' : 'on-brass'}"
+      data-testid="version"
+    >
+      {fitted(versionName, rect.w / 2)}
+    </b>{/if}
   {#if form.level !== 'dot'}
     <i class="colour painted absolute no-pointer"></i>
     <span class="words">
@@ -102,6 +113,14 @@
     inset: -0.55em -0.4em auto auto;
     border: 0.1em solid var(--hue);
     scale: 0.72;
+  }
+
+  .flag {
+    z-index: 1;
+    inset: auto -0.15em -0.3em auto;
+    padding: 0 0.35em;
+    border-radius: 0.5em;
+    line-height: 1.1;
   }
 
   .colour {

@@ -54,6 +54,12 @@
     background: var(--pattern), color-mix(in srgb, var(--app) 50%, var(--card));
   }
 
+  /* During a rollout, the dots of the old version are hollow. */
+  .pods > :global(.thing.dot.ok.old) {
+    border: 0.1em dashed var(--app);
+    background: var(--card);
+  }
+
   /* Among hundreds, only a full colour stands out. */
   .pods > :global(.thing.dot.small:is(.bad, .wait)) {
     z-index: 1;

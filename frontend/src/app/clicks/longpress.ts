@@ -21,7 +21,10 @@ export function watchLongPresses(): () => void {
     const pressed = event.target as Node;
     timer = setTimeout(() => {
       const target = pressed.isConnected ? pressed : document.elementFromPoint(start.x, start.y); // it may be redrawn
-      if (!handled) target?.dispatchEvent(new MouseEvent('contextmenu', { clientX: start.x, clientY: start.y, bubbles: true, cancelable: true }));
+      if (!handled)
+        target?.dispatchEvent(
+          new MouseEvent('contextmenu', { clientX: start.x, clientY: start.y, bubbles: true, cancelable: true }),
+        );
     }, RESTS_MS);
   };
   const move = (event: PointerEvent) => {
@@ -31,7 +34,13 @@ export function watchLongPresses(): () => void {
     handled = true;
     forget();
   };
-  const listeners = [['pointerdown', down], ['pointermove', move], ['pointerup', forget], ['pointercancel', forget], ['contextmenu', menu]] as const;
+  const listeners = [
+    ['pointerdown', down],
+    ['pointermove', move],
+    ['pointerup', forget],
+    ['pointercancel', forget],
+    ['contextmenu', menu],
+  ] as const;
   for (const [name, listener] of listeners) addEventListener(name, listener as EventListener, true);
   return () => {
     forget();

@@ -1,0 +1,43 @@
+"""The actions of the page's menus, other than faults. Each is defined once, in the file of its subject."""
+
+from collections.abc import Iterable, Iterator
+
+from orrery.kernel import localized
+from orrery.records.offers import OfferGroup
+from orrery.run.actions.catalogue import cluster, nodes, objects, placement, rollouts, services, workloads
+from orrery.run.actions.catalogue.definition import Action
+from orrery.run.actions.catalogue.subject import ClusterView, Subject
+
+ACTIONS: dict[str, Action] = {
+    action.id: action
+    for module in (cluster, nodes, rollouts, workloads, placement, services, objects)
+    for action in module.ACTIONS
+}
+
+
+def offers_for(view: ClusterView, addresses: Iterable[str]) -> Iterator[OfferGroup]:
+    """The actions of each subject that exists, followed by those of its workload."""
+    found = filter(None, map(view.subject, addresses))
+    subjects = {each.address: each for subject in found for each in (subject, subject.workload) if each is not None}
+    for subject in subjects.values():
+        offers = tuple(action.offer(subject) for action in ACTIONS.values() if action.applies_to(subject))
+        yield OfferGroup(
+            of=subject.address, kind=subject.kind, name=subject.name, offers=offers, has_gpu=nodes.has_gpu(subject)
+        )
+
+
+def find_action(view: ClusterView, name: str, address: str) -> tuple[Action, Subject]:
+    """Raises ValueError if either is missing, or if the action does not apply."""
+    action, subject = ACTIONS.get(name), view.subject(address)
+    if subject is None or not subject.types:
+        raise ValueError(localized(
+            "{name} does not exist any more: choose another object",
+            "{name}(이/가) 더 이상 없습니다. 다른 오브젝트를 선택하세요.", name=address.rpartition("/")[2],
+        ))
+    if action is None or not action.applies_to(subject):
+        raise ValueError(localized(
+            "{name} does not offer the action {action} now: open its menu again",
+            "지금은 {name}에 {action} 작업을 할 수 없습니다. 메뉴를 다시 여세요.",
+            name=subject.name or subject.address, action=name,
+        ))
+    return action, subject

@@ -1,0 +1,29 @@
+"""Writes command lines. Every name and value is quoted here, so that text never becomes a command."""
+
+import shlex
+
+import orjson
+import yaml
+
+from orrery.run.actions.catalogue.subject import Document, Subject
+
+
+def kubectl(subject: Subject, *words: str) -> str:
+    """A line in the subject's namespace. Empty words are left out."""
+    namespace = ("-n", subject.namespace) if subject.namespace not in ("", "default") else ()
+    return shlex.join(("kubectl", *namespace, *filter(None, words)))
+
+
+def patch(subject: Subject, spec: Document) -> str:
+    return kubectl(subject, "patch", subject.reference, "-p", orjson.dumps({"spec": spec}).decode())
+
+
+def patch_pods(subject: Subject, pod_spec: Document) -> str:
+    return patch(subject, {"template": {"spec": pod_spec}})
+
+
+def apply(*documents: Document) -> str:
+    """The shell expands nothing in this here-document. YAML indents further lines of a value, so none can end it."""
+    unshared = orjson.loads(orjson.dumps(documents))  # shared values would become YAML anchors
+    text = yaml.safe_dump_all(unshared, sort_keys=False, default_flow_style=None, allow_unicode=True)
+    return f"kubectl apply -f - <<'EOF'\n{text}EOF"

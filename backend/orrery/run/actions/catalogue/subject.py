@@ -1,0 +1,130 @@
+"""What an action is done to, and the cluster around it at one instant."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from itertools import count
+from typing import Any
+
+from orrery.machinery.objects import controller_of, dig, name_of, namespace_of
+from orrery.machinery.resources import NODES, PODS, Resource, by_kind
+from orrery.run.inventory import Inventory
+from orrery.run.projections.custom_kinds import label_of
+from orrery.run.projections.objects import MOST_OWNERS
+from orrery.run.simulation import Simulation
+
+Document = dict[str, Any]
+
+ROLLING = ("deployments", "statefulsets", "daemonsets")
+WORKLOADS = (*ROLLING, "replicasets", "replicationcontrollers", "jobs")
+DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
+
+
+class ClusterView:
+    """Reads a run without changing it."""
+
+    def __init__(self, run: Simulation, inventory: Inventory | None = None, at_ns: int | None = None) -> None:
+        self.run = run
+        self._inventory = inventory or Inventory(run.kernel, run.projections.object_versions)
+        self._at_ns = run.kernel.now_ns if at_ns is None else at_ns
+        self._lists: dict[str, list[Document]] = {}
+
+    def get(self, resource: Resource, namespace: str, name: str) -> Document | None:
+        past = self._inventory.history.past(resource, namespace, name)
+        version = past.at(self._at_ns) if past is not None else None
+        return None if past is None or version is None else self._inventory.document(past, version)
+
+    def all_of(self, resource: Resource, namespace: str | None = None) -> Iterator[Document]:
+        if resource.plural not in self._lists:
+            self._lists[resource.plural] = [each for _, each in self._inventory.all_of(resource, self._at_ns)]
+        return (each for each in self._lists[resource.plural] if namespace in (None, namespace_of(each)))
+
+    def free_name(self, resource: Resource, namespace: str, name: str) -> str:
+        """The first of `web`, `web-2`, `web-3` and so on that no object has."""
+        names = (name if number == 1 else f"{name}-{number}" for number in count(1))
+        return next(each for each in names if self.get(resource, namespace, each) is None)
+
+    def subject(self, address: str) -> "Subject | None":
+        match address.split("/"):
+            case ["cluster"]:
+                return Subject(self, address, ("cluster",))
+            case ["zone", zone]:
+                return Subject(self, address, ("zone",), zone)
+            case ["host", name] | ["object", "nodes", "", name]:
+                return self._machine(name)
+            case ["object", label, namespace, name]:
+                resource = self._inventory.find(label)
+                return resource and self._object(resource, namespace, name)
+        return None
+
+    def subject_of(self, resource: Resource, document: Document) -> "Subject":
+        label, namespace, name = label_of(resource), namespace_of(document), name_of(document)
+        kind = resource.kind.lower() if label == resource.plural else label
+        address = f"object/{label}/{namespace}/{name}"
+        return Subject(self, address, ("object", label), name, namespace, f"{kind}/{name}", document)
+
+    def _object(self, resource: Resource, namespace: str, name: str) -> "Subject | None":
+        """An animation may still show a Pod that is gone. It has no actions, but its workload does."""
+        if document := self.get(resource, namespace, name):
+            return self.subject_of(resource, document)
+        past = self._inventory.history.past(resource, namespace, name)
+        if past is None or resource is not PODS:
+            return None
+        return replace(self.subject_of(resource, self._inventory.document(past, past.versions[-1])), types=())
+
+    def _machine(self, name: str) -> "Subject | None":
+        """A machine may have no Node, and a Node no machine."""
+        host, node = self.run.kernel.hosts.get(name), self.get(NODES, "", name)
+        types = (*(("object", "nodes") if node else ()), *((host.role,) if host and not host.deleted else ()))
+        return Subject(self, f"host/{name}", types, name, "", f"node/{name}", node or {}) if types else None
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """`types`: "object" and its resource, the role of a machine, "zone" or "cluster". `reference`: its name for
+    kubectl, such as "deployment/cart"."""
+
+    view: ClusterView
+    address: str
+    types: tuple[str, ...]
+    name: str = ""
+    namespace: str = ""
+    reference: str = ""
+    document: Document = field(default_factory=dict)
+
+    @property
+    def kind(self) -> str:
+        return str(self.document.get("kind", ""))
+
+    @property
+    def spec(self) -> Document:
+        return self.document.get("spec") or {}
+
+    @property
+    def template(self) -> Document:
+        """A workload's Pod template, or the Pod itself."""
+        return self.spec.get("template") or self.document
+
+    @property
+    def pod_spec(self) -> Document:
+        return self.template.get("spec") or {}
+
+    @property
+    def container(self) -> Document:
+        """The one that kubectl takes by default."""
+        containers: list[Document] = self.pod_spec.get("containers") or [{}]
+        default = dig(self.template, "metadata", "annotations", DEFAULT_CONTAINER)
+        return next((each for each in containers if each.get("name") == default), containers[0])
+
+    @property
+    def workload(self) -> "Subject | None":
+        """The topmost workload among its owners."""
+        found = None
+        for _ in range(MOST_OWNERS):
+            owner = controller_of((found or self).document) or {}
+            resource = by_kind(owner.get("apiVersion", ""), owner.get("kind", ""))
+            if resource is None or resource.plural not in WORKLOADS:
+                break
+            if (document := self.view.get(resource, self.namespace, owner["name"])) is None:
+                break
+            found = self.view.subject_of(resource, document)
+        return found

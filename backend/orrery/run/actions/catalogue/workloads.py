@@ -1,0 +1,173 @@
+"""Actions that size, expose and protect a workload."""
+
+from orrery.images.addons.manifests import METRICS_SERVER_URL
+from orrery.kernel import localized
+from orrery.machinery.objects import dig, labels_of, name_of
+from orrery.machinery.resources import APISERVICES, HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
+from orrery.machinery.selectors import from_object
+from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, Action, Question, Values
+from orrery.run.actions.catalogue.lines import kubectl
+from orrery.run.actions.catalogue.subject import ROLLING, Subject
+
+SCALABLE = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
+NAME, REPLICAS = localized("Name", "이름"), localized("Replicas", "레플리카 수")
+AMOUNTS = {
+    ("requests", "cpu"): localized("CPU request", "CPU 요청량"),
+    ("requests", "memory"): localized("Memory request", "메모리 요청량"),
+    ("limits", "cpu"): localized("CPU limit", "CPU 제한"),
+    ("limits", "memory"): localized("Memory limit", "메모리 제한"),
+}
+
+
+def replicas(it: Subject) -> int:
+    return int(it.spec.get("replicas", 1))
+
+
+def scale(it: Subject, count: object) -> str:
+    return kubectl(it, "scale", it.reference, f"--replicas={count}")
+
+
+def _is_unowned(it: Subject) -> bool:
+    return it.workload is None
+
+
+def _autoscaler(it: Subject) -> str:
+    for each in it.view.all_of(HORIZONTALPODAUTOSCALERS, it.namespace):
+        target = dig(each, "spec", "scaleTargetRef", default={})
+        if (target.get("kind"), target.get("name")) == (it.kind, it.name):
+            return name_of(each)
+    return ""
+
+
+def _scale_note(it: Subject) -> str:
+    return _autoscaler(it) and localized(
+        "An autoscaler manages this number, and may change it back.",
+        "오토스케일러가 이 수를 관리하므로 다시 바뀔 수 있습니다.",
+    )
+
+
+def _amount(it: Subject, part: str, name: str) -> str:
+    return str(dig(it.container, "resources", part, name, default=""))
+
+
+def _resources_form(it: Subject) -> list[Question]:
+    return [Question("-".join(key), label, _amount(it, *key), AMOUNT) for key, label in AMOUNTS.items()]
+
+
+def _set_resources(it: Subject, form: Values) -> str:
+    """To kubectl, the amount 0 means that the request or limit is removed."""
+    def flag(part: str) -> str:
+        names = [name for name in ("cpu", "memory") if form[f"{part}-{name}"] or _amount(it, part, name)]
+        amounts = ",".join(f"{name}={form[f'{part}-{name}'] or 0}" for name in names)
+        return amounts and f"--{part}={amounts}"
+
+    return kubectl(it, "set", "resources", it.reference, "-c", it.container["name"], flag("requests"), flag("limits"))
+
+
+def _expose_form(it: Subject) -> list[Question]:
+    port = dig(it.container, "ports", 0, "containerPort", default=80)
+    return [
+        Question("name", NAME, it.view.free_name(SERVICES, it.namespace, it.name)),
+        Question("type", localized("Type", "타입"), choices=("ClusterIP", "NodePort", "LoadBalancer")),
+        Question("port", localized("Port", "포트"), 80 if port == 8080 else port, PORT),
+        Question("target-port", localized("Container port", "컨테이너 포트"), port, PORT),
+    ]
+
+
+def _expose(it: Subject, form: Values) -> str:
+    if it.kind not in ("StatefulSet", "DaemonSet"):
+        return kubectl(it, "expose", it.reference, *(f"--{name}={value}" for name, value in form.items()))
+    # kubectl cannot expose these kinds.
+    ports = f"--tcp={form['port']}:{form['target-port']}"
+    selector = ",".join(f"{key}={value}" for key, value in labels_of(it.template).items())
+    created = kubectl(it, "create", "service", form["type"].lower(), form["name"], ports)
+    return f"{created} && {kubectl(it, 'set', 'selector', 'service', form['name'], selector)}"
+
+
+def _lacks_metrics(it: Subject) -> bool:
+    return it.view.get(APISERVICES, "", "v1beta1.metrics.k8s.io") is None
+
+
+def _autoscale_form(it: Subject) -> list[Question]:
+    least = max(1, replicas(it))
+    return [
+        Question("min", localized("Fewest replicas", "최소 레플리카 수"), least, NUMBER),
+        Question("max", localized("Most replicas", "최대 레플리카 수"), least + 4, NUMBER),
+        Question("cpu", localized("Target CPU (%)", "목표 CPU 사용률 (%)"), 50, NUMBER),
+    ]
+
+
+def _autoscale(it: Subject, form: Values) -> str:
+    line = kubectl(it, "autoscale", it.reference, f"--min={form['min']}", f"--max={form['max']}",
+                   f"--cpu={form['cpu']}%")
+    return f"{line} && kubectl apply -f {METRICS_SERVER_URL}" if _lacks_metrics(it) else line
+
+
+def _autoscale_note(it: Subject) -> str:
+    notes = [
+        localized(
+            "An autoscaler needs the add-on metrics-server, so this also installs it. ",
+            "오토스케일러에는 metrics-server 애드온이 필요하므로 함께 설치합니다. ",
+        ) if _lacks_metrics(it) else "",
+        "" if _amount(it, "requests", "cpu") or _amount(it, "limits", "cpu") else localized(
+            "It cannot work until these Pods request CPU: set their requests first.",
+            "이 Pod에 CPU 요청량이 없으면 동작하지 않습니다. 먼저 요청량을 설정하세요.",
+        ),
+    ]
+    return localized("{addon}{cpu}", "{addon}{cpu}", addon=notes[0], cpu=notes[1]) if any(notes) else ""
+
+
+def _budget(it: Subject) -> str:
+    for each in it.view.all_of(PODDISRUPTIONBUDGETS, it.namespace):
+        selector = dig(each, "spec", "selector")
+        if selector is not None and from_object(selector).matches(labels_of(it.template)):
+            return name_of(each)
+    return ""
+
+
+def _add_budget(it: Subject, form: Values) -> str:
+    name, selector = it.view.free_name(PODDISRUPTIONBUDGETS, it.namespace, it.name), from_object(it.spec["selector"])
+    return kubectl(it, "create", "pdb", name, f"--selector={selector}", f"--min-available={form['available']}")
+
+
+ACTIONS = (
+    Action(
+        "scale-down", localized("Remove a replica", "레플리카 하나 줄이기"), SCALABLE, "minus", place="stepper",
+        line=lambda it, _: scale(it, max(0, replicas(it) - 1)), when=_is_unowned, note=_scale_note,
+    ),
+    Action(
+        "scale", localized("Scale", "레플리카 수 조정"), SCALABLE, "layers", place="stepper",
+        line=lambda it, form: scale(it, form["replicas"]), when=_is_unowned, note=_scale_note,
+        form=lambda it: [Question("replicas", REPLICAS, replicas(it), NUMBER)], face=lambda it: str(replicas(it)),
+    ),
+    Action(
+        "scale-up", localized("Add a replica", "레플리카 하나 늘리기"), SCALABLE, "plus", place="stepper",
+        line=lambda it, _: scale(it, replicas(it) + 1), when=_is_unowned, note=_scale_note,
+    ),
+    Action(
+        "resources", localized("Requests and limits", "요청량과 제한"), ROLLING, "chip",
+        line=_set_resources, form=_resources_form,
+    ),
+    Action("expose", localized("Expose", "Service로 노출"), ROLLING, "globe", line=_expose, form=_expose_form),
+    Action(
+        "autoscale", localized("Autoscale", "오토스케일링"), SCALABLE, "charts",
+        line=_autoscale, form=_autoscale_form, note=_autoscale_note,
+        when=lambda it: _is_unowned(it) and not _autoscaler(it),
+    ),
+    Action(
+        "stop-autoscaling", localized("Stop autoscaling", "오토스케일링 끄기"), SCALABLE, "charts",
+        line=lambda it, _: kubectl(it, "delete", f"hpa/{_autoscaler(it)}"), when=_autoscaler,
+    ),
+    Action(
+        "budget", localized("Disruption budget", "중단 예산(PDB) 추가"), ROLLING, "shield",
+        line=_add_budget, when=lambda it: not _budget(it),
+        form=lambda it: [Question(
+            "available", localized("Pods that must stay available", "항상 사용 가능해야 하는 Pod 수"),
+            max(1, replicas(it) - 1), NUMBER,
+        )],
+    ),
+    Action(
+        "remove-budget", localized("Remove the budget", "중단 예산(PDB) 제거"), ROLLING, "shield",
+        line=lambda it, _: kubectl(it, "delete", f"pdb/{_budget(it)}"), when=_budget,
+    ),
+)

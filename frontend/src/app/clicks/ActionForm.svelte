@@ -1,0 +1,67 @@
+<!-- The fields of an action, with the command that their values make. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { Command } from '../../actions/menus/action';
+  import { actingAt } from '../../actions/menus/groups';
+  import { Loader } from '../../inspector/loader.svelte';
+  import { api } from '../../state/api';
+  import { localize, t } from '../../text/index.svelte';
+  import CommandLine from './CommandLine.svelte';
+
+  const { command, onsubmit }: { command: Command; onsubmit: (values: Record<string, string>) => unknown } = $props();
+  const fields = untrack(() => command.form ?? []);
+  const values = $state(Object.fromEntries(fields.map(({ name, value }) => [name, value])));
+  const line = new Loader<string>();
+  let form: HTMLElement;
+
+  $effect(() => {
+    const request = { action: command.id, of: command.of, values: { ...values } };
+    untrack(() => void line.ask(JSON.stringify(request), () => api.actionLine(request, actingAt()), true));
+  });
+  onMount(() => {
+    const frame = requestAnimationFrame(() => {
+      const first = form.querySelector<HTMLElement>('input, select, [type=submit]');
+      first?.focus();
+      if (first instanceof HTMLInputElement) first.select();
+    });
+    return () => cancelAnimationFrame(frame);
+  });
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    if (line.loading || !line.failed) onsubmit({ ...values });
+  }
+</script>
+
+<form class="grid gap-8 one-column" bind:this={form} onsubmit={submit}>
+  <div class="grid gap-8 {fields.length > 2 ? 'two-columns' : 'one-column'}">
+    {#each fields as { name, label, choices, is_number } (name)}
+      <label class="grid gap-2 one-column">
+        <span class="muted">{localize(label)}</span>
+        {#if choices.length > 0}
+          <select data-testid="field-{name}" bind:value={values[name]}>
+            {#each choices as choice (choice)}<option>{choice}</option>{/each}
+          </select>
+        {:else}
+          <input
+            class="mono"
+            inputmode={is_number ? 'numeric' : undefined}
+            maxlength="300"
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck="false"
+            data-testid="field-{name}"
+            bind:value={values[name]}
+          />
+        {/if}
+      </label>
+    {/each}
+  </div>
+  {#if line.failed}<p class="notice red" role="alert" data-testid="form-problem">
+      {line.failed === '?' ? t('app.failed') : line.failed}
+    </p>
+  {:else if command.line}<CommandLine line={line.value ?? command.line} />{/if}
+  <button type="submit" class="button {command.danger ? 'danger' : 'primary'}" data-testid="click-confirm">
+    {fields.length > 0 ? t('act.run') : localize(command.label ?? '')}
+  </button>
+</form>

@@ -1,0 +1,67 @@
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { Action } from '../../actions/menus/action';
+  import { activate, isStep } from '../../actions/menus/click.svelte';
+  import { nameOf } from '../../actions/menus/groups';
+  import ActionCard from '../../inspector/actions/ActionCard.svelte';
+  import { placedAt, returningFocus } from '../../parts/placing';
+  import { loadPurposes, purposeOf } from '../../parts/purpose.svelte';
+  import { type Anchor, menu, type Subject } from '../../state/menu.svelte';
+  import { route } from '../../state/route.svelte';
+  import { t } from '../../text/index.svelte';
+
+  const { at, subject }: { at: Anchor; subject: Subject } = $props();
+  const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+  let list: HTMLElement;
+  const choice = $derived(subject.kind === 'zone' || subject.kind === 'cluster' ? null : subject);
+  const first: Action[] = $derived(
+    choice
+      ? [{ id: 'inspect', label: t('act.inspect'), icon: 'eye', place: 'usual', show: () => route.choose(choice) }]
+      : [],
+  );
+  const close = () => (menu.open = null);
+
+  onMount(() => {
+    loadPurposes();
+    (list.querySelector('button') ?? list).focus({ preventScroll: true });
+  });
+  $effect(() => void (nameOf(subject) || close())); // its Pod is gone
+
+  function choose(action: Action): void {
+    activate(action, isStep(action) ? list.getBoundingClientRect() : at);
+    if (!isStep(action)) close();
+  }
+
+  function keys(event: KeyboardEvent): void {
+    const items = [...list.querySelectorAll<HTMLElement>('button:enabled')];
+    const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : STEPS[event.key];
+    if (event.key === 'Escape') close();
+    else if (by) items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)?.focus();
+    else
+      return void (
+        (event.key.startsWith('Page') || (event.key === 'k' && (event.ctrlKey || event.metaKey))) &&
+        close()
+      );
+    event.preventDefault();
+    event.stopPropagation();
+  }
+</script>
+
+<svelte:window
+  onpointerdown={({ target }) => list.contains(target as Node) || close()}
+  onkeydowncapture={keys}
+  onhashchange={close}
+/>
+
+<div
+  class="popup at-click"
+  role="menu"
+  tabindex="-1"
+  aria-label={t('act.menu', { name: nameOf(subject) })}
+  data-testid="menu"
+  bind:this={list}
+  {@attach returningFocus}
+  {@attach placedAt(at)}
+>
+  <ActionCard {subject} isMenu {first} about={choice ? purposeOf(choice) : ''} onchoose={choose} />
+</div>

@@ -1,0 +1,40 @@
+/** Places a popup next to what was clicked, and keeps it in the window when it grows. */
+import type { Anchor } from '../state/menu.svelte';
+
+type Size = Pick<DOMRect, 'width' | 'height'>;
+
+const GAP = 8;
+/** A popup opens below anything in the top bar, so that it leaves the other buttons free. */
+const TOP_BAR = 70;
+
+const within = (start: number, length: number, room: number) => Math.max(GAP, Math.min(start, room - length - GAP));
+
+/** Beside the anchor if there is room, and otherwise below or above it. */
+export function placeOf(at: Anchor, { width, height }: Size, window: Size): { left: number; top: number } {
+  const beside = [at.right + GAP, at.left - width - GAP].find((left) => left === within(left, width, window.width));
+  if (beside !== undefined && at.bottom > TOP_BAR) return { left: beside, top: within(at.top, height, window.height) };
+  const isBelow = at.bottom + height + 2 * GAP <= window.height || at.top < window.height - at.bottom;
+  return {
+    left: within(at.left, width, window.width),
+    top: within(isBelow ? at.bottom + GAP : at.top - height - GAP, height, window.height),
+  };
+}
+
+export const placedAt = (at: Anchor) => (popup: HTMLElement) => {
+  const place = () => {
+    const { left, top } = placeOf(at, popup.getBoundingClientRect(), { width: innerWidth, height: innerHeight });
+    Object.assign(popup.style, { left: `${left}px`, top: `${top}px` });
+  };
+  const observer = new ResizeObserver(place);
+  for (const each of [popup, document.documentElement]) observer.observe(each);
+  return () => observer.disconnect();
+};
+
+/** Gives the focus back when a popup closes, unless something else has taken it. */
+export function returningFocus(popup: HTMLElement): () => void {
+  const before = document.activeElement;
+  return () => {
+    const isLost = document.activeElement === document.body || popup.contains(document.activeElement);
+    if (isLost && before instanceof HTMLElement) before.focus({ preventScroll: true });
+  };
+}

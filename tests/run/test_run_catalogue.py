@@ -1,0 +1,189 @@
+"""Every action of the menus has its effect on a cluster, replays, and keeps text from becoming a command."""
+
+import re
+import shlex
+
+import pytest
+import yaml
+from action_cases import CART, FRONT, STORIES, TO_CART, address_in
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from kube import container, thing, workload
+
+from orrery.cluster import parse
+from orrery.images.addons import documents
+from orrery.kernel import SECOND
+from orrery.records.offers import ActionRequest
+from orrery.run.actions.catalogue import ACTIONS, find_action, offers_for
+from orrery.run.actions.catalogue.subject import ClusterView
+from orrery.run.actions.clicks import Click
+from orrery.run.simulation import Simulation
+from orrery.teaching.scenes.terminal import Screen
+from orrery.terminal.terminal import MAX_SINGLE_USE
+
+CLUSTER = "{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: 1, workers: 4}"
+TYPED = {"logs": ("pod:cart", "", "GET /"), "all-logs": ("object/deployments/shop/api", "", r"\[pod/api-"),
+         "shell": ("pod:cart", "hostname", r"cart-\w+-\w+\n"), "ssh": ("host/worker-2", "hostname", "worker-2\n")}
+
+
+class Shop(Simulation):
+    def __init__(self, *more):
+        super().__init__(1, parse(CLUSTER))
+        self.actions.apply([*documents("shop"), *more])
+        self.kernel.run_for(12 * SECOND)
+
+    def finish(self, command):
+        for _ in range(900):
+            if command.status is None:
+                self.kernel.run_for(SECOND // 10)
+        return command
+
+    def start(self, action, of, **values):
+        return Click(ClusterView(self), ActionRequest(action=action, of=address_in(self, of), values=values))
+
+    def click(self, action, of, **values):
+        click = self.start(action, of, **values)
+        self.finish(click.command)
+        return click.progress()
+
+    def offers(self, of):
+        return {each.id: each for each in next(offers_for(ClusterView(self), [address_in(self, of)])).offers}
+
+    def shows(self, look, expected):
+        return re.search(expected, self.finish(self.terminal.run_once(f"kubectl {look}")).output)
+
+    def expect(self, look, expected):
+        for _ in range(60):
+            if self.shows(look, expected):
+                return
+            self.kernel.run_for(2 * SECOND)
+        pytest.fail(f"kubectl {look} has not printed {expected}, but {self.shows(look, '(?s).*')[0]}")
+
+
+@pytest.fixture(scope="module")
+def shop():
+    return Shop()
+
+
+def test_every_action_has_a_test():
+    in_stories = {case.action for story in STORIES.values() for case in story}
+    assert {*in_stories, *TYPED, "force-delete", "add-worker", "remove-worker"} == {*ACTIONS}
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("story", STORIES)
+def test_an_action_runs_the_line_that_it_shows_and_has_its_effect(story):
+    shop = Shop()
+    for case in STORIES[story]:
+        assert not case.look or not shop.shows(case.look, case.expected), f"{case} holds before the action"
+        shown = shop.offers(case.of)[case.action].line
+        done = shop.click(case.action, case.of, **case.values)
+        assert done.status == 0, done
+        assert case.values or done.line == shown
+        if case.look:
+            shop.expect(case.look, case.expected)
+        else:
+            assert re.search(case.expected, done.output)
+
+
+@pytest.mark.parametrize("action", TYPED)
+def test_an_interactive_line_works_in_a_terminal(shop, action):
+    of, then, expected = TYPED[action]
+    session = shop.terminal.open(screen := Screen("", ""))
+    for line in (shop.offers(of)[action].line, then):
+        shop.terminal.type(session, line, columns=120, language="en")
+        shop.kernel.run_for(SECOND)
+    shop.terminal.close(session)
+    assert re.search(expected, screen.text), screen.text
+    with pytest.raises(ValueError, match="interactive"):
+        shop.start(action, of)
+
+
+def test_workers_come_and_go_and_a_stuck_pod_can_be_forced_out_and_all_of_it_replays():
+    shop = Shop()
+    shop.click("add-worker", "cluster")
+    shop.expect("get node worker-5", " Ready")
+    pod, node = address_in(shop, "pod:cart"), shop.shows("-n shop get pods -l app=cart -o wide", r"worker-\d")[0]
+    shop.actions.fault("crash-host", host=node)
+    assert "force-delete" not in shop.offers(pod)
+    assert [shop.click(each, pod).status for each in ("delete", "force-delete")] == [0, 0]
+    with pytest.raises(ValueError, match="does not exist any more"):
+        shop.start("describe", pod)
+    assert [bool(each.offers) for each in offers_for(ClusterView(shop), [pod])] == [False, True]
+    shop.click("remove-worker", f"host/{node}")
+    shop.expect(f"get node {node}", "NotFound")
+    again = Simulation(1, parse(CLUSTER))
+    again.kernel.inbox.replay(shop.kernel.inbox.inputs, until_ns=shop.kernel.now_ns)
+    assert again.kernel.trace.digest() == shop.kernel.trace.digest()
+
+
+def test_a_pod_offers_the_actions_of_its_deployment(shop):
+    groups = [*offers_for(ClusterView(shop), [address_in(shop, "pod:cart"), CART, "host/nowhere", "nonsense"])]
+    assert [each.kind for each in groups] == ["Pod", "Deployment"]
+
+
+def test_every_object_has_a_menu_and_asking_changes_nothing(shop):
+    before, everything = shop.kernel.trace.digest(), [each.id for each in shop.projections.objects.by_key.values()]
+    groups = [*offers_for(ClusterView(shop), everything)]
+    assert len(groups) == len(everything) and all(each.offers and not each.has_gpu for each in groups)
+    assert shop.kernel.trace.digest() == before
+
+
+def test_a_request_shows_its_path_up_to_where_it_was_dropped():
+    shop = Shop()
+    path = shop.click("request", FRONT).path
+    assert [(hop.service, hop.is_dns, hop.is_ok) for hop in path] == [
+        ("frontend", True, True), ("frontend", False, True), ("api", False, True), ("cart", False, True),
+    ]
+    shop.click("block", TO_CART)
+    last = shop.click("request", FRONT).path[-1]
+    assert (last.service, last.result.en) == ("cart", "dropped: no rules")
+
+
+def test_a_new_version_is_one_that_the_registry_has():
+    images = {"a": "nginx:1.27-alpine", "b": "localhost:5000/own", "c": "own:v2", "d": "nginx", "e": "httpd:2.4"}
+    shop = Shop(*(workload("Deployment", name, container(image=image), replicas=0) for name, image in images.items()))
+    lines = [shop.offers(f"object/deployments/default/{name}")["new-version"].line for name in images]
+    assert [line.partition("=")[2] for line in lines[:3]] == ["nginx:1.28-alpine", "localhost:5000/own:1.1", "own:v3"]
+    for action in ("new-version", "broken-version"):
+        shop.click(action, CART)
+        shop.kernel.run_for(SECOND)
+    assert shop.offers(CART)["new-version"].line.endswith(":1.2")
+
+
+@settings(max_examples=60, deadline=None, derandomize=True)
+@given(st.lists(st.sampled_from([*"a-;'\"$`!|&<>()\\#*=, \n한", "EOF", "--all"]), min_size=1, max_size=6).map("".join))
+def test_a_value_is_refused_or_stays_one_word(shop, text):
+    def line(name, of, /, **values):
+        action, subject = find_action(ClusterView(shop), name, of)
+        return action.line(subject, action.read(subject, values))
+
+    try:
+        label, manifest = line("label", "host/worker-1", key=text), line("run-custom", "cluster", name=text)
+    except ValueError as error:
+        assert str(error).startswith("Key: enter a word")
+        return
+    assert shlex.split(label) == ["kubectl", "label", "node/worker-1", f"{text.strip()}=ssd", "--overwrite"]
+    assert not text.startswith("-") and manifest.split("\n").count("EOF") == 1
+    assert yaml.safe_load("\n".join(manifest.split("\n")[1:-1]))["metadata"]["name"] == text.strip()
+
+
+def test_the_shell_takes_odd_names_and_values_as_text(shop):
+    name = "--all; echo $(hostname) 'x' !!"
+    shop.actions.apply([thing("Role", name, version="rbac.authorization.k8s.io/v1")])
+    shop.kernel.run_for(SECOND)
+    done = shop.click("delete-object", f"object/roles/default/{name}")
+    assert done.status == 0 and f'"{name}" deleted' in done.output
+    for text in ("$(hostname)`id`", "!!", "a'b\"c"):
+        done = shop.click("run-custom", "cluster", name=text)
+        assert done.status == 1 and text[:3] in done.output, done
+
+
+def test_commands_that_wait_are_limited_and_can_be_stopped(shop):
+    waiting = [shop.start("describe", CART) for _ in range(MAX_SINGLE_USE)]
+    with pytest.raises(ValueError, match="still running"):
+        shop.start("describe", CART)
+    shop.terminal.close(shop.terminal.open(Screen("", "")))
+    waiting[0].stop()
+    assert [shop.finish(each.command).status for each in waiting] == [130, *[0] * (MAX_SINGLE_USE - 1)]
+    assert shop.click("describe", CART).status == 0

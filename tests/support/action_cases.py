@@ -1,0 +1,105 @@
+"""Every action of the catalogue with its effect, in stories that each begin on a cluster with the demo shop."""
+
+from typing import NamedTuple
+
+from orrery.run.actions.catalogue.subject import ClusterView
+
+
+class Case(NamedTuple):
+    """Soon after the action, `kubectl <look>` prints `expected`. Without `look`, the action itself prints it."""
+
+    action: str
+    of: str
+    look: str
+    expected: str
+    values: dict[str, str] = {}  # noqa: RUF012
+
+
+def address_in(run, of):
+    """Replace "pod:cart" by the address of the oldest Pod whose name begins like that."""
+    if not of.startswith("pod:"):
+        return of
+    ids = (each.id for each in run.projections.objects.by_key.values())
+    found = next(each for each in ids if each.startswith(f"object/pods/shop/{of[4:]}"))
+    assert ClusterView(run).subject(found)
+    return found
+
+
+def _pods(app, *fields, namespace="shop"):
+    columns = ",".join(f"C{number}:{field}" for number, field in enumerate(fields))
+    return f"-n {namespace} get pods -l app={app} --no-headers -o 'custom-columns={columns}'"
+
+
+def _only(row, count=1):
+    return rf"\A({row} *\n){{{count}}}\Z"
+
+
+CART, API, WEB = "object/deployments/shop/cart", "object/deployments/shop/api", "object/deployments/default/web"
+FRONT, TO_CART = "object/services/shop/frontend", "object/services/shop/cart"
+READY, NODE = ".status.containerStatuses[0].ready", ".spec.nodeName"
+IMAGES = _pods("cart", ".spec.containers[0].image", READY)
+VISITORS = "-n shop get deploy visitors"
+TAINTS = "get node worker-2 -o 'jsonpath=[{.spec.taints[*].key}]'"
+CALL_CART = "-n shop exec deploy/api -- wget -qO- -T 2 http://cart"
+
+STORIES = {
+    "rollouts": [
+        Case("new-version", CART, IMAGES, _only(r"\S+:1.1 +true")),
+        Case("broken-version", CART, "-n shop get pods -l app=cart", "ErrImagePull|ImagePullBackOff|CrashLoop"),
+        Case("roll-back", CART, IMAGES, _only(r"\S+:1.1 +true")),
+        Case("restart", CART, _pods("cart", ".metadata.annotations", READY), _only(r".*restartedAt.* true")),
+        Case("pause-rollout", CART, "-n shop describe deploy cart", "DeploymentPaused"),
+        Case("set-image", CART, "-n shop get deploy cart -o wide", r"1/1 +0 .*:7",
+             {"image": "example.com/shop/cart:7"}),
+        Case("resume-rollout", CART, IMAGES, _only(r"\S+:7 +true")),
+        Case("resources", CART, _pods("cart", ".spec.containers[0].resources", READY),
+             _only(r"map\[requests:map\[cpu:50m memory:\w+\]\] +true"), {"requests-cpu": "50m", "limits-memory": ""}),
+    ],
+    "sizes": [
+        Case("scale-up", CART, _pods("cart", READY), _only("true", 2)),
+        Case("scale-down", CART, _pods("cart", READY), _only("true")),
+        Case("scale", API, _pods("api", READY), _only("true", 3), {"replicas": "3"}),
+        Case("budget", API, "-n shop get pdb api", r"api +2 +N/A +1 "),
+        Case("remove-budget", API, "-n shop get pdb", "No resources"),
+        Case("autoscale", CART, "-n shop get hpa cart", r"cpu: \d+%/50% +1 +5 +1 "),
+        Case("more-traffic", FRONT, "-n shop get deploy cart", r"cart +([2-5])/\1"),
+        Case("stop-autoscaling", CART, "-n shop get hpa", "No resources"),
+        Case("less-traffic", FRONT, VISITORS, "2/2"),
+        Case("traffic", FRONT, VISITORS, "6/6", {"visitors": "6"}),
+    ],
+    "services": [
+        Case("request", FRONT, "", "frontend:1.0"),
+        Case("block", TO_CART, CALL_CART, "timed out|exit code"),
+        Case("unblock", TO_CART, CALL_CART, "cart:1.0"),
+        Case("run-deployment", "cluster", "get deploy web", "3/3"),
+        Case("expose", WEB, "-n shop exec deploy/api -- wget -qO- http://web.default", "Welcome to nginx"),
+        Case("more-traffic", "object/services/default/web", "logs deploy/web --all-pods", r"(?s)(GET / .*){4}"),
+        Case("expose", "object/daemonsets/kube-system/kube-proxy", "-n kube-system describe svc kube-proxy",
+             r"Endpoints: +[\d.]+:80,"),
+        Case("delete-object", WEB, "get pods -l app=web", "No resources"),
+        Case("run-too-big", "cluster", "describe pods -l app=too-big", "Insufficient cpu"),
+        Case("run-custom", "cluster", _pods("db", ".spec.priority", READY, namespace="default"), _only("1000 +true"),
+             {"name": "db", "image": "redis:7", "replicas": "1", "priority": "high", "memory": ""}),
+    ],
+    "nodes": [
+        Case("spread", API, _pods("api", ".spec.topologySpreadConstraints[0].maxSkew", NODE, READY),
+             r"\A1 +(\S+) +true\n1 +(?!\1)\S+ +true\n\Z", {"whenUnsatisfiable": "DoNotSchedule"}),
+        Case("label", "host/worker-2", "get nodes -l disktype=ssd -o name", _only("node/worker-2")),
+        Case("taint", "host/worker-2", "-n shop get pods --field-selector spec.nodeName=worker-2", "No resources",
+             {"effect": "NoExecute"}),
+        Case("select-nodes", CART, "-n shop describe pods -l app=cart", "(?s)disktype=ssd.*untolerated taint"),
+        Case("tolerate", CART, _pods("cart", NODE, READY), _only("worker-2 +true")),
+        Case("any-node", CART, _pods("cart", ".spec.nodeSelector", READY), _only("<none> +true")),
+        Case("untaint", "host/worker-2", TAINTS, r"\[\]"),
+        Case("unlabel", "host/worker-2", "get nodes -l disktype", "No resources"),
+        Case("cordon", "host/worker-2", TAINTS, "unschedulable"),
+        Case("uncordon", "host/worker-2", TAINTS, r"\[\]"),
+        Case("drain", "host/worker-1", "-n shop get pods --field-selector spec.nodeName=worker-1", "No resources"),
+        Case("force-drain", "host/worker-3", "-n shop get po --field-selector spec.nodeName=worker-3", "No resources"),
+    ],
+    "pods": [
+        Case("describe", "pod:cart", "", "Controlled By: +ReplicaSet/cart"),
+        Case("label", "pod:cart", "-n shop get pods -l team=blue -o name", _only(r"pod/cart-\S+")),
+        Case("delete", "pod:cart", _pods("cart", ".metadata.labels.team", READY), _only("<none> +true")),
+    ],
+}
