@@ -1,8 +1,6 @@
 """The demo shop: its requests, probes, logs and versions, and its use of CPU."""
 
 import re
-from pathlib import Path
-from string import Template
 
 import pytest
 from terminal_client import Simulation
@@ -11,14 +9,15 @@ from watched_cluster import WatchedCluster
 from orrery.cluster import parse
 from orrery.images.addons import documents
 from orrery.kernel import DEFAULT_EPOCH_S
+from orrery.records.offers import ActionRequest
+from orrery.run.actions.catalogue.subject import ClusterView
+from orrery.run.actions.clicks import Click
 from orrery.runner.demo import begin_with_shop
 from orrery.runner.live_run import LiveRun
 from orrery.runner.run_clock import RunClock
 
 pytestmark = pytest.mark.integration
 
-ACTIONS = Path(__file__).parents[2] / "frontend" / "src" / "actions" / "actions.ts"
-SAMPLE = Template(re.search("`(apiVersion: apps/v1[^`]*)`", ACTIONS.read_text())[1]).substitute(name="web", replicas=3)
 
 
 def shop_on(workers, seed):
@@ -39,7 +38,7 @@ def test_the_workers_differ_by_what_their_pods_request(seed):
 
 def test_two_workers_have_room_for_the_sample_deployment_and_a_second_cart():
     cluster = shop_on(2, 1)
-    cluster.apply(SAMPLE)
+    Click(ClusterView(cluster.simulation), ActionRequest(action="run-deployment", of="cluster"))
     cluster.run("kubectl -n shop scale deployment cart --replicas 2")
     cluster.wait(10)
     assert [pod.ready for pod in cluster.records("pod") if pod.namespace != "kube-system"] == [True] * 12

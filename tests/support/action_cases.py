@@ -12,7 +12,7 @@ class Case(NamedTuple):
     of: str
     look: str
     expected: str
-    values: dict[str, str] = {}  # noqa: RUF012
+    values: dict[str, str] = {}
 
 
 def address_in(run, of):
@@ -54,6 +54,8 @@ STORIES = {
         Case("resume-rollout", CART, IMAGES, _only(r"\S+:7 +true")),
         Case("resources", CART, _pods("cart", ".spec.containers[0].resources", READY),
              _only(r"map\[requests:map\[cpu:50m memory:\w+\]\] +true"), {"requests-cpu": "50m", "limits-memory": ""}),
+        Case("resources", CART, "-n shop describe pods -l app=cart", "OOMKilled",
+             {"requests-memory": "2Mi", "limits-memory": "2Mi"}),
     ],
     "sizes": [
         Case("scale-up", CART, _pods("cart", READY), _only("true", 2)),
@@ -87,7 +89,7 @@ STORIES = {
         Case("label", "host/worker-2", "get nodes -l disktype=ssd -o name", _only("node/worker-2")),
         Case("taint", "host/worker-2", "-n shop get pods --field-selector spec.nodeName=worker-2", "No resources",
              {"effect": "NoExecute"}),
-        Case("select-nodes", CART, "-n shop describe pods -l app=cart", "(?s)disktype=ssd.*untolerated taint"),
+        Case("select-nodes", CART, "-n shop get events", "pod/cart.*didn't match Pod's node affinity/selector"),
         Case("tolerate", CART, _pods("cart", NODE, READY), _only("worker-2 +true")),
         Case("any-node", CART, _pods("cart", ".spec.nodeSelector", READY), _only("<none> +true")),
         Case("untaint", "host/worker-2", TAINTS, r"\[\]"),

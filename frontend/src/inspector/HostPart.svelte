@@ -10,6 +10,7 @@
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
+  import Related from './Related.svelte';
   import WhyPart from './WhyPart.svelte';
 
   const { name }: { name: string } = $props();
@@ -84,7 +85,7 @@
       </ul>
     </section>
   {/if}
-  {#if node}<ObjectText resource="nodes" namespace="" name={node.name} />{/if}
+  {#if node}<Related resource="nodes" namespace="" name={node.name} /><ObjectText resource="nodes" namespace="" name={node.name} />{/if}
 {:else}
   <h3 class="mono">{name}</h3>
   <p class="muted">{t('inspect.gone')}</p>

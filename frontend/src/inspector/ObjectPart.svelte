@@ -5,6 +5,8 @@
   import Actions from './Actions.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
+  import Related from './Related.svelte';
+  import Rollout from './Rollout.svelte';
   import WhyPart, { WITH_STORY } from './WhyPart.svelte';
 
   const { id }: { id: string } = $props();
@@ -18,12 +20,14 @@
     <p class="muted">{record.kind} · {record.summary}</p>
   </section>
   <Actions choice={{ kind: 'object', id }} />
+  <Rollout resource={record.resource} namespace={record.namespace} name={record.name} />
   {#if WITH_STORY.includes(record.resource)}<WhyPart address="object:{id}" state={record.resource_version} />{/if}
   <Facts>
     {#if record.namespace}<dt>{t('inspect.namespace')}</dt><dd class="mono">{record.namespace}</dd>{/if}
     {#if record.owner}<dt>{t('inspect.owner')}</dt><dd class="mono">{record.owner}</dd>{/if}
     <dt>{t('objects.version')}</dt><dd class="mono">{record.resource_version}</dd>
   </Facts>
+  <Related resource={record.resource} namespace={record.namespace} name={record.name} />
   <ObjectText resource={record.resource} namespace={record.namespace} name={record.name} version={record.resource_version} open />
 {:else}
   <h3 class="mono">{id.replace('object/', '')}</h3>

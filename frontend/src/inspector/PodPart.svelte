@@ -10,6 +10,7 @@
   import DecisionPart from './DecisionPart.svelte';
   import Facts from '../parts/Facts.svelte';
   import ObjectText from './ObjectText.svelte';
+  import Related from './Related.svelte';
   import PodHardware from './PodHardware.svelte';
   import PodStandIns from './PodStandIns.svelte';
   import WhyPart from './WhyPart.svelte';
@@ -70,6 +71,7 @@
   {/if}
   <PodHardware {pod} />
   {#if decision && !pending}<DecisionPart record={decision} />{/if}
+  <Related resource="pods" namespace={pod.namespace} name={pod.name} />
   <ObjectText resource="pods" namespace={pod.namespace} name={pod.name} version={pod.status} />
 {:else}
   <p class="muted">{t('inspect.gone')}</p>

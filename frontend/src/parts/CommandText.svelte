@@ -3,7 +3,11 @@
   const { line }: { line: string } = $props();
 </script>
 
-<code class="mono">{#each line.split(/(\s+)/) as part, number (number)}<span class:nowrap={number % 2 === 0 && part.length < 30}>{part}</span>{/each}</code>
+<code class="mono">
+  {#each line.split(/(\s+)/) as part, number (number)}<span class:nowrap={number % 2 === 0 && part.length < 30}>
+      {part}
+    </span>{/each}
+</code>
 
 <style>
   code {

@@ -1,4 +1,5 @@
 /** What follows a click on an action: its form, its command and output, or its error, at the place of the click. */
+import { access } from '../../state/access.svelte';
 import { type Api, apiOf } from '../../state/api';
 import { currentBranch } from '../../state/currentBranch.svelte';
 import { drawer } from '../../state/drawer.svelte';
@@ -33,7 +34,8 @@ export const isStep = ({ command }: Clicked): boolean => command?.place === 'ste
 export function activate(action: Clicked, at: Anchor): void {
   const { command, show } = action;
   if (show) return show();
-  if (command?.effect === 'terminal') return typeInTerminal(command.line!);
+  const isTyped = command?.effect === 'terminal' || (command?.effect === 'logs' && !access.may('pictures'));
+  if (isTyped) return typeInTerminal(command.line!);
   if (command?.effect === 'logs') {
     const [, resource = '', namespace = '', name = ''] = command.of.split('/');
     return showLogs({ resource, namespace, name });

@@ -85,8 +85,19 @@ function viewsOf(subject: Subject): Action[] {
       ]
     : [];
   if (subject.kind !== 'pod' && subject.kind !== 'object') return found;
-  const show = () => route.set({ view: 'objects', part: 'yaml', choice: subject });
-  return [...found, { id: 'yaml', label: t('act.yaml'), icon: 'yaml', place, need: 'act', show }];
+  const inObjects = (part: string) => () => route.set({ view: 'objects', part, choice: subject });
+  return [
+    ...found,
+    {
+      id: 'related',
+      label: t(subject.id.startsWith('object/deployments/') ? 'act.revisions' : 'act.related'),
+      icon: 'events',
+      place,
+      need: 'pictures',
+      show: inObjects(''),
+    },
+    { id: 'yaml', label: t('act.yaml'), icon: 'yaml', place, need: 'pictures', show: inObjects('yaml') },
+  ];
 }
 
 /** The subject's own actions, as far as this person may use them. */

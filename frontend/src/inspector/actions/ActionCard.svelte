@@ -87,7 +87,7 @@
   {/if}
 {/snippet}
 
-<div class="grid gap-8 one-column" aria-busy={isLoading} data-testid="actions">
+<div class="grid gap-8 one-column" data-testid="actions">
   {#each groups as group, number (group.key)}
     <div class="grid gap-4 one-column" role="group" aria-label={group.title}>
       {#if isMenu || number > 0}<p class="clip weight-650" title={group.title}>{group.title}</p>{/if}
@@ -99,7 +99,11 @@
   {:else if isLoading}<p class="muted">{t('inspect.loading')}</p>
   {:else if about || groups[0]!.actions.some(({ command, hint }) => command ?? hint)}
     <div class="preview on-chip rounded pad-4-8" class:no-phone={!isMenu || groups.length > 1 || !about}>
-      <p data-testid="command-preview">{#if previewed?.command?.line}<CommandText line={previewed.command.line} />{:else}<span class="muted">{previewed?.hint || about || t('act.pointAt')}</span>{/if}</p>
+      <p data-testid="command-preview">
+        {#if previewed?.command?.line}<CommandText line={previewed.command.line} />{:else}<span class="muted">
+            {previewed?.hint || about || t('act.pointAt')}
+          </span>{/if}
+      </p>
     </div>
   {/if}
 </div>

@@ -69,4 +69,7 @@ export const pictures = {
   'overview.guests': 'on {hosts}:',
   'overview.balancer.brief': 'balancer',
   'overview.silent': 'heartbeat is late',
+  'overview.clients': '{count} {count|Pod|Pods}',
+  'overview.addWorker': 'Add a worker',
+  'overview.old': 'old',
 } as const;

@@ -69,4 +69,7 @@ export const pictures = {
   'overview.guests': '{hosts}에서 실행:',
   'overview.balancer.brief': '밸런서',
   'overview.silent': '하트비트 지연',
+  'overview.clients': 'Pod {count}개',
+  'overview.addWorker': '워커 추가',
+  'overview.old': '이전',
 } as const;

@@ -46,8 +46,8 @@ def _next_image(it: Subject) -> str:
         container.get("image", "") for each in reversed(_revisions(it))
         for container in dig(each.get("data") or each, "spec", "template", "spec", "containers", default=())
     )
-    good = (each for each in (current, *earlier) if split_tag(each)[0] == repository and _exists(it, each))
-    tags = [*_tags_after(split_tag(next(good, ""))[1])] or _FIRST_VERSIONS
+    good = (tag for name, tag in map(split_tag, (current, *earlier)) if name == repository and _VERSION.match(tag))
+    tags = [*_tags_after(next((tag for tag in good if _exists(it, f"{repository}:{tag}")), ""))] or _FIRST_VERSIONS
     return next((image for tag in tags if _exists(it, image := f"{repository}:{tag}")), "")
 
 

@@ -1,12 +1,14 @@
 """Actions that size, expose and protect a workload."""
 
+from collections.abc import Mapping
+
 from orrery.images.addons.manifests import METRICS_SERVER_URL
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of
 from orrery.machinery.resources import APISERVICES, HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
 from orrery.machinery.selectors import from_object
 from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, Action, Question, Values
-from orrery.run.actions.catalogue.lines import kubectl
+from orrery.run.actions.catalogue.lines import kubectl, patch_pods
 from orrery.run.actions.catalogue.subject import ROLLING, Subject
 
 SCALABLE = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
@@ -55,13 +57,19 @@ def _resources_form(it: Subject) -> list[Question]:
 
 
 def _set_resources(it: Subject, form: Values) -> str:
-    """To kubectl, the amount 0 means that the request or limit is removed."""
-    def flag(part: str) -> str:
-        names = [name for name in ("cpu", "memory") if form[f"{part}-{name}"] or _amount(it, part, name)]
-        amounts = ",".join(f"{name}={form[f'{part}-{name}'] or 0}" for name in names)
-        return amounts and f"--{part}={amounts}"
+    """`kubectl set resources` cannot remove an amount, so an emptied field takes a patch."""
+    amounts: dict[str, dict[str, str | None]] = {}
+    for part, name in AMOUNTS:
+        if form[f"{part}-{name}"] or _amount(it, part, name):
+            amounts.setdefault(part, {})[name] = form[f"{part}-{name}"] or None
+    if any(None in each.values() for each in amounts.values()):
+        return patch_pods(it, {"containers": [{"name": it.container["name"], "resources": amounts}]})
+    flags = (f"--{part}={_pairs(each)}" for part, each in amounts.items())
+    return kubectl(it, "set", "resources", it.reference, "-c", it.container["name"], *flags)
 
-    return kubectl(it, "set", "resources", it.reference, "-c", it.container["name"], flag("requests"), flag("limits"))
+
+def _pairs(values: Mapping[str, object]) -> str:
+    return ",".join(f"{key}={value}" for key, value in values.items())
 
 
 def _expose_form(it: Subject) -> list[Question]:
@@ -79,7 +87,7 @@ def _expose(it: Subject, form: Values) -> str:
         return kubectl(it, "expose", it.reference, *(f"--{name}={value}" for name, value in form.items()))
     # kubectl cannot expose these kinds.
     ports = f"--tcp={form['port']}:{form['target-port']}"
-    selector = ",".join(f"{key}={value}" for key, value in labels_of(it.template).items())
+    selector = _pairs(labels_of(it.template))
     created = kubectl(it, "create", "service", form["type"].lower(), form["name"], ports)
     return f"{created} && {kubectl(it, 'set', 'selector', 'service', form['name'], selector)}"
 

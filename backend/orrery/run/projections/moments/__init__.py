@@ -43,7 +43,9 @@ class Moments:
         }
 
     def _is_animated(self, flow: int) -> bool:
-        return flow in self._flows.by_number and self._flows.by_number[flow].kind in ANIMATED_FLOWS
+        """With `kubectl run --rm`, a person wants to see the output, and not how the temporary Pod is created."""
+        found = self._flows.by_number.get(flow)
+        return found is not None and found.kind in ANIMATED_FLOWS and " --rm " not in found.title
 
     def _started(self, event: FlowStarted) -> None:
         if event.kind == "fault":

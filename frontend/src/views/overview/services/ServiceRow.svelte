@@ -27,7 +27,13 @@
     const link = first ? clientsLink(first, all('traffic'), store.table('pod')) : undefined;
     if (link) memory.clients = { of: first, link };
     const known = memory.clients?.of === first ? memory.clients.link : undefined;
-    const clients = link ?? (map.pods.some((pod) => applicationOf(pod) === known?.application) ? known : undefined);
+    const seen = link ?? known;
+    const own = map.pods.filter((pod) => applicationOf(pod) === seen?.application);
+    const count = own.filter(({ actual }) => actual === 'running').length;
+    const clients =
+      seen && own.length > 0
+        ? { ...seen, box: { ...seen.box, state: t('overview.clients', { count }), address: `pod:${own[0]!.uid}` } }
+        : link;
     const places = servicePlaces(plan, services.length + Number(hasRoom));
     const links = atMost(chainOf(services, !!clients), places.length);
     return [...(hasRoom ? [clients] : []), ...links].flatMap((link, at) =>
