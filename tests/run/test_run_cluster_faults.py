@@ -214,10 +214,11 @@ def test_the_loss_of_a_zone_is_one_fault_and_one_problem(fault, cause):
     cluster.fault(fault, 60, zone="zone-a")
     assert faults(cluster) == [f"{fault}/zone-a"] and not answers(cluster)
     assert [node.name for node in cluster.records("node") if node.ready != "True"] == ["worker-1", "worker-2"]
-    assert f"zone zone-a {cause}" in problems(cluster) and "The node" not in problems(cluster)
-    assert "zone zone-a" in " ".join(cluster.why("host:worker-2"))
+    assert f"zone-a {cause}" in problems(cluster) and "The node" not in problems(cluster)
+    assert "zone-a" in " ".join(cluster.why("host:worker-2"))
     cluster.fault(f"heal-{fault}", 45, zone="zone-a")
     assert faults(cluster) == [] and answers(cluster)
+    assert ("zone-a is back" in cluster.closing_line()) == (fault == "crash-zone")
 
 
 def test_a_zone_follows_the_labels_and_its_repair_leaves_other_faults():
@@ -228,6 +229,17 @@ def test_a_zone_follows_the_labels_and_its_repair_leaves_other_faults():
     assert [host.name for host in cluster.simulation.cluster.hosts if not host.up] == ["cp-1", "worker-1", "worker-2"]
     cluster.fault("heal-crash-zone", 1, zone="zone-a")
     assert faults(cluster) == ["crash-host/worker-2"]
+
+
+def test_a_worker_that_is_added_belongs_to_its_zone():
+    cluster = WatchedCluster()
+    kernel = cluster.simulation.kernel
+    cluster.fault("isolate-zone", 1, zone="zone-a")
+    cluster.simulation.workers.add("zone-a")
+    assert kernel.network.link("worker-4", "worker-3").cut
+    cluster.fault("heal-isolate-zone", 1, zone="zone-a")
+    cluster.fault("crash-zone", 1, zone="zone-a")
+    assert not kernel.hosts["worker-4"].up and faults(cluster) == ["crash-zone/zone-a"]
 
 
 def test_the_faults_replay_with_the_same_digest():

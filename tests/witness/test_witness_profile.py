@@ -22,8 +22,10 @@ def script(*mishaps):
 
 @pytest.mark.integration
 @pytest.mark.parametrize(("seed", "mishaps"), [
-    (8, None),
-    (19, None),
+    (2, None),
+    (8, script("0 wrong-port frontend 40", "22 crash-process worker-3/containerd 65", "44 drain worker-2 0")),
+    (19, script("0 no-replicas orders 65", "6 no-selector stock 40")),
+    (115, script("0 hang-container orders 15", "22 crash-loop orders 15", "44 isolate-zone zone-a 15")),
     (70183, script("0 no-replicas frontend 65", "12 crash-host worker-1 15")),
     (12, script("0 crash-host worker-2 40")),
     (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),

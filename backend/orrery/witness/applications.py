@@ -86,6 +86,8 @@ def _component(shop: CallingApplication, name: str, calls: list[str], random: Ra
     container |= {"name": name, "image": f"example.com/shop/{name}:1.0"}
     if random.chance(0.3):
         del container["readinessProbe"]
+    if spec["strategy"]["type"] == "Recreate":  # so that about half of all hangs go unnoticed
+        container["livenessProbe"] = {"tcpSocket": {"port": 8080}}
     return [image, deployment, service]
 
 

@@ -1,17 +1,21 @@
 """Faults, wrong edits and their repairs, drawn from a seed."""
 
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple
+from contextlib import suppress
+from functools import partial
+from typing import Any, NamedTuple, get_args
 
 from orrery.kernel import SECOND, RandomStream
-from orrery.kernel.faults import undo_of
-from orrery.machinery.objects import is_deleting, labels_of
+from orrery.kernel.faults import BadArgument, ContainerFault, undo_of
+from orrery.machinery.objects import is_deleting
 from orrery.machinery.resources import PODS
+from orrery.run.projections.objects import Stored
 from orrery.run.simulation import Simulation
 from orrery.run.trials.failures import TrialFailure
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE, CallingApplication, Document
 
+DNS = "coredns"
 ON_WORKERS = ("kube-proxy", "kube-proxy", "kubelet", "containerd", "kindnetd")
 ON_CONTROL_PLANES = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
 
@@ -30,14 +34,27 @@ class Saboteur(NamedTuple):
     application: CallingApplication
 
     def fault(self, name: str, **arguments: Any) -> Mishap:
+        """The fault may be refused, as for a container that is not running; so may its repair, if the Pod is gone."""
         repair, where = undo_of(name, arguments)
 
         def undo() -> None:
-            host = self.run.kernel.hosts.get(str(arguments.get("component")).partition("/")[0])
-            if host is None or host.up:
+            with suppress(ValueError):
                 self.run.actions.fault(repair, **where)
 
-        return Mishap(self.run.actions.fault(name, **arguments), undo)
+        try:
+            return Mishap(self.run.actions.fault(name, **arguments), undo)
+        except BadArgument:
+            raise
+        except ValueError:
+            return Mishap(0)
+
+    def break_program(self, name: str, *, fault: str) -> Mishap:
+        pod = self._pod_of(name)
+        return Mishap(0) if pod is None else self.fault(fault, pod=f"{pod.namespace}/{pod.name}")
+
+    def _pod_of(self, deployment: str) -> Stored | None:
+        pods = (each for each in self.run.projections.objects.all_of(PODS) if not is_deleting(each.document))
+        return next((each for each in pods if each.name.startswith(f"{deployment}-")), None)
 
     def apart(self, *hosts: str) -> Mishap:
         return self.fault("partition", groups=[[*hosts], [each for each in self.run.kernel.hosts if each not in hosts]])
@@ -59,8 +76,7 @@ class Saboteur(NamedTuple):
         return Mishap(actions.scale(namespace, name, 0), lambda: actions.scale(namespace, name, replicas))
 
     def delete_pod(self, name: str) -> Mishap:
-        pods = (each for each in self.run.projections.objects.all_of(PODS) if not is_deleting(each.document))
-        pod = next((each for each in pods if labels_of(each.document).get("app") == name), None)
+        pod = self._pod_of(name)
         return Mishap(0 if pod is None else self.run.actions.delete("pods", NAMESPACE, pod.name))
 
     def delete_service(self, name: str) -> Mishap:
@@ -84,6 +100,10 @@ def _container(spec: Document) -> Document:
 # By kind: what it is given (see `_members`), and what it does.
 KINDS: dict[str, tuple[str, Callable[..., Mishap]]] = {
     "crash-host": ("host", lambda saboteur, host: saboteur.fault("crash-host", host=host)),
+    "shutdown-host": ("host", lambda saboteur, host: saboteur.fault("shutdown-host", host=host)),
+    "crash-zone": ("zone", lambda saboteur, zone: saboteur.fault("crash-zone", zone=zone)),
+    "isolate-zone": ("zone", lambda saboteur, zone: saboteur.fault("isolate-zone", zone=zone)),
+    **{name: ("program", partial(Saboteur.break_program, fault=name)) for name in get_args(ContainerFault)},
     "isolate": ("host", Saboteur.apart),
     "split": ("workers", Saboteur.apart),
     "cut-link": ("link", lambda saboteur, a, b: saboteur.fault("cut-link", a=a, b=b)),
@@ -161,4 +181,6 @@ def _members(
         "workers": tuple(workers[: random.between(2, len(workers))]),
         "link": (worker, random.choice([*(each for each in workers if each != worker), plane, "lb"])),
         "process": (on_worker if random.chance(0.7) else on_plane,),
+        "zone": (random.choice(("zone-a", "zone-b")),),
+        "program": (random.choice((*services, *services, DNS)),),
     }[what]

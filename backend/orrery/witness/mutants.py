@@ -34,7 +34,7 @@ DIAGNOSIS_MUTANTS = {
             first=2,
         ),
         Mutant(
-            the_first_fault_is_blamed, "every outage is blamed on the run's first fault", profile="diagnosis", first=17
+            the_first_fault_is_blamed, "every outage is blamed on the run's first fault", profile="diagnosis", first=6
         ),
     )
 }

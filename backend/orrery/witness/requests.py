@@ -26,7 +26,7 @@ class WitnessedRequest(NamedTuple):
 
 
 class Witness:
-    """It asks from each container of a Pod that calls a Service, until that Pod is deleted."""
+    """It asks from each container of a Pod that calls a Service, until that Pod is deleted. A hung one waits."""
 
     def __init__(self, run: Simulation, application: CallingApplication) -> None:
         self._run, self._calls = run, application.calls
@@ -51,6 +51,7 @@ class Witness:
         )
         while (pod := objects.get(PODS, NAMESPACE, launch.pod)) is not None and not is_deleting(pod.document):
             for service in services:
+                await container.until_resumed()
                 process.spawn(self._ask(execution, service), name="witness")
                 await sleep(EVERY_NS // len(services))
 

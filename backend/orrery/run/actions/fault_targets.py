@@ -17,17 +17,7 @@ from orrery.machinery.objects import Document, key_of, labels_of, node_name_of
 from orrery.machinery.resources import NODES, PODS
 from orrery.node.containerd.program_faults import ContainerOnMachine
 from orrery.node.kubelet.manifests.static_pods import uid_on_node
-from orrery.terminal.kubectl.verbs.logs import DEFAULT_CONTAINER
-
-
-def container_names(pod: Document) -> list[str]:
-    kinds = ("containers", "initContainers", "ephemeralContainers")
-    return [each["name"] for kind in kinds for each in pod["spec"].get(kind) or ()]
-
-
-def main_container(pod: Document) -> str:
-    chosen, names = (pod["metadata"].get("annotations") or {}).get(DEFAULT_CONTAINER), container_names(pod)
-    return str(chosen) if chosen in names else names[0]
+from orrery.terminal.kubectl.verbs.logs import container_names, main_container
 
 
 class FaultTargets(ClusterTargets):

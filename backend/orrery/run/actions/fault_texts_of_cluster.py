@@ -94,8 +94,8 @@ ZONES = {
     "crash-zone": Texts(
         icon="power",
         action=localized("Crash zone", "존 끄기"),
-        title=localized("zone {subject} has lost power", "{subject} 존 정전"),
-        sentence=localized("Zone {subject} has lost power.", "{subject} 존의 전원이 나갔습니다."),
+        title=localized("{subject} has lost power", "{subject} 존 정전"),
+        sentence=localized("{subject} has lost power.", "{subject} 존의 전원이 나갔습니다."),
         watch=localized(
             "Expected: its nodes become NotReady together. Their Pods are evicted later and recreated in other "
             "zones, if there is room.",
@@ -106,15 +106,15 @@ ZONES = {
     "heal-crash-zone": Texts(
         icon="power",
         action=localized("Start zone", "존 켜기"),
-        title=localized("zone {subject} boots", "{subject} 존 부팅"),
-        sentence=localized("The machines of zone {subject} boot again.", "{subject} 존의 머신이 다시 켜집니다."),
+        title=localized("{subject} boots", "{subject} 존 부팅"),
+        sentence=localized("The machines of {subject} boot again.", "{subject} 존의 머신이 다시 켜집니다."),
     ),
     "isolate-zone": Texts(
         icon="cut",
         action=localized("Isolate zone", "존 격리"),
-        title=localized("zone {subject} is cut off", "{subject} 존 격리"),
+        title=localized("{subject} is cut off", "{subject} 존 격리"),
         sentence=localized(
-            "Zone {subject} is cut off: its machines can only reach each other.",
+            "{subject} is cut off: its machines can only reach each other.",
             "{subject} 존이 격리되어 존 안의 머신끼리만 통신할 수 있습니다.",
         ),
         watch=localized(
@@ -125,7 +125,7 @@ ZONES = {
     ),
     "heal-isolate-zone": Texts(
         action=localized("Reconnect zone", "존 다시 연결"),
-        title=localized("zone {subject} is reconnected", "{subject} 존 다시 연결됨"),
-        sentence=localized("Zone {subject} is reconnected.", "{subject} 존이 다시 연결되었습니다."),
+        title=localized("{subject} is reconnected", "{subject} 존 다시 연결됨"),
+        sentence=localized("{subject} is reconnected.", "{subject} 존이 다시 연결되었습니다."),
     ),
 }

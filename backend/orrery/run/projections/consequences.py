@@ -10,6 +10,7 @@ from orrery.cluster import Cluster
 from orrery.controllers.nodes.taint_eviction import no_execute_taints
 from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, FlowStarted, HostCrashed, HostStarted, localized
+from orrery.kernel.faults.targets import tagged_zone
 from orrery.machinery.objects import (
     controller_of,
     dig,
@@ -42,13 +43,15 @@ MOST_DOWNTIMES = 2_000  # of one crash or outage
 @dataclass(slots=True)
 class _Crash:
     """`pods`: those of users that ran on the host, by uid, as long as they exist. `evicted`: how many of them were
-    deleted since. `is_given_up`: the cluster has evicted some."""
+    deleted since. `is_given_up`: the cluster has evicted some. The hosts of a zone that was lost as a whole share
+    one, and `host` is then the zone's name."""
 
     host: str
     time_ns: int
     pods: dict[str, Stored]
     groups: dict[str, None]
     count: int
+    nodes: tuple[str, ...]
     evicted: int = 0
     evicted_ns: int = 0
     is_given_up: bool = False
@@ -125,12 +128,19 @@ class Consequences:
         if not pods and self._objects.get(NODES, "", host) is None:
             return  # it was drained and removed
         self._current(event.time_ns, is_crash=True).hosts[host] = None
+        zone, nodes = tagged_zone(self._nodes[host].host.off_by), [host]
+        if (before := self._latest) is not None and (before.host, before.time_ns) == (zone, event.time_ns):
+            pods, nodes = before.pods | pods, [*before.nodes, host]
         groups = dict.fromkeys(map(group_of, pods.values()))
-        self._latest = self._crashes[host] = _Crash(host, event.time_ns, pods, groups, len(pods))
+        self._latest = _Crash(zone or host, event.time_ns, pods, groups, len(pods), (*nodes,))
+        self._crashes |= dict.fromkeys(nodes, self._latest)
         self._touch(event.time_ns)
 
     def _started(self, event: HostStarted) -> None:
-        if (crash := self._crashes.get(event.source)) is not None and not crash.is_back:
+        crash = self._crashes.get(event.source)
+        if crash is not None and not crash.is_back and not any(
+            self._nodes[name].host.off_by and not self._nodes[name].host.deleted for name in crash.nodes
+        ):
             crash.is_back, self._latest = True, crash
             if self._incident is not None:
                 self._incident.is_outdated = False
@@ -240,7 +250,7 @@ class Consequences:
                 yield localized(
                     "Its StatefulSet does not replace {pod} until {host} is back or its Node is deleted.",
                     "{host}(이/가) 돌아오거나 그 노드를 삭제하기 전에는 StatefulSet이 {pod}(을/를) 대체하지 않습니다.",
-                    pod=pod.name, host=crash.host,
+                    pod=pod.name, host=node_name_of(pod.document),
                 )
         is_told = harm is not None and any(each.kind == "unschedulable" for each in harm.causes)
         for pod in self._objects.all_of(PODS) if crash.evicted and not is_told else ():
@@ -296,8 +306,8 @@ def _harmless(crash: _Crash) -> str:
 
 
 def _return(crash: _Crash, objects: Objects) -> str:
-    node = objects.get(NODES, "", crash.host)
-    may_be_evicted = node is None or bool(no_execute_taints(node.document))
+    nodes = (objects.get(NODES, "", name) for name in crash.nodes)
+    may_be_evicted = any(node is None or no_execute_taints(node.document) for node in nodes)
     if not crash.count or (not crash.is_given_up and (may_be_evicted or crash.evicted)):
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:

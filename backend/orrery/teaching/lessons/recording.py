@@ -50,7 +50,9 @@ class _Recorder:
         elif item.kind == "terminal-download":
             self.left_out["a file from the internet: put its text into the lesson"] = None
         elif item.kind == "fault":
-            yield {"fault": payload["name"], **self._arguments(payload)}
+            given = self._arguments(payload)
+            pod = {"pod": self._general(given["pod"], item.time_ns)} if "pod" in given else {}
+            yield {"fault": payload["name"], **given, **pod}
         elif item.kind == "apply":
             yield {"apply": payload["documents"], "mayFail": True}
         elif item.kind in ("scale", "delete"):

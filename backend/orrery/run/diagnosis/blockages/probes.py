@@ -9,6 +9,7 @@ from orrery.run.diagnosis.blockages.blockage import Blockage, listening, with_ex
 from orrery.run.diagnosis.blockages.containers import PodContainer
 from orrery.run.diagnosis.blockages.evidence import Evidence
 from orrery.run.diagnosis.blockages.open_ports import open_ports, running_in
+from orrery.run.diagnosis.programs import LINGERS_NS, fault_in
 from orrery.run.stories.names import cut
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc")
@@ -43,7 +44,8 @@ def of_running(evidence: Evidence, container: PodContainer) -> Blockage | None:
 
 
 def _last_output(evidence: Evidence, container: PodContainer, probe: str) -> str | None:
-    """Of the last failure since the Pod was ready. Only Events tell failures that change no verdict."""
+    """Of the last failure since the Pod was ready, unless an injected fault explains it. Only Events tell failures
+    that change no verdict."""
     name, pod = container.spec["name"], container.pod
     outputs = [
         (step.time_ns, step.detail) for step in evidence.steps(pod, probe) if step.part == name and step.setting
@@ -55,6 +57,9 @@ def _last_output(evidence: Evidence, container: PodContainer, probe: str) -> str
             outputs.append((time_ns, message[prefix.end() :]))
     ready_ns = max((step.time_ns for step in evidence.steps(pod, "ready")), default=0)
     time_ns, output = max(outputs, default=(-1, ""))
+    faults = (fault_in(evidence.cluster, pod, each) for each in (container.status, container.last_end))
+    if any(each and each.from_ns <= time_ns <= (each.until_ns or time_ns) + LINGERS_NS for each in faults):
+        return None
     return output if time_ns >= ready_ns else None
 
 
