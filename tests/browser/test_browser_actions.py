@@ -48,7 +48,7 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
         stage, "pods", titles(stage, "cart").split()[0]
     ))
     clicks(stage, "pod:api", "menu-owner-more", "menu-owner-broken-version")
-    stage.advance_until("versions differ", lambda: {*stage.part("version").all_inner_texts()} == {"1.0", "broken"})
+    stage.advance_until("versions differ", lambda: "1.0" in stage.shown("version") and "broken" in titles(stage, "api"))
     clicks(stage, "pod:api", "menu-owner-more", "menu-owner-roll-back")
     stage.advance_until("one version is left", lambda: not stage.part("version").count())
     clicks(stage, "pod:api", "menu-owner-new-version")

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import Icon from '../parts/Icon.svelte';
   import { loadPurposes, purposeOf } from '../parts/purpose.svelte';
   import { activate, isStep } from '../actions/menus/click.svelte';
@@ -10,7 +11,8 @@
   import { store } from '../state/store.svelte';
   import { t, tryText } from '../text/index.svelte';
 
-  const { choice }: { choice: Choice } = $props();
+  /** `children` come between the actions and the general explanation. */
+  const { choice, children }: { choice: Choice; children?: Snippet } = $props();
   let section = $state<HTMLElement>();
   const purpose = $derived(purposeOf(choice));
   /** The card of the choice, if it can be opened on the stage and is not open yet. */
@@ -28,6 +30,7 @@
     <ActionCard subject={choice} onchoose={(action, event) => activate(action, isStep(action) ? section!.getBoundingClientRect() : anchorOf(event))} />
   </section>
 {/if}
+{@render children?.()}
 {#if purpose}<p class="leading-wide" data-testid="purpose">{purpose}</p>{/if}
 {#if card}
   <div class="toolbar">
@@ -38,6 +41,10 @@
 {/if}
 
 <style>
+  section {
+    max-width: 32rem;
+  }
+
   .button {
     padding-block: var(--space-4);
     white-space: normal;

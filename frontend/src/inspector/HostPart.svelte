@@ -27,8 +27,9 @@
     <h3 data-testid="inspector-title">{host.name}</h3>
     <p class="mono muted">{host.ip}</p>
   </section>
-  <Actions choice={{ kind: 'host', id: name }} />
-  <WhyPart address="host:{name}" state={[host.up, node?.ready, node?.taints]} />
+  <Actions choice={{ kind: 'host', id: name }}>
+    <WhyPart address="host:{name}" state={[host.up, node?.ready, node?.taints]} />
+  </Actions>
   {#if node}<HostMismatch {host} {node} />{/if}
   {#if !host.deleted}<section><FaultSliders host={name} /></section>{/if}
   <Facts>

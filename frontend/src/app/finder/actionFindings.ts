@@ -64,7 +64,7 @@ export function actionFindings(subjects: readonly Subject[], offered: readonly O
       icon: action.icon,
       names: searchable(
         action.label,
-        action.id,
+        action.faults ? action.id : '',
         action.command?.label ?? definitions.get(action.id)?.action ?? '',
         title,
         String(subject.id),

@@ -32,6 +32,7 @@
   );
   const at = (group: Group, place: Action['place']) =>
     isLoading ? [] : group.actions.filter((each) => each.place === place);
+  const leave = () => isMenu || (pointed = '');
 </script>
 
 {#snippet button(group: Group, action: Action, look = 'button small')}
@@ -46,6 +47,8 @@
     disabled={store.restoring && !action.show}
     data-testid={id}
     onpointerenter={() => (pointed = id)}
+    onpointerleave={leave}
+    onblur={leave}
     onfocus={() => (pointed = id)}
     onclick={(event) => onchoose(action, event)}
   >
@@ -87,7 +90,7 @@
   {/if}
 {/snippet}
 
-<div class="grid gap-8 one-column" data-testid="actions">
+<div class="relative grid gap-8 one-column" data-testid="actions">
   {#each groups as group, number (group.key)}
     <div class="grid gap-4 one-column" role="group" aria-label={group.title}>
       {#if isMenu || number > 0}<p class="clip weight-650" title={group.title}>{group.title}</p>{/if}
@@ -97,8 +100,8 @@
   {/each}
   {#if offers.failed}<p class="notice red">{offers.failed === '?' ? t('app.failed') : offers.failed}</p>
   {:else if isLoading}<p class="muted">{t('inspect.loading')}</p>
-  {:else if about || groups[0]!.actions.some(({ command, hint }) => command ?? hint)}
-    <div class="preview on-chip rounded pad-4-8" class:no-phone={!isMenu || groups.length > 1 || !about}>
+  {:else if isMenu ? about || groups[0]!.actions.some(({ command, hint }) => command ?? hint) : previewed?.command?.line}
+    <div class="preview on-chip rounded pad-4-8" class:floating={!isMenu} class:no-phone={!isMenu || groups.length > 1 || !about}>
       <p data-testid="command-preview">
         {#if previewed?.command?.line}<CommandText line={previewed.command.line} />{:else}<span class="muted">
             {previewed?.hint || about || t('act.pointAt')}
@@ -135,8 +138,17 @@
     color: var(--red-ink);
   }
 
+  /* A panel has no room to reserve, so there the command floats over what follows. */
+  .floating {
+    position: absolute;
+    z-index: 3;
+    inset: calc(100% + var(--space-4)) 0 auto;
+    box-shadow: var(--shadow);
+    pointer-events: none;
+  }
+
   /* Its height is fixed, so that no button moves under the pointer. */
-  .preview p {
+  .preview:not(.floating) p {
     display: -webkit-box;
     height: 3.9em;
     overflow: hidden;

@@ -17,7 +17,7 @@
   import { applicationOf, ghostOf, inShort, spelledOut } from './pods';
 
   const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
-  const [LETTER, BOTH, TIMER, BESIDE_KIND] = [1.05, 1.5, 5, 7.5];
+  const [LETTER, BOTH, TIMER, BESIDE_KIND, LONGEST_TAG] = [1.05, 1.5, 5, 7.5, 4.2];
   const KIND = 'Pod';
   const map = useMap();
   const rect = $derived(slotRect(form, at));
@@ -51,10 +51,16 @@
     ),
   );
   const initials = $derived(rect.w >= LETTER && firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w));
+  const tag = $derived(versionName && fitted(versionName, Math.min(LONGEST_TAG, rect.w - 2.5)));
+  const fitsBeside = (text: string) => textWidth(text + tag) + (isCard || !isSignAbove ? 1.8 : 3) < rect.w;
   const restarts = $derived(
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
   );
 </script>
+
+{#snippet versionTag()}
+  <b class="version minor rigid push-end {version?.isOld ? 'on-chip' : 'on-brass'}" data-testid="version">{tag}</b>
+{/snippet}
 
 {#snippet corner()}
   {#if box.tone !== 'ok' && sign && pod.node}<i class="corner absolute flex circle on-card no-pointer">
@@ -74,17 +80,13 @@
     ` (${versionName})`}{pod.node && !map.plan.workers.has(pod.node) ? `, ${pod.node}` : ''}"
 >
   {#if hop}<b class="flag absolute minor no-pointer on-brass" data-testid="hop">{hop}</b>
-  {:else if version && form.level !== 'dot'}<b
-      class="flag absolute minor no-pointer clip {version.isOld ? 'on-chip muted' : 'on-brass'}"
-      data-testid="version"
-    >
-      {fitted(versionName, rect.w / 2)}
-    </b>{/if}
+  {/if}
   {#if form.level !== 'dot'}
     <i class="colour painted absolute no-pointer"></i>
     <span class="words">
       {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
-      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>{title}</b>
+      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>{tag && !isCard && !fitsBeside(title) ? initials : title}</b>
+{#if tag && !isCard}{@render versionTag()}{/if}
       {#if restarts}<span class="minor flex">
           <Countdown address={box.address} brief />
         </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
@@ -94,6 +96,7 @@
     {#if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
         {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">{state}</span>
+{#if tag && (box.tone === 'ok' || fitsBeside(state ?? ''))}{@render versionTag()}{/if}
       </span>
       {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}
     {/if}
@@ -118,7 +121,11 @@
   .flag {
     z-index: 1;
     inset: auto -0.15em -0.3em auto;
-    padding: 0 0.35em;
+  }
+
+  .flag,
+  .version {
+    padding: 0 0.3em;
     border-radius: 0.5em;
     line-height: 1.1;
   }
