@@ -7,7 +7,7 @@ CONTAINERS = {
     "crash-container": Texts(
         icon="cross",
         action=localized("Crash container", "컨테이너 강제 종료"),
-        title=localized("{subject} has crashed", "{subject} 비정상 종료"),
+        title=localized("container {subject} has crashed", "{subject} 비정상 종료"),
         sentence=localized("The program in {subject} has crashed.", "{subject}의 프로그램이 비정상 종료했습니다."),
         watch=localized(
             "Expected: the kubelet restarts the container in the same Pod, unless restartPolicy is Never. After "
@@ -50,7 +50,7 @@ CONTAINERS = {
     "hang-container": Texts(
         icon="hang",
         action=localized("Hang container", "컨테이너를 응답 없음으로 만들기"),
-        title=localized("{subject} hangs", "{subject} 응답 없음"),
+        title=localized("container {subject} hangs", "{subject} 응답 없음"),
         sentence=localized("The program in {subject} hangs.", "{subject}의 프로그램이 응답하지 않습니다."),
         watch=localized(
             "Expected: requests and HTTP probes time out, but TCP probes pass. Only a failing liveness probe gets it "
@@ -61,7 +61,7 @@ CONTAINERS = {
     ),
     "heal-hang-container": Texts(
         icon="play",
-        action=localized("Resume (stop hanging)", "다시 응답하게 만들기"),
+        action=localized("Resume container", "다시 응답하게 만들기"),
         title=localized("{subject} no longer hangs", "{subject} 응답 없음 해소"),
         sentence=localized("{subject} no longer hangs.", "{subject}의 응답 없음 상태가 끝났습니다."),
     ),
@@ -112,7 +112,7 @@ ZONES = {
     "isolate-zone": Texts(
         icon="cut",
         action=localized("Isolate zone", "존 격리"),
-        title=localized("{subject} is cut off", "{subject} 존 격리"),
+        title=localized("{subject} is isolated", "{subject} 존 격리"),
         sentence=localized(
             "{subject} is cut off: its machines can only reach each other.",
             "{subject} 존이 격리되어 존 안의 머신끼리만 통신할 수 있습니다.",

@@ -17,12 +17,12 @@ FACTS: dict[CauseKind, Forms] = {
         localized("{subject} was shut down", "{subject} 정상 종료"),
     ),
     "zone-off": (
-        localized("{subject} has lost power", "{subject} 존 정전"),
-        localized("{subject} lost power", "{subject} 존 정전"),
+        localized("all of {subject} has lost power", "{subject} 존 정전"),
+        localized("all of {subject} lost power", "{subject} 존 정전"),
     ),
     "zone-cut-off": (
-        localized("{subject} is cut off", "{subject} 존 격리"),
-        localized("{subject} was cut off", "{subject} 존 격리"),
+        localized("all of {subject} is cut off", "{subject} 존 격리"),
+        localized("all of {subject} was cut off", "{subject} 존 격리"),
     ),
     "crash-container": (
         localized("a container of {name} crashed", "{name} 컨테이너의 비정상 종료"),

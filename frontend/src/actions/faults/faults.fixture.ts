@@ -5,7 +5,7 @@ const words = (en: string): Words => ({ en, ko: en });
 const name = (of: string): FaultArgument => ({ name: of, kind: 'name', required: true, least: null, most: null, steps: [] });
 
 function define(of: string, target: FaultDefinition['target'], undo: string | null, more: Partial<FaultDefinition> = {}): FaultDefinition {
-  const named = { process: ['component'], host: ['host'], clock: ['host'], disk: ['host'], link: ['host', 'peer'], network: [] }[target].map(name);
+  const named = { process: ['component'], host: ['host'], clock: ['host'], disk: ['host'], link: ['host', 'peer'], network: [], container: ['pod', 'container'], zone: ['zone'] }[target].map(name);
   return {
     name: of, target, undo, action: words(of), title: words(`{subject}: ${of}`), sentence: words(`{subject}: ${of}.`), watch: undo ? { '': words(`watch ${of}`) } : {},
     icon: 'disk', needs: '', always: false, variants: [], ...more, arguments: [...named, ...(more.arguments ?? [])],
