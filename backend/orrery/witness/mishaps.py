@@ -14,6 +14,7 @@ from orrery.run.simulation import Simulation
 from orrery.run.trials.failures import TrialFailure
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE, CallingApplication, Document
+from orrery.witness.clicks import CLICKED, FOLLOWED_BY, click
 
 DNS = "coredns"
 ON_WORKERS = ("kube-proxy", "kube-proxy", "kubelet", "containerd", "kindnetd")
@@ -21,7 +22,7 @@ ON_CONTROL_PLANES = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controlle
 
 
 class Mishap(NamedTuple):
-    """`flow`: that it began; 0: it found nothing to do."""
+    """`flow`: that it began; 0: it found nothing to do, or it is a click, whose flow begins later."""
 
     flow: int
     repair: Callable[[], object] = lambda: None
@@ -86,6 +87,16 @@ class Saboteur(NamedTuple):
     def remove_selector(self, name: str) -> Mishap:
         return self.edit("Service", name, lambda spec: spec.update(selector=None))
 
+    def click(self, name: str, *, action: str) -> Mishap:
+        """`name`: of a worker, or of a Service and its Deployment."""
+        pod, deployment = self._pod_of(name), f"object/deployments/{NAMESPACE}/{name}"
+        address = {
+            "cluster": "cluster", "nodes": f"host/{name}", "worker": f"host/{name}", "pods": pod.id if pod else "",
+            "services": f"object/services/{NAMESPACE}/{name}", "deployments": deployment, "object": deployment,
+        }[CLICKED[action]]
+        click(self.run, action, address)
+        return Mishap(0, lambda: click(self.run, FOLLOWED_BY.get(action, ""), address))
+
     def drain(self, node: str) -> Mishap:
         trials = self.run.trials
         uncordon = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": node}, "spec": {"unschedulable": False}}
@@ -143,6 +154,10 @@ KINDS: dict[str, tuple[str, Callable[..., Mishap]]] = {
         ),
     ),
 }
+CLICKS = {
+    f"click-{action}": ("worker" if on in ("nodes", "worker") else "service", partial(Saboteur.click, action=action))
+    for action, on in CLICKED.items()
+}
 _LIKELY = (
     "crash-host",
     "crash-host",
@@ -167,7 +182,12 @@ def random_mishaps(
         members = _members(KINDS[kind][0], random, services, workers, planes)
         script.append(ScriptedFault(at_s * SECOND, kind, members, random.choice((0, 0, 15, 40, 65)) * SECOND))
         at_s += random.choice((6, 12, 22))
-    return script
+    clicking = RandomStream(seed, "clicks")
+    for at_s in (3, 15, 31)[: clicking.between(1, 3)]:  # never in the same second as another mishap
+        kind = clicking.choice((*CLICKS,))
+        members = _members(CLICKS[kind][0], clicking, services, workers, planes)
+        script.append(ScriptedFault(at_s * SECOND, kind, members, clicking.choice((0, 20, 40)) * SECOND))
+    return sorted(script, key=lambda each: each.at_ns)
 
 
 def _members(

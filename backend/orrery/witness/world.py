@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from functools import partial
 
 from orrery.cluster import parse
-from orrery.kernel import SECOND
+from orrery.kernel import SECOND, FlowStarted, TraceEvent
 from orrery.machinery.resources import LEASES
 from orrery.records.availability import ConsequenceRecord, DowntimeRecord
 from orrery.records.frames import Record
 from orrery.run.simulation import Simulation
 from orrery.simtest.script import ScriptedFault
 from orrery.witness.applications import NAMESPACE, application_of
-from orrery.witness.mishaps import KINDS, Saboteur, random_mishaps
+from orrery.witness.mishaps import CLICKS, KINDS, Saboteur, random_mishaps
 from orrery.witness.requests import Witness
 
 WORKERS = 4
@@ -44,6 +44,8 @@ class WitnessedRun:
         self.seconds: list[Second] = []
         self.flows: dict[int, ScriptedFault] = {}
         self._due: list[tuple[int, Callable[[], object]]] = []
+        self._clicked: tuple[int, ScriptedFault] | None = None
+        run.kernel.trace.subscribe(self._note_flow)
         run.actions.apply(self.application.documents)
         run.kernel.run_for(STARTS_S * SECOND)
         self.begun_ns = run.kernel.now_ns
@@ -60,10 +62,16 @@ class WitnessedRun:
         self._due = []
 
     def _begin(self, fault: ScriptedFault) -> None:
-        mishap = KINDS[fault.kind][1](Saboteur(self.run, self.application), *fault.members)
+        if fault.kind in CLICKS:
+            self._clicked = (self.run.kernel.now_ns, fault)
+        mishap = {**KINDS, **CLICKS}[fault.kind][1](Saboteur(self.run, self.application), *fault.members)
         self.flows[mishap.flow] = fault
         if fault.for_ns:
             self._due.append((self.run.kernel.now_ns + fault.for_ns, mishap.repair))
+
+    def _note_flow(self, event: TraceEvent) -> None:
+        if type(event) is FlowStarted and self._clicked is not None and event.time_ns - self._clicked[0] < SECOND:
+            self.flows.setdefault(event.flow, self._clicked[1])
 
     def play_until(self, end_ns: int) -> None:
         kernel = self.run.kernel

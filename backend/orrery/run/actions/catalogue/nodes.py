@@ -94,8 +94,10 @@ ACTIONS = (
         effect="machine", need="faults", danger=True, form=lambda it: (),
         change=lambda it, _: it.view.run.workers.remove(it.name),
         note=lambda it: localized(
-            "This switches {node} off for good and deletes its Node. Drain it first to avoid an outage.",
-            "{node} 머신을 영구히 끄고 Node를 삭제합니다. 서비스 중단을 피하려면 먼저 drain하세요.", node=it.name,
+            "This switches {node} off for good and deletes its Node. Its Pods are replaced only after about a minute, "
+            "so drain it first to avoid an outage.",
+            "{node} 머신을 영구히 끄고 Node를 삭제합니다. Pod는 1분쯤 뒤에야 교체되므로 "
+            "서비스 중단을 피하려면 먼저 drain하세요.", node=it.name,
         ),
     ),
 )

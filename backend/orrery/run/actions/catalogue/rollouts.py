@@ -51,6 +51,18 @@ def _next_image(it: Subject) -> str:
     return next((image for tag in tags if _exists(it, image := f"{repository}:{tag}")), "")
 
 
+def _broken_image(it: Subject) -> str:
+    """One that is defined to be broken, or that the registry lacks. A defined image has every tag, so there it takes
+    a wrong name."""
+    repository, tag = split_tag(it.container.get("image", ""))
+    for image in (f"{repository}:{BROKEN_TAG}", f"{repository}-typo:{BROKEN_TAG}") if tag != BROKEN_TAG else ():
+        if not _exists(it, image):
+            return image
+        if (definition := it.view.run.cluster.images.defined.find(parse_reference(image))) and definition.tag:
+            return image
+    return ""
+
+
 def _set_image(it: Subject, image: str) -> str:
     return kubectl(it, "set", "image", it.reference, f"{it.container['name']}={image}")
 
@@ -71,8 +83,7 @@ ACTIONS = (
     ),
     Action(
         "broken-version", localized("Broken version", "잘못된 버전"), ROLLING, "bolt", danger=True, note=_held_back,
-        line=lambda it, _: _set_image(it, f"{split_tag(it.container.get('image', ''))[0]}:{BROKEN_TAG}"),
-        when=lambda it: split_tag(it.container.get("image", ""))[1] != BROKEN_TAG,
+        line=lambda it, _: _set_image(it, _broken_image(it)), when=_broken_image,
     ),
     Action(
         "roll-back", localized("Roll back", "롤백"), ROLLING, "undo",

@@ -13,7 +13,7 @@ from orrery.run.actions.catalogue.workloads import replicas, scale
 ON = ("services",)
 REQUEST = "request"
 VISITORS_IMAGE = "orrery/visitors"
-FIRST_VISITORS, MOST_VISITORS = 2, 32
+FIRST_VISITORS, MOST_VISITORS = 2, 16
 _VISITOR_COUNT = ValueRule(
     [str(count) for count in range(MOST_VISITORS + 1)].__contains__,
     localized("enter a whole number from 0 to {most}", "0부터 {most}까지의 정수를 입력하세요.", most=MOST_VISITORS),
