@@ -155,3 +155,13 @@ def test_an_exercise_allows_them_only_with_faults(kind):
     refuse_shortcut(kind, {}, ["faults"])
     with pytest.raises(ShortcutRefused):
         refuse_shortcut(kind, {}, ["repair"])
+
+
+def test_an_outage_after_a_removal_is_blamed_on_it():
+    cluster = WatchedCluster(shop=True)
+    node = cluster.node_of("cart")
+    flow = cluster.simulation.workers.remove(node)
+    cluster.wait(5)
+    assert f"{node} was removed from the cluster" in str(cluster.closing_line())
+    downtimes = cluster.simulation.projections.availability.downtimes.values()
+    assert flow in [one for each in downtimes for cause in each.all_causes for one in cause.inputs]

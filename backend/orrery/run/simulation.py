@@ -21,7 +21,6 @@ from orrery.run.events.history import EventHistory
 from orrery.run.generated.index import GeneratedIndex
 from orrery.run.generated.references import References
 from orrery.run.projections import Projections
-from orrery.run.projections.deleted_machines import DeletedMachines
 from orrery.run.record_store import RecordStore
 from orrery.run.trials.actions import TrialActions
 from orrery.terminal import Terminal
@@ -46,7 +45,6 @@ class Simulation:
         self.kernel.faults.targets = FaultTargets(self.cluster)
         self.store = RecordStore()
         self.projections = Projections(self.store, self.cluster)
-        DeletedMachines(self.kernel, self.projections.objects, self.projections.machines)
         self.terminal = Terminal(self.cluster)
         generated = GeneratedIndex(self.projections.objects)
         self.references = References(self.kernel.inbox, generated, self.terminal, self.store.guard)

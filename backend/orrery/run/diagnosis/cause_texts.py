@@ -16,6 +16,7 @@ FACTS: dict[CauseKind, Forms] = {
     "shut-down": (
         localized("{subject} was shut down", "{subject} 정상 종료"),
     ),
+    "host-removed": (localized("{subject} was removed from the cluster", "{subject} 클러스터에서 제거됨"),),
     "zone-off": (
         localized("all of {subject} has lost power", "{subject} 존 정전"),
         localized("all of {subject} lost power", "{subject} 존 정전"),

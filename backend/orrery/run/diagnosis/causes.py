@@ -9,6 +9,7 @@ FaultKind = Literal[
     "host-off",
     "workers-off",
     "shut-down",
+    "host-removed",
     "zone-off",
     "zone-cut-off",
     "cut-off",

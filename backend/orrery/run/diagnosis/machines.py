@@ -28,6 +28,8 @@ class MachineFaults:
                     "workers-off", "", tuple(one for each in workers for one in self._origins.of_fault(each.name))
                 )
             ]
+        if host.deleted:
+            return [OutageCause("host-removed", name, self._origins.of_fault(name))]
         if zone := tagged_zone(host.off_by):
             return [OutageCause("zone-off", zone, self._origins.of_fault(name))]
         return [OutageCause("shut-down" if host.off_by == SHUTDOWN else "host-off", name, self._origins.of_fault(name))]

@@ -7,6 +7,7 @@ from orrery.kernel import (
     DiskChanged,
     FlowStarted,
     HostCrashed,
+    HostDeleted,
     Kernel,
     LinkChanged,
     ProcessExited,
@@ -71,7 +72,7 @@ class Origins:
         return {
             **dict.fromkeys((HostCrashed, ProcessExited, ProcessHung), self._broken), LinkChanged: self._link_changed,
             DiskChanged: self._disk_changed, ProxyRulesDeleted: self._flushed, ProcessStarted: self._started,
-            ProgramFaultChanged: self._started, FlowStarted: self._flow_started,
+            ProgramFaultChanged: self._started, FlowStarted: self._flow_started, HostDeleted: self._host_deleted,
         }
 
     def _started(self, event: TraceEvent) -> None:
@@ -81,6 +82,10 @@ class Origins:
         """A shutdown takes Pods away before its host is off."""
         if event.kind == "fault" and event.title.startswith("shutdown-host "):
             self._faults[event.subject] = event.flow
+
+    def _host_deleted(self, event: HostDeleted) -> None:
+        self._faults.setdefault(event.source, event.flow)
+        self.version += 1
 
     def of_fault(self, place: str) -> tuple[int, ...]:
         """`place`: a host, a process, "disk HOST" or "rules HOST"."""

@@ -32,6 +32,7 @@ from orrery.run.projections.availability import Availability
 from orrery.run.projections.component_logs import ComponentLogs
 from orrery.run.projections.consensus import Consensus
 from orrery.run.projections.consequences import Consequences
+from orrery.run.projections.deleted_machines import DeletedMachines
 from orrery.run.projections.dependencies import Dependencies
 from orrery.run.projections.election_timers import ElectionTimers
 from orrery.run.projections.etcd_activity import EtcdActivity
@@ -98,6 +99,7 @@ class Projections:
         self.object_versions = self._add(ObjectVersions, self.objects)
         self.logs = self._add(ComponentLogs, kernel)
         self.observations = self._add(Observations)
+        self._add(DeletedMachines, kernel, self.objects, self.machines)
         self.metrics = self._add(MetricSamples, self.objects, self.machines)
         self.load = self._add(RequestLoad, store)
         self.workloads = self._add(Workloads, store, cluster, self.objects, self.machines)

@@ -101,7 +101,11 @@
   {#if offers.failed}<p class="notice red">{offers.failed === '?' ? t('app.failed') : offers.failed}</p>
   {:else if isLoading}<p class="muted">{t('inspect.loading')}</p>
   {:else if isMenu ? about || groups[0]!.actions.some(({ command, hint }) => command ?? hint) : previewed?.command?.line}
-    <div class="preview on-chip rounded pad-4-8" class:floating={!isMenu} class:no-phone={!isMenu || groups.length > 1 || !about}>
+    <div
+      class="preview on-chip rounded pad-4-8"
+      class:floating={!isMenu}
+      class:no-phone={!isMenu || groups.length > 1 || !about}
+    >
       <p data-testid="command-preview">
         {#if previewed?.command?.line}<CommandText line={previewed.command.line} />{:else}<span class="muted">
             {previewed?.hint || about || t('act.pointAt')}

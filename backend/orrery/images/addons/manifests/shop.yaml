@@ -11,6 +11,7 @@ metadata: {name: example.com/shop/frontend}
 spec:
   ports: [8080]
   size: 20Mi
+  memory: 96Mi
   calls: [api]
   healthPath: /healthz
   cpuPerRequest: 420ms
@@ -27,6 +28,7 @@ metadata: {name: example.com/shop/api}
 spec:
   ports: [8080]
   size: 20Mi
+  memory: 96Mi
   calls: [cart]
   healthPath: /healthz
   cpuPerRequest: 520ms
@@ -43,6 +45,7 @@ metadata: {name: example.com/shop/cart}
 spec:
   ports: [8080]
   size: 20Mi
+  memory: 96Mi
   healthPath: /healthz
   cpuPerRequest: 380ms
   logRequests: true

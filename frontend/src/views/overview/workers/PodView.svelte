@@ -85,8 +85,10 @@
     <i class="colour painted absolute no-pointer"></i>
     <span class="words">
       {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
-      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>{tag && !isCard && !fitsBeside(title) ? initials : title}</b>
-{#if tag && !isCard}{@render versionTag()}{/if}
+      <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>
+        {tag && !isCard && !fitsBeside(title) ? initials : title}
+      </b>
+      {#if tag && !isCard}{@render versionTag()}{/if}
       {#if restarts}<span class="minor flex">
           <Countdown address={box.address} brief />
         </span>{:else if box.added && isCard && textWidth(title) + TIMER < rect.w}<b class="fig-badge">
@@ -96,7 +98,7 @@
     {#if isCard}
       <span class="words minor {box.tone === 'ok' && !map.isLesson ? 'muted' : 'hue weight-500 tight'}">
         {#if !isSignAbove}<Sign name={sign} />{/if}<span class="clip">{state}</span>
-{#if tag && (box.tone === 'ok' || fitsBeside(state ?? ''))}{@render versionTag()}{/if}
+        {#if tag && (box.tone === 'ok' || fitsBeside(state ?? ''))}{@render versionTag()}{/if}
       </span>
       {#each lines as text, number (number)}<span class="clip" title={text}>{text}</span>{/each}
     {/if}
