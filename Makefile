@@ -92,6 +92,7 @@ bench-release: $(VENV)/dev.stamp ## run the first release and today's code in tu
 
 bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a static site (ARGS="--soak 30" watches its memory for long)
 	$(BIN)/orrery bench --only browser $(ARGS)
+	$(BIN)/orrery bench --only clicks $(ARGS)
 	$(BIN)/orrery bench --only lessons $(ARGS)
 	$(BIN)/orrery bench --only site $(ARGS)
 

@@ -42,12 +42,11 @@
                 ? ` ×${event.count}`
                 : ''}
             </b>
-            <span class="muted">{event.source}</span>
             <button class="link mono tight push-end" onclick={() => store.scrubTo(event.last_ns)}>
               {clockText(event.last_ns).split('.')[0]}
             </button>
           </p>
-          <p>{event.message}</p>
+          <p>{event.message} <span class="muted">{event.source}</span></p>
         </li>
       {:else}<li class="muted">{t('objects.noEvents')}</li>{/each}
     </ul>

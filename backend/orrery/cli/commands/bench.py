@@ -10,7 +10,7 @@ from orrery.cli.progress import Progress
 
 PARTS = (
     "kernel", "cluster", "pods", "memory", "etcd", "api", "scheduler", "server", "laptop", "check", "browser",
-    "lessons", "site", "class",
+    "clicks", "lessons", "site", "class",
 )
 QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for memory, when all parts are measured
 
@@ -63,6 +63,7 @@ def command(
     check     'orrery check' of a shop, and of a dump with 50 nodes; takes a quarter of an hour at full size
     browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
+    clicks    how soon the page acknowledges a click, and sorts or filters 1,500 Pods
     lessons   the lecture in Chromium: preparing it, each key, going live, the handout and the HTML file
     site      a static site in Chromium: download, start, a lesson, speed, memory. Needs what 'orrery site' needs
     class     a server with 300 scripted students and three browsers whose clusters run in the browser; takes six
@@ -90,6 +91,7 @@ def command(
             "laptop": lambda: _laptop(scale or 1, progress),
             "check": lambda: [_check(scale or 1, progress)],
             "browser": lambda: _in_chromium("Browser", lambda browser: _browser(browser, repetitions, progress, soak)),
+            "clicks": lambda: _in_chromium("Clicks", lambda browser: _clicks(browser, repetitions, progress)),
             "lessons": lambda: _in_chromium("Lessons", lambda browser: _lessons(browser, progress)),
             "site": lambda: _in_chromium("Site", lambda browser: _site(browser, min(repetitions, 3), progress)),
             "class": lambda: _in_chromium("A large class", lambda browser: _large_class(browser, progress)),
@@ -283,6 +285,14 @@ def _browser(browser: Any, repetitions: int, progress: Progress, soak: float) ->
     with started(browser_crowd.CLUSTER) as server:
         rows = browser_crowd.measure(browser, server, repetitions, say)
     yield measure.table("Browser, full", "first", "second", rows)
+
+
+def _clicks(browser: Any, repetitions: int, progress: Progress) -> Iterator[str]:
+    from orrery.bench.browser_clicks import PODS, with_many_pods, with_shop
+
+    yield measure.table("Clicks in the shop", "limit", "measured", with_shop(browser, repetitions, progress.say))
+    rows = with_many_pods(browser, repetitions, progress.say)
+    yield measure.table(f"Objects with {PODS:,} Pods", "limit", "measured", rows)
 
 
 def _lessons(browser: Any, progress: Progress) -> Iterator[str]:

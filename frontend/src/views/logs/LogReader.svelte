@@ -54,7 +54,9 @@
     <input type="checkbox" data-testid="log-follow" bind:checked={follows} />{t('podLogs.follow')}
   </label>
 </div>
-{#if logs}<p class="command mono tight muted break-anywhere" data-testid="log-command">{logs.command}</p>{/if}
+{#if logs}<p class="command mono tight muted break-anywhere" data-testid="log-command">
+    {#each logs.command.split(/(?<= )/) as word, at (at)}<span>{word}</span>{/each}
+  </p>{/if}
 <LogLines lines={logs?.lines ?? []} pods={isMerged ? (logs?.pods ?? []) : []} {search} bind:follows>
   {#snippet before()}
     {#if logs?.more_lines}<p class="muted">{t('podLogs.moreLines', { count: logs.more_lines })}</p>{/if}
@@ -96,6 +98,12 @@
   .command {
     padding: var(--space-4) var(--space-12);
     user-select: all;
+  }
+
+  /* A line does not break inside a flag. */
+  .command span {
+    display: inline-block;
+    white-space: pre-wrap;
   }
 
   .command::before {

@@ -63,13 +63,13 @@
 
 <style>
   section {
-    --width: min(54rem, 100vw);
-    --height: min(21rem, 100dvh);
+    --width: min(66rem, 100vw);
+    --height: clamp(min(17rem, 100dvh), 33dvh, 100dvh);
 
     position: fixed;
     z-index: 35;
     top: clamp(0px, var(--y, 3.75rem), 100dvh - var(--height));
-    left: clamp(0px, var(--x, 50vw - 34rem), 100vw - var(--width));
+    left: clamp(0px, var(--x, 50vw - 42rem), 100vw - var(--width));
     width: var(--width);
     height: var(--height);
     border: var(--stroke) solid var(--line-strong);
@@ -78,7 +78,8 @@
   }
 
   :global([data-upright]) section:not(.large) {
-    --height: 48dvh;
+    --height: 46dvh;
+    --y: 100dvh;
   }
 
   .large {

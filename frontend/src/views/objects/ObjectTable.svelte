@@ -139,12 +139,13 @@
                 <button
                   class="touch grid items-center w-full text-start one-column"
                   data-testid="object-{row.resource}-{row.name}"
+                  style:--letters={row.name.length}
                   aria-pressed={row.id === selected}
                   onkeydown={moveFocus}
                 >
                   {#if isBrief && !kind}<span class="muted clip">{row.kind}</span>{/if}
                   <span class="mono tight clip" class:text-blue={row.health === 'ok'} title={row.name}>
-                    {#if isBrief}<Name text={row.name} />{:else}{row.name}{/if}
+                    <Name text={row.name} />
                   </span>
                 </button>
               </td>
@@ -180,6 +181,11 @@
     max-width: 36rem;
     vertical-align: middle;
     white-space: nowrap;
+  }
+
+  table:not(.brief) tbody button {
+    min-width: min(var(--letters) * 1ch + 1ch, 26rem, 36vw);
+    font-family: var(--mono);
   }
 
   .mark {
