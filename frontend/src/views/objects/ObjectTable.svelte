@@ -3,6 +3,7 @@
   import { type Snippet, untrack } from 'svelte';
   import HealthMark, { HEALTH_CLASS } from '../../inspector/HealthMark.svelte';
   import Name from '../../parts/Name.svelte';
+  import { settings } from '../../settings/settings.svelte';
   import { openMenu } from '../../state/menu.svelte';
   import { choiceOf } from '../../state/route.svelte';
   import { store } from '../../state/store.svelte';
@@ -11,6 +12,8 @@
   import { cellText, type Column, isEmpty, sortedBy } from './columns';
 
   const ROWS_AT_ONCE = 30;
+  /** Only longer texts may be cut off in the full table, because clipped cells are slow to draw. */
+  const LONG_TEXT = 40;
 
   interface Props {
     rows: readonly ObjectRow[];
@@ -44,8 +47,10 @@
   const full = $derived.by((): Column[] => {
     const namespace = hasNamespaces && kind?.namespaced !== false ? [common('namespace', (row) => row.namespace)] : [];
     if (kind) {
+      // A custom kind may repeat a title.
+      const ids = kind.wide_columns.map((title) => title.toLowerCase());
       const wide = kind.wide_columns.map((title, at): Column => ({
-        id: title.toLowerCase(),
+        id: ids.indexOf(ids[at]!) === at && ids[at] !== 'namespace' ? ids[at]! : `${ids[at]} ${at}`,
         title,
         cell: (row) => row.wide[at] ?? '',
       }));
@@ -105,7 +110,7 @@
     <thead class="on-ground">
       <tr>
         <td class="mark"></td>
-        {#each columns as { id, title }, at (at)}
+        {#each columns as { id, title } (id)}
           {@const direction = sort?.id === id ? sort.direction : 0}
           <th aria-sort={direction === 0 ? undefined : direction > 0 ? 'ascending' : 'descending'}>
             <button
@@ -121,7 +126,8 @@
       </tr>
     </thead>
     <tbody>
-      {#each sorted.slice(0, count) as row (row.id)}
+      <!-- Keyed by place: changing the texts of rows is much faster than replacing the rows. -->
+      {#each sorted.slice(0, count) as row, place (place)}
         <tr
           class={HEALTH_CLASS[row.health]}
           class:selected={row.id === selected}
@@ -131,7 +137,7 @@
           oncontextmenu={(event) => openMenu(event, choiceOf(row))}
         >
           <td class="mark"><HealthMark health={row.health} /></td>
-          {#each columns as column, at (at)}
+          {#each columns as column (column.id)}
             {@const cell = column.cell(row)}
             {#if column.id === 'name'}
               <td>
@@ -144,14 +150,24 @@
                   onkeydown={moveFocus}
                 >
                   {#if isBrief && !kind}<span class="muted clip">{row.kind}</span>{/if}
-                  <span class="mono tight clip" class:text-blue={row.health === 'ok'} title={row.name}>
-                    <Name text={row.name} />
+                  <span class="mono tight min-w-0" class:text-blue={row.health === 'ok'} title={row.name}>
+                    {#if isBrief || settings.phone || row.name.length > LONG_TEXT}<Name
+                        text={row.name}
+                      />{:else}{row.name}{/if}
                   </span>
                 </button>
               </td>
             {:else}
               {@const text = cellText(cell, store.second)}
-              <td class="clip tight" class:mono={kind && !isBrief} class:muted={isEmpty(cell)} title={text}>{text}</td>
+              <td
+                class="tight"
+                class:clip={isBrief || text.length > LONG_TEXT}
+                class:mono={kind && !isBrief}
+                class:muted={isEmpty(cell)}
+                title={text}
+              >
+                {text}
+              </td>
             {/if}
           {/each}
         </tr>
@@ -165,6 +181,12 @@
 <style>
   .scroll {
     overflow: auto;
+    contain: strict;
+  }
+
+  table {
+    border-collapse: separate;
+    border-spacing: 0;
   }
 
   .brief {
@@ -184,7 +206,7 @@
   }
 
   table:not(.brief) tbody button {
-    min-width: min(var(--letters) * 1ch + 1ch, 26rem, 36vw);
+    min-width: min(var(--letters) * 1ch + 1ch, var(--widest-name, 41ch));
     font-family: var(--mono);
   }
 
@@ -218,6 +240,8 @@
   }
 
   :global([data-phone]) :is(td, th) {
+    --widest-name: 36vw;
+
     padding-block: 0;
   }
 </style>

@@ -22,7 +22,8 @@
   // Leases and Events change without a record.
   const followsClock = $derived(resource === 'leases' || resource === 'events');
   const polled = new Polled(
-    () => api.objects(Math.round(store.ns)),
+    // The clock reads 0 until the first frame of a run is shown.
+    async () => (store.run ? api.objects(store.live && store.ns === 0 ? null : Math.round(store.ns)) : null),
     () => [store.table('object'), store.table('pod'), store.table('node'), followsClock && store.second],
   );
   const list = $derived(polled.value);
@@ -43,6 +44,9 @@
   const namespaces = $derived(namespacesOf(rows));
   const fitting = $derived(resource === '' ? searched : searched.filter((row) => row.resource === resource));
   const kind = $derived(list?.kinds.find((item) => item.resource === resource));
+
+  /** A full list that still has an Event has all other objects. */
+  const mayLackRows = $derived(resource === '' || resource === 'events' || rows.at(-1)?.resource !== 'events');
 
   function select(row: ObjectRow): void {
     route.choose(choiceOf(row));
@@ -116,7 +120,7 @@
           {polled.failed || t(list ? 'objects.none' : 'inspect.loading')}
         </p>{/if}
     </ObjectTable>
-    {#if list?.more}<p class="muted line-top pad-4-16">{t('objects.leftOut', { count: list.more })}</p>{/if}
+    {#if list?.more && mayLackRows}<p class="muted line-top pad-4-16">{t('objects.leftOut', { count: list.more })}</p>{/if}
     {#if list && !store.live}
       <p class="text-brass line-top pad-8-16">
         {store.ns < list.whole_from_ns

@@ -9,9 +9,10 @@ const texts = new WeakMap<ObjectRow, string>();
 function textOf(row: ObjectRow): string {
   let text = texts.get(row);
   if (text === undefined) {
-    const cells = row.wide.filter((cell) => typeof cell === 'string');
-    const labels = Object.entries(row.labels).flat();
-    text = [row.name, row.kind, row.resource, row.namespace, row.summary, ...cells, ...labels].join(' ').toLowerCase();
+    text = `${row.name} ${row.kind} ${row.resource} ${row.namespace} ${row.summary}`;
+    for (const cell of row.wide) if (typeof cell === 'string') text += ` ${cell}`;
+    for (const key in row.labels) text += ` ${key} ${row.labels[key]}`;
+    text = text.toLowerCase();
     texts.set(row, text);
   }
   return text;
