@@ -81,7 +81,8 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     lines, notice, search = count.evaluate(LINES), stage.part("run-budget"), stage.part("objects-search")
     is_above = notice.bounding_box()["y"] + notice.bounding_box()["height"] <= search.bounding_box()["y"]
     assert (lines, is_above) == (1, True), "the count is on one line, and the notice covers nothing"
-    stage.part("action-delete").click()
+    for each in ("action-more", "action-delete-object", "click-confirm"):
+        stage.part(each).click()
     stage.wait("the Deployment is deleted", lambda: not stage.part("object-deployments-shop").count())
     notice.get_by_role("button").click()
     stage.expect(lambda: not notice.count())

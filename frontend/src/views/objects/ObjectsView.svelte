@@ -120,7 +120,9 @@
           {polled.failed || t(list ? 'objects.none' : 'inspect.loading')}
         </p>{/if}
     </ObjectTable>
-    {#if list?.more && mayLackRows}<p class="muted line-top pad-4-16">{t('objects.leftOut', { count: list.more })}</p>{/if}
+    {#if list?.more && mayLackRows}<p class="muted line-top pad-4-16">
+        {t('objects.leftOut', { count: list.more })}
+      </p>{/if}
     {#if list && !store.live}
       <p class="text-brass line-top pad-8-16">
         {store.ns < list.whole_from_ns
