@@ -52,7 +52,8 @@ def test_objects_are_sorted_and_filtered_and_a_stuck_rollout_leads_to_its_pods_e
 def test_logs_follow_over_any_view_and_say_why_they_end(stage):
     _open(stage)
     stage.part("object-deployments-clock").click(button="right")
-    stage.part("menu-logs").click()
+    stage.part("menu-more").click()
+    stage.part("menu-all-logs").click()
     lines = stage.page.locator("[data-testid=log-lines] [data-pod]")
     count = stage.wait("there are lines", lines.count)
     stage.advance_until("more lines come", lambda: lines.count() > count)
