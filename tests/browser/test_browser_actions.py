@@ -106,6 +106,10 @@ def test_errors_appear_at_the_click_and_a_form_keeps_its_values(stage):
     stage.expect(lambda: "disruption budget" in stage.shown("click-output"))
     stage.part("click-stop").click()
     stage.expect(lambda: stage.part("click").get_attribute("data-state") == "failed")
+    clicks(stage, f"open-host:{node}", "menu-drain")
+    stage.expect(lambda: "disruption budget" in stage.shown("click-output"))
+    stage.server.post("/api/action", {"action": "uncordon", "of": f"host/{node}"})
+    stage.expect(lambda: stage.part("click").get_attribute("data-state") == "failed")
 
 
 @pytest.mark.site_sample

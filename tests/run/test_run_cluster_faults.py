@@ -187,14 +187,14 @@ def test_a_wrong_target_is_refused_in_a_sentence():
             cluster.fault(fault, 0, **arguments)
 
 
-@pytest.mark.parametrize(("config", "is_ended"), [(CLUSTER, False), (f"{CLUSTER}\n---\n{GRACEFUL}", True)])
-def test_a_shutdown_ends_the_pods_only_with_a_grace_period(config, is_ended):
+@pytest.mark.parametrize("config", [CLUSTER, f"{CLUSTER}\n---\n{GRACEFUL}"])
+def test_a_shutdown_ends_the_pods_first(config):
     cluster = web(config=config)
     host = cluster.simulation.kernel.hosts["worker-1"]
     host.disk.write("/unsynced", b"kept")
-    cluster.fault("shutdown-host", 25, host="worker-1")
+    cluster.fault("shutdown-host", 31, host="worker-1")
     assert not host.up and faults(cluster) == ["shutdown-host/worker-1"]
-    assert (status(cluster).get("reason") == "Terminated") == is_ended
+    assert status(cluster).get("reason") == "Terminated"
     assert "worker-1 was shut down" in cluster.closing_line()
     cluster.fault("restart-host", 5, host="worker-1")
     assert host.disk.read("/unsynced") == b"kept" and faults(cluster) == []

@@ -169,6 +169,21 @@ def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) ->
     assert student.card["hints_used"] == 2 and Student(server).card["state"] == "new"
 
 
+def test_a_click_counts_like_a_typed_command_and_cannot_add_a_worker(server: LiveServer) -> None:
+    student, other = Student(server), Student(server)
+    student.ask("open").raise_for_status()
+    other.branch, web = student.branch, "object/deployments/default/web"
+    assert student.post("action", action="add-worker", of="cluster").status_code == 403
+    assert other.post("action", action="scale-up", of=web).status_code == 403
+    assert "--replicas=2" not in student.get("actions", of=web, at_ns=0).text
+    number = student.post("action", action="scale-up", of=web).json()["number"]
+    until(lambda: student.get(f"action/{number}").json()["status"] == 0)
+    last = until(lambda: student.record["last_action"])
+    assert last["text"] == "kubectl scale deployment/web --replicas=1"
+    student.ask("undo", t_ns=last["t_ns"]).raise_for_status()
+    assert replicas(student.get("kubeconfig").text) == 0
+
+
 def test_a_goal_about_the_future_is_tried_beside_the_run(server: LiveServer) -> None:
     student, presenter = Student(server), Student(server, presents=True)
     student.ask("open").raise_for_status()

@@ -42,7 +42,8 @@ class Host:
         self.listeners: dict[int, PortListener] = {}
         self.closed: dict[int, int] = {}  # ports that were closed, and the event that closed them
         self.on_crash: list[Callable[[str], object]] = []  # each is called once, with the host's name
-        self.on_shutdown: Callable[[], Awaitable[None]] | None = None  # delays a shutdown, as a kubelet may
+        # Delays a shutdown, as a kubelet may. It is given the grace period to use if it has none of its own.
+        self.on_shutdown: Callable[[int], Awaitable[None]] | None = None
         kernel.network.register(self)
 
     def add_ipv6(self, ip6: str) -> None:

@@ -154,7 +154,7 @@ KINDS: dict[str, tuple[str, Callable[..., Mishap]]] = {
         ),
     ),
 }
-CLICKS = {
+CLICKS: dict[str, tuple[str, Callable[..., Mishap]]] = {
     f"click-{action}": ("worker" if on in ("nodes", "worker") else "service", partial(Saboteur.click, action=action))
     for action, on in CLICKED.items()
 }

@@ -16,7 +16,6 @@ from orrery.witness.mishaps import CLICKS, KINDS, Saboteur, random_mishaps
 from orrery.witness.requests import Witness
 
 WORKERS = 4
-GRACEFUL_SHUTDOWN = "{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, shutdownGracePeriod: 20s}"
 STARTS_S = 22  # until the application runs
 AFTER_S = 95  # the last mishap: a lost node's Pods are evicted, and their successors start
 
@@ -35,8 +34,6 @@ class WitnessedRun:
 
     def __init__(self, seed: int, members: int, *, has_witness: bool = True) -> None:
         cluster = f"{{apiVersion: orrery.dev/v1, kind: Cluster, controlPlanes: {members}, workers: {WORKERS}}}"
-        if seed % 3 == 0:
-            cluster += f"\n---\n{GRACEFUL_SHUTDOWN}"
         self.run = run = Simulation(seed, parse(cluster))
         run.kernel.trace.hashing = False
         self.application = application_of(seed)

@@ -6,7 +6,7 @@ import { store } from '../state/store.svelte';
 import { t } from '../text/index.svelte';
 import type { ControlRequest, FaultRequest } from '../wire';
 import { definitions } from '../state/definitions.svelte';
-import { repairs, undoOf, usualText, watchText } from './faults/requests';
+import { isMomentary, repairs, undoOf, usualText, watchText } from './faults/requests';
 import { inThePresent } from './branches';
 import { expectation } from '../state/expectation.svelte';
 import { toasts } from '../state/toasts.svelte';
@@ -45,9 +45,10 @@ export function inject(requests: readonly FaultRequest[], together = ''): Promis
       if (last?.back === back) forget();
       for (const each of requests) void attempt(run.fault(undoOf(each)!));
     };
-    if (repair) canUndo(back, repair);
+    const isUndoable = repair !== null && !isMomentary(request.fault);
+    if (isUndoable) canUndo(back, repair);
     else if (last?.repair && repairs(request, last.repair)) forget();
-    if (watch) expectation.set(() => (requests.length > 1 ? together : watchText(request)), repair ? back : undefined);
+    if (watch) expectation.set(() => (requests.length > 1 ? together : watchText(request)), isUndoable ? back : undefined);
     else expectation.clear(); // what was expected before a repair may not hold after it
   });
 }

@@ -1,7 +1,7 @@
 <!-- Everything that is wrong now. Each problem leads to its object, its story and, for a fault, its repair. -->
 <script lang="ts">
   import { fault } from '../actions/actions';
-  import { undoOf } from '../actions/faults/requests';
+  import { isMomentary, undoOf } from '../actions/faults/requests';
   import { choiceOf } from '../pictures/figure/addresses';
   import { problemsAt } from '../pictures/narration/problems';
   import { route } from '../state/route.svelte';
@@ -16,7 +16,8 @@
 {#if problems.length === 0}<p class="muted">{t('problems.none')}</p>{/if}
 <ul class="grid gap-16 one-column" data-testid="problems">
   {#each problems.slice(0, MOST) as { id, title, text, address, story, fault: injected } (id)}
-    {@const repair = injected && undoOf({ ...injected.arguments, fault: injected.fault })}
+    {@const repair =
+      injected && !isMomentary(injected.fault) && undoOf({ ...injected.arguments, fault: injected.fault })}
     <li class="grid gap-6 one-column">
       <p class="leading-wide keep-words">{text ?? title}</p>
       <div class="flex wrapping gap-8">

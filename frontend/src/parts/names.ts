@@ -52,7 +52,10 @@ export function endsText(source: string, target: string | null): string {
 /** The name of a mark's subject: a component's, or an object's without its namespace. */
 export function subjectName(subject: string): string {
   if (store.table('component').has(subject)) return fullName(subject);
-  return subject.includes(' / ') ? sidesOf(subject) : shortObject(subject);
+  if (subject.includes(' / ')) return sidesOf(subject);
+  const [namespace, pod = '', container] = subject.split('/');
+  if (!container || !store.table('object').has(`object/namespaces//${namespace}`)) return shortObject(subject);
+  return pod.startsWith(container) ? shortObject(pod) : `${shortObject(pod)}/${container}`;
 }
 
 const MOST_ON_A_SIDE = 3;

@@ -11,6 +11,7 @@ if TYPE_CHECKING:
     from orrery.kernel.host import Host
 
 SHUTDOWN = "shutdown"  # as a host's `off_by`
+GRACE_NS = 30 * SECOND
 
 
 def _restart(host: "Host") -> None:
@@ -29,7 +30,7 @@ def _cannot_shut_down(host: "Host") -> str:
 def _shut_down(host: "Host") -> None:
     async def work() -> None:
         if host.on_shutdown is not None:
-            await host.on_shutdown()
+            await host.on_shutdown(GRACE_NS)
         host.disk.flush()
         host.crash()
 

@@ -85,7 +85,7 @@ class Machine(MachineState):
 
     async def _power_off(self, *, reboot: bool) -> None:
         if self.host.on_shutdown is not None:
-            await self.host.on_shutdown()
+            await self.host.on_shutdown(0)
         self.host.crash()
         if reboot:
             await sleep(_BOOT_NS)

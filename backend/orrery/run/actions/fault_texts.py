@@ -143,10 +143,10 @@ HOSTS = {
         ),
         watch_at={
             "worker": localized(
-                "Expected: by default it looks like a crash, because shutdownGracePeriod is 0. If that is set, the "
-                "kubelet first ends its Pods, and they are replaced right away.",
-                "예상 결과: 기본값에서는 shutdownGracePeriod가 0이라 갑자기 꺼진 것과 같습니다. 이 값을 설정하면 "
-                "kubelet이 Pod를 먼저 종료하므로 곧바로 대체됩니다.",
+                "Expected: the kubelet first ends its Pods, so they are replaced right away. A real node needs "
+                "shutdownGracePeriod for that.",
+                "예상 결과: kubelet이 Pod를 먼저 종료하므로 곧바로 대체됩니다. 실제 노드에서는 shutdownGracePeriod를 "
+                "설정해야 이렇게 됩니다.",
             ),
         },
     ),

@@ -218,6 +218,8 @@ FACTS: dict[CauseKind, Forms] = {
 }
 OF_SEVERAL: dict[CauseKind, Forms] = {
     "host-off": (localized("{subject} are off", "{subject} 꺼짐"), FACTS["host-off"][1]),
+    "shut-down": (localized("{subject} were shut down", "{subject} 정상 종료"),),
+    "host-removed": (localized("{subject} were removed from the cluster", "{subject} 클러스터에서 제거됨"),),
     "cut-off": (
         localized("{subject} are cut off", "{subject} 격리"),
         localized("{subject} were cut off", "{subject} 격리"),

@@ -156,6 +156,7 @@ _FILES = {
         "copies a file to another host: scp a.db cp-2:/tmp/", "다른 호스트로 파일 복사: scp a.db cp-2:/tmp/",
     ),
 }
+SHELL_TITLE = localized("Shell", "셸")
 _SHELL = {
     "echo": localized("prints text", "텍스트 출력"),
     "export": localized("sets an environment variable", "환경 변수 설정"),
@@ -177,7 +178,7 @@ _SHELL = {
 }
 _GROUPS = (
     (localized("Cluster", "클러스터"), _CLUSTER), (localized("This host", "호스트"), _HOST),
-    (localized("Files and text", "파일과 텍스트"), _FILES), (localized("Shell", "셸"), _SHELL),
+    (localized("Files and text", "파일과 텍스트"), _FILES), (SHELL_TITLE, _SHELL),
 )
 LISTED = tuple(name for _, summaries in _GROUPS for name in summaries)
 _TRAILER = localized(

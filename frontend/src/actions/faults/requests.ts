@@ -5,6 +5,9 @@ import { fillWords, localize, t } from '../../text/index.svelte';
 import type { FaultArgument, FaultRequest } from '../../wire';
 import { amountOf, definitions } from '../../state/definitions.svelte';
 
+/** A crash of a container is over at once. Only the kubelet starts it again, so there is nothing to undo. */
+export const isMomentary = (fault: string): boolean => fault === 'crash-container';
+
 /** The request that undoes a fault; null if the request is itself a repair, for example a delay of 0 ms. */
 export function undoOf(request: FaultRequest): FaultRequest | null {
   const definition = definitions.get(request.fault);
@@ -37,7 +40,7 @@ function stalledFor(request: FaultRequest): string {
 
 function hostLostBy({ fault, host, component, groups }: FaultRequest): string {
   if (Array.isArray(groups)) return (groups as string[][]).find(({ length }) => length === 1)?.[0] ?? '';
-  return fault === 'crash-host' ? String(host) : String(component ?? '').split('/')[0]!;
+  return fault === 'crash-host' || fault === 'shutdown-host' ? String(host) : String(component ?? '').split('/')[0]!;
 }
 
 export function usualText(request: FaultRequest): string {

@@ -6,7 +6,7 @@ import { store } from '../../state/store.svelte';
 import { fillWords, t, type TextArgs } from '../../text/index.svelte';
 import type { ComponentRecord, FaultDefinition, FaultRequest, HostRecord, PodRecord } from '../../wire';
 import { activeAt, activeFaults } from '../faults/active';
-import { watchText } from '../faults/requests';
+import { isMomentary, watchText } from '../faults/requests';
 import type { Action } from './action';
 
 type Where = Omit<FaultRequest, 'fault'>;
@@ -73,7 +73,7 @@ function faultActions(targets: FaultDefinition['target'][], place: string, where
   const broken = faults.filter((definition) => activeAt(definition.name, place));
   const repairs = definitions
     .repairsOf(targets)
-    .filter(({ name, always }) => always || broken.some(({ undo }) => undo === name));
+    .filter(({ name, always }) => always || broken.some((each) => each.undo === name && !isMomentary(each.name)));
   const has = (component: string) => component === '' || store.table('component').has(`${place}/${component}`);
   const offered = faults.filter(
     (definition) => runs && !amountOf(definition) && !broken.includes(definition) && has(definition.needs),

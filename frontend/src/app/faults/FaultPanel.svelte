@@ -15,7 +15,7 @@
   import type { FaultRequest } from '../../wire';
   import { faultPanel } from '../../state/panel.svelte';
   import FaultSliders from '../../inspector/faults/FaultSliders.svelte';
-  import { undoOf, watchText } from '../../actions/faults/requests';
+  import { isMomentary, undoOf, watchText } from '../../actions/faults/requests';
   import SplitHosts from './SplitHosts.svelte';
 
   let seed = $state(1);
@@ -137,7 +137,7 @@
       {#each broken as item (item.id)}
         <li class="aligned between gap-16" data-testid="broken-{item.fault}">
           <span>{faultText(item)}</span>
-          <button class="button" data-testid="undo" onclick={() => undo({ ...item.arguments, fault: item.fault })}>{t('faults.undo')}</button>
+          <button class="button" data-testid="undo" disabled={isMomentary(item.fault)} onclick={() => undo({ ...item.arguments, fault: item.fault })}>{t('faults.undo')}</button>
         </li>
       {/each}
     </ul>

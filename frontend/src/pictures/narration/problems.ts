@@ -79,6 +79,9 @@ function ofFault(fault: FaultRecord, table: Tables): Problem[] {
   if (!sentence) return [];
   const places = { component: subject, host: `host/${subject}`, link: `link/${subject}` } as const;
   const kind = (['component', 'host', 'link'] as const).find((each) => table(each).has(places[each]));
-  const address = kind ? `${kind}:${kind === 'link' ? places.link : subject}` : '';
+  const pod = kind
+    ? undefined
+    : [...table('pod').values()].find(({ namespace, name }) => subject.startsWith(`${namespace}/${name}/`));
+  const address = kind ? `${kind}:${kind === 'link' ? places.link : subject}` : pod ? `pod:${pod.uid}` : '';
   return [{ id, title: fillWords(sentence, { subject: subjectName(subject) }), address, fault }];
 }

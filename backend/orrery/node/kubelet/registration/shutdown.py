@@ -29,8 +29,11 @@ def periods(config: KubeletConfig) -> tuple[ShutdownPeriod, ...]:
     """The time of each group, by priority: as configured, or one for usual and one for critical Pods."""
     if config.shutdown_periods:
         return tuple(sorted(config.shutdown_periods))
-    usual_ns, critical_ns = config.shutdown_ns - config.critical_ns, config.critical_ns
-    return (ShutdownPeriod(0, usual_ns), ShutdownPeriod(CRITICAL, critical_ns)) if config.shutdown_ns else ()
+    return _two_periods(config.shutdown_ns, config.critical_ns)
+
+
+def _two_periods(whole_ns: int, critical_ns: int) -> tuple[ShutdownPeriod, ...]:
+    return (ShutdownPeriod(0, whole_ns - critical_ns), ShutdownPeriod(CRITICAL, critical_ns)) if whole_ns else ()
 
 
 def grouped(found: Sequence[ShutdownPeriod], items: Iterable[tuple[int, Item]]) -> list[list[Item]]:
@@ -49,25 +52,26 @@ class ShutdownManager:
         self.active = False
         self._kubelet = kubelet
         self._periods = periods(kubelet.config)
-        if any(period.span_ns for period in self._periods):
-            machine.host.on_shutdown = self._delay
+        machine.host.on_shutdown = self._delay
 
     def refusal(self) -> Ending | None:
         """Why the node takes no Pods."""
         return _REFUSED if self.active else None
 
-    async def _delay(self) -> None:
+    async def _delay(self, otherwise_ns: int) -> None:
         """Returns when the machine may power off."""
         process, workers = self._kubelet.process, self._kubelet.workers.values()
-        if not process.alive:
+        is_configured = any(period.span_ns for period in self._periods)
+        spans = self._periods if is_configured else _two_periods(otherwise_ns, otherwise_ns // 3)
+        if not (process.alive and spans):
             return
         self.active = True
         process.log('"Shutdown manager detected new shutdown event, isNodeShuttingDownNow"')
         self._kubelet.agent.report_soon()
         running = [(int(dig(each.pod, "spec", "priority", default=0) or 0), each)
                    for each in workers if each.state == SYNC]
-        end_ns = process.now_ns + sum(period.span_ns for period in self._periods)
-        for period, group in zip(self._periods, grouped(self._periods, running), strict=True):
+        end_ns = process.now_ns + sum(period.span_ns for period in spans)
+        for period, group in zip(spans, grouped(spans, running), strict=True):
             if group:
                 await self._end(group, period.span_ns)
         await sleep(max(0, min(SECOND, end_ns - process.now_ns)))  # for their last status

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator
 from orrery.kernel import localized
 from orrery.records.offers import OfferGroup
 from orrery.run.actions.catalogue import cluster, nodes, objects, placement, rollouts, services, workloads
-from orrery.run.actions.catalogue.definition import Action
-from orrery.run.actions.catalogue.subject import ClusterView, Subject
+from orrery.run.actions.catalogue.definition import MenuAction
+from orrery.run.actions.catalogue.subject import ClusterView, MenuSubject
 
-ACTIONS: dict[str, Action] = {
+ACTIONS: dict[str, MenuAction] = {
     action.id: action
     for module in (cluster, nodes, rollouts, workloads, placement, services, objects)
     for action in module.ACTIONS
@@ -26,7 +26,7 @@ def offers_for(view: ClusterView, addresses: Iterable[str]) -> Iterator[OfferGro
         )
 
 
-def find_action(view: ClusterView, name: str, address: str) -> tuple[Action, Subject]:
+def find_action(view: ClusterView, name: str, address: str) -> tuple[MenuAction, MenuSubject]:
     """Raises ValueError if either is missing, or if the action does not apply."""
     action, subject = ACTIONS.get(name), view.subject(address)
     if subject is None or not subject.types:

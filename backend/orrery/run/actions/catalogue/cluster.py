@@ -4,28 +4,28 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.quantity import units
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PRIORITYCLASSES
-from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, Action, Question, Values
+from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import apply
 from orrery.run.actions.catalogue.rollouts import IMAGE
-from orrery.run.actions.catalogue.subject import Document, Subject
+from orrery.run.actions.catalogue.subject import Document, MenuSubject
 from orrery.run.actions.catalogue.workloads import AMOUNTS, NAME, REPLICAS
 
 ON = ("cluster",)
 PRIORITIES = {"normal": 0, "high": 1000, "low": -5}
 
 
-def _form(it: Subject) -> list[Question]:
+def _form(it: MenuSubject) -> list[FormInput]:
     return [
-        Question("name", NAME, it.view.free_name(DEPLOYMENTS, "default", "web")),
-        Question("image", IMAGE, "nginx:1.27"),
-        Question("replicas", REPLICAS, 3, NUMBER),
-        Question("priority", localized("Priority", "우선순위"), choices=(*PRIORITIES,)),
-        Question("cpu", AMOUNTS["requests", "cpu"], "250m", AMOUNT),
-        Question("memory", AMOUNTS["requests", "memory"], "128Mi", AMOUNT),
+        FormInput("name", NAME, it.view.free_name(DEPLOYMENTS, "default", "web")),
+        FormInput("image", IMAGE, "nginx:1.27"),
+        FormInput("replicas", REPLICAS, 3, NUMBER),
+        FormInput("priority", localized("Priority", "우선순위"), choices=(*PRIORITIES,)),
+        FormInput("cpu", AMOUNTS["requests", "cpu"], "250m", AMOUNT),
+        FormInput("memory", AMOUNTS["requests", "memory"], "128Mi", AMOUNT),
     ]
 
 
-def _run(it: Subject, given: Values) -> str:
+def _run(it: MenuSubject, given: Values) -> str:
     form = {each.name: each.usual for each in _form(it)} | dict(given)
     labels, requests = {"app": form["name"]}, {name: form[name] for name in ("cpu", "memory") if form[name]}
     container = {"name": "web", "image": form["image"], "ports": [{"containerPort": 80}]}
@@ -43,26 +43,26 @@ def _run(it: Subject, given: Values) -> str:
     })
 
 
-def _run_too_big(it: Subject, _: Values) -> str:
+def _run_too_big(it: MenuSubject, _: Values) -> str:
     cores = (dig(node, "status", "capacity", "cpu", default="1") for node in it.view.all_of(NODES))
     cpu = 2 * max((units(each) for each in cores), default=1) or 1
     return _run(it, {"name": it.view.free_name(DEPLOYMENTS, "default", "too-big"), "replicas": "1", "cpu": str(cpu)})
 
 
 ACTIONS = (
-    Action(
+    MenuAction(
         "run-deployment", localized("Run a Deployment", "Deployment 실행"), ON, "rocket", place="usual",
         need="faults", line=_run,
     ),
-    Action(
+    MenuAction(
         "run-custom", localized("Choose image, size and priority", "이미지, 크기, 우선순위 지정"), ON, "gear",
         place="usual", need="faults", line=_run, form=_form,
     ),
-    Action(
+    MenuAction(
         "run-too-big", localized("Run one that is too big to fit", "어느 노드에도 들어가지 않는 크기로 실행"), ON,
         "scheduling", place="usual", need="faults", line=_run_too_big,
     ),
-    Action(
+    MenuAction(
         "add-worker", localized("Add a worker", "워커 추가"), (*ON, "zone"), "plus", place="usual",
         effect="machine", need="faults", change=lambda it, _: it.view.run.workers.add(it.name),
         note=lambda it: localized(

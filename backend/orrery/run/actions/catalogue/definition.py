@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from orrery.kernel import localized
 from orrery.records.offers import ActionEffect, ActionNeed, ActionOffer, ActionPlace, FormField
 from orrery.records.texts import localize, words
-from orrery.run.actions.catalogue.subject import Subject
+from orrery.run.actions.catalogue.subject import MenuSubject
 
 Values = Mapping[str, str]
 
@@ -20,16 +20,18 @@ class ValueRule:
 
     accepts: Callable[[str], object]
     remedy: str
+    is_number: bool = False
 
 
-NUMBER = ValueRule(
-    lambda text: re.fullmatch(r"0|[1-9][0-9]{0,4}", text) and int(text) <= MOST_REPLICAS,
-    localized("enter a whole number from 0 to {most}", "0부터 {most}까지의 정수를 입력하세요.", most=MOST_REPLICAS),
-)
-PORT = ValueRule(
-    lambda text: re.fullmatch(r"[1-9][0-9]{0,4}", text) and int(text) < 1 << 16,
-    localized("enter a number from 1 to 65535", "1부터 65535까지의 숫자를 입력하세요."),
-)
+def numbers(least: int, most: int) -> ValueRule:
+    remedy = localized(
+        "enter a whole number from {least} to {most}", "{least}부터 {most}까지의 정수를 입력하세요.",
+        least=least, most=most,
+    )
+    return ValueRule(lambda text: re.fullmatch(r"0|[1-9][0-9]{0,8}", text) and least <= int(text) <= most, remedy, True)
+
+
+NUMBER, PORT = numbers(0, MOST_REPLICAS), numbers(1, 65_535)
 AMOUNT = ValueRule(
     re.compile(r"([0-9]*\.?[0-9]+(m|k|[KMGT]i|[MGT])?)?").fullmatch,
     localized("enter an amount such as 250m, 2 or 128Mi", "250m, 2, 128Mi 같은 수량을 입력하세요."),
@@ -46,7 +48,7 @@ OPTIONAL_WORD = ValueRule(lambda text: not text or WORD.accepts(text), WORD.reme
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class FormInput:
     """A field of a form. With `choices`, the value is one of them, by default the first."""
 
     name: str
@@ -71,16 +73,16 @@ class Question:
     def field(self) -> FormField:
         return FormField(
             name=self.name, label=words(self.label), value=self.usual, choices=tuple(self.choices),
-            is_number=self.rule in (NUMBER, PORT),
+            is_number=self.rule.is_number,
         )
 
 
-def _nothing(_: Subject) -> str:
+def _nothing(_: MenuSubject) -> str:
     return ""
 
 
 @dataclass(frozen=True, slots=True)
-class Action:
+class MenuAction:
     """It applies to subjects with one of the types `on`, if `when` holds. Its effect is its `line`, or else `change`.
     The other fields are those of `ActionOffer`."""
 
@@ -88,24 +90,24 @@ class Action:
     label: str
     on: tuple[str, ...]
     icon: str
-    line: Callable[[Subject, Values], str] = lambda subject, values: ""
-    change: Callable[[Subject, Values], object] | None = None
-    when: Callable[[Subject], object] = lambda subject: True
-    form: Callable[[Subject], Sequence[Question]] | None = None
+    line: Callable[[MenuSubject, Values], str] = lambda subject, values: ""
+    change: Callable[[MenuSubject, Values], object] | None = None
+    when: Callable[[MenuSubject], object] = lambda subject: True
+    form: Callable[[MenuSubject], Sequence[FormInput]] | None = None
     place: ActionPlace = "more"
     need: ActionNeed = "act"
     effect: ActionEffect = "command"
     danger: bool = False
-    face: Callable[[Subject], str] = _nothing
-    note: Callable[[Subject], str] = _nothing
-    watch: Callable[[Subject], str] = _nothing
+    face: Callable[[MenuSubject], str] = _nothing
+    note: Callable[[MenuSubject], str] = _nothing
+    watch: Callable[[MenuSubject], str] = _nothing
     undo: str = ""
 
-    def applies_to(self, subject: Subject) -> bool:
+    def applies_to(self, subject: MenuSubject) -> bool:
         is_readable = "encrypted" not in subject.document or "object" in self.on
         return is_readable and any(each in self.on for each in subject.types) and bool(self.when(subject))
 
-    def read(self, subject: Subject, given: Values) -> dict[str, str]:
+    def read(self, subject: MenuSubject, given: Values) -> dict[str, str]:
         """Check the values of the form, and add the defaults. Raises ValueError."""
         values = {each.name: each.read(given) for each in self.form(subject)} if self.form else {}
         for name in (each for each in given if each not in values):
@@ -115,7 +117,7 @@ class Action:
             ))
         return values
 
-    def offer(self, subject: Subject) -> ActionOffer:
+    def offer(self, subject: MenuSubject) -> ActionOffer:
         questions = self.form(subject) if self.form else ()
         return ActionOffer(
             id=self.id, label=words(self.label), face=self.face(subject), icon=self.icon, place=self.place,

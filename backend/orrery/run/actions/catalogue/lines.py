@@ -5,20 +5,20 @@ import shlex
 import orjson
 import yaml
 
-from orrery.run.actions.catalogue.subject import Document, Subject
+from orrery.run.actions.catalogue.subject import Document, MenuSubject
 
 
-def kubectl(subject: Subject, *words: str) -> str:
+def kubectl(subject: MenuSubject, *words: str) -> str:
     """A line in the subject's namespace. Empty words are left out."""
     namespace = ("-n", subject.namespace) if subject.namespace not in ("", "default") else ()
     return shlex.join(("kubectl", *namespace, *filter(None, words)))
 
 
-def patch(subject: Subject, spec: Document) -> str:
+def patch(subject: MenuSubject, spec: Document) -> str:
     return kubectl(subject, "patch", subject.reference, "-p", orjson.dumps({"spec": spec}).decode())
 
 
-def patch_pods(subject: Subject, pod_spec: Document) -> str:
+def patch_pods(subject: MenuSubject, pod_spec: Document) -> str:
     return patch(subject, {"template": {"spec": pod_spec}})
 
 

@@ -5,21 +5,21 @@ import shlex
 from orrery.kernel import localized
 from orrery.machinery.objects import dig
 from orrery.machinery.resources import RESOURCESLICES
-from orrery.run.actions.catalogue.definition import OPTIONAL_WORD, Action, Question, Values
+from orrery.run.actions.catalogue.definition import OPTIONAL_WORD, FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import kubectl
 from orrery.run.actions.catalogue.objects import KEY, VALUE
 from orrery.run.actions.catalogue.placement import TAINT
-from orrery.run.actions.catalogue.subject import Subject
+from orrery.run.actions.catalogue.subject import MenuSubject
 
 ON = ("nodes",)
 _TAINT_FORM = (
-    Question("key", KEY, "dedicated"),
-    Question("value", VALUE, "special", OPTIONAL_WORD),
-    Question("effect", localized("Effect", "효과"), choices=("NoSchedule", "PreferNoSchedule", "NoExecute")),
+    FormInput("key", KEY, "dedicated"),
+    FormInput("value", VALUE, "special", OPTIONAL_WORD),
+    FormInput("effect", localized("Effect", "효과"), choices=("NoSchedule", "PreferNoSchedule", "NoExecute")),
 )
 
 
-def has_gpu(it: Subject) -> bool:
+def has_gpu(it: MenuSubject) -> bool:
     """Whether a device plugin or a DRA driver offers devices of this Node."""
     return "nodes" in it.types and (
         any("/" in name for name in dig(it.document, "status", "capacity", default=()))
@@ -27,22 +27,22 @@ def has_gpu(it: Subject) -> bool:
     )
 
 
-def _taint(it: Subject, form: Values) -> str:
+def _taint(it: MenuSubject, form: Values) -> str:
     pair = "=".join(filter(None, (form["key"], form["value"])))
     return kubectl(it, "taint", "node", it.name, f"{pair}:{form['effect']}", "--overwrite")
 
 
-def _taints(it: Subject) -> list[str]:
+def _taints(it: MenuSubject) -> list[str]:
     """The node controller would put its own taints back at once, so they are left out."""
     named = (f"{each['key']}:{each['effect']}" for each in it.spec.get("taints") or ())
     return [each for each in named if not each.startswith("node.kubernetes.io/")]
 
 
-def _drain(it: Subject, *options: str) -> str:
+def _drain(it: MenuSubject, *options: str) -> str:
     return kubectl(it, "drain", it.name, "--ignore-daemonsets", "--delete-emptydir-data", *options)
 
 
-def _after_drain(it: Subject) -> str:
+def _after_drain(it: MenuSubject) -> str:
     return localized(
         "Expected: {node} is cordoned, then its Pods are evicted and recreated on other nodes. "
         "A PodDisruptionBudget can make kubectl wait.",
@@ -52,7 +52,7 @@ def _after_drain(it: Subject) -> str:
 
 
 ACTIONS = (
-    Action(
+    MenuAction(
         "cordon", localized("Cordon", "cordon (새 Pod 막기)"), ON, "cordon", place="usual", undo="uncordon",
         line=lambda it, _: kubectl(it, "cordon", it.name), when=lambda it: not it.spec.get("unschedulable"),
         watch=lambda it: localized(
@@ -60,24 +60,24 @@ ACTIONS = (
             "예상 결과: {node}에는 새 Pod가 배정되지 않습니다. 이미 있는 Pod는 계속 실행됩니다.", node=it.name,
         ),
     ),
-    Action(
+    MenuAction(
         "uncordon", localized("Uncordon", "uncordon (새 Pod 받기)"), ON, "tick", place="usual",
         line=lambda it, _: kubectl(it, "uncordon", it.name), when=lambda it: it.spec.get("unschedulable"),
     ),
-    Action(
+    MenuAction(
         "drain", localized("Drain", "drain (노드 비우기)"), ON, "drain", place="usual", undo="uncordon",
         line=lambda it, _: _drain(it), watch=_after_drain,
     ),
-    Action(
-        "taint", localized("Taint", "테인트 추가"), ON, "cordon", place="usual",
+    MenuAction(
+        "taint", TAINT, ON, "cordon", place="usual",
         line=_taint, form=lambda it: _TAINT_FORM,
     ),
-    Action(
+    MenuAction(
         "untaint", localized("Remove a taint", "테인트 제거"), ON, "minus", when=_taints,
         line=lambda it, form: kubectl(it, "taint", "node", it.name, f"{form['taint']}-"),
-        form=lambda it: [Question("taint", TAINT, choices=_taints(it))],
+        form=lambda it: [FormInput("taint", TAINT, choices=_taints(it))],
     ),
-    Action(
+    MenuAction(
         "force-drain", localized("Drain with --force", "강제 drain (--force)"), ON, "drain", undo="uncordon",
         line=lambda it, _: _drain(it, "--force"),
         note=lambda it: localized(
@@ -85,11 +85,11 @@ ACTIONS = (
             "컨트롤러가 없는 Pod도 축출합니다. 이런 Pod는 다시 만들어지지 않습니다.",
         ),
     ),
-    Action(
-        "ssh", localized("Shell", "셸"), ("worker", "control-plane", "etcd"), "terminal", effect="terminal",
+    MenuAction(
+        "ssh", localized("Shell (ssh)", "셸 (ssh)"), ("worker", "control-plane", "etcd"), "terminal", effect="terminal",
         line=lambda it, _: shlex.join(("ssh", it.name)),
     ),
-    Action(
+    MenuAction(
         "remove-worker", localized("Remove the worker", "워커 제거"), ("worker",), "trash",
         effect="machine", need="faults", danger=True, form=lambda it: (),
         change=lambda it, _: it.view.run.workers.remove(it.name),

@@ -3,32 +3,32 @@
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import NODES
-from orrery.run.actions.catalogue.definition import Action, Question, Values
+from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import patch_pods
 from orrery.run.actions.catalogue.objects import own_labels_first
-from orrery.run.actions.catalogue.subject import ROLLING, Subject
+from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
 
 TAINT = localized("Taint", "테인트")
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 
 
-def _spread_form(it: Subject) -> list[Question]:
+def _spread_form(it: MenuSubject) -> list[FormInput]:
     keys = (HOSTNAME, ZONE) if any(ZONE in labels_of(node) for node in it.view.all_of(NODES)) else (HOSTNAME,)
     otherwise = localized("If that is impossible", "분산할 수 없을 때")
     return [
-        Question("topologyKey", localized("Across", "분산 기준"), choices=keys),
-        Question("whenUnsatisfiable", otherwise, choices=("ScheduleAnyway", "DoNotSchedule")),
+        FormInput("topologyKey", localized("Across", "분산 기준"), choices=keys),
+        FormInput("whenUnsatisfiable", otherwise, choices=("ScheduleAnyway", "DoNotSchedule")),
     ]
 
 
-def _spread(it: Subject, form: Values) -> str:
+def _spread(it: MenuSubject, form: Values) -> str:
     """Neither tainted nodes, such as the control plane's, nor the Pods of the old revision count."""
     rule = {"maxSkew": 1, **form, "labelSelector": it.spec["selector"], "nodeTaintsPolicy": "Honor"}
     revision = {"matchLabelKeys": ["pod-template-hash"]} if "deployments" in it.types else {}
     return patch_pods(it, {"topologySpreadConstraints": [rule | revision]})
 
 
-def _node_labels(it: Subject) -> list[str]:
+def _node_labels(it: MenuSubject) -> list[str]:
     """The labels of the workers, without those that kubelets give to all of them."""
     nodes = [labels_of(node) for node in it.view.all_of(NODES)]
     workers = [each for each in nodes if "node-role.kubernetes.io/control-plane" not in each] or nodes
@@ -36,38 +36,38 @@ def _node_labels(it: Subject) -> list[str]:
     return own_labels_first([*dict.fromkeys(map("=".join, pairs))])
 
 
-def _select_nodes(it: Subject, form: Values) -> str:
+def _select_nodes(it: MenuSubject, form: Values) -> str:
     key, _, value = form["label"].partition("=")
     return patch_pods(it, {"nodeSelector": {key: value}})
 
 
-def _untolerated(it: Subject) -> list[str]:
+def _untolerated(it: MenuSubject) -> list[str]:
     tolerated = [each.get("key") for each in it.pod_spec.get("tolerations") or ()]
     keys = (taint["key"] for node in it.view.all_of(NODES) for taint in dig(node, "spec", "taints", default=()))
     return own_labels_first([key for key in dict.fromkeys(keys) if key not in tolerated])
 
 
-def _tolerate(it: Subject, form: Values) -> str:
+def _tolerate(it: MenuSubject, form: Values) -> str:
     added = {"key": form["taint"], "operator": "Exists"}
     return patch_pods(it, {"tolerations": [*(it.pod_spec.get("tolerations") or ()), added]})
 
 
 ACTIONS = (
-    Action(
-        "spread", localized("Spread the Pods", "Pod 분산"), ("deployments", "statefulsets"), "scheduling",
+    MenuAction(
+        "spread", localized("Spread", "Pod 분산"), ("deployments", "statefulsets"), "scheduling",
         line=_spread, form=_spread_form,
     ),
-    Action(
+    MenuAction(
         "select-nodes", localized("Node selector", "노드 셀렉터"), ROLLING, "node",
         line=_select_nodes, when=_node_labels,
-        form=lambda it: [Question("label", localized("Node label", "노드 레이블"), choices=_node_labels(it))],
+        form=lambda it: [FormInput("label", localized("Node label", "노드 레이블"), choices=_node_labels(it))],
     ),
-    Action(
+    MenuAction(
         "any-node", localized("Clear node selector", "노드 셀렉터 제거"), ROLLING, "node",
         line=lambda it, _: patch_pods(it, {"nodeSelector": None}), when=lambda it: it.pod_spec.get("nodeSelector"),
     ),
-    Action(
+    MenuAction(
         "tolerate", localized("Tolerate a taint", "톨러레이션 추가"), ROLLING, "tick",
-        line=_tolerate, when=_untolerated, form=lambda it: [Question("taint", TAINT, choices=_untolerated(it))],
+        line=_tolerate, when=_untolerated, form=lambda it: [FormInput("taint", TAINT, choices=_untolerated(it))],
     ),
 )

@@ -7,9 +7,9 @@ from orrery.kernel import localized
 from orrery.machinery.objects import controller_of, dig, uid_of
 from orrery.machinery.resources import CONTROLLERREVISIONS, REPLICASETS
 from orrery.machinery.workloads.image_references import parse_reference, split_tag
-from orrery.run.actions.catalogue.definition import Action, Question
+from orrery.run.actions.catalogue.definition import FormInput, MenuAction
 from orrery.run.actions.catalogue.lines import kubectl
-from orrery.run.actions.catalogue.subject import ROLLING, Document, Subject
+from orrery.run.actions.catalogue.subject import ROLLING, Document, MenuSubject
 
 IMAGE = localized("Image", "이미지")
 BROKEN_TAG = "broken"
@@ -17,7 +17,7 @@ _VERSION = re.compile(r"(v?)([0-9]{1,9}(?:\.[0-9]{1,9})*)(.*)")
 _FIRST_VERSIONS = ("1.1", *map(str, range(30, 0, -1)))  # for an image without a version, such as nginx:latest
 
 
-def _revisions(it: Subject) -> list[Document]:
+def _revisions(it: MenuSubject) -> list[Document]:
     kept = it.view.all_of(REPLICASETS if "deployments" in it.types else CONTROLLERREVISIONS, it.namespace)
     return [each for each in kept if (controller_of(each) or {}).get("uid") == uid_of(it.document)]
 
@@ -31,14 +31,14 @@ def _tags_after(tag: str) -> Iterator[str]:
             yield f"{found[1]}{'.'.join(map(str, each + [0] * (len(numbers) - len(each))))}{found[3]}"
 
 
-def _exists(it: Subject, image: str) -> bool:
+def _exists(it: MenuSubject, image: str) -> bool:
     try:
         return not it.view.run.cluster.images.why_missing(parse_reference(image))
     except ValueError:
         return False
 
 
-def _next_image(it: Subject) -> str:
+def _next_image(it: MenuSubject) -> str:
     """The next version that the registry has; after a broken one, the next after those of earlier revisions."""
     current = it.container.get("image", "")
     repository = split_tag(current)[0]
@@ -51,7 +51,7 @@ def _next_image(it: Subject) -> str:
     return next((image for tag in tags if _exists(it, image := f"{repository}:{tag}")), "")
 
 
-def _broken_image(it: Subject) -> str:
+def _broken_image(it: MenuSubject) -> str:
     """One that is defined to be broken, or that the registry lacks. A defined image has every tag, so there it takes
     a wrong name."""
     repository, tag = split_tag(it.container.get("image", ""))
@@ -63,11 +63,11 @@ def _broken_image(it: Subject) -> str:
     return ""
 
 
-def _set_image(it: Subject, image: str) -> str:
+def _set_image(it: MenuSubject, image: str) -> str:
     return kubectl(it, "set", "image", it.reference, f"{it.container['name']}={image}")
 
 
-def _held_back(it: Subject) -> str:
+def _held_back(it: MenuSubject) -> str:
     if it.spec.get("paused"):
         return localized(
             "The rollout is paused, so no Pod changes until you resume it.",
@@ -77,32 +77,32 @@ def _held_back(it: Subject) -> str:
 
 
 ACTIONS = (
-    Action(
+    MenuAction(
         "new-version", localized("New version", "새 버전"), ROLLING, "rocket", place="usual", note=_held_back,
         line=lambda it, _: _set_image(it, _next_image(it)), when=_next_image,
     ),
-    Action(
+    MenuAction(
         "broken-version", localized("Broken version", "잘못된 버전"), ROLLING, "bolt", danger=True, note=_held_back,
         line=lambda it, _: _set_image(it, _broken_image(it)), when=_broken_image,
     ),
-    Action(
+    MenuAction(
         "roll-back", localized("Roll back", "롤백"), ROLLING, "undo",
         line=lambda it, _: kubectl(it, "rollout", "undo", it.reference),
     ),
-    Action(
-        "restart", localized("Restart", "재시작"), ROLLING, "restart",
+    MenuAction(
+        "restart", localized("Restart the Pods", "Pod 재시작"), ROLLING, "restart",
         line=lambda it, _: kubectl(it, "rollout", "restart", it.reference),
     ),
-    Action(
+    MenuAction(
         "set-image", localized("Set the image", "이미지 변경"), ROLLING, "registry", note=_held_back,
         line=lambda it, form: _set_image(it, form["image"]),
-        form=lambda it: [Question("image", IMAGE, it.container.get("image", ""))],
+        form=lambda it: [FormInput("image", IMAGE, it.container.get("image", ""))],
     ),
-    Action(
+    MenuAction(
         "pause-rollout", localized("Pause the rollout", "롤아웃 일시 중지"), ("deployments",), "pause",
         line=lambda it, _: kubectl(it, "rollout", "pause", it.reference), when=lambda it: not it.spec.get("paused"),
     ),
-    Action(
+    MenuAction(
         "resume-rollout", localized("Resume the rollout", "롤아웃 재개"), ("deployments",), "play", place="usual",
         line=lambda it, _: kubectl(it, "rollout", "resume", it.reference), when=lambda it: it.spec.get("paused"),
     ),

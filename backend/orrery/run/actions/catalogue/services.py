@@ -5,37 +5,34 @@ import re
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS
-from orrery.run.actions.catalogue.definition import Action, Question, ValueRule, Values
+from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values, numbers
 from orrery.run.actions.catalogue.lines import apply, kubectl
-from orrery.run.actions.catalogue.subject import Subject
+from orrery.run.actions.catalogue.subject import MenuSubject
 from orrery.run.actions.catalogue.workloads import replicas, scale
 
 ON = ("services",)
 REQUEST = "request"
 VISITORS_IMAGE = "orrery/visitors"
 FIRST_VISITORS, MOST_VISITORS = 2, 16
-_VISITOR_COUNT = ValueRule(
-    [str(count) for count in range(MOST_VISITORS + 1)].__contains__,
-    localized("enter a whole number from 0 to {most}", "0부터 {most}까지의 정수를 입력하세요.", most=MOST_VISITORS),
-)
+_VISITOR_COUNT = numbers(0, MOST_VISITORS)
 
 
-def _url(it: Subject) -> str:
+def _url(it: MenuSubject) -> str:
     """The address of its first TCP port; "" if it has none."""
     ports = [each["port"] for each in it.spec.get("ports") or () if each.get("protocol", "TCP") == "TCP"]
     return "" if not ports else f"http://{it.name}" if 80 in ports else f"http://{it.name}:{ports[0]}"
 
 
-def request_pod(it: Subject) -> str:
+def request_pod(it: MenuSubject) -> str:
     return it.view.free_name(PODS, it.namespace, "curl")
 
 
-def _request(it: Subject, _: Values) -> str:
+def _request(it: MenuSubject, _: Values) -> str:
     once = ("--rm", "-i", "--quiet", "--restart=Never", "--image=curlimages/curl")
     return kubectl(it, "run", request_pod(it), *once, "--", "curl", "-sS", "-m", "10", _url(it))
 
 
-def _visitors(it: Subject) -> Subject | None:
+def _visitors(it: MenuSubject) -> MenuSubject | None:
     """The Deployment that sends steady traffic to this Service."""
     for each in it.view.all_of(DEPLOYMENTS, it.namespace):
         found = it.view.subject_of(DEPLOYMENTS, each)
@@ -45,11 +42,11 @@ def _visitors(it: Subject) -> Subject | None:
     return None
 
 
-def _visitor_count(it: Subject) -> int:
+def _visitor_count(it: MenuSubject) -> int:
     return replicas(found) if (found := _visitors(it)) else 0
 
 
-def _set_traffic(it: Subject, count: object) -> str:
+def _set_traffic(it: MenuSubject, count: object) -> str:
     if found := _visitors(it):
         return scale(found, count)
     name = it.view.free_name(DEPLOYMENTS, it.namespace, f"{it.name[:40]}-visitors")
@@ -57,15 +54,15 @@ def _set_traffic(it: Subject, count: object) -> str:
     return kubectl(it, "create", "deployment", name, *options, "--", "visitors", _url(it))
 
 
-def _policy_name(it: Subject) -> str:
+def _policy_name(it: MenuSubject) -> str:
     return f"block-{it.name}"
 
 
-def _is_blocked(it: Subject) -> bool:
+def _is_blocked(it: MenuSubject) -> bool:
     return it.view.get(NETWORKPOLICIES, it.namespace, _policy_name(it)) is not None
 
 
-def _block(it: Subject, _: Values) -> str:
+def _block(it: MenuSubject, _: Values) -> str:
     return apply({
         "apiVersion": NETWORKPOLICIES.api_version, "kind": NETWORKPOLICIES.kind,
         "metadata": {"name": _policy_name(it), "namespace": it.namespace},
@@ -73,7 +70,7 @@ def _block(it: Subject, _: Values) -> str:
     })
 
 
-def _block_note(it: Subject) -> str:
+def _block_note(it: MenuSubject) -> str:
     if not any(dig(each, "spec", "ingress") for each in it.view.all_of(NETWORKPOLICIES, it.namespace)):
         return ""
     return localized(
@@ -82,39 +79,39 @@ def _block_note(it: Subject) -> str:
     )
 
 
-def _takes_traffic(it: Subject) -> bool:
+def _takes_traffic(it: MenuSubject) -> bool:
     return bool(_url(it)) and labels_of(it.document).get("component") != "apiserver"
 
 
 ACTIONS = (
-    Action(
+    MenuAction(
         REQUEST, localized("Send a request", "요청 하나 보내기"), ON, "sequence", place="usual", effect="report",
         line=_request, when=_takes_traffic,
     ),
-    Action(
+    MenuAction(
         "more-traffic", localized("More traffic", "트래픽 늘리기"), ON, "plus", place="usual",
         line=lambda it, _: _set_traffic(it, min(MOST_VISITORS, 2 * _visitor_count(it) or FIRST_VISITORS)),
         when=lambda it: _takes_traffic(it) and _visitor_count(it) < MOST_VISITORS,
     ),
-    Action(
+    MenuAction(
         "less-traffic", localized("Less traffic", "트래픽 줄이기"), ON, "minus", place="usual",
         line=lambda it, _: _set_traffic(it, _visitor_count(it) // 2), when=_visitor_count,
     ),
-    Action(
+    MenuAction(
         "traffic", localized("Set the traffic", "트래픽 설정"), ON, "charts",
         line=lambda it, form: _set_traffic(it, form["visitors"]), when=_takes_traffic,
-        form=lambda it: [Question("visitors", localized("Visitors", "방문자 수"), _visitor_count(it), _VISITOR_COUNT)],
+        form=lambda it: [FormInput("visitors", localized("Visitors", "방문자 수"), _visitor_count(it), _VISITOR_COUNT)],
         note=lambda it: localized(
             "Each visitor is a Pod that sends a request every two seconds.",
             "방문자 하나는 2초마다 요청을 보내는 Pod 하나입니다.",
         ),
     ),
-    Action(
+    MenuAction(
         "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",
         line=_block, when=lambda it: it.spec.get("selector") and not _is_blocked(it),
         danger=True, note=_block_note, undo="unblock",
     ),
-    Action(
+    MenuAction(
         "unblock", localized("Unblock", "차단 해제"), ON, "heal", place="usual",
         line=lambda it, _: kubectl(it, "delete", f"networkpolicy/{_policy_name(it)}"), when=_is_blocked,
     ),

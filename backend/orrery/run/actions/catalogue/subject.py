@@ -43,26 +43,26 @@ class ClusterView:
         names = (name if number == 1 else f"{name}-{number}" for number in count(1))
         return next(each for each in names if self.get(resource, namespace, each) is None)
 
-    def subject(self, address: str) -> "Subject | None":
+    def subject(self, address: str) -> "MenuSubject | None":
         match address.split("/"):
             case ["cluster"]:
-                return Subject(self, address, ("cluster",))
+                return MenuSubject(self, address, ("cluster",))
             case ["zone", zone]:
-                return Subject(self, address, ("zone",), zone)
+                return MenuSubject(self, address, ("zone",), zone)
             case ["host", name] | ["object", "nodes", "", name]:
                 return self._machine(name)
             case ["object", label, namespace, name]:
                 resource = self._inventory.find(label)
-                return resource and self._object(resource, namespace, name)
+                return self._object(resource, namespace, name) if resource else None
         return None
 
-    def subject_of(self, resource: Resource, document: Document) -> "Subject":
+    def subject_of(self, resource: Resource, document: Document) -> "MenuSubject":
         label, namespace, name = label_of(resource), namespace_of(document), name_of(document)
         kind = resource.kind.lower() if label == resource.plural else label
         address = f"object/{label}/{namespace}/{name}"
-        return Subject(self, address, ("object", label), name, namespace, f"{kind}/{name}", document)
+        return MenuSubject(self, address, ("object", label), name, namespace, f"{kind}/{name}", document)
 
-    def _object(self, resource: Resource, namespace: str, name: str) -> "Subject | None":
+    def _object(self, resource: Resource, namespace: str, name: str) -> "MenuSubject | None":
         """An animation may still show a Pod that is gone. It has no actions, but its workload does."""
         if document := self.get(resource, namespace, name):
             return self.subject_of(resource, document)
@@ -71,15 +71,15 @@ class ClusterView:
             return None
         return replace(self.subject_of(resource, self._inventory.document(past, past.versions[-1])), types=())
 
-    def _machine(self, name: str) -> "Subject | None":
+    def _machine(self, name: str) -> "MenuSubject | None":
         """A machine may have no Node, and a Node no machine."""
         host, node = self.run.kernel.hosts.get(name), self.get(NODES, "", name)
         types = (*(("object", "nodes") if node else ()), *((host.role,) if host and not host.deleted else ()))
-        return Subject(self, f"host/{name}", types, name, "", f"node/{name}", node or {}) if types else None
+        return MenuSubject(self, f"host/{name}", types, name, "", f"node/{name}", node or {}) if types else None
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class MenuSubject:
     """`types`: "object" and its resource, the role of a machine, "zone" or "cluster". `reference`: its name for
     kubectl, such as "deployment/cart"."""
 
@@ -116,7 +116,7 @@ class Subject:
         return next((each for each in containers if each.get("name") == default), containers[0])
 
     @property
-    def workload(self) -> "Subject | None":
+    def workload(self) -> "MenuSubject | None":
         """The topmost workload among its owners."""
         found = None
         for _ in range(MOST_OWNERS):

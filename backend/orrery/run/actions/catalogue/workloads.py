@@ -7,9 +7,9 @@ from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of
 from orrery.machinery.resources import APISERVICES, HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
 from orrery.machinery.selectors import from_object
-from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, Action, Question, Values
+from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import kubectl, patch_pods
-from orrery.run.actions.catalogue.subject import ROLLING, Subject
+from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
 
 SCALABLE = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
 NAME, REPLICAS = localized("Name", "이름"), localized("Replicas", "레플리카 수")
@@ -21,19 +21,19 @@ AMOUNTS = {
 }
 
 
-def replicas(it: Subject) -> int:
+def replicas(it: MenuSubject) -> int:
     return int(it.spec.get("replicas", 1))
 
 
-def scale(it: Subject, count: object) -> str:
+def scale(it: MenuSubject, count: object) -> str:
     return kubectl(it, "scale", it.reference, f"--replicas={count}")
 
 
-def _is_unowned(it: Subject) -> bool:
+def _is_unowned(it: MenuSubject) -> bool:
     return it.workload is None
 
 
-def _autoscaler(it: Subject) -> str:
+def _autoscaler(it: MenuSubject) -> str:
     for each in it.view.all_of(HORIZONTALPODAUTOSCALERS, it.namespace):
         target = dig(each, "spec", "scaleTargetRef", default={})
         if (target.get("kind"), target.get("name")) == (it.kind, it.name):
@@ -41,22 +41,22 @@ def _autoscaler(it: Subject) -> str:
     return ""
 
 
-def _scale_note(it: Subject) -> str:
+def _scale_note(it: MenuSubject) -> str:
     return _autoscaler(it) and localized(
         "An autoscaler manages this number, and may change it back.",
         "오토스케일러가 이 수를 관리하므로 다시 바뀔 수 있습니다.",
     )
 
 
-def _amount(it: Subject, part: str, name: str) -> str:
+def _amount(it: MenuSubject, part: str, name: str) -> str:
     return str(dig(it.container, "resources", part, name, default=""))
 
 
-def _resources_form(it: Subject) -> list[Question]:
-    return [Question("-".join(key), label, _amount(it, *key), AMOUNT) for key, label in AMOUNTS.items()]
+def _resources_form(it: MenuSubject) -> list[FormInput]:
+    return [FormInput("-".join(key), label, _amount(it, *key), AMOUNT) for key, label in AMOUNTS.items()]
 
 
-def _set_resources(it: Subject, form: Values) -> str:
+def _set_resources(it: MenuSubject, form: Values) -> str:
     """`kubectl set resources` cannot remove an amount, so an emptied field takes a patch."""
     amounts: dict[str, dict[str, str | None]] = {}
     for part, name in AMOUNTS:
@@ -72,17 +72,17 @@ def _pairs(values: Mapping[str, object]) -> str:
     return ",".join(f"{key}={value}" for key, value in values.items())
 
 
-def _expose_form(it: Subject) -> list[Question]:
+def _expose_form(it: MenuSubject) -> list[FormInput]:
     port = dig(it.container, "ports", 0, "containerPort", default=80)
     return [
-        Question("name", NAME, it.view.free_name(SERVICES, it.namespace, it.name)),
-        Question("type", localized("Type", "타입"), choices=("ClusterIP", "NodePort", "LoadBalancer")),
-        Question("port", localized("Port", "포트"), 80 if port == 8080 else port, PORT),
-        Question("target-port", localized("Container port", "컨테이너 포트"), port, PORT),
+        FormInput("name", NAME, it.view.free_name(SERVICES, it.namespace, it.name)),
+        FormInput("type", localized("Type", "타입"), choices=("ClusterIP", "NodePort", "LoadBalancer")),
+        FormInput("port", localized("Port", "포트"), 80 if port == 8080 else port, PORT),
+        FormInput("target-port", localized("Container port", "컨테이너 포트"), port, PORT),
     ]
 
 
-def _expose(it: Subject, form: Values) -> str:
+def _expose(it: MenuSubject, form: Values) -> str:
     if it.kind not in ("StatefulSet", "DaemonSet"):
         return kubectl(it, "expose", it.reference, *(f"--{name}={value}" for name, value in form.items()))
     # kubectl cannot expose these kinds.
@@ -92,26 +92,26 @@ def _expose(it: Subject, form: Values) -> str:
     return f"{created} && {kubectl(it, 'set', 'selector', 'service', form['name'], selector)}"
 
 
-def _lacks_metrics(it: Subject) -> bool:
+def _lacks_metrics(it: MenuSubject) -> bool:
     return it.view.get(APISERVICES, "", "v1beta1.metrics.k8s.io") is None
 
 
-def _autoscale_form(it: Subject) -> list[Question]:
+def _autoscale_form(it: MenuSubject) -> list[FormInput]:
     least = max(1, replicas(it))
     return [
-        Question("min", localized("Fewest replicas", "최소 레플리카 수"), least, NUMBER),
-        Question("max", localized("Most replicas", "최대 레플리카 수"), least + 4, NUMBER),
-        Question("cpu", localized("Target CPU (%)", "목표 CPU 사용률 (%)"), 50, NUMBER),
+        FormInput("min", localized("Fewest replicas", "최소 레플리카 수"), least, NUMBER),
+        FormInput("max", localized("Most replicas", "최대 레플리카 수"), least + 4, NUMBER),
+        FormInput("cpu", localized("Target CPU (%)", "목표 CPU 사용률 (%)"), 50, NUMBER),
     ]
 
 
-def _autoscale(it: Subject, form: Values) -> str:
+def _autoscale(it: MenuSubject, form: Values) -> str:
     line = kubectl(it, "autoscale", it.reference, f"--min={form['min']}", f"--max={form['max']}",
                    f"--cpu={form['cpu']}%")
     return f"{line} && kubectl apply -f {METRICS_SERVER_URL}" if _lacks_metrics(it) else line
 
 
-def _autoscale_note(it: Subject) -> str:
+def _autoscale_note(it: MenuSubject) -> str:
     notes = [
         localized(
             "An autoscaler needs the add-on metrics-server, so this also installs it. ",
@@ -125,7 +125,7 @@ def _autoscale_note(it: Subject) -> str:
     return localized("{addon}{cpu}", "{addon}{cpu}", addon=notes[0], cpu=notes[1]) if any(notes) else ""
 
 
-def _budget(it: Subject) -> str:
+def _budget(it: MenuSubject) -> str:
     for each in it.view.all_of(PODDISRUPTIONBUDGETS, it.namespace):
         selector = dig(each, "spec", "selector")
         if selector is not None and from_object(selector).matches(labels_of(it.template)):
@@ -133,48 +133,48 @@ def _budget(it: Subject) -> str:
     return ""
 
 
-def _add_budget(it: Subject, form: Values) -> str:
+def _add_budget(it: MenuSubject, form: Values) -> str:
     name, selector = it.view.free_name(PODDISRUPTIONBUDGETS, it.namespace, it.name), from_object(it.spec["selector"])
     return kubectl(it, "create", "pdb", name, f"--selector={selector}", f"--min-available={form['available']}")
 
 
 ACTIONS = (
-    Action(
+    MenuAction(
         "scale-down", localized("Remove a replica", "레플리카 하나 줄이기"), SCALABLE, "minus", place="stepper",
         line=lambda it, _: scale(it, max(0, replicas(it) - 1)), when=_is_unowned, note=_scale_note,
     ),
-    Action(
+    MenuAction(
         "scale", localized("Scale", "레플리카 수 조정"), SCALABLE, "layers", place="stepper",
         line=lambda it, form: scale(it, form["replicas"]), when=_is_unowned, note=_scale_note,
-        form=lambda it: [Question("replicas", REPLICAS, replicas(it), NUMBER)], face=lambda it: str(replicas(it)),
+        form=lambda it: [FormInput("replicas", REPLICAS, replicas(it), NUMBER)], face=lambda it: str(replicas(it)),
     ),
-    Action(
+    MenuAction(
         "scale-up", localized("Add a replica", "레플리카 하나 늘리기"), SCALABLE, "plus", place="stepper",
         line=lambda it, _: scale(it, replicas(it) + 1), when=_is_unowned, note=_scale_note,
     ),
-    Action(
+    MenuAction(
         "resources", localized("Requests and limits", "요청량과 제한"), ROLLING, "chip",
         line=_set_resources, form=_resources_form,
     ),
-    Action("expose", localized("Expose", "Service로 노출"), ROLLING, "globe", line=_expose, form=_expose_form),
-    Action(
+    MenuAction("expose", localized("Expose", "Service로 노출"), ROLLING, "globe", line=_expose, form=_expose_form),
+    MenuAction(
         "autoscale", localized("Autoscale", "오토스케일링"), SCALABLE, "charts",
         line=_autoscale, form=_autoscale_form, note=_autoscale_note,
         when=lambda it: _is_unowned(it) and not _autoscaler(it),
     ),
-    Action(
+    MenuAction(
         "stop-autoscaling", localized("Stop autoscaling", "오토스케일링 끄기"), SCALABLE, "charts",
         line=lambda it, _: kubectl(it, "delete", f"hpa/{_autoscaler(it)}"), when=_autoscaler,
     ),
-    Action(
+    MenuAction(
         "budget", localized("Disruption budget", "중단 예산(PDB) 추가"), ROLLING, "shield",
         line=_add_budget, when=lambda it: not _budget(it),
-        form=lambda it: [Question(
+        form=lambda it: [FormInput(
             "available", localized("Pods that must stay available", "항상 사용 가능해야 하는 Pod 수"),
             max(1, replicas(it) - 1), NUMBER,
         )],
     ),
-    Action(
+    MenuAction(
         "remove-budget", localized("Remove the budget", "중단 예산(PDB) 제거"), ROLLING, "shield",
         line=lambda it, _: kubectl(it, "delete", f"pdb/{_budget(it)}"), when=_budget,
     ),
