@@ -20,7 +20,7 @@ MOST_START_S = 600  # of virtual time
 AIM_MS = 300  # for which the pointer rests on its target
 
 
-class Click(NamedTuple):
+class TimedClick(NamedTuple):
     """Each name is the beginning of a test id, and means the first such element; "right " before it means a
     right-click. `before` are clicked first. The time ends when `effect` appears or changes, so that element must not
     change by itself. With `text`, entering that text into the target is measured."""
@@ -34,18 +34,18 @@ class Click(NamedTuple):
 
 
 IN_SHOP = (
-    Click("a column header", "objects", "column-name", "column-name"),
-    Click("a row of Objects", "objects", "object-deployments-", "object-name"),
-    Click("right-click on a Pod of the map", "overview", "right open-pod:", "menu"),
-    Click("Run a Deployment", "overview", "run-deployment", "run-deployment"),
+    TimedClick("a column header", "objects", "column-name", "column-name"),
+    TimedClick("a row of Objects", "objects", "object-deployments-", "object-name"),
+    TimedClick("right-click on a Pod of the map", "overview", "right open-pod:", "menu"),
+    TimedClick("Run a Deployment", "overview", "run-deployment", "run-deployment"),
 )
 WITH_MANY_PODS = (
-    Click("choose a kind", "objects", "kind-pods", "column-node"),
-    Click("sort by node", "objects", "column-node", "object-pods-", ("kind-pods",)),
-    Click("sort by age", "objects", "column-age", "column-age", ("kind-pods",)),
-    Click("filter by words", "objects", "objects-search", "kind-pods", ("kind-pods",), "Running worker-7"),
-    Click("filter by label", "objects", "objects-search", "kind-pods", ("kind-pods",), "app!=crowd"),
-    Click("open a row", "objects", "object-pods-", "object-name", ("kind-pods",)),
+    TimedClick("choose a kind", "objects", "kind-pods", "column-node"),
+    TimedClick("sort by node", "objects", "column-node", "object-pods-", ("kind-pods",)),
+    TimedClick("sort by age", "objects", "column-age", "column-age", ("kind-pods",)),
+    TimedClick("filter by words", "objects", "objects-search", "kind-pods", ("kind-pods",), "Running worker-7"),
+    TimedClick("filter by label", "objects", "objects-search", "kind-pods", ("kind-pods",), "app!=crowd"),
+    TimedClick("open a row", "objects", "object-pods-", "object-name", ("kind-pods",)),
 )
 
 # A frame has been drawn when the next one begins.
@@ -81,7 +81,9 @@ def with_many_pods(browser: Any, repetitions: int, say: Say) -> list[BenchRow]:
         return _measure(browser, started, WITH_MANY_PODS, repetitions, say)
 
 
-def _measure(browser: Any, started: Server, clicks: Sequence[Click], repetitions: int, say: Say) -> list[BenchRow]:
+def _measure(
+    browser: Any, started: Server, clicks: Sequence[TimedClick], repetitions: int, say: Say
+) -> list[BenchRow]:
     rows, page = [], new_page(browser)
     for click in clicks:
         say(f"{click.title} ...")
@@ -91,7 +93,7 @@ def _measure(browser: Any, started: Server, clicks: Sequence[Click], repetitions
     return rows
 
 
-def _first_click_ms(page: Any, started: Server, click: Click) -> float:
+def _first_click_ms(page: Any, started: Server, click: TimedClick) -> float:
     """The page is loaded again, so that code which the click has to load counts too."""
     page.goto("about:blank")
     page.goto(f"{started.address}/?lang=en&theme=dark#/{click.view}")
