@@ -61,6 +61,7 @@ def save_why(browser: Browser, server: LiveServer) -> None:
     wait_for_pods(page, "Running", 3)
     server.post("/api/control", {"action": "pause"})
     page.locator("[data-host='worker-2'] [data-pod] button").first.click()
+    page.get_by_test_id("menu-inspect").click()
     page.get_by_test_id("story-line").first.wait_for()
     save(page, "why")
     page.close()

@@ -86,7 +86,7 @@ def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage
 
     def menu_at(x: float, y: float) -> str:
         stage.page.mouse.click(x, y, button="right")
-        stage.part("menu").wait_for()
+        stage.part("menu").get_by_role("menuitem").nth(1).wait_for()
         said: str = stage.text("menu")
         stage.page.keyboard.press("Escape")
         return said
@@ -107,4 +107,4 @@ def test_a_right_click_opens_the_menu_of_messages_links_and_objects(stage: Stage
     row = stage.part("object-deployments-web")
     row.wait_for()
     middle_x, middle_y = middle(stage, "object-deployments-web")
-    assert all(word in menu_at(middle_x, middle_y) for word in ("Add a replica", "Remove a replica", "Delete"))
+    assert all(word in menu_at(middle_x, middle_y) for word in ("Deployment web", "New version"))

@@ -60,7 +60,7 @@ def test_a_presenter_breaks_something_in_a_scene_and_continues(stage: Stage) -> 
     first = stage.wait("the first step waits", lambda: caption(stage) and waits(stage) and caption(stage))
     point_at(stage.part("present-controls"))
     stage.part("open-host:worker-2").click()
-    stage.part("action-crash-host").click()
+    stage.part("menu-crash-host").click()
     worker = stage.page.locator("[data-host='worker-2']")
     stage.wait("the worker is off", lambda: worker.get_attribute("data-tone") == "bad")
     stage.part("lesson-away").wait_for()
@@ -89,6 +89,7 @@ def test_one_key_switches_between_three_pictures_that_all_show_the_past(stage: S
     stage.advance_until("the Pod runs", lambda: pod.count() and "Running" in pod.first.inner_text())
     stage.pause()
     pod.first.get_by_role("button").click()
+    stage.part("menu-inspect").click()
     for address in ("#/stage", "#/applications", "#/"):
         stage.page.keyboard.press("v")
         stage.wait(f"{address} shows the Pod", lambda at=address: f"{at}?" in stage.page.url and pod.count())

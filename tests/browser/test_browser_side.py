@@ -6,14 +6,14 @@ from browser_stage import Stage
 pytestmark = pytest.mark.integration
 
 
-def test_the_inspector_is_beside_the_view_and_first_explains_the_component(stage: Stage) -> None:
+def test_the_inspector_is_beside_the_view_and_explains_the_component(stage: Stage) -> None:
     stage.page.set_viewport_size({"width": 1280, "height": 720})
     stage.open()
     stage.part("component-cp-1/etcd").click()
     purpose = stage.part("purpose")
     purpose.wait_for()
     stage.expect(lambda: "replicated by Raft" in purpose.inner_text())
-    assert purpose.bounding_box()["y"] < stage.part("action-crash-process").bounding_box()["y"]
+    assert stage.part("action-crash-process").bounding_box()["y"] < purpose.bounding_box()["y"] < 500
     for view in ("scenes", "events", "stage"):
         stage.go(view)
         end = stage.page.evaluate("() => document.querySelector('main').getBoundingClientRect().right")

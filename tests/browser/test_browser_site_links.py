@@ -47,8 +47,8 @@ def test_a_prepared_scene_plays_without_python_and_goes_live_with_it(chromium, s
     stage.page.locator("[data-testid=scene][data-step='1']").wait_for()
     stage.page.mouse.move(600, 30, steps=3)
     stage.page.locator("[data-host=worker-2]").click(position={"x": 6, "y": 80})  # beside its Pods
-    stage.expect(lambda: "worker-2" in stage.shown("inspector") and not stage.shown("site-loading"))
-    stage.part("action-crash-host").click()
+    stage.expect(lambda: "worker-2" in stage.shown("menu") and not stage.shown("site-loading"))
+    stage.part("menu-crash-host").click()
     stage.wait("the click is acknowledged", lambda: stage.shown("site-loading"))
     stage.page.context.unroute("**/start.json")
     stage.page.locator("[data-host='worker-2'][data-tone=bad]").wait_for()

@@ -61,10 +61,9 @@ def test_nothing_moves_through_a_creation_a_crash_a_partition_and_a_drain(stage)
         assert stage.part("figure").bounding_box() == room
         stage.part("heal-all").click()
         stage.advance_until("it is back", lambda: worker.get_attribute("data-tone") == "plain", 5)
-    other = stage.page.context.browser.new_page()  # a drain opens the terminal, which may shrink the map
-    other.goto(f"{stage.server.address}/#/?host=worker-2")
     worker = stage.page.locator("[data-host=worker-2]")
-    other.get_by_test_id("action-drain").click()
+    stage.part("open-host:worker-2").click()
+    stage.part("menu-drain").click()
     stage.advance_until("it is drained", lambda: not worker.locator("[data-pod]").count())
     stage.expect(lambda: "cordoned" in worker.inner_text())
     assert stage.page.evaluate("[...moved]") == []
@@ -99,7 +98,7 @@ def test_a_deleted_pod_stays_crossed_out_in_its_slot(stage):
     stage.advance_until("it runs", lambda: "Running" in worker.inner_text())
     stage.pause()
     pod.click()
-    stage.part("action-delete").click()
+    stage.part("menu-delete").click()
     stage.advance_until("it is gone", lambda: pod.locator(".fig-struck").count() == 1)
 
 
@@ -108,6 +107,7 @@ def test_every_fault_that_a_plain_worker_can_have_is_named_on_it(stage):
     stage.pause()
     known = stage.server.get("/api/faults")[1]
     faults = [each for each in known if each["undo"] and each["name"] not in ("break-gpu", "corrupt-disk")]
+    faults = [each for each in faults if each["target"] not in ("container", "zone")]
     for each in faults:
         given = {one["name"]: ARGUMENTS[one["name"]] for one in each["arguments"] if one["name"] in ARGUMENTS}
         assert stage.server.post("/api/fault", {"fault": each["name"], **given})[0] == 200

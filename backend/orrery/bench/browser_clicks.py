@@ -21,8 +21,8 @@ AIM_MS = 300  # for which the pointer rests on its target
 
 
 class TimedClick(NamedTuple):
-    """Each name is the beginning of a test id, and means the first such element; "right " before it means a
-    right-click. `before` are clicked first. The time ends when `effect` appears or changes, so that element must not
+    """Each name is the beginning of a test id, and means the first such element.
+    `before` are clicked first. The time ends when `effect` appears or changes, so that element must not
     change by itself. With `text`, entering that text into the target is measured."""
 
     title: str
@@ -36,8 +36,10 @@ class TimedClick(NamedTuple):
 IN_SHOP = (
     TimedClick("a column header", "objects", "column-name", "column-name"),
     TimedClick("a row of Objects", "objects", "object-deployments-", "object-name"),
-    TimedClick("right-click on a Pod of the map", "overview", "right open-pod:", "menu"),
-    TimedClick("Run a Deployment", "overview", "run-deployment", "run-deployment"),
+    TimedClick("a Pod of the map", "overview", "open-pod:", "menu"),
+    TimedClick("More in its menu", "overview", "menu-more", "menu-describe", ("open-pod:",)),
+    TimedClick("an action in its menu", "overview", "menu-owner-scale-up", "click", ("open-pod:",)),
+    TimedClick("Run a Deployment", "overview", "run-deployment", "click"),
 )
 WITH_MANY_PODS = (
     TimedClick("choose a kind", "objects", "kind-pods", "column-node"),
@@ -111,8 +113,8 @@ def _first_click_ms(page: Any, started: Server, click: TimedClick) -> float:
 
 
 def _click(page: Any, name: str) -> None:
-    page.locator(_selector(name)).first.click(button="right" if name.startswith("right ") else "left")
+    page.locator(_selector(name)).first.click()
 
 
 def _selector(name: str) -> str:
-    return f"[data-testid^='{name.removeprefix('right ')}']"
+    return f"[data-testid^='{name}']"

@@ -104,7 +104,7 @@ def _taught(browser: Any, started: Server) -> list[BenchRow]:
     page.mouse.move(600, 30, steps=3)
     page.get_by_test_id("open-host:worker-2").click()
     page.wait_for_timeout(STANDS_MS)
-    crash_s = page.evaluate(UNTIL, ["[data-testid=action-crash-host]", "[data-host=worker-2][data-tone=bad]"])
+    crash_s = page.evaluate(UNTIL, ["[data-testid=menu-crash-host]", "[data-host=worker-2][data-tone=bad]"])
     page.close()
     return [*rows, BenchRow("Q", "s", LIVE_S, leave_s, 1.0), BenchRow("a click on Crash", "s", LIVE_S, crash_s, 1.0)]
 

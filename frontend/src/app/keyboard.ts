@@ -59,7 +59,7 @@ function catchUp(): unknown {
 }
 
 /** Text fields and selects receive all keys. */
-const WRITING = 'textarea, dialog, [role=menu], [role=dialog] form, input:not([type=range], [type=checkbox], [type=radio])';
+const WRITING = 'textarea, dialog, [role=dialog] form, input:not([type=range], [type=checkbox], [type=radio])';
 const CHOOSING = 'select, input';
 const CHOOSING_KEYS = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End'];
 

@@ -32,7 +32,9 @@ def _progress(deployment: Document, *, is_blocked: bool) -> tuple[RolloutState, 
         return "stuck", failure.text
     if dig(deployment, "spec", "paused"):
         return "paused", message
-    return "complete" if is_done else "stuck" if is_blocked else "progressing", message
+    # Pods that fail or are added after a rollout has ended do not begin another one.
+    has_ended = (find_condition(deployment, "Progressing") or {}).get("reason") == "NewReplicaSetAvailable"
+    return "complete" if is_done or has_ended else "stuck" if is_blocked else "progressing", message
 
 
 def _revision(row: ObjectRow, replica_set: Document, *, is_current: bool) -> RevisionView:

@@ -62,12 +62,20 @@ class ActionRules:
     def __init__(self, log: StepLog, kernel: Kernel) -> None:
         self._log, self._kernel = log, kernel
         self._open = OpenFaults()
+        self._unnamed: int | None = None  # a flow
 
     def started(self, event: FlowStarted) -> None:
         if event.kind == "request":
             self._log.add(action_step(event), event, None, flow=event.flow)
+            if event.title == "kubectl apply -f -":
+                self._unnamed = event.flow
         elif event.kind == "fault":
             self._fault(event)
+
+    def wrote(self, flow: int, path: str) -> None:
+        """`kubectl apply -f -` does not say what it applies, so the step is named after the first object."""
+        if flow == self._unnamed and (steps := self._log.of_flow(flow)):
+            steps[0].text, self._unnamed = _REQUESTS["apply"].filled({"object": object_name(path)}), None
 
     def _fault(self, event: FlowStarted) -> None:
         fault, repairs = event.title.partition(" ")[0], is_repair(event.title.partition(" ")[0])

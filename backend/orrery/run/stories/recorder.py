@@ -9,7 +9,7 @@ from orrery.cluster import Cluster
 from orrery.cluster.events import BackendChanged
 from orrery.etcd.events import EtcdApplied, RaftStateChanged
 from orrery.kernel import FlowStarted, ProcessStarted, TraceEvent
-from orrery.machinery.resources import EVENTS, LEASES, PODS
+from orrery.machinery.resources import EVENTS, LEASES, PODS, PRIORITYCLASSES
 from orrery.node.events import ContainerChanged, ImagePulled, ProbeResult, ProgramFaultChanged
 from orrery.records.stories import StoryRecord
 from orrery.run.events.causes import CauseChains
@@ -77,6 +77,8 @@ class StoryRecorder:
         either = after or before
         if either is None or either.resource is LEASES or self.log.began_ns is None:
             return
+        if either.resource not in (EVENTS, PRIORITYCLASSES):
+            self._actions.wrote(event.flow, f"{either.resource.plural}/{either.name}")
         if either.resource is PODS:
             self._pods.changed(event, before, after)
         elif either.resource is not EVENTS:

@@ -12,6 +12,7 @@
 
   const { at, subject }: { at: Anchor; subject: Subject } = $props();
   const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+  const OWN_KEYS = ['Enter', ' ', 'Shift', 'Control', 'Alt', 'Meta'];
   let list: HTMLElement;
   const choice = $derived(subject.kind === 'zone' || subject.kind === 'cluster' ? null : subject);
   const first: Action[] = $derived(
@@ -32,18 +33,15 @@
     if (!isStep(action)) close();
   }
 
+  /** Any other key closes the menu, and does what it always does. */
   function keys(event: KeyboardEvent): void {
     const items = [...list.querySelectorAll<HTMLElement>('button:enabled')];
     const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : STEPS[event.key];
-    if (event.key === 'Escape') close();
-    else if (by) items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)?.focus();
-    else
-      return void (
-        (event.key.startsWith('Page') || (event.key === 'k' && (event.ctrlKey || event.metaKey))) &&
-        close()
-      );
-    event.preventDefault();
-    event.stopPropagation();
+    if (by) {
+      items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)?.focus();
+      event.preventDefault();
+    } else if (!OWN_KEYS.includes(event.key)) close();
+    if (by || [...OWN_KEYS, 'Escape'].includes(event.key)) event.stopPropagation();
   }
 </script>
 

@@ -19,10 +19,17 @@
     onchoose: (action: Action, event: MouseEvent) => void;
   }
   const { subject, isMenu = false, first = [], about = '', onchoose }: Props = $props();
+  const SLOW_MS = 700;
   const offers = followOffers(() => subject);
   const isLoading = $derived(offers.value === null && !offers.failed);
   const groups = $derived(groupsOf(subject, offers.value ?? []));
   const role = $derived(isMenu ? 'menuitem' : undefined);
+  /** All buttons appear together. If the run is slow, as on a site that is still starting, faults do not wait for it. */
+  let isSlow = $state(false);
+  $effect(() => {
+    const timer = isLoading ? setTimeout(() => (isSlow = true), SLOW_MS) : void (isSlow = false);
+    return () => clearTimeout(timer);
+  });
   let unfolded = $state('');
   let pointed = $state('');
   const testId = (group: Group, id: string) =>
@@ -31,7 +38,7 @@
     groups.flatMap((group) => group.actions.filter(({ id }) => testId(group, id) === pointed))[0],
   );
   const at = (group: Group, place: Action['place']) =>
-    isLoading ? [] : group.actions.filter((each) => each.place === place);
+    isLoading && !isSlow ? [] : group.actions.filter((each) => each.place === place);
   const leave = () => isMenu || (pointed = '');
 </script>
 

@@ -35,6 +35,12 @@
     background: color-mix(in srgb, var(--line) 28%, transparent);
   }
 
+  button {
+    min-height: 24px;
+    margin-bottom: calc(0.35em - 12px);
+    padding-bottom: 0.4em;
+  }
+
   button:hover {
     color: var(--red-ink);
   }
