@@ -18,7 +18,7 @@ def clicks(stage, *targets, **form):
     assert len(targets) <= 3
     stage.page.mouse.click(600, 2)  # closes what the previous action has left open
     for each in targets:
-        (pod(stage, each[4:]).first if each.startswith("pod:") else stage.page.get_by_test_id(each)).click()
+        (pod(stage, each[4:]).first if each.startswith("pod:") else stage.page.get_by_test_id(each).last).click()
     for name, value in form.items():
         stage.part(f"field-{name}").fill(value)
     if form:
@@ -53,6 +53,8 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
     stage.advance_until("one version is left", lambda: not stage.part("version").count())
     clicks(stage, "pod:api", "menu-owner-new-version")
     stage.expect(lambda: "api:1.1" in stored(stage, "deployments", "api"))
+    clicks(stage, "open-object:object/services/shop/api", "menu-owner-more", "menu-owner-pause-rollout")
+    stage.expect(lambda: "The rollout of api is paused" in stage.narration())
     clicks(stage, "pod:cart", "menu-owner-more", "menu-owner-expose", name="outside")
     stage.expect(lambda: "targetPort: 8080" in stored(stage, "services", "outside"))
     clicks(stage, "pod:cart", "menu-more-faults", "menu-leak-memory")
@@ -61,6 +63,8 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
     stage.expect(lambda: stage.page.locator(".xterm").count() == 0)
     clicks(stage, "pod:frontend", "menu-shell")
     stage.expect(lambda: "exec -it pod/frontend-" in " ".join(stage.page.locator(".xterm").all_inner_texts()))
+    clicks(stage, "pod:api", "menu-shell")
+    stage.expect(lambda: ["pod/api-" in each for each in stage.page.locator(".xterm").all_inner_texts()] == [True])
     clicks(stage, "pod:frontend", "menu-logs")
     stage.page.get_by_text("GET /").first.wait_for()
 
@@ -87,6 +91,8 @@ def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
     stage.expect(lambda: stage.part("broken-crash-process").count() == 2)
     stage.page.keyboard.press("Control+z")
     stage.expect(lambda: stage.part("broken-crash-process").count() == 0)
+    clicks(stage, "open-component:cp-2/kube-scheduler", "menu-crash-all")
+    stage.expect(lambda: stage.part("broken-crash-process").count() == 3)
     clicks(stage, "tools", "start-over")
     stage.part("run-begin").wait_for()
 

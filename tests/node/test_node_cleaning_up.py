@@ -204,7 +204,7 @@ def test_a_shutdown_ends_the_pods_by_priority_and_waits_only_as_long_as_needed(
     lab.kernel.trace.subscribe(see)
     manager = ShutdownManager(lab.basics, lab.machine)
     assert manager.refusal() is None
-    lab.outcome(lab.machine.on_shutdown())
+    lab.outcome(lab.machine.host.on_shutdown(0))
     assert (ended, round(lab.now_s, 1), lab.reports) == (wanted, off_s, [0]) and not manager.refusal().admitted
 
 

@@ -129,6 +129,7 @@ class PressureLab(PartsLab):
         self.evicted: list[tuple[str, int, int]] = []
         self.images, self.other, self.ends_s, self.cleaning_fails = 0, 0, ends_s, False
         machine = SimpleNamespace(
+            faults=self.machine.faults,
             hardware=self.config.hardware, memory=self.machine.memory, every=list, memory_bytes=self._used_bytes,
             disk_used_bytes=lambda: self._used_bytes() + self.images * MIB, inodes_used=lambda: self.other,
             process_count=lambda: self.other,

@@ -99,7 +99,17 @@ STORIES = {
         Case("drain", "host/worker-1", "-n shop get pods --field-selector spec.nodeName=worker-1", "No resources"),
         Case("force-drain", "host/worker-3", "-n shop get po --field-selector spec.nodeName=worker-3", "No resources"),
     ],
-    "pods": [
+    "others": [
+        Case("run-job", "cluster", "get job report", "Complete"),
+        Case("run-cron-job", "cluster", "get jobs", r"tick-\d+"),
+        Case("run-daemon-set", "cluster", "get ds agent", "agent +4 +4 +4 "),
+        Case("run-stateful-set", "cluster", "get sts,pvc", "(?s)3/3.*data-db-2 +Bound"),
+        Case("install-metrics", "cluster", "-n shop top pods", "cart-"),
+        Case("top", "pod:cart", "", r"cart-\S+ +\d+m +\d+Mi"),
+        Case("set-env", CART, "-n shop exec deploy/cart -- env", "LOG_LEVEL=it's `a` b\n", {"value": "it's `a` b"}),
+        Case("set-key", "object/configmaps/kube-system/coredns", "-n kube-system get cm coredns -o yaml", "L: debug"),
+        Case("quota", "cluster", "-n shop get quota", r"pods: \d+/10"),
+        Case("selector", TO_CART, CALL_CART, "refused", {"value": "typo"}),
         Case("describe", "pod:cart", "", "Controlled By: +ReplicaSet/cart"),
         Case("label", "pod:cart", "-n shop get pods -l team=blue -o name", _only(r"pod/cart-\S+")),
         Case("delete", "pod:cart", _pods("cart", ".metadata.labels.team", READY), _only("<none> +true")),

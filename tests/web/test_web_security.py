@@ -83,7 +83,7 @@ def test_get_requests_change_nothing() -> None:
 def test_only_who_may_act_gets_what_is_secret() -> None:
     secret = {f"GET /api/{path}" for path in (
         "kubeconfig", "runs", "lesson/votes.csv", "roster", "class", "class/codes.csv",
-        "class/points.csv",
+        "class/points.csv", "action/{number}",
     )}
     assert {route for route, to in ROUTES.items() if route.startswith("GET") and to.need is not Need.LOOK} == secret
 

@@ -27,7 +27,7 @@ class AppRecord(Model):
     deleting: bool = False
     desired: int | None = None  # replicas; completions of a Job; endpoints of a Service
     actual: int = 0             # those that are ready, or have succeeded
-    state: str = ""             # "Complete", "Failed", "Suspended"; the phase of a claim; the type of a Service
+    state: str = ""             # "Complete", "Failed", "Suspended", "Paused"; a claim's phase; a Service's type
     detail: str = ""            # image, schedule, cluster IP and port, size
     outside: str = ""           # the address of its load balancer or of an Ingress; the volume of a claim
     revision: int = 0           # of a Deployment or its ReplicaSet

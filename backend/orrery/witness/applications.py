@@ -36,6 +36,7 @@ def small_shop() -> list[Document]:
         del image["spec"]["cpuPerRequest"]
     for deployment in (each for each in made if each["kind"] == "Deployment"):
         container = deployment["spec"]["template"]["spec"]["containers"][0]
+        deployment["spec"].pop("minReadySeconds", None)
         container["resources"] = {"requests": {"cpu": "100m", "memory": "64Mi"}}
     return made
 

@@ -14,16 +14,16 @@ FOLLOWED_BY = {name: action.undo for name, action in ACTIONS.items() if action.u
     "pause-rollout": "resume-rollout", "autoscale": "stop-autoscaling", "budget": "remove-budget",
     "select-nodes": "any-node", "delete": "force-delete",
 }
-# By action: the type of its subject.
+# By action: the type of its subject. The applications have no ConfigMap whose key could be set.
 CLICKED = {
     name: action.on[0] for name, action in ACTIONS.items()
-    if action.effect not in ("terminal", "logs") and name not in FOLLOWED_BY.values()
+    if action.effect not in ("terminal", "logs") and name not in (*FOLLOWED_BY.values(), "set-key")
 }
 # For forms whose defaults would change little.
 _VALUES = {
     "taint": {"effect": "NoExecute"}, "scale": {"replicas": "4"}, "set-image": {"image": "nginx:nope"},
     "resources": {"requests-memory": "2Mi", "limits-memory": "2Mi"}, "traffic": {"visitors": "3"},
-    "run-custom": {"priority": "high", "cpu": "3800m"},
+    "run-custom": {"priority": "high", "cpu": "3800m"}, "selector": {"value": "typo"}, "quota": {"pods": "4"},
 }
 
 

@@ -39,6 +39,7 @@ def _replicas(document: Object) -> Fields:
     return {
         "desired": _number(document, "spec", "replicas"), "actual": _number(document, "status", "readyReplicas") or 0,
         "detail": image.rpartition("/")[2], "revision": int(revision) if revision.isdecimal() else 0,
+        "state": "Paused" if dig(document, "spec", "paused") else "",
     }
 
 

@@ -95,6 +95,8 @@ def _is_short(workload: Stored) -> bool:
     wanted = dig(spec, "replicas", default=1)
     if status.get("observedGeneration", 0) < dig(workload.document, "metadata", "generation", default=0):
         return True
+    if spec.get("paused") or status.get("readyReplicas", 0) > status.get("availableReplicas", 0):
+        return False  # somebody wants it to wait, if only for minReadySeconds, so the clock does not hurry
     to_update = wanted - dig(spec, "updateStrategy", "rollingUpdate", "partition", default=0)
     if dig(spec, "updateStrategy", "type") == "OnDelete":
         to_update = 0

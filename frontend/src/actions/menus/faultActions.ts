@@ -97,7 +97,7 @@ function forComponent(component: ComponentRecord | undefined): Action[] {
   const runs = component.state === 'running' || component.state === 'hung';
   return [
     ...faultActions(['process'], component.id, { component: component.id }, runs),
-    ...(component.name === 'etcd' ? losingQuorum() : []),
+    ...(component.name === 'etcd' ? losingQuorum() : host?.role === 'control-plane' ? crashingAll(component.name) : []),
     ...forHost(host).filter(({ id }) => HOST_POWER.includes(id)),
     ...(host ? isolationOf(host) : []),
   ];
@@ -109,9 +109,9 @@ function forHost(host: HostRecord | undefined): Action[] {
   return [...faults, ...isolationOf(host), ...peersOf(host).flatMap((peer) => linkActions(host.name, peer))];
 }
 
-/** A Pod with several containers has the faults of each. */
+/** A Pod with several containers has the faults of each. A mirror Pod of the control plane has none: its component does. */
 function forPod(record: PodRecord | undefined): Action[] {
-  if (!record) return [];
+  if (!record || (record.namespace === 'kube-system' && record.owner?.startsWith('Node/'))) return [];
   const [pod, { containers }] = [`${record.namespace}/${record.name}`, record];
   return containers.flatMap(({ name, state }) => {
     const runs = state === 'running' && record.actual !== 'off';
@@ -126,6 +126,28 @@ function forCluster(): Action[] {
   const zones = [...new Set([...store.table('node').values()].map(({ zone }) => zone))].filter(Boolean).sort();
   const ofZones = zones.flatMap((zone) => forZone(zone).map(naming(zone)));
   return [...losingQuorum(), ...ofZones].map(placed('more-faults'));
+}
+
+function crashingAll(program: string): Action[] {
+  const running = [...store.table('component').values()].filter(
+    ({ name, state }) => name === program && state === 'running',
+  );
+  const faults = running.map(({ id }) => ({ fault: 'crash-process', component: id }));
+  const label = t('act.crashAll', { count: faults.length });
+  return faults.length > 1
+    ? [
+        {
+          id: 'crash-all',
+          label,
+          icon: 'bolt',
+          place: 'fault',
+          danger: true,
+          need: 'faults',
+          hint: t('act.watch.crashAll', { program }),
+          faults,
+        },
+      ]
+    : [];
 }
 
 /** Crashes just enough of etcd's members, if that takes more than one. */

@@ -62,6 +62,6 @@
     </p>
   {:else if command.line}<CommandLine line={line.value ?? command.line} />{/if}
   <button type="submit" class="button {command.danger ? 'danger' : 'primary'}" data-testid="click-confirm">
-    {fields.length > 0 ? t('act.run') : localize(command.label ?? '')}
+    {!command.danger ? t('act.run') : localize(command.label ?? '')}
   </button>
 </form>

@@ -1,6 +1,6 @@
 <!-- Shows a clicked action: its form, its command, and what came of it. After a success it goes away by itself. -->
 <script lang="ts">
-  import { type Click, clicks } from '../../actions/menus/click.svelte';
+  import { type Click, clicks, isStep } from '../../actions/menus/click.svelte';
   import Icon from '../../parts/Icon.svelte';
   import IconButton from '../../parts/IconButton.svelte';
   import { placedAt, returningFocus } from '../../parts/placing';
@@ -11,7 +11,7 @@
   import RequestPath from './RequestPath.svelte';
 
   const { click }: { click: Click } = $props();
-  const [STAYS_MS, SLOW_MS, MOST_NARROW_LINES] = [3500, 2000, 12];
+  const [STAYS_MS, SLOW_MS] = [3500, 2000];
   const SIGNS = {
     asking: ['gear', 'muted'],
     running: ['clock', 'muted'],
@@ -22,8 +22,8 @@
   const isAsking = $derived(!!command?.form && (click.state === 'asking' || click.state === 'failed'));
   const isReport = $derived(command?.effect === 'report');
   const output = $derived(click.progress?.output.trimEnd() ?? '');
-  const isWide = $derived(isReport && output.split('\n').length > MOST_NARROW_LINES);
-  const line = $derived(click.progress?.line ?? (command?.form ? '' : command?.line));
+  const isWide = $derived(isReport && click.state === 'done' && !click.progress?.path.length);
+  const line = $derived(click.progress?.line ?? (command?.form || isStep(click.action) ? '' : command?.line));
   let popup: HTMLElement;
   let printed = $state<HTMLElement>();
   let isTouched = $state(false);

@@ -15,7 +15,7 @@ export function followOffers(subject: () => Subject): Loader<OfferGroup[]> {
   let [changes, asked] = [0, ''];
   const version = new Throttled(() => {
     // Reading the tables subscribes to their changes. What a viewer is offered does not change.
-    if (access.actsHere) for (const type of ['object', 'pod', 'node'] as const) void [...store.table(type).values()];
+    if (access.actsHere) for (const type of ['object', 'pod', 'node'] as const) store.table(type);
     return (changes += 1);
   });
   $effect(() => {

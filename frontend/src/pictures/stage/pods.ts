@@ -169,7 +169,9 @@ export function shortPodName(pod: Pick<PodRecord, 'name' | 'owner'>): { app: str
     const app = pod.owner!.startsWith('ReplicaSet/') ? owner.replace(/-[a-z0-9]{6,10}$/, '') : owner;
     return { app, suffix: pod.name.slice(owner.length + 1) };
   }
-  return { app: pod.name, suffix: '' };
+  // A Pod that its ReplicaSet has released keeps its generated name.
+  const [, app = pod.name, suffix = ''] = /^(.+)-[b-df2-9]{8,10}-([a-z0-9]{5})$/.exec(pod.name) ?? [];
+  return { app, suffix };
 }
 
 /** The width of a wide letter on a chip, and the chip's padding. */

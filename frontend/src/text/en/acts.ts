@@ -27,7 +27,7 @@ export const acts = {
   'deploy.unreachable': '{object} was not requested: no API server is ready. Either etcd has lost its majority or the API servers are down. kubectl says: {message}',
   'deploy.failed': '{object}: {message}',
   'act.cluster': 'Cluster',
-  'act.clusterMenu': 'Other Deployments, workers and zones …',
+  'act.clusterMenu': 'Other workloads, workers and zones …',
   'act.startOver': 'Start over …',
   'act.yaml': 'Show or edit YAML',
   'act.more': 'More',
@@ -48,4 +48,6 @@ export const acts = {
   'act.gone': '{title} is gone by now',
   'act.related': 'Events and owners',
   'act.revisions': 'Revisions and Events',
+  'act.crashAll': 'Crash all {count}',
+  'act.watch.crashAll': 'Expected: no {program} is left to take over. Running Pods keep running.',
 } as const;

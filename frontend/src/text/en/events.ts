@@ -183,4 +183,5 @@ export const events = {
   'layer.key.term': 'term',
   'layer.key.commit': 'commit',
   'layer.key.entries': 'entries',
+  'event.type.ProgramFaultChanged': 'container fault',
 } as const;

@@ -89,4 +89,7 @@ export const narration = {
   'narrator.problems': '{count} {count|problem|problems}',
   'narrator.whole': 'Read the whole sentence',
   'narrator.dismiss': 'Got it',
+  'say.rollout': 'Rolling out {name}: {ready} of {count} new Pods ready.',
+  'say.rolloutPaused': 'The rollout of {name} is paused until you resume it.',
+  'say.autoscaler': 'Autoscaler {name}: {summary}',
 } as const;

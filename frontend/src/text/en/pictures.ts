@@ -72,4 +72,6 @@ export const pictures = {
   'overview.clients': '{count} {count|Pod|Pods}',
   'overview.addWorker': 'Add a worker',
   'overview.old': 'old',
+  'overview.hang-container': 'hangs',
+  'overview.leak-memory': 'leaks memory',
 } as const;

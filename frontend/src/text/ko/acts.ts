@@ -27,7 +27,7 @@ export const acts = {
   'deploy.unreachable': '{object}(을/를) 요청하지 못했습니다. 응답할 준비가 된 API 서버가 없습니다. etcd가 과반을 잃었거나 API 서버가 내려간 것입니다. kubectl 메시지: {message}',
   'deploy.failed': '{object}: {message}',
   'act.cluster': '클러스터',
-  'act.clusterMenu': '다른 Deployment, 워커, 존 …',
+  'act.clusterMenu': '다른 워크로드, 워커, 존 …',
   'act.startOver': '처음부터 다시 …',
   'act.yaml': 'YAML 보기·편집',
   'act.more': '더 보기',
@@ -48,4 +48,6 @@ export const acts = {
   'act.gone': '{title} (이미 삭제됨)',
   'act.related': '이벤트와 소유 관계',
   'act.revisions': '리비전과 이벤트',
+  'act.crashAll': '{count}개 모두 강제 종료',
+  'act.watch.crashAll': '예상 결과: 대신할 {program}(이/가) 남지 않습니다. 실행 중인 Pod는 계속 실행됩니다.',
 };

@@ -183,4 +183,5 @@ export const events = {
   'layer.key.term': '임기',
   'layer.key.commit': '커밋',
   'layer.key.entries': '엔트리 수',
+  'event.type.ProgramFaultChanged': '컨테이너 장애',
 };

@@ -89,4 +89,7 @@ export const narration = {
   'narrator.problems': '문제 {count}개',
   'narrator.whole': '문장 전체 보기',
   'narrator.dismiss': '확인',
+  'say.rollout': '{name} 롤아웃 중: 새 Pod {count}개 중 {ready}개가 준비되었습니다.',
+  'say.rolloutPaused': '{name} 롤아웃은 재개할 때까지 멈춰 있습니다.',
+  'say.autoscaler': '{name} 오토스케일러: {summary}',
 };

@@ -72,4 +72,6 @@ export const pictures = {
   'overview.clients': 'Pod {count}개',
   'overview.addWorker': '워커 추가',
   'overview.old': '이전',
+  'overview.hang-container': '응답 없음',
+  'overview.leak-memory': '메모리 누수',
 } as const;

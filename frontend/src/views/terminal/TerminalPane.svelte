@@ -40,17 +40,21 @@
   $effect(() => {
     const { waiting } = drawer;
     if (waiting.length > 0) drawer.waiting = [];
-    untrack(() => waiting.forEach((line) => shells.free().run([line])));
+    untrack(() => waiting.forEach((line) => {
+      for (const each of shells.list) each.follow();
+      shells.free().run([line]);
+    }));
   });
   $effect(() => {
     if (!shell) return;
+    const { element } = shell; // by the time of the clean-up, `shell` may be the next one
     void shell.show(place, !walked).then(() => {
       shell?.feed(drawer.typed);
       drawer.typed = '';
     });
     if (walked) requestAnimationFrame(() => document.querySelector<HTMLElement>('.pane [role=tab][aria-selected=true]')?.focus());
     walked = false;
-    return () => shell.element.remove();
+    return () => element.remove();
   });
   $effect(() => {
     void currentBranch.id;

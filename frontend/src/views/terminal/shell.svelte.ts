@@ -95,6 +95,7 @@ export class Shell {
   async show(place: HTMLElement, focus: boolean): Promise<void> {
     await document.fonts.load(`${settings.rem}px "JetBrains Mono Variable"`).catch(() => undefined);
     if (this.closed) return; // while the font was loading: xterm cannot open a terminal that is disposed
+    place.querySelector('.xterm-host')?.remove();
     place.append(this.element);
     if (!this.opened) {
       this.opened = true;
@@ -174,6 +175,7 @@ export class Shell {
     if (!this.carried) this.announceMove();
     else if (this.isUndone) this.screen.note(t('terminal.undone'), true);
     this.socket?.close();
+    this.kind = 'connecting';
     this.connect();
   }
 

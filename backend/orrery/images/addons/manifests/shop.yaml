@@ -1,6 +1,7 @@
 # The demo shop: visitors ask the front end, which calls the API, which calls the cart. The cart has one replica.
 # The requests differ, so that the scheduler has a reason to prefer one worker.
 # With two visitors, each Deployment uses about 35 % of the CPU that it requests.
+# With minReadySeconds, a rollout lasts long enough to watch it, pause it or undo it.
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
@@ -60,6 +61,7 @@ kind: Deployment
 metadata: {name: frontend, namespace: shop}
 spec:
   replicas: 3
+  minReadySeconds: 15
   selector:
     matchLabels: {app: frontend}
   template:
@@ -89,6 +91,7 @@ kind: Deployment
 metadata: {name: api, namespace: shop}
 spec:
   replicas: 2
+  minReadySeconds: 15
   selector:
     matchLabels: {app: api}
   template:

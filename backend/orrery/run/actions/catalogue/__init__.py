@@ -4,13 +4,24 @@ from collections.abc import Iterable, Iterator
 
 from orrery.kernel import localized
 from orrery.records.offers import OfferGroup
-from orrery.run.actions.catalogue import cluster, nodes, objects, placement, rollouts, services, workloads
+from orrery.run.actions.catalogue import (
+    cluster,
+    nodes,
+    objects,
+    placement,
+    rollouts,
+    samples,
+    services,
+    settings,
+    usage,
+    workloads,
+)
 from orrery.run.actions.catalogue.definition import MenuAction
 from orrery.run.actions.catalogue.subject import ClusterView, MenuSubject
 
 ACTIONS: dict[str, MenuAction] = {
     action.id: action
-    for module in (cluster, nodes, rollouts, workloads, placement, services, objects)
+    for module in (cluster, samples, nodes, rollouts, workloads, settings, placement, services, usage, objects)
     for action in module.ACTIONS
 }
 

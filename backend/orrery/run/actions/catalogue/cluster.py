@@ -5,7 +5,7 @@ from orrery.machinery.objects import dig
 from orrery.machinery.quantity import units
 from orrery.machinery.resources import DEPLOYMENTS, NODES, PRIORITYCLASSES
 from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, FormInput, MenuAction, Values
-from orrery.run.actions.catalogue.lines import apply
+from orrery.run.actions.catalogue.lines import apply, workload
 from orrery.run.actions.catalogue.rollouts import IMAGE
 from orrery.run.actions.catalogue.subject import Document, MenuSubject
 from orrery.run.actions.catalogue.workloads import AMOUNTS, NAME, REPLICAS
@@ -27,7 +27,7 @@ def _form(it: MenuSubject) -> list[FormInput]:
 
 def _run(it: MenuSubject, given: Values) -> str:
     form = {each.name: each.usual for each in _form(it)} | dict(given)
-    labels, requests = {"app": form["name"]}, {name: form[name] for name in ("cpu", "memory") if form[name]}
+    requests = {name: form[name] for name in ("cpu", "memory") if form[name]}
     container = {"name": "web", "image": form["image"], "ports": [{"containerPort": 80}]}
     pod: Document = {"containers": [{**container, "resources": {"requests": requests}}]}
     classes = []
@@ -36,11 +36,7 @@ def _run(it: MenuSubject, given: Values) -> str:
         if it.view.get(PRIORITYCLASSES, "", name) is None:
             kind = {"apiVersion": PRIORITYCLASSES.api_version, "kind": PRIORITYCLASSES.kind}
             classes.append({**kind, "metadata": {"name": name}, "value": value})
-    template = {"metadata": {"labels": labels}, "spec": pod}
-    return apply(*classes, {
-        "apiVersion": DEPLOYMENTS.api_version, "kind": DEPLOYMENTS.kind, "metadata": {"name": form["name"]},
-        "spec": {"replicas": int(form["replicas"]), "selector": {"matchLabels": labels}, "template": template},
-    })
+    return apply(*classes, workload(DEPLOYMENTS, form["name"], pod, replicas=int(form["replicas"])))
 
 
 def _run_too_big(it: MenuSubject, _: Values) -> str:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from orrery.kernel import localized
+from orrery.kernel import LocalizedText, localized
 from orrery.records.offers import ActionEffect, ActionNeed, ActionOffer, ActionPlace, FormField
 from orrery.records.texts import localize, words
 from orrery.run.actions.catalogue.subject import MenuSubject
@@ -44,6 +44,7 @@ WORD = ValueRule(
         "공백, =, 쉼표가 없고 -로 시작하거나 끝나지 않는 값을 입력하세요.",
     ),
 )
+TEXT = ValueRule(lambda text: True, localized("enter one line of text", "한 줄로 입력하세요."))
 OPTIONAL_WORD = ValueRule(lambda text: not text or WORD.accepts(text), WORD.remedy)
 
 
@@ -87,7 +88,7 @@ class MenuAction:
     The other fields are those of `ActionOffer`."""
 
     id: str
-    label: str
+    label: LocalizedText  # it may name the subject's {kind}
     on: tuple[str, ...]
     icon: str
     line: Callable[[MenuSubject, Values], str] = lambda subject, values: ""
@@ -119,8 +120,9 @@ class MenuAction:
 
     def offer(self, subject: MenuSubject) -> ActionOffer:
         questions = self.form(subject) if self.form else ()
+        label = words(self.label.filled({"kind": subject.kind}))
         return ActionOffer(
-            id=self.id, label=words(self.label), face=self.face(subject), icon=self.icon, place=self.place,
+            id=self.id, label=label, face=self.face(subject), icon=self.icon, place=self.place,
             need=self.need, effect=self.effect, danger=self.danger, undo=self.undo,
             line=self.line(subject, {each.name: each.usual for each in questions}),
             form=tuple(each.field() for each in questions) if self.form else None,

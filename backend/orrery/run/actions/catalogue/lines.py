@@ -5,6 +5,7 @@ import shlex
 import orjson
 import yaml
 
+from orrery.machinery.resources import Resource
 from orrery.run.actions.catalogue.subject import Document, MenuSubject
 
 
@@ -20,6 +21,15 @@ def patch(subject: MenuSubject, spec: Document) -> str:
 
 def patch_pods(subject: MenuSubject, pod_spec: Document) -> str:
     return patch(subject, {"template": {"spec": pod_spec}})
+
+
+def workload(resource: Resource, name: str, pod_spec: Document, **spec: object) -> Document:
+    """A manifest whose Pods are labelled with its name."""
+    template = {"metadata": {"labels": {"app": name}}, "spec": pod_spec}
+    return {
+        "apiVersion": resource.api_version, "kind": resource.kind, "metadata": {"name": name},
+        "spec": {**spec, "selector": {"matchLabels": {"app": name}}, "template": template},
+    }
 
 
 def apply(*documents: Document) -> str:

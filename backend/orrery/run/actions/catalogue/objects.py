@@ -35,7 +35,7 @@ ACTIONS = (
     ),
     MenuAction(
         "all-logs", localized("Logs of all Pods", "모든 Pod의 로그"), WORKLOADS, "file", effect="logs", need="server",
-        line=lambda it, _: kubectl(it, "logs", "-f", it.reference, "--all-pods"),
+        line=lambda it, _: kubectl(it, "logs", it.reference, "--all-pods"),
     ),
     MenuAction(
         "shell", SHELL_TITLE, ("pods",), "terminal", place="usual", effect="terminal",
@@ -63,7 +63,7 @@ ACTIONS = (
     ),
     # Nothing recreates most other objects, so deleting one takes a confirmation.
     replace(
-        _DELETE, id="delete-object", label=localized("Delete the object", "오브젝트 삭제"), on=("object",),
+        _DELETE, id="delete-object", label=localized("Delete the {kind}", "{kind} 삭제", kind=""), on=("object",),
         place="more", danger=True, form=lambda it: (), when=lambda it: "pods" not in it.types,
     ),
 )

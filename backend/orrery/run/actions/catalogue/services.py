@@ -7,10 +7,12 @@ from orrery.machinery.objects import dig, labels_of
 from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS
 from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values, numbers
 from orrery.run.actions.catalogue.lines import apply, kubectl
+from orrery.run.actions.catalogue.objects import KEY, VALUE
 from orrery.run.actions.catalogue.subject import MenuSubject
 from orrery.run.actions.catalogue.workloads import replicas, scale
 
 ON = ("services",)
+DNS_PORT = 53
 REQUEST = "request"
 VISITORS_IMAGE = "orrery/visitors"
 FIRST_VISITORS, MOST_VISITORS = 2, 16
@@ -18,8 +20,13 @@ _VISITOR_COUNT = numbers(0, MOST_VISITORS)
 
 
 def _url(it: MenuSubject) -> str:
-    """The address of its first TCP port; "" if it has none."""
-    ports = [each["port"] for each in it.spec.get("ports") or () if each.get("protocol", "TCP") == "TCP"]
+    """The address of its first TCP port other than that of DNS; "" if it has none. Nothing translates the ports of a
+    headless Service, so there it is the Pods' own port."""
+    is_headless = it.spec.get("clusterIP") == "None"
+    ports = [
+        each["targetPort"] if is_headless and isinstance(each.get("targetPort"), int) else each["port"]
+        for each in it.spec.get("ports") or () if each.get("protocol", "TCP") == "TCP" and each["port"] != DNS_PORT
+    ]
     return "" if not ports else f"http://{it.name}" if 80 in ports else f"http://{it.name}:{ports[0]}"
 
 
@@ -52,6 +59,11 @@ def _set_traffic(it: MenuSubject, count: object) -> str:
     name = it.view.free_name(DEPLOYMENTS, it.namespace, f"{it.name[:40]}-visitors")
     options = (f"--image={VISITORS_IMAGE}:1.0", f"--replicas={count}")
     return kubectl(it, "create", "deployment", name, *options, "--", "visitors", _url(it))
+
+
+def _selector_form(it: MenuSubject) -> list[FormInput]:
+    key, value = next(iter((it.spec.get("selector") or {"app": it.name}).items()))
+    return [FormInput("key", KEY, key), FormInput("value", VALUE, value)]
 
 
 def _policy_name(it: MenuSubject) -> str:
@@ -105,6 +117,10 @@ ACTIONS = (
             "Each visitor is a Pod that sends a request every two seconds.",
             "방문자 하나는 2초마다 요청을 보내는 Pod 하나입니다.",
         ),
+    ),
+    MenuAction(
+        "selector", localized("Change the selector", "셀렉터 변경"), ON, "search", form=_selector_form,
+        line=lambda it, form: kubectl(it, "set", "selector", it.reference, f"{form['key']}={form['value']}"),
     ),
     MenuAction(
         "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",

@@ -6,7 +6,7 @@ from itertools import count
 from typing import Any
 
 from orrery.machinery.objects import controller_of, dig, name_of, namespace_of
-from orrery.machinery.resources import NODES, PODS, Resource, by_kind
+from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, NODES, PODS, STATEFULSETS, Resource, by_kind
 from orrery.run.inventory import Inventory
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.objects import MOST_OWNERS
@@ -117,7 +117,9 @@ class MenuSubject:
 
     @property
     def workload(self) -> "MenuSubject | None":
-        """The topmost workload among its owners."""
+        """The topmost workload among its owners. For a Service, the first one whose Pods it selects."""
+        if "services" in self.types:
+            return self._selected()
         found = None
         for _ in range(MOST_OWNERS):
             owner = controller_of((found or self).document) or {}
@@ -128,3 +130,11 @@ class MenuSubject:
                 break
             found = self.view.subject_of(resource, document)
         return found
+
+    def _selected(self) -> "MenuSubject | None":
+        selector = (self.spec.get("selector") or {}).items()
+        for resource in (DEPLOYMENTS, STATEFULSETS, DAEMONSETS) if selector else ():
+            for each in self.view.all_of(resource, self.namespace):
+                if selector <= dig(each, "spec", "template", "metadata", "labels", default={}).items():
+                    return self.view.subject_of(resource, each)
+        return None

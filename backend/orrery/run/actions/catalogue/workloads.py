@@ -2,14 +2,14 @@
 
 from collections.abc import Mapping
 
-from orrery.images.addons.manifests import METRICS_SERVER_URL
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of
-from orrery.machinery.resources import APISERVICES, HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
+from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
 from orrery.machinery.selectors import from_object
 from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import kubectl, patch_pods
 from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
+from orrery.run.actions.catalogue.usage import INSTALL_METRICS, lacks_metrics
 
 SCALABLE = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
 NAME, REPLICAS = localized("Name", "이름"), localized("Replicas", "레플리카 수")
@@ -75,7 +75,7 @@ def _pairs(values: Mapping[str, object]) -> str:
 def _expose_form(it: MenuSubject) -> list[FormInput]:
     port = dig(it.container, "ports", 0, "containerPort", default=80)
     return [
-        FormInput("name", NAME, it.view.free_name(SERVICES, it.namespace, it.name)),
+        FormInput("name", NAME, it.view.free_name(SERVICES, it.namespace, it.name.replace(".", "-"))),
         FormInput("type", localized("Type", "타입"), choices=("ClusterIP", "NodePort", "LoadBalancer")),
         FormInput("port", localized("Port", "포트"), 80 if port == 8080 else port, PORT),
         FormInput("target-port", localized("Container port", "컨테이너 포트"), port, PORT),
@@ -83,17 +83,13 @@ def _expose_form(it: MenuSubject) -> list[FormInput]:
 
 
 def _expose(it: MenuSubject, form: Values) -> str:
-    if it.kind not in ("StatefulSet", "DaemonSet"):
+    if it.kind == "Deployment" and not it.spec["selector"].get("matchExpressions"):
         return kubectl(it, "expose", it.reference, *(f"--{name}={value}" for name, value in form.items()))
-    # kubectl cannot expose these kinds.
+    # kubectl cannot expose other kinds, or a selector with expressions.
     ports = f"--tcp={form['port']}:{form['target-port']}"
     selector = _pairs(labels_of(it.template))
     created = kubectl(it, "create", "service", form["type"].lower(), form["name"], ports)
     return f"{created} && {kubectl(it, 'set', 'selector', 'service', form['name'], selector)}"
-
-
-def _lacks_metrics(it: MenuSubject) -> bool:
-    return it.view.get(APISERVICES, "", "v1beta1.metrics.k8s.io") is None
 
 
 def _autoscale_form(it: MenuSubject) -> list[FormInput]:
@@ -108,7 +104,7 @@ def _autoscale_form(it: MenuSubject) -> list[FormInput]:
 def _autoscale(it: MenuSubject, form: Values) -> str:
     line = kubectl(it, "autoscale", it.reference, f"--min={form['min']}", f"--max={form['max']}",
                    f"--cpu={form['cpu']}%")
-    return f"{line} && kubectl apply -f {METRICS_SERVER_URL}" if _lacks_metrics(it) else line
+    return f"{line} && {INSTALL_METRICS}" if lacks_metrics(it) else line
 
 
 def _autoscale_note(it: MenuSubject) -> str:
@@ -116,7 +112,7 @@ def _autoscale_note(it: MenuSubject) -> str:
         localized(
             "An autoscaler needs the add-on metrics-server, so this also installs it. ",
             "오토스케일러에는 metrics-server 애드온이 필요하므로 함께 설치합니다. ",
-        ) if _lacks_metrics(it) else "",
+        ) if lacks_metrics(it) else "",
         "" if _amount(it, "requests", "cpu") or _amount(it, "limits", "cpu") else localized(
             "It cannot work until these Pods request CPU: set their requests first.",
             "이 Pod에 CPU 요청량이 없으면 동작하지 않습니다. 먼저 요청량을 설정하세요.",

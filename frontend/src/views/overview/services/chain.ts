@@ -33,12 +33,15 @@ export function inSteadyOrder(
 ): AvailabilityRecord[] {
   const own = records.filter(({ service }) => isOwn(service));
   const exists = new Set(own.map(({ service }) => service));
-  return inCallOrder(
-    own.map((each) => ({
-      ...each,
-      needs: [...new Set([...(known.get(each.service) ?? []), ...each.needs])].filter((need) => exists.has(need)),
-    })),
-  );
+  const calling = own.map((each) => ({
+    ...each,
+    needs: [...new Set([...(known.get(each.service) ?? []), ...each.needs])].filter((need) => exists.has(need)),
+  }));
+  // A further Service for the same Pods repeats their calls. As long as nobody calls it, it stays out of the chain.
+  const repeats = ({ service, needs, created_ns }: AvailabilityRecord) =>
+    !calling.some((other) => other.needs.includes(service)) &&
+    calling.some((other) => other.created_ns < created_ns && other.needs.join() === needs.join());
+  return inCallOrder(calling.map((each) => (repeats(each) ? { ...each, needs: [] } : each)));
 }
 
 function briefOf({ state, because, is_missing, is_starting, working, endpoints }: AvailabilityRecord): string {

@@ -26,7 +26,9 @@
     if (isGone) return ghostOf(pod, map.isLesson);
     if (map.task) return taskBox(pod, map.task);
     const isOther = map.subjects.marks.some((mark) => mark.startsWith('pod:')) && !map.subjects.has(`pod:${pod.uid}`);
-    return map.isLesson ? { ...spelledOut(pod), faint: isOther && !pod.terminating } : inShort(pod, isCutOff);
+    return map.isLesson
+      ? { ...spelledOut(pod), faint: isOther && !pod.terminating }
+      : inShort(pod, isCutOff, store.table('fault'));
   });
   const version = $derived(map.isLesson || isGone ? undefined : map.versions.get(pod.uid));
   const versionName = $derived(version ? version.tag || t(version.isOld ? 'overview.old' : 'apps.new') : '');

@@ -37,7 +37,7 @@
 
   button {
     min-height: 24px;
-    margin-bottom: calc(0.35em - 12px);
+    margin-bottom: -0.55em;
     padding-bottom: 0.4em;
   }
 

@@ -76,12 +76,18 @@ export function spelledOut(pod: PodRecord): Box {
 }
 
 /** Elsewhere a healthy Pod is quiet: it has the end of its name in the place of its state. */
-export function inShort(pod: PodRecord, isCutOff: boolean): Box {
+export function inShort(pod: PodRecord, isCutOff: boolean, faults: ReadonlyMap<string, unknown> = new Map()): Box {
   const { app, suffix } = shortPodName(pod);
   const made = podBox(pod, { title: app, lines: [] });
   if (pod.terminating) return { ...made, tone: 'unknown', state: t('pod.terminating') };
+  // kubectl calls an evicted Pod Completed if its program has exited cleanly.
+  if (pod.phase === 'Failed' && pod.status === 'Completed') return { ...made, state: pod.phase };
   if (made.tone !== 'ok') return made;
   if (isCutOff) return { ...made, tone: 'bad', state: t('service.unreachable') };
+  const has = (fault: string) =>
+    pod.containers.some(({ name }) => faults.has(`fault/${fault}/${pod.namespace}/${pod.name}/${name}`));
+  const unnoticed = faults.size > 0 && (['hang-container', 'leak-memory'] as const).find(has);
+  if (unnoticed) return { ...made, tone: 'wait', state: t(`overview.${unnoticed}`) };
   return pod.lost ? { ...made, tone: 'wait', state: t('overview.unheard') } : { ...made, state: suffix || made.state };
 }
 
