@@ -5,10 +5,10 @@ import shlex
 
 import pytest
 import yaml
-from action_cases import CART, FRONT, STORIES, TO_CART, address_in
+from action_cases import CART, FRONT, STORIES, TO_CART, WEB, address_in
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from kube import container, thing, workload
+from kube import container, service, thing, workload
 
 from orrery.cluster import parse
 from orrery.images.addons import documents
@@ -149,6 +149,17 @@ def test_a_new_version_is_one_that_the_registry_has():
         shop.click(action, CART)
         shop.kernel.run_for(SECOND)
     assert shop.offers(CART)["new-version"].line.endswith(":1.2")
+
+
+def test_lines_fit_a_headless_service_a_selector_with_expressions_and_a_defined_image():
+    own = workload("Deployment", "web", container(image="example.com/own:1"), replicas=0)
+    own["spec"]["selector"] = {"matchExpressions": [{"key": "app", "operator": "Exists"}]}
+    image = thing("Image", "example.com/own", version="orrery.dev/v1", namespace="", spec={})
+    shop = Shop(image, own, service("db", {"port": 8080, "targetPort": 81}, clusterIP="None"))
+    assert shop.offers("object/services/default/db")["request"].line.endswith("http://db:81")
+    assert shop.offers(WEB)["broken-version"].line.endswith("own-typo:broken")
+    assert shop.click("expose", WEB).status == 0
+    assert [each.kind for each in offers_for(ClusterView(shop), ["object/services/default/web"])][1:] == ["Deployment"]
 
 
 @settings(max_examples=60, deadline=None, derandomize=True)

@@ -66,7 +66,7 @@ def test_a_failure_prints_the_fewest_mishaps_that_repeat_it(capsys):
     with DIAGNOSIS_MUTANTS["policies-are-not-foreseen"].plant():
         assert run(["chaos", "--profile", "diagnosis", "--first", "6", "--seeds", "1"]) == 1
     printed = capsys.readouterr().out
-    assert "seed 6: UpSucceeds: " in printed and "1 of 3 faults are enough" in printed
+    assert "seed 6: UpSucceeds: " in printed and "1 of 4 faults are enough" in printed
     assert "deny-ingress cart" in printed and "again: orrery chaos --profile diagnosis" in printed
 
 

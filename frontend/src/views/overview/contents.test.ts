@@ -171,3 +171,12 @@ it('names a Service in trouble that has no place of its own', () => {
     ['c +1', 'bad'],
   ]);
 });
+
+it('keeps the chain when a second Service is added for the same Pods', () => {
+  const all = [service('web', ['x/api']), service('api'), service('web-2', ['x/api'])];
+  const ordered = inSteadyOrder(
+    all.map((each, at) => ({ ...each, created_ns: at })),
+    new Map(),
+  );
+  expect(chainOf(ordered, true).map(({ isCalled }) => isCalled)).toEqual([true, true, false]);
+});
