@@ -12,18 +12,20 @@ from orrery.run.simulation import Simulation
 FOLLOWED_BY = {name: action.undo for name, action in ACTIONS.items() if action.undo} | {
     "broken-version": "roll-back", "set-image": "roll-back", "resources": "roll-back", "taint": "untaint",
     "pause-rollout": "resume-rollout", "autoscale": "stop-autoscaling", "budget": "remove-budget",
-    "select-nodes": "any-node", "delete": "force-delete",
+    "select-nodes": "any-node", "delete": "force-delete", "set-field": "roll-back",
 }
-# By action: the type of its subject. The applications have no ConfigMap whose key could be set.
+# By action: the type of its subject. The applications have no ConfigMaps, Secrets or CronJobs.
 CLICKED = {
     name: action.on[0] for name, action in ACTIONS.items()
-    if action.effect not in ("terminal", "logs") and name not in (*FOLLOWED_BY.values(), "set-key")
+    if action.effect not in ("terminal", "logs") and name not in FOLLOWED_BY.values()
+    and action.on[0] not in ("configmaps", "secrets", "cronjobs")
 }
 # For forms whose defaults would change little.
 _VALUES = {
     "taint": {"effect": "NoExecute"}, "scale": {"replicas": "4"}, "set-image": {"image": "nginx:nope"},
     "resources": {"requests-memory": "2Mi", "limits-memory": "2Mi"}, "traffic": {"visitors": "3"},
     "run-custom": {"priority": "high", "cpu": "3800m"}, "selector": {"value": "typo"}, "quota": {"pods": "4"},
+    "set-field": {"field": "containers.0.readinessProbe.httpGet.port (8080)", "value": "81"},
 }
 
 

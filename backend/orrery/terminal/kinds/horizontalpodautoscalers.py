@@ -94,8 +94,8 @@ def _status_rows(document: Mapping[str, Any], objects: ObjectLookup, time_ns: in
 
 
 def _summary(document: Mapping[str, Any]) -> str:
-    _, target, metrics, _, _, replicas, _ = HORIZONTALPODAUTOSCALERS.cells(document, 0)
-    return f"{target} ×{replicas} · {metrics}"
+    _, target, metrics, *_ = HORIZONTALPODAUTOSCALERS.cells(document, 0)
+    return f"{target} · {metrics}"
 
 
 DISPLAY = Display(

@@ -73,7 +73,7 @@ function changeUnderWay(table: Tables): string {
     if (own.some((each) => each.revision < revision && each.desired)) return t('say.rollout', { name, ready, count: desired ?? 0 });
   }
   const autoscaler = [...table('object').values()].findLast(({ kind }) => kind === 'HorizontalPodAutoscaler');
-  return autoscaler ? t('say.autoscaler', { name: autoscaler.name, summary: autoscaler.summary }) : '';
+  return autoscaler ? t('say.autoscaler', { summary: autoscaler.summary }) : '';
 }
 
 /** What to say while no event is told and nothing is wrong: that the Services are up, that clients send requests, or that the cluster is idle. */

@@ -166,7 +166,7 @@ function dotted(pods: readonly PodRecord[], area: Box): Tile {
 export function shortPodName(pod: Pick<PodRecord, 'name' | 'owner'>): { app: string; suffix: string } {
   const owner = pod.owner?.split('/')[1] ?? '';
   if (owner && pod.name.startsWith(`${owner}-`)) {
-    const app = pod.owner!.startsWith('ReplicaSet/') ? owner.replace(/-[a-z0-9]{6,10}$/, '') : owner;
+    const app = pod.owner!.startsWith('ReplicaSet/') ? owner.replace(/-[a-z0-9]{6,10}$/, '') : owner.replace(/-\d{8}$/, ''); // a CronJob adds the minute
     return { app, suffix: pod.name.slice(owner.length + 1) };
   }
   // A Pod that its ReplicaSet has released keeps its generated name.

@@ -91,5 +91,5 @@ export const narration = {
   'narrator.dismiss': 'Got it',
   'say.rollout': 'Rolling out {name}: {ready} of {count} new Pods ready.',
   'say.rolloutPaused': 'The rollout of {name} is paused until you resume it.',
-  'say.autoscaler': 'Autoscaler {name}: {summary}',
+  'say.autoscaler': 'An autoscaler manages {summary} (in use/target).',
 } as const;

@@ -5,7 +5,9 @@ from collections.abc import Iterable, Iterator
 from orrery.kernel import localized
 from orrery.records.offers import OfferGroup
 from orrery.run.actions.catalogue import (
+    access,
     cluster,
+    fields,
     nodes,
     objects,
     placement,
@@ -19,11 +21,8 @@ from orrery.run.actions.catalogue import (
 from orrery.run.actions.catalogue.definition import MenuAction
 from orrery.run.actions.catalogue.subject import ClusterView, MenuSubject
 
-ACTIONS: dict[str, MenuAction] = {
-    action.id: action
-    for module in (cluster, samples, nodes, rollouts, workloads, settings, placement, services, usage, objects)
-    for action in module.ACTIONS
-}
+_MODULES = (cluster, samples, nodes, rollouts, workloads, settings, placement, services, usage, access, fields, objects)
+ACTIONS = {action.id: action for module in _MODULES for action in module.ACTIONS}
 
 
 def offers_for(view: ClusterView, addresses: Iterable[str]) -> Iterator[OfferGroup]:

@@ -28,6 +28,11 @@ def _spread(it: MenuSubject, form: Values) -> str:
     return patch_pods(it, {"topologySpreadConstraints": [rule | revision]})
 
 
+def _keep_apart(it: MenuSubject, _: Values) -> str:
+    term = {"labelSelector": it.spec["selector"], "topologyKey": HOSTNAME}
+    return patch_pods(it, {"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}})
+
+
 def _node_labels(it: MenuSubject) -> list[str]:
     """The labels of the workers, without those that kubelets give to all of them."""
     nodes = [labels_of(node) for node in it.view.all_of(NODES)]
@@ -56,6 +61,10 @@ ACTIONS = (
     MenuAction(
         "spread", localized("Spread", "Pod 분산"), ("deployments", "statefulsets"), "scheduling",
         line=_spread, form=_spread_form,
+    ),
+    MenuAction(
+        "anti-affinity", localized("Add anti-affinity", "안티-어피니티 추가"), ("deployments", "statefulsets"),
+        "scheduling", line=_keep_apart, when=lambda it: not dig(it.pod_spec, "affinity", "podAntiAffinity"),
     ),
     MenuAction(
         "select-nodes", localized("Node selector", "노드 셀렉터"), ROLLING, "node",

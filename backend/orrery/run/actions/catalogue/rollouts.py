@@ -7,11 +7,12 @@ from orrery.kernel import localized
 from orrery.machinery.objects import controller_of, dig, uid_of
 from orrery.machinery.resources import CONTROLLERREVISIONS, REPLICASETS
 from orrery.machinery.workloads.image_references import parse_reference, split_tag
-from orrery.run.actions.catalogue.definition import FormInput, MenuAction
-from orrery.run.actions.catalogue.lines import kubectl
+from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values
+from orrery.run.actions.catalogue.lines import kubectl, patch
 from orrery.run.actions.catalogue.subject import ROLLING, Document, MenuSubject
 
 IMAGE = localized("Image", "이미지")
+_STRATEGY = localized("Rollout strategy", "롤아웃 전략")
 BROKEN_TAG = "broken"
 _VERSION = re.compile(r"(v?)([0-9]{1,9}(?:\.[0-9]{1,9})*)(.*)")
 _FIRST_VERSIONS = ("1.1", *map(str, range(30, 0, -1)))  # for an image without a version, such as nginx:latest
@@ -67,6 +68,15 @@ def _set_image(it: MenuSubject, image: str) -> str:
     return kubectl(it, "set", "image", it.reference, f"{it.container['name']}={image}")
 
 
+def _strategy_form(it: MenuSubject) -> list[FormInput]:
+    unused_first = sorted(("Recreate", "RollingUpdate"), key=lambda each: each == dig(it.spec, "strategy", "type"))
+    return [FormInput("type", _STRATEGY, choices=unused_first)]
+
+
+def _set_strategy(it: MenuSubject, form: Values) -> str:
+    return patch(it, {"strategy": {**form, **({"rollingUpdate": None} if form["type"] == "Recreate" else {})}})
+
+
 def _held_back(it: MenuSubject) -> str:
     if it.spec.get("paused"):
         return localized(
@@ -98,6 +108,7 @@ ACTIONS = (
         line=lambda it, form: _set_image(it, form["image"]),
         form=lambda it: [FormInput("image", IMAGE, it.container.get("image", ""))],
     ),
+    MenuAction("strategy", _STRATEGY, ("deployments",), "gear", line=_set_strategy, form=_strategy_form),
     MenuAction(
         "pause-rollout", localized("Pause the rollout", "롤아웃 일시 중지"), ("deployments",), "pause",
         line=lambda it, _: kubectl(it, "rollout", "pause", it.reference), when=lambda it: not it.spec.get("paused"),

@@ -42,6 +42,12 @@ ACTIONS = (
                                    *_BATCH),
     ),
     MenuAction(
+        "trigger", localized("Run it now", "지금 실행"), ("cronjobs",), "play", place="usual",
+        line=lambda it, _: kubectl(
+            it, "create", "job", it.view.free_name(JOBS, it.namespace, f"{it.name}-now"), f"--from={it.reference}"
+        ),
+    ),
+    MenuAction(
         "run-daemon-set", localized("Run a DaemonSet", "DaemonSet 실행"), ON, "node", need="faults", line=_daemon_set
     ),
     MenuAction(

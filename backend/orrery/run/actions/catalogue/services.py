@@ -74,11 +74,19 @@ def _is_blocked(it: MenuSubject) -> bool:
     return it.view.get(NETWORKPOLICIES, it.namespace, _policy_name(it)) is not None
 
 
-def _block(it: MenuSubject, _: Values) -> str:
+def _callers(it: MenuSubject) -> list[str]:
+    """The labels by which the Deployments of its namespace select their Pods."""
+    selectors = (each["spec"]["selector"] for each in it.view.all_of(DEPLOYMENTS, it.namespace) if "spec" in each)
+    return sorted({"=".join(pair) for each in selectors for pair in (each.get("matchLabels") or {}).items()})
+
+
+def _block(it: MenuSubject, form: Values) -> str:
+    key, _, value = form.get("caller", "").partition("=")
+    rules = {"ingress": [{"from": [{"podSelector": {"matchLabels": {key: value}}}]}]} if key else {}
     return apply({
         "apiVersion": NETWORKPOLICIES.api_version, "kind": NETWORKPOLICIES.kind,
         "metadata": {"name": _policy_name(it), "namespace": it.namespace},
-        "spec": {"podSelector": {"matchLabels": it.spec["selector"]}, "policyTypes": ["Ingress"]},
+        "spec": {"podSelector": {"matchLabels": it.spec["selector"]}, "policyTypes": ["Ingress"], **rules},
     })
 
 
@@ -126,6 +134,11 @@ ACTIONS = (
         "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",
         line=_block, when=lambda it: it.spec.get("selector") and not _is_blocked(it),
         danger=True, note=_block_note, undo="unblock",
+    ),
+    MenuAction(
+        "allow-only", localized("Allow only one caller", "한 곳에서만 허용"), ON, "shield", undo="unblock",
+        line=_block, when=lambda it: it.spec.get("selector") and _callers(it),
+        form=lambda it: [FormInput("caller", localized("Pods with the label", "Pod 레이블"), choices=_callers(it))],
     ),
     MenuAction(
         "unblock", localized("Unblock", "차단 해제"), ON, "heal", place="usual",

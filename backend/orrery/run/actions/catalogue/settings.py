@@ -2,14 +2,16 @@
 
 import orjson
 
-from orrery.kernel import localized
+from orrery.kernel import LocalizedText, localized
 from orrery.machinery.objects import name_of
-from orrery.machinery.resources import NAMESPACES, RESOURCEQUOTAS
+from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, RESOURCEQUOTAS, SECRETS
 from orrery.run.actions.catalogue.definition import NUMBER, TEXT, FormInput, MenuAction, Values
 from orrery.run.actions.catalogue.lines import kubectl
 from orrery.run.actions.catalogue.objects import KEY, VALUE
 from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
+from orrery.run.actions.catalogue.workloads import NAME
 
+_DECODED = 'go-template={{range $k, $v := .data}}{{$k}}={{$v | base64decode}}{{"\\n"}}{{end}}'
 _SETTING = (FormInput("key", KEY, "LOG_LEVEL"), FormInput("value", VALUE, "debug", TEXT))
 
 
@@ -18,12 +20,30 @@ def _set_key(it: MenuSubject, form: Values) -> str:
     return kubectl(it, "patch", it.reference, "-p", orjson.dumps(patch).decode())
 
 
-def _quota_form(it: MenuSubject) -> list[FormInput]:
+def _namespace(it: MenuSubject) -> FormInput:
     newest_first = [*map(name_of, it.view.all_of(NAMESPACES))][::-1]
+    names = sorted(newest_first, key=lambda name: name.startswith("kube-"))
+    return FormInput("namespace", localized("In the namespace", "네임스페이스"), choices=names)
+
+
+def _creating(action: str, label: LocalizedText, name: str, *words: str) -> MenuAction:
+    return MenuAction(
+        action, label, ("cluster",), "key", form=lambda it: [_namespace(it), FormInput("name", NAME, name), *_SETTING],
+        line=lambda it, form: kubectl(
+            it, "-n", form["namespace"], "create", *words, form["name"], f"--from-literal={form['key']}={form['value']}"
+        ),
+    )
+
+
+def _sources(it: MenuSubject) -> list[str]:
     return [
-        FormInput("namespace", localized("In the namespace", "네임스페이스"), choices=newest_first),
-        FormInput("pods", localized("Most Pods", "최대 Pod 수"), 10, NUMBER),
+        f"{resource.kind.lower()}/{name_of(each)}" for resource in (CONFIGMAPS, SECRETS)
+        for each in it.view.all_of(resource, it.namespace) if name_of(each) != "kube-root-ca.crt"
     ]
+
+
+def _quota_form(it: MenuSubject) -> list[FormInput]:
+    return [_namespace(it), FormInput("pods", localized("Most Pods", "최대 Pod 수"), 10, NUMBER)]
 
 
 def _add_quota(it: MenuSubject, form: Values) -> str:
@@ -35,6 +55,17 @@ ACTIONS = (
     MenuAction(
         "set-env", localized("Set a variable", "환경 변수 설정"), ROLLING, "gear", form=lambda it: _SETTING,
         line=lambda it, form: kubectl(it, "set", "env", it.reference, f"{form['key']}={form['value']}"),
+    ),
+    MenuAction(
+        "env-from", localized("Use a ConfigMap or Secret", "ConfigMap·Secret 사용"), ROLLING, "key", when=_sources,
+        line=lambda it, form: kubectl(it, "set", "env", it.reference, f"--from={form['source']}"),
+        form=lambda it: [FormInput("source", localized("Variables from", "환경 변수 출처"), choices=_sources(it))],
+    ),
+    _creating("create-config-map", localized("Create a ConfigMap", "ConfigMap 만들기"), "settings", "configmap"),
+    _creating("create-secret", localized("Create a Secret", "Secret 만들기"), "credentials", "secret", "generic"),
+    MenuAction(
+        "decode", localized("Decode the values", "값 디코딩"), ("secrets",), "eye", place="usual", effect="report",
+        line=lambda it, _: kubectl(it, "get", it.reference, "-o", _DECODED),
     ),
     MenuAction(
         "set-key", localized("Set a key", "키 설정"), ("configmaps", "secrets"), "key", place="usual",

@@ -124,7 +124,7 @@ class MenuSubject:
         for _ in range(MOST_OWNERS):
             owner = controller_of((found or self).document) or {}
             resource = by_kind(owner.get("apiVersion", ""), owner.get("kind", ""))
-            if resource is None or resource.plural not in WORKLOADS:
+            if resource is None or resource.plural not in (*WORKLOADS, "cronjobs"):
                 break
             if (document := self.view.get(resource, self.namespace, owner["name"])) is None:
                 break

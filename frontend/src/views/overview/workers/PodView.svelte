@@ -37,10 +37,12 @@
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
   const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3));
+  /** A chip has no second line for a StatefulSet's ordinal. */
+  const numbered = $derived(!isCard && pod.owner?.startsWith('StatefulSet/') ? [pod.name] : []);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
   const title = $derived(
     firstFitting(
-      [...titles, shortPodName(pod).app, ...(map.ownWords.get(applicationOf(pod)) ?? [])],
+      [...numbered, ...titles, shortPodName(pod).app, ...(map.ownWords.get(applicationOf(pod)) ?? [])],
       rect.w - (isSignAbove ? 2.2 : 0.95),
     ) ?? fitted(shortPodName(pod).app, rect.w - (isSignAbove ? 2.3 : 1)),
   );
