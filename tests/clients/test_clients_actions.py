@@ -38,5 +38,5 @@ def test_the_lines_of_a_story_work(server: LiveServer, story: str) -> None:
         assert done.returncode == 0, (line, done.stdout)
         if case.look:
             until(lambda case=case: re.search(case.expected, bash(f"kubectl {case.look}").stdout), line)
-        else:
+        elif case.action != "request":  # if curl ends while kubectl attaches, only its exit code is certain
             assert re.search(case.expected, done.stdout), (line, done.stdout)

@@ -116,7 +116,7 @@ STORIES = {
     "others": [
         Case("run-job", "cluster", "get job report", "Complete"),
         Case("run-cron-job", "cluster", "get jobs", r"tick-\d+"),
-        Case("trigger", "object/cronjobs/default/tick", "get pods", "tick-now-"),
+        Case("trigger", "object/cronjobs/default/tick", "get events", "Created pod: tick-now-"),
         Case("run-daemon-set", "cluster", "get ds agent", "agent +4 +4 +4 "),
         Case("run-stateful-set", "cluster", "get sts,pvc", "(?s)3/3.*data-db-2 +Bound"),
         Case("install-metrics", "cluster", "-n shop top pods", "cart-"),
