@@ -27,6 +27,7 @@ def script(*mishaps):
     (19, script("0 no-replicas orders 65", "6 no-selector stock 40")),
     (115, script("0 hang-container orders 15", "22 crash-loop orders 15", "44 isolate-zone zone-a 15")),
     (70183, script("0 no-replicas frontend 65", "12 crash-host worker-1 15")),
+    (90121, script("0 isolate-zone zone-b 40", "3 click-expose frontend 0")),
     (12, script("0 crash-host worker-2 40")),
     (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),
     (5025, script("0 cut-link worker-4 lb 65", "6 deny-ingress orders 65", "28 hang-process worker-1/kube-proxy 0")),

@@ -98,15 +98,23 @@ def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:
             return
 
 
+def _all_services(world: WitnessedRun) -> list[str]:
+    """Those of the application, and those that a click has added and that have had an outage."""
+    downtimes = world.run.projections.availability.downtimes.values()
+    added = (each.service.partition("/")[2] for each in downtimes if each.service.startswith(f"{NAMESPACE}/"))
+    return [*dict.fromkeys((*world.application.services, *added))]
+
+
 def _services_meant(world: WitnessedRun, subject: str) -> list[str]:
     """All of them, unless the subject of a sentence names each of its Services."""
-    named = [each for each in world.application.services if each in subject and "more Services" not in subject]
+    words = () if "more Services" in subject else re.findall(r"[\w-]+", subject)
+    named = [each for each in _all_services(world) if each in words]
     return [f"{NAMESPACE}/{each}" for each in named or world.application.services]
 
 
 def _outages_ns(world: WitnessedRun, second: Second) -> Iterator[int]:
     """The lengths of each Service's outages that have ended. `_states` compares their times with the requests."""
-    for service in world.application.services:
+    for service in _all_services(world):
         outages = (each for each in world.downtimes(service) if each.state != "partly" and not each.is_starting)
         ended = [(each.from_ns, each.until_ns) for each in outages if each.until_ns and each.until_ns <= second.time_ns]
         yield from _joined_ns(ended, NO_BREAK_NS)

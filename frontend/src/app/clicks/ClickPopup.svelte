@@ -113,7 +113,8 @@
   }
 
   .popup.wide {
-    width: 66rem;
+    width: max-content;
+    min-width: min(30rem, 90vw);
   }
 
   .wide pre {

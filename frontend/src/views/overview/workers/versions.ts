@@ -12,7 +12,9 @@ export interface Version {
 /** By uid. `pods` are sorted by age. */
 export function versionsOf(pods: readonly PodRecord[], apps: ReadonlyMap<string, AppRecord>): Map<string, Version> {
   const found = new Map<string, Version>();
-  const rolled = pods.filter(({ revision, phase }) => revision && phase !== 'Failed' && phase !== 'Succeeded');
+  const rolled = pods.filter(
+    ({ owner, revision, phase }) => owner && revision && phase !== 'Failed' && phase !== 'Succeeded',
+  );
   for (const own of groupBy(rolled, applicationOf).values()) {
     if (own.every(({ revision }) => revision === own[0]!.revision)) continue;
     const rank = ({ namespace, owner }: PodRecord) => apps.get(`app/${namespace}/${owner}`)?.revision ?? 0;
