@@ -27,7 +27,6 @@ def script(*mishaps):
     (19, script("0 no-replicas orders 65", "6 no-selector stock 40")),
     (115, script("0 hang-container orders 15", "22 crash-loop orders 15", "44 isolate-zone zone-a 15")),
     (70183, script("0 no-replicas frontend 65", "12 crash-host worker-1 15")),
-    (90121, script("0 isolate-zone zone-b 40", "3 click-expose frontend 0")),
     (12, script("0 crash-host worker-2 40")),
     (6, script("0 deny-egress api 15", "12 delete-service cart 40", "18 crash-process worker-1/kube-proxy 0")),
     (5025, script("0 cut-link worker-4 lb 65", "6 deny-ingress orders 65", "28 hang-process worker-1/kube-proxy 0")),
@@ -48,6 +47,11 @@ def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mish
 def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
     outcome = profile.run(5159, 1, script("0 isolate cp-1 65"))
     assert outcome.broken == () and outcome.facts["requests"] > 100 and outcome.facts[profile.OUTAGES] == 0
+
+
+@pytest.mark.integration
+def test_the_outage_of_a_service_that_a_click_has_added_is_no_false_alarm():
+    assert profile.run(90121, 1, script("0 isolate-zone zone-b 40", "3 click-expose frontend 0")).broken == ()
 
 
 @pytest.mark.long

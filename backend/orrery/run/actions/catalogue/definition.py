@@ -1,6 +1,7 @@
 """What an action is: its label, when it applies, the right that it needs, its form, and its effect."""
 
 import re
+import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
@@ -65,7 +66,8 @@ class FormInput:
     def read(self, given: Values) -> str:
         value, rule = given.get(self.name, self.usual).strip(), self.rule
         if self.choices:
-            remedy = localized("choose one of {all}", "{all} 중에서 고르세요.", all=", ".join(self.choices))
+            some = textwrap.shorten(", ".join(self.choices), 160, placeholder=" …")
+            remedy = localized("choose one of {some}", "{some} 중에서 고르세요.", some=some)
             rule = ValueRule(self.choices.__contains__, remedy)
         if not (value.isprintable() and rule.accepts(value)):
             raise ValueError(localized("{label}: {remedy}", "{label}: {remedy}", label=self.label, remedy=rule.remedy))

@@ -12,7 +12,7 @@ from orrery.machinery.yaml import parse_json
 MAX_TEXT = 300  # characters of an outline
 MAX_READ = 32 << 10  # characters of a body that are looked at
 MAX_WORD = 60  # a longer value is a text
-TEXTS = ("text", "secret", "token", "password", "code")  # fields whose values are not logged
+TEXTS = ("text", "secret", "token", "password", "code", "values")  # fields whose values are not logged
 
 _FIELD = re.compile(r"\b(metadata)\b|\b(kind|name)\b\W{1,20}([\w.-]{1,60})")
 _WITH_SUBCOMMAND = ("etcdctl", "etcdutl", "crictl", "docker", "helm")  # of kubectl, all words before the first option
