@@ -5,6 +5,9 @@ from terminal_client import default_run
 
 from orrery.kernel import SECOND
 from orrery.records.lessons import RecordedStep, RecordRequest
+from orrery.records.offers import ActionRequest
+from orrery.run.actions.catalogue.subject import ClusterView
+from orrery.run.actions.clicks import Click
 from orrery.run.simulation import Simulation
 from orrery.teaching.lessons import checking, cluster_file
 from orrery.teaching.lessons.clusters import cluster_of, cluster_text
@@ -33,10 +36,12 @@ def test_a_recording_plays_with_another_seed() -> None:
     run.actions.fault("slow-link", host="cp-1", peer="cp-2", extra_ms=5)
     run.actions.fault("cut-link", host="cp-1", peer="worker-1")
     run.actions.scale("default", "web", 4)
+    for action in ("add-worker", "run-deployment"):
+        Click(ClusterView(run), ActionRequest(action=action, of="cluster"))
     step("four", "stage", "host:worker-1")
     text = lesson_text(run, RecordRequest(title="mine", from_ns=from_ns, steps=tuple(steps)))
-    assert pod["name"] not in text and "peer: worker-1" in text
-    lesson = read(text + "  - {say: end, do: [expect: apps.web.ready == 4]}\n").lesson
+    assert pod["name"] not in text and "peer: worker-1" in text and "addWorker" in text
+    lesson = read(text + "  - {say: end, do: [expect: apps.web.ready == 4, wait: \"'web-2' in apps\"]}\n").lesson
     first, second, _ = lesson.parts[0].steps
     assert (first.say, first.show, first.subjects) == ("gone: {a} #b", "applications", ("app=web",))
     assert (second.show, second.subjects) == ("machines", ("worker-1",))

@@ -210,6 +210,7 @@ def test_a_typed_command_is_logged_without_its_values(line: str, logged: str) ->
 def test_a_body_is_outlined_without_values_and_in_moments() -> None:
     text = "kind: Secret\nstringData: {name: hunter2}\nmetadata: {name: db}\n---\nkind: Pod\nmetadata:\n  name: web"
     assert outline_of_body(json.dumps({"text": text}).encode()) == "Secret/db, Pod/web"
+    assert outline_of_body(b'{"values": {"value": "pw"}}') == ""
     assert outline_of_body(b"[" * 3000 + b"]" * 3000) == ""
     assert outline_of_body(b"kind a " * 100_000) == ""  # a pattern that searched on from each kind would take seconds
 

@@ -15,6 +15,7 @@ from orrery.kernel.faults import find_fault
 from orrery.machinery.objects import controller_of, labels_of, name_of, uid_of
 from orrery.machinery.resources import PODS
 from orrery.records.lessons import RecordedStep, RecordRequest
+from orrery.run.actions.workers import ADD_WORKER, REMOVE_WORKER
 from orrery.teaching.lessons.actions import LONGEST_WAIT_NS
 from orrery.teaching.lessons.showing import NAMES, VIEWS
 from orrery.teaching.pictures import PictureRun
@@ -53,6 +54,10 @@ class _Recorder:
             given = self._arguments(payload)
             pod = {"pod": self._general(given["pod"], item.time_ns)} if "pod" in given else {}
             yield {"fault": payload["name"], **given, **pod}
+        elif item.kind == ADD_WORKER:
+            yield {"addWorker": dict(payload)}
+        elif item.kind == REMOVE_WORKER:
+            yield {"removeWorker": payload["host"]}
         elif item.kind == "apply":
             yield {"apply": payload["documents"], "mayFail": True}
         elif item.kind in ("scale", "delete"):

@@ -63,7 +63,7 @@ it('says once why its connection has ended, until it has had a prompt again', as
   );
   vi.stubGlobal('getComputedStyle', () => ({ getPropertyValue: () => '' }));
   vi.stubGlobal('document', { createElement: () => ({}), fonts: { load: async () => [] } });
-  await new Shell(1).show({ append: vi.fn() } as unknown as HTMLElement, false);
+  await new Shell(1).show({ querySelector: () => null, append: vi.fn() } as unknown as HTMLElement, false);
   const close = (reason: string) => {
     sockets.at(-1)!.onclose!({ code: 1013, reason });
     vi.runOnlyPendingTimers();
