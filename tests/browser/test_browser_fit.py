@@ -74,6 +74,7 @@ def test_a_crashed_worker_and_its_pods_are_wholly_visible(chromium, tmp_path, wo
         check_all_sizes(stage, more=lambda: (dead.count(), hosts.count()) == (count, workers))
         stage.page.set_viewport_size({"width": 1280, "height": 720})
         hosts.last.press("Enter")
+        stage.part("menu-inspect").click()
         stage.part("inspector").wait_for()
         check_all_sizes(stage, more=lambda: (dead.count(), hosts.count()) == (count, workers))
         stage.page.keyboard.press("Escape")

@@ -31,6 +31,8 @@ def test_events_logs_and_responses_match_the_time_on_the_screen(stage: Stage) ->
     stage.part("events-tab-list").click()
     stage.part("events-protocol-api").click()
     stage.part("events-text").fill("POST")
+    rows = stage.part("event").get_by_role("option")
+    stage.wait("the delayed filter applies", lambda: {"POST" in each for each in rows.all_inner_texts()} == {True})
     stage.wait("the list shows requests", lambda: (stage.page.evaluate(LAST, "event") or "").startswith("event-"))
     last = stage.at_rest(lambda: stage.page.evaluate(LAST, "event"))
     stage.page.locator(f"#{last}").click()

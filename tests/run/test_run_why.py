@@ -22,7 +22,7 @@ from orrery.kernel import (
     ProcessExited,
     TraceEvent,
 )
-from orrery.node.events import ProbeResult
+from orrery.node.events import ContainerChanged, ProbeResult
 from orrery.run.events.history import EventHistory
 from orrery.run.simulation import Simulation
 from orrery.teaching.scenes import manifests
@@ -48,7 +48,10 @@ class World(Simulation):
         probe = {"exec": {"command": ["true"]}, "periodSeconds": 1, "failureThreshold": 1}
         probed = manifests.pod("probed", nodeName="worker-4", container={"readinessProbe": probe})
         plugin = manifests.pod("gpu-plugin", image="orrery.dev/device-plugin:v1.0.0", nodeName="worker-4")
-        self.actions.apply([web, probed, plugin])
+        limited = {"readinessProbe": {"httpGet": {"port": 80}}, "resources": {"limits": {"memory": "256Mi"}}}
+        names = ("crashes", "loops", "hangs", "leaks")
+        victims = [manifests.pod(name, nodeName="worker-4", container=limited) for name in names]
+        self.actions.apply([web, probed, plugin, *victims])
         self.kernel.run_for(12 * SECOND)
         self.kernel.trace.subscribe(self.seen.append)
 
@@ -80,6 +83,10 @@ def flow(kind: str) -> Callable[[TraceEvent], bool]:
 
 def log(text: str) -> Callable[[TraceEvent], bool]:
     return lambda event: isinstance(event, LogLine) and text in event.text
+
+
+def changed(pod: str) -> Callable[[TraceEvent], bool]:
+    return lambda event: isinstance(event, ContainerChanged) and event.pod.endswith(pod)
 
 
 def lost_lease(event: TraceEvent) -> bool:
@@ -134,6 +141,13 @@ CASES = [
     ("fill-disk", lambda w: {"host": "cp-2"}, None, lambda e: isinstance(e, ProcessExited), 20),
     ("tear-disk", lambda w: {"host": "cp-2"}, RESTART, rejoined, 10),
     ("lose-writes-disk", lambda w: {"host": "cp-2"}, RESTART, rejoined, 10),
+    ("crash-container", lambda w: {"pod": "default/crashes"}, None, changed("crashes"), 5),
+    ("crash-loop", lambda w: {"pod": "default/loops"}, None, changed("loops"), 5),
+    ("hang-container", lambda w: {"pod": "default/hangs"}, None, failed_probe, 20),
+    ("leak-memory", lambda w: {"pod": "default/leaks"}, None, changed("leaks"), 90),
+    ("crash-zone", lambda w: {"zone": "zone-a"}, None, flow("eviction"), 70),
+    ("isolate-zone", lambda w: {"zone": "zone-a"}, None, flow("eviction"), 70),
+    ("shutdown-host", lambda w: {"host": "worker-4"}, None, changed("probed"), 35),
     ("corrupt-disk", lambda w: {"host": "cp-2"}, ("restart-process", {"component": "cp-2/etcd"}), log("crc"), 10),
 ]
 
