@@ -143,7 +143,7 @@ CASES = [
     ("lose-writes-disk", lambda w: {"host": "cp-2"}, RESTART, rejoined, 10),
     ("crash-container", lambda w: {"pod": "default/crashes"}, None, changed("crashes"), 5),
     ("crash-loop", lambda w: {"pod": "default/loops"}, None, changed("loops"), 5),
-    ("hang-container", lambda w: {"pod": "default/hangs"}, None, failed_probe, 20),
+    ("hang-container", lambda w: {"pod": "default/hangs"}, None, failed_probe, 45),  # three probes, 10 s apart
     ("leak-memory", lambda w: {"pod": "default/leaks"}, None, changed("leaks"), 90),
     ("crash-zone", lambda w: {"zone": "zone-a"}, None, flow("eviction"), 70),
     ("isolate-zone", lambda w: {"zone": "zone-a"}, None, flow("eviction"), 70),
