@@ -26,7 +26,7 @@ class ScriptLines:
         self._printed: list[str] = []
 
     def run(self, line: str, host: str) -> None:
-        """Starts a line without waiting for its end. Raises ValueError with a sentence for people."""
+        """Starts a line without waiting for its end. Raises ValueError with a user-facing message."""
         for ended in [number for number, each in self._sessions.items() if not each.is_busy]:
             self._terminal.close(ended)
             del self._sessions[ended]

@@ -65,7 +65,7 @@ class FaultTargets(ClusterTargets):
         return [name for name, node in nodes.items() if zone and not node.host.deleted and zone_of(name) == zone]
 
     def _stored(self, key: str) -> Document | None:
-        """From the most recent member, preferably a running one. None also if the value is encrypted."""
+        """Read from the most up-to-date etcd member, preferring running ones. Return None if missing or encrypted."""
         cluster = self._cluster
         standby = [host.name for host in cluster.config.standby]
         parts = (cluster.parts.get(f"{host}/etcd") for host in cluster.kernel.hosts if host not in standby)

@@ -32,13 +32,13 @@ class Workers:
         self._kernel.inbox.handle(REMOVE_WORKER, self._remove)
 
     def add(self, zone: str = "") -> tuple[int, str]:
-        """Adds a worker; returns the flow and its name. Raises ValueError with a sentence for people."""
+        """Adds a worker; returns the flow and its name. Raises ValueError with a user-facing message."""
         name = next_worker(self._cluster, zone).name
         free_subnets(self._cluster)
         return int(self._kernel.inbox.take(ADD_WORKER, {"zone": zone})), name
 
     def remove(self, name: str) -> int:
-        """Removes a worker for good; returns the flow. Raises ValueError with a sentence for people."""
+        """Removes a worker for good; returns the flow. Raises ValueError with a user-facing message."""
         self._check_present(name)
         return int(self._kernel.inbox.take(REMOVE_WORKER, {"host": name}))
 

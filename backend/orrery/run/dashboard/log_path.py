@@ -32,7 +32,7 @@ _REFUSED = localized("The kubelet refuses the API server's request.", "kubeletì
 
 
 class NoLog(Exception):
-    """`reason` is a sentence for people. `message` is the error in the words of Kubernetes, if it has any."""
+    """`reason` is shown to the user. `message` is the original Kubernetes error, if there is one."""
 
     def __init__(self, reason: str, message: str = "") -> None:
         super().__init__(reason)
