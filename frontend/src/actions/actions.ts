@@ -38,7 +38,7 @@ export const fault = (request: FaultRequest): Promise<void> => attempt(inject([r
 export function inject(requests: readonly FaultRequest[], together = ''): Promise<void> {
   const request = requests[0]!;
   const described = definitions.arrived().then(() => ({ repair: undoOf(request), watch: usualText(request) }));
-  return inThePresent(async (run) => {
+  const done = inThePresent(async (run) => {
     await Promise.all(requests.map((each) => run.fault(each)));
     const { repair, watch } = await described;
     const back = () => {
@@ -51,12 +51,22 @@ export function inject(requests: readonly FaultRequest[], together = ''): Promis
     if (watch) expectation.set(() => (requests.length > 1 ? together : watchText(request)), isUndoable ? back : undefined);
     else expectation.clear(); // what was expected before a repair may not hold after it
   });
+  return beforeUndo(done);
 }
 
 /** A callback that sends the fault. */
 export const sending = (request: FaultRequest) => () => fault(request);
 
 let last: { back: () => void; repair: FaultRequest | null } | null = null;
+
+/** Actions whose answer has not come yet. Their effect can be on the screen already. */
+const unanswered = new Set<Promise<unknown>>();
+
+/** Makes an undo wait for this action, so that it does not undo the one before. */
+export function beforeUndo<T>(action: Promise<T>): Promise<T> {
+  unanswered.add(action);
+  return action.finally(() => unanswered.delete(action));
+}
 
 /** Sets what undoes the last action; `repair` is the request if that was a fault. */
 export function canUndo(back: () => void, repair: FaultRequest | null = null): void {
@@ -71,6 +81,7 @@ export function forget(): void {
 
 /** Undoes the last fault, cordon or drain. */
 export function undo(): void {
+  if (unanswered.size > 0) return void Promise.all(unanswered).then(undo, () => undefined); // a refused one has changed nothing
   const back = last?.back;
   if (back) forget();
   back?.();

@@ -180,3 +180,13 @@ it('undoes a fault that was sent before the definitions had arrived', async () =
   expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'a' });
   sent.mockRestore();
 });
+
+it('undoes a fault whose answer is still on its way, and not the one before it', async () => {
+  const sent = vi.spyOn(api, 'fault').mockResolvedValue(undefined as never);
+  await fault({ fault: 'fill-disk', host: 'a' });
+  void fault({ fault: 'fill-disk', host: 'b' });
+  undo();
+  await until(() => expect(sent).toHaveBeenCalledTimes(3));
+  expect(sent).toHaveBeenLastCalledWith({ fault: 'heal-fill-disk', host: 'b' });
+  sent.mockRestore();
+});

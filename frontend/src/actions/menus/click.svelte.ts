@@ -12,7 +12,7 @@ import { store } from '../../state/store.svelte';
 import { toasts } from '../../state/toasts.svelte';
 import { localize, t } from '../../text/index.svelte';
 import type { ActionProgress } from '../../wire';
-import { attempt, canUndo, forget, inject } from '../actions';
+import { attempt, beforeUndo, canUndo, forget, inject } from '../actions';
 import { inThePresent } from '../branches';
 import { lastNodeText, stalledText } from '../faults/requests';
 import type { Action, Command } from './action';
@@ -88,10 +88,12 @@ export class Click {
 
   private async carryOut(command: Command, values: Record<string, string>, given?: Api): Promise<void> {
     const request = { action: command.id, of: command.of, values, language: settings.language };
-    const send = async (run: Api) => ({ first: await run.act(request), run: apiOf(run.branch || currentBranch.id) });
-    const { first, run } = await (given ? send(given) : inThePresent(send));
+    const send = async (asked: Api) => {
+      const [first, run] = [await asked.act(request), apiOf(asked.branch || currentBranch.id)];
+      return { first, run, expected: this.announce(command, run) };
+    };
+    const { first, run, expected } = await beforeUndo(given ? send(given) : inThePresent(send));
     [this.run, this.progress] = [run, first];
-    const expected = this.announce(command, run);
     const began = store.run;
     const isReplaced = () =>
       began?.branch === run.branch && store.run?.branch === run.branch && store.run.id !== began.id;
