@@ -49,6 +49,9 @@ export const PLACES: readonly Place[] = [
 export const isCurrent = ({ views }: Entry): boolean => views.includes(route.view === 'exercise' && exercise.record?.steps ? 'course' : route.view);
 export const currentPlace = (): Place => PLACES.find(({ home, entries }) => [home, ...entries].some(isCurrent))!;
 
+/** Goes to the cluster's picture, unless one of the cluster's views is shown already. */
+export const showCluster = (): void => void (currentPlace().home === CLUSTER || route.go(route.cluster));
+
 /** The entries in the bar and those under "More". The bar of a phone has room for five. */
 export function entriesOf({ entries }: Place, isPhone: boolean): { main: readonly Entry[]; more: readonly Entry[] } {
   const tucked = [PICTURES, ...OTHERS, ...(isPhone ? [MACHINES, APPLICATIONS, OBJECTS] : [])];

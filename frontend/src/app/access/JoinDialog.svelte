@@ -11,6 +11,7 @@
   import { t } from '../../text/index.svelte';
   import type { BranchView } from '../../wire';
   import { access } from '../../state/access.svelte';
+  import { showCluster } from '../entries';
 
   let busy = $state(false);
   let name = $state('');
@@ -25,6 +26,7 @@
     busy = false;
     if (!made) return;
     access.joining = false;
+    showCluster(); // the presenter may have led this page to the lessons
     await attempt(access.load());
     await attempt(open(made));
   }
