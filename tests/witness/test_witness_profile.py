@@ -34,6 +34,7 @@ def script(*mishaps):
     (50041, script(
         "0 crash-host worker-2 40", "22 cut-link worker-3 cp-1 65", "28 crash-process cp-1/kube-apiserver 65",
     )),
+    (91191, script("6 isolate worker-4 65", "15 click-spread frontend 0")),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
 ])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):

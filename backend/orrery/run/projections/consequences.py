@@ -94,7 +94,7 @@ class Consequences:
         """The incident that something at this instant belongs to. A new one takes over the downtimes that last,
         with the earlier parts of their outages."""
         before = self._incident or _Incident(-1)
-        lasting = {number: each for number, each in before.downtimes.items() if each.until_ns in (None, t_ns)}
+        lasting = {number: each for number, each in before.downtimes.items() if each.lasts_until(t_ns)}
         crashes = [self._crashes[host] for host in before.hosts]
         is_caused = any(each.from_ns >= before.began_ns for each in lasting.values())
         goes_on = is_caused and (not is_crash or any(not crash.is_back for crash in crashes))

@@ -45,6 +45,10 @@ class Downtime:
         """It rests on an assumed call. A failed request confirms a client, but not what the Service's Pods need."""
         return self.is_assumed and bool(self.because or not self.failed)
 
+    def lasts_until(self, t_ns: int) -> bool:
+        """It lasts, or has ended too recently for a break."""
+        return self.until_ns is None or 0 <= t_ns - self.until_ns < NO_BREAK_NS
+
     def causes_at(self, at_ns: int) -> tuple[OutageCause, ...]:
         return next((causes for until_ns, causes in self._earlier if at_ns < until_ns), self.causes)
 
