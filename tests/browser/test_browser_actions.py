@@ -1,6 +1,10 @@
 """What a class calls out takes at most three clicks from the map, and a click shows its command and its errors."""
 
+from contextlib import closing
+
 import pytest
+from live_server import LiveServer
+from test_browser_phone import phone_of
 from test_browser_shop import add_shop
 
 pytestmark = pytest.mark.integration
@@ -65,6 +69,7 @@ def test_a_pod_offers_its_logs_its_faults_and_the_actions_of_its_deployment(stag
     stage.expect(lambda: "exec -it pod/frontend-" in " ".join(stage.page.locator(".xterm").all_inner_texts()))
     clicks(stage, "pod:api", "menu-shell")
     stage.expect(lambda: ["pod/api-" in each for each in stage.page.locator(".xterm").all_inner_texts()] == [True])
+    stage.expect(lambda: "api-" in stage.part("terminal-tab").last.inner_text())
     clicks(stage, "pod:frontend", "menu-logs")
     stage.page.get_by_text("GET /").first.wait_for()
 
@@ -140,3 +145,34 @@ def test_the_menu_the_panel_objects_and_the_search_offer_the_same_by_keyboard(st
     stage.page.locator("[data-testid=field-image]:focus").wait_for()
     keys.type("example.com/shop/cart:5\n")
     stage.expect(lambda: "cart:5" in stored(stage, "deployments", "cart"))
+
+
+def test_while_presenting_the_first_click_counts_and_more_opens_beside_the_menu(stage):
+    add_shop(stage)
+    clicks(stage, "cluster-menu", "menu-more", "menu-install-metrics")
+    stage.part("click-confirm").click()
+    stage.advance_until("there are two add-ons", lambda: "×2" in stage.page.locator("[data-thing=addons]").inner_text())
+    clicks(stage)
+    stage.page.keyboard.press("f")
+    stage.expect(lambda: not stage.page.locator("nav").count())
+    stage.page.locator("[data-thing=addons]").hover()
+    stage.expect(lambda: not stage.page.locator("[data-thing] button").count(), "the pointer rests")
+    stage.page.mouse.down()
+    stage.page.mouse.up()
+    stage.part("menu-of-coredns").click()
+    stage.part("menu-of-metrics-server").click()
+    stage.expect(lambda: "Deployment metrics-server" in stage.shown("menu"))
+    before = stage.at_rest(stage.part("menu").bounding_box)
+    stage.part("menu-owner-more").click()
+    stage.expect(lambda: "Placement" in stage.shown("more-actions") and stage.violations("[data-testid=menu]") == [])
+    stage.expect(lambda: stage.part("menu").bounding_box() == before)
+    stage.part("menu-owner-restart").click()
+    stage.expect(lambda: "restartedAt" in stored(stage, "deployments", "metrics-server", "kube-system"))
+
+
+def test_a_phone_runs_commands_and_forms_by_touch(chromium, tmp_path):
+    with closing(LiveServer(tmp_path, "--demo")) as server, phone_of(chromium, server) as phone:
+        pod(phone, "cart").tap()
+        for each in ("menu-owner-more", "menu-owner-set-env", "click-confirm"):
+            phone.part(each).tap()
+        phone.expect(lambda: "LOG_LEVEL" in stored(phone, "deployments", "cart"))

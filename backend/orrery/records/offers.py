@@ -28,6 +28,7 @@ class ActionOffer(Model):
     face: str                   # what a stepper shows instead of the label
     icon: str
     place: ActionPlace
+    section: DisplayText        # its heading in a long list; "" for general actions
     need: ActionNeed
     effect: ActionEffect
     danger: bool

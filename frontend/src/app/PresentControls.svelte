@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The tools of a presenter. They come when the pointer moves, or with Tab. */
   import { faultPanel } from '../state/panel.svelte';
+  import { clicks } from '../actions/menus/click.svelte';
+  import { menu } from '../state/menu.svelte';
   import Dropdown from '../parts/Dropdown.svelte';
   import Icon from '../parts/Icon.svelte';
   import { store } from '../state/store.svelte';
@@ -15,6 +17,7 @@
 
   /** A finger on a button wants that button; on a phone the tools would cover the picture. */
   function press({ pointerType, target }: PointerEvent): void {
+    if (target instanceof Element && target.matches('div.cover')) return; // waking would replace it, and lose the click
     if (pointerType !== 'touch' || presentation.hasControls || !(target instanceof Element && target.closest('button'))) presentation.wake();
   }
 </script>
@@ -22,7 +25,7 @@
 <svelte:window onpointermove={(event) => event.pointerType !== 'touch' && (event.movementX || event.movementY) && presentation.wake()} onpointerdown={press} onkeydowncapture={({ key }) => (key === 'Tab' ? presentation.wake() : key.startsWith('Page') && presentation.rest())} />
 
 {#if presentation.hasControls && !teaching.tool}
-  <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
+  <div class="absolute flex wrapping middle gap-8 pad-8 on-bar border rounded" class:aside={menu.open ?? clicks.shown} role="toolbar" aria-label={t('top.present')} data-stays data-keeps-following data-testid="present-controls">
     <PictureSwitch />
     <button class="button" aria-label={t('key.play')} title={t('key.play')} onclick={playOrPause}><Icon name={store.pace.paused ? 'play' : 'pause'} fill size={1} /></button>
     <button class="button" data-need="faults" aria-haspopup="menu" aria-label={t('act.clusterMenu')} title={t('act.clusterMenu')} data-testid="cluster-menu" onclick={COMMANDS['cluster-menu'].run}><Icon name="rocket" size={1.1} /></button>
@@ -44,5 +47,10 @@
     right: var(--space-4);
     max-width: calc(100% - var(--space-8));
     box-shadow: var(--shadow);
+  }
+
+  /* The class watches the control plane react to an action. */
+  .aside {
+    visibility: hidden;
   }
 </style>

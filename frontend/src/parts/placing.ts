@@ -9,6 +9,10 @@ const TOP_BAR = 70;
 
 const within = (start: number, length: number, room: number) => Math.max(GAP, Math.min(start, room - length - GAP));
 
+/** The widest popup that fits beside the anchor. */
+export const roomBeside = (at: Anchor, windowWidth: number): number =>
+  Math.floor(Math.max(at.left, windowWidth - at.right)) - 2 * GAP;
+
 /** Beside the anchor if there is room, and otherwise below or above it. */
 export function placeOf(at: Anchor, { width, height }: Size, window: Size): { left: number; top: number } {
   const beside = [at.right + GAP, at.left - width - GAP].find((left) => left === within(left, width, window.width));
@@ -25,6 +29,7 @@ export const placedAt = (at: Anchor) => (popup: HTMLElement) => {
     const { left, top } = placeOf(at, popup.getBoundingClientRect(), { width: innerWidth, height: innerHeight });
     Object.assign(popup.style, { left: `${left}px`, top: `${top}px` });
   };
+  place();
   const observer = new ResizeObserver(place);
   for (const each of [popup, document.documentElement]) observer.observe(each);
   return () => observer.disconnect();

@@ -10,8 +10,20 @@ export const CLUSTER: Subject = { kind: 'cluster', id: '' };
 /** A popup opens beside anything smaller, and at the pointer within anything larger. */
 const SMALL = { width: 320, height: 110 };
 
+/** One of several things that share a box on the map. */
+export interface Neighbour {
+  name: string;
+  subject: Subject;
+}
+
+export interface OpenMenu {
+  at: Anchor;
+  subject: Subject;
+  neighbours?: Neighbour[];
+}
+
 class MenuState {
-  open = $state.raw<{ at: Anchor; subject: Subject } | null>(null);
+  open = $state.raw<OpenMenu | null>(null);
 }
 
 export const menu = new MenuState();
@@ -28,8 +40,8 @@ export function anchorOf(event?: MouseEvent): Anchor {
   return byKey || (box.width < SMALL.width && box.height < SMALL.height) ? box : point(event.clientX, event.clientY);
 }
 
-export function openMenu(event: MouseEvent, subject: Subject): void {
+export function openMenu(event: MouseEvent, subject: Subject, neighbours: Neighbour[] = []): void {
   event.preventDefault();
   event.stopPropagation();
-  menu.open = { at: anchorOf(event), subject };
+  menu.open = { at: anchorOf(event), subject, neighbours };
 }

@@ -29,6 +29,11 @@ export class Polled<T> {
     asks: () => unknown = () => undefined,
   ) {
     const run = $derived(`${currentBranch.id} ${store.run?.id} ${store.prepared}`);
+    const id = $derived(store.run?.id);
+    $effect(() => {
+      void id;
+      return () => (this.value = null); // another run may take long to answer
+    });
     $effect(() => {
       void [run, asks()];
       return () => {

@@ -11,6 +11,7 @@ export interface Action {
   label: string;
   icon: IconName;
   place: ActionOffer['place'] | 'fault' | 'more-faults';
+  section?: string;
   danger?: boolean;
   /** What to know or to expect. */
   hint?: string;

@@ -52,6 +52,7 @@ function commandsOf({ of, offers }: OfferGroup): Action[] {
   return offers.map((offer) => ({
     ...offer,
     label: localize(offer.label),
+    section: localize(offer.section),
     icon: offer.icon as IconName,
     hint: localize(offer.note),
     command: { ...offer, of },

@@ -6,11 +6,11 @@
   import ActionCard from '../../inspector/actions/ActionCard.svelte';
   import { placedAt, returningFocus } from '../../parts/placing';
   import { loadPurposes, purposeOf } from '../../parts/purpose.svelte';
-  import { type Anchor, menu, type Subject } from '../../state/menu.svelte';
+  import { menu, type OpenMenu } from '../../state/menu.svelte';
   import { route } from '../../state/route.svelte';
   import { t } from '../../text/index.svelte';
 
-  const { at, subject }: { at: Anchor; subject: Subject } = $props();
+  const { at, subject, neighbours = [] }: OpenMenu = $props();
   const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
   const OWN_KEYS = ['Enter', ' ', 'Shift', 'Control', 'Alt', 'Meta'];
   let list: HTMLElement;
@@ -24,7 +24,7 @@
 
   onMount(() => {
     loadPurposes();
-    (list.querySelector('button') ?? list).focus({ preventScroll: true });
+    (list.querySelector<HTMLElement>('[role=menuitem]') ?? list).focus({ preventScroll: true });
   });
   $effect(() => void (nameOf(subject) || close())); // its Pod is gone
 
@@ -61,5 +61,22 @@
   {@attach returningFocus}
   {@attach placedAt(at)}
 >
+  {#if neighbours.length > 1}
+    <div class="flex wrapping gap-4 pad-4-0 line-bottom" role="group">
+      {#each neighbours as each, number (number)}
+        {@const isShown = each.subject.id === subject.id}
+        <button
+          class="button small"
+          class:primary={isShown}
+          role="menuitemradio"
+          aria-checked={isShown}
+          data-testid="menu-of-{each.name}"
+          onclick={() => (menu.open = { at, subject: each.subject, neighbours })}
+        >
+          {each.name}
+        </button>
+      {/each}
+    </div>
+  {/if}
   <ActionCard {subject} isMenu {first} about={choice ? purposeOf(choice) : ''} onchoose={choose} />
 </div>

@@ -42,8 +42,12 @@ function byGrade(all: readonly Finding[], words: readonly string[]): Finding[] {
   const scored = all.flatMap((finding) => {
     const { kind, names, about } = finding;
     if (!matches(`${names}\n${about}`, words)) return [];
-    const grade = !matches(names, words) ? 2 : !acts(kind) && names.split(/\n| ?[()]/).includes(words.join(' ')) ? 0 : 1;
-    return [{ finding, score: grade * KINDS.length + KINDS.indexOf(kind) }];
+    // One word can be a name, but several words that spell out an action ask for it.
+    const isExact = (!acts(kind) || words.length > 1) && names.split(/\n| ?[()]/).includes(words.join(' '));
+    const grade = !matches(names, words) ? 2 : isExact ? 0 : 1;
+    const whole = names.split(/[\s/()]/);
+    const partial = acts(kind) ? words.filter((word) => !whole.includes(word)).length : 0;
+    return [{ finding, score: (grade * (words.length + 1) + partial) * KINDS.length + KINDS.indexOf(kind) }];
   });
   return scored.sort((a, b) => a.score - b.score).map(({ finding }) => finding);
 }

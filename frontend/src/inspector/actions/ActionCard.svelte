@@ -7,6 +7,7 @@
   import type { Subject } from '../../state/menu.svelte';
   import { store } from '../../state/store.svelte';
   import { t } from '../../text/index.svelte';
+  import MoreActions from './MoreActions.svelte';
   import { followOffers } from './offers.svelte';
 
   interface Props {
@@ -90,9 +91,9 @@
       {/if}
     </div>
     {#if unfolded === id}
-      <div class="others grid">
-        {#each others as action (action.id)}{@render button(group, action, 'list-row leading-tight keep-words')}{/each}
-      </div>
+      <MoreActions actions={others}>
+        {#snippet entry(action)}{@render button(group, action, 'list-row leading-tight keep-words')}{/snippet}
+      </MoreActions>
     {/if}
   {/if}
 {/snippet}
@@ -135,10 +136,6 @@
 
   [aria-expanded='true'] {
     border-color: var(--brass);
-  }
-
-  .others {
-    grid-template-columns: repeat(auto-fill, minmax(10.5rem, 1fr));
   }
 
   .list-row {

@@ -50,4 +50,5 @@ export const acts = {
   'act.revisions': 'Revisions and Events',
   'act.crashAll': 'Crash all {count}',
   'act.watch.crashAll': 'Expected: no {program} is left to take over. Running Pods keep running.',
+  'act.general': 'General',
 } as const;

@@ -50,4 +50,5 @@ export const acts = {
   'act.revisions': '리비전과 이벤트',
   'act.crashAll': '{count}개 모두 강제 종료',
   'act.watch.crashAll': '예상 결과: 대신할 {program}(이/가) 남지 않습니다. 실행 중인 Pod는 계속 실행됩니다.',
+  'act.general': '일반',
 };

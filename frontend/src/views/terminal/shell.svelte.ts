@@ -24,6 +24,9 @@ import { terminalTheme } from './theme';
 export type Kind = 'connecting' | 'ready' | 'more' | 'reading' | 'busy' | 'lost';
 
 interface Output { type: 'output'; text: string }
+/** A container's prompt rarely names its Pod, so the tab takes the name from the command. */
+const IN_A_POD = / exec -(?:it|ti) (?:pod\/)?(\w\S*)/;
+
 interface Prompt { type: 'prompt'; kind: 'ready' | 'more' | 'reading' | 'busy'; text: string }
 interface Completions { type: 'completions'; id: number; begin: number; items: string[] }
 interface WholeText { type: 'screen'; use: 'page' | 'redraw'; text: string }
@@ -395,6 +398,7 @@ export class Shell {
     keepValue(KEY, this.editor.history);
     this.screen.write('\r\n');
     this.kind = 'busy';
+    if (begins) this.host = IN_A_POD.exec(text)?.[1] ?? this.host;
     if (begins && !store.live && text.trim() !== '') void this.branchFor([text, ...this.waiting]);
     else this.send({ type: 'line', text, columns: this.term.cols, language: settings.language });
   }

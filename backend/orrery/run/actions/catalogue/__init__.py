@@ -1,6 +1,7 @@
 """The actions of the page's menus, other than faults. Each is defined once, in the file of its subject."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from orrery.kernel import localized
 from orrery.records.offers import OfferGroup
@@ -21,8 +22,21 @@ from orrery.run.actions.catalogue import (
 from orrery.run.actions.catalogue.definition import MenuAction
 from orrery.run.actions.catalogue.subject import ClusterView, MenuSubject
 
-_MODULES = (cluster, samples, nodes, rollouts, workloads, settings, placement, services, usage, access, fields, objects)
-ACTIONS = {action.id: action for module in _MODULES for action in module.ACTIONS}
+# In the order of the menus. Long lists show these headings.
+_SECTIONS = (
+    (localized("Workloads", "워크로드"), (cluster, samples)),
+    (localized("Machine", "머신"), (nodes,)),
+    (localized("Rollout", "롤아웃"), (rollouts,)),
+    (localized("Size and availability", "규모와 가용성"), (workloads,)),
+    (localized("Configuration", "설정"), (settings,)),
+    (localized("Placement", "배치"), (placement,)),
+    (localized("Traffic", "트래픽"), (services,)),
+    ("", (usage, access, fields, objects)),
+)
+ACTIONS: dict[str, MenuAction] = {
+    action.id: replace(action, section=heading)
+    for heading, modules in _SECTIONS for module in modules for action in module.ACTIONS
+}
 
 
 def offers_for(view: ClusterView, addresses: Iterable[str]) -> Iterator[OfferGroup]:

@@ -105,6 +105,7 @@ class MenuAction:
     note: Callable[[MenuSubject], str] = _nothing
     watch: Callable[[MenuSubject], str] = _nothing
     undo: str = ""
+    section: str = ""
 
     def applies_to(self, subject: MenuSubject) -> bool:
         is_readable = "encrypted" not in subject.document or "object" in self.on
@@ -125,7 +126,7 @@ class MenuAction:
         label = words(self.label.filled({"kind": subject.kind}))
         return ActionOffer(
             id=self.id, label=label, face=self.face(subject), icon=self.icon, place=self.place,
-            need=self.need, effect=self.effect, danger=self.danger, undo=self.undo,
+            need=self.need, effect=self.effect, danger=self.danger, undo=self.undo, section=localize(self.section),
             line=self.line(subject, {each.name: each.usual for each in questions}),
             form=tuple(each.field() for each in questions) if self.form else None,
             note=localize(self.note(subject)), watch=localize(self.watch(subject)),

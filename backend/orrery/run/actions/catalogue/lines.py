@@ -1,6 +1,7 @@
 """Writes command lines. Every name and value is quoted here, so that text never becomes a command."""
 
 import shlex
+from collections.abc import Mapping
 
 import orjson
 import yaml
@@ -13,6 +14,10 @@ def kubectl(subject: MenuSubject, *words: str) -> str:
     """A line in the subject's namespace. Empty words are left out."""
     namespace = ("-n", subject.namespace) if subject.namespace not in ("", "default") else ()
     return shlex.join(("kubectl", *namespace, *filter(None, words)))
+
+
+def pairs(values: Mapping[str, object]) -> str:
+    return ",".join(f"{key}={value}" for key, value in values.items())
 
 
 def patch(subject: MenuSubject, spec: Document) -> str:

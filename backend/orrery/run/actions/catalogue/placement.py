@@ -7,9 +7,9 @@ from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Value
 from orrery.run.actions.catalogue.lines import patch_pods
 from orrery.run.actions.catalogue.objects import own_labels_first
 from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
+from orrery.scheduler.pod_requirements.spreading import HOSTNAME, ZONE
 
 TAINT = localized("Taint", "테인트")
-HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 
 
 def _spread_form(it: MenuSubject) -> list[FormInput]:

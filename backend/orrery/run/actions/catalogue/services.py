@@ -3,10 +3,10 @@
 import re
 
 from orrery.kernel import localized
-from orrery.machinery.objects import dig, labels_of
-from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS
+from orrery.machinery.objects import dig, labels_of, uid_of
+from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS, SERVICES
 from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values, numbers
-from orrery.run.actions.catalogue.lines import apply, kubectl
+from orrery.run.actions.catalogue.lines import apply, kubectl, pairs
 from orrery.run.actions.catalogue.objects import KEY, VALUE
 from orrery.run.actions.catalogue.subject import MenuSubject
 from orrery.run.actions.catalogue.workloads import replicas, scale
@@ -64,6 +64,12 @@ def _set_traffic(it: MenuSubject, count: object) -> str:
 def _selector_form(it: MenuSubject) -> list[FormInput]:
     key, value = next(iter((it.spec.get("selector") or {"app": it.name}).items()))
     return [FormInput("key", KEY, key), FormInput("value", VALUE, value)]
+
+
+def _previous_selector(it: MenuSubject) -> str:
+    own = (each for each in it.view.versions(SERVICES, it.namespace, it.name) if uid_of(each) == uid_of(it.document))
+    selectors = (dig(each, "spec", "selector") for each in own)
+    return next((pairs(each) for each in selectors if each and each != it.spec.get("selector")), "")
 
 
 def _policy_name(it: MenuSubject) -> str:
@@ -129,6 +135,12 @@ ACTIONS = (
     MenuAction(
         "selector", localized("Change the selector", "셀렉터 변경"), ON, "search", form=_selector_form,
         line=lambda it, form: kubectl(it, "set", "selector", it.reference, f"{form['key']}={form['value']}"),
+        undo="restore-selector",
+    ),
+    MenuAction(
+        "restore-selector", localized("Previous selector", "이전 셀렉터로"), ON, "undo", place="usual",
+        line=lambda it, _: kubectl(it, "set", "selector", it.reference, _previous_selector(it)),
+        when=_previous_selector,
     ),
     MenuAction(
         "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",

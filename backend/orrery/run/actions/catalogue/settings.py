@@ -6,13 +6,14 @@ from orrery.kernel import LocalizedText, localized
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, RESOURCEQUOTAS, SECRETS
 from orrery.run.actions.catalogue.definition import NUMBER, TEXT, FormInput, MenuAction, Values
-from orrery.run.actions.catalogue.lines import kubectl
+from orrery.run.actions.catalogue.lines import kubectl, patch_pods
 from orrery.run.actions.catalogue.objects import KEY, VALUE
 from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
 from orrery.run.actions.catalogue.workloads import NAME
 
 _DECODED = 'go-template={{range $k, $v := .data}}{{$k}}={{$v | base64decode}}{{"\\n"}}{{end}}'
 _SETTING = (FormInput("key", KEY, "LOG_LEVEL"), FormInput("value", VALUE, "debug", TEXT))
+_PASSWORD = (FormInput("key", KEY, "PASSWORD"), FormInput("value", VALUE, "change-me", TEXT))
 
 
 def _set_key(it: MenuSubject, form: Values) -> str:
@@ -27,8 +28,9 @@ def _namespace(it: MenuSubject) -> FormInput:
 
 
 def _creating(action: str, label: LocalizedText, name: str, *words: str) -> MenuAction:
+    pair = _PASSWORD if "secret" in words else _SETTING
     return MenuAction(
-        action, label, ("cluster",), "key", form=lambda it: [_namespace(it), FormInput("name", NAME, name), *_SETTING],
+        action, label, ("cluster",), "key", form=lambda it: [_namespace(it), FormInput("name", NAME, name), *pair],
         line=lambda it, form: kubectl(
             it, "-n", form["namespace"], "create", *words, form["name"], f"--from-literal={form['key']}={form['value']}"
         ),
@@ -40,6 +42,21 @@ def _sources(it: MenuSubject) -> list[str]:
         f"{resource.kind.lower()}/{name_of(each)}" for resource in (CONFIGMAPS, SECRETS)
         for each in it.view.all_of(resource, it.namespace) if name_of(each) != "kube-root-ca.crt"
     ]
+
+
+def _mount_form(it: MenuSubject) -> list[FormInput]:
+    return [
+        FormInput("source", localized("Files from", "파일 출처"), choices=_sources(it)),
+        FormInput("path", localized("Mount path", "마운트 경로"), "/etc/config"),
+    ]
+
+
+def _mount(it: MenuSubject, form: Values) -> str:
+    kind, _, name = form["source"].partition("/")
+    source = {"secret": {"secretName": name}} if kind == "secret" else {"configMap": {"name": name}}
+    volume = f"{kind}-{name.replace('.', '-')}"[:63].rstrip("-")
+    container = {"name": it.container["name"], "volumeMounts": [{"name": volume, "mountPath": form["path"]}]}
+    return patch_pods(it, {"volumes": [{"name": volume, **source}], "containers": [container]})
 
 
 def _quota_form(it: MenuSubject) -> list[FormInput]:
@@ -61,6 +78,14 @@ ACTIONS = (
         line=lambda it, form: kubectl(it, "set", "env", it.reference, f"--from={form['source']}"),
         form=lambda it: [FormInput("source", localized("Variables from", "환경 변수 출처"), choices=_sources(it))],
     ),
+    MenuAction(
+        "mount", localized("Mount a ConfigMap or Secret", "ConfigMap·Secret 마운트"), ROLLING, "disk", when=_sources,
+        line=_mount, form=_mount_form,
+    ),
+    MenuAction(
+        "env", localized("Show the variables", "환경 변수 보기"), ("pods",), "eye", effect="report",
+        line=lambda it, _: kubectl(it, "exec", it.reference, "--", "env"),
+    ),
     _creating("create-config-map", localized("Create a ConfigMap", "ConfigMap 만들기"), "settings", "configmap"),
     _creating("create-secret", localized("Create a Secret", "Secret 만들기"), "credentials", "secret", "generic"),
     MenuAction(
@@ -69,7 +94,7 @@ ACTIONS = (
     ),
     MenuAction(
         "set-key", localized("Set a key", "키 설정"), ("configmaps", "secrets"), "key", place="usual",
-        line=_set_key, form=lambda it: _SETTING,
+        line=_set_key, form=lambda it: _PASSWORD if "secrets" in it.types else _SETTING,
     ),
     MenuAction(
         "quota", localized("Add a quota", "쿼터 추가"), ("cluster",), "shield", line=_add_quota, form=_quota_form

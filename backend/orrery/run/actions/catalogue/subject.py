@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
-from itertools import count
+from itertools import count, islice
 from typing import Any
 
 from orrery.machinery.objects import controller_of, dig, name_of, namespace_of
@@ -11,12 +11,13 @@ from orrery.run.inventory import Inventory
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.objects import MOST_OWNERS
 from orrery.run.simulation import Simulation
+from orrery.terminal.kubectl.verbs.logs import DEFAULT_CONTAINER
 
 Document = dict[str, Any]
 
+MOST_VERSIONS = 20
 ROLLING = ("deployments", "statefulsets", "daemonsets")
 WORKLOADS = (*ROLLING, "replicasets", "replicationcontrollers", "jobs")
-DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 
 
 class ClusterView:
@@ -32,6 +33,12 @@ class ClusterView:
         past = self._inventory.history.past(resource, namespace, name)
         version = past.at(self._at_ns) if past is not None else None
         return None if past is None or version is None else self._inventory.document(past, version)
+
+    def versions(self, resource: Resource, namespace: str, name: str) -> Iterator[Document]:
+        """The latest versions of an object, the newest first."""
+        if (past := self._inventory.history.past(resource, namespace, name)) is not None:
+            until_now = (each for each in reversed(past.versions) if each.time_ns <= self._at_ns)
+            yield from (self._inventory.document(past, each) for each in islice(until_now, MOST_VERSIONS))
 
     def all_of(self, resource: Resource, namespace: str | None = None) -> Iterator[Document]:
         if resource.plural not in self._lists:

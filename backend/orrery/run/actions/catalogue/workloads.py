@@ -1,13 +1,11 @@
 """Actions that size, expose and protect a workload."""
 
-from collections.abc import Mapping
-
 from orrery.kernel import localized
 from orrery.machinery.objects import dig, labels_of, name_of
 from orrery.machinery.resources import HORIZONTALPODAUTOSCALERS, PODDISRUPTIONBUDGETS, SERVICES
 from orrery.machinery.selectors import from_object
 from orrery.run.actions.catalogue.definition import AMOUNT, NUMBER, PORT, FormInput, MenuAction, Values
-from orrery.run.actions.catalogue.lines import kubectl, patch_pods
+from orrery.run.actions.catalogue.lines import kubectl, pairs, patch_pods
 from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
 from orrery.run.actions.catalogue.usage import INSTALL_METRICS, lacks_metrics
 
@@ -64,12 +62,8 @@ def _set_resources(it: MenuSubject, form: Values) -> str:
             amounts.setdefault(part, {})[name] = form[f"{part}-{name}"] or None
     if any(None in each.values() for each in amounts.values()):
         return patch_pods(it, {"containers": [{"name": it.container["name"], "resources": amounts}]})
-    flags = (f"--{part}={_pairs(each)}" for part, each in amounts.items())
+    flags = (f"--{part}={pairs(each)}" for part, each in amounts.items())
     return kubectl(it, "set", "resources", it.reference, "-c", it.container["name"], *flags)
-
-
-def _pairs(values: Mapping[str, object]) -> str:
-    return ",".join(f"{key}={value}" for key, value in values.items())
 
 
 def _expose_form(it: MenuSubject) -> list[FormInput]:
@@ -87,7 +81,7 @@ def _expose(it: MenuSubject, form: Values) -> str:
         return kubectl(it, "expose", it.reference, *(f"--{name}={value}" for name, value in form.items()))
     # kubectl cannot expose other kinds, or a selector with expressions.
     ports = f"--tcp={form['port']}:{form['target-port']}"
-    selector = _pairs(labels_of(it.template))
+    selector = pairs(labels_of(it.template))
     created = kubectl(it, "create", "service", form["type"].lower(), form["name"], ports)
     return f"{created} && {kubectl(it, 'set', 'selector', 'service', form['name'], selector)}"
 

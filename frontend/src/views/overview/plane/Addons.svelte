@@ -54,6 +54,6 @@
         note={{ text: name, tone: first.tone, ...((isTall || first.tone !== 'ok') && { icon: signOf(first.tone)! }) }}
       />
     </div>
-    <Opener address={first.address} {name} />
+    <Opener address={first.address} {name} all={chips()} />
   </Thing>
 {/if}
