@@ -6,6 +6,7 @@ from watched_cluster import CLUSTER, WatchedCluster
 
 from orrery.cluster import parse
 from orrery.machinery.resources import PODS
+from orrery.terminal.kinds import summary
 
 pytestmark = pytest.mark.integration
 
@@ -252,3 +253,13 @@ def test_the_faults_replay_with_the_same_digest():
     first, again = cluster.simulation.kernel, Simulation(7, parse(CLUSTER)).kernel
     again.inbox.replay(first.inbox.inputs, until_ns=first.now_ns)
     assert again.trace.digest() == first.trace.digest()
+
+
+def test_after_a_shutdown_no_ended_pod_waits_for_its_eviction_and_no_taint_is_told_as_removed():
+    cluster = web()
+    cluster.fault("shutdown-host", 120, host="worker-1")
+    assert "unreachable:NoExecute" in cluster.run("kubectl describe node worker-1")
+    assert cluster.records("wait") == []
+    steps = cluster.simulation.projections.stories.log.of("host:worker-1", cluster.simulation.kernel.now_ns)
+    assert [each.kind for each in steps if "tainted" in each.kind] == ["tainted", "tainted"]
+    assert "Terminated" in summary(PODS, cluster.simulation.projections.objects.get(PODS, "default", "web").document)

@@ -139,3 +139,29 @@ def test_the_list_recovers_from_an_error_in_a_rule(monkeypatch):
     store.settle()
     (problem,) = (each for each in store.records.values() if each.type == "problem")
     assert "nginx:1.999" in problem.text.en
+
+
+def test_a_used_up_quota_is_named():
+    cluster = WatchedCluster(shop=True)
+    cluster.run("kubectl -n shop create quota few --hard=pods=2; sleep 2")
+    cluster.run("kubectl -n shop scale deploy cart --replicas=2")
+    cluster.wait(5)
+    [problem] = cluster.records("problem")
+    assert problem.title.en == "A ResourceQuota allows no more Pods of shop/cart."
+
+
+def test_what_a_deleted_namespace_takes_away_is_blamed_on_it():
+    cluster = WatchedCluster(shop=True, visitors=True)
+    cluster.run("kubectl run outsider --image=orrery/visitors:1.0 -- http://frontend.shop; sleep 10")
+    cluster.run("kubectl delete namespace shop --wait=false; sleep 7")
+    assert cluster.closing_line().endswith(": the namespace shop was deleted.")
+
+
+def test_the_shop_fails_a_probe_with_a_wrong_path():
+    cluster = WatchedCluster(shop=True)
+    probe = '{name: cart, readinessProbe: {httpGet: {path: /health}}}'
+    cluster.run(f"kubectl -n shop patch deploy cart -p 'spec: {{template: {{spec: {{containers: [{probe}]}}}}}}'")
+    cluster.wait(40)
+    [problem] = cluster.records("problem")
+    assert "runs, but is not ready" in problem.title.en and cluster.states()["cart"] == "up"
+    assert "statuscode: 404" in cluster.run("kubectl -n shop get events")

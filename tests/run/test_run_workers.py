@@ -165,3 +165,17 @@ def test_an_outage_after_a_removal_is_blamed_on_it():
     assert f"{node} was removed from the cluster" in str(cluster.closing_line())
     downtimes = cluster.simulation.projections.availability.downtimes.values()
     assert flow in [one for each in downtimes for cause in each.all_causes for one in cause.inputs]
+
+
+def test_a_countdown_ends_when_the_pods_of_a_removed_worker_are_deleted():
+    cluster = WatchedCluster(shop=True)
+    name = cluster.node_of("cart")
+    cluster.simulation.workers.remove(name)
+    cluster.wait(3)
+    [wait] = cluster.records("wait")
+    assert (wait.kind, wait.address) == ("collection", f"host:{name}")
+    assert "the only cart Pod ran there" in cluster.closing_line()
+    cluster.wait((wait.due_ns - cluster.simulation.kernel.now_ns) // 10**9 - 1)
+    assert cluster.node_of("cart") == name
+    cluster.wait(4)
+    assert cluster.node_of("cart") != name and cluster.records("wait") == []

@@ -10,10 +10,9 @@ from typing import NamedTuple
 from orrery.cluster.cluster import Cluster
 from orrery.cluster.config import MAX_WORKERS, NODE_MASK, NODE_MASK_IPV6, WorkerConfig, worker_ip
 from orrery.kernel import localized
+from orrery.scheduler.pod_requirements.spreading import HOSTNAME, ZONE
 
 MOST_JOINED = 2 * MAX_WORKERS  # a deleted machine stays in memory
-_HOSTNAME = "kubernetes.io/hostname"
-_ZONE = "topology.kubernetes.io/zone"
 _FIRST_SPARE_IP = IPv4Address("10.0.8.1")
 
 
@@ -26,7 +25,7 @@ class PodSubnets(NamedTuple):
 
 
 def zone_of(worker: WorkerConfig) -> str:
-    return worker.labels.get(_ZONE, worker.zone)
+    return worker.labels.get(ZONE, worker.zone)
 
 
 def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
@@ -46,7 +45,7 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
     taken = {*chain(*cluster.kernel.network.names().values()), *(host.ip for host in hosts.values())}
     number = next(each for each in count(len(cluster.workers) + 1) if f"worker-{each}" not in taken)
     ips = chain([worker_ip(number)] if number <= MAX_WORKERS else [], (str(_FIRST_SPARE_IP + at) for at in count()))
-    labels = {key: value for key, value in model.labels.items() if key != _HOSTNAME}
+    labels = {key: value for key, value in model.labels.items() if key != HOSTNAME}
     return replace(model, name=f"worker-{number}", ip=next(ip for ip in ips if ip not in taken), labels=labels)
 
 

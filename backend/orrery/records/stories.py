@@ -37,7 +37,7 @@ class StoryRecord(Model):
     latest: StoryLine
 
 
-WaitKind = Literal["not-ready", "eviction", "restart"]
+WaitKind = Literal["not-ready", "eviction", "collection", "restart"]
 
 
 class WaitRecord(Model):

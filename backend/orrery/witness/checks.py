@@ -166,9 +166,14 @@ def _ends(wait: WaitRecord, second: Second) -> bool:
     if any(isinstance(each, OutageRecord) for each in second.records.values()):
         return True
     record = second.records.get(wait.address.replace("host:", "node/").replace("pod:", "pod/"))
+    if wait.kind == "collection":
+        nodes = (each.node for each in second.records.values() if isinstance(each, PodRecord))
+        return record is not None or wait.address.removeprefix("host:") not in nodes
     if isinstance(record, NodeRecord):
         return record.ready != "True"
-    return not isinstance(record, PodRecord) or record.terminating
+    if not isinstance(record, PodRecord):
+        return True
+    return record.terminating or record.phase in ("Succeeded", "Failed") or f"node/{record.node}" not in second.records
 
 
 def _reports_again(wait: WaitRecord, before: Second, after: Second) -> bool:

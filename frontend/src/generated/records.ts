@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 08c5e48a00e06e72249750bb4644332ee718314547f2f2c0e786c0a46a7f67df
+// schema sha256 a6caddd4ec14e6f9e0b20bb702397bfe7aa5ee52df137299e3cd00eee075429e
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -108,6 +108,7 @@ export interface ActionOffer {
   need: "server" | "act" | "faults";
   note: Words | string;
   place: "stepper" | "usual" | "more";
+  section: Words | string;
   undo: string;
   watch: Words | string;
 }
@@ -1410,7 +1411,7 @@ export interface WaitRecord {
   due_ns: number;
   from_ns: number;
   id: string;
-  kind: "not-ready" | "eviction" | "restart";
+  kind: "not-ready" | "eviction" | "collection" | "restart";
   setting: Words | string;
   type: "wait";
 }

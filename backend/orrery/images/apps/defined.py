@@ -26,6 +26,7 @@ IMAGE_TYPE = ("orrery.dev/v1", "Image")
 MAX_DEFINITIONS = 1000  # of a run; each tag is one
 MAX_ITEMS, MAX_TEXT = 100, 4096  # of a definition's lists, and of their texts
 _SHORTEST_NS = 400 * MILLISECOND  # of a program that runs once
+_AS_USUAL = 0  # as the status of a path: it keeps the answer that it would have without `paths`
 _MAX_LOGGED = 200  # characters of a path, and of the reason for an error
 _OF_ANY_IMAGE = ("size", "user", "command")  # the other keys describe a server
 
@@ -114,10 +115,10 @@ class ImageDefinition:
     def _own_answer(
         self, known: ContainerImage, container: ServerContainer, port: int, request: Request
     ) -> HttpPage | None:
-        if not self.paths:
+        asked = request.path.partition("?")[0]
+        if not self.paths or (asked, _AS_USUAL, "") in self.paths:
             is_moved = port in self.ports and known.ports and port not in known.ports
             return known.imitation.answer(container, known.ports[0] if is_moved else port, request)
-        asked = request.path.partition("?")[0]
         found = (HttpPage(code=code, text=text) for path, code, text in self.paths if path == asked)
         return next(found, HttpPage(code=404, text="404 page not found\n"))
 
@@ -209,6 +210,8 @@ def _checked_path(path: object, value: ConfigValue) -> str:
 
 def _path(key: object, value: ConfigValue) -> tuple[str, int, str]:
     path = _checked_path(key, value)
+    if value.value is True:
+        return path, _AS_USUAL, ""
     status, text = (value, None) if isinstance(value.value, int) else (None, value)
     if isinstance(value.value, dict):
         status, text = value.get("status"), value.get("text")
@@ -230,7 +233,7 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
     "ports": ("where it listens; without any, at the ports that its Pod declares", lambda value: {
         "ports": tuple(port.integer(1, 65535) for port in _items(value, value.list()))}),
     "paths": ("its answers: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths give 404; "
-              "without any, each names the Pod", lambda value: {
+              "without any, or with `true`, a path names the Pod", lambda value: {
         "paths": tuple(_path(*item) for item in _items(value, value.items()))}),
     "calls": ("the Services that it asks for each request or HTTP probe: `[cart, api:8080/items]`. It answers "
               "500 if one does, refuses, or takes 2 s to connect", lambda value: {

@@ -150,6 +150,7 @@ FACTS: dict[CauseKind, Forms] = {
         localized("a client asked for the Pod {subject}, which did not exist", "클라이언트가 찾는 {subject} Pod 없음"),
     ),
     "no-owner": (localized("the workload of {name} was deleted", "{name}의 워크로드 삭제"),),
+    "no-namespace": (localized("the namespace {subject} was deleted", "{subject} 네임스페이스 삭제"),),
     "circle": (
         localized("calls go round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
         localized("calls went round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),

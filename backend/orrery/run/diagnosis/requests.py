@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterator, Sequence
 
 from orrery.cluster import Cluster
-from orrery.machinery.objects import dig
-from orrery.machinery.resources import CONFIGMAPS, NETWORKPOLICIES, PODS, SERVICES
+from orrery.machinery.objects import dig, is_deleting
+from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, NETWORKPOLICIES, PODS, SERVICES
 from orrery.node.traffic.connection import PROXY
 from orrery.node.traffic.forecast import Obstacle
 from orrery.run.diagnosis.causes import Effect, OutageCause, distinct, hitting
@@ -23,6 +23,7 @@ from orrery.run.projections.reach.services import ServiceReach
 from orrery.run.projections.reach.standing import Standing
 
 MOST_ROUTES = 40  # that are examined for one Service
+_ABSENCES = ("deleted", "refused", "no-owner", "no-service", "no-match")
 
 
 class RequestDiagnosis:
@@ -49,7 +50,14 @@ class RequestDiagnosis:
             found += self._of_route[route]
         if standing.state == "down" and any(each.kind in ("link-cut", "one-way") for each in found):
             found += self._of_lost_clients(service)
-        return distinct((*found, *map(self._of_circle, standing.circles)))
+        return distinct((*map(self._with_namespace, found), *map(self._of_circle, standing.circles)))
+
+    def _with_namespace(self, cause: OutageCause) -> OutageCause:
+        """Whatever is missing in a namespace that is being deleted is missing for that reason."""
+        stored = self._objects.get(NAMESPACES, "", cause.service.partition("/")[0])
+        if cause.kind in _ABSENCES and stored is not None and is_deleting(stored.document):
+            return OutageCause("no-namespace", stored.name, cause.inputs, service=cause.service)
+        return cause
 
     def _of_lost_clients(self, service: ReachedService) -> Iterator[OutageCause]:
         """A cut link stops all requests only because the clients with an intact link are off."""

@@ -61,7 +61,7 @@ def with_causes(statement: str, causes: Sequence[OutageCause], *, is_over: bool 
 
 
 def _clause(group: list[OutageCause], is_over: bool, with_namespace: bool) -> str:
-    cause, tense = group[0], -1 if is_over else 0
+    cause, tense = group[0], -1 if is_over or group[0].kind == "host-removed" else 0
     name = cause.service if with_namespace else cause.service.partition("/")[2]
     name = "CoreDNS" if cause.service == DNS and cause.kind != "no-service" else name
     subjects = sorted(_subject(each, with_namespace) for each in group)

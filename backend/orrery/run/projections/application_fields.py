@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+from orrery.controllers.workloads.deployment_plan import REVISION
 from orrery.kernel import localized
 from orrery.machinery.ip_families import with_port
 from orrery.machinery.objects import Object, dig, find_condition
@@ -35,7 +36,7 @@ def _custom(document: Object) -> Fields:
 
 def _replicas(document: Object) -> Fields:
     image = dig(document, "spec", "template", "spec", "containers", 0, "image", default="")
-    revision = dig(document, "metadata", "annotations", "deployment.kubernetes.io/revision", default="")[:9]
+    revision = dig(document, "metadata", "annotations", REVISION, default="")[:9]
     return {
         "desired": _number(document, "spec", "replicas"), "actual": _number(document, "status", "readyReplicas") or 0,
         "detail": image.rpartition("/")[2], "revision": int(revision) if revision.isdecimal() else 0,

@@ -94,7 +94,7 @@ class StuckObjects:
                     name=_name(pod),
                 )
                 yield ProblemRecord(
-                    id=f"problem/{pod.id}/{fault.container.name}", about="workload",
+                    id=f"problem/fault/{fault.name}/{fault.container.place}", about="workload",
                     address=f"pod:{uid_of(pod.document)}", title=words(title), text=words(title, why),
                 )
 
@@ -123,6 +123,10 @@ class StuckObjects:
         message = (find_condition(replica_set.document, "ReplicaFailure") or {}).get("message", "")
         found = self._blockage(replica_set, lambda it: workloads.of_refusal(it, top.document, message))
         title = localized(
+            "A ResourceQuota allows no more Pods of {name}.",
+            "ResourceQuota 때문에 {name}의 Pod를 더 만들 수 없습니다.",
+            name=_name(top),
+        ) if "exceeded quota" in message else localized(
             "The API server refuses Pods of {name}.", "API 서버가 {name}의 Pod 생성을 거부합니다.", name=_name(top)
         )
         return _problem(replica_set, f"object:{top.id}", title, found)

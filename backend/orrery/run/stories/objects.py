@@ -172,6 +172,10 @@ class ObjectRules:
             is_automatic = taint.startswith(AUTOMATIC_TAINTS)
             if (taint in had and taint in has) or (is_automatic and not taint.endswith("NoExecute")):
                 continue
+            if is_automatic and taint in had and any(
+                each.startswith(AUTOMATIC_TAINTS) and each.endswith("NoExecute") for each in has
+            ):
+                continue  # not-ready and unreachable replace each other, which is no recovery
             parts = {"node": name, "taint": cut(taint.removeprefix(AUTOMATIC_TAINTS))}
             yield (
                 step(

@@ -223,7 +223,9 @@ class PodRules:
             "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다",
             probe=probe, pod=pod_name(pod.name),
         )
-        step = _step(probe, pod, KUBELET, text, "bad", setting=setting, detail=output[:LONGEST_DETAIL], part=container)
+        is_expected = probe == "readiness" and (is_deleting(pod.document) or not pod_is_ready(pod.document))
+        tone: Tone = "wait" if is_expected else "bad"  # a Pod that starts or stops fails this probe
+        step = _step(probe, pod, KUBELET, text, tone, setting=setting, detail=output[:LONGEST_DETAIL], part=container)
         step.ports = open_ports(running_in(self._cluster, pod.document, event.time_ns))
         self._follow(step, event)
 

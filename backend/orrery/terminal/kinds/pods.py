@@ -142,7 +142,8 @@ def _container(container: Mapping[str, Any], status: Mapping[str, Any] | None) -
 def _summary(document: Mapping[str, Any]) -> str:
     cells = PODS.cells(document, 0)
     node = dig(document, "spec", "nodeName", default="")
-    return f"{cells[2]} {cells[1]}" + (f" · {node}" if node else "")
+    reason = dig(document, "status", "reason")  # such as Evicted, where the column says how its container has exited
+    return " · ".join(filter(None, (f"{cells[2]} {cells[1]}", reason if reason != cells[2] else "", node)))
 
 
 DISPLAY = Display(

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { DEFINITIONS } from '../../actions/faults/faults.fixture';
+import { definitions } from '../../state/definitions.svelte';
 import { problemsAt, type Tables } from './problems';
 
 const scheduler = (host: string, fields = {}) => ({
@@ -21,4 +23,18 @@ it('leads from a stalled control plane to the component that has stopped, or els
   expect(addresses(OUTAGE, ...running, scheduler('cp-3', { state: 'hung' }))).toEqual([
     'component:cp-3/kube-scheduler',
   ]);
+});
+
+it('lists a fault and its diagnosis once', () => {
+  definitions.set(DEFINITIONS);
+  const fault = { type: 'fault', id: 'fault/fill-disk/a', fault: 'fill-disk', subject: 'a' };
+  const found = {
+    type: 'problem',
+    id: `problem/${fault.id}`,
+    about: 'workload',
+    title: '',
+    text: '',
+    address: 'pod:1',
+  };
+  expect([addresses(fault), addresses(fault, found)]).toEqual([[''], ['pod:1']]);
 });

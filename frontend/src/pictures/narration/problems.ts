@@ -48,6 +48,11 @@ export function problemsAt(table: Tables): Problem[] {
     title: localize(what),
     text: `${localize(what)} ${localize(why)}`,
   }));
+  const workloads = diagnosed((each) => each.about === 'workload');
+  // A diagnosis says more about a hang than its fault does, and takes over the fault's place and repair.
+  const faults = [...table('fault').values()]
+    .flatMap((fault) => ofFault(fault, table))
+    .map((each) => ({ ...each, ...workloads.find(({ id }) => id === `problem/${each.id}`) }));
   return [
     ...diagnosed((each) => each.is_outage),
     ...stalls,
@@ -55,9 +60,9 @@ export function problemsAt(table: Tables): Problem[] {
       ? []
       : [{ id: 'leader', title: t('say.no-leader'), address: componentNamed('etcd', table) }]),
     ...diagnosed((each) => each.about === 'service' && !each.is_outage),
-    ...[...table('fault').values()].flatMap((fault) => ofFault(fault, table)),
+    ...faults,
     ...diagnosed((each) => each.about === 'node'),
-    ...diagnosed((each) => each.about === 'workload'),
+    ...workloads.filter((each) => !faults.some(({ id }) => id === each.id)),
   ];
 }
 

@@ -32,3 +32,8 @@ it.each([
   const summary = { tone: 'ok', began_ns: 0, hosts: [] } as unknown as ConsequenceRecord;
   expect(isOutdated(summary, only('flow', { kind: 'request', started_ns: 9e9, title }), [])).toBe(expected);
 });
+
+it('tells what an autoscaler measures', () => {
+  const table = only('object', { kind: 'HorizontalPodAutoscaler', summary: 'web: 70%/50%' });
+  expect(calmSentence(table, false, 0)).toContain('An autoscaler manages web: 70%/50%');
+});

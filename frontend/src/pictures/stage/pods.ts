@@ -203,6 +203,8 @@ const FAILING = /BackOff|Err|Error|Failed|OOM|Invalid|Evicted/;
 
 /** State shown on the chip: the real one on the host if it is known, else the one from the API server. */
 export function podLook(pod: PodRecord): PodLook {
+  const isTakenUp = pod.status !== 'Pending' || pod.actual === 'running'; // a binding alone starts nothing
+  if (!isTakenUp) return 'pending';
   if (pod.actual === 'hung') return 'hung';
   if (pod.actual === 'off' || isUnnoticed(pod)) return 'off';
   if (pod.lost) return pod.actual === 'running' ? 'running' : 'off';
@@ -210,8 +212,7 @@ export function podLook(pod: PodRecord): PodLook {
   if (pod.phase === 'Failed' || FAILING.test(pod.status)) return 'failed';
   if (pod.phase === 'Succeeded') return 'done';
   if (pod.phase === 'Running') return pod.ready ? 'running' : 'unready';
-  const isTakenUp = pod.status !== 'Pending' || pod.actual === 'running'; // a binding alone starts nothing
-  return pod.node !== null && isTakenUp ? 'starting' : 'pending';
+  return pod.node !== null ? 'starting' : 'pending';
 }
 
 /** Nothing of it runs on its host, but the API server still reports it as running. */

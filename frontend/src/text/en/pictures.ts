@@ -74,4 +74,5 @@ export const pictures = {
   'overview.old': 'old',
   'overview.hang-container': 'hangs',
   'overview.leak-memory': 'leaks memory',
+  'overview.released': 'no owner',
 } as const;

@@ -13,4 +13,5 @@ export const stories = {
   'wait.restart': 'restart in {time}',
   'wait.seconds': '{value} s',
   'speed.messages': 'Every message',
+  'wait.collection': 'Pods deleted in {time}',
 } as const;

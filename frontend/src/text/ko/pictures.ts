@@ -74,4 +74,5 @@ export const pictures = {
   'overview.old': '이전',
   'overview.hang-container': '응답 없음',
   'overview.leak-memory': '메모리 누수',
+  'overview.released': '소유자 없음',
 } as const;

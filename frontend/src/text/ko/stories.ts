@@ -13,4 +13,5 @@ export const stories = {
   'wait.restart': '{time} 뒤 재시작',
   'wait.seconds': '{value}초',
   'speed.messages': '메시지마다',
+  'wait.collection': '{time} 뒤 Pod 삭제',
 } as const;

@@ -14,6 +14,7 @@ spec:
   size: 20Mi
   memory: 96Mi
   calls: [api]
+  paths: {/: true}
   healthPath: /healthz
   cpuPerRequest: 420ms
   logRequests: true
@@ -31,6 +32,7 @@ spec:
   size: 20Mi
   memory: 96Mi
   calls: [cart]
+  paths: {/: true}
   healthPath: /healthz
   cpuPerRequest: 520ms
   logRequests: true
@@ -47,6 +49,7 @@ spec:
   ports: [8080]
   size: 20Mi
   memory: 96Mi
+  paths: {/: true}
   healthPath: /healthz
   cpuPerRequest: 380ms
   logRequests: true

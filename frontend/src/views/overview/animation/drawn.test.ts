@@ -65,3 +65,7 @@ test('a point moves evenly along a way with corners', () => {
   ];
   expect([0, 0.5, 1].map((share) => pointAlong(way, share))).toEqual([way[0], { x: 10, y: 10 }, way[2]]);
 });
+
+test('an object that was not stored does not stay on the map', () => {
+  expect(cardOf([WAY[0]!, moment(2, { source: 'kubectl', protocol: 'api' })])).toBeNull();
+});

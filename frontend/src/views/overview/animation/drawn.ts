@@ -47,6 +47,9 @@ function placeAfter(moment: MomentRecord, place: Place | undefined): Place | nul
 function cardAfter(card: Card | null, moment: MomentRecord): Card | null {
   const { subject, pod, node, kind } = moment;
   const place = placeAfter(moment, card?.place);
+  // Its sender has gone on to something else, so the object was not stored.
+  if (!place && moment.protocol === 'api' && typeof card?.place === 'object' && card.place.source === moment.source)
+    return null;
   if (place && (typeof place === 'object' || !card))
     card = { subject, place, last: null, moved: moment, pod, node, label: '', stages: {} };
   else if (place && card && place !== card.place)

@@ -18,6 +18,7 @@
 
   const { pod, form, at, isCutOff }: { pod: PodRecord; form: Form; at: number; isCutOff: boolean } = $props();
   const [LETTER, BOTH, TIMER, BESIDE_KIND, LONGEST_TAG] = [1.05, 1.5, 5, 7.5, 4.2];
+  const [BESIDE_TAG, SHORTEST] = [1.2, 2];
   const KIND = 'Pod';
   const map = useMap();
   const rect = $derived(slotRect(form, at));
@@ -36,7 +37,9 @@
   const hop = $derived((clicks.shown?.progress?.path.findIndex((each) => each.pod === pod.uid) ?? -1) + 1);
   const sign = $derived(box.faint ? '' : signOf(box.tone));
   const isCard = $derived(form.level === 'card');
-  const isSignAbove = $derived(isCard ? !map.isLesson : rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3));
+  const isSignAbove = $derived(
+    isCard ? !map.isLesson : !version && rect.w > Math.max(6.8, textWidth(localize(box.title)) + 2.3),
+  );
   /** A chip has no second line for a StatefulSet's ordinal. */
   const numbered = $derived(!isCard && pod.owner?.startsWith('StatefulSet/') ? [pod.name] : []);
   const titles = $derived(map.task ? [pod.name, podTitle(pod).replace(/-(?=[^-]*$)/, '…')] : [localize(box.title)]);
@@ -56,7 +59,8 @@
   );
   const initials = $derived(rect.w >= LETTER && firstFitting([map.initials.get(applicationOf(pod)) ?? ''], rect.w));
   const tag = $derived(versionName && fitted(versionName, Math.min(LONGEST_TAG, rect.w - 2.5)));
-  const fitsBeside = (text: string) => textWidth(text + tag) + (isCard || !isSignAbove ? 1.8 : 3) < rect.w;
+  const fitsBeside = (text: string) => textWidth(text + tag) + (isCard ? 1.8 : BESIDE_TAG) < rect.w;
+  const shortened = $derived(fitted(title, rect.w - textWidth(tag) - BESIDE_TAG));
   const restarts = $derived(
     isCard && store.table('wait').get(`wait/${box.address}`)?.kind === 'restart' && textWidth(title) + TIMER < rect.w,
   );
@@ -90,7 +94,7 @@
     <span class="words">
       {#if map.task && isCard && textWidth(title) + BESIDE_KIND < rect.w}<span class="muted">{KIND}</span>{/if}
       <b class="clip grow weight-650" class:minor={!isCard} class:fig-struck={isGone}>
-        {tag && !isCard && !fitsBeside(title) ? initials : title}
+        {tag && !isCard && !fitsBeside(title) ? (shortened.length > SHORTEST ? shortened : initials) : title}
       </b>
       {#if tag && !isCard}{@render versionTag()}{/if}
       {#if restarts}<span class="minor flex">

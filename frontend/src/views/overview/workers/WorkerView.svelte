@@ -51,7 +51,9 @@
   const keepsScores = $derived(
     !map.isLesson || (map.subjects.hasRole('kube-scheduler') && !played.decision.some(({ kind }) => kind === 'lot')),
   );
-  const verdict = $derived(played.isDeciding || keepsScores ? played.verdicts.get(name) : undefined);
+  /** Each Pod of a DaemonSet is refused by all nodes but its own. Beside its siblings, that would read as a failure. */
+  const isDaemon = $derived(store.table('pod').get(`pod/${played.decision[0]?.pod}`)?.owner?.startsWith('DaemonSet/'));
+  const verdict = $derived(played.isDeciding || (keepsScores && !isDaemon) ? played.verdicts.get(name) : undefined);
   const trace = $derived(verdict && traceOf(verdict));
   const ring = $derived(!played.isDeciding ? undefined : played.drawn === name ? 'ok' : trace?.tone);
 

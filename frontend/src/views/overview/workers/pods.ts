@@ -80,15 +80,17 @@ export function inShort(pod: PodRecord, isCutOff: boolean, faults: ReadonlyMap<s
   const { app, suffix } = shortPodName(pod);
   const made = podBox(pod, { title: app, lines: [] });
   if (pod.terminating) return { ...made, tone: 'unknown', state: t('pod.terminating') };
-  // kubectl calls an evicted Pod Completed if its program has exited cleanly.
-  if (pod.phase === 'Failed' && pod.status === 'Completed') return { ...made, state: pod.phase };
+  // kubectl shows how the program has exited, such as Completed, rather than why its kubelet has ended it.
+  const reason = /^(\w+):/.exec(pod.message)?.[1] ?? (pod.status === 'Completed' ? pod.phase : '');
+  if (pod.phase === 'Failed' && reason) return { ...made, state: reason };
   if (made.tone !== 'ok') return made;
   if (isCutOff) return { ...made, tone: 'bad', state: t('service.unreachable') };
   const has = (fault: string) =>
     pod.containers.some(({ name }) => faults.has(`fault/${fault}/${pod.namespace}/${pod.name}/${name}`));
   const unnoticed = faults.size > 0 && (['hang-container', 'leak-memory'] as const).find(has);
   if (unnoticed) return { ...made, tone: 'wait', state: t(`overview.${unnoticed}`) };
-  return pod.lost ? { ...made, tone: 'wait', state: t('overview.unheard') } : { ...made, state: suffix || made.state };
+  if (pod.lost) return { ...made, tone: 'wait', state: t('overview.unheard') };
+  return { ...made, state: suffix && !pod.owner ? t('overview.released') : suffix || made.state };
 }
 
 export const ghostOf = (pod: PodRecord, isLesson: boolean): Box =>

@@ -1,0 +1,31 @@
+import { beforeEach, expect, it } from 'vitest';
+import { settings } from '../../../settings/settings.svelte';
+import type { PodRecord } from '../../../wire';
+import { inShort } from './pods';
+
+const POD = {
+  namespace: 'n',
+  name: 'web-7ff4d84747-abcde',
+  owner: 'ReplicaSet/web-7ff4d84747',
+  node: 'a',
+  phase: 'Running',
+  status: 'Running',
+  actual: 'running',
+  ready: true,
+  message: '',
+  containers: [{ name: 'c' }],
+};
+
+beforeEach(() => void (settings.language = 'en'));
+
+it.each([
+  ['abcde', {}, ''],
+  ['hangs', {}, 'hang-container'],
+  ['leaks memory', {}, 'leak-memory'],
+  ['no owner', { owner: null }, ''],
+  ['Pending', { phase: 'Pending', status: 'Pending', actual: 'stopped', lost: true }, ''],
+  ['Evicted', { phase: 'Failed', status: 'Completed', message: 'Evicted: The node was low on memory.' }, ''],
+])('labels a Pod "%s"', (label, fields, fault) => {
+  const faults = new Map([[`fault/${fault}/n/${POD.name}/c`, null]]);
+  expect(inShort({ ...POD, ...fields } as unknown as PodRecord, false, faults).state).toBe(label);
+});
