@@ -78,3 +78,11 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
         assert student.errors == projector.errors == desk.errors == []
     finally:
         server.close()
+
+
+def test_back_and_forward_leave_and_reopen_an_exercise(stage):
+    begin(stage)
+    stage.page.go_back()
+    stage.part("exercise-run-this-pod").wait_for()
+    stage.page.go_forward()
+    stage.expect(lambda: "nginx:1.277" in stage.shown("found"))

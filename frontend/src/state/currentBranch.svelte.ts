@@ -7,9 +7,19 @@ class CurrentBranch {
   id = $state('main');
   /** The last one that was no prepared step. */
   home = 'main';
+  private search = '';
 
   start(): void {
     this.id = this.home = new URLSearchParams(location.search).get('branch') ?? 'main';
+    this.search = location.search;
+    addEventListener('popstate', () => this.keepInAddress());
+  }
+
+  /** Back and Forward change the view, but not the branch. If the query differs too, the browser reports no new hash. */
+  private keepInAddress(): void {
+    if (location.search === this.search) return;
+    this.write();
+    setTimeout(() => dispatchEvent(new HashChangeEvent('hashchange')));
   }
 
   /** The page opens with a lesson, so it needs no run. */
@@ -25,7 +35,12 @@ class CurrentBranch {
     if (branch === 'main' || branch === PREPARED) query.delete('branch');
     else query.set('branch', branch);
     const text = query.toString();
-    history.replaceState(history.state, '', `${location.pathname}${text ? `?${text}` : ''}${location.hash}`);
+    this.search = text && `?${text}`;
+    this.write();
+  }
+
+  private write(): void {
+    history.replaceState(history.state, '', `${location.pathname}${this.search}${location.hash}`);
   }
 
   /** The address of a path of the server's API, for this branch or another one. */
