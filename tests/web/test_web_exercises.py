@@ -127,6 +127,24 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LiveServer]:
     started.close()
 
 
+def test_menus_undo_a_students_own_changes_but_not_the_preparation(tmp_path):
+    def offers(name):
+        groups = student.get("actions", of=f"object/services/default/{name}").json()
+        return {each["id"]: each["line"] for each in groups[0]["offers"]}
+
+    prepared = "kubectl expose deploy web --port=80 --name=$s; done; kubectl delete svc gone; kubectl set selector"
+    text = EXERCISE.replace("echo SECRET-CAUSE", f"for s in web gone; do {prepared} svc web app=wrong")
+    (tmp_path / "own.yaml").write_text(text)
+    with contextlib.closing(classroom.start(tmp_path, "--lesson", str(tmp_path / "own.yaml"))) as server:
+        student, web = Student(server), "object/services/default/web"
+        student.ask("open").raise_for_status()
+        assert "restore-selector" not in offers("web") and offers("gone") == {}
+        assert student.post("action", action="restore-selector", of=web).status_code == 422
+        assert student.post("action", action="add-worker", of="cluster").status_code == 403
+        student.post("action", action="selector", of=web, values={"value": "own"}).raise_for_status()
+        assert until(lambda: offers("web").get("restore-selector")).endswith("app=wrong")
+
+
 def test_an_attempt_refuses_shortcuts_and_keeps_its_hints(server: LiveServer) -> None:
     student = Student(server)
     student.ask("open").raise_for_status()

@@ -136,6 +136,8 @@ class Catalogue:
     def why_missing(self, reference: Reference) -> str:
         """The registry's error message; "" if it has the image."""
         definition, known = self.defined.find(reference), self.described(reference) is not None
+        if definition is not None and definition.lacks(reference.tag):
+            return f"{reference}: not found"
         if self._all_exist or (definition is not None and (definition.tag or not known)):
             return ""
         return why_missing(reference, self._tags, known=known, unknown=self.unknown)

@@ -4,7 +4,7 @@ from contextlib import suppress
 
 from orrery.records.offers import ActionRequest
 from orrery.run.actions.catalogue import ACTIONS
-from orrery.run.actions.catalogue.subject import ClusterView
+from orrery.run.actions.catalogue.subject import DELETED_SERVICE, ClusterView
 from orrery.run.actions.clicks import Click
 from orrery.run.simulation import Simulation
 
@@ -14,11 +14,12 @@ FOLLOWED_BY = {name: action.undo for name, action in ACTIONS.items() if action.u
     "pause-rollout": "resume-rollout", "autoscale": "stop-autoscaling", "budget": "remove-budget",
     "select-nodes": "any-node", "delete": "force-delete", "set-field": "roll-back",
 }
-# By action: the type of its subject. The applications have no ConfigMaps, Secrets or CronJobs.
+# By action: the type of its subject. The applications have no ConfigMaps, Secrets or CronJobs, and the mishap
+# "delete-service" has its own repair.
 CLICKED = {
     name: action.on[0] for name, action in ACTIONS.items()
     if action.effect not in ("terminal", "logs") and name not in FOLLOWED_BY.values()
-    and action.on[0] not in ("configmaps", "secrets", "cronjobs")
+    and action.on[0] not in ("configmaps", "secrets", "cronjobs", DELETED_SERVICE)
 }
 # For forms whose defaults would change little.
 _VALUES = {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
@@ -58,6 +59,10 @@ class ImageDefinition:
     health_path: str = ""
     request_cpu_ns: int = 0
     logs_requests: bool = False
+    has_only_versions: bool = False
+
+    def lacks(self, tag: str) -> bool:
+        return self.has_only_versions and tag not in (self.tag, "latest", "") and not re.match(r"v?[0-9]", tag)
 
     def image(self, known: ContainerImage | None = None, tag: str = "") -> ContainerImage:
         """``known``: Orrery's own imitation of the image, which stays wherever the definition says nothing.
@@ -244,6 +249,8 @@ IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
                       lambda value: {"request_cpu_ns": value.span_ns(0, 10 * SECOND)}),
     "logRequests": ("`true`: it logs each request with its client and status, and the reason for a status from 500 on",
                     lambda value: {"logs_requests": value.flag()}),
+    "onlyVersions": ("`true`: only `latest`, versions such as `1.2` or `v2`, and its `tags` can be pulled",
+                     lambda value: {"has_only_versions": value.flag()}),
     "errorPercent": ("the share of requests and probes that get 500", lambda value: {
         "error_percent": value.integer(0, 100)}),
     "latency": ("the time before each answer", lambda value: {"latency_ns": value.span_ns()}),

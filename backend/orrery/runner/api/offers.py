@@ -22,7 +22,9 @@ routes = Routes()
 
 
 def _view(live_run: LiveRun, at_ns: int | None = None) -> ClusterView:
-    return ClusterView(live_run, inventory_of(live_run), shown_instant(live_run, at_ns))
+    attempt = live_run.exercise.attempt
+    from_ns = attempt.begun_ns if attempt else 0  # its preparation would give the answer away
+    return ClusterView(live_run, inventory_of(live_run), shown_instant(live_run, at_ns), from_ns)
 
 
 @routes.get("/actions")

@@ -19,6 +19,7 @@ spec:
   cpuPerRequest: 420ms
   logRequests: true
   log: ["{time} INFO starting frontend, version {tag}", "{time} INFO listening on :8080"]
+  onlyVersions: true
   tags:
     broken:
       exitCode: 1
@@ -37,6 +38,7 @@ spec:
   cpuPerRequest: 520ms
   logRequests: true
   log: ["{time} INFO starting api, version {tag}", "{time} INFO listening on :8080"]
+  onlyVersions: true
   tags:
     broken:
       exitCode: 1
@@ -54,6 +56,7 @@ spec:
   cpuPerRequest: 380ms
   logRequests: true
   log: ["{time} INFO starting cart, version {tag}", "{time} INFO listening on :8080"]
+  onlyVersions: true
   tags:
     broken:
       exitCode: 1

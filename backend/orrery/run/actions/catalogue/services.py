@@ -8,14 +8,14 @@ from orrery.machinery.resources import DEPLOYMENTS, NETWORKPOLICIES, PODS, SERVI
 from orrery.run.actions.catalogue.definition import FormInput, MenuAction, Values, numbers
 from orrery.run.actions.catalogue.lines import apply, kubectl, pairs
 from orrery.run.actions.catalogue.objects import KEY, VALUE
-from orrery.run.actions.catalogue.subject import MenuSubject
+from orrery.run.actions.catalogue.subject import DELETED_SERVICE, MenuSubject
 from orrery.run.actions.catalogue.workloads import replicas, scale
 
 ON = ("services",)
 DNS_PORT = 53
 REQUEST = "request"
 VISITORS_IMAGE = "orrery/visitors"
-FIRST_VISITORS, MOST_VISITORS = 2, 16
+FIRST_VISITORS, MOST_VISITORS = 2, 20
 _VISITOR_COUNT = numbers(0, MOST_VISITORS)
 
 
@@ -66,10 +66,25 @@ def _selector_form(it: MenuSubject) -> list[FormInput]:
     return [FormInput("key", KEY, key), FormInput("value", VALUE, value)]
 
 
+def _set_selector(it: MenuSubject, form: Values) -> str:
+    """Other keys stay. A new key replaces the one that the form began with."""
+    old = it.spec.get("selector") or {}
+    kept = old if form["key"] in old else dict([*old.items()][1:])
+    return kubectl(it, "set", "selector", it.reference, pairs({**kept, form["key"]: form["value"]}))
+
+
 def _previous_selector(it: MenuSubject) -> str:
     own = (each for each in it.view.versions(SERVICES, it.namespace, it.name) if uid_of(each) == uid_of(it.document))
     selectors = (dig(each, "spec", "selector") for each in own)
     return next((pairs(each) for each in selectors if each and each != it.spec.get("selector")), "")
+
+
+def _recreate(it: MenuSubject, _: Values) -> str:
+    """Like a manifest that is applied again, it gets a new address."""
+    spec = {key: value for key, value in it.spec.items() if not key.startswith("clusterIP") or value == "None"}
+    kept = ("name", "namespace", "labels", "annotations")
+    metadata = {key: value for key, value in it.document["metadata"].items() if key in kept}
+    return apply({"apiVersion": SERVICES.api_version, "kind": SERVICES.kind, "metadata": metadata, "spec": spec})
 
 
 def _policy_name(it: MenuSubject) -> str:
@@ -134,13 +149,16 @@ ACTIONS = (
     ),
     MenuAction(
         "selector", localized("Change the selector", "셀렉터 변경"), ON, "search", form=_selector_form,
-        line=lambda it, form: kubectl(it, "set", "selector", it.reference, f"{form['key']}={form['value']}"),
-        undo="restore-selector",
+        line=_set_selector, undo="restore-selector",
     ),
     MenuAction(
         "restore-selector", localized("Previous selector", "이전 셀렉터로"), ON, "undo", place="usual",
         line=lambda it, _: kubectl(it, "set", "selector", it.reference, _previous_selector(it)),
         when=_previous_selector,
+    ),
+    MenuAction(
+        "recreate", localized("Create it again", "다시 만들기"), (DELETED_SERVICE,), "undo", place="usual",
+        line=_recreate,
     ),
     MenuAction(
         "block", localized("Block with a NetworkPolicy", "NetworkPolicy로 차단"), ON, "shield", place="usual",

@@ -5,10 +5,10 @@ import orjson
 from orrery.kernel import LocalizedText, localized
 from orrery.machinery.objects import name_of
 from orrery.machinery.resources import CONFIGMAPS, NAMESPACES, RESOURCEQUOTAS, SECRETS
-from orrery.run.actions.catalogue.definition import NUMBER, TEXT, FormInput, MenuAction, Values
+from orrery.run.actions.catalogue.definition import NUMBER, TEXT, FormInput, MenuAction, ValueRule, Values
 from orrery.run.actions.catalogue.lines import kubectl, patch_pods
 from orrery.run.actions.catalogue.objects import KEY, VALUE
-from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject
+from orrery.run.actions.catalogue.subject import ROLLING, MenuSubject, first_free
 from orrery.run.actions.catalogue.workloads import NAME
 
 _DECODED = 'go-template={{range $k, $v := .data}}{{$k}}={{$v | base64decode}}{{"\\n"}}{{end}}'
@@ -45,16 +45,20 @@ def _sources(it: MenuSubject) -> list[str]:
 
 
 def _mount_form(it: MenuSubject) -> list[FormInput]:
+    used = [each["mountPath"].rstrip("/") for each in it.container.get("volumeMounts") or ()]
+    free = ValueRule(lambda path: path.startswith("/") and path.rstrip("/") not in used, localized(
+        "enter an absolute path where nothing is mounted yet", "아직 마운트에 쓰이지 않은 절대 경로를 입력하세요."
+    ))
     return [
         FormInput("source", localized("Files from", "파일 출처"), choices=_sources(it)),
-        FormInput("path", localized("Mount path", "마운트 경로"), "/etc/config"),
+        FormInput("path", localized("Mount path", "마운트 경로"), first_free("/etc/config", used.__contains__), free),
     ]
 
 
 def _mount(it: MenuSubject, form: Values) -> str:
     kind, _, name = form["source"].partition("/")
     source = {"secret": {"secretName": name}} if kind == "secret" else {"configMap": {"name": name}}
-    volume = f"{kind}-{name.replace('.', '-')}"[:63].rstrip("-")
+    volume = first_free(kind, [each["name"] for each in it.pod_spec.get("volumes") or ()].__contains__)
     container = {"name": it.container["name"], "volumeMounts": [{"name": volume, "mountPath": form["path"]}]}
     return patch_pods(it, {"volumes": [{"name": volume, **source}], "containers": [container]})
 

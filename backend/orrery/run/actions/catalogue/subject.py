@@ -1,12 +1,12 @@
 """What an action is done to, and the cluster around it at one instant."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from itertools import count, islice
 from typing import Any
 
 from orrery.machinery.objects import controller_of, dig, name_of, namespace_of
-from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, NODES, PODS, STATEFULSETS, Resource, by_kind
+from orrery.machinery.resources import DAEMONSETS, DEPLOYMENTS, NODES, STATEFULSETS, Resource, by_kind
 from orrery.run.inventory import Inventory
 from orrery.run.projections.custom_kinds import label_of
 from orrery.run.projections.objects import MOST_OWNERS
@@ -16,15 +16,25 @@ from orrery.terminal.kubectl.verbs.logs import DEFAULT_CONTAINER
 Document = dict[str, Any]
 
 MOST_VERSIONS = 20
+DELETED_SERVICE = "deleted service"
+_WHEN_GONE: dict[str, tuple[str, ...]] = {"pods": (), "services": (DELETED_SERVICE,)}
 ROLLING = ("deployments", "statefulsets", "daemonsets")
 WORKLOADS = (*ROLLING, "replicasets", "replicationcontrollers", "jobs")
 
 
-class ClusterView:
-    """Reads a run without changing it."""
+def first_free(name: str, is_taken: Callable[[str], bool]) -> str:
+    """The first of `web`, `web-2`, `web-3` and so on that is not taken."""
+    names = (name if number == 1 else f"{name}-{number}" for number in count(1))
+    return next(each for each in names if not is_taken(each))
 
-    def __init__(self, run: Simulation, inventory: Inventory | None = None, at_ns: int | None = None) -> None:
-        self.run = run
+
+class ClusterView:
+    """Reads a run without changing it. What was replaced before `from_ns` stays hidden."""
+
+    def __init__(
+        self, run: Simulation, inventory: Inventory | None = None, at_ns: int | None = None, from_ns: int = 0
+    ) -> None:
+        self.run, self._from_ns = run, from_ns
         self._inventory = inventory or Inventory(run.kernel, run.projections.object_versions)
         self._at_ns = run.kernel.now_ns if at_ns is None else at_ns
         self._lists: dict[str, list[Document]] = {}
@@ -38,7 +48,10 @@ class ClusterView:
         """The latest versions of an object, the newest first."""
         if (past := self._inventory.history.past(resource, namespace, name)) is not None:
             until_now = (each for each in reversed(past.versions) if each.time_ns <= self._at_ns)
-            yield from (self._inventory.document(past, each) for each in islice(until_now, MOST_VERSIONS))
+            for each in islice(until_now, MOST_VERSIONS):
+                yield self._inventory.document(past, each)
+                if each.time_ns <= self._from_ns:
+                    return
 
     def all_of(self, resource: Resource, namespace: str | None = None) -> Iterator[Document]:
         if resource.plural not in self._lists:
@@ -46,9 +59,7 @@ class ClusterView:
         return (each for each in self._lists[resource.plural] if namespace in (None, namespace_of(each)))
 
     def free_name(self, resource: Resource, namespace: str, name: str) -> str:
-        """The first of `web`, `web-2`, `web-3` and so on that no object has."""
-        names = (name if number == 1 else f"{name}-{number}" for number in count(1))
-        return next(each for each in names if self.get(resource, namespace, each) is None)
+        return first_free(name, lambda each: self.get(resource, namespace, each) is not None)
 
     def subject(self, address: str) -> "MenuSubject | None":
         match address.split("/"):
@@ -70,13 +81,15 @@ class ClusterView:
         return MenuSubject(self, address, ("object", label), name, namespace, f"{kind}/{name}", document)
 
     def _object(self, resource: Resource, namespace: str, name: str) -> "MenuSubject | None":
-        """An animation may still show a Pod that is gone. It has no actions, but its workload does."""
+        """An animation may still show a Pod that is gone. It has no actions, but its workload does.
+        The map also shows a deleted Service that is still needed."""
         if document := self.get(resource, namespace, name):
             return self.subject_of(resource, document)
         past = self._inventory.history.past(resource, namespace, name)
-        if past is None or resource is not PODS:
+        if past is None or (types := _WHEN_GONE.get(resource.plural)) is None:
             return None
-        return replace(self.subject_of(resource, self._inventory.document(past, past.versions[-1])), types=())
+        types = types if self._from_ns < past.versions[-1].time_ns <= self._at_ns else ()
+        return replace(self.subject_of(resource, self._inventory.document(past, past.versions[-1])), types=types)
 
     def _machine(self, name: str) -> "MenuSubject | None":
         """A machine may have no Node, and a Node no machine."""
