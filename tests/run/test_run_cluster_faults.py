@@ -263,3 +263,19 @@ def test_after_a_shutdown_no_ended_pod_waits_for_its_eviction_and_no_taint_is_to
     steps = cluster.simulation.projections.stories.log.of("host:worker-1", cluster.simulation.kernel.now_ns)
     assert [each.kind for each in steps if "tainted" in each.kind] == ["tainted", "tainted"]
     assert "Terminated" in summary(PODS, cluster.simulation.projections.objects.get(PODS, "default", "web").document)
+
+
+def test_a_repaired_hang_is_not_blamed_for_a_wrong_port():
+    cluster = web()
+    cluster.run("kubectl patch service web -p 'spec: {ports: [{port: 80, targetPort: 81}]}'; sleep 3")
+    cluster.fault("hang-container", 3, pod=WEB)
+    cluster.fault("heal-hang-container", 3, pod=WEB)
+    assert cluster.closing_line().endswith("no web Pod listens on port 81.")
+
+
+def test_the_end_of_a_leak_is_marked_as_a_kill_unless_it_was_repaired():
+    cluster = web("resources: {limits: {memory: 64Mi}}")
+    for fault, seconds in (("leak-memory", 5), ("heal-leak-memory", 5), ("leak-memory", 70)):
+        cluster.fault(fault, seconds, pod=WEB)
+    ends = [each.args.get("ended") for each in cluster.simulation.store.marks if each.kind == "heal"]
+    assert ends == [None, "memory"]

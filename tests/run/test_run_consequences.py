@@ -189,6 +189,18 @@ def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
     assert cluster.closing_line().endswith("was deleted; the API server refuses new cart Pods.")
 
 
+@pytest.mark.parametrize(("cpu", "is_offered"), [("100m", True), ("3", False)])
+def test_a_second_replica_is_offered_only_if_another_node_has_room(cpu, is_offered):
+    cluster = WatchedCluster()
+    for name, count in (("web", 1), ("other", 3)):
+        cluster.run(f"kubectl create deploy {name} --image=nginx:1.27 --replicas=0")
+        cluster.run(f"kubectl set resources deploy {name} --requests=cpu={cpu}")
+        cluster.run(f"kubectl scale deploy {name} --replicas={count}; sleep 10")
+    cluster.run("kubectl expose deploy web --port=80; sleep 5")
+    cluster.fault("crash-host", 10, host=cluster.node_of("web"))
+    assert bool(cluster.records("consequence")[0].improvement) == is_offered
+
+
 def test_no_second_try_is_offered_from_an_instant_at_which_the_service_was_down():
     cluster = WatchedCluster(shop=True)
     port = "kubectl -n shop patch service cart --type=json -p '[{{op: replace, path: /spec/ports/0/port, value: {}}}]'"

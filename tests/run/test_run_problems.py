@@ -165,3 +165,17 @@ def test_the_shop_fails_a_probe_with_a_wrong_path():
     [problem] = cluster.records("problem")
     assert "runs, but is not ready" in problem.title.en and cluster.states()["cart"] == "up"
     assert "statuscode: 404" in cluster.run("kubectl -n shop get events")
+
+
+def test_a_pod_that_a_label_has_taken_out_of_service_is_no_client():
+    cluster = WatchedCluster(shop=True)
+    cluster.apply("""
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: only-api, namespace: shop}
+spec: {podSelector: {matchLabels: {app: cart}}, ingress: [{from: [{podSelector: {matchLabels: {app: api}}}]}]}
+""")
+    cluster.run("kubectl -n shop label --overwrite $(kubectl -n shop get pods -l app=api -o name | head -1) app=other")
+    cluster.wait(15)
+    assert sum(each.name.startswith("api") for each in cluster.records("pod")) == 3
+    assert {*cluster.states().values()} == {"up"}

@@ -35,6 +35,10 @@ def script(*mishaps):
         "0 crash-host worker-2 40", "22 cut-link worker-3 cp-1 65", "28 crash-process cp-1/kube-apiserver 65",
     )),
     (91191, script("6 isolate worker-4 65", "15 click-spread frontend 0")),
+    (92230, script("0 wrong-port cart 0", "6 wrong-selector cart 0")),
+    (92161, script("0 crash-host lb 0", "3 click-allow-only prices 0", "6 isolate-zone zone-b 0")),
+    (93006, script("0 delete-pod cart 0", "15 click-run-custom cart 0", "31 click-remove-worker worker-4 0")),
+    (93013, script("0 crash-process cp-1/kube-controller-manager 15", "3 click-delete-object orders 0")),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
 ])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):
@@ -51,8 +55,12 @@ def test_a_control_plane_that_is_cut_off_is_no_outage_while_old_rules_work():
 
 
 @pytest.mark.integration
-def test_the_outage_of_a_service_that_a_click_has_added_is_no_false_alarm():
-    assert profile.run(90121, 1, script("0 isolate-zone zone-b 40", "3 click-expose frontend 0")).broken == ()
+@pytest.mark.parametrize(("seed", "mishaps"), [
+    (90121, script("0 isolate-zone zone-b 40", "3 click-expose frontend 0")),
+    (92047, script("0 cut-one-way worker-2 worker-1 0", "3 click-traffic prices 0")),
+])
+def test_services_and_clients_that_a_click_has_added_raise_no_false_alarm(seed, mishaps):
+    assert profile.run(seed, 1, mishaps).broken == ()
 
 
 @pytest.mark.long

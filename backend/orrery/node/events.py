@@ -165,6 +165,7 @@ class ProgramFaultChanged(TraceEvent):
     container: str
     fault: str
     is_present: bool
+    is_out_of_memory: bool
 
 
 @event("ProbeResult")

@@ -61,9 +61,10 @@ class Saboteur(NamedTuple):
         return self.fault("partition", groups=[[*hosts], [each for each in self.run.kernel.hosts if each not in hosts]])
 
     def edit(self, kind: str, name: str, change: Callable[[Document], object]) -> Mishap:
+        """It changes only its own field, so it does not repair an earlier edit."""
         right, wrong = self.application.document(kind, name), self.application.document(kind, name)
         change(wrong["spec"])
-        return Mishap(self.run.actions.apply([wrong]), lambda: self.run.actions.apply([right]))
+        return Mishap(self.run.actions.apply([wrong], right), lambda: self.run.actions.apply([right], wrong))
 
     def deny(self, name: str, direction: str) -> Mishap:
         metadata = {"name": f"deny-{name}-{direction.lower()}", "namespace": NAMESPACE}

@@ -59,7 +59,7 @@ def _without_blamed(
             outage = replace(outage, from_ns=each.from_ns, all_causes=(*each.all_causes, *outage.all_causes))
     blamed = [world.flows[flow] for cause in outage.all_causes for flow in cause.inputs if flow in world.flows]
     service, until_ns = outage.service.partition("/")[2], outage.until_ns or world.run.kernel.now_ns
-    if rest := [each for each in script if each not in blamed]:
+    if rest := [each for each in script if each not in blamed and world.has_taken_effect(each)]:
         again = WitnessedRun(world.run.seed, members)
         again.plan(rest)
         again.play_until(until_ns)

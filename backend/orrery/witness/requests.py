@@ -29,7 +29,9 @@ class Witness:
     """It asks from each container of a Pod that calls a Service, until that Pod is deleted. A hung one waits."""
 
     def __init__(self, run: Simulation, application: CallingApplication) -> None:
-        self._run, self._calls = run, application.calls
+        self._run = run
+        added = {f"{each}-visitors": [each] for each in application.services}  # by "More traffic"
+        self._calls = {**application.calls, **added}
         self._joined: dict[str, None] = {}  # containers
         self.requests: list[WitnessedRequest] = []
 

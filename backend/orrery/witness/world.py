@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from orrery.cluster import parse
+from orrery.etcd.events import EtcdApplied
 from orrery.kernel import SECOND, FlowStarted, TraceEvent
 from orrery.machinery.resources import LEASES
 from orrery.records.availability import ConsequenceRecord, DowntimeRecord
@@ -40,6 +41,7 @@ class WitnessedRun:
         self.witness = Witness(run, self.application) if has_witness else None
         self.seconds: list[Second] = []
         self.flows: dict[int, ScriptedFault] = {}
+        self._effective: set[int] = set()  # flows that have injected a fault or written to etcd
         self._due: list[tuple[int, Callable[[], object]]] = []
         self._clicked: tuple[int, ScriptedFault] | None = None
         run.kernel.trace.subscribe(self._note_flow)
@@ -69,6 +71,12 @@ class WitnessedRun:
     def _note_flow(self, event: TraceEvent) -> None:
         if type(event) is FlowStarted and self._clicked is not None and event.time_ns - self._clicked[0] < SECOND:
             self.flows.setdefault(event.flow, self._clicked[1])
+        if type(event) is EtcdApplied or (type(event) is FlowStarted and event.kind == "fault"):
+            self._effective.add(event.flow)
+
+    def has_taken_effect(self, fault: ScriptedFault) -> bool:
+        """An edit has none if the API server has never got it."""
+        return any(each == fault and flow in self._effective for flow, each in self.flows.items() if flow)
 
     def play_until(self, end_ns: int) -> None:
         kernel = self.run.kernel

@@ -83,8 +83,9 @@ export function forget(): void {
 export function undo(): void {
   if (unanswered.size > 0) return void Promise.all(unanswered).then(undo, () => undefined); // a refused one has changed nothing
   const back = last?.back;
-  if (back) forget();
-  back?.();
+  if (!back) return toast(t('act.nothingToUndo'), false);
+  forget();
+  back();
 }
 
 /** Repairs everything, and stops chaos. */

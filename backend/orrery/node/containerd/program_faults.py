@@ -135,7 +135,7 @@ class ProgramFaults:
             if fault.name == "leak-memory" and is_out_of_memory:
                 self._note_hit(running.id, fault)
             if fault.name not in CRASHES or not running.launch.container:
-                self._drop(fault)
+                self._drop(fault, is_out_of_memory=is_out_of_memory)
 
     def at_eviction(self, uid: str) -> None:
         """The kubelet evicts a Pod because the machine is short of memory."""
@@ -184,16 +184,16 @@ class ProgramFaults:
         for fault in [*self.present]:
             self._drop(fault)
 
-    def _drop(self, fault: InjectedFault) -> None:
+    def _drop(self, fault: InjectedFault, *, is_out_of_memory: bool = False) -> None:
         self.present.remove(fault)
         fault.until_ns, fault.undo = self._kernel.now_ns, []
-        self._report(fault)
+        self._report(fault, is_out_of_memory=is_out_of_memory)
 
-    def _report(self, fault: InjectedFault) -> None:
+    def _report(self, fault: InjectedFault, *, is_out_of_memory: bool = False) -> None:
         _, pod, uid, name = fault.container
         number = self._kernel.trace.emit(ProgramFaultChanged(
             source=self.machine.host.name, pod=pod, uid=uid, container=name, fault=fault.name,
-            is_present=fault.until_ns is None,
+            is_present=fault.until_ns is None, is_out_of_memory=is_out_of_memory,
         ))
         if fault.name == "hang-container":
             self._kernel.fault_causes.note(f"program {uid}/{name}", number if fault.until_ns is None else 0)

@@ -16,7 +16,15 @@ from orrery.kernel import (
     TraceEvent,
 )
 from orrery.kernel.faults.hosts import SHUTDOWN
-from orrery.machinery.objects import dig, find_condition, is_deleting, node_name_of, pod_is_terminal, uid_of
+from orrery.machinery.objects import (
+    controller_of,
+    dig,
+    find_condition,
+    is_deleting,
+    node_name_of,
+    pod_is_terminal,
+    uid_of,
+)
 from orrery.machinery.resources import (
     CONFIGMAPS,
     DAEMONSETS,
@@ -27,6 +35,7 @@ from orrery.machinery.resources import (
     SERVICES,
     STATEFULSETS,
     Resource,
+    by_kind,
 )
 from orrery.node.events import ProgramFaultChanged, ProxyRulesDeleted
 from orrery.run.projections.handlers import Handlers
@@ -105,6 +114,24 @@ class Origins:
     def of_template(self, pod: Stored) -> tuple[int, ...]:
         top = top_owner(pod, self._objects) or pod
         return (pod.flow,) if top is pod else self.of_field(top.resource, top.namespace, top.name, "template")
+
+    def of_workload(self, pod: Stored) -> tuple[int, ...]:
+        """The last change or the deletion of its workload. A controller that acts after a restart has no flow."""
+        owner = controller_of(pod.document) or {}
+        if owner.get("kind") == "ReplicaSet":
+            return self.of_field(DEPLOYMENTS, pod.namespace, owner["name"].rpartition("-")[0])
+        resource = by_kind(owner.get("apiVersion", ""), owner.get("kind", ""))
+        return self.of_field(resource, pod.namespace, owner["name"]) if resource else ()
+
+    def of_preemption(self, victim: Departure) -> tuple[int, ...]:
+        """The inputs behind the Pods of higher priority that have its node now, or wait for it."""
+        priority = dig(victim.pod.document, "spec", "priority", default=0)
+        return tuple(
+            flow for pod in self._objects.all_of(PODS)
+            if victim.node in (node_name_of(pod.document), dig(pod.document, "status", "nominatedNodeName"))
+            and pod.namespace != "kube-system" and dig(pod.document, "spec", "priority", default=0) > priority
+            for flow in self.of_template(pod)
+        )
 
     def departure(self, uid_or_ip: str) -> Departure | None:
         return self._departures.get(uid_or_ip)

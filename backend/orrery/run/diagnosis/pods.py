@@ -141,7 +141,8 @@ class ServicePods:
             return OutageCause("no-replicas", f"{self._namespace}/{workloads[0].name}", inputs, service=key)
         if own := [each for each in departures if self._selector <= labels_of(each.pod.document).items()]:
             is_orphan = top_owner(own[0].pod, self._objects) is None
-            return OutageCause("no-owner", key, (own[0].flow,), service=key) if is_orphan else None
+            inputs = (own[0].flow, *self._origins.of_workload(own[0].pod))
+            return OutageCause("no-owner", key, inputs, service=key) if is_orphan else None
         return OutageCause("no-match", key, self._of_own("selector"), service=key)
 
     def _of_own(self, field: str) -> tuple[int, ...]:
@@ -222,7 +223,10 @@ class ServicePods:
         key = self._service.key
         if obstacle is None:
             return
-        if obstacle.kind in ("hung", "no-pod", "closed", "not-listening") and (injected := self._of_program(pod)):
+        injected = self._of_program(pod) if obstacle.kind in ("hung", "no-pod", "closed", "not-listening") else []
+        if obstacle.kind == "closed" and pod is not None and self._runs_whole(pod.document):
+            injected = [each for each in injected if each.kind == "crash-loop"]  # only this one keeps a port closed
+        if injected:
             yield from injected
         elif obstacle.kind == "process":
             yield from hitting(self._faults.of_process(obstacle.node, obstacle.names[0]), key, "")
@@ -242,6 +246,11 @@ class ServicePods:
             yield from self.of_departure(departure)
         else:
             yield from self._why_exited(obstacle.node)
+
+    def _runs_whole(self, pod: Object) -> bool:
+        node = self._cluster.pods.nodes.get(node_name_of(pod))
+        running = {each.launch.container for each in node.machine.containers_of(uid_of(pod))} if node else set()
+        return all(each["name"] in running for each in pod["spec"]["containers"])
 
     def _why_exited(self, node: str) -> Iterator[OutageCause]:
         key = self._service.key
@@ -279,10 +288,12 @@ class ServicePods:
                 )
         elif reason == "DeletionByPodGC" and stored is None:
             yield OutageCause("node-deleted", node, self._origins.of_field(NODES, "", node), "", key, share, True)
+        elif reason == "PreemptionByScheduler":
+            yield OutageCause("preempted", key, (flow, *self._origins.of_preemption(departure)), "", key)
         elif reason:
-            yield OutageCause("preempted" if reason == "PreemptionByScheduler" else "evicted", key, (flow,), "", key)
+            yield OutageCause("evicted", key, (flow,), "", key)
         elif is_deleting(pod.document) or not _exists(pod, self._objects):
-            yield OutageCause("deleted", key, (flow,), detail, key)
+            yield OutageCause("deleted", key, (flow,) if flow else self._origins.of_workload(pod), detail, key)
 
 
 def allowed_nodes(pod: Object, objects: Objects) -> list[str]:

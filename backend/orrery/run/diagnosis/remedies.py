@@ -7,11 +7,13 @@ from orrery.cluster import Cluster
 from orrery.kernel import MINUTE, SECOND, localized
 from orrery.kernel.faults import FAULTS
 from orrery.kernel.faults.injector import AppliedFault
-from orrery.machinery.objects import Object, condition_is_true, dig
+from orrery.machinery.objects import Object, condition_is_true, dig, node_name_of, pod_is_active
 from orrery.machinery.policies import quotas
+from orrery.machinery.quantity import milli
 from orrery.machinery.resource import Resource
 from orrery.machinery.resources import DEPLOYMENTS, HORIZONTALPODAUTOSCALERS, NODES, PODS, RESOURCEQUOTAS, STATEFULSETS
 from orrery.machinery.workloads.own_data import keeps_data
+from orrery.machinery.workloads.pod_resources import total
 from orrery.machinery.workloads.tolerations import untolerated
 from orrery.records.actions import MOST_REPEATED, RepeatedStep
 from orrery.records.availability import Improvement
@@ -56,8 +58,25 @@ def weakness_of(lost: Sequence[ListedEndpoint], namespace: str, objects: Objects
     ]
     if not spare or top.resource not in (DEPLOYMENTS, STATEFULSETS) or not _may_grow(top, pod, objects):
         return None
+    if not _has_room(spare, pod.document, objects):
+        return None
     left = origins.departure(lost[0].uid)
     return Weakness(top, lost[0].node, tuple(spare), left.cordon if left is not None else None)
+
+
+def _has_room(names: Sequence[str], pod: Object, objects: Objects) -> bool:
+    """Whether one of these nodes has the CPU and memory for another such Pod."""
+    pods = {name: [pod] for name in names}
+    for each in objects.all_of(PODS):
+        if pod_is_active(each.document):
+            pods.get(node_name_of(each.document), []).append(each.document)
+
+    def fits(name: str, resource: str) -> bool:
+        node = objects.get(NODES, "", name)
+        asked = sum(milli(total(each, "requests").get(resource, "0")) for each in pods[name])
+        return asked <= milli(dig(node and node.document, "status", "allocatable", resource, default="0"))
+
+    return any(fits(name, "cpu") and fits(name, "memory") for name in names)
 
 
 def _may_grow(workload: Stored, pod: Stored, objects: Objects) -> bool:

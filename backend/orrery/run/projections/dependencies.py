@@ -10,7 +10,7 @@ from urllib.parse import SplitResult
 
 from orrery.cluster import Cluster
 from orrery.etcd.events import EtcdApplied
-from orrery.machinery.objects import Object, controller_of, dig, labels_of, pod_is_active, uid_of
+from orrery.machinery.objects import Object, controller_of, dig, labels_of, namespace_of, pod_is_active, uid_of
 from orrery.machinery.resources import CONFIGMAPS, PODS, SERVICES
 from orrery.machinery.workloads.references import CONFIG_MAP, ConfigReference, config_references
 from orrery.records.availability import NeedsRecord
@@ -209,10 +209,18 @@ class Dependencies:
             with suppress(ValueError):  # the kubelet tells about a wrong reference, and the program about a wrong URL
                 reference = parse_reference(container.get("image", ""))
                 definition, image = self._images.defined.find(reference), self._images.described(reference)
-                urls = definition.calls if definition else ()
+                urls = definition.calls if definition and not self._is_set_aside(pod) else ()
                 if image is not None and image.executable is not None and image.executable.calls_arguments:
                     urls = (*urls, *(container.get("command") or ())[1:], *(container.get("args") or ()))
                 yield from map(parse, urls)
+
+    def _is_set_aside(self, pod: Object) -> bool:
+        """A changed label has taken it from its owner and its Services. It gets no requests, so it makes no calls."""
+        if controller_of(pod) or not dig(pod, "metadata", "generateName"):
+            return False
+        own = (each for each in self._objects.all_of(SERVICES) if each.namespace == namespace_of(pod))
+        selectors = (dig(each.document, "spec", "selector") for each in own)
+        return not any(each and each.items() <= labels_of(pod).items() for each in selectors)
 
     def _texts(self, group: _Group) -> Iterator[str]:
         for container in _containers(group.pod.document):

@@ -86,7 +86,8 @@ class Marks:
         """Such a fault also ends without a repair, with its container or Pod."""
         repair, place = f"heal-{event.fault}", f"{event.pod}/{event.container}"
         if not event.is_present and (over := self._troubles.follow(self._count + 1, repair, place)):
-            self._mark(event.time_ns, event.flow, "heal", place, over=over, fault=repair)
+            ended = "memory" if event.is_out_of_memory else "container"
+            self._mark(event.time_ns, event.flow, "heal", place, over=over, fault=repair, ended=ended)
 
     def _process_exited(self, event: ProcessExited) -> None:
         if event.source in self._leaders:

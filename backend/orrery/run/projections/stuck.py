@@ -81,7 +81,7 @@ class StuckObjects:
             elif each.resource is PODS and (state := self._state_of(each)):
                 groups.setdefault((group_of(each), state), []).append(each)
         yield from (self._of_refused(each) for each in self._suspects.values() if each.resource is REPLICASETS)
-        for (_, state), pods in groups.items():
+        for (_, state), pods in reversed(groups.items()):  # the newest is what somebody is looking at
             yield from self._of_pods(state, pods)
 
     def _of_hangs(self) -> Iterator[ProblemRecord]:

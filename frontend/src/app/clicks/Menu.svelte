@@ -12,6 +12,7 @@
 
   const { at, subject, neighbours = [] }: OpenMenu = $props();
   const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+  const ENDS: Record<string, number> = { Home: 0, End: -1 };
   const OWN_KEYS = ['Enter', ' ', 'Shift', 'Control', 'Alt', 'Meta'];
   let list: HTMLElement;
   const choice = $derived(subject.kind === 'zone' || subject.kind === 'cluster' ? null : subject);
@@ -37,11 +38,12 @@
   function keys(event: KeyboardEvent): void {
     const items = [...list.querySelectorAll<HTMLElement>('button:enabled')];
     const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : STEPS[event.key];
-    if (by) {
-      items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)?.focus();
+    const to = by ? (items.indexOf(document.activeElement as HTMLElement) + by) % items.length : ENDS[event.key];
+    if (to !== undefined) {
+      items.at(to)?.focus();
       event.preventDefault();
     } else if (!OWN_KEYS.includes(event.key)) close();
-    if (by || [...OWN_KEYS, 'Escape'].includes(event.key)) event.stopPropagation();
+    if (to !== undefined || [...OWN_KEYS, 'Escape'].includes(event.key)) event.stopPropagation();
   }
 </script>
 

@@ -12,6 +12,8 @@ import { COMMANDS } from '../commands';
 import type { Finding } from './ranking';
 
 const MOST_SUBJECTS = 40;
+/** What a class calls it. */
+const KILL = { en: 'kill', ko: '죽이기' };
 const LIKELY = ['Deployment', 'StatefulSet', 'DaemonSet', 'Service'];
 
 /** All subjects, the likeliest first. */
@@ -69,7 +71,7 @@ export function actionFindings(subjects: readonly Subject[], offered: readonly O
         title,
         String(subject.id),
       ),
-      about: searchable(action.command?.line ?? ''),
+      about: searchable(action.command?.line ?? '', /^(crash|delete)/.test(action.id) ? KILL : ''),
       run: () => activate(action, anchorOf()),
     }));
   });

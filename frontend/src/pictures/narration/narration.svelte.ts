@@ -13,7 +13,7 @@ import { store } from '../../state/store.svelte';
 import { localize } from '../../text/index.svelte';
 import type { ConsequenceRecord, Mark, MessageView, MessageOutcome, MomentRecord, Protocol, StoryLine, StoryRecord } from '../../wire';
 import { readingMs } from '../../model/reading';
-import { hopSentence, markSentence, storySentence } from './sentences';
+import { hopSentence, newsSentence, storySentence } from './sentences';
 import { isOwn } from '../services/services';
 import { problemsAt } from './problems';
 import { calmSentence, isOutdated, isStillTrue } from './situation';
@@ -41,10 +41,11 @@ const LINE_ON_MAP_MS = 2500;
 
 const BAD = ['no-leader', 'fault', 'node-not-ready', 'unschedulable', 'component-crash', 'eviction', 'alert', 'budget'];
 const GOOD = ['leader', 'heal', 'node-ready', 'pod-running', 'alert-resolved'];
-const SILENT = ['request'];
+/** A fault that has ended with its container was not repaired, so that is no good news. */
+const isSilent = ({ kind, args }: Mark) => kind === 'request' || args['ended'] === 'container';
 /** A story tells these in its own words. */
 const IN_STORIES = ['deploy', 'scale', 'delete', 'scheduled', 'pod-running'];
-const toneOf = (mark: Mark) => (BAD.includes(mark.kind) ? 'bad' : GOOD.includes(mark.kind) ? 'good' : 'busy');
+const toneOf = (mark: Mark) => (BAD.includes(mark.kind) || mark.args['ended'] === 'memory' ? 'bad' : GOOD.includes(mark.kind) ? 'good' : 'busy');
 const isRoutineOfAddon = ({ kind, subject }: Mark) => ['scheduled', 'pod-running'].includes(kind) && !isOwn(subject);
 const rank = (mark: Mark) => ['busy', 'good', 'bad'].indexOf(toneOf(mark));
 const table: Parameters<typeof isStillTrue>[1] = (type) => store.table(type);
@@ -158,7 +159,7 @@ class Narrator {
     for (const mark of store.timeline.marks) {
       if (mark.t_ns < from || mark.t_ns > ns || (mark.t_ns === from && mark.id <= this.heardId)) continue;
       this.heardId = Math.max(this.heardId, mark.id);
-      if (SILENT.includes(mark.kind) || isRoutineOfAddon(mark) || (story && IN_STORIES.includes(mark.kind))) continue;
+      if (isSilent(mark) || isRoutineOfAddon(mark) || (story && IN_STORIES.includes(mark.kind))) continue;
       if (this.news && this.newsMs < NEWS_MS && rank(this.news) > rank(mark)) continue;
       this.news = mark;
       this.newsMs = 0;
@@ -197,7 +198,7 @@ class Narrator {
   private sayMark(mark: Mark): void {
     this.news = null;
     if (this.line && this.line.end_ns <= mark.t_ns) this.line = null;
-    this.say(() => markSentence(mark), { tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
+    this.say(() => newsSentence(mark), { tone: toneOf(mark), protocol: null }, (ns) => isStillTrue(mark, table, marksAfter(mark, ns)));
   }
 
   private sayHop(message: MessageView, ns: number): void {

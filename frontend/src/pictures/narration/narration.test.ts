@@ -214,3 +214,8 @@ it('reports what happens at the very instant that the page is waiting at', () =>
   tell(300, { marks: [{ ...mark(1, 'heal', 'worker-1', { fault: 'restart-host' }), t_ns: now }], pace: { focus: null } });
   expect(narration()).toContain('worker-1');
 });
+
+it('tells the end of a leak as the kill that it is', () => {
+  tell(200, { marks: [mark(14, 'heal', 'shop/cart/cart', { fault: 'heal-leak-memory', ended: 'memory' })] });
+  expect([narration(), narrator.current.tone]).toEqual([expect.stringContaining('OOMKilled'), 'bad']);
+});

@@ -32,12 +32,11 @@ export function markSentence(mark: Mark): string {
       return t(mark.args['status'] === 'False' ? 'say.node-not-ready.itself' : 'say.node-not-ready', args);
     case 'fault':
     case 'heal': {
+      if (mark.args['ended'] === 'memory') return t('say.outOfMemory', args);
       const name = String(mark.args['fault'] ?? '');
       const definition = definitions.get(name);
       const otherwise = t(mark.kind === 'fault' ? 'say.fault.other' : 'say.heal', args);
-      const said = definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
-      const left = name === 'heal-all' && problemsAt((type) => store.table(type)).find((each) => each.needsEdit);
-      return left ? t('say.heal.left', { said, left: (left.story && left.text) || left.title }) : said;
+      return definition ? fillWords(definition.sentence, args) : tryText(`say.${mark.kind}.${name}`, otherwise, args);
     }
     case 'budget':
       return t(mark.subject === 'pods' || mark.subject === 'bytes' ? `say.budget.${mark.subject}` : 'say.budget.objects', args);
@@ -49,6 +48,13 @@ export function markSentence(mark: Mark): string {
     default:
       return t(`say.${mark.kind}` as TextKey, args);
   }
+}
+
+/** For the instant on the screen: after a repair, it adds what is still broken. */
+export function newsSentence(mark: Mark): string {
+  const said = markSentence(mark);
+  const left = mark.args['fault'] === 'heal-all' && problemsAt((type) => store.table(type)).find((each) => each.needsEdit);
+  return left ? t('say.heal.left', { said, left: (left.story && left.text) || left.title }) : said;
 }
 
 export function storySentence({ actor, text, setting }: StoryLine): string {

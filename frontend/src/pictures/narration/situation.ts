@@ -50,7 +50,7 @@ const memberOf = (subject: string, table: Tables) => [...table('raft').values()]
 
 const ACTIONS = ['fault', 'deploy', 'scale', 'delete'];
 /** Changes that leave no mark on the timeline. */
-const CHANGES = /^kubectl .*\b(set|rollout|patch|label|taint|expose|autoscale|create|apply) |^create nodes/;
+const CHANGES = /^kubectl .*\b(set|rollout|patch|label|taint|drain|cordon|delete|expose|autoscale|create|apply) |^create nodes/;
 const SAME_ACTION_NS = 1e9;
 
 /** A failure is over, or has done no harm, and somebody has done something else since. */

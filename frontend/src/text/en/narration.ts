@@ -92,4 +92,5 @@ export const narration = {
   'say.rollout': 'Rolling out {name}: {ready} of {count} new Pods ready.',
   'say.rolloutPaused': 'The rollout of {name} is paused until you resume it.',
   'say.autoscaler': 'An autoscaler manages {summary} (in use/target).',
+  'say.outOfMemory': '{subject} has run out of memory, and the kernel has killed it: OOMKilled.',
 } as const;

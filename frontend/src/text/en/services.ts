@@ -7,7 +7,7 @@ export const services = {
   'service.erring': 'requests fail',
   'service.partlyBecause': 'partly, because of {name}',
   'service.failing': 'fails because of {name}',
-  'service.starting': 'no ready Pod yet',
+  'service.starting': 'no Pod answers yet',
   'service.waitsFor': 'waits for {name}',
   'service.noPod': 'no Pod answers',
   'service.missing': 'does not exist',

@@ -92,4 +92,5 @@ export const narration = {
   'say.rollout': '{name} 롤아웃 중: 새 Pod {count}개 중 {ready}개가 준비되었습니다.',
   'say.rolloutPaused': '{name} 롤아웃은 재개할 때까지 멈춰 있습니다.',
   'say.autoscaler': '오토스케일러가 관리 중입니다: {summary} (사용률/목표)',
+  'say.outOfMemory': '{subject}의 메모리가 부족해 커널이 컨테이너를 종료했습니다(OOMKilled).',
 };

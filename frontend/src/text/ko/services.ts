@@ -7,7 +7,7 @@ export const services = {
   'service.erring': '요청 실패',
   'service.partlyBecause': '{name} 때문에 일부 실패',
   'service.failing': '{name} 때문에 실패',
-  'service.starting': '아직 준비된 Pod 없음',
+  'service.starting': '아직 응답하는 Pod 없음',
   'service.waitsFor': '{name} 대기 중',
   'service.noPod': '응답하는 Pod 없음',
   'service.missing': '서비스 없음',

@@ -1,4 +1,5 @@
 /** The order of objects and of their kinds. */
+import { ADDON_NAMESPACES } from '../../parts/namespaces';
 import type { KindView, ObjectRow } from '../../wire';
 
 const FIRST = [
@@ -27,8 +28,10 @@ function rank({ resource }: { resource: string }): number {
 /** Unhealthy objects come first. A warning Event is not itself unhealthy, so it only leads the other Events. */
 export function inUsualOrder(rows: readonly ObjectRow[]): ObjectRow[] {
   const isEvent = (row: ObjectRow) => Number(row.resource === 'events');
+  const isAddon = (row: ObjectRow) => Number(ADDON_NAMESPACES.test(row.namespace));
   return [...rows].sort(
-    (a, b) => isEvent(a) - isEvent(b) || HEALTHS[a.health] - HEALTHS[b.health] || rank(a) - rank(b),
+    (a, b) =>
+      isEvent(a) - isEvent(b) || HEALTHS[a.health] - HEALTHS[b.health] || rank(a) - rank(b) || isAddon(a) - isAddon(b),
   );
 }
 
