@@ -39,6 +39,7 @@ def script(*mishaps):
     (92161, script("0 crash-host lb 0", "3 click-allow-only prices 0", "6 isolate-zone zone-b 0")),
     (93006, script("0 delete-pod cart 0", "15 click-run-custom cart 0", "31 click-remove-worker worker-4 0")),
     (93013, script("0 crash-process cp-1/kube-controller-manager 15", "3 click-delete-object orders 0")),
+    (94013, script("0 isolate worker-4 65", "31 click-selector prices 20")),
     (0, script("0 no-selector cart 40", "6 delete-pod cart 0")),
 ])
 def test_outages_are_told_as_requests_meet_them_and_with_their_causes(seed, mishaps):

@@ -116,7 +116,7 @@ class _CallGraph:
         is_assumed = all(map(clients.get, self._blocked_behind(clients, follows_assumed=False)))
         is_assumed &= bool(service.working()) or not service.exists
         if not any(self._succeeds[route] for route in clients):
-            blocked = [route for route in blocked if self._rank(route) < 2] or blocked
+            blocked = self._decisive(blocked)
         circles = (*dict.fromkeys(self._circle_from(route) for route in blocked if route in self._circling),)
         if self._is_down[key]:
             return Standing("down", "", is_assumed, (*sorted(blocked, key=lambda each: each.service != key),), circles)
@@ -127,6 +127,14 @@ class _CallGraph:
         root = key if is_own else blocked[0].service if self._rank(blocked[0]) in (0, 2) else DNS
         because = "" if root == key else root
         return Standing("partly" if is_partly else "failing", because, is_assumed, (*blocked,), circles)
+
+    def _decisive(self, blocked: list[RequestRoute]) -> list[RequestRoute]:
+        """Those that explain why all requests fail. A failed lookup explains only its own client's requests, so unless
+        a Service is down, the routes that reach no server count too."""
+        worst = [route for route in blocked if self._rank(route) < 2]
+        if not worst or any(self._is_down[route.service] for route in worst):
+            return worst or blocked
+        return [route for route in blocked if self._rank(route) < 2 or not self._calls[route]]
 
     def _rank(self, route: RequestRoute) -> int:
         """A Service that is down explains most; then a name that does not resolve; then anything else."""
