@@ -105,8 +105,9 @@ export class Click {
     if (this.progress.status !== 0 && expectation.current === expected) expectation.clear();
   }
 
-  /** Says what to expect, and offers to undo the command in its own run. */
-  private announce({ id, of, undo, watch }: Command, run: Api): unknown {
+  /** Says what to expect, and offers to undo the command in its own run. Any change outdates the previous offer. */
+  private announce({ id, of, undo, watch, effect }: Command, run: Api): unknown {
+    if (effect !== 'report') forget();
     if (!undo) return undefined;
     const back = () => {
       forget();

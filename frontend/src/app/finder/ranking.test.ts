@@ -16,6 +16,6 @@ it('answers a question with the term, in either language', () => {
   expect(['what is a pod', 'What are Pods?', '파드가 뭐예요', '파드란'].map((search) => ranked(terms, search)[0]?.title)).toEqual(['Pod', 'Pod', 'Pod', 'Pod']);
 });
 it('prefers an action that is spelled out, and whole words to parts of words', () => {
-  const all = [finding('scene', 'How to add a worker'), finding('command', 'Add a worker'), finding('command', 'Restart the Pods'), finding('command', 'Restart ds')];
-  expect(['add a worker', 'ds restart'].map((search) => ranked(all, search)[0]?.title)).toEqual(['Add a worker', 'Restart ds']);
+  const all = [finding('scene', 'How to add a worker'), finding('command', 'Add a worker'), finding('command', 'Restart the Pods'), finding('command', 'Restart ds-1')];
+  expect(['add a worker', 'ds restart'].map((search) => ranked(all, search)[0]?.title)).toEqual(['Add a worker', 'Restart ds-1']);
 });

@@ -45,7 +45,7 @@ function byGrade(all: readonly Finding[], words: readonly string[]): Finding[] {
     // One word can be a name, but several words that spell out an action ask for it.
     const isExact = (!acts(kind) || words.length > 1) && names.split(/\n| ?[()]/).includes(words.join(' '));
     const grade = !matches(names, words) ? 2 : isExact ? 0 : 1;
-    const whole = names.split(/[\s/()]/);
+    const whole = names.split(/[\s/()]/).flatMap((name) => [name, ...name.split('-')]);
     const partial = acts(kind) ? words.filter((word) => !whole.includes(word)).length : 0;
     return [{ finding, score: (grade * (words.length + 1) + partial) * KINDS.length + KINDS.indexOf(kind) }];
   });

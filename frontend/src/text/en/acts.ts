@@ -51,5 +51,5 @@ export const acts = {
   'act.crashAll': 'Crash all {count}',
   'act.watch.crashAll': 'Expected: no {program} is left to take over. Running Pods keep running.',
   'act.general': 'General',
-  'act.nothingToUndo': 'Only the latest action can be undone. Repair ends all faults.',
+  'act.nothingToUndo': 'Nothing can be undone now. Repair ends all faults.',
 } as const;

@@ -51,5 +51,5 @@ export const acts = {
   'act.crashAll': '{count}개 모두 강제 종료',
   'act.watch.crashAll': '예상 결과: 대신할 {program}(이/가) 남지 않습니다. 실행 중인 Pod는 계속 실행됩니다.',
   'act.general': '일반',
-  'act.nothingToUndo': '마지막 작업만 되돌릴 수 있습니다. 모든 장애를 없애려면 복구를 누르세요.',
+  'act.nothingToUndo': '지금은 되돌릴 작업이 없습니다. 모든 장애를 없애려면 복구를 누르세요.',
 };
