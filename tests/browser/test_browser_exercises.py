@@ -81,8 +81,8 @@ def test_the_presenter_shows_a_students_cluster_without_the_name(chromium: Brows
 
 
 def test_back_and_forward_leave_and_reopen_an_exercise(stage):
-    begin(stage)
+    pod = begin(stage)
     stage.page.go_back()
     stage.part("exercise-run-this-pod").wait_for()
     stage.page.go_forward()
-    stage.expect(lambda: "nginx:1.277" in stage.shown("found"))
+    stage.expect(lambda: pod in stage.shown("task"))
