@@ -224,7 +224,7 @@ class ServicePods:
         if obstacle is None:
             return
         injected = self._of_program(pod) if obstacle.kind in ("hung", "no-pod", "closed", "not-listening") else []
-        if obstacle.kind == "closed" and pod is not None and self._runs_whole(pod.document):
+        if obstacle.kind == "closed" and pod is not None and self._all_containers_run(pod.document):
             injected = [each for each in injected if each.kind == "crash-loop"]  # only this one keeps a port closed
         if injected:
             yield from injected
@@ -247,7 +247,7 @@ class ServicePods:
         else:
             yield from self._why_exited(obstacle.node)
 
-    def _runs_whole(self, pod: Object) -> bool:
+    def _all_containers_run(self, pod: Object) -> bool:
         node = self._cluster.pods.nodes.get(node_name_of(pod))
         running = {each.launch.container for each in node.machine.containers_of(uid_of(pod))} if node else set()
         return all(each["name"] in running for each in pod["spec"]["containers"])
