@@ -24,7 +24,7 @@
     return () => void (teaching.isWaiting = false);
   });
   $effect(() => {
-    if (!access.may('present') || !id) return;
+    if (!access.may('present') || !id || teaching.collecting) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ask = async () => {
       prepared = await api.prepare(id, teaching.playing?.step ?? 0).catch(() => undefined); // each step tells its own problem

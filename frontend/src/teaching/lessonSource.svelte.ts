@@ -143,7 +143,7 @@ class LessonSource implements Source {
     playback.seek(hasJoined && waits ? null : shown.from_ms, shown.plays);
     setTimeout(() => {
       backend.warmUp?.();
-      for (const each of shown.ahead)
+      for (const each of teaching.collecting ? [] : shown.ahead)
         stepsUpTo(each)
           .then((steps) => loadPicture(steps.at(-1)!))
           .catch(() => undefined); // it is told when it is needed
