@@ -85,7 +85,7 @@ class _EtcdCall:
         self._call.put(data)
         self._waiting_bytes = self._waiting_bytes + len(data) if self._call.waiting else 0
         if self._waiting_bytes > MAX_WAITING:
-            self._end("ResourceExhausted", "the client is too slow for what it asked for")
+            self._end("ResourceExhausted", "the client is reading the response too slowly")
             self._close()
 
     def _end(self, code: str, text: str) -> None:

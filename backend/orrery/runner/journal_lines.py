@@ -66,11 +66,11 @@ class JournalSummary(NamedTuple):
         if not self.lost:
             return ""
         more = self.lost - self.unplaced - len(self.gaps)
-        further = localized("further damaged places: {count}", "손상된 곳이 {count}군데 더 있습니다.", count=more)
+        further = localized("other damaged sections: {count}", "손상된 곳이 {count}군데 더 있습니다.", count=more)
         return joined(
             self._amount(), *(gap.place() for gap in self.gaps), further if more else "", self._unknown_place(),
             localized(
-                "the run continues without what is lost, so its result may differ from the recording",
+                "the run continues without the lost actions, so its result may differ from the recording",
                 "잃은 작업 없이 이어 가므로 결과가 기록과 다를 수 있습니다.",
             ),
         )
@@ -83,7 +83,7 @@ class JournalSummary(NamedTuple):
                 lost=self.lost, total=self.intact + self.lost,
             )
         return localized(
-            "the run's journal is too short: {lost} of {total} actions are missing",
+            "the run's journal is truncated: {lost} of {total} actions are missing",
             "실행의 저널에서 작업 {total}개 중 {lost}개가 사라졌습니다.",
             lost=self.lost, total=self.intact + self.lost,
         )
@@ -92,7 +92,7 @@ class JournalSummary(NamedTuple):
         if not self.unplaced or self.last is None:
             return ""
         return localized(
-            "the file does not show the time of {count} of them, and its last action is {last}",
+            "the file has no timestamp for {count} of them, and its last action is {last}",
             "그중 {count}개는 시각을 알 수 없으며, 마지막으로 남은 것은 {last}입니다.",
             count=self.unplaced, last=self.last.name(),
         )

@@ -109,7 +109,7 @@ class _Exchange:
         self._waiting.end()
         if not self._has_begun:
             _answer(self._call, failure(
-                503, "ServiceUnavailable", "the cluster ended the request without an answer"
+                503, "ServiceUnavailable", "the cluster ended the request without a response"
             ))
         self._call.end()
 

@@ -109,7 +109,7 @@ class _StreamCall:
             self._waiting_bytes = self._waiting_bytes + len(data) if self._call.waiting else 0
         self._call.put(item)
         if self._waiting_bytes > MAX_OUTPUT:
-            self._fail("the client is too slow for the output")
+            self._fail("the client is reading the output too slowly")
 
     def _fail(self, message: str) -> None:
         self._call.put({"channel": ERROR, "data": failure(500, "InternalError", message).body})

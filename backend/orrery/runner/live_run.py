@@ -37,7 +37,7 @@ ANSWER_S = 20.0  # how long an action waits for the cluster, also if its page is
 CHECK_S = 0.05  # how often a client that waits for the clock looks at it
 ETCD = "etcd"  # the name of a member's process
 TIME_IS_UP = localized(
-    "this exam is over, so nothing can be done in its cluster", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
+    "this exam is over, so its cluster is read-only", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
 )
 _AFTER_THE_END = (
     HELP, TRY, TRIED, BLAMED, "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",
@@ -143,14 +143,14 @@ class LiveRun(Simulation):
             pace.skip()
         elif request.action == "mode":
             if request.mode is None:
-                raise ValueError("mode is missing: it is cinematic, real-time or fastest")
+                raise ValueError("mode is missing: use cinematic, real-time or fastest")
             pace.mode = request.mode
             if request.every_message is not None:
                 pace.every_message = request.every_message
             pace.rate = pace.factor = 1.0
         elif request.action == "factor":
             if request.factor is None:
-                raise ValueError("factor is missing: a number above 0")
+                raise ValueError("factor is missing: use a number above 0")
             pace.factor = request.factor
         elif request.action == "focus":
             pace.focus = request.flow

@@ -108,7 +108,7 @@ def _prepare_section(run: LiveRun, call: OpenCall) -> None:
 
 def _play(run: LiveRun, call: OpenCall, player: ScenePlayer) -> None:
     if run.exercise.attempt is not None:
-        call.fail("no scene can play in an exercise")
+        call.fail("scenes cannot be played during an exercise")
         return
     run.player = player
     run.pace.play()

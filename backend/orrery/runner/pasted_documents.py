@@ -32,7 +32,7 @@ def read_objects(text: str) -> list[dict[str, Any]]:
         ))
     if len(objects) > MAX_OBJECTS:
         raise PasteError(localized(
-            "these are {count} objects; at most {most} are applied at once",
+            "there are {count} objects, but at most {most} can be applied at once",
             "오브젝트가 {count}개입니다. 한 번에 {most}개까지 적용할 수 있습니다.",
             count=len(objects), most=MAX_OBJECTS,
         ))
@@ -74,8 +74,8 @@ def _check(found: dict[str, Any], number: int) -> None:
             raise PasteError(wrong, f"document {number}: {key}")
     if found["kind"] == "Cluster" and found["apiVersion"].startswith("orrery.dev/"):
         wrong = localized(
-            "document {number} configures a cluster, which is only possible at its start: see the guide Configure a "
-            "cluster. To define an image now, paste a document of the kind Image",
+            "document {number} configures a cluster, which is only possible at startup: see the guide Configure a "
+            "cluster. To define an image now, paste a document of kind Image",
             "{number}번째 문서는 클러스터 설정이며, 클러스터를 시작할 때만 적용할 수 있습니다. Configure a cluster "
             "가이드를 참고하세요. 지금 이미지를 정의하려면 kind가 Image인 문서를 붙여 넣으세요.",
             number=number,

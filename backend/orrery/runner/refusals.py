@@ -17,7 +17,7 @@ UNEXPECTED = localized(
 )
 NO_HELP_IN_EXAM = localized("an exam has no hints or aids", "시험에서는 힌트나 도움을 받을 수 없습니다.")
 PAUSED_FOR_VOTE = localized(
-    "your branch is paused while the class votes, until the lesson shows the answer",
+    "your branch is paused while the class votes; it will resume when the answer is shown",
     "투표하는 동안에는 내 브랜치가 멈춥니다. 수업에서 정답이 나오면 계속됩니다.",
 )
 NO_CLASS = localized("this server has no class", "수업 모드로 시작한 서버가 아닙니다.")
@@ -46,7 +46,7 @@ def unknown_flow(flow: int) -> Refusal:
     return Refusal(
         404,
         localized(
-            "flow {flow} is not recorded any more, or has not begun",
+            "flow {flow} is no longer in the recording or has not started yet",
             "{flow}번 흐름은 기록에서 지워졌거나 아직 시작되지 않았습니다.",
             flow=flow,
         ),
@@ -55,7 +55,7 @@ def unknown_flow(flow: int) -> Refusal:
 
 
 def cannot_answer(error: Exception) -> str:
-    return localized("the run cannot answer: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error))
+    return localized("the run cannot respond: {error}", "실행이 응답할 수 없습니다: {error}", error=str(error))
 
 
 def refuse(code: int, message: str, field: str = "") -> HttpReply:

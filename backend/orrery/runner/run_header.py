@@ -39,7 +39,7 @@ def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
     text = path.read_bytes()
     if read_intact(path, orjson.loads) is not None and (has_checksum(text) or LATER_FORMAT.search(text)):
         raise ValueError(localized(
-            "a later release of Orrery has stored this run: open it with that release",
+            "this run was saved by a later release of Orrery: open it with that release",
             "더 새로운 Orrery 버전이 저장한 실행입니다. 그 버전으로 여세요.",
         ))
     if header is not None:
@@ -47,12 +47,12 @@ def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
     header = _from_recording(text, recording)
     if header is None:
         raise ValueError(localized(
-            "the run's file run.json is damaged, so its cluster is not known: restore the file from a backup, or "
-            "delete the run",
+            "the run's file run.json is damaged, so its cluster configuration is unknown: restore the file from a "
+            "backup, or delete the run",
             "실행의 run.json 파일이 손상되어 클러스터 설정을 알 수 없습니다. 백업에서 복원하거나 실행을 삭제하세요.",
         ))
     return header, localized(
-        "the run's file run.json was damaged and is restored from the recording: only its name may be missing",
+        "the run's file run.json was damaged and has been restored from the recording: only its name may be missing",
         "실행의 run.json 파일이 손상되어 기록에서 복구했습니다. 실행의 이름만 없어졌을 수 있습니다.",
     )
 

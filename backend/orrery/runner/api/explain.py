@@ -65,7 +65,7 @@ def explain(request: ExplainRequest) -> HttpReply:
         objects = parse_objects(request.objects, most=MAX_VALUES)
         if len(objects) > MAX_OBJECTS:
             message = localized(
-                "there are {count} objects, and the limit is {most}; 'orrery explain' on the command line has none",
+                "there are {count} objects, but the limit is {most}; 'orrery explain' on the command line has no limit",
                 "오브젝트가 {count}개입니다. 여기서는 {most}개까지 봅니다. 더 많으면 명령줄의 'orrery explain'을 "
                 "쓰세요.",
                 count=f"{len(objects):,}",
@@ -87,8 +87,10 @@ def explain(request: ExplainRequest) -> HttpReply:
     pending = len(cluster.pending)
     for decided in decide_pending(cluster, options, request.scheduler or None):
         if len(decisions) == MAX_PODS or rows <= 0 or time.monotonic() - begun_s > WALL_S:
-            cluster.warn(f"Of {pending:,} Pods without a node the first {len(decisions):,} were decided; there is no "
-                       "time or room for more here.")
+            cluster.warn(
+                f"Only the first {len(decisions):,} of {pending:,} unscheduled Pods were evaluated before the time or "
+                "size limit was reached.",
+            )
             break
         profile = profiles.get(decided.scheduler)
         problems = problems_of(decided.pod, cluster.wrong_values.get(decided.pod.uid, ()))

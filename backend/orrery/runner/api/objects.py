@@ -119,7 +119,7 @@ def pod_logs(
     kind = inventory.find(resource)
     if kind is None or kind not in (PODS, *WITH_PODS):
         message = localized(
-            "'{resource}' have no logs: name a Pod or a workload",
+            "'{resource}' have no logs: specify a Pod or a workload",
             "{resource} 리소스에는 로그가 없습니다. Pod나 워크로드를 지정하세요.", resource=resource,
         )
         raise Refusal(404, message, "resource")

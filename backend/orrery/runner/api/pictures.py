@@ -39,7 +39,7 @@ def picture(live_run: LiveRun, name: str, subjects: Annotated[str, Field(max_len
     need_aid(live_run, "pictures")
     if name not in PICTURES:
         raise Refusal(404, localized(
-            "There is no picture '{name}'. There are: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",
+            "There is no picture '{name}'. Available pictures: {names}.", "{name} 그림이 없습니다. 있는 그림: {names}.",
             name=name, names=list(PICTURES),
         ))
     try:

@@ -37,7 +37,7 @@ def why(live_run: LiveRun, subject: Annotated[str, Field(max_length=600)], at_ns
     story = WhyStories(live_run.cluster, live_run.projections, _instant(live_run, at_ns)).about(subject)
     if story is None:
         raise Refusal(404, localized(
-            "Nothing is known about {subject} at this instant.", "이 시점의 {subject}에 대한 기록이 없습니다.",
+            "Nothing is known about {subject} at this moment.", "이 시점의 {subject}에 대한 기록이 없습니다.",
             subject=subject,
         ), "subject")
     return story
@@ -50,7 +50,7 @@ def messages(live_run: LiveRun, event: int, after: int = 0) -> list[EventBrief]:
     found = messages_of(live_run.history, event, after)
     if found is None:
         raise Refusal(404, localized(
-            "The messages of this step are no longer kept.", "이 단계의 메시지는 기록에서 지워졌습니다.",
+            "This step's messages are no longer available.", "이 단계의 메시지는 기록에서 지워졌습니다.",
         ), "event")
     return found
 

@@ -29,7 +29,7 @@ def cluster_steps(script: Sequence[ScriptedFault], hosts: Hosts) -> tuple[list[S
         if fault.kind == "change":
             steps += _change(fault, hosts)
         elif fault.members and not hosts_hit:
-            notes.append("faults of machines that are not members yet are left out")
+            notes.append("faults on machines that are not members yet are left out")
         elif fault.kind.startswith(CRASH_PREFIX):
             arguments = {"host": hosts_hit[0], "condition": fault.kind.removeprefix(CRASH_PREFIX), "for_ns":
             fault.for_ns,
@@ -107,15 +107,17 @@ EQUIVALENTS: dict[str, Callable[[ScriptedFault, Hosts], list[ScriptedFault]]] = 
 """Faults that the etcd tests have too."""
 
 NOTES = {
-    "crash-after-write": "a crash between a write and its answer happens just after the answer",
-    "crash-before-apply": "a crash before entries are applied happens just after that",
-    "crash-at-change": "a crash before a membership change takes effect happens just after that",
-    "crash-at-snapshot": "a crash when a part of a snapshot arrives happens while the part is on its way",
+    "crash-after-write": "a crash between a write and its response happens just after the response",
+    "crash-before-apply": "a crash before entries are applied happens just afterwards instead",
+    "crash-at-change": "a crash before a membership change takes effect happens just afterwards instead",
+    "crash-at-snapshot": "a crash on receiving a snapshot chunk happens while the chunk is still in transit",
     "lossy-member": "a member that loses the messages it sends also loses some that it receives",
     "doubling": "no message arrives twice, because this network does not duplicate any",
-    "reordering": f"messages are not reordered, but {EXTRA_LATENCY_S * 1000:.0f} ms late",
-    "clock": "the clock is wrong by what it would have gained or lost, but runs at the right speed, so Raft is not "
-    "affected",
+    "reordering": f"messages are delayed by {EXTRA_LATENCY_S * 1000:.0f} ms instead of being reordered",
+    "clock": (
+        "the clock is off by the time it would have gained or lost, but runs at the right speed, so Raft is not "
+        "affected"
+    ),
     "change": "members are added and removed one at a time, not with a joint configuration",
     "snapshot": "members save snapshots when their log is long enough, not at a given time",
 }

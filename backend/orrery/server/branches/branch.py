@@ -83,7 +83,7 @@ class BranchStatus:
                 name=name, percent=int(100 * self.progress),
             )
         return localized(
-            "branch '{name}' is not ready yet: {percent} % of its run has been replayed, about {seconds} s are left",
+            "branch '{name}' is not ready yet: {percent} % of its run has been replayed (about {seconds} s left)",
             "브랜치 {name}(을/를) 준비하는 중입니다. 실행을 {percent}% 재현했고, 약 {seconds}초 남았습니다.",
             name=name, percent=int(100 * self.progress), seconds=self.left_s,
         )
@@ -206,7 +206,7 @@ class Branch:
     def check_reached(self, t_ns: int) -> None:
         if not self.begun_ns <= t_ns <= self.now_ns:
             raise ValueError(localized(
-                "a branch can only start at a moment that its parent has reached",
+                "a branch cannot start at a point that its parent has not reached yet",
                 "브랜치는 이미 지나온 순간에서만 만들 수 있습니다.",
             ))
 

@@ -137,7 +137,7 @@ class BranchStarter:
 
     async def _recover(self, branch: Branch) -> None:
         if branch.process is not None and (most_bytes := branch.process.watchdog.exceeded_bytes):
-            log.error("The run of branch '%s' has reached its memory limit and was stopped.", branch.name)
+            log.error("The run of branch '%s' reached its memory limit and was stopped.", branch.name)
             branch.status.change("failed", localized(
                 "the run needed more than {size} of memory and was stopped: go back to a moment before the cause and "
                 "create a branch there, or start the server with a larger --run-memory",
@@ -175,7 +175,7 @@ class BranchStarter:
         """Replays the run of a process that has ended by itself, unless it has taken too much memory."""
         if not self._owner.is_wanted(branch):
             return
-        log.error("The process of branch '%s' ended unexpectedly.", branch.name)
+        log.error("The process of branch '%s' exited unexpectedly.", branch.name)
         branch.lose_process()
         self._owner.on_branches_ended()
         self._owner.announce()

@@ -123,7 +123,7 @@ class RunConnection:
                 try:
                     self._on_news(*values)
                 except Exception as raised:  # it must not close the connection, which would end the run
-                    log.error("News of a run could not be handled.", exc_info=raised)
+                    log.error("An update from a run could not be handled.", exc_info=raised)
                 continue
             call = self._calls.get(number)
             if call is None:

@@ -19,11 +19,11 @@ TRIES = 5  # to replay a run, if its processes end before the step at which the 
 PAUSE_AT, GIVE_UP_AT = 4, 10  # ends in a row at about the same instant
 FORGET_S = 300.0  # a process that has lived longer begins a new row
 REPLAYED = localized(
-    "the run's process ended unexpectedly; the run was replayed and continues",
+    "the run's process exited unexpectedly; the run was replayed and has resumed",
     "실행의 프로세스가 예기치 않게 종료되어 실행을 다시 재현했습니다. 이어서 진행합니다.",
 )
 REPLAYED_AFTER_HANG = localized(
-    "the run's process did not answer and was ended; the run was replayed and continues",
+    "the run's process stopped responding and was killed; the run was replayed and has resumed",
     "실행의 프로세스가 응답하지 않아 종료하고 실행을 다시 재현했습니다. 이어서 진행합니다.",
 )
 
@@ -56,8 +56,8 @@ class Recovery:
             self._early_ends += 1
             if self._early_ends >= TRIES:
                 raise RunCallFailed(localized(
-                    "the run's process has ended {count} times while the run was replayed; the run is still on the "
-                    "disk: open it again later",
+                    "the run's process crashed {count} times during replay; the run is still on disk, so try opening "
+                    "it again later",
                     "실행을 재현하다가 프로세스가 {count}번 종료되었습니다. 실행은 저장되어 있으니 나중에 여세요.",
                     count=TRIES,
                 ))
@@ -71,15 +71,15 @@ class Recovery:
         self._now_ns, self._ended_s, self._step = now_ns, monotonic(), step
         if self._ends >= GIVE_UP_AT:
             raise RunCallFailed(localized(
-                "the run's process ends at this moment each time: create a branch from an earlier moment",
+                "the run's process always crashes at this point: create a branch from an earlier moment",
                 "이 순간마다 실행의 프로세스가 종료됩니다. 더 이른 순간에서 브랜치를 만드세요.",
             ))
         left_out = self._folder.leave_out_last() if is_same_step and not self.has_left_out else None
         if left_out is not None:
             self._ends, self._step, self.has_left_out = 0, None, True
             return localized(
-                "the run's process ended twice at the same step; the run now stops before the last action ({kind}), "
-                "which is left out",
+                "the run's process crashed twice at the same step, so the last action ({kind}) was dropped and the "
+                "run now stops just before it",
                 "실행의 프로세스가 같은 단계에서 두 번 종료되었습니다. 마지막 작업({kind})을 빼고 그 직전에서 "
                 "멈췄습니다.",
                 kind=left_out.kind,
@@ -89,8 +89,8 @@ class Recovery:
             with suppress(OSError):  # on a full disk it is tried again, as long as that is allowed
                 self._folder.write_position(position._replace(paused=True))
                 return localized(
-                    "the run's process has ended several times at about this moment, so the run is paused with all its "
-                    "actions: play to try again, or create a branch from an earlier moment",
+                    "the run's process crashed several times around this point, so the run is paused with all its "
+                    "actions intact: press play to try again, or create a branch from an earlier moment",
                     "이 무렵에 실행의 프로세스가 여러 번 종료되어 모든 작업을 유지한 채 일시 정지했습니다. "
                     "재생해서 다시 시도하거나 더 이른 순간에서 브랜치를 만드세요.",
                 )

@@ -37,7 +37,7 @@ log = logging.getLogger("orrery.server.branches")
 MAX_BRANCHES = 64
 PROGRESS_EVERY_S = 0.25
 NO_MEMORY = localized(
-    "this machine has too little memory for another branch: close one first",
+    "this machine does not have enough memory for another branch: close one first",
     "이 컴퓨터의 메모리가 부족해 브랜치를 더 만들 수 없습니다. 먼저 하나를 닫으세요.",
 )
 
@@ -134,7 +134,7 @@ class RunManager:
         branch = self.branches.get(branch_id)
         if branch is None:
             raise LookupError(localized(
-                "there is no branch '{branch}' any more", "브랜치 {branch}(은/는) 이제 없습니다.", branch=branch_id
+                "branch '{branch}' no longer exists", "브랜치 {branch}(은/는) 이제 없습니다.", branch=branch_id
             ))
         return branch
 
@@ -330,7 +330,7 @@ class RunManager:
             self.remove(unused.id)
         if len(self.branches) >= self.most:
             raise ValueError(localized(
-                "there are {count} branches already: close one first",
+                "there are already {count} branches: close one first",
                 "브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.", count=self.most,
             ))
         if not self._make_room():
@@ -357,7 +357,7 @@ class RunManager:
         """Begins a new main run if the earlier one could not be opened."""
         self.on_branches_ended()
         if branch is self.branches.get(MAIN) and branch.state == "failed":
-            log.error("The run could not be continued, so a new one begins: %s", branch.status.message)
+            log.error("The run could not be resumed, so a new one is starting: %s", branch.status.message)
             await self.begin()
 
     def is_wanted(self, branch: Branch) -> bool:

@@ -83,7 +83,7 @@ class RunStore:
         if known.exists() and read_intact(known, orjson.loads) != FORMAT:
             if LATER_FORMAT.search(known.read_bytes()):
                 raise StoreError(f"{root} was written by a later release of Orrery: choose another folder with --data")
-            log.warning("%s was damaged and is written again: nothing is missing.", known)
+            log.warning("%s was damaged and has been rewritten: nothing is missing.", known)
             keep_original(known)
             replace_file(known, orjson.dumps(FORMAT))
         elif not known.exists():
@@ -156,7 +156,7 @@ class RunStore:
                     found.append((is_same, state.address == address, path.stat().st_mtime, path.parent, state))
             except (OSError, ValueError) as error:
                 if path.exists() and not self._is_busy(RunFolder(path.parent)):
-                    log.warning("The run in %s is not continued: %s.", path.parent, error_message(error))
+                    log.warning("The run in %s was not resumed: %s.", path.parent, error_message(error))
         chosen = None
         for is_same, is_here, _, path, state in sorted(found, key=lambda each: each[:3], reverse=True):
             folder = RunFolder(path)
@@ -179,7 +179,7 @@ class RunStore:
         self._opened[main.id] = main
         state = read_copy(path, _server_state)
         main.report(restored_from_copy(SERVER) if state is not None else localized(
-            "the list of the server's branches was damaged: open them from the list of earlier runs",
+            "the server's branch list was damaged: open the branches from the list of earlier runs",
             "서버의 브랜치 목록이 손상되었습니다. 브랜치는 이전 실행 목록에서 여세요.",
         ))
         return state or ServerState(
@@ -272,7 +272,7 @@ class RunStore:
     def _reserve(self, run: str) -> RunFolder:
         if not self._lock(self._find(run)):
             raise StoreError(localized(
-                "another Orrery server shows this run now: close it there first",
+                "this run is open on another Orrery server: close it there first",
                 "다른 Orrery 서버가 이 실행을 보여 주고 있습니다. 먼저 거기서 닫으세요.",
             ))
         return self._find(run)  # it may have been deleted meanwhile
@@ -331,7 +331,8 @@ class RunStore:
 
 
 MAY_DIFFER = localized(
-    "recorded with another release of Orrery: the recording stays as it was, but the run may differ when it continues",
+    "recorded with another release of Orrery: the recording is unchanged, but the run may behave differently when it "
+    "resumes",
     "다른 Orrery 버전에서 기록했습니다. 기록은 그대로 볼 수 있지만 이어서 실행하면 결과가 다를 수 있습니다.",
 )
 

@@ -48,7 +48,7 @@ class Ballot(BaseModel):
         """Begins the next round. Raises ValueError."""
         if len(self.rounds) >= MAX_ROUNDS:
             raise ValueError(localized(
-                "the class has voted twice already: reset the votes to start over",
+                "the class has already voted twice: reset the votes to start over",
                 "이미 두 번 투표했습니다. 처음부터 하려면 투표를 초기화하세요.",
             ))
         self.rounds.append(VotingRound())

@@ -52,7 +52,10 @@ class ClassFolder:
                 path.replace(self._path)
                 os.close(self._lock)
                 self._lock = lock
-                say(f"This server continues with the votes and students of port {path.name}. Another --data has none.")
+                say(
+                    f"This server is reusing the votes and students from port {path.name}. To start afresh, use a "
+                    "different --data folder.",
+                )
                 return
 
 
@@ -84,4 +87,4 @@ def _move(source: Path, target: Path, say: Callable[[str], object]) -> None:
     replace_file(target, source.read_bytes())
     os.utime(target, (written_s, written_s))  # roles expire by it
     source.replace(kept)
-    say(f"{source} is now {target}. A copy stays in {kept}.")
+    say(f"{source} was moved to {target}. A copy remains in {kept}.")

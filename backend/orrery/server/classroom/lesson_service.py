@@ -171,7 +171,8 @@ class LessonService:
             tried = position.RowTried(place, row, results, lasted_s=lasted_s)
         except Refusal as refusal:
             tried = position.RowTried(place, row, problem=words(localized(
-                "this row could not be tried: {reason}", "이 행을 시험하지 못했습니다: {reason}", reason=refusal.message
+                "this row could not be tested: {reason}", "이 행을 시험하지 못했습니다: {reason}",
+                reason=refusal.message,
             )))
         self._apply(tried)
         await self.save()

@@ -262,7 +262,7 @@ def _try(teaching: Teaching, row: int) -> list[Effect]:
 def _vote(teaching: Teaching, vote: Vote) -> None:
     question, asked = teaching.caption.placed.step.question, vote.asked
     if question is None or teaching.caption.kind != "question" or teaching.caption.placed.place != asked.question:
-        raise ValueError(localized("this question is over", "이미 지나간 질문입니다."))
+        raise ValueError(localized("this question is closed", "이미 지나간 질문입니다."))
     if asked.option >= len(question.options):
         raise ValueError(NOT_NOW)
     teaching.ballot.cast(vote.voter, asked.round, asked.option, vote.device)

@@ -29,7 +29,7 @@ MOST_KNOWN = 5_000  # sections that pages can ask for
 MOST_IN_MEMORY = 24
 LONGEST_STEP_S = 180.0
 UNKNOWN = localized(
-    "this server does not have this part of the lesson any more: open the lesson again",
+    "this part of the lesson is no longer on the server: open the lesson again",
     "서버에 수업의 이 부분이 더 이상 없습니다. 수업을 다시 여세요.",
 )
 NO_STEP = localized("the section has no such step", "구간에 그런 단계가 없습니다.")
@@ -38,7 +38,7 @@ TOO_SLOW = localized(
     limit=round(LONGEST_STEP_S),
 )
 INTERRUPTED = localized(
-    "the process that prepared it has ended, perhaps for lack of memory; go to this step again to try once more",
+    "the process preparing it exited, possibly because it ran out of memory; return to this step to try again",
     "준비하던 프로세스가 종료되었습니다. 메모리가 부족했을 수 있습니다. 이 단계로 다시 이동하면 한 번 더 시도합니다",
 )
 
@@ -187,7 +187,8 @@ class Preparer:
         except OSError as error:
             if not self._has_warned:
                 log.warning(
-                    "Prepared lessons cannot be kept in %s (%s), so they are prepared again each time. XDG_CACHE_HOME "
-                    "names another folder.", self._cache.folder, error.strerror,
+                    "Prepared lessons cannot be cached in %s (%s), so they are prepared again each time. Set "
+                    "XDG_CACHE_HOME to use a different folder.",
+                    self._cache.folder, error.strerror,
                 )
             self._has_warned = True

@@ -186,7 +186,7 @@ class ClassroomFile:
         except (OSError, ValidationError):
             kept = self._path.with_suffix(".unreadable")
             self._path.replace(kept)
-            log.warning("The last lesson and its votes cannot be read. Their file is now %s.", kept)
+            log.warning("The last lesson and its votes cannot be read. Their file has been renamed to %s.", kept)
             return ClassroomState()
 
     async def save(self) -> None:

@@ -23,13 +23,13 @@ def connect(address: str) -> Any:
     except ImportError:
         raise RemoteError(f"Ray is missing or too old: {INSTALL_RAY}") from None
     if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
-        raise RemoteError(f"Ray {ray.__version__} is too old, and may let anybody run programs: {INSTALL_RAY}")
+        raise RemoteError(f"Ray {ray.__version__} is too old and may allow anyone to run programs: {INSTALL_RAY}")
     _check_reachable(address)
     try:
         ray.init(address=address, configure_logging=False, log_to_driver=False)
     except AuthenticationError:
         raise RemoteError(
-            f"the Ray cluster at {address} refuses this user: copy ~/.ray/auth_token from its first machine"
+            f"the Ray cluster at {address} rejected this user: copy ~/.ray/auth_token from its first machine"
         ) from None
     except (ConnectionError, RuntimeError) as error:
         reason = " ".join(str(error.__cause__ or error).split())
@@ -43,7 +43,7 @@ def connect(address: str) -> Any:
 
 def differs(machine: str, known: str) -> str:
     """The message for a machine with another release of Orrery."""
-    return f"{machine} has Orrery {known}, and this machine {release()}: install the same release on all machines"
+    return f"{machine} has Orrery {known}, and this machine has {release()}: install the same release on all machines"
 
 
 def _check_reachable(address: str) -> None:
@@ -66,4 +66,4 @@ def _check_grpc(address: str) -> None:
         try:
             grpc.channel_ready_future(channel).result(REACHED_WITHIN_S)
         except grpc.FutureTimeoutError:
-            raise RemoteError(f"what answers at {address} is not a Ray cluster") from None
+            raise RemoteError(f"the server at {address} is not a Ray cluster") from None

@@ -119,7 +119,7 @@ class RayMachine(RunProcesses):
             raise RunLost(differs(name, known))
         if not has_room:
             raise RunLost(localized(
-                "the machines have too little memory for another branch: close one first",
+                "no machine has enough memory for another branch: close one first",
                 "컴퓨터들의 메모리가 부족해 브랜치를 더 만들 수 없습니다. 먼저 하나를 닫으세요.",
             ))
         if self._receiving is None:
@@ -135,7 +135,7 @@ class RayMachine(RunProcesses):
         except self._ray.exceptions.RayError:
             self._lose()
             raise RunLost(localized(
-                "the machine {name} cannot be reached, or has no Orrery",
+                "the machine {name} cannot be reached or does not have Orrery installed",
                 "{name} 컴퓨터에 연결할 수 없거나 Orrery가 설치되어 있지 않습니다.", name=self.name,
             )) from None
 
@@ -190,7 +190,7 @@ class RayMachine(RunProcesses):
                     link.take(output.data)
                 await asyncio.sleep(TAKE_EVERY_S)
         except RunLost as error:
-            log.warning("The machine %s is lost: %s.", self.name, error)
+            log.warning("Lost contact with machine %s: %s.", self.name, error)
             self._lose()
 
     def _write_files(self, taken: list[RunOutput]) -> None:

@@ -28,7 +28,7 @@ class ClusterExecutor(Executor):
                 machine, known, value = computed.result()
             except self._error as error:
                 last_line = str(error).strip().rpartition("\n")[2]
-                result.set_exception(RemoteError(f"a machine of the Ray cluster failed: {last_line}"))
+                result.set_exception(RemoteError(f"a machine in the Ray cluster failed: {last_line}"))
                 return
             if known == release():
                 result.set_result(value)

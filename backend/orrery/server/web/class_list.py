@@ -36,7 +36,8 @@ def add(api: APIRouter, lessons: LessonService, exercises: ExerciseService, exam
             ),
             exams=exam_rosters(exercises, catalogue, people.students(), has_list=bool(people.listed)),
             problem=words(localized(
-                "The last changes are not saved: {problem}. They are saved as soon as the server's disk allows it.",
+                "The latest changes are not saved: {problem}. They will be saved as soon as the server can write to "
+                "its disk.",
                 "마지막 변경 사항이 저장되지 않았습니다: {problem}. 서버의 디스크에 쓸 수 있게 되면 바로 저장합니다.",
                 problem=problem,
             )) if problem else None,
@@ -102,7 +103,7 @@ def _notes(row: SittingRow) -> Iterator[str]:
     if row.check == "unchecked":
         yield "a goal could not be checked: grade the hand-in"
     if row.sitting > 1:
-        yield f"sitting {row.sitting}; best before: {row.earlier_best}"
+        yield f"sitting {row.sitting}; previous best: {row.earlier_best}"
 
 
 def _download(name: str, rows: Iterable[Iterable[str | int]]) -> Response:

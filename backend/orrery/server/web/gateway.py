@@ -29,7 +29,7 @@ TWO_WAY = re.compile(r"/pods/[^/]+/(exec|attach|portforward)$")
 CLUSTER_TOKEN = re.compile(rb"(?i:bearer) +([\w-]+\.[\w-]+\.[\w-]+|[a-z0-9]{6}\.[a-z0-9]{16})")  # JWT, bootstrap token
 RETRY = [(b"retry-after", b"2")]  # kubectl and client libraries wait for so many seconds, and try again ten times
 
-RESTARTING = failure(503, "ServiceUnavailable", "the cluster is being started again; try again later")
+RESTARTING = failure(503, "ServiceUnavailable", "the cluster is restarting; try again later")
 
 Scope = MutableMapping[str, Any]
 Receive = Callable[[], Awaitable[MutableMapping[str, Any]]]
@@ -92,7 +92,9 @@ class Gateway:
         server = StreamServer(scope, receive, send)
         refusal = self._refusal(scope, branch, person)
         if refusal is None and not TWO_WAY.search(scope["path"]):
-            refusal = failure(400, "BadRequest", "only exec, attach and portforward of a Pod accept a websocket")
+            refusal = failure(
+                400, "BadRequest", "only a Pod's exec, attach and portforward subresources accept a websocket",
+            )
         if refusal is not None:
             await server.refuse(*encoded(refusal))
             return
@@ -231,7 +233,7 @@ async def _relay(call: RunCall, send: Send) -> None:
     if has_begun:
         await send({"type": "http.response.body", "body": b"", "more_body": False})
     else:
-        await _answer(send, failure(503, "ServiceUnavailable", "the cluster ended the request without an answer"))
+        await _answer(send, failure(503, "ServiceUnavailable", "the cluster ended the request without a response"))
 
 
 async def _gone(receive: Receive) -> None:

@@ -22,7 +22,7 @@ from orrery.runner.private_files import replace_file
 
 log = logging.getLogger("orrery.server.web")
 
-REPLACED = "%s is damaged and was made again: clients need a new file from 'orrery kubeconfig'."
+REPLACED = "%s was damaged and has been regenerated: clients need a new file from 'orrery kubeconfig'."
 VALID_DAYS = 365
 RENEW_DAYS = 30  # before the end
 MAX_NAMES = 50  # in a certificate

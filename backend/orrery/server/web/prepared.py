@@ -22,7 +22,7 @@ from orrery.teaching.lessons.reading import read
 
 MOST_COPIES = 3  # for pages that play a lesson by themselves; the oldest one makes room
 BEING_TAUGHT = localized(
-    "this lesson is being taught now: follow the presenter, and study it alone afterwards",
+    "this lesson is being taught now: follow the presenter, and study it on your own afterwards",
     "지금 진행 중인 수업입니다. 발표자를 따라가고, 수업이 끝난 뒤에 혼자 공부하세요.",
 )
 

@@ -151,7 +151,10 @@ async def serve(
     handlers = {name: signal.signal(name, interrupt) for name in (signal.SIGINT, signal.SIGTERM)}
     await manager.start(new=options.new)
     if manager.is_continued:
-        say("The last server with this command ended unexpectedly, so its run continues. --new begins a new one.")
+        say(
+            "The last server started with this command exited unexpectedly, so its run is being resumed. Use --new to "
+            "start a new run.",
+        )
     lessons.resume(new=options.new)
     exercises.load()
     people.forget_students(lambda student: bool(exercises.attempts.of(student) or exercises.clocks.sittings(student)))

@@ -289,7 +289,7 @@ async def _hello(socket: WebSocket) -> Hello | None:
     except (ValidationError, ValueError, KeyError):
         await socket.close(1003, "the first frame must be a hello: {\"type\": \"hello\", \"run\": null, \"seq\": null}")
     except TimeoutError:
-        await socket.close(1008, "no hello came")
+        await socket.close(1008, "no hello was received")
     except WebSocketDisconnect:
         pass
     return None

@@ -23,7 +23,7 @@ from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Exercise
 
 ELSEWHERE = localized(
-    "this exercise now continues in another browser or on the server: open it again to bring it here",
+    "this exercise has moved to another browser or to the server: open it again to bring it here",
     "이 실습은 지금 다른 브라우저나 서버에서 이어지고 있습니다. 여기로 가져오려면 다시 여세요.",
 )
 
@@ -55,7 +55,8 @@ class BrowserAttempts:
         replaced = [_parsed(report.best_attempt, report.best_progress)] if report.best_attempt else []
         if any(each.exercise != handed.exercise for each, _ in replaced):
             raise Refusal(422, localized(
-                "the attempts of a report must be at one exercise", "보고에는 같은 실습의 시도만 담을 수 있습니다."
+                "all attempts in a report must belong to the same exercise",
+                "보고에는 같은 실습의 시도만 담을 수 있습니다.",
             ), "report")
         exercise = (await self._service.catalogue()).exercise(handed.exercise)
         progress, key = _within(exercise, claimed), AttemptKey(student, exercise.id)

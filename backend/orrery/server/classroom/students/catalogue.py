@@ -54,7 +54,7 @@ class ExerciseCatalogue(NamedTuple):
         found = (exercises_of(self.exam(exam)) if exam else self.exercises).get(name)
         if found is None:
             raise ValueError(localized(
-                "there is no exercise '{name}' here: if it is from a lesson's file, open that file first",
+                "there is no exercise '{name}' here: if it comes from a lesson file, open that file first",
                 "{name} 실습이 없습니다. 수업 파일에 있는 실습이라면 그 파일을 먼저 여세요.", name=name,
             ))
         return found

@@ -97,7 +97,7 @@ def _split(text: str, separator: str) -> list[_Row]:
                 break
     except csv.Error:
         raise ValueError(localized(
-            "line {line} has a quotation mark that is not closed, or a very long cell: correct it",
+            "line {line} has an unclosed quotation mark or a very long cell: correct it",
             "{line}행에 닫히지 않은 따옴표나 너무 긴 셀이 있습니다. 수정하세요.", line=line,
         )) from None
     return rows
@@ -160,7 +160,7 @@ def _has_digit(text: str) -> bool:
 
 def _needs_header() -> ValueError:
     return ValueError(localized(
-        "it is not clear which column has the ids: add a first row that names the columns 'id' and 'name'",
+        "it is not clear which column contains the ids: add a header row with the columns 'id' and 'name'",
         "어느 열이 학번인지 알 수 없습니다. 첫 행에 열 이름 '학번'과 '이름'을 추가하세요.",
     ))
 
@@ -168,7 +168,7 @@ def _needs_header() -> ValueError:
 def _students(rows: Sequence[_Row], columns: _Columns) -> list[ListedStudent]:
     if not 0 < len(rows) <= MOST_LISTED:
         raise ValueError(localized(
-            "a class list needs 1 to {most} students, each in a row with id and name",
+            "a class list needs 1 to {most} students, one per row, each with an id and a name",
             "수강생 명단에는 학번과 이름이 있는 행이 1개 이상 {most}개 이하로 있어야 합니다.", most=MOST_LISTED,
         ))
     students, lines = [], dict[str, int]()
@@ -184,12 +184,12 @@ def _students(rows: Sequence[_Row], columns: _Columns) -> list[ListedStudent]:
 def _problem(student: ListedStudent, line: int, earlier: int | None, *, needs_name: bool) -> str:
     if not student.id or (needs_name and not student.name):
         return localized(
-            "line {line} lacks an id or a name: add it, or delete the line",
+            "line {line} is missing an id or a name: add it, or delete the line",
             "{line}행에 학번이나 이름이 없습니다. 입력하거나 그 행을 삭제하세요.", line=line,
         )
     if max(map(len, student)) > MOST_CHARACTERS:
         return localized(
-            "line {line} has an id or a name of more than {most} characters: shorten it",
+            "line {line} has an id or name longer than {most} characters: shorten it",
             "{line}행의 학번이나 이름이 {most}자를 넘습니다. 줄여 주세요.", line=line, most=MOST_CHARACTERS,
         )
     if _ROUNDED.fullmatch(student.id):

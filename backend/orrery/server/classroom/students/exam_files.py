@@ -34,7 +34,7 @@ class ExamFiles:
                 else:
                     path.unlink()
             except (OSError, ValueError):
-                log.warning("%s cannot be read: give the server this exam's file to see its results.", path)
+                log.warning("%s cannot be read: load this exam's file on the server to see its results.", path)
         for name, exam in self.as_begun(given).items():
             with suppress(OSError):  # the next server tries again
                 if name in begun:

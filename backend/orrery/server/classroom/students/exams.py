@@ -59,7 +59,7 @@ class ExamClocks:
         except FileNotFoundError:
             return {}
         except (OSError, ValueError):
-            log.warning("%s cannot be read: the exams in it must be begun again.", self._path(student))
+            log.warning("%s cannot be read: the exams in it must be restarted.", self._path(student))
             return {}
         return {exam: one if isinstance(one, ExamSitting) else ExamSitting(end_s=one) for exam, one in found.items()}
 
@@ -72,13 +72,13 @@ class ExamClocks:
     def sitting(self, student: str, exam: str) -> ExamSitting:
         found = self.sittings(student).get(exam)
         if found is None:
-            raise ValueError(localized("begin this exam first", "먼저 시험을 시작하세요."))
+            raise ValueError(localized("start this exam first", "먼저 시험을 시작하세요."))
         return found
 
     def check_running(self, student: str, exam: str) -> None:
         if not self.sitting(student, exam).left_s:
             raise ValueError(localized(
-                "this exam is over: its result is under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
+                "this exam is over: see your result under Exercises", "시험이 끝났습니다. 결과는 실습 목록에서 보세요."
             ))
 
     def begin(self, student: str, exam: str, minutes: float, *, has_one_sitting: bool, points: int) -> None:
@@ -86,7 +86,7 @@ class ExamClocks:
         last = self.sittings(student).get(exam)
         if last is not None and has_one_sitting:
             raise ValueError(localized(
-                "you have taken this exam, and it can be taken only once",
+                "you have already taken this exam, and it can be taken only once",
                 "이미 응시한 시험입니다. 이 시험은 한 번만 응시할 수 있습니다.",
             ))
         number, best = (last.number + 1, max(last.earlier_best, points)) if last else (1, 0)
@@ -122,7 +122,7 @@ class ExamClocks:
     def _keep(self, student: str, exam: str, sitting: ExamSitting) -> None:
         if student and not self._path(student).exists() and len(self._of_class()) >= MOST_STUDENTS:
             raise ValueError(localized(
-                "a server keeps the exams of at most {most} students: start it with another --data",
+                "a server can store exams for at most {most} students: start it with a different --data folder",
                 "서버는 학생 {most}명까지의 시험을 보관합니다. --data를 바꿔 서버를 시작하세요.", most=MOST_STUDENTS,
             ))
         others = [each for each in self.sittings(student).items() if each[0] != exam]

@@ -34,7 +34,9 @@ from orrery.teaching.lessons.library import exam_names
 
 TIDY_EVERY_S = 1.0
 MOST_WAITING = 4  # requests of one student
-NOT_BEGUN = localized("you have not begun this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.")
+NOT_BEGUN = localized(
+    "you have not started this exercise: open it first", "아직 시작하지 않은 실습입니다. 먼저 여세요.",
+)
 SECTIONS_AHEAD = 3  # of the lesson, with the current one: their exercises are prepared
 IN_A_BROWSER = localized(
     "this exercise runs in your browser: choose 'Move to the server' on the page",
@@ -142,7 +144,7 @@ class ExerciseService:
 
     async def restart(self, key: AttemptKey, check_place: Callable[[], object], *, varies: bool = False) -> Branch:
         if varies and key.exam:
-            raise ValueError(localized("a task of an exam has one variant", "시험 과제는 변형을 바꿀 수 없습니다."))
+            raise ValueError(localized("an exam task has only one variant", "시험 과제는 변형을 바꿀 수 없습니다."))
         async with self.turn(key.student):
             return await self._begin(key, self.attempts.get(key), check_place, varies=varies)
 
@@ -174,7 +176,7 @@ class ExerciseService:
             found = await _ask(source, "failed-copy", goal=goal)
             if found is None:
                 raise ValueError(localized(
-                    "this goal has not failed in a copy", "이 목표가 실패한 복사본이 없습니다."
+                    "this goal has not failed in a copy of the cluster", "이 목표가 실패한 복사본이 없습니다."
                 ))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"
@@ -189,7 +191,7 @@ class ExerciseService:
         attempt = self.branches.attempt_in(branch, or_copy=aid is not None)
         if attempt is None:
             raise ValueError(localized(
-                "hints and aids are given only in the attempt itself: open it under Exercises",
+                "hints and aids are only available in the attempt itself: open it under Exercises",
                 "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
             ))
         if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
@@ -201,7 +203,8 @@ class ExerciseService:
             progress = await _ask(own, "help", aid=aid)
             if progress is None:
                 raise ValueError(localized(
-                    "no further hint fits the cluster as it is now", "지금 클러스터 상태에 맞는 힌트가 더 없습니다."
+                    "there are no more hints for the cluster's current state",
+                    "지금 클러스터 상태에 맞는 힌트가 더 없습니다.",
                 ))
             attempt.note(AttemptProgress.model_validate_json(progress))
             if branch is not own and self.branches.attempt_in(branch, or_copy=True) is attempt:
@@ -211,7 +214,7 @@ class ExerciseService:
         attempt = self.branches.attempt_in(branch)
         if attempt is None:
             raise ValueError(localized(
-                "a chapter goes on only in your own attempt: open it under Course",
+                "you can only continue a chapter in your own attempt: open it under Course",
                 "장은 자신의 실습에서만 진행할 수 있습니다. 코스 화면에서 여세요.",
             ))
         async with self.turn(attempt.key.student):
@@ -238,7 +241,7 @@ class ExerciseService:
         for branch in filter(None, map(self.branches.branch_of, attempts)):
             if branch.status.problem:
                 raise ValueError(localized(
-                    "your last actions are not saved yet: {problem}",
+                    "your latest actions are not saved yet: {problem}",
                     "마지막 작업이 아직 저장되지 않았습니다: {problem}", problem=branch.status.problem,
                 ))
 
@@ -268,7 +271,7 @@ class ExerciseService:
     async def turn(self, student: str) -> AsyncIterator[None]:
         if self._waiting[student] >= MOST_WAITING:
             raise ValueError(localized(
-                "your earlier requests are not finished: wait a moment",
+                "your earlier requests are still in progress: wait a moment",
                 "앞선 요청이 끝나지 않았습니다. 잠시 기다리세요.",
             ))
         self._waiting[student] += 1
@@ -350,7 +353,7 @@ class ExerciseService:
             return self.branches.wake(attempt, self.ends_s(attempt.key))
         except LookupError:
             raise ValueError(localized(
-                "the files of this attempt are gone: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
+                "this attempt's files are missing: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
             )) from None
 
     def _make_room(self, student: str, attempt: KeptAttempt | None, check_place: Callable[[], object]) -> None:

@@ -22,7 +22,7 @@ async def make(service: ExerciseService, student: str, name: str, exam: str) -> 
         own = [each for each in own if each.key.exercise not in chapters]
         if not own:
             raise ValueError(localized(
-                "there is nothing to hand in: begin an exercise first",
+                "there is nothing to hand in: start an exercise first",
                 "제출할 것이 없습니다. 먼저 실습을 시작하세요.",
             ))
         service.check_saved(own)
@@ -46,7 +46,7 @@ async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> Non
         try:
             if student and time.monotonic() > end_s:
                 raise ValueError(localized(
-                    "replaying '{name}' would take too long here: open the hand-in in an Orrery of your own",
+                    "replaying '{name}' would take too long here: open the hand-in in your own copy of Orrery",
                     "여기서는 {name} 실습을 재현하는 데 너무 오래 걸립니다. 직접 실행한 Orrery에서 여세요.",
                     name=handed.exercise,
                 ))
@@ -60,6 +60,6 @@ async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> Non
             problems.append(error_message(error))
     if problems:
         raise ValueError(joined(localized(
-            "{count} of this hand-in's attempts could not be continued",
+            "{count} of this hand-in's attempts could not be resumed",
             "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
         ), *problems[:3]))

@@ -142,7 +142,7 @@ class KeptAttempt:
         try:
             handed = await asyncio.to_thread(self.handed)
         except (FileNotFoundError, ValueError):
-            log.warning("%s cannot be read, so this attempt at an exercise no longer counts.", self.folder.path)
+            log.warning("%s cannot be read, so this exercise attempt no longer counts.", self.folder.path)
         else:
             self.earlier.keep(result, handed)
 
@@ -233,7 +233,8 @@ class KeptAttempts:
         is_full = sum(map(len, self._by_student.values())) >= MOST_ATTEMPTS or len(self.of(key.student)) >= MOST_OF_ONE
         if is_full and self.get(key) is None:
             raise ValueError(localized(
-                "a server keeps at most {most} attempts, and {own} of one student: start it with another --data",
+                "a server can store at most {most} attempts, and {own} per student: start it with a different --data "
+                "folder",
                 "서버는 실습을 {most}개까지, 한 학생당 {own}개까지 보관합니다. --data를 바꿔 서버를 시작하세요.",
                 most=MOST_ATTEMPTS, own=MOST_OF_ONE,
             ))
@@ -278,7 +279,7 @@ def _read(folder: RunFolder) -> KeptAttempt | None:
     with suppress(OSError):
         label = read_intact(path, parse) or read_copy(path, parse)
     if label is None:
-        log.warning("%s cannot be read, so this attempt at an exercise is not continued.", path)
+        log.warning("%s cannot be read, so this exercise attempt cannot be resumed.", path)
         return None
     attempt = KeptAttempt(label, folder, AttemptProgress())
     with suppress(OSError, ValueError):  # it is written again when the attempt is opened

@@ -43,6 +43,7 @@ class AttemptSettler:
             attempt.failed_to_settle = before
             if service.attempts.get(key) is attempt:
                 log.warning(
-                    "The last change of student %d in %s could not be checked: %s. The next server tries again.",
+                    "The last change by student %d in %s could not be checked: %s. The server will try again the next "
+                    "time it starts.",
                     attempt.label.number, key.exercise, str(error) or repr(error),
                 )

@@ -41,14 +41,14 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
         raise Refusal(
             422,
             localized(
-                "you have {count} branches already: close one first",
+                "you already have {count} branches: close one first",
                 "내 브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.",
                 count=len(own),
             ),
         )
     if any(branch.state != "failed" for branch in own) and _open_now(manager) >= manager.most // 2:
         raise Refusal(422, localized(
-            "many people have branches now: close yours before you make another one",
+            "many people have branches open: close yours before creating another",
             "지금 브랜치가 많습니다. 내 브랜치를 닫은 뒤 새로 만드세요.",
         ))
     check_place(manager, person)
@@ -59,7 +59,7 @@ def check_place(manager: RunManager, person: Person) -> None:
     is_full = _open_now(manager) >= manager.most - FOR_PRESENTER
     if is_full and person.role is not ClassRole.PRESENTER and not _free_a_place(manager, person):
         raise Refusal(422, localized(
-            "there is no place for another branch: ask the presenter to close some",
+            "there is no room for another branch: ask the presenter to close some",
             "브랜치를 더 만들 수 없습니다. 발표자에게 브랜치를 닫아 달라고 요청하세요.",
         ))
 

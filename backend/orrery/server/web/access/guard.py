@@ -129,7 +129,8 @@ class Guard:
             raise Refusal(
                 421,
                 localized(
-                    "this server does not know the name '{name}': start it with '--allow-host {name}' to use that name",
+                    "this server does not recognize the host name '{name}': start it with '--allow-host {name}' to "
+                    "use that name",
                     "이 서버는 {name} 호스트 이름을 모릅니다. 쓰려면 서버를 --allow-host {name} 옵션으로 시작하세요.",
                     name=name[:100],
                 ),
@@ -203,18 +204,18 @@ def _check_origin(connection: HTTPConnection, *, needs_cookies: bool = False) ->
         return
     if public is not None:
         raise Refusal(403, localized(
-            "this request does not come from the page at {url}: open that address",
+            "this request did not come from the page at {url}: open that address",
             "{url} 페이지에서 온 요청이 아닙니다. 그 주소로 접속하세요.", url=str(public),
         ), "Origin")
     raise Refusal(403, localized(
-        "this request does not come from a page of this server; behind a proxy, start the server with --public-url",
+        "this request did not come from a page on this server; behind a proxy, start the server with --public-url",
         "이 서버의 페이지에서 온 요청이 아닙니다. 프록시를 쓴다면 서버를 --public-url 옵션으로 시작하세요.",
     ), "Origin")
 
 
 def _check_size(request: Request) -> None:
     if not request.headers.get("content-length", "").isdecimal():
-        raise Refusal(411, "the request does not say how long it is", "Content-Length")
+        raise Refusal(411, "the request does not specify its length", "Content-Length")
     most = route_of(request.method, request.url.path).most_bytes
     if int(request.headers["content-length"]) > most:
         raise Refusal(

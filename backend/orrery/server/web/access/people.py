@@ -227,7 +227,7 @@ class People:
         """Raises Refusal for somebody who is not in the class list, if there is one."""
         if self.needs_code(person):
             raise Refusal(403, localized(
-                "enter your personal code first: your lecturer has it",
+                "enter your personal code first: you can get it from your lecturer",
                 "먼저 개인 코드를 입력하세요. 코드는 강사에게 받을 수 있습니다.",
             ), "code")
 

@@ -59,7 +59,7 @@ class PeopleFile:
                 keep_original(path)
             known = read_copy(path, parse)
         if known is None:
-            log.warning("The people of the class cannot be read from %s: they must join again.", path)
+            log.warning("The class's participants cannot be read from %s: they must join again.", path)
             return KnownPeople()
         is_old = time() - path.stat().st_mtime > KEPT_S
         people = tuple(each for each in known.people if each.is_student or each.student_id or not is_old)
@@ -77,5 +77,5 @@ class PeopleFile:
             self.problem = ""
         except OSError as error:
             if not self.problem:
-                log.warning("The people of the class cannot be saved now: %s.", error.strerror)
+                log.warning("The class's participants cannot be saved right now: %s.", error.strerror)
             self.problem = error.strerror or str(error)

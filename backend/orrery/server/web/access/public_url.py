@@ -40,9 +40,9 @@ class PublicUrl:
             raise ValueError(f"is not an address: write it as {EXAMPLE}")
         prefix = quote(parts.path.rstrip("/"), safe="/%@:+=")
         if parts.query or parts.fragment or "@" in parts.netloc or {"", ".", ".."} & {*prefix.split("/")[1:]}:
-            raise ValueError(f"may only have a name, a port and a plain path: write it as {EXAMPLE}")
+            raise ValueError(f"may only contain a host name, a port and a plain path: write it as {EXAMPLE}")
         if prefix and (first := unquote(prefix).split("/")[1]) in {key.split("/")[1] for key in ROUTES if "/" in key}:
-            raise ValueError(f"has a path that begins with /{first}, like the server's own paths: choose another one")
+            raise ValueError(f"has a path that begins with /{first}, which the server uses itself: choose another one")
         return cls(parts.scheme, name, None if port == DEFAULT_PORTS[parts.scheme] else port, prefix)
 
     @property

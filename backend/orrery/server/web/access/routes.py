@@ -45,7 +45,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
             raise Refusal(
                 403,
                 localized(
-                    "this private address is not valid any more; the server's terminal shows the latest one",
+                    "this private address is no longer valid; the server's terminal shows the latest one",
                     "더 이상 쓸 수 없는 발표자 주소입니다. 최신 주소는 서버 터미널에 있습니다.",
                 ),
                 "secret",
@@ -60,7 +60,7 @@ def add(api: APIRouter, manager: RunManager, guard: Guard, viewers: Viewers) -> 
         token = people.sign_in(token_of(request), asked.code, address_of(request))
         if token is None:
             raise Refusal(403, localized(
-                "this is no code of this class: check its 12 letters, or ask your lecturer",
+                "this code is not valid for this class: check its 12 letters, or ask your lecturer",
                 "이 수업의 코드가 아닙니다. 영문 12자를 확인하거나 강사에게 문의하세요.",
             ), "code")
         give_token(request, response, token)

@@ -52,7 +52,7 @@ class Voters:
         if voter := self.find(request):
             return voter
         raise Refusal(403, localized(
-            "voting needs a cookie: allow cookies for this page and reload it",
+            "voting requires a cookie: allow cookies for this page and reload it",
             "투표하려면 쿠키가 필요합니다. 이 페이지의 쿠키를 허용하고 새로 고치세요.",
         ))
 

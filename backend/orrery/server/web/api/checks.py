@@ -17,7 +17,7 @@ from orrery.records.texts import localize
 MOST_AT_ONCE = 2  # a check, and the run for one of its failures
 WAITS_S = 5  # for a check that its page has just given up
 _BUSY = localized(
-    "This server is busy with other checks; try again when they have ended.",
+    "This server is busy with other checks; try again when they have finished.",
     "이 서버가 다른 검사를 하고 있습니다. 끝난 뒤에 다시 시도하세요.",
 )
 

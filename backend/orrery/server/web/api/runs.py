@@ -29,7 +29,7 @@ def add(api: APIRouter, manager: RunManager) -> None:
         """Opens a run as a branch, which is made in the background, names a run, or deletes it."""
         if manager.store.is_attempt(request.id):
             raise ValueError(localized(
-                "this run is an attempt at an exercise: its student opens it under Exercises",
+                "this run is an exercise attempt: the student can open it under Exercises",
                 "이 실행은 학생의 실습입니다. 그 학생이 실습 목록에서 열 수 있습니다.",
             ))
         try:

@@ -126,7 +126,7 @@ class GrpcBridge(grpc.GenericRpcHandler):  # type: ignore[misc]  # grpcio has no
                 yield self._adapted(method, data)
             code, text = call.ended.result()
         except RunLost:
-            code, text = "Unavailable", "the simulated cluster is being started again"
+            code, text = "Unavailable", "the simulated cluster is restarting"
         if code != OK:
             await context.abort(CODES.get(code, grpc.StatusCode.UNKNOWN), text)
 

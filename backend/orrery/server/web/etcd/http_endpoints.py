@@ -27,7 +27,7 @@ class HttpEndpoints:
         try:
             status, kind, text = await self._branch.connection.ask("etcd-http", asked, "etcd client")
         except RunLost:
-            status, kind, text = HTTPStatus.SERVICE_UNAVAILABLE, TEXT, "the cluster is being started again\n"
+            status, kind, text = HTTPStatus.SERVICE_UNAVAILABLE, TEXT, "the cluster is restarting\n"
         return _packed(HTTPStatus(status), kind, text, body=method != "HEAD")
 
 

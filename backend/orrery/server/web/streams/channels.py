@@ -24,7 +24,7 @@ class CommandChannels:
         elif channel == RESIZE:
             size = orjson.loads(data)
             if not isinstance(size, dict):
-                raise ValueError("a terminal's size is an object with Width and Height")
+                raise ValueError("a terminal's size must be an object with Width and Height")
             yield {"channel": RESIZE, "data": {name: int(size.get(name) or 0) for name in ("Width", "Height")}}
         elif channel == CLOSE and data[:1] == bytes((STDIN,)):
             yield {"channel": CLOSE}

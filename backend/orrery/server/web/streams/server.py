@@ -73,7 +73,7 @@ class StreamServer:
             status, headers, body = await anext(items)
         except (RunCallFailed, RunLost, StopAsyncIteration):
             status, headers, body = encoded(
-                failure(503, "ServiceUnavailable", "the cluster ended the request without an answer")
+                failure(503, "ServiceUnavailable", "the cluster ended the request without a response")
             )
         if status != 200 and (status < 500 or self._forwards):
             await self.refuse(status, headers, body)
