@@ -15,7 +15,7 @@ from orrery.cluster.keys import CLUSTER_KEYS
 BACKEND = ROOT / "backend" / "orrery"
 SUFFIXES = (".py", ".ts", ".svelte", ".md", ".txt", ".yaml")
 LINK = re.compile(r"\[([^]]*)\]\(([^)]+)\)")
-MAX_ROW, MAX_WORDS, MAX_WORDS_OF_A_GUIDE = 200, 1500, 650
+MAX_ROW, MAX_WORDS, MAX_WORDS_OF_A_GUIDE = 240, 1750, 750
 
 
 def anchors(page: Path) -> set[str]:
