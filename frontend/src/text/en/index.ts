@@ -6,6 +6,7 @@ import { atlas } from './atlas';
 import { branches } from './branches';
 import type { charts } from './charts';
 import type { check } from './check';
+import type { clip } from './clip';
 import { course } from './course';
 import { events } from './events';
 import { exercises } from './exercises';
@@ -65,4 +66,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights);

@@ -1,5 +1,6 @@
 export const saved = {
   'saved.save': 'Save as one HTML file',
+  'saved.clip': 'Export a video clip',
   'saved.saveLesson': 'Save as HTML',
   'saved.wholeLesson': 'Save the whole lesson',
   'saved.hint': 'A recording that plays in any browser, without Orrery and without a network.',

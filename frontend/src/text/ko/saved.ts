@@ -1,5 +1,6 @@
 export const saved = {
   'saved.save': 'HTML 파일 하나로 저장',
+  'saved.clip': '동영상 클립 내보내기',
   'saved.saveLesson': 'HTML로 저장',
   'saved.wholeLesson': '수업 전체 저장',
   'saved.hint': 'Orrery와 네트워크 없이 브라우저에서 재생되는 기록입니다.',
