@@ -108,11 +108,11 @@ def test_a_dropped_exercise_ends_the_lesson_and_its_terminal_keeps_its_state_thr
     assert stage.violations() == []
     page.keyboard.press("q")
     stage.part("exercise-undo").click()
-    stage.expect(lambda: "gone back" in stage.shown("terminal") and stage.part("exercise-undo").is_disabled())
+    stage.expect(lambda: "rolled back" in stage.shown("terminal") and stage.part("exercise-undo").is_disabled())
     type_line(stage, "watch -n 1 echo $X on $(hostname) in $PWD")
     stage.expect(lambda: page.locator(".xterm-rows").inner_text().count("kept on worker-1 in /etc") == 2)
     page.keyboard.press("Control+c")
-    stage.expect(lambda: "gone back" in page.locator(".xterm-rows").inner_text())
+    stage.expect(lambda: "rolled back" in page.locator(".xterm-rows").inner_text())
 
 
 @pytest.mark.long

@@ -67,7 +67,7 @@ def test_a_student_predicts_errs_takes_hints_and_ends_and_a_replay_agrees():
     assert (step.number, step.state, step.task, step.prediction.right) == (0, "asking", None, None)
     assert ask(run, "predict", 0, 3).state == "asking" and ask(run, "predict", 0).task.en == "Create one."
     terminal.run("kubctl get pods")
-    assert "no program `kubctl`" in attempt.current.record().remark.en and attempt.actions.last is None
+    assert "no program called `kubctl`" in attempt.current.record().remark.en and attempt.actions.last is None
     terminal.run("kubectl create configmap b")
     assert attempt.current.record().remark.en == "That is b."
     assert ask(run, "hint", 0).solution == () and ask(run, "hint", 0).solution == ("kubectl create configmap a",)
@@ -114,13 +114,13 @@ def test_the_check_finds_each_kind_of_mistake():
         "debrief", "within: 20s\ndebrief",
     )
     assert [(place, text.partition(": ")[2][:27]) for place, text in play_ways(wrong, 1).mistakes] == [
-        ("steps[0].accepts[0]", "these commands do not do th"), ("steps[0].mistakes[0]", "this mistake gets no answer"),
-        ("steps[0].question", "option 2 is right, so each "), ("steps[1].until", "this task is done without a"),
+        ("steps[0].accepts[0]", "these commands do not compl"), ("steps[0].mistakes[0]", "this mistake is not detecte"),
+        ("steps[0].question", "option 2 is right, so each "), ("steps[1].until", "this task completes without"),
     ]
 
 
 @pytest.mark.parametrize(("old", "new", "words"), [
-    ("    until: printed.contains('NotFound')\n", "", "line 23: 'task' and 'until' need each other"),
+    ("    until: printed.contains('NotFound')\n", "", "line 23: 'task' and 'until' go together"),
     ("run: sleep 3; kubectl delete configmap a", "wait: 3s", "cannot wait in 'do'"),
     ("id: repair", "id: create", "line 23: each step needs an id of its own"),
     ("debrief: Done.", "hints: [text: Look.]", "a chapter cannot have 'hints'"),
@@ -134,6 +134,6 @@ def test_a_wrong_file_is_refused_with_its_line(old, new, words):
 
 def test_only_a_failed_command_gets_a_general_answer():
     missing = 'Error from server (NotFound): pods "NAME" not found'
-    assert "only marks a gap" in answer_to("kubectl delete pod NAME", 1, missing).en
+    assert "is a placeholder" in answer_to("kubectl delete pod NAME", 1, missing).en
     assert "`{x}`" in answer_to("kubectl logs {x}", 1, missing.replace("NAME", "{x}")).ko
     assert [answer_to("kubectl logs a", status, missing) for status in (None, 0, 130)] == [None] * 3

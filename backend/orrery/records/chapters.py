@@ -20,6 +20,14 @@ class PredictionView(Model):
     why: Words | None           # the chosen option is wrong
 
 
+class ChapterDamage(Model):
+    """Why the rest of a chapter no longer works, and the last step at whose start it did."""
+    text: Words
+    is_loss: bool               # something is gone, and not just different
+    back_to: int
+    back_ns: int
+
+
 class ChapterStepRecord(Model):
     """A step that the student has reached."""
     type: Literal["chapter-step"] = "chapter-step"
@@ -40,10 +48,11 @@ class ChapterStepRecord(Model):
     hints: tuple[Words, ...]    # those that were given
     has_hint: bool
     next_hint_solves: bool
-    may_be_stuck: bool          # the student has taken a hint, or tried several commands
     solution: tuple[str, ...]   # once it was given
     remark: Words | None        # answers a mistake
     then: Words | None
+    damage: ChapterDamage | None = None
+    may_skip: bool = False      # the task's condition is met, but with the damage it is not shown as done
 
 
 class RelatedObject(Model):

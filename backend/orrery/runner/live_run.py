@@ -27,7 +27,7 @@ from orrery.runner.promises import WallTimers
 from orrery.runner.protocol import CLIENT_S, RunSettings
 from orrery.runner.run_clock import RunClock
 from orrery.teaching.exercises.attempt import SETTLE_S
-from orrery.teaching.exercises.exercise_run import BLAMED, HELP, TRIED, TRY, ExerciseRun
+from orrery.teaching.exercises.exercise_run import BLAMED, DAMAGE, HELP, TRIED, TRY, ExerciseRun
 from orrery.teaching.exercises.hand_in import RUNS_ON_S
 from orrery.teaching.exercises.shortcuts import ShortcutRefused
 from orrery.teaching.scenes.player import ScenePlayer
@@ -40,7 +40,8 @@ TIME_IS_UP = localized(
     "this exam is over, so its cluster is read-only", "시험이 끝나 이 클러스터에서는 아무것도 할 수 없습니다."
 )
 _AFTER_THE_END = (
-    HELP, TRY, TRIED, BLAMED, "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",
+    HELP, TRY, TRIED, BLAMED, DAMAGE,
+    "terminal-open", "terminal-close", "hang-up", "stream-end", "etcd-end", "etcd-hang-up",
 )
 
 

@@ -181,6 +181,14 @@ class Terminal:
         """The text of a file in the run's home folder; "" if there is none."""
         return self._home.get(f"{HOME}/{name}") or ""
 
+    def home_files(self) -> dict[str, str]:
+        """The files in the run's home folder, by their paths in it."""
+        return {path.removeprefix(f"{HOME}/"): text for path, text in self._home.items() if text is not None}
+
+    def is_reading(self, session: int) -> bool:
+        """Whether the next line goes to a running command."""
+        return session in self._sessions and self._sessions[session].kind == "reading"
+
     def status(self, session: int) -> int | None:
         """The exit code of the last command; None if the session has ended."""
         found = self._sessions.get(session)

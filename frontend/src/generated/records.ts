@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 a6caddd4ec14e6f9e0b20bb702397bfe7aa5ee52df137299e3cd00eee075429e
+// schema sha256 f420f7d77d96b36cc44351eb7a170b68d4fe60b514a9bd828fc8205472aa62c0
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -2656,13 +2656,14 @@ export interface WorkedPart {
 export interface ChapterStepRecord {
   began_ns: number;
   commands: string[];
+  damage: ChapterDamage | null;
   details: ("labels" | "node" | "image" | "address" | "namespace" | "config" | "resources" | "access" | "disks")[];
   found: Words | null;
   has_hint: boolean;
   hides_waits: boolean;
   hints: Words[];
   id: string;
-  may_be_stuck: boolean;
+  may_skip: boolean;
   next_hint_solves: boolean;
   number: number;
   prediction: PredictionView | null;
@@ -2676,6 +2677,18 @@ export interface ChapterStepRecord {
   task: Words | null;
   then: Words | null;
   type: "chapter-step";
+}
+/**
+ * Why the rest of a chapter no longer works, and the last step at whose start it did.
+ *
+ * This interface was referenced by `Records`'s JSON-Schema
+ * via the `definition` "ChapterDamage".
+ */
+export interface ChapterDamage {
+  back_ns: number;
+  back_to: number;
+  is_loss: boolean;
+  text: Words;
 }
 /**
  * `right`: None until the task is done, and if the run has not made exactly one option right.

@@ -257,6 +257,12 @@ class Branch:
         return 0 if self.feed is None else len(self.feed.listeners)
 
     @property
+    def is_in_use(self) -> bool:
+        """Whether a page shows it, or somebody is waiting for it."""
+        has_request = self.state == "ready" and not self.connection.is_idle
+        return self.state == "making" or bool(self.pages) or has_request
+
+    @property
     def is_silent(self) -> bool:
         """Whether its process has not answered for seconds. A replay may have long steps, and shows its progress."""
         return self.state == "ready" and self.process is not None and self.process.watchdog.is_silent

@@ -6,8 +6,10 @@ from typing import Any
 
 from orrery.machinery.cel import CelError
 from orrery.records.base import Words
-from orrery.records.chapters import ChapterStepRecord, PredictionView, StepState
+from orrery.records.chapters import ChapterDamage, ChapterStepRecord, PredictionView, StepState
 from orrery.records.exercises import PodDetail, TaskPicture
+from orrery.run.simulation import Simulation
+from orrery.teaching.chapters import placeholders
 from orrery.teaching.chapters.usual_mistakes import answer_to
 from orrery.teaching.lessons.format import ChapterStep, Text
 from orrery.teaching.lessons.inserting import filled, not_checked
@@ -15,7 +17,6 @@ from orrery.teaching.lessons.observations import Observer
 from orrery.terminal.typed_command import TypedCommand
 
 KEPT_COMMANDS = 20
-TRIES = 4  # commands, after which the student is offered to begin the step again
 _COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 
 
@@ -24,9 +25,11 @@ class StepProgress:
     the step's own conditions. `asks_next`: the next step has a question."""
 
     def __init__(
-        self, step: ChapterStep, observer: Observer, now_ns: int, before: "StepProgress | None", *, asks_next: bool
+        self, step: ChapterStep, observer: Observer, run: Simulation, before: "StepProgress | None", *, asks_next: bool
     ) -> None:
-        self.step, self._observer, self.began_ns, self._asks_next = step, observer, now_ns, asks_next
+        self.step, self._observer, self.began_ns, self._asks_next = step, observer, run.kernel.now_ns, asks_next
+        self._home_files, self._placeholders = run.terminal.home_files, placeholders.shown_in(step)
+        self.damage: ChapterDamage | None = None
         self.number: int = before.number + 1 if before else 0
         self.show: TaskPicture | None = step.show or (before.show if before else None)
         self.details: tuple[PodDetail, ...] = before.details if before and step.details is None else step.details or ()
@@ -41,6 +44,10 @@ class StepProgress:
     @property
     def has_hint(self) -> bool:
         return self.state == "working" and self.hints < len(self.step.hints) + bool(self.step.solution)
+
+    @property
+    def solution(self) -> tuple[str, ...]:
+        return self._lines(self.step.commands)
 
     def last(self) -> dict[str, Any]:
         if not self.commands:
@@ -61,7 +68,7 @@ class StepProgress:
             options = step.question.options if step.question is not None else ()
             right = [at for at, option in enumerate(options) if self._is_true(option.right)]
             self.state, self.right = "done", right[0] if len(right) == 1 else None
-            self._done = self.record()
+            self._done = self._record("done")
 
     def own_mistake(self) -> int | None:
         """The first of the step's usual mistakes that the student has made now."""
@@ -69,41 +76,51 @@ class StepProgress:
         return next((at for at, each in enumerate(mistakes) if self._is_true(each.when)), None)
 
     def record(self) -> ChapterStepRecord:
-        if self._done is not None:
-            return self._done
-        step, has_task = self.step, self.state in ("working", "done")
+        if self.damage is None:
+            return self._done or self._record(self.state)
+        is_withheld = self.state == "done" and self.step.task is not None
+        shown = self._record("working" if is_withheld else self.state)
+        remark = None if self.damage.is_loss else shown.remark
+        return shown.model_copy(update={"damage": self.damage, "may_skip": self.state == "done", "remark": remark})
+
+    def _record(self, state: StepState) -> ChapterStepRecord:
+        step, has_task = self.step, state in ("working", "done")
         return ChapterStepRecord(
-            id=f"chapter-step/{self.number}", number=self.number, step=step.id, state=self.state,
+            id=f"chapter-step/{self.number}", number=self.number, step=step.id, state=state,
             began_ns=self.began_ns, show=self.show, details=self.details, skip_s=step.skip,
-            hides_waits=self.state == "asking" or (self.state == "done" and self._asks_next),
-            say=self._filled(step.say), prediction=self._prediction(),
+            hides_waits=state == "asking" or (state == "done" and self._asks_next),
+            say=self._filled(step.say), prediction=self._prediction(self.right if state == "done" else None),
             task=self._filled(step.task) if has_task and step.task else None,
             commands=self._lines(step.type) if has_task else (),
-            found=self._filled(step.found) if self.state == "working" and step.found else None,
+            found=self._filled(step.found) if state == "working" and step.found else None,
             hints=tuple(map(self._filled, step.hints[: self.hints])), has_hint=self.has_hint,
             next_hint_solves=self.hints >= len(step.hints),
-            may_be_stuck=self.state == "working" and (bool(self.hints) or len(self.commands) >= TRIES),
             solution=self._lines(step.solution) if self.hints > len(step.hints) else (), remark=self._remark(),
-            then=self._filled(step.then) if self.state == "done" and step.then else None,
+            then=self._filled(step.then) if state == "done" and step.then else None,
         )
 
-    def _prediction(self) -> PredictionView | None:
+    def _prediction(self, right: int | None) -> PredictionView | None:
         question = self.step.question
         if question is None or self.state == "preparing":
             return None
-        is_wrong = self.chosen is not None and self.right not in (None, self.chosen)
+        is_wrong = self.chosen is not None and right not in (None, self.chosen)
         return PredictionView(
             ask=self._filled(question.ask), options=tuple(self._filled(each.text) for each in question.options),
-            chosen=self.chosen, right=self.right,
+            chosen=self.chosen, right=right,
             why=self._filled(question.options[self.chosen or 0].why) if is_wrong else None,
         )
 
     def _remark(self) -> Words | None:
         if self.error is not None:
             return not_checked(self.error)
+        if self.state != "working":
+            return None
+        last, shown = self.commands[-1] if self.commands else None, self._placeholders
+        left = placeholders.left_in_files(self._home_files(), shown) if last is not None else None
+        if left or (last is not None and (left := placeholders.left_in_line(last.line, shown))):
+            return left
         if (own := self.own_mistake()) is not None:
             return self._filled(self.step.mistakes[own].say)
-        last = self.commands[-1] if self.commands and self.state == "working" else None
         return answer_to(last.line, last.status, last.output) if last is not None else None
 
     def _is_true(self, condition: str) -> bool:

@@ -16,6 +16,7 @@ trials           tries goals about the future, on `copies` of the run, which are
 decisive_action  finds the action behind a setback
 side_work        these two, for a run that must not wait
 fault_story      for the debrief
+chapter_damage   finds out whether a chapter can still be finished; `damage_watch` decides when
 checking         proves that solutions pass, and that waiting and cheats do not; `chapter_checking` plays a chapter
 typist           types for these two, as a student does
 hand_in          a student's attempts as a file, and how they are repeated

@@ -75,7 +75,10 @@ class ExerciseAttempt:
         self._broken: dict[int, Setback] = {}  # by the rule's number
         self._lost: dict[str, Setback] = {}  # by goal
         self._tried_ns: dict[str, int] = {}
-        run.projections.objects.watch(self._on_object)
+        self._start()
+
+    def _start(self) -> None:
+        self._run.projections.objects.watch(self._on_object)
         self._tick()
         if self.details:
             self._show_details()

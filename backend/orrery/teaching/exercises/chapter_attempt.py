@@ -10,6 +10,7 @@ from orrery.records.exercises import ExerciseRecord, PodDetail
 from orrery.run.simulation import Simulation
 from orrery.teaching.chapters.step import StepProgress
 from orrery.teaching.exercises.attempt import AIDS, ExerciseAttempt
+from orrery.teaching.exercises.damage_watch import DamageReport, DamageWatch
 from orrery.teaching.lessons.format import Exercise
 from orrery.terminal.typed_command import TypedCommand
 
@@ -18,13 +19,17 @@ class ChapterAttempt(ExerciseAttempt):
     """Each step with a task is a goal, which stays met. Nothing is refused, and hints are not counted."""
 
     def __init__(self, run: Simulation, exercise: Exercise, saved: Mapping[str, Any]) -> None:
-        self._steps: list[StepProgress] = []
+        self.steps: list[StepProgress] = []
         super().__init__(run, exercise, saved, ())
-        run.terminal.on_command.append(self._on_command)
+
+    def _start(self) -> None:
+        self.watch = DamageWatch(self._run, self.actions, lambda: self.current, self.exercise.within_ns)
+        self._run.terminal.on_command.append(self._on_command)
+        super()._start()
 
     @property
     def current(self) -> StepProgress:
-        return self._steps[-1]
+        return self.steps[-1]
 
     @property
     def allowed(self) -> tuple[Any, ...]:
@@ -32,19 +37,24 @@ class ChapterAttempt(ExerciseAttempt):
 
     @property
     def details(self) -> tuple[PodDetail, ...]:
-        return self.current.details if self._steps else ()
+        return self.current.details if self.steps else ()
 
     @property
     def settles_ns(self) -> int:
         return 0
 
     def check(self) -> None:
-        if not self._steps:
+        if not self.steps:
             self._enter()
         step = self.current
         step.update()
         if step.state == "done" and step.step.id in self.goals:
             self.goals[step.step.id].state = "met"
+        self.watch.update()
+        self.show()
+
+    def take_report(self, report: DamageReport) -> None:
+        self.watch.take(report)
         self.show()
 
     def take(self, asked: StepRequest) -> None:
@@ -55,7 +65,7 @@ class ChapterAttempt(ExerciseAttempt):
             step.chosen = asked.option
         elif asked.action == "hint":
             step.hints += 1
-        elif len(self._steps) < len(self.exercise.steps):
+        elif len(self.steps) < len(self.exercise.steps):
             self._enter()
         else:
             self._pass()
@@ -72,13 +82,13 @@ class ChapterAttempt(ExerciseAttempt):
         return self.is_open and asked.number == step.number and fits[asked.action]
 
     def _enter(self) -> None:
-        (step, *later), observer = self.exercise.steps[len(self._steps) :], self.observer
+        (step, *later), observer = self.exercise.steps[len(self.steps) :], self.observer
         observer.begin_step()
         for name, expression in (each for action in step.do for each in (action.save or {}).items()):
             with suppress(CelError):  # what uses the value says that it could not be checked
                 observer.saved[name] = observer.value(expression)
-        before, asks_next = next(reversed(self._steps), None), any(each.question for each in later[:1])
-        self._steps.append(StepProgress(step, observer, self._run.kernel.now_ns, before, asks_next=asks_next))
+        before, asks_next = next(reversed(self.steps), None), any(each.question for each in later[:1])
+        self.steps.append(StepProgress(step, observer, self._run, before, asks_next=asks_next))
         observer.last, observer.printed = self.current.last, self.current.printed
 
     def _on_command(self, command: TypedCommand) -> None:
@@ -86,9 +96,12 @@ class ChapterAttempt(ExerciseAttempt):
         if command.is_of_person and self.is_open and self.current.state == "working":
             self.current.commands.append(command)
             command.on_change.append(lambda: self._check_if_open() if command.status is not None else None)
+        if command.is_of_person and self.is_open:
+            self.watch.note_command(command)
 
     def show(self) -> None:
         super().show()
+        self.current.damage = self.watch.damage if self.is_open else None
         self._run.store.touch(self._run.kernel.now_ns, f"chapter-step/{self.current.number}", self.current.record)
         self._show_details()
 

@@ -25,28 +25,31 @@ def mistakes_of_chapter(run: ExerciseRun, *, only_solutions: bool = False) -> It
     attempt, typist = run.begun_chapter(), Typist(run.simulation)
     for at, step in enumerate(attempt.exercise.steps):
         progress, place = attempt.current, f"steps[{at}]"
-        run.kernel.run_for(READING_NS)
-        if not typist.wait(partial(_has_begun, progress), attempt.exercise.within_ns):
-            yield f"{place}.begins", f"{step.id}: this does not become true{_because(progress)}"
+        if not begin_task(run, typist):
+            yield f"{place}.begins", f"{step.id}: this condition never becomes true{_because(progress)}"
             return
-        run.take_step(StepRequest(action="predict", number=at))
         others: dict[str, Callable[[ExerciseRun], str]] = {
             **({"until": _done_by_waiting} if step.commands else {}),
-            **{f"accepts[{index}]": partial(_not_done_by, lines) for index, lines in enumerate(step.accepts)},
+            **{f"accepts[{index}]": partial(not_done_by, lines) for index, lines in enumerate(step.accepts)},
             **{f"mistakes[{index}]": partial(_not_answered, index) for index in range(len(step.mistakes))},
         }
         for key, way in () if only_solutions else others.items():
             if problem := _in_copy(run, way):
                 yield f"{place}.{key}", f"{step.id}: {problem}"
-        if problem := _not_done_by(step.commands, run, typist):
+        if problem := not_done_by(step.commands, run, typist):
             yield f"{place}.{'solution' if step.solution else 'task'}", f"{step.id}: {problem}"
             return
         yield from ((f"{place}.question", f"{step.id}: {problem}") for problem in _wrong_options(progress))
         run.take_step(StepRequest(action="next", number=at))
 
 
-def _has_begun(progress: StepProgress) -> bool:
-    return progress.state != "preparing"
+def begin_task(run: ExerciseRun, typist: Typist) -> bool:
+    """Reads the current step and answers its question. Returns False if its task does not appear."""
+    attempt = run.begun_chapter()
+    run.kernel.run_for(READING_NS)
+    has_begun = typist.wait(lambda: attempt.current.state != "preparing", attempt.exercise.within_ns)
+    run.take_step(StepRequest(action="predict", number=attempt.current.number))
+    return has_begun
 
 
 def _in_copy(run: ExerciseRun, way: Callable[[ExerciseRun], str]) -> str:
@@ -58,10 +61,10 @@ def _in_copy(run: ExerciseRun, way: Callable[[ExerciseRun], str]) -> str:
 
 def _done_by_waiting(run: ExerciseRun) -> str:
     run.kernel.run_for(WAITING_NS)
-    return "this task is done without a command" * (run.begun_chapter().current.state == "done")
+    return "this task completes without any command" * (run.begun_chapter().current.state == "done")
 
 
-def _not_done_by(lines: tuple[str, ...], run: ExerciseRun, typist: Typist | None = None) -> str:
+def not_done_by(lines: tuple[str, ...], run: ExerciseRun, typist: Typist | None = None) -> str:
     attempt, typist = run.begun_chapter(), typist or Typist(run.simulation)
     progress, within_ns = attempt.current, attempt.exercise.within_ns
     for line in [filled(attempt.observer, each).en for each in lines]:
@@ -69,7 +72,7 @@ def _not_done_by(lines: tuple[str, ...], run: ExerciseRun, typist: Typist | None
         run.kernel.run_for(SECOND)
     if typist.wait(lambda: progress.state == "done", within_ns):
         return ""
-    return f"these commands do not do the task within {within_ns // SECOND} s{_because(progress, typist)}"
+    return f"these commands do not complete the task within {within_ns // SECOND} s{_because(progress, typist)}"
 
 
 def _not_answered(index: int, run: ExerciseRun) -> str:
@@ -79,10 +82,10 @@ def _not_answered(index: int, run: ExerciseRun) -> str:
         typist.type(line, MISTAKE_NS)
     typist.wait(lambda: progress.own_mistake() == index or progress.state == "done", MISTAKE_NS)
     if progress.state == "done":
-        return "this mistake does the task"
+        return "this mistake completes the task"
     if (answered := progress.own_mistake()) is None:
-        return f"this mistake gets no answer{_because(progress, typist)}"
-    return "" if answered == index else f"this mistake gets the answer of mistakes[{answered}]"
+        return f"this mistake is not detected{_because(progress, typist)}"
+    return "" if answered == index else f"this mistake triggers mistakes[{answered}] instead"
 
 
 def _wrong_options(progress: StepProgress) -> Iterator[str]:
@@ -96,4 +99,4 @@ def _wrong_options(progress: StepProgress) -> Iterator[str]:
 def _because(progress: StepProgress, typist: Typist | None = None) -> str:
     if progress.error is not None:
         return f": an expression cannot be evaluated: {progress.error}"
-    return f"; the terminal says: {typist.last_words}" if typist is not None and typist.last_words else ""
+    return f"; the terminal shows: {typist.last_words}" if typist is not None and typist.last_words else ""

@@ -10,6 +10,7 @@ from orrery.records.stories import StoryLine
 from orrery.run.simulation import Simulation
 from orrery.teaching.exercises.attempt import ExerciseAttempt
 from orrery.teaching.exercises.chapter_attempt import ChapterAttempt
+from orrery.teaching.exercises.damage_watch import DamageReport
 from orrery.teaching.exercises.fault_story import fault_story
 from orrery.teaching.exercises.goals import TrialOutcome
 from orrery.teaching.exercises.performing import Performer
@@ -19,7 +20,7 @@ from orrery.teaching.lessons.format import Exercise
 
 BEGIN, HELP, BLAMED = "exercise", "exercise-help", "exercise-blamed"
 TRY, TRIED, COPY = "exercise-try", "exercise-tried", "exercise-copy"
-STEP, OWN_ACTIONS = "exercise-step", "exercise-own-actions"
+STEP, OWN_ACTIONS, DAMAGE = "exercise-step", "exercise-own-actions", "exercise-damage"
 _NOT_FOR_STUDENTS = {"start", "problem", "solutions", "cheats", "vary", "variants"}
 
 
@@ -34,6 +35,7 @@ class ExerciseRun:
         handlers: dict[str, Callable[[Any], object]] = {
             BEGIN: self._begin, COPY: self._become_copy, OWN_ACTIONS: self._mute,
             STEP: lambda payload: self.begun_chapter().take(StepRequest.model_validate(payload)),
+            DAMAGE: lambda payload: self.begun_chapter().take_report(DamageReport.model_validate(payload)),
             HELP: lambda payload: self.begun_attempt().take_help(payload),
             BLAMED: lambda payload: self.begun_attempt().blame(Setback.model_validate(payload)),
             TRY: lambda payload: self.begun_attempt().begin_trial(payload["goal"]),

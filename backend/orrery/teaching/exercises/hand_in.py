@@ -16,7 +16,7 @@ from orrery.records.base import Model
 from orrery.run.documents import MAX_DEPTH, InputDocument, RunError, first_error, inflated
 from orrery.run.release import release
 from orrery.teaching.exercises.attempt import RunPlace
-from orrery.teaching.exercises.exercise_run import BEGIN, BLAMED, COPY, TRIED, TRY, ExerciseRun
+from orrery.teaching.exercises.exercise_run import BEGIN, BLAMED, COPY, DAMAGE, TRIED, TRY, ExerciseRun
 from orrery.teaching.exercises.trials import outcome_of
 from orrery.teaching.lessons.format import Exercise
 
@@ -124,7 +124,7 @@ def _trusted_inputs(run: ExerciseRun, handed: HandedAttempt, begin: Input) -> It
             outcomes[name] = outcome_of(run, goals[name].goal).model_dump(mode="json")
         elif item.kind == TRIED and name in outcomes:
             yield placed(TRIED, outcomes.pop(name))
-        elif item.kind not in (TRY, TRIED, COPY, BLAMED):
+        elif item.kind not in (TRY, TRIED, COPY, BLAMED, DAMAGE):
             yield placed(item.kind, item.payload)
 
 

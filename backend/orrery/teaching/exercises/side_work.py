@@ -16,10 +16,13 @@ from orrery.kernel import localized
 from orrery.records.base import Model
 from orrery.records.exercises import Setback
 from orrery.records.texts import words
-from orrery.run.trials.forks import CopyLost
+from orrery.run.trials.forks import CopyLost, has_fork
+from orrery.teaching.exercises.chapter_attempt import ChapterAttempt
+from orrery.teaching.exercises.chapter_damage import damage_of
 from orrery.teaching.exercises.copies import CopyWork
+from orrery.teaching.exercises.damage_watch import DamageReport
 from orrery.teaching.exercises.decisive_action import decisive_action, suspects
-from orrery.teaching.exercises.exercise_run import BLAMED, TRIED, TRY, ExerciseRun
+from orrery.teaching.exercises.exercise_run import BLAMED, DAMAGE, TRIED, TRY, ExerciseRun
 from orrery.teaching.exercises.goals import TrialOutcome
 from orrery.teaching.exercises.trials import outcome_of
 from orrery.teaching.lessons.format import Goal
@@ -43,14 +46,19 @@ class DueWork(NamedTuple):
 
 def has_due_work(run: ExerciseRun) -> bool:
     attempt = run.attempt
+    if isinstance(attempt, ChapterAttempt):
+        return attempt.is_open and attempt.watch.is_due(is_cheap=has_fork())
     return attempt is not None and attempt.is_open and (_unexplained(run) or attempt.due_goal()) is not None
 
 
 def due_work(run: ExerciseRun) -> DueWork | None:
     """Begins the work that is due, if any. Call it only while no other work of this run is under way."""
     attempt = run.attempt
-    if attempt is None or not attempt.is_open:
+    if attempt is None or not has_due_work(run):
         return None
+    if isinstance(attempt, ChapterAttempt):
+        unchanged = DamageReport(reasons=attempt.watch.reasons, damage=attempt.watch.damage)
+        return DueWork(partial(_find_damage, unchanged), _result(DAMAGE, unchanged))
     if (setback := _unexplained(run)) is not None:
         return DueWork(partial(_blame, setback), _result(BLAMED, setback))
     if (goal := attempt.due_goal()) is None:
@@ -73,6 +81,13 @@ def try_due_goals(run: ExerciseRun) -> None:
 
 def _try(goal: Goal, run: ExerciseRun) -> str:
     return _result(TRIED, outcome_of(run, goal))
+
+
+def _find_damage(unchanged: DamageReport, run: ExerciseRun) -> str:
+    try:
+        return _result(DAMAGE, DamageReport(reasons=unchanged.reasons, damage=damage_of(run)))
+    except CopyLost:
+        return _result(DAMAGE, unchanged)
 
 
 def _blame(setback: Setback, run: ExerciseRun) -> str:

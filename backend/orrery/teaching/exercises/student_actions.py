@@ -3,7 +3,7 @@ that has been seen to change an object, a file or a machine: only these can be u
 
 import re
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from orrery.apiserver.events import RequestAudited
@@ -27,7 +27,7 @@ _DIRECT = ("fault", *SIMULATOR_INPUTS)
 
 class StudentActions:
     """`kept`: the latest changes. `count` and `acted_ns` are about all actions. While `is_muted`, inputs are those of
-    a chapter, and not the student's."""
+    a chapter, and not the student's. `written`: the latest objects that the student has written or deleted."""
 
     def __init__(self, run: Simulation) -> None:
         self._run = run
@@ -35,6 +35,9 @@ class StudentActions:
         self.count = 0
         self.acted_ns: int | None = None
         self.is_muted = False
+        self.written: deque[tuple[str, str, str]] = deque(maxlen=KEPT)
+        self.deleted_ns = 0
+        self.on_action: list[Callable[[StudentAction], object]] = []  # called for each effect of an action
         self._latest: StudentAction | None = None  # it becomes an action when it writes to the API
         self._requested: StudentAction | None = None  # the last write that was not typed
         self._in_background: StudentAction | None = None  # the last line that has started a job
@@ -94,6 +97,8 @@ class StudentActions:
         key = (event.resource, namespace, event.name) if event.name else (event.resource, namespace)
         if self._written_ns.get(key, -1) < event.time_ns - event.latency_ns:
             return
+        self.written.append((event.resource, namespace, event.name))
+        self.deleted_ns = event.time_ns if event.verb.startswith("delete") else self.deleted_ns
         running = [action for command, action in self._running.values() if not only_looks(command.line)]
         writer = latest if latest is self._requested else next(reversed(running), self._in_background)
         if writer is not None:
@@ -126,11 +131,17 @@ class StudentActions:
 
     def _count(self, action: StudentAction) -> StudentAction:
         self.count, self.acted_ns = self.count + 1, action.t_ns
+        self._tell(action)
         return action
+
+    def _tell(self, action: StudentAction) -> None:
+        for listener in self.on_action:
+            listener(action)
 
     def _keep(self, action: StudentAction) -> None:
         if not any(action is each for each in self.kept):
             self.kept = deque(sorted((*self.kept, action), key=lambda each: each.t_ns), KEPT)
+        self._tell(action)
 
 
 def _is_write(event: RequestAudited) -> bool:

@@ -36,7 +36,6 @@ export const course = {
   'course.preparing': '잠시 그림을 지켜보세요 …',
   'course.gap':
     '명령 안의 대문자 단어는 빈칸입니다. 명령을 클릭한 뒤 커서 자리에 값을 입력하거나 터미널에서 이름을 클릭하세요.',
-  'course.stuck': '더 이상 진행되지 않으면:',
   'course.repeat': '이 단계 다시 시작',
   'course.readOn': '완료. 여기를 눌러 이어서 읽으세요.',
   'course.finished': '이 장을 마쳤습니다',
@@ -66,4 +65,14 @@ export const course = {
   'course.unreadable': '코스 진도가 담긴 온전한 파일이나 링크가 아닙니다. 원래 기기에서 다시 저장하세요.',
   'course.kept': '진도는 이 브라우저에 저장됩니다.',
   'course.notKept': '이 브라우저에는 진도가 저장되지 않습니다. 파일이나 링크로 저장하세요.',
+  'course.backTo': '{number}단계로 돌아가기',
+  'course.anyway': '그대로 계속',
+  'course.repairOrReturn': '직접 복구해도 되고 되돌아가도 됩니다.',
+  'terminal.reloaded': '페이지를 새로 고쳐서 새 셸이 열렸습니다.',
+  'course.terminal.container': '지금 컨테이너 안에 있습니다. kubectl을 쓰려면 먼저 `exit`로 나오세요.',
+  'course.terminal.host': '지금 `{host}`에 접속해 있습니다. 이 장은 `{home}`에서 시작했습니다.',
+  'course.terminal.input': '앞의 명령이 입력을 읽고 있습니다. 취소하려면 Ctrl-C를 누르세요.',
+  'course.terminal.unfinished': '셸이 닫는 따옴표 같은 명령의 나머지 부분을 기다리고 있습니다.',
+  'course.terminal.running': '앞의 명령이 아직 실행 중입니다. 기다리거나 Ctrl-C로 중지하세요.',
+  'course.terminal.back': '{home}에 돌아가기',
 } as const;

@@ -6,7 +6,6 @@
   import { settings } from '../../settings/settings.svelte';
   import { api } from '../../state/api';
   import { exercise } from '../../state/exercise.svelte';
-  import { store } from '../../state/store.svelte';
   import { localize, t } from '../../text/index.svelte';
   import type { ChapterStepRecord, ExerciseRecord, StepRequest } from '../../wire';
   import { attempts } from '../exercises/attempts.svelte';
@@ -14,13 +13,12 @@
   import { shells } from '../terminal/shells.svelte';
   import AfterCourse from './AfterCourse.svelte';
   import { courses } from './courses.svelte';
+  import Damage from './Damage.svelte';
   import { learner } from './learner.svelte';
   import Review from './Review.svelte';
   import Step from './Step.svelte';
 
   const { record, current, isOwn }: { record: ExerciseRecord; current: ChapterStepRecord; isOwn: boolean } = $props();
-  /** After a change, before the page offers to begin the step again: longer than any right change takes. */
-  const STUCK_NS = 75e9;
   const place = $derived(courses.placeOf(record.exercise));
   const isPassed = $derived(record.state === 'passed');
   const reached = $derived(isPassed ? record.steps : current.number);
@@ -28,7 +26,9 @@
   let at = $derived(reached);
   const step = $derived(at === current.number ? current : exercise.step(at));
   const acts = $derived(isOwn && at === current.number && !isPassed);
-  const news = $derived(step && [step.state, step.hints.length, step.solution.length, step.remark?.en].join());
+  const news = $derived(
+    step && [step.state, step.hints.length, step.solution.length, step.remark?.en, !step.damage].join(),
+  );
   let sheet: HTMLElement;
   void courses.need();
 
@@ -65,7 +65,7 @@
     </a>
   </div>
   <div
-    class="flex gap-4"
+    class="aligned gap-4"
     role="progressbar"
     aria-label={t('course.steps')}
     aria-valuemin={0}
@@ -77,6 +77,7 @@
         class:reached={index <= reached}
         class:read={index === at}
       ></i>{/each}
+    <span class="muted rigid">{Math.min(at + 1, record.steps)}/{record.steps}</span>
   </div>
 </header>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -90,15 +91,19 @@
   bind:this={sheet}
 >
   {#if step}
-    <Step
-      {step}
-      onpredict={acts ? (option) => ask('predict', option) : undefined}
-      onrepeat={acts &&
-      (record.last_action?.t_ns ?? 0) > step.began_ns &&
-      (step.remark || store.second * 1e9 - record.last_action!.t_ns > STUCK_NS)
-        ? () => attempts.repeatFrom(record.exercise, step.began_ns)
-        : undefined}
-    />
+    <Step {step} onpredict={acts ? (option) => ask('predict', option) : undefined} />
+    {#if acts && !step.damage}
+      <p>
+        <button
+          class="link touch"
+          disabled={exercise.moving}
+          data-testid="step-restart"
+          onclick={() => attempts.repeatFrom(record.exercise, current.began_ns)}
+        >
+          {t('course.repeat')}
+        </button>
+      </p>
+    {/if}
   {:else if record.debrief}
     <p class="tinted rounded aligned gap-8 pad-8-12" style:--hue="var(--ok)" role="status">
       <Icon name="tick" size={1.5} tone="ok" /><b class="text-20">{t('course.finished')}</b>
@@ -108,6 +113,9 @@
     {#if place && !place.next}<AfterCourse />{/if}
   {/if}
 </article>
+{#if isOwn && current.damage && !isPassed}<div class="pad-8 rigid">
+    <Damage exercise={record.exercise} damage={current.damage} at={current.number} />
+  </div>{/if}
 <footer class="flex gap-8 pad-6-8 line-top rigid">
   <button
     class="button"
@@ -131,12 +139,13 @@
   {/if}
   {#if step}
     <button
-      class="button primary push-end next"
-      disabled={at === reached && (!acts || step.state !== 'done' || exercise.moving)}
+      class="button push-end next"
+      class:primary={!current.damage}
+      disabled={at === reached && (!acts || (step.state !== 'done' && !step.may_skip) || exercise.moving)}
       data-testid="step-next"
       onclick={() => (at < reached ? (at += 1) : ask('next'))}
     >
-      {t('course.next')}
+      {t(at === reached && step.may_skip ? 'course.anyway' : 'course.next')}
     </button>
   {:else if place?.next && isOwn}
     {@const { id, title } = place.next}

@@ -5,18 +5,16 @@
   import type { ChapterStepRecord } from '../../wire';
   import Marked from '../exercises/Marked.svelte';
   import Paragraphs from '../exercises/Paragraphs.svelte';
-  import { GAP } from '../terminal/editor';
+  import { PLACEHOLDER } from '../terminal/editor';
   import Commands from '../workspace/Commands.svelte';
   import Choices from './Choices.svelte';
 
   const {
     step,
     onpredict,
-    onrepeat,
   }: {
     step: ChapterStepRecord;
     onpredict?: ((option: number) => void) | undefined;
-    onrepeat?: (() => void) | undefined;
   } = $props();
   const isDone = $derived(step.state === 'done');
 </script>
@@ -32,7 +30,7 @@
 {/snippet}
 
 <div class="grid gap-12 one-column" data-testid="step-say"><Paragraphs text={step.say} /></div>
-{#if step.state === 'preparing'}<p class="muted text-18" role="status">{t('course.preparing')}</p>{/if}
+{#if step.state === 'preparing' && !step.damage}<p class="muted text-18" role="status">{t('course.preparing')}</p>{/if}
 {#if !isDone}{@render prediction()}{/if}
 {#if step.task}
   <section
@@ -46,7 +44,7 @@
     </h3>
     <div class="grid gap-8 one-column weight-600"><Paragraphs text={step.task} /></div>
     <Commands lines={step.commands} />
-    {#if !isDone && step.commands.some((line) => GAP.test(line))}<p class="muted">{t('course.gap')}</p>{/if}
+    {#if !isDone && step.commands.some((line) => PLACEHOLDER.test(line))}<p class="muted">{t('course.gap')}</p>{/if}
     {#if step.found}<p class="muted leading-wide" data-testid="step-found"><Marked text={step.found} /></p>{/if}
   </section>
 {/if}
@@ -79,9 +77,6 @@
       </div>{/if}
   {/if}
 </div>
-{#if onrepeat && step.may_be_stuck}<p class="muted">
-    {t('course.stuck')} <button class="link" data-testid="step-repeat" onclick={onrepeat}>{t('course.repeat')}</button>
-  </p>{/if}
 
 <style>
   .task {

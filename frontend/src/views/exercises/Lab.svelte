@@ -18,6 +18,8 @@
   import { t } from '../../text/index.svelte';
   import type { ChapterStepRecord, ExerciseRecord } from '../../wire';
   import Chapter from '../course/Chapter.svelte';
+  import Damage from '../course/Damage.svelte';
+  import TerminalNote from '../course/TerminalNote.svelte';
   import { shells } from '../terminal/shells.svelte';
   import TerminalPane from '../terminal/TerminalPane.svelte';
   import TaskPicture from '../workspace/TaskPicture.svelte';
@@ -120,7 +122,8 @@
       {/snippet}
       {#snippet notes()}
         {#if ended}<ExamOver exam={ended} />{:else if record.state === 'copy'}<CopyBanner {record} />{:else if isOwn}<Setback {record} />{/if}
-        {#if settings.phone && workspace.area !== 'task' && step?.task && !isPassed}
+        {#if settings.phone && workspace.area !== 'task' && step?.damage && isOwn}<Damage exercise={id} damage={step.damage} at={step.number} />
+        {:else if settings.phone && workspace.area !== 'task' && step?.task && !isPassed}
           <button class="notice aligned gap-8 text-start rigid" style:--hue="var(--{step.state === 'done' ? 'ok' : step.remark ? 'amber' : 'brass'})" data-testid="step-line" onclick={() => (workspace.area = 'task')}>
             {#if step.state === 'done'}<Icon name="tick" tone="ok" /><b>{t('course.readOn')}</b>{:else}<span class="min-w-0 keep-words"><Marked text={step.remark ?? step.task} /></span>{/if}
           </button>
@@ -130,7 +133,7 @@
         <!-- What is typed during an undo or a restart would go to the cluster that is being replaced. After an exam the server refuses every command. -->
         <div class="work grow min-w-0 min-h-0" inert={exercise.moving}>
           {#if !ended && (isOwn || access.actsHere)}
-            <TerminalPane>{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone && !step}{@render count(record)}{/if}{#if isOwn && !settings.phone && record.state !== 'copy'}<LabTools {record} />{/if}{/snippet}</TerminalPane>
+            <TerminalPane>{#snippet note()}{#if step}<TerminalNote />{/if}{/snippet}{#snippet tools()}{#if exercise.moving}<span class="muted" role="status">{t('exercise.starting')}</span>{:else if !settings.phone && !step}{@render count(record)}{/if}{#if isOwn && !settings.phone && record.state !== 'copy'}<LabTools {record} />{/if}{/snippet}</TerminalPane>
           {:else if !ended}<p class="empty"><button class="button primary" onclick={() => attempts.open(id)}>{t('exercise.try')}</button></p>{/if}
         </div>
       {/snippet}

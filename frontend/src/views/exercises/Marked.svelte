@@ -1,11 +1,11 @@
 <!-- One paragraph of an exercise. A click on code does what `code` says. -->
 <script lang="ts">
   import { copyText } from '../../parts/clipboard';
-  import Unbroken from '../../parts/Unbroken.svelte';
   import { attempt } from '../../actions/actions';
   import { localize, t } from '../../text/index.svelte';
   import type { DisplayText } from '../../wire';
   import Term from '../course/Term.svelte';
+  import Code from '../workspace/Code.svelte';
   import { spansOf } from './markup';
 
   const { text, code }: { text: DisplayText; code?: 'copy' | ((code: string) => void) | undefined } = $props();
@@ -27,7 +27,7 @@
 </script>
 
 <!-- Not a <button>, which could not wrap within a line. The terminal keeps the focus. -->
-{#each spansOf(localize(text)) as span, index (index)}{#if span.term}<Term id={span.term} words={span.text} />{:else if span.isBold}<b>{span.text}</b>{:else if !span.isCode}{span.text}{:else if code}<span class="code mono relative break-anywhere rounded-small" role="button" tabindex="0" title={t(code === 'copy' ? 'exercise.copy' : 'workspace.insert')} onmousedown={(event) => event.preventDefault()} onclick={() => take(span.text, index)} onkeydown={(event) => byKey(event, span.text, index)}><Unbroken text={span.text} />{#if copied === index}<span class="tag brass absolute" role="status">{t('exercise.copied')}</span>{/if}</span>{:else}<code class="code mono break-anywhere rounded-small">{span.text}</code>{/if}{/each}
+{#each spansOf(localize(text)) as span, index (index)}{#if span.term}<Term id={span.term} words={span.text} />{:else if span.isBold}<b>{span.text}</b>{:else if !span.isCode}{span.text}{:else if code}<span class="code mono relative break-anywhere rounded-small" role="button" tabindex="0" title={t(code === 'copy' ? 'exercise.copy' : 'workspace.insert')} onmousedown={(event) => event.preventDefault()} onclick={() => take(span.text, index)} onkeydown={(event) => byKey(event, span.text, index)}><Code text={span.text} />{#if copied === index}<span class="tag brass absolute" role="status">{t('exercise.copied')}</span>{/if}</span>{:else}<code class="code mono break-anywhere rounded-small"><Code text={span.text} /></code>{/if}{/each}
 
 <style>
   .code {

@@ -3,6 +3,7 @@
   import { route } from '../../state/route.svelte';
   import { localize } from '../../text/index.svelte';
   import type { Words } from '../../wire';
+  import Code from '../workspace/Code.svelte';
   import { workspace } from '../workspace/workspace.svelte';
   import Marked from './Marked.svelte';
   import { blocksOf, isCommand } from './markup';
@@ -13,7 +14,7 @@
 
 {#each blocksOf(localize(text)) as block, index (index)}
   {#if block.kind === 'list'}<ul class="grid gap-4 text-18 keep-words">{#each block.items as item, at (at)}<li><Marked text={item} {code} /></li>{/each}</ul>
-  {:else if block.kind === 'listing'}<pre class="mono pad-8-12 on-ground border rounded break-anywhere">{block.text}</pre>
+  {:else if block.kind === 'listing'}<pre class="mono pad-8-12 on-ground border rounded break-anywhere"><Code text={block.text} /></pre>
   {:else}<p class="text-18 keep-words"><Marked text={block.text} {code} /></p>{/if}
 {/each}
 

@@ -9,6 +9,7 @@ import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import type { ExamView, ExerciseList, ExerciseRecord, ExerciseRequest, GoalView, StudentAction } from '../../wire';
 import { exercise } from '../../state/exercise.svelte';
+import { forgetOutput } from '../terminal/earlierOutput';
 
 const LOOK_MS = 30;
 const ARRIVES_MS = 15_000;
@@ -79,6 +80,7 @@ class Attempts {
   }
 
   async restart(id: string, action: 'restart' | 'vary' = 'restart'): Promise<void> {
+    forgetOutput();
     if (await this.move({ action, exercise: id })) this.entries += 1;
   }
 
@@ -86,9 +88,9 @@ class Attempts {
     if (await this.move({ action: 'undo', exercise: id, t_ns })) toasts.say(t('exercise.undone', { action: text.slice(0, LONGEST_ACTION) }));
   }
 
-  /** Goes back to where a step of a chapter has begun. */
+  /** Goes back to the start of a chapter's step, with new shells: a variable or an alias may be what went wrong. */
   async repeatFrom(id: string, beganNs: number): Promise<void> {
-    await this.move({ action: 'undo', exercise: id, t_ns: beganNs + 1 });
+    await this.move({ action: 'undo', exercise: id, t_ns: beganNs + 1 }, undefined, false);
   }
 
   /** Shows the first failed request of the copy; without one, its end. */
@@ -113,13 +115,13 @@ class Attempts {
   }
 
   /** Sends a request, and shows the branch that it answers with. */
-  private async move(request: ExerciseRequest, say?: (sentence: string) => void): Promise<boolean> {
+  private async move(request: ExerciseRequest, say?: (sentence: string) => void, keepsShells = true): Promise<boolean> {
     if (exercise.moving) return false;
     exercise.moving = true;
     access.following = false;
     try {
       if (!this.list) await this.load();
-      if (request.action === 'undo' || request.action === 'copy' || (request.action === 'open' && exercise.record?.state === 'copy')) await this.carryTerminals(request.action === 'undo');
+      if ((request.action === 'undo' && keepsShells) || request.action === 'copy' || (request.action === 'open' && exercise.record?.state === 'copy')) await this.carryTerminals(request.action === 'undo');
       const reply = await attempt(api.exercise({ ...request, exam: this.examOf(request.exercise ?? '')?.id ?? '' }), say);
       if (!reply) return false;
       if (access.view.role === 'viewer') await attempt(access.load());

@@ -14,7 +14,7 @@
   import Pager from './Pager.svelte';
   import { shells } from './shells.svelte';
 
-  const { tools }: { tools: Snippet } = $props();
+  const { tools, note }: { tools: Snippet; note?: Snippet } = $props();
   let place: HTMLDivElement;
   let walked = false; // the tab was changed by keyboard: the focus stays on the tabs
   const shell = $derived(shells.current);
@@ -113,6 +113,7 @@
   {#each shell?.wanted ? [{ asker: shell, wanted: shell.wanted }] : [] as { asker, wanted } (wanted)}
     <DownloadDialog {wanted} answer={(...given) => asker.answer(wanted, ...given)} type={(keys) => asker.feed(keys)} />
   {/each}
+  {@render note?.()}
   {#if settings.phone && !editing && !paging}<ExtraKeys />{/if}
 </div>
 

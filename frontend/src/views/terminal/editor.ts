@@ -3,8 +3,9 @@ import type { KeyAction } from './keys';
 
 export const MAX_HISTORY = 500;
 
-/** The part of a chapter's command that the student fills in. */
-export const GAP = /(?<![\w$-])(NAME|NODE|NUMBER|ADDRESS|IMAGE|FILE)(?![\w=-])/;
+const WORDS = 'NAME|NODE|NUMBER|ADDRESS|IMAGE|FILE|KEY|VALUE|KIND|NAMESPACE|POD|CONTAINER|PORT|COMMAND';
+/** A word that the student must replace, as in `orrery.teaching.chapters.placeholders`. */
+export const PLACEHOLDER = new RegExp(String.raw`(?<![\w$-])(?<!\$\{)(${WORDS})(?![\w-]|:\.|  |=(?!${WORDS}))`);
 
 export interface Search {
   query: string;
@@ -42,9 +43,9 @@ export class Editor {
 
   /** Replaces the line by a command. The cursor takes the place of its first gap. */
   offer(command: string): void {
-    const gap = GAP.exec(command);
+    const gap = PLACEHOLDER.exec(command);
     this.reset();
-    this.set(command.replace(GAP, ''));
+    this.set(command.replace(PLACEHOLDER, ''));
     if (gap) this.cursor = [...command.slice(0, gap.index)].length;
   }
 

@@ -34,6 +34,12 @@ export class Screen {
     this.write(`${followsPrompt || !this.atLineStart ? '\r\n' : ''}\x1b[2m${text}\x1b[0m\r\n`);
   }
 
+  /** Shows the text from before a reload. */
+  restore(text: string, note: string): void {
+    this.write(text);
+    this.note(note);
+  }
+
   ask(prompt: string, continuesLine: boolean): void {
     if (!this.atLineStart && !continuesLine) this.write('\r\n');
     [this.prompt, this.drawnRow] = [prompt, 0];

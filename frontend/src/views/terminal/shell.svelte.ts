@@ -12,6 +12,7 @@ import { store } from '../../state/store.svelte';
 import { t } from '../../text/index.svelte';
 import { CloseNotice } from './closeNotice';
 import type { Wanted } from './downloads/fetching';
+import { earlierOutput, forgetOutput, keepOutput } from './earlierOutput';
 import { completionOf, Editor, MAX_HISTORY } from './editor';
 import { Editing, type Opened, type Saved } from './files/editing.svelte';
 import { type KeyAction, keysOf } from './keys';
@@ -42,6 +43,10 @@ const CARRY_MS = 3000;
 export class Shell {
   kind = $state<Kind>('connecting');
   host = $state('');
+  machine = $state('');
+  firstMachine = $state('');
+  command = $state('');
+  hasTypedAhead = $state(false);
   /** The file that vi or nano shows in the place of the terminal's text. */
   editing = $state.raw<Editing | null>(null);
   /** The text that less shows there. */
@@ -73,7 +78,7 @@ export class Shell {
   private onCarried: (() => void) | undefined;
   private readonly notice = new CloseNotice((text) => this.screen.note(text, true));
 
-  constructor(readonly number: number) {
+  constructor(readonly number: number, private readonly isOnlyOne = false) {
     this.element.className = 'xterm-host';
     this.term = new Terminal({
       fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--mono'),
@@ -110,6 +115,7 @@ export class Shell {
       });
       this.visibility.observe(this.term.element!.querySelector('.xterm-screen')!);
       this.fit();
+      if (this.isOnlyOne && earlierOutput()) this.screen.restore(earlierOutput(), t('terminal.reloaded'));
       this.connect();
     }
     this.fit();
@@ -147,6 +153,7 @@ export class Shell {
       if (isCommand) this.editor.offer(text);
       else this.editor.insert(text);
       if (this.kind === 'ready' || this.kind === 'more' || this.kind === 'reading') this.screen.redraw();
+      else this.hasTypedAhead = true;
     }
     if (this.opened && !settings.phone) this.focus();
   }
@@ -177,6 +184,21 @@ export class Shell {
     this.notice.clear();
     if (!this.carried) this.announceMove();
     else if (this.isUndone) this.screen.note(t('terminal.undone'), true);
+    this.reconnect();
+  }
+
+  /** Replaces the session with a new one, and keeps the text. */
+  startAfresh(): void {
+    this.forget();
+    this.screen.write('\r\n');
+    this.reconnect();
+  }
+
+  keepOutput(): void {
+    if (this.command) keepOutput(this.term.buffer.normal);
+  }
+
+  private reconnect(): void {
     this.socket?.close();
     this.kind = 'connecting';
     this.connect();
@@ -201,7 +223,7 @@ export class Shell {
     const query = new URLSearchParams({ lang: settings.language, branch: currentBranch.id, downloads: '', screens: '' });
     const socket = backend.socket(`/ws/terminal?${query.toString()}`, query.get('branch') ?? '');
     this.socket = socket;
-    socket.onmessage = (event: MessageEvent<string>) => this.take(JSON.parse(event.data) as Frame);
+    socket.onmessage = (event: MessageEvent<string>) => this.socket === socket && this.take(JSON.parse(event.data) as Frame);
     socket.onclose = (event) => {
       if (this.closed || this.socket !== socket) return;
       this.kind = 'lost';
@@ -284,7 +306,7 @@ export class Shell {
   /** Says that a new session has begun: once until the next command. */
   private announceMove(): void {
     if (!this.moved) this.screen.note(t('terminal.moved'), true);
-    this.moved = true;
+    [this.moved, this.machine, this.firstMachine] = [true, '', ''];
   }
 
   private forget(): void {
@@ -309,6 +331,8 @@ export class Shell {
     this.screen.stopFilling();
     const host = /^\w+@([^:]+):/.exec(text)?.[1];
     if (host) this.host = host;
+    if (host && kind === 'ready') [this.machine, this.firstMachine] = [host, this.firstMachine || host];
+    this.hasTypedAhead = false;
     this.screen.ask(text, kind === 'reading');
     this.next();
   }
@@ -362,6 +386,7 @@ export class Shell {
         // A command is running: typed keys wait for the next prompt.
         const rest = keys.slice(i).map((one) => (one.kind === 'text' ? one.text : BACK[one.what] ?? '')).join('');
         if (this.typed.length + rest.length <= MAX_TYPED) this.typed += rest;
+        this.hasTypedAhead = true;
         return;
       }
       if (key.kind === 'text') {
@@ -398,7 +423,8 @@ export class Shell {
     keepValue(KEY, this.editor.history);
     this.screen.write('\r\n');
     this.kind = 'busy';
-    if (begins) this.host = IN_A_POD.exec(text)?.[1] ?? this.host;
+    if (begins) [this.host, this.command] = [IN_A_POD.exec(text)?.[1] ?? this.host, text || this.command];
+    if (this.command) forgetOutput();
     if (begins && !store.live && text.trim() !== '') void this.branchFor([text, ...this.waiting]);
     else this.send({ type: 'line', text, columns: this.term.cols, language: settings.language });
   }

@@ -27,7 +27,7 @@ class Shells {
 
   add(): Shell {
     this.count += 1;
-    const shell = new Shell(this.count);
+    const shell = new Shell(this.count, this.list.length === 0);
     this.list = [...this.list, shell];
     this.current = shell;
     return shell;
@@ -47,3 +47,4 @@ class Shells {
 }
 
 export const shells = new Shells();
+addEventListener('pagehide', () => shells.current?.keepOutput());

@@ -14,15 +14,19 @@ const shown = (text: string, columns: number) =>
     .map((row) => row.trimEnd());
 const LONG = TABLE + TABLE.replace(/.*\n/, '').repeat(3);
 
-it('cuts a short table into bands on a phone', () => {
+it('cuts a short table into bands on a phone, each with the names', () => {
   expect(withFoldedRows(`${TABLE}\nmore\n`, 41, true).split('\n')).toEqual([
     'NAME                    READY',
     'shop-5d4f8b9c7f-abcde   0/1',
     'shop-5d4f8b9c7f-fghij   1/1',
     '',
-    'STATUS              RESTARTS     AGE',
-    'ContainerCreating   2 (5s ago)   12s',
-    'Running             0            3m2s',
+    'NAME                    STATUS',
+    'shop-5d4f8b9c7f-abcde   ContainerCreating',
+    'shop-5d4f8b9c7f-fghij   Running',
+    '',
+    'NAME                    RESTARTS     AGE',
+    'shop-5d4f8b9c7f-abcde   2 (5s ago)   12s',
+    'shop-5d4f8b9c7f-fghij   0            3m2s',
     '',
     'more',
     '',
@@ -47,12 +51,9 @@ it('cuts and joins no word at any width', () => {
     const text = withFoldedRows(LONG, columns, true);
     expect(shown(text, columns).join(' ').split(/ +/)).toEqual(LONG.trim().split(/\s+/));
     expect(text.split(/\s+/)).toEqual(LONG.split(/\s+/));
-    expect(
-      shown(withFoldedRows(TABLE, columns, true), columns)
-        .join(' ')
-        .split(/ +/)
-        .sort(),
-    ).toEqual(TABLE.trim().split(/\s+/).sort());
+    const banded = shown(withFoldedRows(TABLE, columns, true), columns).join(' ');
+    expect(new Set(banded.split(/ +/))).toEqual(new Set(TABLE.trim().split(/\s+/)));
+    expect(banded).toMatch(/fghij +(1\/1 +)?Running/);
   }
 });
 

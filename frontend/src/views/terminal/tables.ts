@@ -4,8 +4,9 @@ const GAP = 3;
 const INDENT = '  ';
 /** A phone's terminal has fewer columns. */
 const NARROW = 60;
-/** With more rows, one could not tell which of them belong together. */
+/** A larger table would scroll out of sight, so its rows wrap instead. */
 const MOST_BANDED_ROWS = 6;
+const MOST_BANDS = 3;
 const TABLE = /^NAME(?:SPACE)?(?: {3,}[A-Z][-A-Z()/]*(?: [A-Z]+)?)+\n(?:[ -~]+\n)+/gm;
 const CELL = /^ +|\S+(?: {1,2}\S+)* */g;
 const isRow = (line: string) => /^[ -~]*$/.test(line) && line.trim().split(/ {3,}/).length > 2;
@@ -23,7 +24,7 @@ function folded(line: string, columns: number): string {
   return text;
 }
 
-/** The columns that fit, with their headings; then the next ones below them. */
+/** The columns that fit, with their headings; then the next ones below them. Each band repeats the names. */
 function inBands(table: string, columns: number): string {
   const rows = table.trimEnd().split('\n');
   const starts = [...rows[0]!.matchAll(/(?<=^| {3})\S/g)].map(({ index }) => index);
@@ -32,14 +33,18 @@ function inBands(table: string, columns: number): string {
     !rows.every((row) => starts.every((start) => start === 0 || (row[start - 1] ?? ' ') === ' '))
   )
     return table;
-  const part = (from: number, to: number) => rows.map((row) => row.slice(starts[from], starts[to]).trimEnd());
-  const bands: string[] = [];
-  for (let from = 0, to = 1; to <= starts.length; to++) {
-    if (to < starts.length && part(from, to + 1).every((row) => row.length <= columns)) continue;
-    bands.push(`${part(from, to).join('\n')}\n`);
+  const named = table.startsWith('NAMESPACE') ? 2 : 1;
+  const part = (from: number, to: number) =>
+    rows.map((row) => (row.slice(0, starts[named]) + row.slice(starts[from], starts[to])).trimEnd());
+  const fits = (band: string[]) => band.every((row) => row.length <= columns);
+  const bands: string[][] = [];
+  for (let from = named, to = named + 1; to <= starts.length; to++) {
+    if (to < starts.length && fits(part(from, to + 1))) continue;
+    bands.push(part(from, to));
     from = to;
   }
-  return bands.join('\n');
+  if (bands.length === 0 || bands.length > MOST_BANDS || !bands.every(fits)) return table;
+  return bands.map((band) => `${band.join('\n')}\n`).join('\n');
 }
 
 /** Lets such rows wrap between their cells, or on a phone cuts a short table into bands. Only whole lines are changed. */

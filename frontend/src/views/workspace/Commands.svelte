@@ -1,9 +1,8 @@
 <!-- Commands that a click puts into the terminal. -->
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import Unbroken from '../../parts/Unbroken.svelte';
   import { t } from '../../text/index.svelte';
-  import { GAP } from '../terminal/editor';
+  import Code from './Code.svelte';
   import { workspace } from './workspace.svelte';
 
   const { lines }: { lines: readonly string[] } = $props();
@@ -17,11 +16,7 @@
     onmousedown={(event) => event.preventDefault()}
     onclick={() => workspace.insert(line, true)}
   >
-    <code class="mono grow min-w-0 break-anywhere">
-      {#each line.split(GAP) as part, at (at)}{#if at % 2}<b class="text-brass">{part}</b>{:else}<Unbroken
-            text={part}
-          />{/if}{/each}
-    </code>
+    <code class="mono grow min-w-0 break-anywhere"><Code text={line} /></code>
     <Icon name="terminal" size={1.1} tone="muted" />
   </button>
 {/each}
@@ -31,9 +26,5 @@
     color: var(--teal);
     white-space: pre-wrap;
     font-variant-ligatures: none;
-  }
-
-  b {
-    text-decoration: underline dashed;
   }
 </style>

@@ -16,7 +16,8 @@ from orrery.teaching.exercises.progress import AttemptProgress, TakenHelp
 
 UNUSED_S = 150.0  # longer than an attempt plays on by itself after an action
 LINGER_S = 3.0  # until pages have changed from a replaced branch to the new one
-MOST_PLAYING = 3  # attempts of one student
+MOST_PLAYING = 3  # attempts of one student, unless more are in use
+MOST_IN_USE = 6  # by one student of a class
 LOOK_S = 0.01
 ALIAS = "exercise"  # in the place of a branch, for real clients: the attempt that a student has opened last
 
@@ -120,15 +121,26 @@ class AttemptBranches:
             self._manager.store.delete(folder.id)
 
     def make_room(self, student: str) -> None:
-        """Closes branches before a student opens another attempt. A busy server keeps only shown and last ones."""
-        manager = self._manager
-        leaving = self.playing(student)[: 1 - MOST_PLAYING]
+        """Closes unused branches before a student opens another attempt. A busy server keeps only each student's last
+        one. Raises ValueError if the student is using too many."""
+        manager, own = self._manager, self.playing(student)
+        unused = [each for each in own if not self._is_in_use(each)]
+        if student and len(own) - len(unused) >= MOST_IN_USE:
+            raise ValueError(localized(
+                "you already have {count} chapters or exercises open: close one of their tabs and try again",
+                "장이나 실습이 이미 {count}개 열려 있습니다. 그중 한 탭을 닫고 다시 시도하세요.", count=MOST_IN_USE,
+            ))
+        leaving = unused[: max(0, len(own) + 1 - MOST_PLAYING)]
         if len(manager.branches) >= manager.most // 2:
             for each in {each.key.student for each in self._used_s}:
-                leaving += [one for one in self.playing(each)[:-1] if one.branch is not None and not one.branch.pages]
-        for attempt in leaving:
-            if (branch := self.branch_of(attempt)) is not None and branch.state != "making":
-                manager.remove(branch.id)
+                leaving += [one for one in self.playing(each)[:-1] if not self._is_in_use(one)]
+        for branch in filter(None, map(self.branch_of, leaving)):
+            manager.remove(branch.id)
+
+    def _is_in_use(self, attempt: KeptAttempt) -> bool:
+        """A student's real clients follow the attempt that was opened last."""
+        branch, is_last = self.branch_of(attempt), attempt is self._attempts.of(attempt.key.student)[-1]
+        return branch is not None and (branch.is_in_use or (is_last and branch.usage.has_recent_client))
 
     def tidy(self) -> None:
         """Ends unused processes. A student's last attempt keeps its branch, so that a page which returns finds it."""

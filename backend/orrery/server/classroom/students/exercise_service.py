@@ -20,7 +20,7 @@ from orrery.server.branches.branch_starter import RunCopy
 from orrery.server.branches.connection import RunCallFailed, RunLost
 from orrery.server.branches.run_manager import NotReady, RunManager
 from orrery.server.classroom.lesson_service import LessonService
-from orrery.server.classroom.students.attempt_branches import AttemptBranches, student_in
+from orrery.server.classroom.students.attempt_branches import MOST_PLAYING, AttemptBranches, student_in
 from orrery.server.classroom.students.catalogue import ExerciseCatalogue, catalogue_of
 from orrery.server.classroom.students.exam_files import ExamFiles
 from orrery.server.classroom.students.exams import ExamClocks
@@ -359,7 +359,7 @@ class ExerciseService:
     def _make_room(self, student: str, attempt: KeptAttempt | None, check_place: Callable[[], object]) -> None:
         if self.branches.branch_of(attempt) is None:
             self.branches.make_room(student)
-            if not self.branches.playing(student):
+            if not 0 < len(self.branches.playing(student)) < MOST_PLAYING:
                 check_place()
 
     def _begun(self, key: AttemptKey) -> KeptAttempt:

@@ -76,13 +76,13 @@ def _free_a_place(manager: RunManager, person: Person) -> bool:
     count = Counter(branch.usage.address for branch in owned)
 
     def is_abandoned(branch: Branch) -> bool:
-        return not (branch.state == "making" or branch.usage.is_used or branch.pages or branch.usage.has_recent_client)
+        return not branch.usage.is_used
 
     def has_too_many(branch: Branch) -> bool:
-        is_watched = branch.pages or branch.usage.has_recent_client
-        return not is_watched and count[branch.usage.address] > count[person.address] + MAX_BRANCHES
+        return count[branch.usage.address] > count[person.address] + MAX_BRANCHES
 
-    found = [branch for branch in owned if is_abandoned(branch) or (branch.usage.address and has_too_many(branch))]
+    idle = [branch for branch in owned if not (branch.is_in_use or branch.usage.has_recent_client)]
+    found = [branch for branch in idle if is_abandoned(branch) or (branch.usage.address and has_too_many(branch))]
     if found:
         manager.remove(max(found, key=lambda branch: (count[branch.usage.address], is_abandoned(branch))).id)
     return bool(found)

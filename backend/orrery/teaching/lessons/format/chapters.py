@@ -18,7 +18,7 @@ _OF_A_TASK = ("begins", "question", "type", "found", "hints", "solution", "accep
 class ChapterOption(Keys):
     text: Text
     right: Expression = Field(description="The condition under which this option is right, when the task is done.")
-    why: Text | None = Field(None, description="Shown if the student has chosen it, and it is wrong.")
+    why: Text | None = Field(None, description="Shown if the student chose this option and it is wrong.")
 
 
 class ChapterQuestion(Keys):
@@ -29,7 +29,7 @@ class ChapterQuestion(Keys):
 
 
 class UsualMistake(Keys):
-    when: Expression = Field(description="It is answered while this is true.")
+    when: Expression = Field(description="The message is shown while this condition is true.")
     say: Text
     example: Lines = Field(min_length=1, description="Commands that make this mistake, for the check.")
 
@@ -40,25 +40,25 @@ class ChapterStep(Keys):
     id: Id
     say: Text
     show: TaskPicture | None = Field(None, description="The picture, from this step on.")
-    details: tuple[PodDetail, ...] | None = Field(None, description="What the picture says from this step on.")
-    do: Actions = Field((), description="Begun when the student reaches the step. Nothing waits for their end.")
-    begins: Expression | None = Field(None, description="Question and task appear when this has become true.")
+    details: tuple[PodDetail, ...] | None = Field(None, description="What the picture adds from this step on.")
+    do: Actions = Field((), description="Actions that start in the background when the student reaches the step.")
+    begins: Expression | None = Field(None, description="The question and the task appear once this is true.")
     question: ChapterQuestion | None = None
     task: Text | None = None
-    type: Lines = Field((), description="Commands that are shown with the task. They may have a gap, such as NAME.")
+    type: Lines = Field((), description="Commands shown with the task. They may contain placeholders such as NAME.")
     until: Expression | None = Field(None, description="The task is done when this is true.")
-    found: Text | None = Field(None, description="What is the case now, with ${{ … }} for values.")
+    found: Text | None = Field(None, description="Describes the current state, with ${{ … }} for values.")
     hints: tuple[Text, ...] = Field((), max_length=5)
     solution: Lines = Field((), description="The last hint. Without it, `type` is the solution.")
-    accepts: tuple[Lines, ...] = Field((), max_length=10, description="Other commands that must do, for the check.")
+    accepts: tuple[Lines, ...] = Field((), max_length=10, description="Alternative solutions, for the check.")
     mistakes: tuple[UsualMistake, ...] = Field((), max_length=10)
-    skip: int = Field(30, ge=10, le=600, description="The seconds that the button Skip runs fast.")
+    skip: int = Field(30, ge=10, le=600, description="How many seconds the Skip button fast-forwards.")
     then: Text | None = Field(None, description="Shown when the task is done.")
 
     @model_validator(mode="after")
     def _has_task_or_none(self) -> Self:
         if (self.task is None) != (self.until is None):
-            raise ValueError(localized("'task' and 'until' need each other", "'task'와 'until'은 함께 써야 합니다"))
+            raise ValueError(localized("'task' and 'until' go together", "'task'와 'until'은 함께 써야 합니다"))
         if self.task is None and (keys := [key for key in _OF_A_TASK if getattr(self, key)]):
             raise ValueError(localized("'{key}' needs a 'task'", "'{key}' 키에는 'task'가 필요합니다", key=keys[0]))
         if any(action.wait is not None or action.expect is not None for action in self.do):
@@ -68,7 +68,7 @@ class ChapterStep(Keys):
             ))
         if sum(action.run is not None for action in self.do) > 1:
             raise ValueError(localized(
-                "a step of a chapter has one 'run': join its commands with ;",
+                "a step of a chapter can have only one 'run': join its commands with ;",
                 "장의 단계에는 'run'을 하나만 쓸 수 있습니다. 명령을 ;로 이으세요",
             ))
         return self
@@ -92,7 +92,7 @@ class GlossaryTerm(Keys):
         both = in_both(self.sketch)
         if any(len(each) > LONGEST_SKETCH or each.count("(") != each.count(")") for each in (both.en, both.ko)):
             raise ValueError(localized(
-                "a sketch has at most {most} characters, and closes each of its parentheses",
+                "a sketch can have at most {most} characters, and its parentheses must be balanced",
                 "스케치는 {most}자까지이고 괄호는 짝이 맞아야 합니다", most=LONGEST_SKETCH,
             ))
         return self

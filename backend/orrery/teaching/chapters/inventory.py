@@ -1,0 +1,89 @@
+"""Lists the machines, objects and files of a chapter, and describes how they differ from those of an intact run."""
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any
+from zlib import crc32
+
+from orrery.kernel import localized
+from orrery.machinery.objects import is_deleting, labels_of, owners_of
+from orrery.run.simulation import Simulation
+
+Inventory = dict[str, dict[str, Any]]  # by "KIND NAME", with the values that a person can change
+ObjectKey = tuple[str, str, str]  # resource, namespace and name
+FILE, MACHINE, PROGRAM = "file", "machine", "program"
+MOST_NAMED = 3
+_PROGRAMS = ("kubelet", "containerd", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
+
+
+def inventory_of(run: Simulation, written: Collection[ObjectKey]) -> Inventory:
+    """Includes only the objects that the student has `written`, and none that a controller would replace."""
+    found: Inventory = {}
+    for host in (each for each in run.kernel.hosts.values() if each.up):
+        found[f"{MACHINE} {host.name}"] = {}
+        for name, process in host.processes.items():
+            if name in _PROGRAMS and process.alive and process.state != "hung":
+                found[f"{PROGRAM} {host.name}/{name}"] = {}
+    for stored in run.projections.objects.by_key.values():
+        key, document = (stored.resource.plural, stored.namespace, stored.name), stored.document
+        if key in written and not owners_of(document) and not is_deleting(document):
+            name = stored.name if stored.namespace in ("", "default") else f"{stored.namespace}/{stored.name}"
+            found[f"{stored.resource.kind} {name}"] = {**document, "metadata": labels_of(document), "status": None}
+    for name, text in run.terminal.home_files().items():
+        found[f"{FILE} {name}"] = {"checksum": crc32(text.encode(errors="replace"))}
+    return found
+
+
+def losses(now: Inventory, intact: Sequence[Inventory]) -> list[str]:
+    """Returns what is missing now, although it exists at all the `intact` moments."""
+    lost = [thing for thing in intact[0] if thing not in now and all(thing in each for each in intact)]
+    down = tuple(f"{PROGRAM} {_name(thing)}/" for thing in lost if thing.startswith(MACHINE))
+    return [thing for thing in lost if not thing.startswith(down)]
+
+
+def differences(now: Inventory, intact: Sequence[Inventory], later_steps: str) -> list[str]:
+    """Returns a sentence for each main difference. What the text of the `later_steps` mentions comes first."""
+    found = list(_differences(now, intact))
+    needed = [text for thing, text in found if not thing.startswith(FILE) or _name(thing) in later_steps]
+    added = [thing for thing in now if thing[0].isupper() and not any(thing in each for each in intact)]
+    return (needed or [text for _, text in found] or list(map(_added, added)))[:MOST_NAMED]
+
+
+def _differences(now: Inventory, intact: Sequence[Inventory]) -> Iterator[tuple[str, str]]:
+    yield from ((thing, _lost(thing)) for thing in losses(now, intact))
+    for thing, values in now.items():
+        if (expected := [each[thing] for each in intact if thing in each]) and values not in expected:
+            yield thing, localized(
+                "{thing} is not what this chapter expects.", "{thing}의 내용이 이 장에서 예상한 것과 다릅니다.",
+                thing=_subject(thing),
+            )
+
+
+def _lost(thing: str) -> str:
+    host, _, program = _name(thing).partition("/")
+    if thing.startswith(MACHINE):
+        return localized("The machine `{host}` is down.", "`{host}` 머신이 꺼져 있습니다.", host=host)
+    if thing.startswith(PROGRAM):
+        return localized(
+            "`{program}` is not running on `{host}`.", "`{host}`에서 `{program}` 프로그램이 동작하지 않습니다.",
+            program=program, host=host,
+        )
+    if thing.startswith(FILE):
+        return localized("The file `{name}` no longer exists.", "`{name}` 파일이 없어졌습니다.", name=_name(thing))
+    return localized("{thing} no longer exists.", "{thing} 오브젝트가 없어졌습니다.", thing=_subject(thing))
+
+
+def _added(thing: str) -> str:
+    return localized(
+        "{thing} is not expected at this point.", "{thing} 오브젝트는 이 시점에 없어야 합니다.", thing=_subject(thing)
+    )
+
+
+def _subject(thing: str) -> str:
+    kind, name = thing.partition(" ")[0], _name(thing)
+    if kind == FILE:
+        return localized("The file `{name}`", "`{name}` 파일", name=name)
+    return localized("The {kind} `{name}`", "`{name}` {kind}", kind=kind, name=name)
+
+
+def _name(thing: str) -> str:
+    return thing.partition(" ")[2].replace("`", "'")[:80]

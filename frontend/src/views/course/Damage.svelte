@@ -1,0 +1,20 @@
+<!-- Says what a chapter is missing, and leads back to the last step at which it was intact. -->
+<script lang="ts">
+  import Icon from '../../parts/Icon.svelte';
+  import { t } from '../../text/index.svelte';
+  import type { ChapterStepRecord } from '../../wire';
+  import { attempts } from '../exercises/attempts.svelte';
+  import Marked from '../exercises/Marked.svelte';
+
+  const { exercise, damage, at }: { exercise: string; damage: NonNullable<ChapterStepRecord['damage']>; at: number } =
+    $props();
+</script>
+
+<div class="notice grid gap-8 one-column rigid" style:--hue="var(--amber)" role="status" data-testid="step-damage">
+  <p class="keep-words leading-wide"><Marked text={damage.text} /> {t('course.repairOrReturn')}</p>
+  <button class="button primary" onclick={() => attempts.repeatFrom(exercise, damage.back_ns)}>
+    <Icon name="undo" size={1.1} />{t(damage.back_to === at ? 'course.repeat' : 'course.backTo', {
+      number: damage.back_to + 1,
+    })}
+  </button>
+</div>
