@@ -109,8 +109,8 @@ def test_the_check_finds_an_exercise_that_solves_itself():
 
 
 @pytest.mark.parametrize(("old", "new", "line", "words"), [
-    ("needs: [serves]", "needs: [later]", 22, "only need the goals above it"),
-    ("holds: 5s", "holds: soon", 21, "write a time"),
+    ("needs: [serves]", "needs: [later]", 22, "list only earlier goals"),
+    ("holds: 5s", "holds: soon", 21, "write a duration"),
     ("Visitors of ${{ saved.app }}", "Visitors of ${{ saved. }}", 5, "not a CEL expression"),
     ("debrief:", "debreif:", 37, "did you mean 'debrief'"),
 ])

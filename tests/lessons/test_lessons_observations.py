@@ -62,7 +62,7 @@ def test_rights_follow_roles_and_bindings(lab):
     assert value(f"can['{ROBOT}']['{right}']")
     for other in (right.removesuffix(" web"), right.replace("default", "shop"), right.replace("/scale", "")):
         assert not value(f"can['{ROBOT}']['{other}']")
-    with pytest.raises(CelError, match="is no request"):
+    with pytest.raises(CelError, match="is not a request"):
         value("can.jane.get")
 
 
