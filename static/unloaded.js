@@ -2,7 +2,7 @@
 {
   const [TRIED, SLOW_MS] = ['orrery-reloaded', 20_000];
   const NOTICE = `<div id="unloaded" role="alert" style="position: fixed; z-index: 100; inset: 40% 1rem auto; padding: 1rem; text-align: center; color: CanvasText; background: Canvas; border: 1px solid">
-    <p lang="en">The code of this page has not arrived. Check the network.</p>
+    <p lang="en">This page could not be loaded. Check your network connection.</p>
     <p lang="ko">페이지의 코드를 받지 못했습니다. 네트워크를 확인하세요.</p>
     <button class="button primary"><span lang="en">Try again</span> · <span lang="ko">다시 시도</span></button>
   </div>`;

@@ -1,6 +1,6 @@
 export const charts = {
-  'chart.requests': 'Requests of curl, wget and load generators',
-  'chart.request': 'Time until their answer or failure',
+  'chart.requests': 'Requests from curl, wget and load generators',
+  'chart.request': 'Time to response or failure',
   'chart.commits': 'etcd commits',
   'chart.commit': 'etcd commit latency',
   'chart.raft': 'Raft round trip',
@@ -8,7 +8,7 @@ export const charts = {
   'chart.codes': 'API responses by code',
   'chart.api': 'API latency',
   'chart.queue': 'Scheduling queue',
-  'chart.scheduling': 'Pod created to bound',
+  'chart.scheduling': 'Pod creation to binding',
   'chart.work': 'Longest controller queue',
   'chart.pods': 'Pods by phase',
   'chart.nodes': 'Nodes by readiness',
@@ -46,7 +46,7 @@ export const charts = {
   'chart.fault': 'fault',
   'chart.heal': 'repair',
   'chart.leader': 'elected',
-  'chart.now': 'moment on the screen',
+  'chart.now': 'moment shown',
   'chart.nothing': 'no data in this time range',
   'chart.loading': 'Loading …',
 } as const;

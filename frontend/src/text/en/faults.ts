@@ -6,7 +6,8 @@ export const faults = {
   'faults.choose': 'choose, or click on the stage',
   'faults.hosts': 'Hosts',
   'faults.draw': 'Draw a cut',
-  'faults.drawHint': 'Drag a line across the stage to disconnect the hosts on its two sides. Drag from one host to another to cut their link. (c)',
+  'faults.drawHint':
+    'Drag a line across the stage to disconnect the hosts on either side. Drag from one host to another to cut their link. (c)',
   'faults.cutHint': 'Drag a line between hosts',
   'faults.cutLink': 'cut the link {a} – {b}',
   'faults.cutSplit': 'disconnect {left} {left|host|hosts} from {right}',
@@ -20,7 +21,8 @@ export const faults = {
   'faults.oneWay': 'Cut one way',
   'faults.none': 'normal',
   'faults.chaos': 'Chaos',
-  'faults.gentleHint': 'Faults are injected and repaired automatically, determined by the seed. etcd keeps its majority.',
+  'faults.gentleHint':
+    'Faults are injected and repaired automatically, in an order determined by the seed. etcd keeps its majority.',
   'faults.wildHint': 'Faults come fast and can hit anything: etcd may lose its quorum.',
   'faults.seed': 'seed',
   'faults.wild': 'aggressive',
@@ -29,8 +31,10 @@ export const faults = {
   'faults.count': '{count} so far',
   'faults.now': 'Current faults',
   'faults.nothing': 'None.',
-  'faults.stalled': 'Expected: nothing heals by itself for now. {what}',
-  'faults.last-node': 'Expected: the Pods of {node} get no new place, because no other worker is ready and open.',
-  'faults.last-node.tainted': 'Expected: the Pods of {node} get a new place only if they tolerate the taint of another worker.',
+  'faults.stalled': 'Expected: the cluster cannot recover on its own for now. {what}',
+  'faults.last-node':
+    'Expected: the Pods on {node} cannot be rescheduled, because no other worker is ready and schedulable.',
+  'faults.last-node.tainted':
+    'Expected: the Pods on {node} can be rescheduled only if they tolerate another worker’s taint.',
   'faults.undo': 'Undo',
 } as const;

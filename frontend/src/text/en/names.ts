@@ -40,5 +40,5 @@ export const names = {
   'protocol.probe': 'probe',
   'protocol.tcp': 'TCP',
   'protocol.legend': 'Messages',
-  'name.otherMachines': '{count} other machines',
+  'name.otherMachines': '{count} other {count|machine|machines}',
 } as const;

@@ -3,14 +3,15 @@ export const scenes = {
   'scene.done': 'finished',
   'scene.failed': 'failed',
 
-  'scene.key.next': 'in a scene: the end of this step, then the next one',
+  'scene.key.next': 'in a scene: finish this step, then go to the next',
   'scene.key.previous': 'in a scene: the previous step',
 
   'scenes.title': 'Scenes',
-  'scenes.lead': 'Guided demonstrations. Each one does something, waits for the result and tells you what to watch. Break something, and the cluster goes on live.',
+  'scenes.lead':
+    'Guided demonstrations. Each one performs an action, waits for the result and tells you what to look for. If you break something, the scene switches to a live cluster.',
   'scenes.steps': '{count} {count|step|steps}',
   'scenes.live': 'Play it live on my cluster',
-  'scenes.liveOwn': 'Play it live, on a cluster of its own',
+  'scenes.liveOwn': 'Play it live on a separate cluster',
   'scenes.again': 'Again',
   'scenes.start': 'Play',
   'scene.caption': 'Current scene',
@@ -20,10 +21,10 @@ export const scenes = {
   'scene.return': 'Leave the recording',
   'scene.hurry': 'Skip ahead',
   'scene.stop': 'Stop the scene',
-  'scene.noReason': 'The expected result did not happen.',
+  'scene.noReason': 'The expected result did not occur.',
   'scene.home': 'Back to my cluster',
-  'scene.interrupted': 'Stopped here. Page Down repairs the cluster and continues.',
+  'scene.interrupted': 'Stopped here. Press Page Down to repair the cluster and continue.',
   'scenes.present': 'Present',
-  'scenes.presentHint': 'Waits after every sentence until you press Page Down or the button',
+  'scenes.presentHint': 'Pauses after each sentence until you press Page Down or click the button',
   'scenes.startHint': 'Plays automatically',
 } as const;

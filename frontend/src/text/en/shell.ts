@@ -2,8 +2,8 @@ export const shell = {
   'app.name': 'Orrery',
   'app.skip': 'Skip to the stage',
   'app.lost': 'Connection lost. Reconnecting …',
-  'app.partMissing': 'A part of this page cannot be loaded. Check the connection, then reload.',
-  'app.failed': 'The server does not respond.',
+  'app.partMissing': 'Part of this page could not be loaded. Check your connection, then reload.',
+  'app.failed': 'The server is not responding.',
   'app.notText': '{name} is not UTF-8. It may be in a Windows code page: save it as UTF-8.',
   'app.loading': 'Loading the stage …',
 
@@ -34,7 +34,7 @@ export const shell = {
 
   'stage.unstarted': 'etcd members not started yet: {members}',
   'workers.pages': 'Pages of workers',
-  'workers.page': '{first} to {last}, of {count} workers',
+  'workers.page': '{first} to {last} of {count} workers',
   'workers.before': 'Previous workers',
   'workers.after': 'Next workers',
 

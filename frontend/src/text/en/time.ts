@@ -28,7 +28,7 @@ export const time = {
   'time.term': 'term {term}',
   'time.noLeader': 'no leader',
   'time.all': 'Whole run',
-  'time.recent': 'Last minutes',
+  'time.recent': 'Last few minutes',
   'time.s': '{value}\u00a0s',
   'time.ms': '{value}\u00a0ms',
   'time.us': '{value}\u00a0µs',
