@@ -18,7 +18,7 @@ RTO_FIRST_NS = 200 * MILLISECOND  # the minimum retransmission timeout of Linux
 MAX_RTO_NS = 8 * SECOND
 GIVE_UP_NS = 60 * SECOND  # TCP_USER_TIMEOUT: the connection ends if data is not acknowledged within this time
 
-_WAITS = localized("waits behind a lost message", "앞선 메시지가 유실되어 대기")
+_WAITS = localized("queued behind a lost message", "앞선 메시지가 유실되어 대기")
 _CLOSED = localized("connection closed", "연결이 닫혀 있음")
 
 
@@ -271,7 +271,7 @@ class End:
             backlog, self._backlog = self._backlog, []
             for message in backlog:
                 arrives_ns = self._arrival_ns(network.latency_ns(link))
-                self._delayed(message, localized("sent again", "다시 보냄"), arrives_ns)
+                self._delayed(message, localized("retransmitted", "다시 보냄"), arrives_ns)
                 kernel.push(arrives_ns - kernel.now_ns, self._arrive, message)
         elif kernel.now_ns - self._stalled_since_ns >= GIVE_UP_NS:
             kernel.fault_causes.no_message_from(self)

@@ -72,8 +72,8 @@ class RunDocument(Model):
             )) from None
         for file in missing(config.scheduler_plugins):
             raise RunError(localized(
-                "this run has a scheduler plugin from {file} (sha256 {sha}…), which is not part of its document: start "
-                "orrery with --scheduler-plugin and that file",
+                "this run uses a scheduler plugin from {file} (sha256 {sha}…), which is not included in the run file: "
+                "start orrery with --scheduler-plugin and that file",
                 "이 실행에는 {file}의 스케줄러 플러그인이 필요합니다(sha256 {sha}…). orrery를 --scheduler-plugin에 그 "
                 "파일을 주고 시작하세요.",
                 file=file.name, sha=file.sha256[:12],
@@ -121,7 +121,7 @@ def difference(document: RunDocument, digest: str) -> str:
             version=document.version,
         )
     return localized(
-        "this run no longer gives the digest that it was saved with: its file may have been changed",
+        "this run no longer produces the digest it was saved with: its file may have been changed",
         "저장했을 때와 다이제스트가 다릅니다. 파일이 바뀌었을 수 있습니다.",
     )
 
@@ -167,7 +167,7 @@ def read_run(text: str) -> RunDocument:
 
 
 def _not_a_run(error: str) -> RunError:
-    return RunError(localized("this is not the file of a run: {error}", "실행 파일이 아닙니다. {error}", error=error))
+    return RunError(localized("this is not a run file: {error}", "실행 파일이 아닙니다. {error}", error=error))
 
 
 def inflated(code: str) -> bytes:
@@ -177,12 +177,12 @@ def inflated(code: str) -> bytes:
         data = inflater.decompress(packed, MAX_TEXT)
     except (binascii.Error, ValueError, zlib.error):
         raise RunError(localized(
-            "this is not the link of a run: it may have been cut short",
+            "this is not a valid run link: it may have been cut short",
             "실행 링크가 아닙니다. 중간이 잘렸을 수 있습니다.",
         )) from None
     if not inflater.eof:
         raise RunError(localized(
-            "this is not the link of a run: it may have been cut short, or is too large",
+            "this is not a valid run link: it may have been cut short, or it may be too large",
             "실행 링크가 아닙니다. 중간이 잘렸거나 너무 큽니다.",
         ))
     return data

@@ -55,7 +55,7 @@ def read_script(path: Path) -> list[Step]:
     except ValueError as error:
         raise ScriptError(str(error)) from None
     if not isinstance(steps, list):
-        raise ScriptError("a script is a list of steps, each with 'at' and one of " + ", ".join(VERBS))
+        raise ScriptError("a script must be a list of steps, each with 'at' and one of " + ", ".join(VERBS))
     read = [_step(step, f"step {number}", path.parent) for number, step in enumerate(steps, start=1)]
     return sorted(read, key=lambda step: step.at_ns)
 
@@ -81,7 +81,7 @@ def _step(step: object, place: str, folder: Path) -> Step:
     if verb == "addWorker":
         return Step(at_ns, verb, _zone(step[verb], place))
     if verb == "removeWorker":
-        return Step(at_ns, verb, {"name": _text(step[verb], f"{place}: removeWorker needs the name of a worker")})
+        return Step(at_ns, verb, {"name": _text(step[verb], f"{place}: removeWorker needs a worker name")})
     return Step(at_ns, verb, _named(verb, step[verb], place))
 
 
@@ -116,7 +116,7 @@ def _documents(what: object, place: str, folder: Path) -> list[dict[str, Any]]:
     else:
         loaded = what if isinstance(what, list) else [what]
     if not loaded or not all(isinstance(document, dict) for document in loaded):
-        raise ScriptError(f"{place}: apply needs the name of a file, or objects")
+        raise ScriptError(f"{place}: apply needs a file name or objects")
     return loaded
 
 
@@ -130,5 +130,5 @@ def _named(verb: str, what: object, place: str) -> dict[str, Any]:
 def _span_ns(value: object, place: str) -> int:
     span_ns = duration_setting(value)
     if span_ns is None:
-        raise ScriptError(f"{place}: 'at' is a time such as 500ms, 10s or 1h30m, not {value!r}")
+        raise ScriptError(f"{place}: 'at' must be a time such as 500ms, 10s or 1h30m, not {value!r}")
     return span_ns

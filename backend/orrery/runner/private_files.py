@@ -30,7 +30,7 @@ class NotSaved(OSError):
             problem=problem,
         ) if error.errno in FULL else localized(
             "this cannot be saved: {problem}; check the server's disk and the permissions of its folders",
-            "저장할 수 없습니다: {problem}. 서버의 디스크와 폴더 권한을 확인하세요.",
+            "저장할 수 없습니다: {problem}. 서버의 디스크와 디렉터리 권한을 확인하세요.",
             problem=problem,
         ))
         self.errno, self.strerror = error.errno, problem

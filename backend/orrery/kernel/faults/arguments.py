@@ -104,7 +104,7 @@ class Share(Argument):
         if _is_number(value) and 0 <= value <= 1:
             return ""
         return localized(
-            "{argument} must be a share from 0 (nothing) to 1 (all)",
+            "{argument} must be a fraction from 0 (none) to 1 (all)",
             "{argument}(은/는) 0(없음)에서 1(전부) 사이의 비율이어야 합니다.",
             argument=name,
         )
@@ -128,7 +128,7 @@ class Text(Argument):
         if isinstance(value, str) and len(value) <= LONGEST_TEXT:
             return ""
         return localized(
-            "{argument} must be a text of at most {most} characters",
+            "{argument} must be a string of at most {most} characters",
             "{argument}(은/는) {most}자 이하의 문자열이어야 합니다.",
             argument=name, most=LONGEST_TEXT,
         )

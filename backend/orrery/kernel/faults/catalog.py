@@ -35,7 +35,7 @@ def find_fault(name: str) -> Operation:
     """The fault or repair of that name. Raises ValueError with a sentence."""
     found = FAULTS.get(name)
     if found is None:
-        raise ValueError(f"unknown fault {name!r}: it is one of {', '.join(FAULTS)}")
+        raise ValueError(f"unknown fault {name!r}: use one of {', '.join(FAULTS)}")
     return found
 
 

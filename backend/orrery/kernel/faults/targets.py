@@ -84,7 +84,7 @@ def find_target(kernel: "Kernel", target: Target, values: Mapping[str, Any]) -> 
         find_host(kernel, a), find_host(kernel, b)
         if a == b:
             raise ValueError(localized(
-                "a link joins two hosts, not {host} with itself",
+                "a link needs two different hosts, but both ends are {host}",
                 "링크는 서로 다른 두 호스트를 잇습니다. {host}에서 {host}(으로/로) 가는 링크는 없습니다.",
                 host=a,
             ))
@@ -118,7 +118,7 @@ def _zone(kernel: "Kernel", name: str) -> TargetZone:
     zone = TargetZone(kernel, name)
     if not zone.hosts and zone not in faulty_zones(kernel):
         raise ValueError(localized(
-            "there is no zone '{zone}': use a value of the Nodes' label topology.kubernetes.io/zone",
+            "there is no zone '{zone}': use a value of the Nodes' topology.kubernetes.io/zone label",
             "{zone} 존이 없습니다. 노드의 topology.kubernetes.io/zone 레이블 값을 쓰세요.", zone=name,
         ))
     return zone

@@ -33,7 +33,7 @@ class EtcdHosts:
         free = next((name for name in names if name not in self._kernel.hosts), None)
         if free is None:
             raise ValueError(localized(
-                "{count} hosts were added already, which is the limit",
+                "the limit of {count} added hosts has been reached",
                 "이미 {count}대를 추가해서 더 추가할 수 없습니다.",
                 count=MOST,
             ))

@@ -11,16 +11,16 @@ CONTAINERS = {
         sentence=localized("The program in {subject} has crashed.", "{subject}의 프로그램이 비정상 종료했습니다."),
         watch=localized(
             "Expected: the kubelet restarts the container in the same Pod, unless restartPolicy is Never. After "
-            "another crash it waits 10 s, then 20 s, and so on.",
+            "further crashes, it waits 10 s, then 20 s, and so on.",
             "예상 결과: restartPolicy가 Never가 아니면 kubelet이 같은 Pod에서 컨테이너를 다시 시작합니다. 또 "
             "종료되면 10초, 20초로 대기 시간이 늘어납니다.",
         ),
     ),
     "heal-crash-container": Texts(
         action=localized("Leave it to the kubelet", "kubelet에 맡기기"),
-        title=localized("the crash of {subject} is over", "{subject} 비정상 종료 상황 끝남"),
+        title=localized("crash fault cleared on {subject}", "{subject} 비정상 종료 상황 끝남"),
         sentence=localized(
-            "The crash of {subject} is over. Restarts are up to the kubelet.",
+            "The crash fault on {subject} has been cleared. Restarting the container is up to the kubelet.",
             "{subject}의 비정상 종료 상황이 끝났습니다. 재시작은 kubelet이 맡습니다.",
         ),
     ),
@@ -29,7 +29,7 @@ CONTAINERS = {
         action=localized("Keep crashing", "계속 강제 종료"),
         title=localized("{subject} keeps crashing", "{subject} 비정상 종료 반복"),
         sentence=localized(
-            "The program in {subject} crashes at every start.",
+            "The program in {subject} crashes every time it starts.",
             "{subject}의 프로그램이 시작할 때마다 비정상 종료합니다.",
         ),
         watch=localized(
@@ -43,18 +43,18 @@ CONTAINERS = {
         action=localized("Stop the crashes", "반복 종료 멈추기"),
         title=localized("{subject} no longer crashes", "{subject} 반복 종료 멈춤"),
         sentence=localized(
-            "{subject} no longer crashes. The kubelet still waits for any back-off to end.",
+            "{subject} no longer crashes. The kubelet still waits for any back-off to expire.",
             "{subject}(이/가) 더는 비정상 종료하지 않습니다. 남은 백오프 시간은 그대로 기다립니다.",
         ),
     ),
     "hang-container": Texts(
         icon="hang",
         action=localized("Hang container", "컨테이너를 응답 없음으로 만들기"),
-        title=localized("container {subject} hangs", "{subject} 응답 없음"),
-        sentence=localized("The program in {subject} hangs.", "{subject}의 프로그램이 응답하지 않습니다."),
+        title=localized("container {subject} is hung", "{subject} 응답 없음"),
+        sentence=localized("The program in {subject} is hung.", "{subject}의 프로그램이 응답하지 않습니다."),
         watch=localized(
-            "Expected: requests and HTTP probes time out, but TCP probes pass. Only a failing liveness probe gets it "
-            "restarted, after the grace period.",
+            "Expected: requests and HTTP probes time out, but TCP probes pass. The container is restarted only if a "
+            "liveness probe fails, and only after the grace period.",
             "예상 결과: 요청과 HTTP 프로브는 타임아웃되지만 TCP 프로브는 성공합니다. liveness 프로브가 실패해야만 "
             "유예 기간 뒤에 다시 시작됩니다.",
         ),
@@ -62,20 +62,20 @@ CONTAINERS = {
     "heal-hang-container": Texts(
         icon="play",
         action=localized("Resume container", "다시 응답하게 만들기"),
-        title=localized("{subject} no longer hangs", "{subject} 응답 없음 해소"),
-        sentence=localized("{subject} no longer hangs.", "{subject}의 응답 없음 상태가 끝났습니다."),
+        title=localized("{subject} is no longer hung", "{subject} 응답 없음 해소"),
+        sentence=localized("{subject} is no longer hung.", "{subject}의 응답 없음 상태가 끝났습니다."),
     ),
     "leak-memory": Texts(
         icon="clock",
         action=localized("Leak memory", "메모리 누수 일으키기"),
-        title=localized("{subject} leaks memory", "{subject} 메모리 누수"),
+        title=localized("{subject} is leaking memory", "{subject} 메모리 누수"),
         sentence=localized(
             "The program in {subject} is leaking memory.",
             "{subject}의 프로그램에서 메모리가 누수되고 있습니다.",
         ),
         watch=localized(
-            "Expected: its memory grows for about a minute. With a limit it is then OOMKilled; without one, the node "
-            "runs short of memory and evicts the Pod.",
+            "Expected: its memory usage grows for about a minute. With a limit, it is then OOMKilled; without one, "
+            "the node runs short of memory and evicts the Pod.",
             "예상 결과: 약 1분 동안 메모리가 늘어납니다. 제한이 있으면 OOMKilled되고, 없으면 노드의 메모리가 "
             "부족해져 Pod가 축출됩니다.",
         ),
@@ -84,7 +84,7 @@ CONTAINERS = {
         action=localized("Stop the leak", "메모리 누수 멈추기"),
         title=localized("{subject} no longer leaks memory", "{subject} 메모리 누수 끝남"),
         sentence=localized(
-            "The memory that {subject} leaked is free again.",
+            "The memory that {subject} leaked has been freed.",
             "{subject}에서 누수된 메모리가 해제되었습니다.",
         ),
     ),
@@ -107,7 +107,7 @@ ZONES = {
         icon="power",
         action=localized("Start zone", "존 켜기"),
         title=localized("{subject} boots", "{subject} 존 부팅"),
-        sentence=localized("The machines of {subject} boot again.", "{subject} 존의 머신이 다시 켜집니다."),
+        sentence=localized("The machines in {subject} are booting up again.", "{subject} 존의 머신이 다시 켜집니다."),
     ),
     "isolate-zone": Texts(
         icon="cut",
@@ -118,8 +118,8 @@ ZONES = {
             "{subject} 존이 격리되어 존 안의 머신끼리만 통신할 수 있습니다.",
         ),
         watch=localized(
-            "Expected: its nodes become NotReady, as after a crash, but their Pods keep running and can still reach "
-            "each other.",
+            "Expected: its nodes become NotReady, as if they had crashed, but their Pods keep running and can still "
+            "reach each other.",
             "예상 결과: 존의 노드는 꺼졌을 때처럼 NotReady가 되지만, Pod는 계속 실행되고 서로 통신할 수 있습니다.",
         ),
     ),

@@ -24,7 +24,7 @@ NO_PREVIOUS = localized(
     "이전 컨테이너가 없습니다. 컨테이너가 재시작된 뒤에만 볼 수 있습니다.",
 )
 NOT_STARTED = localized("The container has not started yet.", "컨테이너가 아직 시작되지 않았습니다.")
-_NO_API = localized("kubectl gets no answer from the API server", "kubectl이 API 서버의 응답을 받지 못합니다")
+_NO_API = localized("kubectl gets no response from the API server", "kubectl이 API 서버의 응답을 받지 못합니다")
 _UNTRUSTED = localized(
     "kubectl does not accept the API server's certificate.", "kubectl이 API 서버의 인증서를 신뢰하지 않습니다."
 )

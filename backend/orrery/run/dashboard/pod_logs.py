@@ -27,9 +27,9 @@ MOST_FOLLOWED = 5  # real kubectl refuses to follow more logs at once
 
 _NO_PODS = localized("No Pod matches its selector.", "셀렉터와 일치하는 Pod가 없습니다.")
 _NO_NODE = localized("The Pod has not been scheduled to a node yet.", "Pod가 아직 노드에 스케줄링되지 않았습니다.")
-_NO_CONTAINER = localized("The Pod has no container of this name.", "Pod에 이 이름의 컨테이너가 없습니다.")
+_NO_CONTAINER = localized("The Pod has no container with this name.", "Pod에 이 이름의 컨테이너가 없습니다.")
 _NOT_KEPT = localized(
-    "The node no longer keeps the lines from that time.", "그 시점의 로그는 더 이상 노드에 남아 있지 않습니다."
+    "The node no longer has the logs from that time.", "그 시점의 로그는 더 이상 노드에 남아 있지 않습니다."
 )
 
 

@@ -26,18 +26,18 @@ FACTS: dict[CauseKind, Forms] = {
         localized("all of {subject} was cut off", "{subject} 존 격리"),
     ),
     "crash-container": (
-        localized("a container of {name} crashed", "{name} 컨테이너의 비정상 종료"),
+        localized("a container in {name} crashed", "{name} 컨테이너의 비정상 종료"),
     ),
     "crash-loop": (
-        localized("a container of {name} keeps crashing", "{name} 컨테이너의 비정상 종료 반복"),
-        localized("a container of {name} kept crashing", "{name} 컨테이너의 비정상 종료 반복"),
+        localized("a container in {name} keeps crashing", "{name} 컨테이너의 비정상 종료 반복"),
+        localized("a container in {name} kept crashing", "{name} 컨테이너의 비정상 종료 반복"),
     ),
     "hang-container": (
-        localized("a container of {name} hangs", "{name} 컨테이너 응답 없음"),
-        localized("a container of {name} hung", "{name} 컨테이너 응답 없음"),
+        localized("a container in {name} is hung", "{name} 컨테이너 응답 없음"),
+        localized("a container in {name} hung", "{name} 컨테이너 응답 없음"),
     ),
     "leak-memory": (
-        localized("a container of {name} leaked memory until it ran out", "{name} 컨테이너의 메모리 누수"),
+        localized("a container in {name} leaked memory until it ran out", "{name} 컨테이너의 메모리 누수"),
     ),
     "cut-off": (
         localized("{subject} is cut off", "{subject} 격리"),
@@ -53,7 +53,7 @@ FACTS: dict[CauseKind, Forms] = {
         localized("the link {detail} was cut in that direction", "{detail} 방향의 링크 끊김"),
     ),
     "link-lossy": (
-        localized("packets are lost between {subject}", "{subject} 링크의 패킷 손실"),
+        localized("packets are being lost between {subject}", "{subject} 링크의 패킷 손실"),
         localized("packets were lost between {subject}", "{subject} 링크의 패킷 손실"),
     ),
     "link-slow": (
@@ -65,12 +65,12 @@ FACTS: dict[CauseKind, Forms] = {
         localized("{detail} was not running on {subject}", "{subject}의 {detail} 중지"),
     ),
     "hung": (
-        localized("{detail} hangs on {subject}", "{subject}의 {detail} 응답 없음"),
+        localized("{detail} is hung on {subject}", "{subject}의 {detail} 응답 없음"),
         localized("{detail} hung on {subject}", "{subject}의 {detail} 응답 없음"),
     ),
     "no-quorum": (localized("etcd has no quorum", "etcd 쿼럼 없음"), localized("etcd had no quorum", "etcd 쿼럼 없음")),
     "disk-full": (localized("{subject} ran out of disk space", "{subject}의 디스크 공간 부족"),),
-    "flushed": (localized("the Service rules on {subject} were deleted", "{subject}의 서비스 규칙 삭제"),),
+    "flushed": (localized("the Service rules on {subject} were deleted", "{subject}의 Service 규칙 삭제"),),
     "policy": (
         localized(
             "the NetworkPolicy {subject} blocks connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
@@ -80,16 +80,16 @@ FACTS: dict[CauseKind, Forms] = {
         ),
     ),
     "no-service": (
-        localized("the Service {name} does not exist", "{name} 서비스 없음"),
-        localized("the Service {name} did not exist", "{name} 서비스 없음"),
+        localized("the Service {name} does not exist", "{name} Service 없음"),
+        localized("the Service {name} did not exist", "{name} Service 없음"),
     ),
     "old-address": (
-        localized("a client has an old address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
-        localized("a client had an old address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+        localized("a client has a stale address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
+        localized("a client had a stale address in {detail}", "클라이언트의 {detail}에 예전 주소가 남음"),
     ),
     "no-port": (
-        localized("the Service {name} has no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
-        localized("the Service {name} had no port {detail}", "{name} 서비스에 {detail} 포트 없음"),
+        localized("the Service {name} has no port {detail}", "{name} Service에 {detail} 포트 없음"),
+        localized("the Service {name} had no port {detail}", "{name} Service에 {detail} 포트 없음"),
     ),
     "closed": (
         localized("no {name} Pod listens on port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
@@ -97,10 +97,10 @@ FACTS: dict[CauseKind, Forms] = {
     ),
     "port-name": (
         localized(
-            "no {name} Pod has the port that targetPort names", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+            "no {name} Pod has the port named in targetPort", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
         ),
         localized(
-            "no {name} Pod had the port that targetPort named", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+            "no {name} Pod had the port named in targetPort", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
         ),
     ),
     "no-match": (
@@ -117,29 +117,29 @@ FACTS: dict[CauseKind, Forms] = {
     ),
     "local-policy": (
         localized(
-            "{name} has internalTrafficPolicy: Local, and no Pod on a client's node",
+            "{name} has internalTrafficPolicy: Local but no Pod on a client's node",
             "{name}의 internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod 없음",
         ),
         localized(
-            "{name} had internalTrafficPolicy: Local, and no Pod on a client's node",
+            "{name} had internalTrafficPolicy: Local but no Pod on a client's node",
             "{name}의 internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod 없음",
         ),
     ),
     "no-route": (
-        localized("no route leads to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
-        localized("no route led to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
+        localized("there is no route to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
+        localized("there was no route to the Pods on {subject}", "{subject}의 Pod로 가는 경로 없음"),
     ),
     "unschedulable": (
-        localized("a new {name} Pod fits on no node", "새 {name} Pod에 맞는 노드 없음"),
-        localized("a new {name} Pod found no node", "새 {name} Pod에 맞는 노드 없음"),
+        localized("a new {name} Pod does not fit on any node", "새 {name} Pod에 맞는 노드 없음"),
+        localized("a new {name} Pod did not fit on any node", "새 {name} Pod에 맞는 노드 없음"),
     ),
     "refused": (
-        localized("the API server refuses new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
-        localized("the API server refused new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
+        localized("the API server rejects new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
+        localized("the API server rejected new {name} Pods", "API 서버가 새 {name} Pod의 생성을 거부"),
     ),
     "pod-fails": (
-        localized("a Pod of {name} cannot run ({detail})", "{name} Pod 실행 실패({detail})"),
-        localized("a Pod of {name} could not run ({detail})", "{name} Pod 실행 실패({detail})"),
+        localized("a Pod behind {name} cannot run ({detail})", "{name} Pod 실행 실패({detail})"),
+        localized("a Pod behind {name} could not run ({detail})", "{name} Pod 실행 실패({detail})"),
     ),
     "no-image": (
         localized("the image {detail} cannot be pulled", "{detail} 이미지를 받을 수 없음"),
@@ -149,49 +149,53 @@ FACTS: dict[CauseKind, Forms] = {
         localized("a client asks for the Pod {subject}, which does not exist", "클라이언트가 찾는 {subject} Pod 없음"),
         localized("a client asked for the Pod {subject}, which did not exist", "클라이언트가 찾는 {subject} Pod 없음"),
     ),
-    "no-owner": (localized("the workload of {name} was deleted", "{name}의 워크로드 삭제"),),
+    "no-owner": (localized("the workload behind {name} was deleted", "{name}의 워크로드 삭제"),),
     "no-namespace": (localized("the namespace {subject} was deleted", "{subject} 네임스페이스 삭제"),),
     "circle": (
-        localized("calls go round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
-        localized("calls went round in a circle through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+        localized("calls form a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+        localized("calls formed a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
     ),
     "errors": (
-        localized("{name} answers with errors", "{name}의 오류 응답"),
-        localized("{name} answered with errors", "{name}의 오류 응답"),
+        localized("{name} returns errors", "{name}의 오류 응답"),
+        localized("{name} returned errors", "{name}의 오류 응답"),
     ),
-    "corefile": (localized("the Corefile of CoreDNS was changed", "CoreDNS의 Corefile 변경"),),
+    "corefile": (localized("the CoreDNS Corefile was changed", "CoreDNS의 Corefile 변경"),),
     "dns-policy": (
         localized(
-            "a client of {name} does not ask the cluster's DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"
+            "a client of {name} does not use the cluster DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"
         ),
-        localized("a client of {name} did not ask the cluster's DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"),
+        localized("a client of {name} did not use the cluster DNS", "{name}의 클라이언트가 클러스터 DNS를 쓰지 않음"),
     ),
-    "tainted": (localized("{subject} got the taint {detail}", "{subject}에 {detail} 테인트 추가"),),
-    "deleted": (localized("a Pod of {name} was deleted", "{name} Pod 삭제"),),
+    "tainted": (localized("{subject} was tainted with {detail}", "{subject}에 {detail} 테인트 추가"),),
+    "deleted": (localized("a Pod behind {name} was deleted", "{name} Pod 삭제"),),
     "drained": (localized("{subject} was drained", "{subject} 드레인"),),
-    "evicted": (localized("a Pod of {name} was evicted", "{name} Pod 축출"),),
-    "preempted": (localized("a Pod of {name} was preempted", "{name} Pod 선점"),),
+    "evicted": (localized("a Pod behind {name} was evicted", "{name} Pod 축출"),),
+    "preempted": (localized("a Pod behind {name} was preempted", "{name} Pod 선점"),),
     "node-deleted": (localized("the Node {subject} was deleted", "노드 {subject} 삭제"),),
-    "rebooted": (localized("{subject} had to boot again", "{subject} 재부팅"),),
+    "rebooted": (localized("{subject} had to reboot", "{subject} 재부팅"),),
     "early": (
-        localized("a Pod of {name} counts as ready before it listens", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"),
         localized(
-            "a Pod of {name} counted as ready before it listened", "{name} Pod가 포트를 열기 전에 준비 상태가 됨"
+            "a Pod behind {name} is marked ready before it is listening",
+            "{name} Pod가 포트를 열기 전에 준비 상태가 됨",
+        ),
+        localized(
+            "a Pod behind {name} was marked ready before it was listening",
+            "{name} Pod가 포트를 열기 전에 준비 상태가 됨",
         ),
     ),
     "starting": (
-        localized("a Pod of {name} is still starting", "{name} Pod 시작 중"),
-        localized("a Pod of {name} was still starting", "{name} Pod 시작 중"),
+        localized("a Pod behind {name} is still starting", "{name} Pod 시작 중"),
+        localized("a Pod behind {name} was still starting", "{name} Pod 시작 중"),
     ),
     "not-listening": (
-        localized("a Pod of {name} has not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
-        localized("a Pod of {name} had not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+        localized("a Pod behind {name} has not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
+        localized("a Pod behind {name} had not opened port {detail}", "{name} Pod가 {detail} 포트를 열지 않음"),
     ),
     "not-ready": (
-        localized("a Pod of {name} runs but is not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
-        localized("a Pod of {name} ran but was not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
+        localized("a Pod behind {name} is running but not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
+        localized("a Pod behind {name} was running but not ready", "{name} Pod가 실행 중이지만 준비되지 않음"),
     ),
-    "exited": (localized("a container of {name} ended", "{name}의 컨테이너 종료"),),
+    "exited": (localized("a container in {name} exited", "{name}의 컨테이너 종료"),),
     "node-not-ready": (
         localized("{subject} is NotReady", "{subject} NotReady 상태"),
         localized("{subject} was NotReady", "{subject} NotReady 상태"),
@@ -213,8 +217,8 @@ FACTS: dict[CauseKind, Forms] = {
         ),
     ),
     "no-name": (
-        localized("CoreDNS does not know the name {name}", "CoreDNS가 {name} 이름을 모름"),
-        localized("CoreDNS did not know the name {name}", "CoreDNS가 {name} 이름을 모름"),
+        localized("CoreDNS cannot resolve the name {name}", "CoreDNS가 {name} 이름을 모름"),
+        localized("CoreDNS could not resolve the name {name}", "CoreDNS가 {name} 이름을 모름"),
     ),
 }
 OF_SEVERAL: dict[CauseKind, Forms] = {
@@ -245,8 +249,10 @@ OF_SEVERAL: dict[CauseKind, Forms] = {
 ONLY_DELETED = localized("the only {name} Pod was deleted", "유일한 {name} Pod 삭제")
 EFFECTS: dict[Effect, Forms] = {
     "pinned": (
-        localized("{fact}, and the {name} Pods may run only there", "{fact}({name} Pod는 그곳에서만 실행 가능)"),
-        localized("{fact}, and the {name} Pods could run only there", "{fact}({name} Pod는 그곳에서만 실행 가능)"),
+        localized("{fact}, and the {name} Pods cannot run anywhere else", "{fact}({name} Pod는 그곳에서만 실행 가능)"),
+        localized(
+            "{fact}, and the {name} Pods could not run anywhere else", "{fact}({name} Pod는 그곳에서만 실행 가능)",
+        ),
     ),
     "only": (
         localized("{fact}, and the only {name} Pod runs there", "{fact}(유일한 {name} Pod가 있는 노드)"),
@@ -269,8 +275,8 @@ EFFECTS: dict[Effect, Forms] = {
         localized("{fact}, so a node with {name} on it became NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
     ),
     "unstarted": (
-        localized("{fact}, so a Pod of {name} cannot become ready", "{fact}({name} Pod가 준비될 수 없음)"),
-        localized("{fact}, so a Pod of {name} could not become ready", "{fact}({name} Pod가 준비될 수 없음)"),
+        localized("{fact}, so a Pod behind {name} cannot become ready", "{fact}({name} Pod가 준비될 수 없음)"),
+        localized("{fact}, so a Pod behind {name} could not become ready", "{fact}({name} Pod가 준비될 수 없음)"),
     ),
     "unreplaced": (
         localized("{fact}, which holds up the new {name} Pod", "{fact}(새 {name} Pod가 지연됨)"),
@@ -278,10 +284,11 @@ EFFECTS: dict[Effect, Forms] = {
     ),
     "old-pod": (
         localized(
-            "{fact}, so old rules still lead to a lost {name} Pod", "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)"
+            "{fact}, so stale rules still point to a lost {name} Pod", "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)"
         ),
         localized(
-            "{fact}, so old rules still led to a lost {name} Pod", "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)"
+            "{fact}, so stale rules still pointed to a lost {name} Pod",
+            "{fact}(예전 규칙이 없어진 {name} Pod를 가리킴)",
         ),
     ),
     "stale": (
@@ -289,21 +296,21 @@ EFFECTS: dict[Effect, Forms] = {
         localized("{fact}, so the rules for {name} were out of date", "{fact}({name}의 규칙이 갱신되지 않음)"),
     ),
     "unknown": (
-        localized("{fact}, so CoreDNS does not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
-        localized("{fact}, so CoreDNS did not know {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
+        localized("{fact}, so CoreDNS cannot resolve {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
+        localized("{fact}, so CoreDNS could not resolve {name}", "{fact}(CoreDNS가 {name} 이름을 모름)"),
     ),
     "unnoticed": (
         localized(
-            "{fact}, and no liveness probe notices, so nothing restarts it",
+            "{fact}, and no liveness probe detects this, so nothing restarts it",
             "{fact}(감지할 liveness 프로브가 없어 재시작되지 않음)",
         ),
-        localized("{fact}, and no liveness probe noticed", "{fact}(감지할 liveness 프로브가 없었음)"),
+        localized("{fact}, and no liveness probe detected this", "{fact}(감지할 liveness 프로브가 없었음)"),
     ),
     "beyond": (
         localized("{fact}, and {name} runs on the other side", "{fact}({name}(이/가) 반대편에서 실행 중)"),
         localized("{fact}, and {name} ran on the other side", "{fact}({name}(이/가) 반대편에서 실행됨)"),
     ),
-    "way": (localized("{fact}, on the way to {name}", "{fact}({name}(으로/로) 가는 경로)"),),
+    "way": (localized("{fact}, on the path to {name}", "{fact}({name}(으로/로) 가는 경로)"),),
     "client": (
         localized("{fact}, and a client of {name} runs there", "{fact}({name}의 클라이언트가 있는 노드)"),
         localized("{fact}, and a client of {name} ran there", "{fact}({name}의 클라이언트가 있던 노드)"),
@@ -311,19 +318,21 @@ EFFECTS: dict[Effect, Forms] = {
 }
 STALLS: dict[OutageKind, LocalizedText] = {
     "api": localized(
-        "Nothing will heal until an API server answers.", "API 서버가 응답할 때까지 아무것도 복구되지 않습니다."
+        "Nothing can recover until an API server responds.", "API 서버가 응답할 때까지 아무것도 복구되지 않습니다."
     ),
     "quorum": localized(
-        "Nothing will heal until etcd has a quorum.", "etcd 쿼럼이 회복될 때까지 아무것도 복구되지 않습니다."
+        "Nothing can recover until etcd has a quorum.", "etcd 쿼럼이 회복될 때까지 아무것도 복구되지 않습니다."
     ),
     "entry": localized(
-        "Nothing will heal until the load balancer is back.", "로드 밸런서가 돌아올 때까지 아무것도 복구되지 않습니다."
+        "Nothing can recover until the load balancer is back.",
+        "로드 밸런서가 돌아올 때까지 아무것도 복구되지 않습니다.",
     ),
     "controllers": localized(
-        "No Pod is replaced until a controller manager works.",
+        "No Pods will be replaced until a controller manager is working.",
         "컨트롤러 매니저가 동작할 때까지 Pod가 대체되지 않습니다.",
     ),
     "scheduler": localized(
-        "New Pods get no node until a scheduler works.", "스케줄러가 동작할 때까지 새 Pod가 노드를 배정받지 못합니다."
+        "New Pods will stay Pending until a scheduler is working.",
+        "스케줄러가 동작할 때까지 새 Pod가 노드를 배정받지 못합니다.",
     ),
 }

@@ -67,5 +67,5 @@ def why_not_restarted(fault: InjectedFault, pod: Object) -> str:
     round_s = max(probe.get("periodSeconds", 10), probe.get("timeoutSeconds", 1))
     notices_s = probe.get("initialDelaySeconds", 0) + (probe.get("failureThreshold", 3) + 1) * round_s
     if running.host.kernel.now_ns - fault.from_ns > notices_s * SECOND:
-        return localized("Its liveness probe has not noticed the hang.", "liveness 프로브가 이를 감지하지 못했습니다.")
+        return localized("Its liveness probe has not detected the hang.", "liveness 프로브가 이를 감지하지 못했습니다.")
     return ""

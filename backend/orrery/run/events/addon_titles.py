@@ -15,7 +15,7 @@ from orrery.kernel import TraceEvent, localized
 
 ADDON_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     NameAnswered: lambda e: f"{e.name} → {e.records[0] if e.records else e.code}",
-    DashboardStarted: lambda e: localized("serves pages at port {port}", "{port} 포트에서 페이지 제공", port=e.port),
+    DashboardStarted: lambda e: localized("serves pages on port {port}", "{port} 포트에서 페이지 제공", port=e.port),
     DashboardPageServed: lambda e: localized("served the page {path}", "{path} 페이지 제공", path=e.path),
     TargetsChanged: lambda e: localized(
         "{up} of {count} targets are up", "수집 대상 {count}개 중 {up}개 정상", count=len(e.targets),

@@ -13,9 +13,9 @@ CLOUD_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "the machine {name} is in {zone}", "{name} 머신의 존: {zone}", name=e.name, zone=e.zone,
     ),
     CloudBalancerChanged: lambda e: localized(
-        "deleted the load balancer of {service}", "{service}의 로드 밸런서 삭제", service=e.service,
+        "deleted the load balancer for {service}", "{service}의 로드 밸런서 삭제", service=e.service,
     ) if e.deleted else localized(
-        "the load balancer of {service} is at {ips}", "{service}의 로드 밸런서 주소: {ips}", service=e.service,
+        "the load balancer for {service} is at {ips}", "{service}의 로드 밸런서 주소: {ips}", service=e.service,
         ips=", ".join(e.ips),
     ),
     CloudRouteChanged: lambda e: localized(

@@ -120,12 +120,12 @@ def _lease(event: LeaseChanged) -> str:
 def _alarm(event: EtcdAlarm) -> str:
     if event.raised:
         return localized(
-            "alarm {alarm} of {member} raised",
+            "{alarm} alarm raised on {member}",
             "{member}의 {alarm} 알람 발생",
             alarm=event.alarm, member=host_of(event.of),
         )
     return localized(
-        "alarm {alarm} of {member} disarmed",
+        "{alarm} alarm disarmed on {member}",
         "{member}의 {alarm} 알람 해제",
         alarm=event.alarm, member=host_of(event.of),
     )
@@ -141,7 +141,7 @@ def _handshake(event: EtcdHandshake) -> str:
     if not event.common_name:
         return localized("accepts {peer} without a certificate", "{peer}(을/를) 인증서 없이 받아들임", peer=event.peer)
     return localized(
-        "accepts the certificate of {peer}: CN={name}",
+        "accepts the certificate from {peer}: CN={name}",
         "{peer}의 인증서 확인: CN={name}",
         peer=event.peer, name=event.common_name,
     )
@@ -157,8 +157,8 @@ def _timing(event: RaftTimingChanged) -> str:
 
 def watch_title(open_: bool, what: str, user: str) -> str:
     if open_:
-        return localized("watch of {what} by {user} opened", "{user}의 {what} watch 시작", what=what, user=user)
-    return localized("watch of {what} by {user} ended", "{user}의 {what} watch 종료", what=what, user=user)
+        return localized("watch on {what} opened by {user}", "{user}의 {what} watch 시작", what=what, user=user)
+    return localized("watch on {what} by {user} ended", "{user}의 {what} watch 종료", what=what, user=user)
 
 
 ETCD_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
@@ -170,7 +170,7 @@ ETCD_TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "installs the leader's snapshot, index {index}", "리더의 스냅샷을 받음: 인덱스 {index}", index=e.index,
     ),
     EtcdRestored: lambda e: localized(
-        "starts on another data directory, revision {revision}",
+        "starts with a different data directory, revision {revision}",
         "다른 데이터 디렉터리에서 시작: 리비전 {revision}",
         revision=e.revision,
     ),

@@ -183,9 +183,9 @@ def _authorized(event: RequestAuthorized) -> str:
 
 def _leadership(event: LeadershipChanged) -> str:
     return (
-        localized("holds {lease}", "{lease} 리스 획득", lease=event.lease)
+        localized("holds {lease}", "{lease} Lease 획득", lease=event.lease)
         if event.leads
-        else localized("loses {lease}", "{lease} 리스 상실", lease=event.lease)
+        else localized("loses {lease}", "{lease} Lease 상실", lease=event.lease)
     )
 
 
@@ -279,7 +279,7 @@ def _link(event: LinkChanged) -> str:
             "{a} – {b} 링크: {slow:g} ms 느려짐, 손실 {loss:.0f} %",
             slow=event.slow_ns / MILLISECOND, loss=event.drop * 100, **ends,
         )
-    return localized("link {a} – {b} works again", "{a} – {b} 링크 정상", **ends)
+    return localized("link {a} – {b} is working again", "{a} – {b} 링크 정상", **ends)
 
 
 def _routed(event: ServiceRouted) -> str:
@@ -291,7 +291,7 @@ def _routed(event: ServiceRouted) -> str:
     if not event.service:
         return localized(
             "{destination}: no Service has this address and port",
-            "{destination}: 이 주소와 포트를 쓰는 서비스 없음",
+            "{destination}: 이 주소와 포트를 쓰는 Service 없음",
             destination=event.destination,
         )
     if event.chain == CONNTRACK:
@@ -326,10 +326,12 @@ def _disk(event: DiskChanged) -> str:
     if event.lies:
         return localized("disk confirms syncs without writing", "디스크가 쓰지 않고 썼다고 함")
     if event.tears:
-        return localized("disk writes only a part when the power fails", "전원이 꺼지면 디스크에 일부만 기록됨")
+        return localized("disk writes may be torn on power loss", "전원이 꺼지면 디스크에 일부만 기록됨")
     if event.slow_ns:
         return localized("disk slower by {slow:g} ms", "디스크가 {slow:g} ms 느려짐", slow=event.slow_ns / MILLISECOND)
-    return localized("disk damaged", "디스크가 손상됨") if event.damaged else localized("disk works", "디스크 정상")
+    return localized("disk damaged", "디스크가 손상됨") if event.damaged else localized(
+        "disk is healthy", "디스크 정상",
+    )
 
 
 TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
@@ -358,7 +360,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     RequestReceived: _received,
     RequestQueued: lambda e: localized("a request waits for a free seat", "요청이 빈자리를 기다림"),
     BudgetExceeded: lambda e: localized(
-        "refused by the budget of the run: {what}={limit}", "실행의 한도로 거부됨: {what}={limit}",
+        "rejected by the run's budget: {what}={limit}", "실행의 한도로 거부됨: {what}={limit}",
         what=e.what, limit=e.limit,
     ),
     PriorityLevelChanged: lambda e: localized(
@@ -368,7 +370,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     ),
     RequestAuthorized: _authorized,
     RequestAudited: lambda e: localized(
-        "answers {code} to {request} from {user}",
+        "returns {code} for {request} from {user}",
         "{user}에게 {code} 응답: {request}",
         code=e.code, request=_request(e), user=e.user,
     ),
@@ -382,10 +384,10 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
     ) if e.server else localized(
         "TLS: {outcome}", outcome=e.refused or e.version,
     ) if not e.client else localized(
-        "TLS: rejects the certificate of {client}: {reason}", "TLS: {client}의 인증서 거부: {reason}",
+        "TLS: rejects the certificate from {client}: {reason}", "TLS: {client}의 인증서 거부: {reason}",
         client=e.client, reason=e.refused,
     ) if e.refused else localized(
-        "TLS: accepts the certificate of {client}", "TLS: {client}의 인증서 확인", client=e.client,
+        "TLS: accepts the certificate from {client}", "TLS: {client}의 인증서 확인", client=e.client,
     ),
     AccessRefused: lambda e: localized(
         "{user} needs {rule}", "{user}에게 필요한 규칙: {rule}", user=e.user, rule=e.rule,
@@ -400,7 +402,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "{controller}: {key} {change}", controller=e.controller, key=e.key, change=_word(e.change)
     ),
     Reconciled: _reconciled,
-    LoopStarted: lambda e: localized("started the loop {name}", "{name} 루프 시작됨", name=e.controller),
+    LoopStarted: lambda e: localized("started the {name} loop", "{name} 루프 시작됨", name=e.controller),
     ZonesChanged: lambda e: localized(
         "{normal} of {count} zones are normal", "존 {count}개 중 {normal}개 정상", count=len(e.zones),
         normal=sum(state == "Normal" for _, _, _, state, _ in e.zones),

@@ -33,12 +33,12 @@ _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tup
         (
             r"I voted for (\S+)",
             lambda a: localized(
-                "it has voted for {member} in this term", "이 임기에는 이미 {member}에 투표함", member=a
+                "it has already voted for {member} in this term", "이 임기에는 이미 {member}에 투표함", member=a
             ),
         ),
         (
             r"(\S+) leads this term",
-            lambda a: localized("{member} leads this term", "이 임기의 리더는 이미 {member}", member=a),
+            lambda a: localized("{member} is the leader for this term", "이 임기의 리더는 이미 {member}", member=a),
         ),
         (
             r"its log ends at (\d+) of term (\d+), mine at (\d+) of term (\d+)",

@@ -210,9 +210,9 @@ class Consequences:
             )
         first = harm.texts if harm is not None else (_harmless(crash),) if crash and not crash.is_back else ()
         if crash is None and harm is None:
-            first = (localized("No Service has gone down in this try.", "이번 시도에서는 중단된 서비스가 없습니다."),)
+            first = (localized("No Service has gone down this time.", "이번 시도에서는 중단된 Service가 없습니다."),)
         if crash is not None and harm is not None and not harm.is_outage:
-            first = (localized("No Service went down.", "중단된 서비스는 없습니다."), *first)
+            first = (localized("No Service went down.", "중단된 Service는 없습니다."), *first)
         return ConsequenceRecord(
             began_ns=incident.began_ns, hosts=tuple(incident.hosts),
             text=words(*first, stuck or (_return(crash, self._objects) if crash is not None and crash.is_back else "")),
@@ -257,7 +257,7 @@ class Consequences:
             is_refused = (find_condition(pod.document, "PodScheduled") or {}).get("status") == "False"
             if is_refused and group_of(pod) in crash.groups:
                 yield localized(
-                    "The new Pod {pod} fits on no node.", "새 Pod {pod}에 맞는 노드가 없습니다.", pod=pod.name
+                    "The new Pod {pod} does not fit on any node.", "새 Pod {pod}에 맞는 노드가 없습니다.", pod=pod.name
                 )
 
 
@@ -285,22 +285,22 @@ def _is_users(pod: Stored, host: str) -> bool:
 def _harmless(crash: _Crash) -> str:
     if not crash.count:
         return localized(
-            "No Service went down: {host} ran only the Pods that belong to it, such as those of DaemonSets.",
-            "중단된 서비스는 없습니다. {host}에는 DaemonSet의 Pod처럼 노드에 속한 Pod만 있었습니다.", host=crash.host,
+            "No Service went down: {host} was only running node-specific Pods, such as DaemonSet Pods.",
+            "중단된 Service는 없습니다. {host}에는 DaemonSet의 Pod처럼 노드에 속한 Pod만 있었습니다.", host=crash.host,
         )
     if crash.waits:
         return localized(
-            "No Service went down. The Pods of {host} are dead, but not evicted yet.",
-            "중단된 서비스는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
+            "No Service went down. The Pods on {host} are dead but have not been evicted yet.",
+            "중단된 Service는 없습니다. {host}의 Pod는 멈췄지만 아직 축출되지 않았습니다.", host=crash.host,
         )
     if not crash.is_given_up:
         return localized(
-            "No Service went down. The Pods of {host} were deleted.",
-            "중단된 서비스는 없었습니다. {host}의 Pod는 삭제되었습니다.", host=crash.host,
+            "No Service went down. The Pods on {host} were deleted.",
+            "중단된 Service는 없었습니다. {host}의 Pod는 삭제되었습니다.", host=crash.host,
         )
     return localized(
-        "No Service went down. The Pods of {host} were evicted after {time}.",
-        "중단된 서비스는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
+        "No Service went down. The Pods on {host} were evicted after {time}.",
+        "중단된 Service는 없었습니다. {host}의 Pod는 {time} 뒤에 축출되었습니다.",
         host=crash.host, time=span_text(crash.evicted_ns - crash.time_ns),
     )
 
@@ -312,16 +312,16 @@ def _return(crash: _Crash, objects: Objects) -> str:
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:
         return localized(
-            "{host} is back before any eviction, so it keeps its Pods.",
+            "{host} came back before anything was evicted, so it keeps its Pods.",
             "{host}(이/가) 축출 전에 돌아와 Pod가 그대로 남습니다.", host=crash.host,
         )
     if any(is_deleting(pod.document) for pod in crash.pods.values()):
         return localized(
-            "{host} is back, and removes its evicted Pods.",
+            "{host} is back and is removing its evicted Pods.",
             "{host}(이/가) 돌아와 축출된 Pod를 정리합니다.",
             host=crash.host,
         )
     return localized(
-        "{host} is back and has removed its evicted Pods. No running Pod moves back.",
+        "{host} is back and has removed its evicted Pods. Running Pods do not move back.",
         "{host}(이/가) 돌아와 축출된 Pod를 정리했습니다. 실행 중인 Pod는 되돌아오지 않습니다.", host=crash.host,
     )

@@ -22,8 +22,8 @@ _FAILED = (
     localized("{count} requests to {name} have failed", "{name}(으로/로) 가는 요청 {count}건이 실패했습니다"),
 )
 _ASSUMED = localized(
-    "This assumes that a Pod needs each Service that it names.",
-    "Pod가 설정에 적힌 서비스를 필요로 한다고 가정했습니다.",
+    "This assumes that a Pod depends on every Service it refers to.",
+    "Pod가 설정에 적힌 Service를 필요로 한다고 가정했습니다.",
 )
 _UNKNOWN = localized("Orrery does not know why.", "Orrery는 그 원인을 알지 못합니다.")
 
@@ -73,7 +73,7 @@ def harm_of(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm | 
     harm = _harm(form.filled({"subject": subject, "time": span_text(span_ns or 0)}), told, span_ns)
     if span_ns is not None and (left := [each for each in downtimes if each.until_ns is None]):
         still = localized(
-            "Some requests to {names} can still fail",
+            "Some requests to {names} may still fail",
             "{names}(으로/로) 가는 요청 일부가 아직 실패할 수 있습니다",
             names=_roots(left, services),
         )
@@ -85,7 +85,7 @@ def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
     period, told, _, span_ns = _worst(downtimes)
     if span_ns is None:
         title = localized(
-            "Some requests to {names} can fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
+            "Some requests to {names} may fail", "{names}(으로/로) 가는 요청 일부가 실패할 수 있습니다",
             names=_roots(told, services),
         )
     else:
@@ -160,6 +160,6 @@ def _names(keys: Sequence[str], services: Collection[str]) -> str:
         names = [*keys]
     if len(names) > MOST_NAMES:
         return localized(
-            "{name} and {count} more Services", "{name} 외 서비스 {count}개", name=names[0], count=len(names) - 1
+            "{name} and {count} more Services", "{name} 외 Service {count}개", name=names[0], count=len(names) - 1
         )
     return listed(names)

@@ -237,7 +237,7 @@ def _request_label(method: str, plural: str, subresource: str) -> str:
     if subresource not in ("", "scale"):
         return f"{kind} {subresource[:40]}"
     if method == "POST" and plural == "nodes":
-        return localized("register Node", "Node 등록")
+        return localized("register Node", "노드 등록")
     if method == "POST":
         return localized("create {kind}", "{kind} 생성", kind=kind)
     if method == "DELETE":

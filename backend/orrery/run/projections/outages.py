@@ -35,16 +35,16 @@ STALLS_KEPT = 500
 _WITHOUT_CONTROLLERS = ("api", "quorum", "controllers")
 _REPLACED = ("deleted", "evicted", "preempted", "starting", "not-scheduled", "not-created", "workers-off")
 _NO_API = localized(
-    "The cluster cannot be read or changed: no Pod is scheduled or replaced.",
+    "The cluster cannot be read or changed: no Pods are scheduled or replaced.",
     "클러스터를 읽거나 바꿀 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
 )
 _CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
 _WITHOUT_SERVER = localized(
-    "It uses only the API server on its own host, which cannot answer",
+    "It uses only the API server on its own host, which cannot respond",
     "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
 )
 _UNREACHED = localized("The load balancer cannot reach it", "로드 밸런서가 이 서버에 연결하지 못합니다")
-_NO_ENTRY = localized("The load balancer passes nothing on", "로드 밸런서가 요청을 전달하지 못합니다")
+_NO_ENTRY = localized("The load balancer is not forwarding any traffic", "로드 밸런서가 요청을 전달하지 못합니다")
 _NOT_EVICTED = localized(
     "So many nodes are NotReady that Kubernetes has stopped evicting Pods.",
     "NotReady 노드가 너무 많아 쿠버네티스가 Pod 축출을 멈췄습니다.",
@@ -116,7 +116,7 @@ class Outages:
         servers = self._control_plane.processes(API_SERVER)
         if servers and not any(map(_works, servers)):
             yield _record("api", _NO_API, localized(
-                "None of the {count} API servers is working. That stops no running Pod.",
+                "None of the {count} API servers is working. Running Pods keep running.",
                 "API 서버 {count}개가 모두 동작하지 않습니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 count=len(servers),
             ))
@@ -125,7 +125,7 @@ class Outages:
             yield _record(
                 "quorum",
                 localized(
-                    "Nothing can be written, so no Pod is scheduled or replaced.",
+                    "Nothing can be written, so no Pods are scheduled or replaced.",
                     "아무것도 쓸 수 없어 Pod의 스케줄링과 대체가 멈췄습니다.",
                 ),
                 no_writes,
@@ -142,12 +142,12 @@ class Outages:
             yield _record(
                 "entry",
                 localized(
-                    "kubectl and the kubelets cannot reach the API server, and no Pod is evicted.",
+                    "kubectl and the kubelets cannot reach the API server, and no Pods are evicted.",
                     "kubectl과 kubelet이 API 서버에 연결하지 못합니다. 그래도 Pod는 축출되지 않습니다.",
                 ),
                 localized(
-                    "{cause} After {grace} s without heartbeats all Nodes become NotReady at once. The node lifecycle "
-                    "controller takes this for a network problem and evicts nothing (full disruption).",
+                    "{cause} After {grace} s without heartbeats, all Nodes become NotReady at once. The node "
+                    "lifecycle controller treats this as a network problem and evicts nothing (full disruption).",
                     "{cause} 하트비트 없이 {grace}초가 지나면 모든 노드가 한꺼번에 NotReady가 됩니다. 이때 노드 수명 "
                     "주기 컨트롤러는 네트워크 장애로 보고 축출을 멈춥니다(full disruption).",
                     cause=with_causes(_NO_ENTRY, distinct(closed)),
@@ -177,15 +177,15 @@ class Outages:
         if quorum.state == "lost":
             return localized(
                 "etcd has no quorum: {needed} votes are needed, but at most {together} of {size} members can work "
-                "together. That stops no running Pod.",
+                "together. Running Pods keep running.",
                 "etcd 쿼럼이 없습니다. {needed}표가 필요하지만 멤버 {size}개 중 최대 {together}개만 함께 동작합니다. "
                 "이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
                 needed=quorum.needed, together=quorum.together, size=len(quorum.voters),
             )
         if self._elections_fail(quorum):
             return localized(
-                "etcd has no leader: its members reach one another, but every election fails. Votes arrive too late "
-                "because of slow disks or links, or the election timeout is too short. That stops no running Pod.",
+                "etcd has no leader: its members can reach one another, but every election fails. Votes arrive too "
+                "late because of slow disks or links, or the election timeout is too short. Running Pods keep running.",
                 "etcd에 리더가 없습니다. 멤버끼리 연결되지만 선거가 계속 실패합니다. 느린 디스크나 링크 때문에 표가 "
                 "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
             )
@@ -207,20 +207,22 @@ class Outages:
         if not any(map(_works, processes)):
             return localized("No {name} is working.", "동작하는 {name}(이/가) 없습니다.", name=name)
         if holder is None:
-            return localized("No {name} holds the leader lease.", "리더 리스를 가진 {name}(이/가) 없습니다.", name=name)
+            return localized(
+                "No {name} holds the leader lease.", "리더 Lease를 가진 {name}(이/가) 없습니다.", name=name,
+            )
         if not _works(holder):
             return localized(
-                "{name} on {host} holds the leader lease but does not work. Another one takes over when the lease "
-                "expires.",
-                "리더 리스를 가진 {host}의 {name}(이/가) 동작하지 않습니다. 리스가 만료되면 다른 인스턴스가 "
+                "{name} on {host} holds the leader lease but is not working. Another instance will take over when the "
+                "lease expires.",
+                "리더 Lease를 가진 {host}의 {name}(이/가) 동작하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
                 "넘겨받습니다.",
                 name=name, host=holder.host.name,
             )
         if self._control_plane.why_blocked(holder.host.name, name):
             return localized(
-                "{name} on {host} is the leader, but its API server does not answer. Another one takes over when the "
-                "lease expires.",
-                "리더인 {host}의 {name}(이/가) 쓰는 API 서버가 응답하지 않습니다. 리스가 만료되면 다른 인스턴스가 "
+                "{name} on {host} is the leader, but its API server is not responding. Another instance will take "
+                "over when the lease expires.",
+                "리더인 {host}의 {name}(이/가) 쓰는 API 서버가 응답하지 않습니다. Lease가 만료되면 다른 인스턴스가 "
                 "넘겨받습니다.",
                 name=name, host=holder.host.name,
             )
@@ -238,13 +240,13 @@ class Outages:
             yield _record(
                 "eviction",
                 localized(
-                    "{node} is not drained: {pods} of its Pods cannot be evicted.",
+                    "{node} is not fully drained: {pods} of its Pods cannot be evicted.",
                     "노드 {node}의 드레인이 끝나지 않았습니다. Pod {pods}개를 축출할 수 없습니다.",
                     node=undrained.node, pods=undrained.pods,
                 ),
                 localized(
-                    "PodDisruptionBudget {budget} requires {wanted} healthy Pods, and {healthy} are healthy, so none "
-                    "can be evicted. Add replicas or lower the budget to let kubectl drain finish.",
+                    "PodDisruptionBudget {budget} allows no evictions (healthy Pods: {healthy}, required: {wanted}). "
+                    "Add replicas or relax the budget to let kubectl drain finish.",
                     "PodDisruptionBudget {budget}에는 정상 Pod가 {wanted}개 필요하고 지금 {healthy}개이므로 하나도 "
                     "축출할 수 없습니다. 레플리카를 늘리거나 예산을 낮추면 kubectl drain이 끝납니다.",
                     budget=undrained.budget, wanted=undrained.wanted, healthy=undrained.healthy,
@@ -256,14 +258,14 @@ class Outages:
 def _disruption(nodes: list[dict[str, Any]]) -> OutageRecord | None:
     """Whether the node lifecycle controller has stopped evictions because too many Nodes are NotReady."""
     what = localized(
-        "Nodes are NotReady, but their Pods are not evicted.", "NotReady 노드가 있지만 Pod는 축출되지 않습니다.",
+        "Nodes are NotReady, but their Pods are not being evicted.", "NotReady 노드가 있지만 Pod는 축출되지 않습니다.",
     )
     if nodes and node_taints.all_down(nodes):
         return _record(
             "eviction",
             what,
             localized(
-                "No Node is Ready. The node lifecycle controller takes this for a network problem and evicts nothing "
+                "No Node is Ready. The node lifecycle controller treats this as a network problem and evicts nothing "
                 "(full disruption).",
                 "Ready인 노드가 하나도 없습니다. 이때 노드 수명 주기 컨트롤러는 네트워크 장애로 보고 축출을 "
                 "멈춥니다(full disruption).",
@@ -279,8 +281,8 @@ def _disruption(nodes: list[dict[str, Any]]) -> OutageRecord | None:
                 "eviction",
                 what,
                 localized(
-                    "{missing} of {size} Nodes in zone {zone} are NotReady. The node lifecycle controller takes this "
-                    "for a network problem and starts no more evictions in this zone (partial disruption).",
+                    "{missing} of {size} Nodes in zone {zone} are NotReady. The node lifecycle controller treats this "
+                    "as a network problem and stops evicting Pods in this zone (partial disruption).",
                     "존 {zone}의 노드 {size}개 중 {missing}개가 NotReady입니다. 이때 노드 수명 주기 컨트롤러는 "
                     "네트워크 장애로 보고 이 존에서는 새 축출을 시작하지 않습니다(partial disruption).",
                     zone=zone.strip("/") or "–",

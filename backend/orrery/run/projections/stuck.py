@@ -41,10 +41,10 @@ STARTS_WITHIN_NS = 120 * SECOND
 EXAMINED_FOR_NS = 15 * SECOND  # so long a diagnosis holds, unless its object changes
 _FAILURES = ("BackOff", "Err", "OOMKilled", "Invalid")  # in a Pod's status
 _PRESSURE_STAYS = localized(
-    "Its kubelet keeps that condition for a while after the shortage has ended.",
+    "Its kubelet keeps reporting that condition for a while after the shortage has ended.",
     "kubelet은 부족이 해소된 뒤에도 한동안 이 컨디션을 유지합니다.",
 )
-_NO_IMAGES = localized("The registry does not answer", "레지스트리가 응답하지 않습니다")
+_NO_IMAGES = localized("The registry is not responding", "레지스트리가 응답하지 않습니다")
 
 
 class _Examined(NamedTuple):
@@ -90,8 +90,8 @@ class StuckObjects:
             pod = self._objects.get(PODS, *fault.container.pod.split("/"))
             if pod is not None and (why := why_not_restarted(fault, pod.document)):
                 title = localized(
-                    "{name} hangs, and nothing restarts it.", "{name}(이/가) 응답하지 않지만 다시 시작되지 않습니다.",
-                    name=_name(pod),
+                    "{name} is hung, and nothing will restart it.",
+                    "{name}(이/가) 응답하지 않지만 다시 시작되지 않습니다.", name=_name(pod),
                 )
                 yield ProblemRecord(
                     id=f"problem/fault/{fault.name}/{fault.container.place}", about="workload",
@@ -123,11 +123,12 @@ class StuckObjects:
         message = (find_condition(replica_set.document, "ReplicaFailure") or {}).get("message", "")
         found = self._blockage(replica_set, lambda it: workloads.of_refusal(it, top.document, message))
         title = localized(
-            "A ResourceQuota allows no more Pods of {name}.",
+            "A ResourceQuota does not allow any more Pods for {name}.",
             "ResourceQuota 때문에 {name}의 Pod를 더 만들 수 없습니다.",
             name=_name(top),
         ) if "exceeded quota" in message else localized(
-            "The API server refuses Pods of {name}.", "API 서버가 {name}의 Pod 생성을 거부합니다.", name=_name(top)
+            "The API server is rejecting Pods for {name}.", "API 서버가 {name}의 Pod 생성을 거부합니다.",
+            name=_name(top),
         )
         return _problem(replica_set, f"object:{top.id}", title, found)
 
@@ -195,18 +196,18 @@ def _title(state: str, name: str, count: int, status: str) -> str:
     if state == "waits":
         one = localized("{name} is waiting for a node.", "{name}(이/가) 노드 배정을 기다립니다.")
         several = localized(
-            "{count} Pods of {name} are waiting for a node.", "{name}의 Pod {count}개가 노드 배정을 기다립니다."
+            "{count} {name} Pods are waiting for a node.", "{name}의 Pod {count}개가 노드 배정을 기다립니다."
         )
     elif state == "unready":
-        one = localized("{name} runs, but is not ready.", "{name}(이/가) 실행 중이지만 준비되지 않았습니다.")
+        one = localized("{name} is running but not ready.", "{name}(이/가) 실행 중이지만 준비되지 않았습니다.")
         several = localized(
-            "{count} Pods of {name} run, but are not ready.",
+            "{count} {name} Pods are running but not ready.",
             "{name}의 Pod {count}개가 실행 중이지만 준비되지 않았습니다.",
         )
     else:
         one = localized("{name} is not running: {status}.", "{name}(이/가) 실행되지 못합니다({status}).")
         several = localized(
-            "{count} Pods of {name} are not running: {status}.", "{name}의 Pod {count}개가 실행되지 못합니다({status})."
+            "{count} {name} Pods are not running: {status}.", "{name}의 Pod {count}개가 실행되지 못합니다({status})."
         )
     return (one if count == 1 else several).filled({"name": name, "count": count, "status": status})
 

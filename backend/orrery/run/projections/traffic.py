@@ -230,7 +230,7 @@ class Traffic:
             self._follow(self._opening, port, event, body)
         elif not before.settled:  # the client sends it again
             before.settled = True
-            self._end(event, before, localized("no answer", "응답 없음"), "server")
+            self._end(event, before, localized("no response", "응답 없음"), "server")
 
     def _answered(self, event: MessageSent, body: Segment) -> None:
         connection = self._calls.get(event.call)

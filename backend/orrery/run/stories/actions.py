@@ -18,7 +18,7 @@ _FAULTS = {
     "crash-process": localized("killed {subject}", "{subject}(을/를) 강제 종료했습니다", subject=""),
     "hang-process": localized("froze {subject}", "{subject}(을/를) 멈췄습니다", subject=""),
     "restart-process": localized("restarted {subject}", "{subject}(을/를) 다시 시작했습니다", subject=""),
-    "resume-process": localized("let {subject} continue", "{subject}(을/를) 다시 실행했습니다", subject=""),
+    "resume-process": localized("resumed {subject}", "{subject}(을/를) 다시 실행했습니다", subject=""),
     "cut-link": localized("cut the link {subject}", "{subject} 링크를 끊었습니다", subject=""),
 }
 _WHOLE = {
@@ -92,7 +92,7 @@ class ActionRules:
             text = (
                 localized("made a repair: {title}", "복구: {title}", title=title)
                 if repairs
-                else localized("caused a fault: {title}", "장애 주입: {title}", title=title)
+                else localized("injected a fault: {title}", "장애 주입: {title}", title=title)
             )
         step = StoryStep(
             "repair" if repairs else "fault",

@@ -26,7 +26,7 @@ class ComponentRules:
             "stood",
             f"component:{event.source}",
             component_name(event.source),
-            localized("heard no leader, stood for election", "리더의 소식이 없어 출마했습니다"),
+            localized("lost the leader, started an election", "리더의 소식이 없어 출마했습니다"),
             "wait",
             f"election-timeout={timing.election_ns // MILLISECOND}ms",
         )
@@ -42,7 +42,7 @@ class ComponentRules:
         host, cause = event.source.partition("/")[0], self._log.behind(event)
         subject, actor = f"component:{event.source}", role_of(event.source)
         if not event.leads:
-            text = localized("lost the lease on {host}", "{host}에서 리스를 잃었습니다", host=host)
+            text = localized("lost the lease on {host}", "{host}에서 Lease를 잃었습니다", host=host)
             self._log.add(StoryStep("lost-lease", subject, actor, text, "bad"), event, cause)
             return
         text = localized("took over on {host}", "{host}에서 리더를 이어받았습니다", host=host)
@@ -53,7 +53,7 @@ class ComponentRules:
     def backend_changed(self, event: BackendChanged) -> None:
         host = event.backend.partition("/")[0]
         text = (
-            localized("uses {host} again", "{host}(을/를) 다시 사용합니다", host=host)
+            localized("resumed using {host}", "{host}(을/를) 다시 사용합니다", host=host)
             if event.up
             else localized("stopped sending requests to {host}", "{host}에 요청을 보내지 않습니다", host=host)
         )

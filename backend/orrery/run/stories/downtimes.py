@@ -23,12 +23,14 @@ _STATES = {
 }
 _WITH_CAUSES = (
     localized("{text}: {causes}", "{text}. 원인: {causes}"),
-    localized("{text}, at first for another reason. Now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
+    localized("{text}, initially for a different reason. Now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
 )
 _NEEDS = (
-    localized("needs {other}, and failed with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다"),
     localized(
-        "is assumed to need {other}, and so to have failed with it for {time}",
+        "depends on {other} and failed along with it for {time}", "{other}(이/가) 필요해 {time} 동안 함께 실패했습니다",
+    ),
+    localized(
+        "presumably depends on {other} and failed along with it for {time}",
         "{other}(이/가) 필요하다고 가정하면 {time} 동안 함께 실패했습니다",
     ),
 )
@@ -51,7 +53,7 @@ class DowntimeStories(RunAtInstant):
             )
         elif downtime.is_starting:
             title = localized(
-                "{name}: not up for its first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
+                "{name}: not up for the first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
             )
         else:
             title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)
@@ -117,16 +119,16 @@ class DowntimeStories(RunAtInstant):
         causes = self._causes_of(downtime)
         if downtime.is_erring:
             text: str = localized(
-                "had working Pods, but requests failed. Applications shows where they ended",
+                "had working Pods, but requests failed. The Applications view shows where",
                 "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
         elif downtime.because and downtime.state == "partly" and not downtime.is_assumed:
             text = localized(
-                "needs {other}, and was partly down with it for {time}",
+                "depends on {other} and was partly down along with it for {time}",
                 "{other}(이/가) 필요해 {time} 동안 함께 일부 중단되었습니다", other=_name(downtime.because), time=time,
             )
         elif downtime.because == DNS:
-            text = localized("could not be looked up for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
+            text = localized("could not be resolved for {time}", "{time} 동안 이름 조회가 실패했습니다", time=time)
         elif downtime.because:
             text = _NEEDS[downtime.is_assumed].filled({"other": _name(downtime.because), "time": time})
         else:

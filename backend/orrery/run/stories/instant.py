@@ -48,7 +48,7 @@ class RunAtInstant:
         steps = [step for step in steps if not step.minor or step.kind == "tainted"] or steps
         first = min(causes.values(), key=lambda step: step.number, default=None)
         if first is not None and first.cause:
-            text = localized("no longer knows what led to this", "그 전의 원인은 기록에서 지워졌습니다")
+            text = localized("no longer has a record of what led to this", "그 전의 원인은 기록에서 지워졌습니다")
             steps.insert(
                 0,
                 StoryStep("lost", "", names.CLUSTER, text, "unknown", began_ns=first.began_ns, time_ns=first.began_ns),
@@ -57,10 +57,10 @@ class RunAtInstant:
 
     def _beginning(self, name: str, was_there: bool) -> StoryStep:
         text = (
-            localized("has had {name} since its start", "처음부터 {name}(이/가) 있었습니다", name=name)
+            localized("has had {name} from the start", "처음부터 {name}(이/가) 있었습니다", name=name)
             if was_there
             else localized(
-                "has no record of how {name} came about", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name
+                "has no record of how {name} was created", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name
             )
         )
         began_ns = self._log.began_ns or 0

@@ -33,10 +33,11 @@ class UnmetNeeds(RunAtInstant):
         steps = []
         if dig(service, "spec", "type") == "LoadBalancer" and not dig(service, "status", "loadBalancer", "ingress"):
             text = (
-                localized("waits for the cloud's load balancer", "클라우드의 로드 밸런서를 기다립니다")
+                localized("is waiting for the cloud load balancer", "클라우드의 로드 밸런서를 기다립니다")
                 if self._cluster.config.cloud is not None
                 else localized(
-                    "has no cloud, so the external IP stays pending", "클라우드가 없어 외부 IP가 pending에 머뭅니다"
+                    "has no cloud provider, so the external IP stays pending",
+                    "클라우드가 없어 외부 IP가 pending에 머뭅니다",
                 )
             )
             steps.append(self._running(names.CLUSTER, text, since))

@@ -94,7 +94,7 @@ class ObjectRules:
         service = labels_of(after.document)["kubernetes.io/service-name"]
         text = localized(
             "updated Service {name}: {count} ready",
-            "서비스 {name} 갱신: 준비된 엔드포인트 {count}개",
+            "Service {name} 갱신: 준비된 엔드포인트 {count}개",
             name=cut(service),
             count=len(now),
         )
@@ -255,5 +255,5 @@ def _change(name: str, old: Object | None, new: Object | None) -> tuple[str, str
     if labels_of(old) != labels_of(new) or any(
         old.get(key) != new[key] for key in new if key not in ("metadata", "status")
     ):
-        return "changed", localized("stored the change of {object}", "{object}의 변경을 저장했습니다", object=name)
+        return "changed", localized("stored the change to {object}", "{object}의 변경을 저장했습니다", object=name)
     return None

@@ -96,7 +96,7 @@ class PodRules:
             parts: dict[str, Any] = {"node": event.selected, "pod": name, "count": event.feasible}
             if event.ties > 1:
                 text = localized(
-                    "chose {node} for {pod} at random, in a tie of {count}",
+                    "chose {node} for {pod} at random in a {count}-way tie",
                     "동점인 노드 {count}개 중 무작위로 {node}에 {pod}(을/를) 배정했습니다",
                     **parts | {"count": event.ties},
                 )
@@ -197,7 +197,7 @@ class PodRules:
             return _step("exited", pod, kernel, text, "bad", setting=f"limits.memory={limit}" if limit else "")
         if previous is not None and previous.kind in ("liveness", "startup") and previous.part == event.container:
             text = localized(
-                "killed {name} for its failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
+                "killed {name} after a failed probe", "프로브가 실패해 {name}(을/를) 종료했습니다", name=name
             )
             grace_s = dig(pod.document, "spec", "terminationGracePeriodSeconds", default=30)
             return _step("exited", pod, KUBELET, text, "bad", setting=_grace(grace_s, event.time_ns - previous.time_ns))
@@ -220,7 +220,7 @@ class PodRules:
         self, event: TraceEvent, pod: Stored, probe: str, container: str, output: str, setting: str = ""
     ) -> None:
         text = localized(
-            "saw the {probe} probe of {pod} fail", "{pod}의 {probe} 프로브가 실패했습니다",
+            "saw {pod} fail its {probe} probe", "{pod}의 {probe} 프로브가 실패했습니다",
             probe=probe, pod=pod_name(pod.name),
         )
         is_expected = probe == "readiness" and (is_deleting(pod.document) or not pod_is_ready(pod.document))
@@ -337,7 +337,8 @@ class PodRules:
         new, name = pod.document, pod_name(pod.name)
         if dig(new, "status", "phase") == "Failed" != dig(old, "status", "phase") and dig(new, "status", "reason"):
             text = localized(
-                "ended {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name, reason=new["status"]["reason"]
+                "terminated {pod}: {reason}", "{pod}(을/를) 중단했습니다: {reason}", pod=name,
+                reason=new["status"]["reason"],
             )
             step = _step(
                 "ended", pod, KUBELET, text, "bad", detail=dig(new, "status", "message", default=""), sudden=True

@@ -39,8 +39,8 @@ from orrery.run.stories.steps import StoryStep
 from orrery.run.stories.wanted_nodes import wants
 
 _WHY_FAILING = (
-    localized("Why do requests to {name} fail?", "{name}(으로/로) 가는 요청은 왜 실패하나요?"),
-    localized("Why do some requests to {name} fail?", "{name}(으로/로) 가는 요청 일부는 왜 실패하나요?"),
+    localized("Why are requests to {name} failing?", "{name}(으로/로) 가는 요청은 왜 실패하나요?"),
+    localized("Why are some requests to {name} failing?", "{name}(으로/로) 가는 요청 일부는 왜 실패하나요?"),
 )
 
 
@@ -124,7 +124,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
                 self._running(
                     "kubelet",
                     localized(
-                        "does not answer, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다"
+                        "is not responding, so the Pod stays Terminating", "응답이 없어 Pod가 Terminating에 머뭅니다"
                     ),
                     last,
                 )
@@ -132,7 +132,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
                 else self._running(
                     names.API_SERVER,
                     localized(
-                        "waits for the finalizer {name}",
+                        "is waiting for the finalizer {name}",
                         "{name} 파이널라이저를 기다립니다",
                         name=pod["metadata"]["finalizers"][0],
                     ),
@@ -141,7 +141,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
                 if pod["metadata"].get("finalizers") and (not host or pod_is_terminal(pod))
                 else self._running(
                     "kubelet",
-                    localized("waits for the containers to stop", "컨테이너가 끝나기를 기다립니다"),
+                    localized("is waiting for the containers to stop", "컨테이너가 끝나기를 기다립니다"),
                     last,
                     f"terminationGracePeriodSeconds={pod['metadata'].get('deletionGracePeriodSeconds', 0)}",
                 )
@@ -150,28 +150,30 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             yield from stall
         elif seconds:
             tainted = self._last(f"host:{host}", "tainted")
-            text = localized("waits before it evicts the Pod", "Pod를 축출하기 전에 기다립니다")
+            text = localized("is waiting before evicting the Pod", "Pod를 축출하기 전에 기다립니다")
             yield self._running(names.TAINT_EVICTION, text, tainted, settings.toleration(seconds))
         elif is_silent and node is not None:
             yield from self._node_waits(node)
         elif not host and (last is None or last.kind == "created"):
             yield self._running(names.SCHEDULER, _why_untried(pod), last)
         elif not host:
-            text = localized("tries again when the cluster changes", "클러스터가 바뀌면 다시 시도합니다")
+            text = localized("will retry when the cluster changes", "클러스터가 바뀌면 다시 시도합니다")
             yield self._running(names.SCHEDULER, text, last)
         elif spans := settings.back_offs(pod):
-            text = localized("waits before the next restart", "다음 재시작까지 기다립니다")
+            text = localized("is waiting before the next restart", "다음 재시작까지 기다립니다")
             yield self._running("kubelet", text, last, settings.back_off(max(spans.values())))
         elif last is not None and last.kind == "blocked":
             setting = settings.BACK_OFF if "ImagePull" in pod_status(dict(pod)) else ""
             yield self._running("kubelet", localized("keeps trying", "계속 다시 시도합니다"), last, setting)
         elif last is not None and last.kind == "scheduled":
-            text = localized("prepares the Pod and its image", "Pod와 이미지를 준비하고 있습니다")
+            text = localized("is preparing the Pod and its image", "Pod와 이미지를 준비하고 있습니다")
             yield self._running("kubelet", text, last)
         elif last is not None and last.kind in ("started", "restarted", "readiness") and not pod_is_ready(pod):
             probed = next((each for each in pod["spec"]["containers"] if "readinessProbe" in each), None)
             if probed is not None and dig(pod, "status", "phase") == "Running":
-                text = localized("waits for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다")
+                text = localized(
+                    "is waiting for the readiness probe to pass", "readiness 프로브가 성공하기를 기다립니다",
+                )
                 yield self._running("kubelet", text, last, settings.probe(probed, "readiness", passes=True))
 
     def _closed_nodes(self, pod: Object) -> list[StoryStep]:
@@ -203,7 +205,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             steps = [self._beginning(name, node is None or self._was_there(NODES, f"/{name}"))]
         status = "NotReady" if node is not None and readiness(dict(node)) != "True" else "Ready"
         if node is None:
-            title: str = localized("What has happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
+            title: str = localized("What happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
         elif status == "Ready" and dig(node, "spec", "unschedulable"):
             title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 스케줄 불가인가요?", name=name)
         elif status == "Ready" and (
@@ -242,7 +244,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             yield self._running(names.NODE_CONTROLLER, text, since)
         if any(condition_is_true(node, each) for each in PRESSURES):
             text = localized(
-                "evicts Pods while too little is free, and keeps the condition for a while after that",
+                "evicts Pods while resources are low, and keeps the condition set for a while afterwards",
                 "여유가 부족한 동안 Pod를 축출하고, 그 뒤에도 한동안 컨디션을 유지합니다",
             )
             yield self._running("kubelet", text, since)
@@ -265,7 +267,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         if faults and (stall := self._stall()):
             yield from stall
         elif faults and readiness(dict(node)) == "True":
-            text = localized("still waits for a heartbeat", "아직 하트비트를 기다립니다")
+            text = localized("is still waiting for a heartbeat", "아직 하트비트를 기다립니다")
             grace = settings.node_grace(self._cluster.config.node_monitor_grace_period_ns)
             yield self._running(names.NODE_CONTROLLER, text, faults[0], grace)
 
@@ -300,7 +302,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         }
         if not selector:
             title = _why_here(name)
-            text = localized("has no selector, so it chooses no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
+            text = localized("has no selector, so it selects no Pods", "셀렉터가 없어 Pod를 고르지 않습니다")
         elif ready:
             title = localized("Why does {name} have these endpoints?", "{name}의 엔드포인트는 왜 이런가요?", name=name)
             text = localized(
@@ -313,7 +315,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             title = localized("Why does {name} have no endpoints?", "{name}에는 왜 엔드포인트가 없나요?", name=name)
             text = (
                 localized(
-                    "selects {labels}: no such Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts
+                    "selects {labels}: no matching Pod is ready", "{labels}에 맞는 Pod 중 준비된 것이 없습니다", **parts
                 )
                 if pods
                 else localized(
@@ -325,7 +327,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         state = StoryStep("state", address, f"Service {name}", text, tone, began_ns=end_ns, time_ns=end_ns)
         unserved = [*self._unserved(service, state), *self._service_ending(service, pods, ready)]
         if ready and unserved:
-            title = localized("Why is {name} out of reach?", "{name}에는 왜 접속할 수 없나요?", name=name)
+            title = localized("Why is {name} unreachable?", "{name}에는 왜 접속할 수 없나요?", name=name)
         if (downtime := self._lasting_downtime(address)) is None:
             title = _what_is_wrong(name) if ready and unserved and len(service["spec"]["ports"]) > 1 else title
             return story_of(title, [*steps, *self._last_outage(address), state, *unserved])
@@ -364,7 +366,7 @@ def _latest_round(own: list[StoryStep], is_well: bool) -> list[StoryStep]:
 
 def _why_untried(pod: Object) -> str:
     if gates := dig(pod, "spec", "schedulingGates"):
-        return localized("waits for the gate {name}", "{name} 게이트가 풀리기를 기다립니다", name=gates[0]["name"])
+        return localized("is waiting for the gate {name}", "{name} 게이트가 풀리기를 기다립니다", name=gates[0]["name"])
     if (scheduler := dig(pod, "spec", "schedulerName", default="default-scheduler")) != "default-scheduler":
         return localized("leaves the Pod to {name}", "이 Pod를 {name}에 맡깁니다", name=scheduler)
     return localized("has not looked at the Pod yet", "아직 이 Pod를 처리하지 않았습니다")

@@ -171,12 +171,12 @@ def _services(
         used, problem = [*serving(reach, key)], ""
         if not any(workloads[name].wanted for name in behind):
             problem = localized(
-                "no Pod of the input has the labels of its selector", "입력에 셀렉터와 맞는 Pod가 없습니다"
+                "no Pod in the input matches its selector", "입력에 셀렉터와 맞는 Pod가 없습니다"
             )
         elif refusal := _refusal(reach, key):
             problem = refusal
         elif not used or any(servers is None for _, servers in used):
-            problem = localized("its Pods do not listen at its targetPort", "Pod가 targetPort에서 연결을 받지 않습니다")
+            problem = localized("its Pods do not listen on its targetPort", "Pod가 targetPort에서 연결을 받지 않습니다")
         ports = tuple(port for endpoint, _ in used[:1] for _, protocol, port in endpoint.ports if protocol == "TCP")
         needs = dict.fromkeys(name for each in reach.needs_of(key) for name in behind_alias(each, objects))
         member = reach.only_member(key) if len(reach.services[key].used) > 1 else ""
@@ -190,28 +190,28 @@ def _refusal(reach: ServiceReach, key: str) -> str:
     policy = next((each.names[0] for way in ways for each in way.obstacles if each.kind == "policy"), "")
     if policy and not any(way.targets for way in ways):
         return localized(
-            "the NetworkPolicy {name} refuses all Pods that name it",
-            "네트워크 정책 {name}(이/가) 이 서비스를 지정한 Pod를 모두 차단합니다", name=policy,
+            "the NetworkPolicy {name} blocks all Pods that refer to it",
+            "네트워크 정책 {name}(이/가) 이 Service를 지정한 Pod를 모두 차단합니다", name=policy,
         )
     if missing := next(filter(reach.is_missing, service.called), ""):
         return localized(
             "its image calls the Service {name}, which is not in the input",
-            "이미지가 호출하는 {name} 서비스가 입력에 없습니다", name=missing,
+            "이미지가 호출하는 {name} Service가 입력에 없습니다", name=missing,
         )
     if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):
         return localized(
             "its clients ask for port {port}, which it does not have",
-            "클라이언트가 요청하는 {port} 포트가 서비스에 없습니다", port=asked[0].port,
+            "클라이언트가 요청하는 {port} 포트가 Service에 없습니다", port=asked[0].port,
         )
     if service.used and service.lacks(member := reach.only_member(key)):
         return localized(
-            "its clients ask for {pod}, which is no ready Pod of it",
-            "클라이언트가 찾는 {pod}(은/는) 이 서비스의 준비된 Pod가 아닙니다", pod=member,
+            "its clients ask for {pod}, which is not one of its ready Pods",
+            "클라이언트가 찾는 {pod}(은/는) 이 Service의 준비된 Pod가 아닙니다", pod=member,
         )
     is_local = dig(service.document, "spec", "internalTrafficPolicy") == "Local"
     if is_local and service.used and any(each.kind == "no-endpoint" for way in ways for each in way.obstacles):
         return localized(
-            "it has internalTrafficPolicy: Local, and no Pod on the node of a client",
+            "it has internalTrafficPolicy: Local but no Pod on a client's node",
             "internalTrafficPolicy가 Local인데 클라이언트의 노드에 Pod가 없습니다",
         )
     return ""
@@ -249,12 +249,12 @@ def why_not_ready(pod: WorkloadPod, pods: WorkloadPods) -> str:
             "no scheduler has placed its Pod", "어떤 스케줄러도 Pod를 배치하지 않았습니다"
         )
     if {"conditionType": WAS_READY} in dig(document, "spec", "readinessGates", default=()):
-        return localized("the dump shows a Pod of it as not ready", "덤프에서 Pod가 준비되지 않은 상태입니다")
+        return localized("the dump shows one of its Pods as not ready", "덤프에서 Pod가 준비되지 않은 상태입니다")
     for field in ("initContainerStatuses", "containerStatuses"):
         for status in (each for each in dig(document, "status", field, default=()) if not each.get("ready")):
             if (ended := dig(status, "lastState", "terminated") or dig(status, "state", "terminated")) is not None:
                 return localized(
-                    "container {name} ends again and again ({reason}, exit code {code})",
+                    "container {name} keeps exiting ({reason}, exit code {code})",
                     "{name} 컨테이너가 계속 종료됩니다({reason}, 종료 코드 {code})",
                     name=status["name"], reason=str(ended.get("reason")), code=ended.get("exitCode", 0),
                 )

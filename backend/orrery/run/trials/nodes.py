@@ -76,7 +76,7 @@ def _is_evicted(pod: Document) -> bool:
 async def add_node(api: ApiClient, cluster: Cluster, like: str) -> None:
     """Adds a machine like another one, with its labels and taints, and waits until it is Ready. Raises ValueError."""
     if len(cluster.joined) >= MOST_JOINED:
-        raise ValueError(f"{MOST_JOINED} nodes were added already, which is the limit")
+        raise ValueError(f"the limit of {MOST_JOINED} added nodes has been reached")
     old = await api.get(NODES, like)
     first, dot, domain = like.partition(".")
     names = (f"{first[:54]}-new{number if number > 1 else ''}{dot}{domain}" for number in count(1))

@@ -49,7 +49,7 @@ export const branches = {
   'site.download.damaged': '파일이 불완전하거나 손상됨',
   'site.download.page': '파일 대신 네트워크 로그인 화면 같은 웹 페이지가 옴',
   'site.download.type': '호스트가 JavaScript가 아닌 {detail} 형식으로 보냄',
-  'site.fromDisk': '이 사이트는 디스크에서 바로 열 수 없습니다. 폴더를 웹 호스트에 올리세요.',
+  'site.fromDisk': '이 사이트는 디스크에서 바로 열 수 없습니다. 디렉터리를 웹 호스트에 올리세요.',
   'site.kubectl': '이 클러스터는 브라우저 안에서 실행되어 내 kubectl로는 접속할 수 없습니다. Orrery를 설치해 orrery serve로 시작한 뒤, 제출 파일로 이어서 하세요.',
   'site.again': '다시 시도',
   'site.unsaved': '이 브라우저에 실행을 저장할 수 없습니다({reason}). 나가기 전에 파일로 저장하세요.',

@@ -4,7 +4,7 @@ export const exercises = {
   'find.kind.exercise': '실습',
   'exercise.lead': '실습마다 문제가 있는 클러스터가 하나씩 주어집니다. 작업하는 동안 목표가 자동으로 확인되고, 무엇이든 되돌릴 수 있습니다.',
   'exercise.topic.workloads': '워크로드와 스케줄링',
-  'exercise.topic.networking': '서비스와 네트워킹',
+  'exercise.topic.networking': 'Service와 네트워킹',
   'exercise.topic.storage': '스토리지',
   'exercise.topic.architecture': '클러스터 아키텍처',
   'exercise.topic.troubleshooting': '트러블슈팅',

@@ -42,7 +42,7 @@ export const pictures = {
   'pictures.present': '이 그림은 과거가 아니라 현재를 보여 줍니다.',
   'overview.kube-controller-manager.brief': '컨트롤러',
   'overview.cloud-controller-manager.brief': '클라우드',
-  'overview.noNode': 'Node 오브젝트 없음',
+  'overview.noNode': '노드 오브젝트 없음',
   'overview.machines': '머신 {count}대',
   'overview.link.cut': '{peers} 링크 끊김',
   'overview.link.mute': '{peers} 쪽으로 송신 불가',

@@ -1,10 +1,10 @@
 export const rights = {
-  'rights.who': '사용자, 그룹, 서비스 어카운트',
+  'rights.who': '사용자, 그룹, ServiceAccount',
   'rights.search': '이름으로 찾기',
   'rights.nobody': '이 이름은 없습니다.',
   'rights.kind.User': '사용자',
   'rights.kind.Group': '그룹',
-  'rights.kind.ServiceAccount': '서비스 어카운트',
+  'rights.kind.ServiceAccount': 'ServiceAccount',
   'rights.newUser': '새 사용자',
   'rights.may': '{name}의 권한 확인:',
   'rights.verb': '동작',

@@ -148,7 +148,7 @@ export const scheduling = {
   'why.backoff': '{attempts}번째 시도 뒤 백오프 중입니다. {time}에 활성 큐로 돌아옵니다.',
   'why.unschedulable': '{attempts}번째 시도부터 배정할 수 없습니다. 거절한 플러그인: {plugins}',
   'why.held': '{plugins} 때문에 아직 큐에 들어가지 못했습니다.',
-  'why.no-leader': '리스를 가진 스케줄러가 없어 Pod가 배정되지 않습니다.',
+  'why.no-leader': 'Lease를 가진 스케줄러가 없어 Pod가 배정되지 않습니다.',
   'why.no-scheduler': 'schedulerName이 {scheduler}인데, 클러스터에 그런 스케줄러가 없습니다.',
 
   'wake.Node-Add': '노드 추가',

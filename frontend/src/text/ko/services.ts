@@ -1,7 +1,7 @@
 export const services = {
-  'service.title': '서비스 {name}',
+  'service.title': 'Service {name}',
   'service.clients': '클라이언트',
-  'service.lanes': '서비스별 가용 시간',
+  'service.lanes': 'Service별 가용 시간',
   'service.down': '중단',
   'service.partly': '일부 중단',
   'service.erring': '요청 실패',
@@ -10,7 +10,7 @@ export const services = {
   'service.starting': '아직 응답하는 Pod 없음',
   'service.waitsFor': '{name} 대기 중',
   'service.noPod': '응답하는 Pod 없음',
-  'service.missing': '서비스 없음',
+  'service.missing': 'Service 없음',
   'service.unreachable': '연결 불가',
   'service.someFail': '{count}개 중 {healthy}개, 일부 실패 가능',
   'service.assumed': '{state}(가정)',
@@ -22,11 +22,11 @@ export const services = {
   'service.length': '지속 시간',
   'service.requests': '요청',
   'service.toBeginning': '시작 시점으로 이동',
-  'service.open': '서비스 열기',
+  'service.open': 'Service 열기',
   'again.notReady':
     '변경 후 {name}(이/가) 준비되지 않아 장애를 다시 일으키지 않았습니다. 이유는 해당 Pod의 “왜?”에서 확인하세요.',
   'shop.add': '데모 쇼핑몰 추가',
   'service.missing.brief': '없음',
   'service.needs': '{name} 필요',
-  'service.all': '서비스',
+  'service.all': 'Service',
 } as const;

@@ -4,7 +4,7 @@ export const stage = {
   'caption.etcd': 'etcd',
   'caption.workers': '워커 노드',
   'caption.waiting': '노드를 기다리는 Pod',
-  'caption.api': 'Kubernetes API',
+  'caption.api': '쿠버네티스 API',
 
   'registry.slim': '레지스트리',
   'cloud.slim': '클라우드',
@@ -13,7 +13,7 @@ export const stage = {
 
   'node.ready': 'Ready',
   'node.notReady': 'NotReady',
-  'node.none': 'Node 없음',
+  'node.none': '노드 없음',
   'node.cpu': 'cpu',
   'node.memory': 'mem',
   'node.cordoned': '스케줄 제외',
@@ -22,7 +22,7 @@ export const stage = {
   'node.pods': 'Pod',
   'node.zone': '존',
   'node.taints': '테인트',
-  'node.lease': '리스 갱신',
+  'node.lease': 'Lease 갱신',
   'node.images': '이미지',
   'node.ago': '{time} 전',
   'node.requested': '요청량',

@@ -55,12 +55,12 @@ def find_action(view: ClusterView, name: str, address: str) -> tuple[MenuAction,
     action, subject = ACTIONS.get(name), view.subject(address)
     if subject is None or not subject.types:
         raise ValueError(localized(
-            "{name} does not exist any more: choose another object",
+            "{name} no longer exists: choose another object",
             "{name}(이/가) 더 이상 없습니다. 다른 오브젝트를 선택하세요.", name=address.rpartition("/")[2],
         ))
     if action is None or not action.applies_to(subject):
         raise ValueError(localized(
-            "{name} does not offer the action {action} now: open its menu again",
+            "the action {action} is not available for {name} right now: open its menu again",
             "지금은 {name}에 {action} 작업을 할 수 없습니다. 메뉴를 다시 여세요.",
             name=subject.name or subject.address, action=name,
         ))

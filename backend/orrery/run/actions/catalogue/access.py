@@ -29,9 +29,9 @@ ACTIONS = (
         line=_list_permissions,
     ),
     MenuAction(
-        "grant", localized("Grant a role", "역할 부여"), ON, "key", line=_grant,
+        "grant", localized("Grant a role", "Role 부여"), ON, "key", line=_grant,
         form=lambda it: [FormInput(
-            "role", localized("Role for its ServiceAccount", "ServiceAccount에 줄 역할"),
+            "role", localized("Role for its ServiceAccount", "ServiceAccount에 줄 Role"),
             choices=("view", "edit", "admin"),
         )],
     ),

@@ -116,7 +116,7 @@ class MenuAction:
         values = {each.name: each.read(given) for each in self.form(subject)} if self.form else {}
         for name in (each for each in given if each not in values):
             raise ValueError(localized(
-                "{action} has no field {name} now: open its form again",
+                "{action} currently has no field {name}: open its form again",
                 "지금은 {action} 작업에 {name} 필드가 없습니다. 양식을 다시 여세요.", action=self.id, name=name[:40],
             ))
         return values

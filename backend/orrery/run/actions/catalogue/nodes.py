@@ -56,7 +56,7 @@ ACTIONS = (
         "cordon", localized("Cordon", "cordon (새 Pod 막기)"), ON, "cordon", place="usual", undo="uncordon",
         line=lambda it, _: kubectl(it, "cordon", it.name), when=lambda it: not it.spec.get("unschedulable"),
         watch=lambda it: localized(
-            "Expected: {node} gets no new Pods. The Pods on it keep running.",
+            "Expected: no new Pods are scheduled on {node}. Existing Pods keep running.",
             "예상 결과: {node}에는 새 Pod가 배정되지 않습니다. 이미 있는 Pod는 계속 실행됩니다.", node=it.name,
         ),
     ),
@@ -94,10 +94,11 @@ ACTIONS = (
         effect="machine", need="faults", danger=True, form=lambda it: (),
         change=lambda it, _: it.view.run.workers.remove(it.name),
         note=lambda it: localized(
-            "This switches {node} off for good and deletes its Node. Its Pods are replaced only after about a minute, "
-            "so drain it first to avoid an outage.",
-            "{node} 머신을 영구히 끄고 Node를 삭제합니다. Pod는 1분쯤 뒤에야 교체되므로 "
-            "서비스 중단을 피하려면 먼저 drain하세요.", node=it.name,
+            "This permanently powers off {node} and deletes its Node object. Its Pods are not replaced for about a "
+            "minute, so drain it first to avoid an outage.",
+            "{node} 머신을 영구히 끄고 노드 오브젝트를 삭제합니다. Pod는 1분쯤 뒤에야 교체되므로 Service 중단을 "
+            "피하려면 먼저 드레인하세요.",
+            node=it.name,
         ),
     ),
 )

@@ -14,7 +14,7 @@ TAINT = localized("Taint", "테인트")
 
 def _spread_form(it: MenuSubject) -> list[FormInput]:
     keys = (HOSTNAME, ZONE) if any(ZONE in labels_of(node) for node in it.view.all_of(NODES)) else (HOSTNAME,)
-    otherwise = localized("If that is impossible", "분산할 수 없을 때")
+    otherwise = localized("If unsatisfiable", "분산할 수 없을 때")
     return [
         FormInput("topologyKey", localized("Across", "분산 기준"), choices=keys),
         FormInput("whenUnsatisfiable", otherwise, choices=("ScheduleAnyway", "DoNotSchedule")),

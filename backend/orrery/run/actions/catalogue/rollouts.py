@@ -80,7 +80,7 @@ def _set_strategy(it: MenuSubject, form: Values) -> str:
 def _held_back(it: MenuSubject) -> str:
     if it.spec.get("paused"):
         return localized(
-            "The rollout is paused, so no Pod changes until you resume it.",
+            "The rollout is paused, so no Pods will change until you resume it.",
             "롤아웃이 일시 중지되어 있어 재개하기 전에는 Pod가 바뀌지 않습니다.",
         )
     return ""

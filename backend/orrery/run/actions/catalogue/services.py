@@ -115,7 +115,7 @@ def _block_note(it: MenuSubject) -> str:
     if not any(dig(each, "spec", "ingress") for each in it.view.all_of(NETWORKPOLICIES, it.namespace)):
         return ""
     return localized(
-        "Policies add up: traffic that another policy allows still gets through.",
+        "Policies are additive: traffic that another policy allows still gets through.",
         "정책은 누적됩니다. 다른 정책이 허용하는 트래픽은 계속 통과합니다.",
     )
 

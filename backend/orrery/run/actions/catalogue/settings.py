@@ -64,7 +64,7 @@ def _mount(it: MenuSubject, form: Values) -> str:
 
 
 def _quota_form(it: MenuSubject) -> list[FormInput]:
-    return [_namespace(it), FormInput("pods", localized("Most Pods", "최대 Pod 수"), 10, NUMBER)]
+    return [_namespace(it), FormInput("pods", localized("Maximum Pods", "최대 Pod 수"), 10, NUMBER)]
 
 
 def _add_quota(it: MenuSubject, form: Values) -> str:

@@ -27,7 +27,7 @@ ACTIONS = (
         "install-metrics", _LABEL, ON, "charts", line=lambda it, _: INSTALL_METRICS, when=lacks_metrics,
         form=lambda it: (),
         note=lambda it: localized(
-            "This needs the add-on metrics-server. Install it, and ask again in half a minute.",
+            "This requires the metrics-server add-on. Install it, then try again in half a minute.",
             "metrics-server 애드온이 필요합니다. 설치한 뒤 30초쯤 지나서 다시 확인하세요.",
         ),
     ),

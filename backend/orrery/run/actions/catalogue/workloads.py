@@ -41,7 +41,7 @@ def _autoscaler(it: MenuSubject) -> str:
 
 def _scale_note(it: MenuSubject) -> str:
     return _autoscaler(it) and localized(
-        "An autoscaler manages this number, and may change it back.",
+        "An autoscaler manages this number and may change it back.",
         "오토스케일러가 이 수를 관리하므로 다시 바뀔 수 있습니다.",
     )
 
@@ -89,8 +89,8 @@ def _expose(it: MenuSubject, form: Values) -> str:
 def _autoscale_form(it: MenuSubject) -> list[FormInput]:
     least = max(1, replicas(it))
     return [
-        FormInput("min", localized("Fewest replicas", "최소 레플리카 수"), least, NUMBER),
-        FormInput("max", localized("Most replicas", "최대 레플리카 수"), least + 4, NUMBER),
+        FormInput("min", localized("Minimum replicas", "최소 레플리카 수"), least, NUMBER),
+        FormInput("max", localized("Maximum replicas", "최대 레플리카 수"), least + 4, NUMBER),
         FormInput("cpu", localized("Target CPU (%)", "목표 CPU 사용률 (%)"), 50, NUMBER),
     ]
 
@@ -104,7 +104,7 @@ def _autoscale(it: MenuSubject, form: Values) -> str:
 def _autoscale_note(it: MenuSubject) -> str:
     notes = [
         localized(
-            "An autoscaler needs the add-on metrics-server, so this also installs it. ",
+            "An autoscaler needs the metrics-server add-on, so that will be installed too. ",
             "오토스케일러에는 metrics-server 애드온이 필요하므로 함께 설치합니다. ",
         ) if lacks_metrics(it) else "",
         "" if _amount(it, "requests", "cpu") or _amount(it, "limits", "cpu") else localized(

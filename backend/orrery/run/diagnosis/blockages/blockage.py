@@ -96,7 +96,7 @@ def missing(kind: str, name: str, existing: Iterable[Object]) -> str:
 
 def listening(ports: tuple[int, ...]) -> str:
     if not ports:
-        return localized("the program listens on no port", "프로그램이 연 포트가 없습니다")
+        return localized("the program is not listening on any port", "프로그램이 연 포트가 없습니다")
     return localized("the program listens on {ports}", "프로그램이 연 포트는 {ports}입니다", ports=listed(ports))
 
 

@@ -37,7 +37,7 @@ def held_elsewhere(evidence: Evidence, pod: Object) -> Blockage | None:
     if not reports or MULTI_ATTACH not in max(reports, key=lambda each: each[0])[1].get("message", ""):
         return None
     text = localized(
-        "waits for a disk that another node has, and that can serve only one node",
+        "is waiting for a disk that is attached to another node and cannot be shared",
         "다른 노드에 연결된 디스크를 기다립니다. 이 디스크는 한 노드에서만 쓸 수 있습니다",
     )
     return Blockage(pod, (), text, "disk-attached", needs_edit=False)
@@ -54,7 +54,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
             return Blockage(claim, ("spec", "volumeName"), missing("PersistentVolume", name, existing))
         if volumes.class_of(named[0]) != volumes.class_of(claim):
             text = localized(
-                "names volume {name}, whose class is {other}", "지정한 볼륨 {name}의 클래스는 {other}입니다",
+                "refers to volume {name}, whose class is {other}", "지정한 볼륨 {name}의 클래스는 {other}입니다",
                 name=cut(name), other=cut(volumes.class_of(named[0])) or '""',
             )
             return Blockage(claim, CLASS, text)
@@ -68,7 +68,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return _unfit(claim, alike, CLASS)
     if own_class is not None:
         text = localized(
-            "needs a volume of class {name}: there is none, and this class creates none",
+            "needs a volume of class {name}, but none exists and this class does not provision volumes",
             "{name} 클래스의 볼륨이 없고, 이 클래스는 볼륨을 만들지 않습니다",
             name=cut(name),
         )
@@ -77,12 +77,12 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
         localized(
-            "has an empty class, so no volume is created for it, and no volume without a class exists",
+            "has an empty class, so no volume is provisioned for it, and there is no existing volume without a class",
             "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
         )
         if volumes.has_class(claim)
         else localized(
-            "names no class, and no StorageClass is the default",
+            "specifies no class, and there is no default StorageClass",
             "클래스를 지정하지 않았고 기본 StorageClass도 없습니다",
         )
     )
@@ -100,7 +100,7 @@ def _unfit(claim: Object, candidates: list[Object], chosen_by: FieldPath) -> Blo
     ]
     if not left:
         taken = localized(
-            "can use only volumes that other claims have taken: {names}",
+            "only matches volumes that are bound to other claims: {names}",
             "쓸 수 있는 볼륨을 모두 다른 클레임이 차지했습니다: {names}",
             names=listed(map(name_of, candidates)),
         )
@@ -123,7 +123,9 @@ def _demands(claim: Object) -> Iterator[tuple[FieldPath, str, Callable[[Object],
     )
     yield (
         ("spec", "accessModes"),
-        localized("needs an access mode that no suitable volume has", "요청한 접근 모드를 지원하는 볼륨이 없습니다"),
+        localized(
+            "needs an access mode that no suitable volume supports", "요청한 접근 모드를 지원하는 볼륨이 없습니다",
+        ),
         lambda volume: volumes.has_modes(volume, claim),
         lambda volume: "+".join(dig(volume, "spec", "accessModes", default=())),
     )

@@ -55,14 +55,14 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
         message = obstacle
     if reason == "ErrImageNeverPull":
         text = localized(
-            "may never pull {image}, and its node does not have it",
+            "is set never to pull {image}, and the image is not on its node",
             "노드에 없는 {image} 이미지를 받지 못하게 했습니다",
             image=name,
         )
         return container.wrong(text, "imagePullPolicy")
     if "401 Unauthorized" in message or "no basic auth" in message:
         text = localized(
-            "has no login that the registry of {image} accepts", "{image}의 레지스트리에 맞는 인증 정보가 없습니다",
+            "has no valid registry credentials for {image}", "{image}의 레지스트리에 맞는 인증 정보가 없습니다",
             image=name,
         )
         return Blockage(container.pod, ("spec", "imagePullSecrets"), text)
@@ -73,13 +73,14 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
         )
     elif "repository does not exist" in message:
         text = localized(
-            "names a repository that does not exist or is private", "없거나 비공개인 리포지터리를 지정했습니다"
+            "refers to a repository that does not exist or is private", "없거나 비공개인 리포지터리를 지정했습니다"
         )
     elif "no such host" in message:
-        text = localized("names a registry whose host does not exist", "레지스트리의 호스트를 찾을 수 없습니다")
+        text = localized("refers to a registry whose host does not exist", "레지스트리의 호스트를 찾을 수 없습니다")
     elif "code = NotFound" in message:
         text = localized(
-            "names an image or tag that the registry does not have", "레지스트리에 없는 이미지나 태그를 지정했습니다"
+            "refers to an image or tag that the registry does not have",
+            "레지스트리에 없는 이미지나 태그를 지정했습니다",
         )
     else:
         return None
@@ -89,13 +90,15 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
 def user(container: PodContainer) -> Blockage | None:
     message, name = container.waiting.get("message", ""), cut(container.spec.get("image", ""))
     if "runAsUser breaks non-root policy" in message:
-        text = localized("asks for user 0, which runAsNonRoot forbids", "runAsNonRoot인데 사용자 0을 지정했습니다")
+        text = localized(
+            "is set to run as user 0, which runAsNonRoot forbids", "runAsNonRoot인데 사용자 0을 지정했습니다",
+        )
         return container.wrong_here_or_in_pod(text, "securityContext", "runAsUser")
     if "container has runAsNonRoot" not in message:
         return None
     if named := _NAMED_USER.search(message):
         text = localized(
-            "needs a numeric runAsUser: {image} has only the user name {user}",
+            "needs a numeric runAsUser: {image} only specifies the user name {user}",
             "{image} 이미지에는 사용자 이름({user})만 있어 숫자로 된 runAsUser가 필요합니다",
             image=name, user=cut(named[1]),
         )
@@ -125,12 +128,12 @@ def command(container: PodContainer) -> Blockage | None:
     elif end.get("exitCode") == COMMAND_NOT_FOUND and not container.status.get("ready"):
         field = "args" if container.spec.get("args") else "command"  # there the script is
         text = localized(
-            "ends with code 127: the shell did not find a command, see the log",
+            "exits with code 127: the shell could not find a command (see the log)",
             "종료 코드 127은 셸이 명령을 찾지 못했다는 뜻입니다. 로그를 확인하세요",
         )
     elif end.get("exitCode") == 0 and container.waiting.get("reason") == "CrashLoopBackOff" and not may_be_stopped:
         text = localized(
-            "runs a program that finishes, but its restart policy needs one that keeps running",
+            "runs a program that finishes, but its restart policy expects one that keeps running",
             "프로그램이 정상 종료하지만 재시작 정책 때문에 계속 다시 시작됩니다",
         )
     else:

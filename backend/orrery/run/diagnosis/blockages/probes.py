@@ -78,7 +78,7 @@ def _unknown_name(container: PodContainer, probe: str) -> Blockage | None:
     if not isinstance(port, str) or port in named:
         return None
     text = localized(
-        "cannot be probed for {probe}: the container has no port named {port}",
+        "cannot run its {probe} probe: the container has no port named {port}",
         "컨테이너에 이름이 {port}인 포트가 없어 {probe} 프로브를 실행할 수 없습니다",
         probe=probe, port=cut(port),
     )
@@ -104,12 +104,13 @@ def _failed(
     if not kind or isinstance(port, str):
         return None
     if kind == "exec" and "command timed out" not in output:
-        silent = localized("the command's exit code is not 0", "명령의 종료 코드가 0이 아닙니다")
+        silent = localized("the command exits with a non-zero code", "명령의 종료 코드가 0이 아닙니다")
         return wrong(cut(error, 60) or silent, kind, "command")
     if status := _STATUS.search(output):
         problem = localized(
-            "the program answers {path} with status {code}", "프로그램이 {path}에 상태 코드 {code}(으로/로) 응답합니다",
-            path=cut(handler.get("path", "/")), code=status[1],
+            "the program responds to {path} with status {code}",
+            "프로그램이 {path}에 상태 코드 {code}(으로/로) 응답합니다", path=cut(handler.get("path", "/")),
+            code=status[1],
         )
         return wrong(problem, kind, "path") if status[1] == "404" else wrong(problem, kind)
     if "HTTP response to HTTPS client" in output:
@@ -130,7 +131,9 @@ def _failed(
         )
         return wrong(problem, "failureThreshold" if probe == "startup" else "initialDelaySeconds")
     if not is_unanswered and any(word in output for word in ("timed out", "Timeout", "timeout")):
-        return wrong(localized("the answer does not come in time", "제한 시간 안에 응답이 없습니다"), "timeoutSeconds")
+        return wrong(localized(
+            "the response does not arrive in time", "제한 시간 안에 응답이 없습니다",
+        ), "timeoutSeconds")
     return wrong(cause, kind)
 
 

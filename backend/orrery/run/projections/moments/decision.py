@@ -52,11 +52,11 @@ def _requests(decision: SchedulingDecision, name: str) -> DecisionPart:
     fields = {"cpu_milli": cpu_milli, "memory_bytes": units(memory)}
     if not needs:
         return DecisionPart("asks", localized(
-            "Pod {name} waits for a node. It requests no resources.",
+            "Pod {name} is waiting for a node. It requests no resources.",
             "Pod {name}(이/가) 노드를 기다립니다. 요청한 리소스는 없습니다.", name=name,
         ), {**fields, "label": localized("no requests", "요청량 없음")})
     return DecisionPart("asks", localized(
-        "Pod {name} waits for a node. It needs {needs}.", "Pod {name}(이/가) 노드를 기다립니다. 요청: {needs}.",
+        "Pod {name} is waiting for a node. It needs {needs}.", "Pod {name}(이/가) 노드를 기다립니다. 요청: {needs}.",
         name=name, needs=needs,
     ), {**fields, "label": localized("needs {needs}", "요청: {needs}", needs=brief)})
 
@@ -71,7 +71,7 @@ def _filters(decision: SchedulingDecision, is_worker: Callable[[str], bool]) -> 
         nodes = cut(first.node, 24) if len(own) == 1 else localized("{count} workers", "워커 {count}개", count=len(own))
         results = (NodeResult(node=each.node, text=localize(refusal_words(each.filters[-1]))) for each in own)
         yield DecisionPart("filter", localized(
-            "The filter {plugin} refuses {nodes}: {reason}.", "{plugin} 필터가 {nodes}(을/를) 제외합니다: {reason}.",
+            "The {plugin} filter rejects {nodes}: {reason}.", "{plugin} 필터가 {nodes}(을/를) 제외합니다: {reason}.",
             plugin=plugin, nodes=nodes, reason=refusal_words(first.filters[-1]),
         ), {"label": plugin, "nodes": tuple(results)})
 
@@ -93,7 +93,7 @@ def _without_node(decision: SchedulingDecision, name: str) -> DecisionPart:
     return DecisionPart(
         "preemption",
         localized(
-            "No node fits. Pod {name} has a higher priority, so {victims} must leave {node}.",
+            "No node fits. Pod {name} has a higher priority, so {victims} will be evicted from {node}.",
             "맞는 노드가 없습니다. Pod {name}의 우선순위가 더 높으므로 {node}에서 {victims}(을/를) 축출합니다.",
             name=name,
             victims=named,
@@ -113,7 +113,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
     least = {plugin: min(own.get(plugin, 0) for own in points.values()) for plugin in plugins}
     if nodes:
         yield DecisionPart("score", localized(
-            "The plugins give scores. {points} points are the same on all nodes.",
+            "The plugins score the nodes. Every node gets at least {points} points.",
             "플러그인이 점수를 매깁니다. {points}점은 모든 노드에서 같습니다.", points=sum(least.values()),
         ), {"label": localized("same for all", "공통"), "nodes": tuple(
             NodeResult(node=node, points=sum(least.values())) for node in points
@@ -123,7 +123,7 @@ def _scores(nodes: Sequence[NodeVerdict]) -> Iterator[DecisionPart]:
         if most := max(each.points for each in more):
             label, tone = scorer_words(plugin, place)
             yield DecisionPart("score", localized(
-                "{plugin} gives some nodes more points: up to {points}.",
+                "{plugin} gives some nodes up to {points} extra points.",
                 "{plugin}(이/가) 일부 노드에 최대 {points}점을 더 줍니다.", plugin=plugin, points=most,
             ), {"label": label, "tone": tone, "nodes": tuple(more)})
 
@@ -133,15 +133,15 @@ def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdic
     if decision.ties > 1:
         tied = tuple(NodeResult(node=each) for each in sorted({*decision.tied, node}))
         yield DecisionPart("lot", localized(
-            "{count} nodes have the highest score. One is drawn by lot.",
+            "{count} nodes tie for the highest score, so one is picked at random.",
             "노드 {count}개가 최고점으로 같아 하나를 무작위로 뽑습니다.", count=decision.ties,
         ), {"nodes": tied, "node": node})
-        sentence = localized("The lot falls on {node}.", "{node}(이/가) 뽑혔습니다.", node=name)
-        label = localized("drawn by lot", "무작위 선택")
+        sentence = localized("The random pick is {node}.", "{node}(이/가) 뽑혔습니다.", node=name)
+        label = localized("random pick", "무작위 선택")
     elif lead := _lead(node, scored):
         plugin, what = lead
         sentence = localized(
-            "{node} has the highest score: {plugin} puts it ahead of the next best.",
+            "{node} has the highest score: {plugin} puts it ahead of the runner-up.",
             "{node}의 점수가 가장 높습니다. {plugin}에서 2위를 앞섰습니다.", node=name, plugin=plugin,
         )
         label = localized("best: {what}", "최고: {what}", what=what)
@@ -149,7 +149,9 @@ def _choice(decision: SchedulingDecision, node: str, scored: Sequence[NodeVerdic
         sentence = localized("{node} has the highest score.", "{node}의 점수가 가장 높습니다.", node=name)
         label = localized("highest score", "최고점")
     else:
-        sentence = localized("The Pod gets {node}, without scores.", "점수 없이 {node}(으로/로) 정해집니다.", node=name)
+        sentence = localized(
+            "The Pod goes to {node}, with no scoring needed.", "점수 없이 {node}(으로/로) 정해집니다.", node=name,
+        )
         label = localized("only choice", "유일한 후보")
     yield DecisionPart("choice", sentence, {"label": label, "node": node})
 

@@ -146,7 +146,7 @@ class FollowedPod:
             "bound",
             event,
             localized(
-                "{subject} now belongs to {node}.",
+                "{subject} is now assigned to {node}.",
                 "{subject}(은/는) 이제 {node}에 속합니다.",
                 subject=pod.subject,
                 node=name,

@@ -130,18 +130,20 @@ def _sentence(hop: Hop) -> str:
             who=_name(source), whom=_name(target), label=label,
         )
     if hop.protocol == "cri":
-        return localized("{who} has the runtime stop a container.", "{who}(이/가) 런타임에 컨테이너 중지를 요청합니다.",
-                         who=_name(source))
+        return localized(
+            "{who} tells the runtime to stop a container.", "{who}(이/가) 런타임에 컨테이너 중지를 요청합니다.",
+            who=_name(source),
+        )
     if hop.protocol == "watch":
         return localized(
-            "{who} hears of the {kind} through its watch.",
+            "{who} learns about the {kind} through its watch.",
             "{who}(이/가) watch로 {kind} 변경을 알게 됩니다.",
             who=_name(target),
             kind=label.removeprefix("watch: "),
         )
     if source == API:
-        return localized("The API server answers: {label}.", "API 서버가 응답합니다: {label}.", label=label)
-    return localized("{who} sends to the API server: {label}.", "{who}(이/가) API 서버에 보냅니다: {label}.",
+        return localized("The API server responds: {label}.", "API 서버가 응답합니다: {label}.", label=label)
+    return localized("{who} calls the API server: {label}.", "{who}(이/가) API 서버에 보냅니다: {label}.",
                      who=_name(source), label=label)
 
 
