@@ -98,6 +98,6 @@ def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.M
         manager._add("two", 5, BranchOrigin())
     monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 2)
     monkeypatch.setattr("orrery.server.branches.memory.BRANCH_BYTES", 1 << 60)
-    with pytest.raises(ValueError, match="too little memory"):
+    with pytest.raises(ValueError, match="not have enough memory"):
         manager._add("two", 5, BranchOrigin())
     manager.close()

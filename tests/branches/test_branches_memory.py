@@ -94,7 +94,7 @@ def test_a_resting_branch_is_not_woken_without_memory(tmp_path: Path, machine: S
         machine.available = 100 * MIB
         manager.feed("b1")
         for ask in (manager.find, manager.for_clients):
-            with pytest.raises(NotReady, match="too little memory"):
+            with pytest.raises(NotReady, match="not have enough memory"):
                 ask("b1")
         assert resting.state == "stored" and resting.making is None
         machine.available = GIB

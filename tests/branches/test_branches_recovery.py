@@ -56,7 +56,7 @@ def test_kills_from_outside_cost_no_action(tmp_path: Path) -> None:
             assert process is not None
             os.kill(process.number, signal.SIGKILL)
             await until_async(lambda ended=process: main.process is not ended and main.state != "making")  # type: ignore[misc]
-        assert main.state == "ready" and "was replayed and continues" in main.status.message
+        assert main.state == "ready" and "was replayed and has resumed" in main.status.message
         assert b'"inputs":2,' in (await main.connection.request("GET", "/run")).body
 
     play(tmp_path, act)
@@ -78,7 +78,7 @@ def test_a_stopped_process_is_reported_and_replaced(tmp_path: Path, monkeypatch:
             await asyncio.wait_for(main.connection.request("GET", "/run"), HANG_S)
         assert told[-2:] == [True, False]
         await until_async(lambda: main.state == "ready")
-        assert "did not answer" in main.status.message
+        assert "stopped responding" in main.status.message
         assert b'"inputs":1,' in (await main.connection.request("GET", "/run")).body
 
     play(tmp_path, act)
@@ -116,10 +116,10 @@ def test_no_action_is_left_out_if_the_process_ends_before_it_is_repeated(tmp_pat
     folder = RunFolder(tmp_path / "run")
     folder.create(new_run(7, parse(SMALL), 0))
     recovery = Recovery(folder)
-    assert "was replayed and continues" in recovery.prepare()
+    assert "was replayed and has resumed" in recovery.prepare()
     for _ in range(TRIES - 1):
-        assert "was replayed and continues" in recovery.prepare()
-    with pytest.raises(RunCallFailed, match="open it again later"):
+        assert "was replayed and has resumed" in recovery.prepare()
+    with pytest.raises(RunCallFailed, match="opening it again later"):
         recovery.prepare()
 
 

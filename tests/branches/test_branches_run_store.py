@@ -107,7 +107,7 @@ def test_a_damaged_format_file_is_kept_and_written_again(tmp_path: Path, caplog:
 
 
 @pytest.mark.parametrize(("has_copy", "ids", "said"), [
-    (True, ["main", "b1"], "restored from its copy"), (False, ["main"], "open them from the list of earlier runs"),
+    (True, ["main", "b1"], "restored from its copy"), (False, ["main"], "from the list of earlier runs"),
 ])
 def test_a_crashed_server_with_a_damaged_list_of_branches_is_continued(
     tmp_path: Path, has_copy: bool, ids: list[str], said: str

@@ -74,7 +74,7 @@ class EndingRun:
 @pytest.mark.parametrize("steps", [(None, None, None), (3, 4, 5), (3, None, 3)])
 def test_ends_at_other_steps_or_between_frames_cost_nothing(tmp_path: Path, steps: tuple[int | None, ...]) -> None:
     run = EndingRun(tmp_path)
-    assert all("was replayed and continues" in run.end(step) for step in steps)
+    assert all("was replayed and has resumed" in run.end(step) for step in steps)
     assert run.state == (2, False)
 
 
@@ -86,12 +86,12 @@ def test_a_run_that_keeps_ending_is_paused_with_all_its_actions_and_at_last_give
         run.end()
     assert run.state == (2, True)
     run.folder.write_position(Position(900 * SECOND, 99, inputs=2))
-    assert "was replayed and continues" in run.end(), "much later, it is another fault"
+    assert "was replayed and has resumed" in run.end(), "much later, it is another fault"
 
 
 def test_the_same_step_costs_one_action_at_most(tmp_path: Path) -> None:
     run = EndingRun(tmp_path)
-    assert "stops before the last action (fault)" in [run.end(3) for _ in range(3)][-1]
+    assert "the last action (fault) was dropped" in [run.end(3) for _ in range(3)][-1]
     assert run.state == (1, True) and run.folder.outline().until_ns == 2 * SECOND
     assert "paused with all its actions" in [run.end(3) for _ in range(2)][-1]
     assert run.state == (1, True)
@@ -109,7 +109,7 @@ def test_an_action_that_ends_the_process_each_time_is_left_out(tmp_path: Path, m
             main = await manager.begin()
             await main.connection.request("POST", "/fault", "", b'{"fault":"crash-host","host":"worker-1"}')
             await until_async(
-                lambda: main.state == "failed" or (main.state == "ready" and "left out" in main.status.message)
+                lambda: main.state == "failed" or (main.state == "ready" and "was dropped" in main.status.message)
             )
             assert main.state == "ready", main.status.message
             assert b'"inputs":0,' in (await main.connection.request("GET", "/run")).body

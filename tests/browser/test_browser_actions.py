@@ -100,7 +100,7 @@ def test_services_nodes_zones_and_the_cluster_have_their_actions(stage):
     stage.expect(lambda: stage.part("broken-crash-process").count() == 3)
     clicks(stage, "add-worker")
     stage.page.keyboard.press("Control+z")
-    stage.page.get_by_text("Nothing can be undone now").wait_for()
+    stage.page.get_by_text("There is nothing to undo").wait_for()
     clicks(stage, "tools", "start-over")
     stage.part("run-begin").wait_for()
 

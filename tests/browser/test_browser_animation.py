@@ -48,14 +48,14 @@ def test_the_pod_travels_is_scheduled_and_fills(stage, motion):
         "message", "stored", "asks", "fits", "score", "lot", "choice", "bound", "sandbox", "image", "container"
     ]
     assert "needs 1 CPU" in last["asks"]["text"] and " free" in last["asks"]["text"]
-    assert "same for all" in last["score"]["text"] and "drawn by lot" in last["choice"]["text"]
+    assert "same for all" in last["score"]["text"] and "random pick" in last["choice"]["text"]
     assert "10.244." in last["sandbox"]["text"] and "container" in last["container"]["text"].split()
     if motion == "reduce":
         assert all(len(each["places"]) <= 3 for each in played), "only a change of size moves the Pod"
     else:
         assert sum(len(each["places"]) > 2 for each in played) >= 4
-    stage.expect(lambda: stage.part("followed").count() == 0 and "drawn by lot" in stage.shown("overview"))
-    stage.wait("its traces fade", lambda: "drawn by lot" not in stage.shown("overview"))
+    stage.expect(lambda: stage.part("followed").count() == 0 and "random pick" in stage.shown("overview"))
+    stage.wait("its traces fade", lambda: "random pick" not in stage.shown("overview"))
     stage.expect(lambda: stage.page.locator("[data-arrow]").count() == 0)
     stage.time.release()
     stage.expect(lambda: stage.violations() == [])

@@ -137,7 +137,7 @@ def test_the_server_steps_in_after_the_system_has_ended_the_tab(chromium, server
     student = student_at(chromium, server, "#/exercise/run-this-pod", NO_LAST_EVENTS)
     student.part("site-loading").wait_for()
     student.page.reload()
-    student.page.get_by_text("probably for lack of memory").wait_for()
+    student.page.get_by_text("probably because it ran out of memory").wait_for()
     runs_on_the_server(student, presenter)
 
 
@@ -147,6 +147,6 @@ def test_an_attempt_continues_on_the_server_after_the_system_has_ended_the_tab(c
     with student.page.expect_response(lambda answer: "seen=yes" in (answer.request.post_data or "")):
         type_line(student, f"kubectl label pod {pod} seen=yes")
     student.page.reload()
-    student.page.get_by_text("probably for lack of memory").wait_for()
+    student.page.get_by_text("probably because it ran out of memory").wait_for()
     runs_on_the_server(student, presenter)
     student.expect(lambda: "seen=yes" in student.shown("exercise-undo") and student.page.workers == [])

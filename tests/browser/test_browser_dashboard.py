@@ -72,7 +72,7 @@ def test_logs_follow_over_any_view_and_say_why_they_end(stage):
     stage.part("log-previous").uncheck()
     stage.expect(lambda: stage.text("log-lines").count("sidecar") == 2)
     stage.server.post("/api/fault", {"fault": "crash-host", "host": "lb"})
-    stage.expect(lambda: "no answer from the API server" in stage.text("log-lines") and lines.count() == 2)
+    stage.expect(lambda: "no response from the API server" in stage.text("log-lines") and lines.count() == 2)
     stage.expect(lambda: stage.violations("[data-testid=log-viewer]") == [])
     stage.part("time-bar").click()
     stage.expect(lambda: stage.shown("log-past") and "API server" not in stage.text("log-lines"))

@@ -18,7 +18,7 @@ def test_the_box_opens_for_the_votes_closes_and_shows_them_again(stage):
     assert stage.server.post("/api/fault", {"fault": "crash-process", "component": leader})[0] == 200
     stage.wait("there is a leader", lambda: "is the leader" in stage.shown("election"))
     seen = "\n".join(stage.page.evaluate("[...seen]"))
-    told = ("the election timers run out", "asks for votes: 1 of 2", "is the leader, with 2 votes")
+    told = ("the election timers are counting down", "asks for votes: 1 of 2", "is the leader, with 2 votes")
     stage.expect(lambda: 0 <= seen.find(told[0]) < seen.find(told[1]) < seen.find(told[2]))
     stage.expect(lambda: not stage.part("election").count())
     stage.part("show-again").click()

@@ -35,7 +35,7 @@ def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     assert stage.server.post("/api/apply", {"text": OBJECTS})[0] == 200
     stage.wait("both run", lambda: stage.run_all("guest", 1) and stage.run_all("web", 1))
     stage.page.locator("[data-testid^='pod-coredns']").first.click()
-    stage.wait("the question and who asked", lambda: "asked by guest" in stage.text("inspector"))
+    stage.wait("the question and who asked", lambda: "queried by guest" in stage.text("inspector"))
     stage.expect(lambda: "web.default.svc.cluster.local" in stage.text("inspector"))
     stage.part("pod-guest").click()
     stage.wait("the rule", lambda: "default/only-https: rule 1 is for other ports" in stage.text("inspector"))
@@ -44,7 +44,7 @@ def test_the_panel_of_a_pod_shows_drops_and_answers(stage: Stage) -> None:
     gone = {"resource": "networkpolicies", "namespace": "default", "name": "only-https"}
     assert stage.server.post("/api/delete", gone)[0] == 200
     stage.part("pod-guest").click()
-    stage.wait("the drop has no link", lambda: "The policy only-https has been deleted" in stage.text("inspector"))
+    stage.wait("the drop has no link", lambda: "policy only-https has since been deleted" in stage.text("inspector"))
     stage.expect(lambda: stage.part("inspector").get_by_role("button", name="only-https", exact=True).count() == 0)
     stage.expect(lambda: stage.part("pod-devices").count() == 0)
     assert stage.server.post("/api/apply", {"text": (ROOT / "examples/gpu.yaml").read_text()})[0] == 200

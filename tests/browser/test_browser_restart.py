@@ -36,7 +36,7 @@ def test_a_lecture_continues_after_the_server_was_killed(chromium: Browser, tmp_
     again = LiveServer(tmp_path, earlier=killed)
     try:
         for stage in (live, past):
-            stage.wait("the run continues", lambda at=stage: "continues where it was" in at.shown("run-change"))
+            stage.wait("the run continues", lambda at=stage: "resumed where it left off" in at.shown("run-change"))
         assert past.now_ns() == seen_ns, "who looks at the past keeps their place"
         assert live.run_all("web-", 3) and live.now_ns() >= before_ns
         live.act("cp-1/kubelet", "crash-process")

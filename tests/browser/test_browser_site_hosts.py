@@ -69,10 +69,10 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
 
 
 @pytest.mark.parametrize(("name", "fault", "told"), one_in(4, [
-    (WASM, broken_off, f"{WASM}: the download broke off"),
+    (WASM, broken_off, f"{WASM}: the download was interrupted"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
     ("pyodide-lock", lambda data: ("text/plain", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
-    ("worker-", without_type, "the host sends it as application/octet-stream"),
+    ("worker-", without_type, "the host serves it as application/octet-stream"),
 ], is_row=True), ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:
@@ -105,7 +105,7 @@ def test_a_download_is_repeated_and_needs_no_content_type(chromium, site_folder)
     with faulty_host(site_folder, WASM, [stalled, broken_off, without_type]) as address:
         stage = visitor(chromium, address, service_workers="block")
         stage.page.goto(address)
-        stage.wait("it says so", lambda: f"{WASM}: no data arrives" in stage.shown("site-missing"))
+        stage.wait("it says so", lambda: f"{WASM}: no data is arriving" in stage.shown("site-missing"))
         until_live(stage)
         is_over.set()
 
@@ -160,4 +160,4 @@ def test_a_part_of_the_page_that_cannot_be_loaded_is_named(chromium, site, site_
     stage.page.goto(f"{site_address}#/stage")
     stage.part("run-deployment").wait_for()
     stage.page.keyboard.press("`")
-    stage.expect(stage.page.get_by_text("A part of this page cannot be loaded").count)
+    stage.expect(stage.page.get_by_text("Part of this page could not be loaded").count)

@@ -58,7 +58,7 @@ def test_the_service_is_down_as_long_as_the_check_says(name, nodes):
         down_s += not any(pod_is_ready(pod) and "deletionTimestamp" not in pod["metadata"] for pod in pods())
     assert told_s > 10 and abs(down_s - told_s) <= 15
     assert sorted(each.name for each in objects.all_of(NODES)) == nodes and not run.kernel.faults.bugs
-    assert "ran only the Pods" not in str(run.store.records.get("consequence")), "a replaced node has not crashed"
+    assert "node-specific Pods" not in str(run.store.records.get("consequence")), "a replaced node has not crashed"
     uids = [uid_of(each.document) for each in objects.by_key.values()]
     assert len({*uids}) == len(uids), "the run has the check's seed, but must not draw its UIDs again"
 

@@ -92,8 +92,8 @@ def test_impossible_arguments_are_reported(
 
 
 def test_a_damaged_run_link_is_rejected(files: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert "the link: this is not the link of a run" in refused(["replay", "A" * 5000], capsys)
-    assert "the link: this is not the link of a run" in refused(["replay", f"http://x/#run={'A' * 300}"], capsys)
+    assert "the link: this is not a valid run link" in refused(["replay", "A" * 5000], capsys)
+    assert "the link: this is not a valid run link" in refused(["replay", f"http://x/#run={'A' * 300}"], capsys)
 
 
 def test_after_a_failure_the_kubeconfig_command_prints_an_unusable_file(capsys: pytest.CaptureFixture[str]) -> None:

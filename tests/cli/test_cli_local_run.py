@@ -34,7 +34,7 @@ def test_an_error_of_the_run_is_raised_in_the_command() -> None:
         run.ask("act", verb="fault", arguments={"name": "crash-host", "host": "moon"})
     with pytest.raises(ValueError, match="there is no action 'forget_clients'"):
         LocalRun().ask("act", verb="forget_clients", arguments={})
-    with pytest.raises(RunError, match="this is not the file of a run"):
+    with pytest.raises(RunError, match="this is not a run file"):
         LocalRun().ask("repeat", document="{}")
 
 

@@ -18,7 +18,7 @@ def test_a_killed_server_of_an_earlier_release_is_continued(tmp_path: Path) -> N
     store = RunStore(tmp_path / "data")
     (view,) = store.list({}).runs
     assert (view.name, view.named, view.cluster, view.seed, view.actions) == ("Monday", True, "classroom", 5, 2)
-    assert "may differ" in str(view.message)
+    assert "may behave differently" in str(view.message)
     folder = store.take(view.id)
     document = folder.document()
     assert [item.kind for item in document.inputs] == ["apply", "fault"] and document.until_ns == view.now_ns

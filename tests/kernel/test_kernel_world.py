@@ -223,9 +223,9 @@ def test_a_partition_cuts_links_between_groups_and_heal_all_repairs_everything()
         ("explode", {}, "unknown fault 'explode'"),
         ("crash-process", {"component": "b/none"}, "there is no component 'b/none'"),
         ("crash-host", {"host": "z"}, "there is no host 'z'"),
-        ("cut-link", {"a": "a", "b": "a"}, "a link joins two hosts, not a with itself"),
+        ("cut-link", {"a": "a", "b": "a"}, "a link needs two different hosts, but both ends are a"),
         ("cut-link", {"a": "a"}, "cut-link needs b"),
-        ("drop-link", {"a": "a", "b": "b", "probability": 2}, "probability must be a share from 0"),
+        ("drop-link", {"a": "a", "b": "b", "probability": 2}, "probability must be a fraction from 0"),
         ("partition", {"groups": [["a"], ["a"]]}, "host 'a' is in two groups of the partition"),
     ],
 )

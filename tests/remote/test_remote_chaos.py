@@ -30,7 +30,7 @@ def test_seeds_run_on_the_cluster_with_the_same_result(cluster: str, monkeypatch
     refused = subprocess.run(command, capture_output=True, text=True, timeout=HANG_S)
     assert refused.returncode == 2
     assert refused.stderr.splitlines()[-1] == (  # after a line of Ray itself
-        f"orrery: the Ray cluster at {cluster} refuses this user: copy ~/.ray/auth_token from its first machine."
+        f"orrery: the Ray cluster at {cluster} rejected this user: copy ~/.ray/auth_token from its first machine."
     )
 
 

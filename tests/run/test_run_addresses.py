@@ -138,7 +138,7 @@ def test_why_names_the_edit_of_a_client_and_not_an_earlier_one_of_the_service():
     cluster.run("""kubectl patch deployment client -p '{"spec":{"template":{"spec":{"dnsPolicy":"Default"}}}}'""")
     cluster.wait(15)
     story = "\n".join(cluster.why("object:object/services/default/web"))
-    assert "does not ask the cluster's DNS" in story
+    assert "does not use the cluster DNS" in story
     assert "kubectl patch deployment client" in story and "annotate" not in story
 
 
@@ -148,7 +148,7 @@ def test_a_client_keeps_the_address_in_its_variable_until_it_restarts():
     cluster.run("kubectl delete service web; sleep 8")
     assert not succeeds(cluster) and cluster.closing_line() == "web is down: the Service web does not exist."
     cluster.apply(json.dumps(service()))
-    assert not succeeds(cluster) and "a client has an old address in WEB_SERVICE_HOST" in cluster.closing_line()
+    assert not succeeds(cluster) and "a client has a stale address in WEB_SERVICE_HOST" in cluster.closing_line()
     cluster.run("kubectl delete pod -l app=client; sleep 15")
     assert succeeds(cluster) and cluster.states() == {"web": "up"}
 

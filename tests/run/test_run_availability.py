@@ -54,7 +54,7 @@ def test_a_crash_takes_the_shop_down_without_any_traffic():
     assert any("evicted cart-" in line for line in story) and any("NotReady" in line for line in story)
     assert story[-2:] == [
         f"Service cart was down for 6 minutes: {node} lost power, and the only cart Pod ran there",
-        "Service api needs cart, and failed with it for 6 minutes",
+        "Service api depends on cart and failed along with it for 6 minutes",
     ]
 
 
@@ -129,7 +129,7 @@ def test_a_wrong_target_port_is_down():
     assert cluster.closing_line() == "lone is down: no lone Pod listens on port 81."
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'; sleep 1""")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": "w"}]}}'; sleep 1""")
-    assert cluster.closing_line().endswith("has the port that targetPort names.")
+    assert cluster.closing_line().endswith("has the port named in targetPort.")
 
 
 @pytest.mark.integration
@@ -186,7 +186,7 @@ def test_a_policy_is_an_outage_only_for_a_client_and_a_named_need_is_called_assu
     cluster.run("kubectl run client --image=nginx:1.27 --env=LONE_URL=http://lone; sleep 5")
     assert cluster.closing_line() == (
         "lone is down: the NetworkPolicy deny blocks connections to lone. "
-        "This assumes that a Pod needs each Service that it names."
+        "This assumes that a Pod depends on every Service it refers to."
     )
     assert [each.is_assumed for each in cluster.records("availability") if each.service == "default/lone"] == [True]
 

@@ -107,7 +107,7 @@ def test_workers_come_and_go_and_a_stuck_pod_can_be_forced_out_and_all_of_it_rep
     shop.actions.fault("crash-host", host=node)
     assert "force-delete" not in shop.offers(pod)
     assert [shop.click(each, pod).status for each in ("delete", "force-delete")] == [0, 0]
-    with pytest.raises(ValueError, match="does not exist any more"):
+    with pytest.raises(ValueError, match="no longer exists"):
         shop.start("describe", pod)
     assert [bool(each.offers) for each in offers_for(ClusterView(shop), [pod])] == [False, True]
     shop.click("remove-worker", f"host/{node}")

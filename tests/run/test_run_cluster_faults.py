@@ -71,7 +71,7 @@ def test_a_crashed_container_restarts_at_once_and_then_with_back_off():
     assert (container(cluster)["restartCount"], faults(cluster)) == (1, [])
     assert container(cluster)["lastState"]["terminated"]["exitCode"] == 1
     cluster.fault("crash-container", 4, pod=WEB)
-    assert container(cluster)["restartCount"] == 1 and "a container of web crashed" in problems(cluster)
+    assert container(cluster)["restartCount"] == 1 and "a container in web crashed" in problems(cluster)
     assert cluster.records("fault")[0].arguments == {"pod": WEB, "container": "main"}
     with pytest.raises(ValueError, match="is not running"):
         cluster.fault("hang-container", 0, pod=WEB)
@@ -86,7 +86,7 @@ def test_a_crash_loop_lasts_until_it_is_repaired(repair, arguments):
     cluster = web()
     cluster.fault("crash-loop", 20, pod=WEB)
     assert container(cluster)["restartCount"] == 2 and faults(cluster) == ["crash-loop/default/web/main"]
-    assert "web is down: a container of web keeps crashing." in problems(cluster)
+    assert "web is down: a container in web keeps crashing." in problems(cluster)
     assert "injected crash" in cluster.run("kubectl logs web")
     cluster.fault(repair, 1, **arguments)
     assert "kept crashing" in problems(cluster) and faults(cluster) == []
@@ -108,15 +108,15 @@ def test_a_fault_ends_with_its_pod_or_its_machine(fault):
 @pytest.mark.parametrize(("probe", "why"), [
     ("", "has no liveness probe"),
     ("livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 2}", "only opens a TCP connection"),
-    ("livenessProbe: {exec: {command: ['true']}, periodSeconds: 2}", "has not noticed"),
+    ("livenessProbe: {exec: {command: ['true']}, periodSeconds: 2}", "has not detected"),
 ])
 def test_nothing_restarts_a_hung_program_unless_a_liveness_probe_notices(probe, why):
     cluster = web(probe)
     cluster.fault("hang-container", 20, pod=WEB)
     assert not answers(cluster) and cluster.states() == {"web": "down"}
     assert container(cluster)["ready"] and container(cluster)["restartCount"] == 0
-    assert "web hangs, and nothing restarts it." in problems(cluster) and why in problems(cluster)
-    assert "exec" in probe or "no liveness probe notices" in cluster.closing_line()
+    assert "web is hung, and nothing will restart it." in problems(cluster) and why in problems(cluster)
+    assert "exec" in probe or "no liveness probe detects this" in cluster.closing_line()
     cluster.fault("heal-hang-container", 2, pod=WEB)
     assert answers(cluster) and problems(cluster) == ""
 
@@ -125,12 +125,12 @@ def test_nothing_restarts_a_hung_program_unless_a_liveness_probe_notices(probe, 
 def test_an_http_liveness_probe_ends_a_hang(image):
     cluster = web("livenessProbe: {httpGet: {port: 80}, periodSeconds: 2}", image)
     cluster.fault("hang-container", 3, pod=WEB)
-    assert problems(cluster) == "web is down: a container of web hangs."
+    assert problems(cluster) == "web is down: a container in web is hung."
     cluster.wait(15)
     assert container(cluster)["lastState"]["terminated"]["exitCode"] == 137
     assert answers(cluster) and faults(cluster) == []
     story = " ".join(cluster.why(f"pod:{next(pod.uid for pod in cluster.records('pod') if pod.name == 'web')}"))
-    assert "web hangs" in story and "does not come in time" not in story
+    assert "web is hung" in story and "does not arrive in time" not in story
 
 
 def test_a_script_in_the_default_container_stops_while_it_hangs():
@@ -146,7 +146,7 @@ def test_programs_that_are_processes_hang_as_one_fault_each():
     cluster = web()
     for pod in (servers := system_pods(cluster, "coredns")):
         cluster.fault("hang-container", 1, pod=pod)
-    assert not answers(cluster) and "a container of CoreDNS hangs" in problems(cluster)
+    assert not answers(cluster) and "a container in CoreDNS is hung" in problems(cluster)
     pod, node = system_pods(cluster, "kube-proxy").popitem()
     cluster.fault("hang-container", 1, pod=pod)
     assert cluster.simulation.kernel.process(f"{node}/kube-proxy").state == "hung"

@@ -153,10 +153,10 @@ def test_a_lost_quorum_is_explained_by_reachability_and_possible_votes(driver: R
     driver.play(3.0)
     quorum: QuorumRecord = driver.record("quorum")
     assert (quorum.state, quorum.together, quorum.needed, quorum.leader) == ("lost", 1, 2, None)
-    assert "at most 1 of 3 members reach one another" in quorum.say.en and "쿼럼이 없습니다" in quorum.say.ko
+    assert "at most 1 of 3 members can reach one another" in quorum.say.en and "쿼럼이 없습니다" in quorum.say.ko
     alive = next(voter for voter in quorum.voters if voter.state == "running")
     assert (alive.votes, alive.can_win, alive.reaches) == (1, False, (alive.member,))
-    assert "Out of reach:" in alive.why.en
+    assert "Unreachable:" in alive.why.en
     driver.simulation.actions.fault("restart-process", component=second)
     driver.simulation.actions.fault("restart-process", component=first)
     driver.play(6.0)
@@ -170,7 +170,7 @@ def test_a_partitioned_leader_is_reported_to_step_down(driver: RunDriver) -> Non
     driver.simulation.actions.fault("partition", groups=[[leader], others])
     driver.play(0.1)
     quorum: QuorumRecord = driver.record("quorum")
-    assert quorum.state == "shaken" and "steps down" in quorum.say.en
+    assert quorum.state == "shaken" and "will step down" in quorum.say.en
     assert sum(voter.can_win for voter in quorum.voters) == 2
     driver.play(6.0)
     quorum = driver.record("quorum")
@@ -193,7 +193,7 @@ def test_connected_members_with_old_logs_cannot_win() -> None:
         MemberView("d/etcd", "running", ("c/etcd", "d/etcd", "e/etcd"), 0, (1, 1)),
         MemberView("e/etcd", "running", ("d/etcd", "e/etcd"), 0, (2, 1)),
     ])
-    assert five.state == "lost" and "new enough" in five.say.en
+    assert five.state == "lost" and "recent enough" in five.say.en
 
 
 # -- the safety invariants

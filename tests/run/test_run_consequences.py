@@ -42,7 +42,7 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
     assert (record.hosts, record.improvement.name, record.improvement.spec) == ((node,), "cart", {"replicas": 2})
     cluster.fault("restart-host", 40, host=node)
     assert cluster.closing_line().endswith(
-        f"{node} is back and has removed its evicted Pods. No running Pod moves back."
+        f"{node} is back and has removed its evicted Pods. Running Pods do not move back."
     )
     assert [pod for pod in cluster.records("pod") if pod.node == node and pod.namespace == "shop"] == []
 
@@ -50,7 +50,7 @@ def test_the_shop_is_down_because_of_its_cart_and_nothing_moves_back():
 def test_a_crash_without_pods_harms_nobody():
     cluster = WatchedCluster()
     cluster.fault("crash-host", 1, host="worker-2")
-    assert cluster.closing_line().startswith("No Service went down: worker-2 ran only the Pods that belong to it")
+    assert cluster.closing_line().startswith("No Service went down: worker-2 was only running node-specific Pods")
     cluster.fault("restart-host", 30, host="worker-2")
     assert cluster.closing_line() == "worker-2 is back."
 
@@ -77,7 +77,7 @@ def test_with_replicas_only_some_requests_fail():
     cluster.wait(70)
     assert cluster.closing_line().startswith("No Service went down. For ")
     cluster.fault("restart-host", 40, host="worker-2")
-    assert cluster.closing_line().endswith("worker-2 is back before any eviction, so it keeps its Pods.")
+    assert cluster.closing_line().endswith("worker-2 came back before anything was evicted, so it keeps its Pods.")
     assert cluster.records("consequence")[0].improvement is None
 
 
@@ -106,7 +106,8 @@ def test_pods_that_share_a_node_could_be_spread_if_another_node_takes_them():
     cluster.run(f"kubectl cordon worker-2 worker-3; {WEB}")
     cluster.fault("crash-host", 380, host="worker-1")
     assert cluster.closing_line() == (
-        "web is down, for 2 reasons: worker-1 lost power, and all web Pods ran there; a new web Pod fits on no node."
+        "web is down, for 2 reasons: worker-1 lost power, and all web Pods ran there; "
+        "a new web Pod does not fit on any node."
     )
     assert cluster.records("consequence")[0].improvement is None, "no other node would have taken a Pod"
     cluster.run("kubectl uncordon worker-2; sleep 10; kubectl uncordon worker-3; sleep 1")
@@ -137,10 +138,10 @@ def test_more_replicas_are_not_offered_to_pods_that_may_run_on_one_node_only():
     cluster.run("kubectl delete pod db-0; sleep 10")
     assert cluster.closing_line().endswith("the only db Pod was deleted."), "its node is not the reason"
     cluster.run("kubectl drain worker-3 --ignore-daemonsets")
-    assert "worker-3 was drained, and the db Pods could run only there" in cluster.closing_line()
+    assert "worker-3 was drained, and the db Pods could not run anywhere else" in cluster.closing_line()
     cluster.run("kubectl uncordon worker-3; sleep 20")
     cluster.fault("crash-host", 4, host="worker-3")
-    assert cluster.closing_line() == "db is down: worker-3 is off, and the db Pods may run only there."
+    assert cluster.closing_line() == "db is down: worker-3 is off, and the db Pods cannot run anywhere else."
     assert cluster.records("consequence")[0].improvement is None
 
 
@@ -153,7 +154,7 @@ def test_a_node_that_is_back_just_before_the_eviction_is_not_promised_its_pods()
     cluster.fault("restart-host", 0, host="worker-2")
     assert cluster.closing_line().endswith("worker-2 is back.")
     cluster.wait(30)
-    assert cluster.closing_line().endswith("has removed its evicted Pods. No running Pod moves back.")
+    assert cluster.closing_line().endswith("has removed its evicted Pods. Running Pods do not move back.")
 
 
 def test_more_replicas_are_not_offered_to_a_service_that_was_failing_already():
@@ -186,7 +187,7 @@ def test_a_stuck_rollout_is_not_blamed_but_a_quota_is():
     assert cluster.closing_line().endswith(" s: the only cart Pod was deleted.")
     cluster.run("kubectl -n shop create quota few --hard=pods=1; sleep 2; kubectl -n shop delete pods -l app=cart")
     cluster.wait(3)
-    assert cluster.closing_line().endswith("was deleted; the API server refuses new cart Pods.")
+    assert cluster.closing_line().endswith("was deleted; the API server rejects new cart Pods.")
 
 
 @pytest.mark.parametrize(("cpu", "is_offered"), [("100m", True), ("3", False)])

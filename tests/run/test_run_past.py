@@ -158,8 +158,8 @@ def test_a_short_run_fits_into_a_link() -> None:
 @pytest.mark.parametrize(
     ("text", "complaint"),
     [
-        ("eJx", "link of a run"),
-        ("%%%", "link of a run"),
+        ("eJx", "valid run link"),
+        ("%%%", "valid run link"),
         ("{", "line 1"),
         ("{}", "seed"),
         ('{"seed": -1, "epoch_s": 0, "until_ns": 1, "until_steps": 1}', "seed"),

@@ -80,7 +80,7 @@ def test_a_pod_that_is_not_ready_is_a_problem_only_with_a_reason():
         cluster.apply(f"{{apiVersion: v1, kind: Pod, metadata: {{name: {name}}}, spec: {spec}}}")
     cluster.wait(40)
     ((text, _),) = problems(cluster)
-    assert text.startswith("deaf runs, but is not ready. Pod deaf fails its readiness probe: port 81 refuses")
+    assert text.startswith("deaf is running but not ready. Pod deaf fails its readiness probe: port 81 refuses")
 
 
 def test_refused_pods_are_a_problem_although_none_exists():
@@ -88,7 +88,7 @@ def test_refused_pods_are_a_problem_although_none_exists():
     cluster.run("kubectl label namespace default pod-security.kubernetes.io/enforce=restricted")
     cluster.run("kubectl create deployment web --image=nginx:1.27; sleep 2")
     ((text, needs_edit),) = problems(cluster)
-    assert text.startswith("The API server refuses Pods of web.") and "Pod Security level restricted" in text
+    assert text.startswith("The API server is rejecting Pods for web.") and "Pod Security level restricted" in text
     assert needs_edit
 
 
@@ -101,14 +101,14 @@ def test_a_pod_waits_for_a_disk_that_another_node_holds():
         cluster.apply(USER.replace("NAME", name).replace("NODE", node))
     cluster.wait(30)
     ((text, _),) = problems(cluster)
-    assert "Pod second waits for a disk that another node has" in text
+    assert "Pod second is waiting for a disk that is attached to another node" in text
 
 
 def test_a_node_that_is_not_ready_has_its_cause_and_its_pods_are_not_listed():
     cluster = WatchedCluster()
     cluster.run("kubectl create deployment web --image=nginx:1.27 --replicas=3; sleep 10")
     cluster.fault("hang-process", 70, component="worker-2/kubelet")
-    assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet hangs on worker-2.", False)]
+    assert problems(cluster, "node") == [("The node worker-2 is NotReady: kubelet is hung on worker-2.", False)]
     assert problems(cluster) == []
 
 
@@ -147,7 +147,7 @@ def test_a_used_up_quota_is_named():
     cluster.run("kubectl -n shop scale deploy cart --replicas=2")
     cluster.wait(5)
     [problem] = cluster.records("problem")
-    assert problem.title.en == "A ResourceQuota allows no more Pods of shop/cart."
+    assert problem.title.en == "A ResourceQuota does not allow any more Pods for shop/cart."
 
 
 def test_what_a_deleted_namespace_takes_away_is_blamed_on_it():
@@ -163,7 +163,7 @@ def test_the_shop_fails_a_probe_with_a_wrong_path():
     cluster.run(f"kubectl -n shop patch deploy cart -p 'spec: {{template: {{spec: {{containers: [{probe}]}}}}}}'")
     cluster.wait(40)
     [problem] = cluster.records("problem")
-    assert "runs, but is not ready" in problem.title.en and cluster.states()["cart"] == "up"
+    assert "is running but not ready" in problem.title.en and cluster.states()["cart"] == "up"
     assert "statuscode: 404" in cluster.run("kubectl -n shop get events")
 
 

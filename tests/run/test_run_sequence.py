@@ -143,12 +143,12 @@ def test_delayed_messages_are_reported_with_the_reason() -> None:
     reply = driver.reply()
     steps = {step.message: step for step in reply.steps}
     held = [outcome for outcome in reply.outcomes if outcome.state == "delayed"]
-    assert held and {english(outcome.reason) for outcome in held} <= {"link cut", "waits behind a lost message"}
+    assert held and {english(outcome.reason) for outcome in held} <= {"link cut", "queued behind a lost message"}
     assert steps[held[0].message] == driver.sixteen()[12] and held[0].arrives_ns is None
     assert max(driver.sixteen()) == 12, "the kubelet has not received the Pod"
     driver.world.actions.fault("heal-all")
     driver.run(30)
-    again = [outcome for outcome in driver.reply().outcomes if english(outcome.reason) == "sent again"]
+    again = [outcome for outcome in driver.reply().outcomes if english(outcome.reason) == "retransmitted"]
     assert again and again[0].arrives_ns and max(driver.sixteen()) == 16
 
 

@@ -82,8 +82,8 @@ def lab() -> Iterator[Lab]:
 
 
 def test_what_was_there_from_the_start_says_so(lab: Lab) -> None:
-    tells(lab.why("host:worker-2"), "has had worker-2 since its start")
-    tells(lab.why("etcd-cp-1"), "since its start")
+    tells(lab.why("host:worker-2"), "has had worker-2 from the start")
+    tells(lab.why("etcd-cp-1"), "from the start")
     assert lab.why("pod:nothing") is None and lab.why("host:nothing") is None and lab.why("object:x") is None
 
 
@@ -134,12 +134,12 @@ def test_pods_that_do_not_run_name_their_obstacle(lab: Lab) -> None:
         "resources": {"limits": {"memory": "64Mi"}},
     }
     lab.apply(manifests.pod("hungry", image="polinux/stress", container=leak), manifests.service("lonely"), then_s=25)
-    tells(lab.why("big"), "You applied Deployment big", "had 0 of 1 Pods", "Insufficient cpu", "tries again")
+    tells(lab.why("big"), "You applied Deployment big", "had 0 of 1 Pods", "Insufficient cpu", "will retry")
     tells(lab.why("typo"), "You applied Pod typo", "cannot pull nginx:nope", "keeps trying")
     tells(lab.why("claims"), "You applied", 'persistentvolumeclaim "data" not found')
     tells(lab.why("sick"), "You applied", "liveness probe of sick fail [3 × periodSeconds=3]", "killed sick")
     tells(lab.why("hungry"), "You applied", "out of memory [limits.memory=64Mi]")
-    tells(lab.why(service("deaf")), "You applied", "readiness probe of deaf fail", "no such Pod is ready")
+    tells(lab.why(service("deaf")), "You applied", "deaf fail its readiness probe", "no matching Pod is ready")
     tells(lab.why(service("lonely")), "You applied", "app=lonely: no Pod has these labels")
     stuck_ns = lab.now_ns
     lab.apply(manifests.config_map("colours", sky="blue"), then_s=20)
@@ -153,7 +153,7 @@ def test_the_countdown_to_a_restart_ends_when_the_container_starts(lab: Lab) -> 
     lab.apply(manifests.pod("loop", image="busybox:1.36", container=crashes), then_s=10)
     wait = lab.countdown(lab.address("loop"))
     assert wait.kind == "restart" and wait.due_ns - wait.from_ns == 10 * SECOND
-    tells(lab.why("loop"), "You applied", "exited with code 3", "waits before the next restart [back-off 10s]")
+    tells(lab.why("loop"), "You applied", "exited with code 3", "is waiting before the next restart [back-off 10s]")
     lab.wait((wait.due_ns - lab.now_ns) / SECOND + 1)
     assert lab.countdown(wait.address) is None
     assert 0 <= lab.why("loop").lines[-1].end_ns - wait.due_ns < SECOND
@@ -178,7 +178,7 @@ def test_what_others_withhold_is_part_of_the_answer(lab: Lab) -> None:
     lab.apply(manifests.pod("late", container={"envFrom": [{"configMapRef": {"name": "sizes"}}]}), then_s=8)
     tells(lab.why("late"), "You ran kubectl delete configmap sizes", "You applied Pod late", '"sizes" not found')
     tells(lab.why("marked"), "You applied", "You ran kubectl exec marked -- rm", "readiness probe of marked fail")
-    tells(lab.why("store"), "You applied", 'slow: storageclass.storage.k8s.io "gold" not found', "tries again")
+    tells(lab.why("store"), "You applied", 'slow: storageclass.storage.k8s.io "gold" not found', "will retry")
     tells(lab.why(service("deaf-door")), "You applied", "3 of 3", "listens on 80 [spec.ports[0].targetPort=8080]")
     tells(lab.why(service("nameless-door")), "You applied", "no container has [spec.ports[0].targetPort=gone]")
     tells(lab.why(service("outer-door")), "You applied", "no cloud")
@@ -229,7 +229,7 @@ def test_a_silent_node_with_its_countdowns(lab: Lab) -> None:
     for wait, line in ((silence, story.lines[1]), (eviction, story.lines[2])):
         assert 0 <= line.end_ns - wait.due_ns < SECOND // 10, "the countdown was right"
     tells(lab.why(old), "You killed", "evicted", "stays Terminating")
-    tells(lab.why(f"host:{node}", early_ns), "You killed", "still waits for a heartbeat")
+    tells(lab.why(f"host:{node}", early_ns), "You killed", "still waiting for a heartbeat")
     tells(lab.story(fault), "You killed", "NotReady", "evicted", "started")
     lab.run.actions.fault("restart-process", component=f"{node}/kubelet")
     lab.wait(5)
@@ -252,7 +252,7 @@ def test_a_cause_that_is_no_longer_kept_is_admitted(lab: Lab, monkeypatch: pytes
     event, cause = lab.history.event(lab.apply(manifests.config_map("any"))), None
     for kind in ("cordoned", "uncordoned", "cordoned"):
         cause = log.add(steps.StoryStep(kind, "host:worker-1", "somebody", kind), event, cause)
-    tells(lab.why("host:worker-1"), "no longer knows what led to this", "cordoned")
+    tells(lab.why("host:worker-1"), "no longer has a record of what led to this", "cordoned")
 
 
 @pytest.mark.long

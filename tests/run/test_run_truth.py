@@ -132,7 +132,7 @@ def test_a_pod_with_a_hung_or_crashed_process_is_not_shown_as_running(driver: Ru
 def test_no_pod_is_evicted_while_the_load_balancer_is_down(driver: RunDriver) -> None:
     driver.fault("crash-process", component="lb/load-balancer")
     assert list(driver.outages()) == ["entry"]
-    assert "no Pod is evicted" in driver.outages()["entry"].what.en
+    assert "no Pods are evicted" in driver.outages()["entry"].what.en
     assert "After 50 s" in driver.outages()["entry"].why.en
     driver.until(lambda: all(node.ready == "Unknown" for node in driver.records(NodeRecord)))
     driver.run(30)
@@ -174,7 +174,8 @@ def test_a_disruption_budget_that_blocks_a_drain_is_named(driver: RunDriver) -> 
     assert not driver.outages(), "cordoning evicts nothing"
     terminal.run("kubectl drain worker-2 --ignore-daemonsets --timeout=3s")
     found = driver.outages()["eviction"]
-    assert found.what.en.startswith("worker-2 is not drained") and "requires 6 healthy Pods, and 6 are" in found.why.en
+    assert found.what.en.startswith("worker-2 is not fully drained")
+    assert "healthy Pods: 6, required: 6" in found.why.en
     assert found.is_of_drain
     terminal.run("kubectl delete pdb web")
     assert not driver.outages()

@@ -56,7 +56,7 @@ def test_a_second_try_without_any_harm_says_so(cluster):
     cluster.run("kubectl -n shop scale deployment cart --replicas=2; sleep 15")
     cluster.simulation.trials.repeat([RepeatedStep(after_ns=0, fault="", arguments={"node": cluster.node_of("cart")})])
     cluster.wait(30)
-    assert cluster.closing_line() == "No Service has gone down in this try."
+    assert cluster.closing_line() == "No Service has gone down this time."
 
 
 @pytest.mark.parametrize("off_s", [20, 48, 55])
@@ -69,7 +69,7 @@ def test_the_recovery_after_a_reboot_does_not_replace_the_line_about_the_outage(
 
 def test_calls_that_go_round_fail_and_end(cluster):
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"frontend"}}}'; sleep 6""")
-    assert cluster.closing_line() == "The shop application is down: calls go round in a circle through api, cart."
+    assert cluster.closing_line() == "The shop application is down: calls form a loop through api, cart."
     assert "status 500" in cluster.run("kubectl -n shop logs deployment/visitors --tail=1")
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"cart"}}}'; sleep 6""")
     assert cluster.states() == ALL_UP
@@ -107,7 +107,7 @@ def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
         cluster.wait(seconds)
         assert "registry is off" in cluster.closing_line()
     (pod,) = (each for each in cluster.records("problem") if each.about == "workload")
-    assert pod.text.en.endswith("The registry does not answer: registry is off.") and not pod.needs_edit
+    assert pod.text.en.endswith("The registry is not responding: registry is off.") and not pod.needs_edit
     cluster.fault("heal-all", 2)
     assert cluster.states()["cart"] == "down" and not any(each.needs_edit for each in cluster.records("problem"))
 
@@ -176,7 +176,7 @@ def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster)
 def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
     cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
     assert cluster.closing_line() == "The shop application is down: cart has no selector to keep its endpoints current."
-    assert "at first for another reason. Now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
+    assert "for a different reason. Now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
 
 
 def test_a_cut_in_one_direction_is_told_as_such(cluster):
@@ -189,8 +189,8 @@ def test_a_cut_in_one_direction_is_told_as_such(cluster):
 def test_separate_circles_are_named_separately(cluster):
     cluster.run(selecting("api", '{"app":"frontend"}') + "; " + selecting("cart", '{"app":"api"}') + "; sleep 4")
     assert sorted(each.text.en for each in cluster.records("problem")) == [
-        "api and frontend are down: calls go round in a circle through api.",
-        "cart is down: calls go round in a circle through cart.",
+        "api and frontend are down: calls form a loop through api.",
+        "cart is down: calls form a loop through cart.",
     ]
 
 

@@ -41,7 +41,7 @@ def test_dead_proxies_keep_the_shop_down_after_its_cart_is_back(shop):
     shop.run("kubectl -n shop delete pod -l app=cart; sleep 20")
     assert shop.states() == CART_IS_DOWN and offer(shop) is None
     assert shop.closing_line() == (
-        "The shop application is down: kube-proxy is not running on worker-2 and worker-4, so old rules still lead to "
+        "The shop application is down: kube-proxy is not running on worker-2 and worker-4, so stale rules still point to "
         "a lost cart Pod."
     )
 
@@ -100,7 +100,7 @@ def test_nothing_heals_without_a_quorum_and_try_again_begins_before_its_loss(sho
     shop.fault("crash-process", 1, component="cp-1/etcd")
     shop.fault("crash-process", 30, component="cp-2/etcd")
     shop.fault("crash-host", 5, host="worker-3")
-    stall = "Nothing will heal until etcd has a quorum."
+    stall = "Nothing can recover until etcd has a quorum."
     assert shop.closing_line().endswith(stall) and shop.why("host:worker-3")[-1].endswith(stall)
     assert shop.records("wait") == [] and offer(shop).from_ns == begun_ns
     assert all(each.blocked for each in shop.records("component") if each.name == "kube-apiserver")
@@ -143,7 +143,7 @@ def test_a_scheduler_says_that_its_only_api_server_has_no_etcd(shop):
     shop.fault("crash-process", 15, component=f"{leader.host}/etcd")
     (after,) = (each for each in shop.records("component") if each.id == leader.id)
     assert not after.leader and after.blocked.en == (
-        f"It uses only the API server on its own host, which cannot answer: etcd is not running on {leader.host}."
+        f"It uses only the API server on its own host, which cannot respond: etcd is not running on {leader.host}."
     )
 
 
@@ -167,7 +167,7 @@ def test_a_drain_shows_its_evictions_and_no_failure(shop):
 def test_a_tie_is_called_a_tie(shop):
     shop.run("kubectl delete namespace shop; kubectl run web --image=nginx:1.27; sleep 3", limit_s=90)
     (pod,) = (each for each in shop.records("pod") if each.name == "web")
-    assert f"Scheduler chose {pod.node} for web at random, in a tie of 4" in shop.why(f"pod:{pod.uid}")
+    assert f"Scheduler chose {pod.node} for web at random in a 4-way tie" in shop.why(f"pod:{pod.uid}")
 
 
 def test_a_repeat_refuses_invalid_steps_and_goes_on_after_impossible_ones(shop):

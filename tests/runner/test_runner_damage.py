@@ -124,7 +124,7 @@ def test_no_time_is_claimed_for_a_line_that_was_removed(folder: RunFolder) -> No
     path = folder.path / "inputs"
     path.write_bytes(path.read_bytes().partition(b"\n")[2])
     said = folder.find_damage()
-    assert "does not show the time of 1 of them, and its last action is 'apply' at 00:00:03.000" in said
+    assert "has no timestamp for 1 of them, and its last action is 'apply' at 00:00:03.000" in said
     assert "after" not in said
     branch = RunFolder(folder.path.with_name("branch"))
     branch.create_until(folder, 2 * SECOND, "")
@@ -139,7 +139,7 @@ def test_the_first_damaged_places_are_named_and_the_others_counted(folder: RunFo
         "the damage is before 'apply' at 00:00:01.000",
         "the damage is between 'apply' at 00:00:01.000 and 'apply' at 00:10:57.000",
         "the damage is between 'apply' at 00:10:57.000 and 'apply' at 01:01:40.000",
-        "further damaged places: 2",
+        "other damaged sections: 2",
     ]
 
 

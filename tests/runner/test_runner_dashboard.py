@@ -69,8 +69,8 @@ def test_a_refusal_has_kubectls_message(name, options, reason):
     ("crash-process", {"component": "NODE/kubelet"}, "cannot reach the kubelet"),
     ("hang-process", {"component": "NODE/kubelet"}, "cannot reach the kubelet"),
     ("cut-link", {"a": "NODE", "b": "cp-1"}, "cannot reach the kubelet"),
-    ("crash-process", {"component": "cp-1/kube-apiserver"}, "no answer from the API server"),
-    ("crash-process", {"component": "cp-1/etcd"}, "no answer from the API server"),
+    ("crash-process", {"component": "cp-1/kube-apiserver"}, "no response from the API server"),
+    ("crash-process", {"component": "cp-1/etcd"}, "no response from the API server"),
     ("skew-clock", {"host": "NODE", "skew_ns": -24 * HOUR}, "kubelet refuses"),
     ("crash-process", {"component": "NODE/containerd"}, ""),
     ("cut-link", {"a": "NODE", "b": "lb"}, ""),
@@ -105,7 +105,7 @@ def test_the_past_has_the_lines_up_to_then_while_the_node_keeps_them():
     assert _logs(cluster, "solo", at_ns=then_ns).lines == then.lines != _logs(cluster, "solo").lines
     cluster.run("kubectl delete pod solo --now")
     cluster.wait(65)
-    assert "no longer keeps" in _logs(cluster, "solo", at_ns=then_ns).failures[0].reason.en
+    assert "no longer has the logs" in _logs(cluster, "solo", at_ns=then_ns).failures[0].reason.en
 
 
 def test_an_exercise_learns_neither_the_cause_nor_the_lines_behind_a_fault(monkeypatch):

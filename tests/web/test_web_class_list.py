@@ -60,9 +60,9 @@ def test_a_list_may_have_one_column_or_commas_in_names(text, students):
     (b"id,name\n1,a\n\n1,b\n", "lines 2 and 4 have the same id 1"),
     (b"id,name\n1,a\n,b\n", "line 3 lacks"),
     (b"id,name\n2.02601E+11,a\n", "line 2: Excel has rounded"),
-    (b"id,name\n1," + b"a" * 101, "line 2 has an id or a name of more than"),
-    (b'id,name\n1,"a\n2,b\n', "line 2 has a quotation mark"),
-    (b"0071,Hana,5550101\n0072,Bo,5550102\n", "which column has the ids"),
+    (b"id,name\n1," + b"a" * 101, "line 2 has an id or name longer than"),
+    (b'id,name\n1,"a\n2,b\n', "line 2 has an unclosed quotation mark"),
+    (b"0071,Hana,5550101\n0072,Bo,5550102\n", "which column contains the ids"),
 ], ids=lambda value: value if isinstance(value, str) else "")
 def test_a_list_that_is_not_clear_is_refused_with_the_place(data, said):
     with pytest.raises(ValueError, match=said):

@@ -89,7 +89,7 @@ def test_an_invalid_pod_is_reported_with_its_field_and_the_others_are_decided(se
         ({"objects": "kind: Node", "config": CONFIG, "scheduler": "mine"}, "scheduler", "has no profile mine"),
         ({"objects": "a: &a [" + "x," * 1000 + "]\nb: &b [" + "*a," * 1000 + "]\nc: [" + "*b," * 1000 + "]"}, "objects",
          "its aliases unfold into more than 100,000 values"),
-        ({"objects": "[]\n---\n" * 20_001}, "objects", "there are 20,001 objects, and the limit is 20,000"),
+        ({"objects": "[]\n---\n" * 20_001}, "objects", "there are 20,001 objects, but the limit is 20,000"),
         ({"object": ""}, "objects", "Field required"),
     ],
 )
@@ -125,7 +125,7 @@ def test_with_too_many_pods_only_the_first_are_decided_and_a_warning_says_so(ser
     pods = "".join(f"---\nkind: Pod\nmetadata: {{name: p{i}}}\n" for i in range(510))
     answer = explained(server, f"kind: Node\nmetadata: {{name: a}}\n{pods}")
     assert 0 < len(answer["pods"]) <= 500
-    told = f"Of 510 Pods without a node the first {len(answer['pods'])} were decided"
+    told = f"Only the first {len(answer['pods'])} of 510 unscheduled Pods were evaluated"
     assert any(each.startswith(told) for each in answer["warnings"])
 
 

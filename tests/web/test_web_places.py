@@ -65,7 +65,7 @@ async def join(manager: RunManager, client: httpx.AsyncClient) -> Any:
     """The new branch when it is ready; None if there is no place."""
     answer = await client.post("/api/access/branch", json={"name": "student"})
     if answer.status_code != 200:
-        assert "no place" in answer.text
+        assert "no room" in answer.text
         return None
     branch = manager.branches[answer.json()["id"]]
     assert branch.making is not None

@@ -92,7 +92,7 @@ def test_a_killed_server_continues_its_run_and_its_branches(killed: Any) -> None
 
     os.kill(_children(_children(server.process.pid)[0])[0], signal.SIGKILL)  # the process of the main run
     until(lambda: _branch(server)["message"])
-    assert "ended unexpectedly" in _when_ready(server)["message"]["en"]
+    assert "exited unexpectedly" in _when_ready(server)["message"]["en"]
     assert _when_ready(server, fork["id"])["state"] == "ready", "other runs continue"
 
     before, run = _branch(server), _frames(server)[0]["run"]["id"]

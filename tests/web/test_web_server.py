@@ -120,7 +120,7 @@ def test_requests_with_an_unknown_host_name_are_rejected(server: LiveServer) -> 
 
 
 def test_a_request_that_is_too_large_is_rejected_without_reading_it(server: LiveServer) -> None:
-    for length, code, word in (("2097152", 413, "larger"), (None, 411, "how long")):
+    for length, code, word in (("2097152", 413, "larger"), (None, 411, "its length")):
         connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=HANG_S)
         connection.putrequest("POST", "/api/apply")
         connection.putheader("content-type", "application/json")

@@ -73,10 +73,10 @@ FACTS: dict[CauseKind, Forms] = {
     "flushed": (localized("the Service rules on {subject} were deleted", "{subject}의 Service 규칙 삭제"),),
     "policy": (
         localized(
-            "the NetworkPolicy {subject} blocks connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+            "the NetworkPolicy {subject} blocks connections to {name}", "NetworkPolicy {subject}의 {name} 연결 차단"
         ),
         localized(
-            "the NetworkPolicy {subject} blocked connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+            "the NetworkPolicy {subject} blocked connections to {name}", "NetworkPolicy {subject}의 {name} 연결 차단"
         ),
     ),
     "no-service": (
@@ -235,10 +235,10 @@ OF_SEVERAL: dict[CauseKind, Forms] = {
     ),
     "policy": (
         localized(
-            "the NetworkPolicies {subject} block connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+            "the NetworkPolicies {subject} block connections to {name}", "NetworkPolicy {subject}의 {name} 연결 차단"
         ),
         localized(
-            "the NetworkPolicies {subject} blocked connections to {name}", "네트워크 정책 {subject}의 {name} 연결 차단"
+            "the NetworkPolicies {subject} blocked connections to {name}", "NetworkPolicy {subject}의 {name} 연결 차단"
         ),
     ),
     "drained": (localized("{subject} were drained", "{subject} 드레인"),),

@@ -207,7 +207,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
         if node is None:
             title: str = localized("What happened to {name}?", "{name}에 무슨 일이 있었나요?", name=name)
         elif status == "Ready" and dig(node, "spec", "unschedulable"):
-            title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 스케줄 불가인가요?", name=name)
+            title = localized("Why is {name} cordoned?", "{name}(은/는) 왜 cordon 상태인가요?", name=name)
         elif status == "Ready" and (
             pressure := next((each for each in PRESSURES if condition_is_true(node, each)), "")
         ):

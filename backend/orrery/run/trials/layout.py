@@ -191,7 +191,7 @@ def _refusal(reach: ServiceReach, key: str) -> str:
     if policy and not any(way.targets for way in ways):
         return localized(
             "the NetworkPolicy {name} blocks all Pods that refer to it",
-            "네트워크 정책 {name}(이/가) 이 Service를 지정한 Pod를 모두 차단합니다", name=policy,
+            "NetworkPolicy {name}(이/가) 이 Service를 지정한 Pod를 모두 차단합니다", name=policy,
         )
     if missing := next(filter(reach.is_missing, service.called), ""):
         return localized(

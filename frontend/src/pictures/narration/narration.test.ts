@@ -134,9 +134,9 @@ it('reports a lost message at once, not as received', () => {
 
 it('says why a message is delayed until it arrives', () => {
   tell(200, { messages: [message(2, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'ADDED web-1')] });
-  tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: null }] });
-  expect(narration()).toBe('A watch event about web-1 is delayed on its way to kubelet: the receiver hangs.');
-  tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver hangs', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
+  tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: null }] });
+  expect(narration()).toBe('A watch event about web-1 is delayed on its way to kubelet: the receiver is hung.');
+  tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
   expect(narration()).not.toContain('held up');
 });
 
@@ -160,7 +160,7 @@ it('does not show a past event for minutes', () => {
   expect(narration()).toBe('Scaling web to 5 replicas.');
   // Much real time passes, but hardly any virtual time.
   pass(12000);
-  expect(narration()).toBe('The cluster is idle: only heartbeats and lease renewals.');
+  expect(narration()).toBe('The cluster is idle, apart from heartbeats and lease renewals.');
 });
 
 it('does not call the cluster idle while clients send requests', () => {

@@ -194,7 +194,7 @@ export const inside = {
   'inside.targets': '수집 대상',
   'inside.targetsUp': '{count}개 중 {up}개 정상',
   'inside.notifications': '보낸 알림',
-  'inside.policies': '네트워크 정책의 판정',
+  'inside.policies': 'NetworkPolicy의 판정',
   'inside.policyDeleted': '{policy} 정책은 그 뒤에 삭제되었습니다.',
   'inside.noNotifications': '아직 보낸 알림이 없습니다.',
   'inside.sandboxes': '샌드박스',

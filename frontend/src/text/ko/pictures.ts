@@ -17,7 +17,7 @@ export const pictures = {
   'overview.noLeader': '리더 없음',
   'overview.off': '꺼짐',
   'overview.cut': '단절',
-  'overview.cordoned': '스케줄링 중지',
+  'overview.cordoned': 'cordon됨',
   'election.title': 'etcd: {sentence}',
   'election.timers': '리더가 없어 선거 타이머가 줄어듭니다',
   'election.asks': '{name}의 예비 투표: {needed}표 중 {count}표',

@@ -23,7 +23,7 @@ export const saved = {
   'saved.detail.pictures': '그림과 차트: {percent}%',
   'saved.detail.messages': '메시지의 상세 내용: {percent}%',
   'saved.detail.events': '그 밖의 이벤트의 상세 내용: {percent}%',
-  'saved.detail.heartbeats': '하트비트, Lease, Event의 상세 내용: {percent}%',
+  'saved.detail.heartbeats': '하트비트, Lease, 이벤트의 상세 내용: {percent}%',
   'saved.unreadable': '이 파일을 읽을 수 없습니다. 파일이 잘렸을 수 있으니 다시 복사하세요. Chrome 110, Firefox 115, Safari 16.4 이상이 필요합니다.',
   'saved.noScript': 'Orrery에는 JavaScript가 필요합니다. 미리 보기가 아닌 브라우저에서 이 파일을 여세요.',
   'saved.badge': '기록',

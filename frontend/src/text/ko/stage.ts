@@ -16,7 +16,7 @@ export const stage = {
   'node.none': '노드 없음',
   'node.cpu': 'cpu',
   'node.memory': 'mem',
-  'node.cordoned': '스케줄 제외',
+  'node.cordoned': 'cordon됨',
   'node.more': '외 {count}개',
   'node.tile': '{name}: {state}, Pod {pods}개. {looks}',
   'node.pods': 'Pod',

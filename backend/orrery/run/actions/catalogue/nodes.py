@@ -65,7 +65,7 @@ ACTIONS = (
         line=lambda it, _: kubectl(it, "uncordon", it.name), when=lambda it: it.spec.get("unschedulable"),
     ),
     MenuAction(
-        "drain", localized("Drain", "drain (노드 비우기)"), ON, "drain", place="usual", undo="uncordon",
+        "drain", localized("Drain", "드레인 (노드 비우기)"), ON, "drain", place="usual", undo="uncordon",
         line=lambda it, _: _drain(it), watch=_after_drain,
     ),
     MenuAction(
