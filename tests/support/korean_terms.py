@@ -7,6 +7,6 @@ OTHER_WORDS = (  # and the right ones
     ("스토리지 클래스", "StorageClass"), ("제어 평면", "컨트롤 플레인"), ("디렉토리", "디렉터리"),
     ("정적 Pod", "스태틱 Pod"), ("구성 요소", "컴포넌트"), ("영역", "존"), ("시크릿", "Secret"),
     ("롤바인딩", "RoleBinding"), ("클러스터롤", "ClusterRole"), ("런타임 클래스", "RuntimeClass"),
-    ("데피니션", "CustomResourceDefinition"), ("네트워크 폴리시", "네트워크 정책"), ("잡 컨트롤러", "Job 컨트롤러"),
+    ("데피니션", "CustomResourceDefinition"), ("네트워크 폴리시", "NetworkPolicy"), ("잡 컨트롤러", "Job 컨트롤러"),
     ("디바이스", "장치"),
 )
