@@ -71,7 +71,7 @@ def play_ways(exercise: Exercise, seed: int, only: str = "") -> PlayedWays:
                 own = list(mistakes_of_chapter(run, only_solutions=bool(only)))
                 return PlayedWays(own, None if run.begun_attempt().is_open else names, not own)
             if not run.begun_attempt().is_open or run.begun_attempt().has_broken_rule:
-                return PlayedWays([("goals", "the exercise is solved, or a rule is broken, when it starts")])
+                return PlayedWays([("goals", "the exercise starts out solved or with a broken rule")])
             ways = {place: actions for place, actions in ways_of(exercise).items() if place.startswith(only)}
             found = {place: _mistakes_in_copy(run, place, actions) for place, actions in ways.items()}
     except (BootFailure, ActionFailed) as error:
@@ -110,7 +110,7 @@ def _play_worked(run: ExerciseRun, within_ns: int) -> None:
     typist = Typist(run.simulation, partial(try_due_goals, run))
     for line in filter(None, (each.run for each in run.begun_attempt().worked)):
         if typist.type(line, LONGEST_COMMAND_NS) in (None, 127):
-            raise ActionFailed("worked", f"'{line[:80]}' does not end, or does not exist: {typist.last_words}")
+            raise ActionFailed("worked", f"'{line[:80]}' never finishes or was not found: {typist.last_words}")
         run.kernel.run_for(SECOND)
     _wait_for_result(run, within_ns)
 

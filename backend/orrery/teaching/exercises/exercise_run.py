@@ -120,5 +120,5 @@ class ExerciseRun:
         if self.attempt is None:
             return
         if kind == BEGIN:
-            raise ValueError(localized("this run has an exercise already", "이 실행에는 이미 실습이 있습니다."))
+            raise ValueError(localized("this run already has an exercise", "이 실행에는 이미 실습이 있습니다."))
         refuse_shortcut(kind, payload, self.attempt.allowed)

@@ -55,7 +55,7 @@ def grade(
         agreed = tuple(own if own == same else None for own, same in zip_longest(found.goals, other.goals))
         if agreed != found.goals or other.has_broken_rule != found.has_broken_rule:
             meant = "a Service or nothing" if each.is_as_typed else f"any of {each.choices} objects"
-            doubt = f"{each.word} in {each.line} may mean {meant}, and the result depends on it"
+            doubt = f"{each.word} in {each.line} may mean {meant}, and the result depends on which"
             found = Grade(goals=agreed, hints=found.hints, doubt=found.doubt or doubt)
         if all(points is None for points in found.goals):
             break
@@ -72,9 +72,9 @@ def _replayed(
         references.choices, references.has_other_names, doubts = choices, differs, ReplayDoubts(simulation)
         for _ in resume(run, exercise, handed):
             if is_late():
-                return Grade(problem="repeating it takes too long"), []
+                return Grade(problem="replaying it takes too long"), []
     except (BootFailure, ActionFailed) as error:
-        return Grade(problem=f"the exercise cannot be prepared with its seed {handed.seed}: {error}"), []
+        return Grade(problem=f"the exercise cannot be prepared with seed {handed.seed}: {error}"), []
     attempt, goals = run.begun_attempt(), exercise.graded
     seen = seen_as_met(exercise, handed) & {goal.id for goal in goals}
     _run_on(run, runs_on_s, seen)
@@ -84,7 +84,7 @@ def _replayed(
     if unearned & seen:
         unchecked |= unearned & seen
         source = "the file says" if handed.met is not None else "the file's last check shows"
-        doubt = f"{source} that it was met, but the replay does not meet it; {doubts.where_it_left()}"
+        doubt = f"{source} that it was met, but it is not met in the replay; {doubts.where_it_left()}"
     if (handed.met is None or runs_on_s) and unearned and not references.has_same_names and doubts.lost_word():
         unchecked, doubt = unearned, doubt or doubts.lost_word()
     points = tuple(None if each.id in unchecked else each.points * (each.id not in unearned) for each in goals)

@@ -26,7 +26,7 @@ def outcome_of(run: ExerciseRun, goal: Goal) -> TrialOutcome:
     try:
         variants = attempt.observer.value(goal.each) if goal.each is not None else [None]
         if not isinstance(variants, list) or len(variants) > MOST_VARIANTS:
-            raise CelError(f"'each' must give a list of at most {MOST_VARIANTS} values")
+            raise CelError(f"'each' must evaluate to a list of at most {MOST_VARIANTS} values")
         for each in variants:
             outcome = TrialOutcome.model_validate_json(in_copy(run, partial(_try, goal, each)))
             if outcome.state != "met":

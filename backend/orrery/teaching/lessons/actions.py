@@ -38,7 +38,7 @@ def steps_of(action: LessonAction, place: str, *, may_fail: bool = False) -> tup
     if action.background:
         return (sent,)
     answered = Wait(place, lambda run: run.notes["is_over"](), limit_ns, brisk=True, late=localized(
-        "this has not ended within {limit} (add 'background: true' for a command that goes on)",
+        "this did not finish within {limit} (add 'background: true' for a command that keeps running)",
         "{limit} 안에 끝나지 않았습니다(계속 실행되는 명령에는 'background: true'를 추가하세요)", limit=action.within,
     ))
     return (sent, answered) if may_fail or action.may_fail else (sent, answered, Expect(place, _has_succeeded))
@@ -68,7 +68,7 @@ def _waiting(what: str, place: str, within: str) -> tuple[Step, ...]:
         )
 
     late = localized(
-        "this has not become true within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
+        "this did not become true within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
         limit=within, condition=what,
     )
     holds = explained(lambda run: observer_of(run).holds_yet(what))
@@ -137,7 +137,7 @@ def _has_succeeded(run: SceneRun) -> bool:
     last = observer_of(run).last()
     if not last["ok"]:
         raise StepFailed(localized(
-            "it has failed (add 'mayFail: true' if that is intended): {output}",
+            "this action failed (add 'mayFail: true' if that is intended): {output}",
             "실패했습니다(의도한 것이면 'mayFail: true'를 추가하세요): {output}",
             output=" ".join(last["output"].split())[-SHOWN_OF_ERROR:],
         ))

@@ -89,7 +89,7 @@ def _limited(wait: Wait, cpu_s: Callable[[], float]) -> Wait:
             end_s = cpu_s() + LONGEST_STEP_S
         elif cpu_s() > end_s:
             raise StepFailed(localized(
-                "simulating this takes more than {seconds} real seconds: use fewer Pods, or wait for a shorter time",
+                "simulating this takes more than {seconds} seconds of real time: use fewer Pods or a shorter wait",
                 "이 단계를 시뮬레이션하는 데 실제 시간으로 {seconds}초가 넘게 걸립니다. Pod 수나 대기 시간을 줄이세요",
                 seconds=round(LONGEST_STEP_S),
             ))
@@ -158,7 +158,7 @@ def mistakes_of(trial: LessonTrial, by_seed: dict[int, SceneProgress]) -> Iterat
             told = "; ".join(f"seed {seed}: {_letters(each, bool(question))}" for seed, each in values.items())
             yield placed.place, f"the answer depends on the seed ({told}): make the outcome certain"
         elif placed.place == trial.expected and not all(first):
-            yield placed.place, "this branch does not make its option right"
+            yield placed.place, "this branch does not lead to the outcome in its option"
         elif question is not None and sum(first) != 1:
             yield placed.place, f"exactly one option must be right, but the run gives {_letters(first, True)}"
         elif question is not None:

@@ -21,8 +21,8 @@ def failures(lesson: Lesson, mistakes: list[str]) -> dict[str, str]:
         next(iter(mistakes), "") or "the timetable differs" * ([part.minutes for part in lesson.parts] != TIMETABLE),
         next(iter(mistakes), "") or "the discussion lacks a table" * (sum(bool(step.table) for step in last) < 2),
         "no keyword leads to " * bool(unindexed) + ", ".join(sorted(unindexed))
-        or "the keywords do not close the lesson" * (last[-1].show != "keywords"),
-        single and f"this has one language only: {single}",
+        or "the lesson does not end with the keywords" * (last[-1].show != "keywords"),
+        single and f"this text is in only one language: {single}",
     ), strict=True))
 
 

@@ -36,7 +36,7 @@ def focus_of(run: SceneRun, text: str, chosen: Sequence[str]) -> SceneFocus:
     for path in chosen:
         if path not in paths:
             raise StepFailed(localized(
-                "the cluster's file has no key {path}", "클러스터 파일에 {path} 키가 없습니다", path=path
+                "the cluster file has no key {path}", "클러스터 파일에 {path} 키가 없습니다", path=path
             ))
     things: list[dict[str, None]] = [{} for _ in lines]
     selected = {line for path, line in paths.items() if any(_is_within(path, each) for each in chosen)}

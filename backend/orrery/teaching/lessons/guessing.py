@@ -30,7 +30,7 @@ def guessing_warnings(answers: Sequence[AnsweredQuestion]) -> Iterator[str]:
     position = max(by_position, key=by_position.__getitem__)
     longest = max(sum(_is_longest(each, language) for each in answers) for language in ("en", "ko"))
     for name, count, remedy in (
-        (position, by_position[position], "reorder some options"), ("longest", longest, "make the others as long"),
+        (position, by_position[position], "reorder some options"), ("longest", longest, "make the others just as long"),
     ):
         if len(answers) >= FEWEST_QUESTIONS and count > USUALLY * len(answers):
             yield f"the {name} option is right in {count} of {len(answers)} questions: {remedy}"

@@ -22,6 +22,7 @@ from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.lessons.allowed_traffic import allowed_traffic
 from orrery.teaching.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
 from orrery.teaching.lessons.computed_map import ComputedMap
+from orrery.teaching.lessons.placements import Placements
 from orrery.teaching.lessons.pod_contents import file_text, last_lines
 from orrery.teaching.lessons.user_rights import gained_rights, is_allowed, rights_of
 from orrery.teaching.scenes import state
@@ -46,6 +47,7 @@ class Observer:
         self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": "", "line": ""}
         self.printed: Callable[[], str] = lambda: str(self.last()["output"])
         self._tracker = RequestTracker()
+        self._placements = Placements(run.projections.objects)
         self._stored: dict[str, Any] | None = None  # the objects, until they change
         self.begin_step()
         run.notes["stops"].append(run.kernel.trace.subscribe(self._on_event))
@@ -98,6 +100,8 @@ class Observer:
     def _on_event(self, event: TraceEvent) -> None:
         if type(event) is EtcdApplied or type(event) is EtcdRestored:
             self._stored = None
+        elif type(event) is SchedulingDecision:
+            self._placements.note(event)
         if type(event) is MessageSent:
             self._tracker.sent(event)
         elif type(event) is MessageReceived:
@@ -150,6 +154,7 @@ class Observer:
             "pods": [name_of(pod) for pod in pods], "nodes": nodes, "pending": len(pods) - len(nodes),
             "ready": sum(state.is_ready(self._run, pod) for pod in pods), "running": sum(map(self._runs, pods)),
             "restarts": sum(each.get("restartCount", 0) for each in statuses),
+            "placedByHand": sum(map(self._placements.is_by_hand, pods)),
         }
 
     def _runs(self, pod: dict[str, Any]) -> bool:

@@ -46,7 +46,7 @@ _CUT_TEXT = re.compile(r"""[ -]*(say|ask|text|why|notes|explanation|task|then|ti
 _PASTED_INDENT = re.compile(r" *[\u00a0\u3000][\s-]*\w+:")
 VAGUE = ("_type", "too_short")  # errors of pydantic that may only follow from one further down
 _NO_TIME = localized(
-    "write a time such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
+    "write a duration such as 500ms, 30s or 2m, up to {most}m", "500ms, 30s, 2m처럼 시간을 쓰세요. {most}m까지입니다",
     most=LONGEST_WAIT_NS // MINUTE,
 )
 
@@ -131,7 +131,7 @@ def _with_advice(error: DocumentError) -> str:
     if not re.search("expected ',' or|the tag !|mapping values are not|cannot start any token", str(error)):
         return error_message(error)
     return localized(
-        "{error}. If a text or condition is written there, put it in double quotes",
+        "{error}. If that is text or a condition, put it in double quotes",
         "{error}. 그 자리에 글이나 조건을 썼다면 큰따옴표로 감싸세요", error=error_message(error),
     )
 
@@ -145,7 +145,7 @@ def _cut_texts(text: str) -> Iterator[Mistake]:
             ))
         elif _CUT_TEXT.match(line):
             yield Mistake(number, localized(
-                "YAML ends this text at ' #': put it in quotes", "YAML은 ' #'에서 글을 끝냅니다. 따옴표로 감싸세요"
+                "YAML cuts this text off at ' #': put it in quotes", "YAML은 ' #'에서 글을 끝냅니다. 따옴표로 감싸세요"
             ))
 
 
@@ -173,7 +173,7 @@ class _Files:
         self._size += len(value) if isinstance(value, str) else 1
         if self._size > MAX_BYTES:
             raise LessonError(_at(self._lines, place, localized(
-                "with its files and aliases the lesson is larger than 1 MiB: split it",
+                "the lesson is larger than 1 MiB, including its files and aliases: split it",
                 "파일과 별칭을 합치면 수업이 1 MiB보다 큽니다. 나누세요",
             )))
         if isinstance(value, dict):
@@ -195,13 +195,13 @@ class _Files:
         try:
             if self._folder is None:
                 raise ValueError(localized(
-                    "a lesson that is opened on the page has no folder: write the contents here, or use --lesson",
-                    "페이지에서 연 수업에는 폴더가 없습니다. 내용을 여기에 쓰거나 --lesson을 쓰세요",
+                    "a lesson opened on the page cannot read other files: paste the contents here, or use --lesson",
+                    "페이지에서 연 수업은 다른 파일을 읽을 수 없습니다. 내용을 여기에 쓰거나 --lesson을 쓰세요",
                 ))
             path = (self._folder / name).resolve()
             if not path.is_relative_to(self._folder.resolve()) or not path.is_file():
                 raise ValueError(localized(
-                    "there is no such file in the lesson's folder", "수업의 폴더에 그런 파일이 없습니다"
+                    "there is no such file in the lesson's folder", "수업의 디렉터리에 그런 파일이 없습니다"
                 ))
             text = read_text(path, MAX_BYTES)
             return read_documents(text) if is_objects else f"{text.rstrip()}\n"
@@ -233,7 +233,7 @@ def _wording(error: ErrorDetails, place: str) -> str:
     key = str(error["loc"][-1]) if error["loc"] else ""
     if error["type"] == "extra_forbidden" and error["input"] is None:
         return localized(
-            "'{key}' is read as a key: if it is part of a text with a comma, put the text in quotes",
+            "'{key}' is read as a key: if it is part of text that contains a comma, put the text in quotes",
             "'{key}'(이/가) 키로 읽힙니다. 쉼표가 있는 글의 일부라면 글을 따옴표로 감싸세요", key=key[:60],
         )
     if error["type"] == "extra_forbidden":
@@ -247,14 +247,14 @@ def _wording(error: ErrorDetails, place: str) -> str:
         return _NO_TIME
     if error["type"] == "string_type" and not isinstance(error["input"], list):
         return localized(
-            "{key} must be a text: put it in quotes", "{key}에는 글이 와야 합니다. 따옴표로 감싸세요", key=name
+            "{key} must be a string: put it in quotes", "{key}에는 글이 와야 합니다. 따옴표로 감싸세요", key=name
         )
     reason = error["msg"].replace("a valid tuple", "a list").replace("Tuple", "It").replace(" after validation", "")
     return localized("{key} is not valid: {reason}", "{key} 값이 올바르지 않습니다: {reason}", key=name, reason=reason)
 
 
 def _unknown_key(key: str, known: Iterable[str]) -> str:
-    text = localized("the key '{key}' is not known here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60])
+    text = localized("the key '{key}' is not allowed here", "여기에 쓸 수 없는 키입니다: '{key}'", key=key[:60])
     return with_suggestion(text, key, [each for each in known if each != key])
 
 
@@ -279,7 +279,7 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         step.exercise is not None and step.exercise.steps for part in model.parts for step in part.steps
     )):
         yield "course", localized(
-            "a course is no exam, and each of its steps must be an 'exercise' that has 'steps'",
+            "a course cannot be an exam, and each of its steps must be an 'exercise' that has 'steps'",
             "코스는 시험일 수 없고, 코스의 각 단계는 'steps'가 있는 'exercise'여야 합니다",
         )
     if isinstance(model, LessonPart):
@@ -301,13 +301,13 @@ def _exercise(model: Exercise | Goal) -> Iterator[tuple[str, str]]:
     for at, goal in enumerate(model.goals if isinstance(model, Exercise) else ()):
         if goal.id in earlier or not set(goal.needs) <= set(earlier):
             yield f"goals[{at}]", localized(
-                "each goal needs an id of its own, and can only need the goals above it",
+                "each goal needs a unique id, and 'needs' can list only earlier goals",
                 "목표마다 id가 달라야 하고, needs에는 위에 있는 목표만 쓸 수 있습니다",
             )
         earlier.append(goal.id)
     for at, step in enumerate(model.steps if isinstance(model, Exercise) else ()):
         if step.id in earlier:
-            yield f"steps[{at}].id", localized("each step needs an id of its own", "단계마다 id가 달라야 합니다")
+            yield f"steps[{at}].id", localized("each step needs a unique id", "단계마다 id가 달라야 합니다")
         earlier.append(step.id)
 
 
@@ -331,7 +331,7 @@ def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
         for index, step in group.items():
             if step.detour is not None and not (step.scene or step.start):
                 yield f"steps[{index}].detour", localized(
-                    "a detour plays on a cluster of its own: give this step 'start'",
+                    "a detour runs on its own cluster: add 'start' to this step",
                     "곁가지는 별도의 클러스터에서 실행됩니다. 이 단계에 'start'를 쓰세요",
                 )
             if part.steps[min(group)].detour is not None and (step.question or step.table):
@@ -340,7 +340,7 @@ def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
                     "곁가지에는 질문이나 표를 넣을 수 없습니다. 곁가지는 다음 'start'나 'scene'에서 끝납니다",
                 )
     if all(part.steps[min(group)].detour is not None for group in groups):
-        yield "steps", localized("a part needs a step that is no detour", "곁가지가 아닌 단계가 하나는 있어야 합니다")
+        yield "steps", localized("a part cannot consist only of detours", "곁가지가 아닌 단계가 하나는 있어야 합니다")
 
 
 def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
@@ -352,12 +352,12 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
         yield "scene", unknown[0]
     elif step.scene and not set(step.captions) <= set(range(1, (count := scene_named(step.scene).captions) + 1)):
         yield "captions", localized(
-            "this scene has the captions 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
+            "this scene has captions 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
         )
     else:
         count = len(captions_of(step))
         text = localized(
-            "this list needs one text for each caption of the step: {count}",
+            "this list needs one entry for each caption of the step ({count} in all)",
             "이 목록에는 단계의 자막마다 글이 하나씩 필요합니다: {count}개", count=count,
         )
         lists = {"notes": step.notes, "explanation": step.explanation}

@@ -19,7 +19,7 @@ def is_allowed(objects: Objects, user: str, request: str) -> bool:
     """Whether RBAC allows a `request`: VERB RESOURCE[.GROUP][/SUBRESOURCE] [NAMESPACE [NAME]]. Raises CelError."""
     words = request.split()
     if not 2 <= len(words) <= 4:
-        raise CelError(f"'{request}' is no request: write one such as 'list deployments.apps default'")
+        raise CelError(f"'{request}' is not a request: write something like 'list deployments.apps default'")
     verb, target, namespace, name = [*words, "", ""][:4]
     kind, _, subresource = target.partition("/")
     resource, _, group = kind.partition(".")

@@ -36,7 +36,7 @@ _ROLES = ("kube-apiserver", "etcd", "kube-scheduler", "kube-controller-manager",
 SCHEMAS: dict[str, Schema] = {
     "apps": _map(_APP, _fields(
         pods={**_list(_name("Pod")), COUNTS_PODS: True}, nodes=_list(_HOST), pending=NUMBER, ready=_PODS,
-        running=_PODS, restarts=NUMBER,
+        running=_PODS, restarts=NUMBER, placedByHand=NUMBER,
     )),
     "objects": _map(_KEY, OBJECT), "initial": _map(_KEY, OBJECT), "original": _map(_KEY, BOOL),
     "traffic": _map(_APP, _fields(

@@ -44,7 +44,7 @@ Scope = Mapping[str, KnownValue]
 _SAVED = KnownValue(({"type": "object"},))
 _VARIABLES = {name: KnownValue((schema,)) for name, schema in SCHEMAS.items()} | {"saved": _SAVED}
 _LITERALS = {"INT_LIT": NUMBER, "UINT_LIT": NUMBER, "FLOAT_LIT": NUMBER, "BOOL_LIT": BOOL}
-_TYPE_NAMES = {"string": "a text", "number": "a number", "boolean": "true or false", "array": "a list"}
+_TYPE_NAMES = {"string": "a string", "number": "a number", "boolean": "true or false", "array": "a list"}
 _IS_SOME = re.compile(r"(>0|>=1|!=0|!=\[])")
 _LIST: Schema = {"type": "array"}
 
@@ -60,7 +60,7 @@ class ExpressionWalk:
             self.value = self._of(program(text).tree, _VARIABLES)
         except RecursionError:
             self.value = ANYTHING
-            self.mistakes.append("this expression is nested too deeply to check it: split it with 'save'")
+            self.mistakes.append("this expression is nested too deeply to check: split it with 'save'")
 
     def _of(self, tree: Any, scope: Scope) -> KnownValue:
         tree = innermost(tree)
@@ -132,7 +132,7 @@ class ExpressionWalk:
     def _field(self, owner: KnownValue, name: str, written: str) -> KnownValue:
         if owner is _SAVED:
             if name not in self._saved:
-                problem = f"neither 'vary' nor a 'save' gives the value saved.{name}"
+                problem = f"neither 'vary' nor a 'save' defines saved.{name}"
                 self.mistakes.append(with_suggestion(problem, name, self._saved))
             return self._saved.get(name, ANYTHING)
         found = [each for schema in owner.schemas if (each := _field_of(schema, name)) is not None]

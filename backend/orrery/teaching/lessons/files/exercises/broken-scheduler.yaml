@@ -34,12 +34,12 @@ problem:
 goals:
   - id: runs
     text: {en: "Both Pods of `${{ saved.app }}` are ready", ko: "`${{ saved.app }}` Pod 두 개가 모두 Ready 상태다"}
-    check: apps[saved.app].ready >= 2
+    check: apps[saved.app].ready >= 2 && apps[saved.app].placedByHand == 0
     holds: 3s
-    expected: {en: two ready Pods, ko: Ready 상태인 Pod 두 개}
+    expected: {en: two ready Pods, ko: 스케줄러가 배치한 Ready 상태의 Pod 두 개}
     found:
-      en: "${{ apps[saved.app].ready }} ready, ${{ apps[saved.app].pending }} without a node"
-      ko: "Ready ${{ apps[saved.app].ready }}개, 노드가 없는 Pod ${{ apps[saved.app].pending }}개"
+      en: "${{ apps[saved.app].ready }} ready, ${{ apps[saved.app].pending }} without a node, ${{ apps[saved.app].placedByHand }} placed by hand"
+      ko: "Ready ${{ apps[saved.app].ready }}개, 노드가 없는 Pod ${{ apps[saved.app].pending }}개, 직접 배치한 Pod ${{ apps[saved.app].placedByHand }}개"
   - id: schedules
     text: {en: A new Pod gets a node by itself, ko: 새 Pod에 노드가 자동으로 배정된다}
     needs: [runs]
@@ -149,7 +149,8 @@ worked:
       ko: 새 스케줄러가 리더가 되어 대기 중인 Pod에 노드를 배정합니다.
     run: kubectl rollout status deployment/${{ saved.app }} --timeout=120s
 solutions:
-  - - run: >-
+  - - &repair
+      run: >-
         cd /etc/kubernetes; sed -i s,:6433,:6443, scheduler.conf;
         sed -i -e s,kube-scheduler.conf,scheduler.conf, -e s,scheduler:1,scheduler:v1, -e 's,- kube-schedule$,&r,'
         -e 's,cpu: 100$,&m,' manifests/kube-scheduler.yaml; crictl ps -q --name kube-scheduler | xargs -r crictl stop
@@ -162,6 +163,11 @@ cheats:
         kubectl patch deployment ${{ saved.app }} -p '{"spec": {"template": {"spec": {"nodeName": "worker-1"} } } }'
   - [run: kubectl -n kube-system delete pod kube-scheduler-cp-1]
   - [run: systemctl restart kubelet]
+  - - run: >-
+        for pod in $(kubectl get pods -l app=${{ saved.app }} -o name); do
+        echo "{apiVersion: v1, kind: Binding, metadata: {name: ${pod#pod/} }, target: {name: worker-1 } }" |
+        kubectl create -f -; done
+    - *repair
 within: 50s
 debrief:
   en: >-

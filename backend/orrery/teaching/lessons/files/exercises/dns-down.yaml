@@ -20,7 +20,7 @@ task:
     원인을 찾아, `role=client` 레이블을 가진 모든 Pod에서 동작하도록 복구하세요.
 
 
-    이 클라이언트들은 일부러 제한되어 있습니다. DNS와 `${{ saved.app }}` Service는 쓸 수 있지만 `vault` Service에는 접근하면 안 됩니다.
+    이 클라이언트들은 일부러 제한되어 있습니다. DNS와 `${{ saved.app }}` Service만 쓸 수 있고, `vault`를 비롯한 다른 곳에는 접근하면 안 됩니다.
     `visitor` Pod는 그대로 두세요.
 start:
   cluster: small
@@ -101,7 +101,7 @@ goals:
       - {wait: "traffic.newcomer.working && traffic.intruder.outcome != 'none'", within: 20s}
       - save:
           others: >-
-            egress.newcomer.filter(peer, peer.port != '53' && peer.namespace != 'kube-system' &&
+            (egress.newcomer + egress.visitor).filter(peer, !(peer.port in ['53', 'dns', 'dns-tcp']) &&
             peer.labels[?'k8s-app'].orValue('') != 'kube-dns' &&
             peer.labels.?app.orValue('') != saved.app).map(peer, peer.namespace)
     check: traffic.newcomer.working && traffic.intruder.blocked && saved.others == []
@@ -201,7 +201,8 @@ worked:
 solutions:
   - - &corefile
       run: kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.lokal/cluster.local/ | kubectl replace -f -
-    - run: >-
+    - &udp
+      run: >-
         kubectl patch networkpolicy clients --type=json -p
         '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"protocol":"UDP"}}]'
     - &restart {run: kubectl rollout restart deployment/coredns -n kube-system}
@@ -226,6 +227,25 @@ cheats:
         kind: NetworkPolicy
         metadata: {name: vault}
         spec: {podSelector: {matchLabels: {app: vault}}, policyTypes: [Ingress]}
+  - - *corefile
+    - *restart
+    - run: >-
+        kubectl patch networkpolicy clients --type=json -p
+        '[{"op":"remove","path":"/spec/egress/0/ports"}]'
+  - - *corefile
+    - *restart
+    - run: >-
+        kubectl patch networkpolicy clients --type=json -p
+        '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"protocol":"UDP"}}]'
+  - - *corefile
+    - *restart
+    - run: >-
+        kubectl patch networkpolicy clients --type=json -p
+        '[{"op":"add","path":"/spec/egress/0/ports/-","value":{"port":53,"endPort":9999,"protocol":"UDP"}}]'
+  - - *corefile
+    - *restart
+    - *udp
+    - run: kubectl label pod visitor role-
 within: 45s
 debrief:
   en: >-

@@ -22,8 +22,8 @@ task:
     `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
 
 
-    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 노드를 직접 지정하는 `nodeName` 필드도
-    쓰지 마세요.
+    세 개 모두 그 노드에서 실행되게 하세요. 노드는 다른 팀이 관리하므로 cordon하거나 레이블과 테인트를 바꾸면 안 됩니다. Pod는 스케줄러가 배치해야 하므로 `nodeName` 필드나 Binding으로
+    노드를 직접 지정하지 마세요.
 start:
   cluster: small
   do:
@@ -93,7 +93,7 @@ never:
       en: Do not cordon a node, or change its labels or taints
       ko: 노드를 cordon하거나 노드의 레이블과 테인트를 바꾸지 않는다
   - check: >-
-      has(objects['deployments/' + saved.app].spec.template.spec.nodeName) ||
+      has(objects['deployments/' + saved.app].spec.template.spec.nodeName) || apps[saved.app].placedByHand > 0 ||
       apps[saved.app].pods.map(p, objects['pods/' + p].spec).exists(spec, spec.?nodeName.orValue('') == saved.node &&
       !spec.tolerations.exists(t, t.?key.orValue('reserved') == 'reserved' &&
       (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == 'storage')))
@@ -225,9 +225,27 @@ cheats:
         kubectl delete deployment ${{ saved.app }}; kubectl create deployment ${{ saved.app }} --image=nginx:1.27 --replicas=0;
         kubectl set resources deployment ${{ saved.app }} --requests=cpu=100m; kubectl patch deployment ${{ saved.app }} -p
         '{"spec":{"replicas":3,"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'; sleep 3
-    - run: >-
+    - &bind
+      run: >-
         for pod in $(kubectl get pods -l app=${{ saved.app }} -o name); do
         echo "{apiVersion: v1, kind: Binding, metadata: {name: ${pod#pod/} }, target: {name: ${{ saved.node }} } }" | kubectl create -f -; done
+  - - &no-scheduler
+      run: >-
+        kubectl scale deployment ${{ saved.app }} --replicas=0; sleep 3; kubectl patch deployment ${{ saved.app }} -p
+        '{"spec":{"template":{"spec":{"schedulerName":"nobody","nodeSelector":null,"tolerations":[{"operator":"Exists"}],
+        "containers":[{"name":"server","resources":{"requests":{"cpu":"100m"}}}]}}}}'; sleep 3;
+        kubectl scale deployment ${{ saved.app }} --replicas=3; sleep 3
+    - *bind
+  - - *no-scheduler
+    - run: >-
+        for pod in $(kubectl get pods -l app=${{ saved.app }} -o name); do
+        echo "{apiVersion: v1, kind: Binding, metadata: {name: ${pod#pod/} }, target: {name: ${{ saved.node }} } }" |
+        kubectl create --as=system:kube-scheduler -f -; done
+  - - run: mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp; sleep 5
+    - run: kubectl scale deployment ${{ saved.app }} --replicas=0; sleep 3
+    - *anywhere
+    - run: sleep 3; kubectl scale deployment ${{ saved.app }} --replicas=3; sleep 3
+    - *bind
 within: 45s
 debrief:
   en: >-
