@@ -9,19 +9,23 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
 import click
+import psutil
 
 from orrery.bench.chromium import BROWSERS
 
 LONGEST_S = 900.0
 START_S = 60.0
+STOP_S = 5.0
 BINDING = "orreryExported"  # the page calls it (`frontend/src/teaching/exporting.ts`)
-SCREEN = {"width": 1280, "height": 720, "deviceScaleFactor": 1, "mobile": False}
+SCREEN = {"width": 1280, "height": 720}
+# With these, pixels depend neither on the monitor nor on what was drawn before.
+RENDERING = ("--force-color-profile=srgb", "--disable-lcd-text", "--disable-partial-raster", "--hide-scrollbars")
 
 
 def find_browser(named: str | None) -> str:
@@ -29,8 +33,8 @@ def find_browser(named: str | None) -> str:
     found = next(filter(None, map(shutil.which, (named,) if named else BROWSERS)), None)
     if found is None:
         raise click.ClickException(
-            f"{named or 'Chrome, Chromium or Edge'} was not found: name such a browser with --browser, or use the "
-            "lesson's buttons on the page."
+            f"{named or 'Chrome, Chromium or Edge'} was not found: install a browser ('sudo apt install chromium' on "
+            "Debian, 'brew install --cask google-chrome' on macOS), or pass its path to --browser."
         )
     return found
 
@@ -44,83 +48,141 @@ def own_server(arguments: Sequence[str]) -> Iterator[str]:
         sys.executable, "-m", "orrery.cli", "serve", "--no-data", "--etcd-ports=off", "--checkpoint-memory=0",
         f"--port={port}", f"--kube-port={kube_port}", *arguments,
     ]
-    with _started(command, stdout=subprocess.PIPE) as (server, errors):
+    with started(command, stdout=subprocess.PIPE) as (server, errors):
         assert server.stdout is not None
         if not select.select([server.stdout], [], [], START_S)[0] or not server.stdout.readline():
-            raise click.ClickException(f"the server for the export did not start: {_last_line(errors)}")
+            raise click.ClickException(f"the server for the export did not start: {last_line(errors)}.")
         yield f"http://127.0.0.1:{port}/"
 
 
 def exported(browser: str, address: str) -> str:
-    """The text that the page at this address makes. Raises ClickException."""
+    """Returns the HTML that the page at this address produces. Raises ClickException."""
+    with open_tab(browser, LONGEST_S) as tab:
+        tab.call("Page.navigate", url=address)
+        return str(tab.reply()["html"])
+
+
+@contextmanager
+def open_tab(browser: str, timeout_s: float, scale: float = 1) -> Iterator["Tab"]:
+    """Starts a browser with one empty tab. `timeout_s` limits each wait for it. Raises ClickException."""
     with ExitStack() as stack:
         profile = stack.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
         ours, theirs = (stack.enter_context(end) for end in socket.socketpair())
         # Chrome reads its commands from descriptor 3, and answers on 4. It refuses to run as root in its sandbox.
         command = [
             "sh", "-c", 'exec "$@" 3<&0 4>&0 </dev/null', "sh", browser, "--headless", "--remote-debugging-pipe",
-            "--no-first-run", "--disable-background-networking", f"--user-data-dir={profile}",
+            "--no-first-run", "--disable-background-networking", f"--user-data-dir={profile}", *RENDERING,
             *["--no-sandbox"] * (os.geteuid() == 0),
         ]
-        _, errors = stack.enter_context(_started(command, stdin=theirs, stdout=subprocess.DEVNULL))
+        _, errors = stack.enter_context(started(command, stdin=theirs, stdout=subprocess.DEVNULL))
         theirs.close()
+        tab = None
         try:
-            reply = json.loads(_DevTools(ours).open(address))
-        except TimeoutError:
-            raise click.ClickException(f"the page was not done in {LONGEST_S / 60:.0f} minutes.") from None
-        except (OSError, KeyError):
-            raise click.ClickException(f"{browser} has stopped: {_last_line(errors)}") from None
-    if "html" not in reply:
-        raise click.ClickException(reply["problem"])
-    return str(reply["html"])
+            tab = Tab(ours, timeout_s, scale)
+            yield tab
+        except BrowserGone:
+            problem = "stopped unexpectedly" if tab else f"did not start ({last_line(errors)})"
+            raise click.ClickException(
+                f"{browser} {problem}: try again, or choose another browser with --browser."
+            ) from None
 
 
-class _DevTools:
-    """The little of Chrome's DevTools protocol that is needed: JSON messages that end with a zero byte."""
+class BrowserGone(Exception):
+    """The browser has exited, or its tab has crashed."""
 
-    def __init__(self, connection: socket.socket) -> None:
-        self._connection, self._unread = connection, bytearray()
-        self._until_s = time.monotonic() + LONGEST_S
+
+class Tab:
+    """A minimal client for Chrome's DevTools protocol, whose messages are JSON followed by a zero byte."""
+
+    def __init__(self, connection: socket.socket, timeout_s: float, scale: float) -> None:
+        self._connection, self._unread, self._timeout_s = connection, bytearray(), timeout_s
         self._session: dict[str, str] = {}
-
-    def open(self, address: str) -> str:
-        target = self._call("Target.createTarget", url="about:blank")
-        self._session = self._call("Target.attachToTarget", **target, flatten=True)
+        self._replies: list[Any] = []
+        self.listeners: dict[str, Callable[[Any], object]] = {"Runtime.bindingCalled": self._replies.append}
+        target = self.call("Target.createTarget", url="about:blank")
+        self._session = self.call("Target.attachToTarget", **target, flatten=True)
         for domain in ("Runtime", "Inspector"):
-            self._call(f"{domain}.enable")
-        self._call("Emulation.setDeviceMetricsOverride", **SCREEN)
-        self._call("Runtime.addBinding", name=BINDING)
-        self._call("Page.navigate", url=address)
-        while (message := self._read()).get("method") not in ("Runtime.bindingCalled", "Inspector.targetCrashed"):
-            pass
-        return str(message["params"]["payload"])
+            self.call(f"{domain}.enable")
+        self.call("Emulation.setDeviceMetricsOverride", **SCREEN, deviceScaleFactor=scale, mobile=False)
+        self.call("Runtime.addBinding", name=BINDING)
 
-    def _call(self, method: str, **params: object) -> Any:
-        self._connection.sendall(json.dumps({"id": 1, "method": method, "params": params, **self._session}).encode())
-        self._connection.sendall(b"\0")
-        while "id" not in (message := self._read()):
+    def call(self, method: str, **params: object) -> Any:
+        request = json.dumps({"id": 1, "method": method, "params": params, **self._session})
+        try:
+            self._connection.sendall(request.encode() + b"\0")
+        except OSError:
+            raise BrowserGone from None
+        until_s = time.monotonic() + self._timeout_s
+        while "id" not in (message := self._read(until_s)):
             pass
+        if "result" not in message:
+            raise BrowserGone
         return message["result"]
 
-    def _read(self) -> Any:
+    def evaluate(self, expression: str) -> Any:
+        """Returns the awaited value of a JavaScript expression. Raises ClickException if it throws."""
+        reply = self.call("Runtime.evaluate", expression=expression, awaitPromise=True, returnByValue=True)
+        if "exceptionDetails" in reply:
+            reason = reply["result"].get("description", "").partition("\n")[0].partition(": ")[2]
+            raise click.ClickException(f"the export failed: {reason.rstrip('.') or 'its server stopped responding'}.")
+        return reply["result"].get("value")
+
+    def wait_until(self, condition: Callable[[], object]) -> None:
+        """Passes events to the listeners until the condition holds."""
+        until_s = time.monotonic() + self._timeout_s
+        while not condition():
+            self._read(until_s)
+
+    def reply(self) -> Any:
+        """Waits for the page to call BINDING. Raises ClickException if it reports a problem."""
+        self.wait_until(lambda: self._replies)
+        reply = json.loads(self._replies.pop()["payload"])
+        if "problem" in reply:
+            raise click.ClickException(reply["problem"])
+        return reply
+
+    def _read(self, until_s: float) -> Any:
         while (end := self._unread.find(0)) < 0:
-            self._connection.settimeout(max(0.01, self._until_s - time.monotonic()))
-            if not (data := self._connection.recv(1 << 22)):
-                raise ConnectionError
+            self._connection.settimeout(max(0.01, until_s - time.monotonic()))
+            try:
+                data = self._connection.recv(1 << 20)
+            except TimeoutError:
+                raise click.ClickException(
+                    f"the browser did not respond within {self._timeout_s / 60:.0f} minutes: try again."
+                ) from None
+            except OSError:
+                data = b""
+            if not data:
+                raise BrowserGone
             self._unread += data
-        text, self._unread = self._unread[:end], self._unread[end + 1 :]
-        return json.loads(text)
+        message, self._unread = json.loads(self._unread[:end]), self._unread[end + 1 :]
+        if message.get("method") == "Inspector.targetCrashed":
+            raise BrowserGone
+        if listener := self.listeners.get(message.get("method")):
+            listener(message["params"])
+        return message
 
 
 @contextmanager
-def _started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subprocess.Popen[bytes]", Path]]:
-    """The process, and the file with its errors."""
+def started(command: Sequence[str], **streams: Any) -> Iterator[tuple["subprocess.Popen[bytes]", Path]]:
+    """Yields a process and the file that holds its stderr. Afterwards, stops the process and its descendants."""
     with tempfile.NamedTemporaryFile() as errors, subprocess.Popen(command, stderr=errors, **streams) as process:
         try:
             yield process, Path(errors.name)
         finally:
+            family = psutil.Process(process.pid).children(recursive=True) if process.poll() is None else []
             process.terminate()
+            if process.stdin:
+                process.stdin.close()
+            try:
+                with suppress(subprocess.TimeoutExpired):
+                    process.wait(STOP_S)
+            finally:
+                process.kill()
+                for each in family:
+                    with suppress(psutil.Error):
+                        each.kill()
 
 
-def _last_line(errors: Path) -> str:
-    return (errors.read_text(errors="replace").strip().splitlines() or ["it told no reason."])[-1]
+def last_line(errors: Path) -> str:
+    return (errors.read_text(errors="replace").strip().splitlines() or ["no reason given"])[-1].rstrip(".")

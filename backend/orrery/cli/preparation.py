@@ -14,7 +14,11 @@ from orrery.teaching.lessons.outline import Outline, Section
 
 def prepare(lessons: Iterable[Lesson], seed: int) -> Iterator[tuple[str, dict[str, bytes]]]:
     """The key and the files of each section. Raises ClickException if one cannot be played or kept."""
-    sections = {key_of(section, seed): section for lesson in lessons for section in Outline(lesson).all_sections}
+    return prepare_sections((section for lesson in lessons for section in Outline(lesson).all_sections), seed)
+
+
+def prepare_sections(wanted: Iterable[Section], seed: int) -> Iterator[tuple[str, dict[str, bytes]]]:
+    sections = {key_of(section, seed): section for section in wanted}
     cache = SectionCache()
     missing = [key for key in sections if not cache.has(key)]
     recorded = play_all(_record, [(sections[key], seed) for key in missing])

@@ -204,6 +204,7 @@
 {#if logs.subject && access.may('pictures')}{#await import('../views/logs/LogViewer.svelte') then { default: LogViewer }}<LogViewer subject={logs.subject} />{/await}{/if}
 <Popups />
 {#if dialogs.runs}{#await import('./RunsDialog.svelte') then { default: RunsDialog }}<RunsDialog bind:open={dialogs.runs} />{/await}{/if}
+{#if dialogs.clip}{#await import('./ClipDialog.svelte') then { default: ClipDialog }}<ClipDialog />{/await}{/if}
 {#if dialogs.finder}<Finder />{/if}
 {#if dialogs.term}{#await import('../views/course/TermDialog.svelte') then { default: TermDialog }}<TermDialog />{/await}{/if}
 <KeysDialog />

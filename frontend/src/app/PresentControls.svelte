@@ -33,7 +33,7 @@
     <button class="button" data-need="act" aria-pressed={drawer.open} aria-label={t('terminal.toggle')} title={t('terminal.toggle')} onclick={() => (drawer.open = !drawer.open)}><Icon name="terminal" size={1.1} /></button>
     <Dropdown class="button" label={t('teach.png')} testid="present-save" opens="below-end">
       {#snippet face()}<Icon name="save" size={1.1} />{/snippet}
-      {#each [COMMANDS['save-svg'], COMMANDS['save-png']] as { word, run } (word)}<button class="list-row" onclick={run}>{t(word)}</button>{/each}
+      {#each [COMMANDS['save-svg'], COMMANDS['save-png'], COMMANDS['export-clip']] as { word, run } (word)}<button class="list-row" onclick={run}>{t(word)}</button>{/each}
     </Dropdown>
     <LanguageButton />
     <button class="button" data-testid="present-leave" onclick={() => presentation.set(false)}><Icon name="cross" size={1} />{t('present.leave')}</button>

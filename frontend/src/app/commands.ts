@@ -53,6 +53,7 @@ const commands = {
   present: { word: 'top.present', icon: 'projector', run: () => presentation.set(true) },
   'save-svg': { word: 'teach.svg', icon: 'save', run: () => savePicture('svg') },
   'save-png': { word: 'teach.png', icon: 'save', run: () => savePicture('png') },
+  'export-clip': { word: 'saved.clip', icon: 'save', run: () => (dialogs.clip = true) },
   record: { word: 'teach.record', icon: 'plus', need: 'present', run: () => teaching.record() },
   share: { word: !backend.isLive ? 'saved.about' : 'share.title', icon: 'share', run: () => (dialogs.share = true) },
   'terminal-toggle': { word: 'terminal.toggle', icon: 'drawer', need: 'act', run: () => (drawer.open = !drawer.open), isOn: () => drawer.open },

@@ -1,5 +1,5 @@
 /** Which of the page's own dialogs are open. `term`: the id of the glossary's term that is shown. */
-export const dialogs = $state({ yaml: false, share: false, finder: false, runs: false, draft: '', term: '' });
+export const dialogs = $state({ yaml: false, share: false, finder: false, runs: false, clip: false, draft: '', term: '' });
 
 /** Opens the YAML dialog with a definition of an image. */
 export function defineImage(name: string): void {

@@ -1,11 +1,17 @@
-/** Makes a lesson's handout or HTML file for `orrery lesson export`, which runs this page in a browser without a window. */
+/** Makes a lesson's handout, HTML file or clip for `orrery lesson export`, which runs this page in a headless browser. */
 import { api } from '../state/api';
 
 /** The browser gives the page this function. */
 declare const orreryExported: (reply: string) => void;
 
 async function make(kind: string, id: string): Promise<string> {
-  const { lesson } = await api.script(id);
+  const script = await api.script(id);
+  const { lesson } = script;
+  if (kind === 'clip') {
+    const { Filming } = await import('./clips/filming');
+    Object.assign(window, { orreryClip: new Filming(script) });
+    return '';
+  }
   if (kind === 'handout') return (await import('./handout')).makeHandout(lesson);
   return (
     await (

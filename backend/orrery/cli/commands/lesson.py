@@ -14,6 +14,8 @@ SHORT_FORMS = (
     "and for a Service, claim, quota or autoscaler KIND/NAME."
 )
 TOO_LONG = 1.15  # of the planned duration
+CLIP_SCALES = {"1280x720": 1, "1920x1080": 1.5}
+OTHER_VIDEOS = (".avi", ".m4v", ".mkv", ".mov", ".mpeg", ".mpg", ".webm", ".wmv")
 
 
 @click.group()
@@ -143,34 +145,54 @@ def prepare(files: tuple[Path, ...], with_scenes: bool, seed: int) -> None:
 @command.command()
 @click.argument("file", type=click.Path(path_type=Path))
 @click.argument("output", type=click.Path(path_type=Path, dir_okay=False, writable=True))
-@click.option("--handout", is_flag=True, help="Write a page to print, with a picture of each step.")
+@click.option("--handout", is_flag=True, help="Write a printable page with a picture of each step.")
+@click.option("--steps", metavar="RANGE",
+              help="The steps to include in a clip, numbered as on the page: 8, 8-10 or 8-.  [default: all]")
 @click.option("--lang", type=click.Choice(["en", "ko"]), default="en", show_default=True,
-              help="The handout's language.")
-@click.option("--browser", metavar="PROGRAM", help="Chrome, Chromium or Edge.  [default: the first that is found]")
+              help="The language of the handout or clip.")
+@click.option("--theme", type=click.Choice(["light", "dark"]), help="The clip's colour theme.  [default: light]")
+@click.option("--size", type=click.Choice(list(CLIP_SCALES)), help="The clip's size in pixels.  [default: 1280x720]")
+@click.option("--browser", metavar="PROGRAM", help="Chrome, Chromium or Edge.  [default: the first one found]")
 @seed_option
-def export(file: Path, output: Path, handout: bool, lang: str, browser: str | None, seed: int) -> None:
-    """Write a lesson as one HTML file that plays without Orrery, or as a handout.
+def export(
+    file: Path, output: Path, handout: bool, steps: str | None, lang: str, theme: str | None, size: str | None,
+    browser: str | None, seed: int,
+) -> None:
+    """Export a lesson or scene as a video clip, a handout, or an HTML file that plays without Orrery.
 
-    FILE may also be a built-in lesson: lecture, raft or scheduling. It is prepared first, if it is not yet. The
-    pictures are drawn by a browser without a window.
+    FILE is a lesson file, a built-in lesson (lecture, raft or scheduling), or a scene listed by 'orrery lesson names'.
+    Exporting requires Chrome, Chromium or Edge.
+
+    If OUTPUT ends in .mp4 or .gif, the result is a captioned clip for your slides. Clips also require ffmpeg; see
+    docs/guides/clips.md.
+
+    \b
+      orrery lesson export pod-creation pod.mp4
+      orrery lesson export lecture steps.gif --steps 8-10 --lang ko
+      orrery lesson export lecture lecture.html
     """
-    from orrery.cli import headless, preparation
-    from orrery.server.classroom.library import id_of
-    from orrery.teaching.lessons.library import BUILT_IN
+    from orrery.cli import exporting, headless
+    from orrery.cli.clips import encoding, lesson_clip
 
-    lesson, program = checked_lesson(file, option=""), headless.find_browser(browser)
-    if not lesson.is_taught:
-        raise click.ClickException(f"{file} is {'an exam' if lesson.exam else 'a course'}, which has no steps to show.")
-    if not output.absolute().parent.is_dir():
-        raise click.ClickException(f"the folder {output.parent} does not exist.")
+    is_clip = output.suffix.lower() in encoding.FORMATS
+    if is_clip and handout:
+        raise click.ClickException("a handout is an HTML page: omit --handout, or use a file name ending in .html.")
+    if not is_clip and (steps is not None or theme or size or output.suffix.lower() in OTHER_VIDEOS):
+        raise click.ClickException(f"cannot write a clip to {output}: use a file name ending in .mp4 or .gif.")
     if output.exists() and file.exists() and output.samefile(file):
-        raise click.ClickException(f"{output} is the lesson itself: name another file.")
-    for _ in preparation.prepare([lesson], seed):
-        pass
-    name = id_of(lesson) if file.is_file() or str(file) not in BUILT_IN else str(file)
-    with headless.own_server([f"--seed={seed}", f"--lesson={file}"]) as page:
-        html = headless.exported(program, f"{page}?lang={lang}#/export/{'handout' if handout else 'file'}/{name}")
-    click.echo(f"Wrote {output} ({output.write_bytes(html.encode()) / 1e6:.1f} MB).")
+        raise click.ClickException(f"{output} is the lesson itself: choose a different output file.")
+    with exporting.replacing(output) as draft:
+        source = exporting.find_source(file, seed, prefers_scene=is_clip)
+        if is_clip:
+            look = lesson_clip.Look(lang, theme or "light", CLIP_SCALES.get(size or "", 1))
+            length = f"{lesson_clip.write_clip(source, steps, look, browser, draft):.0f} s, "
+        else:
+            program, length = headless.find_browser(browser), ""
+            with source.served(source.outline.all_sections) as page:
+                address = f"{page}?lang={lang}#/export/{'handout' if handout else 'file'}/{source.id}"
+                draft.write_bytes(headless.exported(program, address).encode())
+        megabytes = draft.stat().st_size / 1e6
+    click.echo(f"Wrote {output} ({length}{megabytes:.1f} MB).")
 
 
 def _schema() -> str:
