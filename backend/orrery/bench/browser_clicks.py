@@ -36,7 +36,7 @@ class TimedClick(NamedTuple):
 IN_SHOP = (
     TimedClick("a column header", "objects", "column-name", "column-name"),
     TimedClick("a row of Objects", "objects", "object-deployments-", "object-name"),
-    TimedClick("a Pod of the map", "overview", "open-pod:", "menu"),
+    TimedClick("a Pod on the map", "overview", "open-pod:", "menu"),
     TimedClick("More in its menu", "overview", "menu-more", "menu-describe", ("open-pod:",)),
     TimedClick("an action in its menu", "overview", "menu-owner-scale-up", "click", ("open-pod:",)),
     TimedClick("Run a Deployment", "overview", "run-deployment", "click"),

@@ -99,10 +99,11 @@ def measure(browser: Any, server: Server, repetitions: int, say: Callable[[str],
     ours, naive = (_median(watched) for watched in sides.values())
     what = f"{ours.drawn:.0f} messages, {PODS} Pods, {NODES} nodes"
     return [
-        BenchRow(f"frames a second: {what} (over {FRAMES:.0f})", "", ours.frames, FRAMES, 1.0),
-        BenchRow(f"frames a second (over a naive SVG page's at {naive.drawn:.0f})", "", ours.frames, naive.frames, 1.0),
-        BenchRow("script of a frame (limit over measured)", "ms", SCRIPT_MS, ours.script_ms, 1.0),
-        BenchRow("script of a frame (a naive SVG page's over ours)", "ms", naive.script_ms, ours.script_ms, 1.0),
+        BenchRow(f"frames per second: {what} (over {FRAMES:.0f})", "", ours.frames, FRAMES, 1.0),
+        BenchRow(f"frames per second (over a naive SVG page's at {naive.drawn:.0f})",
+                 "", ours.frames, naive.frames, 1.0),
+        BenchRow("script time per frame (limit over measured)", "ms", SCRIPT_MS, ours.script_ms, 1.0),
+        BenchRow("script time per frame (a naive SVG page's over ours)", "ms", naive.script_ms, ours.script_ms, 1.0),
     ]
 
 
@@ -114,8 +115,8 @@ def _wait_for_pods(server: Server, say: Callable[[str], object], limit_s: float 
         if ready >= PODS:
             return
         if time.monotonic() - begun > limit_s:
-            raise OSError(f"{ready} of {PODS} Pods run after {limit_s:.0f} s")
-        say(f"{ready} of {PODS} Pods run on {NODES} nodes ...")
+            raise OSError(f"{ready} of {PODS} Pods are running after {limit_s:.0f} s")
+        say(f"{ready} of {PODS} Pods are running on {NODES} nodes ...")
         time.sleep(1)
 
 

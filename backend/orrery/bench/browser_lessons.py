@@ -34,7 +34,7 @@ def measure(browser: Any, say: Say) -> list[BenchRow]:
     """Raises OSError."""
     with tempfile.TemporaryDirectory() as folder:
         with patch.dict(os.environ, XDG_CACHE_HOME=f"{folder}/first"):
-            say("opening what is not prepared ...")
+            say("opening unprepared lessons and scenes ...")
             first = [_opened_s(browser, button) for button in ("teach-lecture", *(f"present-{at}" for at in SCENES))]
         with patch.dict(os.environ, XDG_CACHE_HOME=f"{folder}/all"):
             say("preparing the lecture ...")

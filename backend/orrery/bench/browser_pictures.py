@@ -54,7 +54,7 @@ def with_shop(browser: Any, server: Server, say: Say) -> tuple[list[BenchRow], l
         percent = _percent_of_a_core(browser, page, 2 * RESTS_S)
         costs.append(BenchRow(f"a tab with the shop, {name}: share of one core", "%", SHOP_PERCENT, percent, 1.0))
         counted = round(page.evaluate(COUNT_FRAMES, BUSY_S))
-        counts.append(BenchRow(f"frames a second: {name}, with the shop", "", counted, FRAMES, 1.0))
+        counts.append(BenchRow(f"frames per second: {name}, with the shop", "", counted, FRAMES, 1.0))
         page.close()
     return costs, counts
 
@@ -83,7 +83,7 @@ def frames(browser: Any, server: Server, say: Say) -> list[BenchRow]:
             server.post("apply", {"text": deployment("busy", 4 + 4 * (second % 3))})
             page.wait_for_timeout(1_000)
         counted = round(page.evaluate("() => window.counted"))
-        rows.append(BenchRow(f"frames a second: {name}, while Pods come and go", "", counted, FRAMES, 1.0))
+        rows.append(BenchRow(f"frames per second: {name}, while Pods come and go", "", counted, FRAMES, 1.0))
         page.close()
     return rows
 

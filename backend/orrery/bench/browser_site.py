@@ -88,7 +88,7 @@ class WorkerServer(Server):
     def _ask(self, method: str, path: str, body: str) -> str:
         status, text = self._page.evaluate("(asked) => window.ask(asked)", [method, f"/api/{path}", body])
         if status >= 400:
-            raise OSError(f"the site answers /api/{path} with {status}: {text[:200]}")
+            raise OSError(f"the site returned {status} for /api/{path}: {text[:200]}")
         return str(text)
 
 
@@ -197,7 +197,7 @@ def _idle(page: Any, say: Say) -> BenchRow:
     begun_s, virtual_s = time.monotonic(), site.now_s()
     page.wait_for_timeout(1000 * IDLE_S)
     factor = (site.now_s() - virtual_s) / (time.monotonic() - begun_s)
-    return BenchRow("idle cluster: virtual seconds a second", "", factor, IDLE_FACTOR, 1.0)
+    return BenchRow("idle cluster: virtual seconds per second", "", factor, IDLE_FACTOR, 1.0)
 
 
 def _frames(page: Any, say: Say) -> BenchRow:
@@ -208,7 +208,7 @@ def _frames(page: Any, say: Say) -> BenchRow:
     site.post("apply", {"text": deployment("many", PODS)})
     counted = round(page.evaluate(COUNT_FRAMES, PODS_S))
     site.run_until(site.now_s() + SETTLE_S, say, "letting the Pods start")
-    return BenchRow(f"frames a second while {PODS} Pods start", "", counted, FRAMES, 1.0)
+    return BenchRow(f"frames per second while {PODS} Pods start", "", counted, FRAMES, 1.0)
 
 
 def _memory_mb(browser: Any) -> float:

@@ -132,8 +132,8 @@ def past(page: Any, server: Server, repetitions: int, say: Say) -> list[BenchRow
     page.get_by_test_id("back-to-live").click()
     server.post("control", {"action": "play"})
     return [
-        BenchRow("an instant of a recorded hour, anywhere", "ms", SCRUB_MS, median(far), 1.0),
-        BenchRow("an instant near the one on the screen", "ms", SCRUB_MS, median(near), 1.0),
+        BenchRow("seeking anywhere in a recorded hour", "ms", SCRUB_MS, median(far), 1.0),
+        BenchRow("seeking close to the current position", "ms", SCRUB_MS, median(near), 1.0),
     ]
 
 
@@ -166,7 +166,7 @@ def soak(page: Any, server: Server, minutes: float, say: Say) -> list[BenchRow]:
         if not early and share >= 0.2:
             early = _in_use(tools)
     late = _in_use(tools)
-    title = f"memory after {minutes:g} minutes at ×{SOAK_FACTOR:.0f}, of that after a fifth"
+    title = f"memory after {minutes:g} minutes at ×{SOAK_FACTOR:.0f}, relative to a fifth of the way in"
     return [BenchRow(title, "%", GROWTH_PERCENT, 100 * late / (early or late), 1.0)]
 
 

@@ -25,7 +25,7 @@ def chromium() -> Iterator[Any]:
         try:
             browser = playwright.chromium.launch(executable_path=installed, args=ARGUMENTS)
         except Error as error:
-            raise OSError(f"no Chromium can be started: {str(error).splitlines()[0]}") from None
+            raise OSError(f"cannot start Chromium: {str(error).splitlines()[0]}") from None
         yield browser
         browser.close()
 

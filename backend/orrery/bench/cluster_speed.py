@@ -56,7 +56,7 @@ def measure(repetitions: int, done: Callable[[], object]) -> ClusterSpeed:
     )
     digested, traced, untraced = WINDOW_S / digested_s, WINDOW_S / traced_s, WINDOW_S / untraced_s
     return ClusterSpeed(
-        traced=BenchRow("events made and handed on", "virtual s/s", traced, untraced, TRACED_TARGET),
+        traced=BenchRow("events created and dispatched", "virtual s/s", traced, untraced, TRACED_TARGET),
         digested=BenchRow("and encoded for the digest", "virtual s/s", digested, untraced),
         idle=BenchRow("traced and digested", "virtual s/s", digested, FIRST_RELEASE / round_s),
     )

@@ -19,7 +19,7 @@ def measure(repetitions: int, done: Callable[[], object]) -> list[BenchRow]:
     import simpy
 
     workloads = [
-        ("asleep by turns", our_sleepers, lambda: simpy_sleepers(simpy), PROCESSES * ROUNDS),
+        ("sleeping in turn", our_sleepers, lambda: simpy_sleepers(simpy), PROCESSES * ROUNDS),
         ("pairs with a mailbox", our_pairs, lambda: simpy_pairs(simpy), PROCESSES * ROUNDS),
     ]
     rows = []

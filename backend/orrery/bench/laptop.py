@@ -55,7 +55,7 @@ def long_run(scale: float, say: Say) -> Iterator[BenchRow]:
             running.run_until(begun_s + (version + 1) * ROLLOUT_EVERY_S, say, "40 Pods and their rollouts")
             most_mb = max(most_mb, processes.memory_mb())
         running.post("control", {"action": "pause"})
-        yield BenchRow(f"all processes, the most after each of {rollouts} rollouts", "MB", 1500, most_mb, 1)
+        yield BenchRow(f"all processes, peak across {rollouts} rollouts", "MB", 1500, most_mb, 1)
         taken_s = []
         for ago_s in AGO_S:
             say(f"a branch from {ago_s} s ago ...")
@@ -71,7 +71,7 @@ def whole_class(scale: float, say: Say) -> Iterator[BenchRow]:
     with server(arguments=CLASS) as running:
         memory_mb, _, cores = asyncio.run(_hold_class(running, people, WATCHED_S, say))
     yield BenchRow(f"{people} people: all processes", "MB", 3000, memory_mb, 1)
-    title = "share of a core for each, including the web server and the main run"
+    title = "share of a core per student, including the web server and the main run"
     yield BenchRow(title, "%", 3, 100 * cores / people, 1 if scale == 1 else None)
 
 
@@ -98,7 +98,7 @@ def after_crash(scale: float, say: Say) -> Iterator[BenchRow]:
                 time.sleep(LOOK_S)
             taken_s = ServerProcesses(running).cpu_since_s({})
             if running.now_s() < reached_s:
-                raise OSError(f"the run was not continued: {running.output()}")
+                raise OSError(f"the run was not resumed: {running.output()}")
     yield BenchRow(f"from the start of the server until {60 * scale:.0f} minutes are replayed", "s", 45, taken_s, 1)
 
 
@@ -120,7 +120,7 @@ async def _hold_class(running: Server, people: int, watched_s: float, say: Say) 
         taken_s = processes.cpu_since_s(before)
         cores = taken_s / min(watched_s, await asyncio.to_thread(_mean_now_s, running) - begun_s)
         if any(task.done() for task in reading):
-            raise OSError("the server has closed a student's connection")
+            raise OSError("the server closed a student's connection")
         found = processes.memory_mb(), processes.checkpoints_mb(), cores
         for task in reading:
             task.cancel()
@@ -171,7 +171,7 @@ def _is_making(running: Server, branch: str) -> bool:
 
 SITUATIONS: dict[str, Callable[[float, Say], Iterator[BenchRow]]] = {
     "The default server with 40 Pods and a rollout every five minutes": long_run,
-    "A class: each has a branch with a Deployment, and an open page": whole_class,
+    "A class in which each student has an open page and a branch with a Deployment": whole_class,
     "The same with --checkpoint-memory 500Mi": little_memory,
-    "Continuing a run with 100 Pods after a crash": after_crash,
+    "Resuming a run with 100 Pods after a crash": after_crash,
 }

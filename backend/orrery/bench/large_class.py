@@ -73,10 +73,10 @@ def measure(browser: Any, say: Say) -> list[BenchRow]:
         time.sleep(60)
         checked, most_mb = unchecked - _unchecked(presenter), max(most_mb, processes.memory_mb())
     return [
-        BenchRow("memory of all processes, at most", "MB", MEGABYTES, most_mb, 1.0),
+        BenchRow("peak memory of all processes", "MB", MEGABYTES, most_mb, 1.0),
         BenchRow("cores in use while the class works", "", CORES, cores, 1.0),
-        BenchRow("a report is taken: median", "ms", ANSWER_MS, median(answers_ms), 1.0),
-        BenchRow("a report is taken: 99th percentile", "ms", ANSWER_MS, quantiles(answers_ms, n=100)[-1]),
+        BenchRow("accepting a report: median", "ms", ANSWER_MS, median(answers_ms), 1.0),
+        BenchRow("accepting a report: 99th percentile", "ms", ANSWER_MS, quantiles(answers_ms, n=100)[-1]),
         BenchRow("solved attempts checked in a minute (class over measured)", "", STUDENTS, checked),
     ]
 
@@ -95,7 +95,7 @@ def _unchecked(presenter: Student) -> int:
     rows = json.loads(presenter.get("api/roster"))["exercises"][0]["rows"]
     reported = [row for row in rows if row["is_in_browser"] and (row["is_passed"] or row["check"] == "waiting")]
     if len(reported) != STUDENTS + BROWSERS:
-        raise OSError("the roster does not have every student's solved attempt")
+        raise OSError("the roster is missing some students' solved attempts")
     return sum(row["check"] == "waiting" for row in rows)
 
 

@@ -67,7 +67,7 @@ class Device:
                 if self.playing and self.playing["branch"] not in ("", branch):
                     await asyncio.sleep(RECONNECT_S)
                     return str(self.playing["branch"])
-        raise OSError("the server has closed a phone's connection")
+        raise OSError("the server closed a phone's connection")
 
 
 def _phase(playing: Any) -> tuple[object, ...]:
@@ -127,5 +127,5 @@ async def _delays_ms(running: Server, say: Callable[[str], object]) -> list[floa
 def measure(say: Callable[[str], object]) -> list[BenchRow]:
     with server(arguments=("--class", "--host", "127.0.0.1")) as running:
         slowest_ms = statistics.quantiles(asyncio.run(_delays_ms(running, say)), n=100)[-1]
-    title = f"a new phase reaches {PHONES} phones that vote: 99th percentile"
+    title = f"a new phase reaches {PHONES} voting phones: 99th percentile"
     return [BenchRow(title, "ms", WITHIN_MS, slowest_ms, 1.0)]

@@ -43,12 +43,12 @@ def measure(scale: float, say: Callable[[str], object]) -> Iterator[BenchRow]:
     reads, minutes = READS * scale, CHAOS_S * scale / 60
     say(f"memory: {reads:,.0f} reads by etcd clients ...")
     _, before, end = _in_a_process("reads", scale)
-    yield BenchRow(f"{reads:,.0f} reads after {READS_BEFORE * scale:,.0f} others add", "MB", MAX_READS_MB,
+    yield BenchRow(f"growth from {reads:,.0f} reads after the first {READS_BEFORE * scale:,.0f}", "MB", MAX_READS_MB,
                    max(end - before, 0.1), 1 if scale == 1 else None)
     say(f"memory: {minutes:,.0f} virtual minutes with chaos ...")
     _, half, end = _in_a_process("chaos", scale)
     yield BenchRow(f"a run after {minutes:,.0f} virtual minutes with chaos", "MB", MAX_CHAOS_MB, end, 1)
-    flat = f"the same, beside half of that time ({half:,.0f} MB) plus 3 %"
+    flat = f"the same, compared with the halfway point ({half:,.0f} MB) plus 3 %"
     yield BenchRow(flat, "MB", half * MAX_GROWTH, end, 1 if scale == 1 else None)
 
 

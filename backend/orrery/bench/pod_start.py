@@ -61,7 +61,8 @@ def measure(scale: float, say: Callable[[str], object]) -> list[BenchRow]:
     return [
         BenchRow(small.title, "ms", MAX_MS, small.scaled_ms),
         BenchRow(large.title, "ms", MAX_MS, large.scaled_ms, wanted),
-        BenchRow(f"the same, beside {MAX_GROWTH} times the first", "ms", small.scaled_ms * MAX_GROWTH, large.scaled_ms,
+        BenchRow(f"the same, compared with {MAX_GROWTH} times the first",
+                 "ms", small.scaled_ms * MAX_GROWTH, large.scaled_ms,
                  wanted),
     ]
 

@@ -26,14 +26,15 @@ MAX_MEMORY_BYTES = 2 << 30
 MEMORY = "Memory"
 
 NOTES = (
-    "Floors: scheduler_perf's own thresholds. Pods a second of the time that this process keeps its core busy.",
-    "Wanted of decisions alone: 10 times the floor at the least; of the whole path: the floor. At full size.",
-    "decisions: the cycle of each Pod over all Nodes (no sampling) and the Pod assumed in the cache; no queue, no API.",
+    "The floors are scheduler_perf's own thresholds. Rates are in Pods per second of this process's CPU time.",
+    "At full size, decisions alone must reach 10 times the floor, and the whole path must reach the floor.",
+    "decisions: one cycle per Pod over all Nodes (no sampling), then assuming the Pod in the cache; no queue, no API.",
     "path: POST of each Pod (30 at once), admission, validation, etcd's Raft and log, watch, informers, queue, cycle,",
-    "binding, etcd, watch, Event. One API server, one etcd member, one scheduler, no kubelets, as scheduler_perf has,",
-    "and the admission plugins off that it turns off. Nodes and earlier Pods are there before the clock runs.",
-    "Not measured: trace, digest and audit log, which the real ones do not have there; TLS and JSON between hosts,",
-    "which the simulated network does not have. Churn and deletions go by virtual time, in which a cycle takes 1/floor",
+    "binding, etcd, watch, Event. One API server, one etcd member, one scheduler, no kubelets, as in scheduler_perf,",
+    "with the same admission plugins disabled. Nodes and existing Pods are created before timing starts.",
+    "Not measured: trace, digest and audit log, which scheduler_perf also runs without; TLS and JSON between hosts,",
+    "which the simulated network does not have. Churn and deletions follow virtual time, in which a cycle takes "
+    "1/floor",
     "of a second.",
 )
 
@@ -70,7 +71,7 @@ def chosen(names: Iterable[str], scale: float) -> list[Workload]:
 
 def heading() -> str:
     """The first line of the table."""
-    return _line("Pods a second", "floor", "decisions", "/floor", "path", "/floor") + "  verdict"
+    return _line("Pods per second", "floor", "decisions", "/floor", "path", "/floor") + "  verdict"
 
 
 def line(speed: Speed) -> str:
@@ -111,7 +112,7 @@ def memory_line(held_bytes: int, scale: float) -> str:
     """The line about memory."""
     what = f"{MEMORY} of 5,000 Nodes and 50,000 Pods{'' if scale == 1 else ', scaled'}"
     amount = f"{held_bytes / 2**20:,.0f} MiB of at most {MAX_MEMORY_BYTES / 2**20:,.0f}"
-    return f"  {what}: {amount}  {'little enough' if held_bytes <= MAX_MEMORY_BYTES else 'too much'}"
+    return f"  {what}: {amount}  {'within the limit' if held_bytes <= MAX_MEMORY_BYTES else 'too much'}"
 
 
 def _hold(scale: float) -> int:

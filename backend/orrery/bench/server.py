@@ -90,13 +90,13 @@ def server(config: str | None = None, arguments: Sequence[str] = ()) -> Iterator
             address = f"http://127.0.0.1:{port}"
             for _ in range(round(10 * PATIENCE_S)):
                 if process.poll() is not None:
-                    raise OSError("the server ended")
+                    raise OSError("the server exited")
                 with contextlib.suppress(OSError):
                     urllib.request.urlopen(f"{address}/healthz", timeout=1).close()
                     break
                 time.sleep(0.1)
             else:
-                raise OSError("the server does not answer")
+                raise OSError("the server is not responding")
             yield Server(address, printed.read_text, process.pid)
         finally:
             process.terminate()

@@ -57,23 +57,24 @@ def viewers(server: Server, say: Say) -> Iterator[BenchRow]:
     crowd = asyncio.run(delays_ms(server, VIEWERS, STALLED, CLICKS))
     yield BenchRow("delay of one viewer, median", "ms", DELAY_MS, median(alone))
     yield BenchRow(f"of {VIEWERS}, {STALLED} of them stalled, median", "ms", DELAY_MS, median(crowd))
-    yield BenchRow("of 99 % of these", "ms", DELAY_MS, quantiles(crowd, n=100)[98], 1.0)
+    yield BenchRow("99th percentile of these", "ms", DELAY_MS, quantiles(crowd, n=100)[98], 1.0)
 
 
 def beside_busy_run(server: Server, say: Say) -> Iterator[BenchRow]:
     """How long answers take while another run computes as fast as it can."""
     ask_kubernetes = _kubernetes(server)
     asked: dict[str, Callable[[], object]] = {"the page": lambda: server.get("info"), "kubectl": ask_kubernetes}
-    say("measuring answers beside idle runs ...")
+    say("measuring response times alongside idle runs ...")
     server.pace("real-time", 1)
     busy = fork(server, server.now_s())
     server.post(f"control?branch={busy}", {"action": "pause"})
     idle_ms = {who: _median_ms(ask) for who, ask in asked.items()}
-    say("measuring answers beside a busy run ...")
+    say("measuring response times alongside a busy run ...")
     server.post(f"control?branch={busy}", {"action": "mode", "mode": "fastest"})
     server.post(f"control?branch={busy}", {"action": "play"})
     for who, ask in asked.items():
-        yield BenchRow(f"{who}: an answer beside a busy run", "ms", LATENCY_RATIO * idle_ms[who], _median_ms(ask), 1.0)
+        yield BenchRow(f"{who}: response time alongside a busy run",
+                       "ms", LATENCY_RATIO * idle_ms[who], _median_ms(ask), 1.0)
     server.post("branch", {"id": busy, "action": "close"})
 
 
@@ -91,8 +92,9 @@ def idle(server: Server, say: Say) -> Iterator[BenchRow]:
 def ending(server: Server) -> Iterator[BenchRow]:
     """Floods the server with messages, and then ends it while a page, a terminal and a watch are open."""
     server.pace("fastest")
-    yield BenchRow("an answer after a page has sent a flood", "s", FLOODED_S, asyncio.run(_after_flood_s(server)), 1.0)
-    yield BenchRow("from a signal until the server has ended", "s", ENDING_S, asyncio.run(_ending_s(server)), 1.0)
+    yield BenchRow("response time after a page floods the server",
+                   "s", FLOODED_S, asyncio.run(_after_flood_s(server)), 1.0)
+    yield BenchRow("from a signal until the server exits", "s", ENDING_S, asyncio.run(_ending_s(server)), 1.0)
 
 
 async def _after_flood_s(server: Server) -> float:

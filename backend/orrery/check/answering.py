@@ -22,7 +22,7 @@ from orrery.run.documents import first_error, to_text
 from orrery.run.trials.forks import CopyLost
 
 _TOO_LARGE = localized(
-    "This check needs more memory than it may have here. Check a part of the files, or run orrery check in a terminal.",
+    "This check needs more memory than is available here. Check fewer files, or run orrery check in a terminal.",
     "검사에 필요한 메모리가 한도를 넘습니다. 파일의 일부만 검사하거나 터미널에서 orrery check를 실행하세요.",
 )
 
@@ -35,7 +35,7 @@ def answer_check(body: str | bytes, copier: Copier, epoch_s: int, send: Callable
     try:
         request = CheckRequest.model_validate_json(body)
     except ValidationError as error:
-        tell(CheckNews(type="error", text=f"This is no request for a check: {first_error(error)}."))
+        tell(CheckNews(type="error", text=f"This is not a valid check request: {first_error(error)}."))
         return
     try:
         _answer(request, copier, epoch_s, tell)
@@ -45,7 +45,7 @@ def answer_check(body: str | bytes, copier: Copier, epoch_s: int, send: Callable
         problem = _TOO_LARGE
     except Exception as error:
         problem = localized(
-            "The check has ended with an error of Orrery's own ({error}). Please report it.",
+            "The check failed with an internal error ({error}). Please report it.",
             "Orrery 자체의 오류로 검사가 끝났습니다({error}). 이 문제를 알려 주세요.", error=repr(error)[:300],
         )
     else:

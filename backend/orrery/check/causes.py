@@ -22,8 +22,8 @@ CAUSES = {
     "pinned": FindingCause(localized("Pods are tied to one node or zone", "Pod가 한 노드나 존에 묶여 있음")),
     "bare-pod": FindingCause(localized("Nothing replaces a Pod", "Pod를 다시 만들어 줄 컨트롤러가 없음")),
     "one-replica": FindingCause(localized("Only one replica", "레플리카가 하나뿐임")),
-    "named-pod": FindingCause(localized("Clients ask for one Pod by its name", "클라이언트가 특정 Pod만 찾음")),
-    "not-spread": FindingCause(localized("The replicas run together", "레플리카가 한곳에 모여 있음")),
+    "named-pod": FindingCause(localized("Clients address one Pod by name", "클라이언트가 특정 Pod만 찾음")),
+    "not-spread": FindingCause(localized("The replicas run in one place", "레플리카가 한곳에 모여 있음")),
     "budget-blocks": FindingCause(localized("A disruption budget blocks drains", "중단 예산이 드레인을 막음")),
     "no-budget": FindingCause(localized("Drains evict too many Pods", "드레인이 Pod를 너무 많이 축출함")),
     "volume-deadlock": FindingCause(
@@ -34,14 +34,15 @@ CAUSES = {
     ),
     "rollout-strategy": FindingCause(localized("A rollout stops all Pods", "롤아웃이 모든 Pod를 중지함")),
     "no-readiness-probe": FindingCause(
-        localized("Pods get requests before they listen", "Pod가 준비되기 전에 요청을 받음")
+        localized("Pods get requests before they are listening", "Pod가 준비되기 전에 요청을 받음")
     ),
     "no-recovery": FindingCause(localized("A workload does not recover", "워크로드가 복구되지 않음")),
     "removed-api": FindingCause(localized("An API version was removed", "제거된 API 버전")),
-    "invalid": FindingCause(localized("The API server refuses an object", "API 서버가 오브젝트를 거부함")),
-    "unknown-field": FindingCause(localized("A field is not known", "알 수 없는 필드"), "warning"),
+    "invalid": FindingCause(localized("The API server rejects an object", "API 서버가 오브젝트를 거부함")),
+    "unknown-field": FindingCause(localized("Unknown field", "알 수 없는 필드"), "warning"),
     "preempted": FindingCause(localized("Pods are preempted", "Pod가 선점됨"), "warning"),
-    "no-place": FindingCause(localized("A Pod's own rules leave no node", "Pod의 규칙에 맞는 노드가 없음"), "warning"),
+    "no-place": FindingCause(localized("A Pod's own rules exclude every node",
+                                       "Pod의 규칙에 맞는 노드가 없음"), "warning"),
     "probe-follows": FindingCause(
         localized("Probes fail because of another outage", "다른 중단 때문에 프로브가 실패함"), "warning"
     ),

@@ -41,7 +41,7 @@ def failure_text(failure: TrialFailure) -> str:
         return localized("{name} is rolled out", "{name} 롤아웃", name=short_name(failure.name))
     if failure.is_beginning:
         return localized(
-            "an upgrade takes the nodes {names} in a row", "업그레이드가 {names} 노드를 연달아 처리",
+            "an upgrade drains the nodes {names} one after another", "업그레이드가 {names} 노드를 연달아 처리",
             names=few(failure.targets)
         )
     if failure.is_in_place:

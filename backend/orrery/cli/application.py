@@ -13,19 +13,19 @@ from orrery.server.remote.cluster import RemoteError
 
 # Name and summary in `orrery --help`. The command itself is `command` in orrery/cli/commands/<name>.py.
 COMMANDS = {
-    "serve": "Start the server: the page on one port, the Kubernetes API on another.",
-    "lesson": "Write and check lessons and exercises.",
-    "grade": "Grade the hand-ins of exercises.",
-    "site": "Write a static site on which every visitor's browser runs a cluster of its own.",
-    "runs": "List, open, rename and delete earlier runs of the server.",
-    "run": "Run a cluster without a browser, as fast as it can, and print one line of JSON.",
-    "replay": "Run a saved run again and compare the digest of its trace.",
+    "serve": "Start the server, which serves the page and the Kubernetes API.",
+    "lesson": "Write, check and export lessons and exercises.",
+    "grade": "Grade students' exercise hand-ins.",
+    "site": "Build a static site that runs a cluster in each visitor's browser.",
+    "runs": "List, open, rename and delete the server's earlier runs.",
+    "run": "Run a cluster at full speed without a browser, and print a JSON summary.",
+    "replay": "Replay a saved run and verify its trace digest.",
     "explain": "Show where the scheduler would place Pods, and why, without a cluster.",
     "check": "Find out what would break your own application, from its manifests or a dump.",
     "kubeconfig": "Print the kubeconfig of the running server.",
     "chaos": "Test Raft, etcd, the scheduler, API servers or whole clusters with random faults.",
-    "bench": "Measure speed, compared side by side on this machine.",
-    "atlas": "Play every scene of the atlas without a browser, and count them.",
+    "bench": "Run side-by-side benchmarks on this machine.",
+    "atlas": "Play every atlas scene without a browser, and count how many pass.",
 }
 
 BAD_INPUT = 2
@@ -58,8 +58,8 @@ def application() -> None:
     """A Kubernetes cluster simulator in your browser.
 
     Every component uses its real algorithm, on simulated machines and in virtual time. `orrery serve` shows the cluster
-    in a browser; `orrery run` runs it without one. The same seed, configuration and script give the same trace, byte by
-    byte, on any machine.
+    in a browser; `orrery run` runs it without one. The same seed, configuration and script produce the same trace, byte
+    for byte, on any machine.
     """
 
 
@@ -91,14 +91,16 @@ def run(arguments: Sequence[str]) -> int:
     except OSError as error:
         _forget_output()
         place = f" ({error.filename})" if error.filename else ""
-        return _refuse(f"orrery: the result cannot be written{place}: {error.strerror or error}.")
+        return _refuse(f"orrery: cannot write the result{place}: {error.strerror or error}.")
     except MemoryError:
         return _refuse("orrery: not enough memory: use a smaller input or cluster.")
     except Exception as error:
         if os.environ.get(TRACEBACK):
             raise
-        _refuse(f"orrery: internal error: {type(error).__name__}: {' '.join(str(error).split())[:300]}. "
-                f"{TRACEBACK}=1 shows the traceback.")
+        _refuse(
+            f"orrery: internal error: {type(error).__name__}: {' '.join(str(error).split())[:300]}. Set {TRACEBACK}=1 "
+            "to see the traceback."
+        )
         return INTERNAL_ERROR
 
 

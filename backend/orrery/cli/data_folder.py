@@ -22,7 +22,7 @@ def usable_data_folder(chosen: Path | None) -> Path | None:
         make_folder(folder)
         if os.access(folder, os.W_OK):
             return folder
-        problem = "it cannot be written"
+        problem = "it is not writable"
     except OSError as error:
         problem = error.strerror or str(error)
     if chosen is not None:

@@ -32,7 +32,7 @@ SHORT = {
     "NodeResourcesBalancedAllocation": "Balance", "ImageLocality": "Image",
 }
 WHY_NOT = {
-    "budget-violations": "violates more budgets", "highest-priority": "evicts a Pod of higher priority",
+    "budget-violations": "violates more budgets", "highest-priority": "evicts a higher-priority Pod",
     "priority-sum": "a higher sum of priorities", "victim-count": "more victims",
     "start-time": "evicts Pods that started earlier", "order": "equal, but later in the list",
 }
@@ -243,7 +243,7 @@ class _Page:
         first = min(NODE_WIDTH, max(len(node) for node, *_ in rows))
         for node, why_not, victims, violations in rows:
             names = ", ".join(f"{victim.pod} ({victim.priority:,})" for victim in victims) or "nobody"
-            text = names + (f"; against {violations} budgets" if violations > 1 else "; against a budget" * violations)
+            text = names + (f"; against {violations} budgets" if violations > 1 else "; violates a budget" * violations)
             text += f" {self.signs.dash} not chosen: {WHY_NOT.get(why_not, why_not)}" if why_not else ""
             label = f"{_cut(node, first, self.signs):{first}}  "
             lines = textwrap.wrap(text, WIDTH - len(INDENT) - len(label), break_on_hyphens=False)
@@ -256,7 +256,7 @@ class _Page:
     # -- what would help
 
     def _fixes(self, fixes: Iterable[Fix]) -> Iterator[str]:
-        yield click.style(f"{INDENT}FIXES  each was tried and works", bold=True)
+        yield click.style(f"{INDENT}FIXES  each one was tested and works", bold=True)
         for number, fix in enumerate(fixes, start=1):
             where = "" if fix.node in fix.sentence else f"  {self.signs.to} {fix.node}"
             lines = list(_wrapped(self._short_of(f"{fix.sentence}{where}"), " " * 5))
@@ -315,7 +315,7 @@ def _legend(used: Iterable[str], end: str, *, several: bool, scored: bool) -> It
     if several:
         yield ""
     if end:
-        yield from _wrapped(f"All node names end in the following, which is not shown: {end}", "")
+        yield from _wrapped(f"All node names share this suffix, which is omitted: {end}", "")
     if scored:
         yield "Scores are weighted. The raw score is in brackets if it differs from the normalized one."
     line = ""
@@ -331,7 +331,7 @@ def _summary(decided_pods: Sequence[PodDecision], signs: Symbols, end: str) -> I
     placed = sum(1 for decided in decided_pods if decided.decision.selected is not None)
     evicting = sum(1 for decided in decided_pods if decided.decision.preemption is not None)
     refused = sum(1 for decided in decided_pods if not decided.decision.admitted)
-    words = [f"{placed:,} find a node", f"{len(decided_pods) - placed - evicting - refused:,} stay pending"]
+    words = [f"{placed:,} are scheduled", f"{len(decided_pods) - placed - evicting - refused:,} stay pending"]
     if refused:
         words.append(f"{refused:,} are refused")
     if evicting:

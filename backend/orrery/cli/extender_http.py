@@ -28,7 +28,7 @@ def ask(question: ExtenderRequest) -> ExtenderReply:
     except (OSError, http.client.HTTPException) as error:
         return ExtenderReply(error=f'Post "{question.url}": {error}')
     except ValueError:
-        return ExtenderReply(error=f"its answer at {question.url} is not JSON")
+        return ExtenderReply(error=f"its response from {question.url} is not JSON")
 
 
 _LATE = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"

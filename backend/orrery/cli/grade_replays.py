@@ -127,13 +127,13 @@ def _grade(exercise: Exercise, handed: HandedAttempt, runs_on_s: int, longest_s:
         try:
             found = Grade.model_validate_json(in_fork(limited))
         except CopyLost:
-            found = Grade(problem="the process that repeats its actions has failed; grade this file again")
+            found = Grade(problem="the process replaying its actions failed; grade this file again")
             if _cpu_s() - begun_s < longest_s:
                 continue
         break
     used_s = _cpu_s() - begun_s
     if found.problem and used_s >= longest_s:
-        found = Grade(problem=f"repeating it takes more than {longest_s:.0f} s of CPU time; {_REMEDY}")
+        found = Grade(problem=f"replaying it takes more than {longest_s:.0f} s of CPU time; {_REMEDY}")
     return _Timed(found, used_s)
 
 

@@ -56,7 +56,7 @@ def gradebook_rows(files: Sequence[GradedFile], exercises: Mapping[str, Exercise
         points = {name: _best(counted, each) for name, each in exercises.items()}
         notes = [f"the best of {len(own)} hand-ins with this id"] * (len(own) > 1)
         if any(file.shares_work for file in own):
-            notes.append("another student has handed in the same attempt")
+            notes.append("another student handed in the same attempt")
         if counted[0].is_other_work:
             points = dict.fromkeys(exercises)
             notes.append("not from this exam")

@@ -88,7 +88,8 @@ class GradedFile:
             self.notes.append(f"{name}: a rule was broken")
         if places := [f"{name}/{goal}" for goal, points in goals.items() if points is None]:
             reasons = [*dict.fromkeys(filter(None, (each.problem or each.doubt for each in incomplete)))]
-            reason = "; ".join(reasons[:MOST_NAMED]) or "its condition or its trial on a copy gave no result"
+            reason = "; ".join(reasons[:MOST_NAMED]) or "evaluating its condition or testing it on a copy gave no "
+            "result"
             self.notes.append(f"{', '.join(places)} could not be checked: {reason}")
 
 
@@ -142,7 +143,9 @@ def assign(file: GradedFile, exercises: Iterable[Exercise], exam: Lesson | None)
     file.most, file.is_other_work = most_points(file.exercises.values()), exam is not None and not is_from(file, exam)
     if file.is_other_work and not hand_in.exam:
         file.hand_in = hand_in.model_copy(update={"attempts": ()})
-        file.notes.append("no points: it has practice, not an exam; ask for the hand-in from the exam's own page")
+        file.notes.append(
+            "no points: this is a practice attempt, not an exam; ask for the hand-in from the exam's own page"
+        )
         return
     if file.is_other_work:
         file.notes.append(f"from another exam: '{hand_in.exam[:100]}'")
@@ -175,7 +178,7 @@ def note_shared_work(files: Sequence[GradedFile]) -> None:
         if shared:
             file.shares_work = True
             file.notes.append(
-                f"{', '.join(dict.fromkeys(name for name, _ in shared))}: the same actions at the same instants as in "
+                f"{', '.join(dict.fromkeys(name for name, _ in shared))}: the same actions at the same times as in "
                 f"{_named(other for _, other in shared)}, so these files come from one attempt"
             )
 

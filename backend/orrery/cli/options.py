@@ -24,7 +24,7 @@ MOST_PLACEMENTS = 20
 def seed_option(function: F) -> F:
     option: Any = click.option(
         "--seed", type=Seed(), default=DEFAULT_SEED, show_default=True,
-        help="The seed of the run's random numbers: the same seed gives the same run.",
+        help="The random seed. The same seed always produces the same run.",
     )
     return option(function)  # type: ignore[no-any-return]
 
@@ -32,8 +32,8 @@ def seed_option(function: F) -> F:
 def config_option(function: F) -> F:
     option: Any = click.option(
         "--config", type=click.Path(path_type=Path), metavar="FILE",
-        help="The cluster: a kubeadm ClusterConfiguration or Orrery's Cluster. Default: three control planes and four "
-        "workers.",
+        help="The cluster to simulate, as a kubeadm ClusterConfiguration or an Orrery Cluster. Default: three control "
+        "plane nodes and four workers.",
     )
     return option(function)  # type: ignore[no-any-return]
 
@@ -42,7 +42,7 @@ def plugin_option(function: F) -> F:
     option: Any = click.option(
         "--scheduler-plugin", "plugins", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
         help="A Python file with your own scheduler plugins. They are added to the first profile, unless the "
-        "scheduler's configuration names them. The file runs with your rights.",
+        "scheduler's configuration already lists them. The file runs with your permissions.",
     )
     return option(function)  # type: ignore[no-any-return]
 
@@ -50,7 +50,7 @@ def plugin_option(function: F) -> F:
 def lessons_option(function: F) -> F:
     option: Any = click.option(
         "--lesson", "lessons", type=click.Path(path_type=Path), metavar="FILE", multiple=True,
-        help="A lesson of your own, for the page's list of lessons. May be repeated.",
+        help="Add your own lesson to the list on the page. May be repeated.",
     )
     return option(function)  # type: ignore[no-any-return]
 
@@ -58,22 +58,22 @@ def lessons_option(function: F) -> F:
 def data_option(function: F) -> F:
     option: Any = click.option(
         "--data", type=click.Path(path_type=Path, file_okay=False), metavar="DIR",
-        help="The folder for runs.  [default: orrery in $XDG_DATA_HOME or ~/.local/share]",
+        help="The folder where runs are stored.  [default: orrery in $XDG_DATA_HOME or ~/.local/share]",
     )
     return option(function)  # type: ignore[no-any-return]
 
 
 def server_option(function: F) -> F:
     """Where the running server is: the arguments `host` and `port`."""
-    host: Any = click.option("--host", default="127.0.0.1", show_default=True, help="The host of the server's page.")
+    host: Any = click.option("--host", default="127.0.0.1", show_default=True, help="The host that serves the page.")
     port: Any = click.option(
-        "--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port of the server's page."
+        "--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port that serves the page."
     )
     return host(port(function))  # type: ignore[no-any-return]
 
 
 def ray_option(text: str) -> Callable[[F], F]:
-    option: Any = click.option("--ray", metavar="HOST:PORT", help=f"{text} It needs Ray: see docs/guides/ray.md.")
+    option: Any = click.option("--ray", metavar="HOST:PORT", help=f"{text} Requires Ray; see docs/guides/ray.md.")
     return option  # type: ignore[no-any-return]
 
 

@@ -46,7 +46,7 @@ def opening_of(
     ignore_ended_clusters()
     application = read_application(paths, config)
     if placement > 1 and application.has_own_placement:
-        raise click.ClickException("a dump has its own placement: leave out --placement.")
+        raise click.ClickException("a dump has its own placement: omit --placement.")
     click.echo(f"Placing the Pods of {application.name} ...", err=True)
     try:
         settled = placed(application, placement)
@@ -62,7 +62,7 @@ def _texts(paths: Sequence[str]) -> Iterator[SourceText]:
     left = MOST_BYTES
     files = {file: is_found for path in paths for file, is_found in _files(path)}
     if len(files) > MOST_FILES:
-        raise click.ClickException(f"the input has more than {MOST_FILES} files; name a smaller folder.")
+        raise click.ClickException(f"the input has more than {MOST_FILES} files; choose a smaller folder.")
     for file, is_found in files.items():
         try:
             content = _standard_input(left) if file == STANDARD_INPUT else text.read_text(Path(file), MOST_BYTES)
@@ -72,14 +72,14 @@ def _texts(paths: Sequence[str]) -> Iterator[SourceText]:
             raise click.ClickException(f"{_shown(file)}: {error}.") from None
         if (left := left - len(content)) < 0:
             raise click.ClickException(
-                f"the input is larger than {MOST_BYTES >> 20} MiB; check a part of it at a time."
+                f"the input is larger than {MOST_BYTES >> 20} MiB; check one part at a time."
             )
         yield SourceText(_shown(file), content, is_found)
 
 
 def _standard_input(most_bytes: int) -> str:
     if sys.stdin is None or sys.stdin.isatty():
-        raise click.ClickException("- stands for standard input, but nothing is piped into it.")
+        raise click.ClickException("'-' means standard input, but nothing was piped in.")
     return text.decoded(sys.stdin.buffer.read(most_bytes + 1))
 
 
@@ -99,8 +99,9 @@ def _files(path: str) -> Iterator[tuple[str, bool]]:
     if os.path.isfile(os.path.join(path, "Chart.yaml")):
         raise click.ClickException(f"{path} is a Helm chart; run: helm template {path} | orrery check -")
     if any(os.path.isfile(os.path.join(path, f"kustomization{suffix}")) for suffix in SUFFIXES):
-        click.echo(f"orrery: {path} has a kustomization, which is not applied. For its result run: "
-                   f"kubectl kustomize {path} | orrery check -", err=True)
+        click.echo(f"orrery: {path} has a kustomization, which is not applied. To check its output, run: kubectl "
+                   f"kustomize {path} | orrery check -",
+                   err=True)
     found: list[str] = []
     for folder, folders, names in os.walk(path, onerror=_unreadable):
         folders[:] = sorted(each for each in folders if _is_read(each))

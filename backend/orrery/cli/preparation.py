@@ -32,8 +32,8 @@ def prepare_sections(wanted: Iterable[Section], seed: int) -> Iterator[tuple[str
                 _keep(cache, key, files)
             if problem := SectionSummary.model_validate_json(files[SUMMARY]).problem:
                 raise click.ClickException(
-                    f"'{section.title.en}' cannot be played: {problem.en.rstrip('.')}. 'orrery lesson check' tells "
-                    "more."
+                    f"'{section.title.en}' cannot be played: {problem.en.rstrip('.')}. Run 'orrery lesson check' for "
+                    "details."
                 )
             yield key, files
 
@@ -47,5 +47,6 @@ def _keep(cache: SectionCache, key: str, files: dict[str, bytes]) -> None:
         cache.write(key, files)
     except OSError as error:
         raise click.ClickException(
-            f"prepared lessons cannot be kept in {cache.folder}: {error.strerror}. XDG_CACHE_HOME names another folder."
+            f"prepared lessons cannot be saved in {cache.folder}: {error.strerror}. Set XDG_CACHE_HOME to another "
+            "folder."
         ) from None

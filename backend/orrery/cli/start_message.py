@@ -17,7 +17,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
     here = hosts.for_clients("localhost")
     page = f"http://{here}:{options.port}"
     click.echo(f"Orrery is at {page}, its Kubernetes API at https://{here}:{options.kube_port}.")
-    rights = "watch, and act in branches of their own" if options.is_class else "change everything"
+    rights = "watch and work in their own branches" if options.is_class else "change anything"
     if options.public_url is not None:
         page = str(options.public_url)
         click.echo(f"Open the page through the proxy, at {page}. Everyone who does can {rights}.", err=True)
@@ -31,7 +31,7 @@ def tell_addresses(options: "ServerOptions", etcd_members: int) -> str:
     if options.is_class and options.worker is None:
         click.echo("Students' clusters run on this machine. For a large class, add --in-browser.", err=True)
     if options.is_class:
-        click.echo("For kubectl: download the kubeconfig of your branch at the top of the page.", err=True)
+        click.echo("For kubectl: download your branch's kubeconfig from the top of the page.", err=True)
     else:
         click.echo(f"For kubectl: 'orrery kubeconfig --port {options.port} > orrery.kubeconfig'.", err=True)
     if etcd_members:
@@ -51,7 +51,7 @@ def tell_presenter(options: "ServerOptions", secret: str) -> str:
     click.echo(f"To present, open this private address; it works once: {private}", err=True)
     names = options.allowed_hosts or network_addresses()
     if hosts.listens_everywhere and names and options.public_url is None:
-        click.echo(f"On another machine, write {hosts.for_clients(names[0])} instead of 127.0.0.1.", err=True)
+        click.echo(f"On another machine, use {hosts.for_clients(names[0])} instead of 127.0.0.1.", err=True)
     return private
 
 

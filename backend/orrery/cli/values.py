@@ -29,7 +29,7 @@ class Seed(ParamType):
         if isinstance(value, int):
             return value
         if not re.fullmatch(r"[0-9]+", value) or int(value) > MAX_SEED:
-            self.fail(f"'{value}' is not a seed: give a whole number from 0 to {MAX_SEED}, such as 42.", param, ctx)
+            self.fail(f"'{value}' is not a seed: use a whole number from 0 to {MAX_SEED}, such as 42.", param, ctx)
         return int(value)
 
 
@@ -74,7 +74,7 @@ class Port(ParamType):
         if isinstance(value, int):
             return value
         if not re.fullmatch(r"[0-9]+", value) or not 1 <= int(value) <= 65535:
-            self.fail(f"'{value}' is not a port: give a whole number from 1 to 65535.", param, ctx)
+            self.fail(f"'{value}' is not a port: use a whole number from 1 to 65535.", param, ctx)
         return int(value)
 
 
@@ -86,7 +86,7 @@ class HostName(ParamType):
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:
         text = str(value).strip("[]")
         if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*\.?|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*", text):
-            self.fail(f"'{value}' is not a name or an address: write it without 'http://' and port.", param, ctx)
+            self.fail(f"'{value}' is not a name or an address: omit 'http://' and the port.", param, ctx)
         return text
 
 
@@ -118,9 +118,10 @@ class EtcdPorts(ParamType):
         words = [word.strip() for word in value.split(",")]
         ports = [int(word) if re.fullmatch(r"[0-9]{1,5}", word) else 0 for word in words]
         if not all(1 <= port <= 65535 for port in ports):
-            self.fail(f"'{value}' is not 'off', a port from 1 to 65535, or such ports with commas.", param, ctx)
+            self.fail(f"'{value}' is not 'off', a port from 1 to 65535, or a comma-separated list of ports.",
+                      param, ctx)
         if len(ports) == 1:
             ports = [port for port in range(ports[0], ports[0] + self.most) if port <= 65535]
         if len(set(ports)) < len(ports) or len(ports) > self.most:
-            self.fail(f"'{value}' names a port twice, or more than {self.most} ports.", param, ctx)
+            self.fail(f"'{value}' lists a port twice or has more than {self.most} ports.", param, ctx)
         return tuple(ports)

@@ -24,7 +24,7 @@ _WAS_DOWN = re.compile(r"(?:was|were) down for ([\d.]+) (s|minutes)")
 def broken_in(world: WitnessedRun) -> list[BrokenInvariant]:
     run = world.run
     errors = [f"{name}: {error!r}" for name, error in run.kernel.faults.bugs]
-    errors += [f"the display of {mark.subject} has failed" for mark in run.store.marks if mark.kind == "display-error"]
+    errors += [f"the display of {mark.subject} failed" for mark in run.store.marks if mark.kind == "display-error"]
     found = [BrokenInvariant("NoCrash", text) for text in errors]
     for service in world.application.services:
         found += _states(world, service)
@@ -54,10 +54,10 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
         answered = [each for each in requests if not each.problem]
         if state is None and failed:
             when = f"at {_at(world, failed[0].sent_ns)} {failed[0].pod} got {failed[0].problem}"
-            yield BrokenInvariant("UpSucceeds", f"{service} was said to be up, but {when}")
+            yield BrokenInvariant("UpSucceeds", f"{service} was reported as up, but {when}")
         elif state is not None and state.state != "partly" and answered:
-            when = f"at {_at(world, answered[0].sent_ns)} {answered[0].pod} got an answer"
-            yield BrokenInvariant("DownFails", f"{service} was said to be {state.state}, but {when}")
+            when = f"at {_at(world, answered[0].sent_ns)} {answered[0].pod} got a response"
+            yield BrokenInvariant("DownFails", f"{service} was reported as {state.state}, but {when}")
         elif (
             state is not None
             and state.state == "partly"
@@ -66,7 +66,7 @@ def _states(world: WitnessedRun, service: str) -> Iterator[BrokenInvariant]:
             and not failed
         ):
             when = f"from {_at(world, state.from_ns)} on, but all {len(requests)} requests succeeded"
-            yield BrokenInvariant("PartlyFails", f"{service} was said to be partly down {when}")
+            yield BrokenInvariant("PartlyFails", f"{service} was reported as partly down {when}")
 
 
 def _closing_lines(world: WitnessedRun) -> Iterator[BrokenInvariant]:

@@ -63,7 +63,7 @@ class Witness:
         try:
             answer = await answer_to(execution, target_of(url))
             if not (problem := failure(url, answer.code)) and f" in the Pod {service}-" not in answer.text:
-                problem = "an answer from a Pod of another Service"
+                problem = "a response from another Service's Pod"
         except (RpcError, TimeoutExpired) as error:
             problem = failure(url, error)
         self.requests.append(WitnessedRequest(service, execution.pod, sent_ns, kernel.now_ns, problem.strip()))

@@ -118,7 +118,7 @@ def _never_started(application: OwnApplication, placements: Sequence[TriedPlacem
     }
     for key, problem in waiting.items():
         sentence = localized(
-            "{name} shares a ReadWriteOnce disk with a Pod on another node, and never starts: {problem}.",
+            "{name} shares a ReadWriteOnce disk with a Pod on another node, so it never starts: {problem}.",
             "{name}(은/는) 다른 노드의 Pod와 ReadWriteOnce 디스크를 함께 써서 시작되지 못합니다: {problem}",
             name=short_name(key), problem=problem,
         )
@@ -134,32 +134,32 @@ def _without_a_failure(application: OwnApplication, layout: ClusterLayout) -> It
     for key, old in application.removed.items():
         kind, name = key.split("/")[1], short_name(key)
         sentence = localized(
-            "{kind} {name} has the API version {version}, which Kubernetes {release} has removed, so it cannot be "
+            "{kind} {name} uses API version {version}, which was removed in Kubernetes {release}, so it cannot be "
             "applied.",
             "{kind} {name}의 API 버전 {version}(은/는) 쿠버네티스 {release}에서 제거되어 적용할 수 없습니다.",
             kind=kind, name=name, version=old.version, release=old.release,
         )
         advice = localized(
-            "Write it for {version}.", "{version}에 맞게 작성하세요.", version=old.present
+            "Migrate it to {version}.", "{version}에 맞게 작성하세요.", version=old.present
         ) if old.present else localized("The kind no longer exists.", "이 종류는 더 이상 없습니다.")
         yield CheckFinding(
             0, "removed-api", "error", key, sentence, application.place_of(key, "apiVersion"), no_fix=advice
         )
     for key, message in (application.invalid | layout.refused).items():
         sentence = localized(
-            "The API server refuses {kind} {name}: {message}.", "API 서버가 {kind} {name}(을/를) 거부합니다: {message}",
+            "The API server rejects {kind} {name}: {message}.", "API 서버가 {kind} {name}(을/를) 거부합니다: {message}",
             kind=key.split("/")[1], name=short_name(key), message=message.rstrip(".")[:600],
         )
-        advice = localized("The check went on without this object.", "이 오브젝트 없이 검사를 계속했습니다.")
+        advice = localized("The check continued without this object.", "이 오브젝트 없이 검사를 계속했습니다.")
         yield CheckFinding(0, "invalid", "error", key, sentence, application.place_of(key), no_fix=advice)
     for key, fields in application.unknown.items():
         sentence = localized(
-            "{kind} {name} has fields that Kubernetes does not know, so kubectl refuses it: {fields}.",
+            "{kind} {name} has fields that Kubernetes does not recognize, so kubectl rejects it: {fields}.",
             "{kind} {name}에 쿠버네티스가 모르는 필드가 있어 kubectl이 거부합니다: {fields}",
             kind=key.split("/")[1], name=short_name(key), fields=few(fields),
         )
         advice = localized(
-            "Check their spelling and indentation. The check went on without them.",
+            "Check their spelling and indentation. The check continued without them.",
             "철자와 들여쓰기를 확인하세요. 이 필드 없이 검사를 계속했습니다.",
         )
         place = application.place_of(key, fields[0])

@@ -76,7 +76,7 @@ class FixTrials:
                     del search.candidates[0]
             waiting = [each for each in waiting if each.candidates]
         untried = localized(
-            "No fix was tried; a larger --fixes tries more.",
+            "No fix was tried; increase --fixes to try more.",
             "해결책을 시도하지 않았습니다. 시도할 개수는 --fixes로 정합니다."
         )
         for search in searches:

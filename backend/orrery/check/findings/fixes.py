@@ -59,22 +59,22 @@ class FixSearch:
         cause = self._worst.cause
         if cause in ("one-replica", "rollout-strategy") and keeps_data(self._document):
             return localized(
-                "No fix was found. It keeps data, and two Pods of it would split them: use its own replication, or "
-                "accept the outage.",
+                "No fix was found. This workload stores data, which would be split between two Pods. Use the "
+                "application's own replication, or accept the outage.",
                 "해결책을 찾지 못했습니다. 데이터를 보관하는 워크로드여서 Pod가 둘이면 데이터가 갈라집니다. 자체 복제 "
                 "기능을 쓰거나 중단을 감수하세요.",
             )
         advice = {
             "bare-pod": localized("A Deployment would replace the Pod.", "Deployment를 쓰면 Pod가 다시 만들어집니다."),
             "named-pod": localized(
-                "Clients that can use any Pod should name the Service.",
-                "어느 Pod든 쓸 수 있는 클라이언트라면 서비스 이름을 지정하세요.",
+                "Clients that can use any Pod should connect to the Service.",
+                "어느 Pod든 쓸 수 있는 클라이언트라면 Service 이름을 지정하세요.",
             ),
             "pinned": localized(
-                "It needs a second place where it may run.", "실행될 수 있는 곳이 하나 더 필요합니다."
+                "It needs to be able to run in a second location.", "실행될 수 있는 곳이 하나 더 필요합니다."
             ),
             "control-plane": localized(
-                "A control plane needs three nodes in three places to survive this.",
+                "A control plane needs three nodes in three locations to survive this.",
                 "컨트롤 플레인이 이를 견디려면 세 곳에 노드 세 개가 필요합니다.",
             ),
         }.get(cause)
@@ -132,10 +132,10 @@ class FixSearch:
         patch = _patch(self._document, spec={"replicas": 2, **spread})
         if self._workload.start_ns < BOOT_NS // 2:  # or else an upgrade evicts both before one is ready again
             yield self._fix(
-                localized("Run two replicas, apart from each other", "레플리카 두 개를 서로 떨어뜨려 실행"), patch
+                localized("Run two replicas and keep them apart", "레플리카 두 개를 서로 떨어뜨려 실행"), patch
             )
         title = localized(
-            "Run two replicas, apart from each other, with a disruption budget",
+            "Run two replicas, keep them apart, and add a disruption budget",
             "레플리카 두 개를 떨어뜨려 실행하고 중단 예산 설정"
         )
         budgets = budgets_of(self._workload, self._layout)
@@ -181,7 +181,8 @@ class FixSearch:
 
     def _stop_first(self) -> Iterator[SuggestedFix]:
         if self._replicas > 1:
-            title = localized("Replace the Pods one by one, the old one first", "이전 Pod부터 중지하며 하나씩 교체")
+            title = localized("Replace the Pods one by one, stopping the old Pod first",
+                              "이전 Pod부터 중지하며 하나씩 교체")
             yield from self._strategy(title, maxSurge=0, maxUnavailable=1)
 
     def _larger_quota(self) -> Iterator[SuggestedFix]:
@@ -249,7 +250,7 @@ class FixSearch:
             for title, change in (
                 (localized("Spread only over usable nodes", "사용할 수 있는 노드만 분산 계산에 포함"),
                  {"nodeTaintsPolicy": "Honor"}),
-                (localized("Make the spreading a preference", "분산을 선호 조건으로 변경"),
+                (localized("Make the spread constraint a preference", "분산을 선호 조건으로 변경"),
                  {"whenUnsatisfiable": "ScheduleAnyway", "minDomains": None}),
             ):
                 changed = [{"topologyKey": each["topologyKey"], **change} for each in strict]
@@ -276,7 +277,7 @@ class FixSearch:
                 rules = [*dig(each, "namespaceSelector", "matchExpressions", default=()), rule]
                 webhooks.append({"name": each["name"], "namespaceSelector": {"matchExpressions": rules}})
         if webhooks:
-            title = localized("Leave out the webhook's own namespace", "웹훅 자신의 네임스페이스를 대상에서 제외")
+            title = localized("Exclude the webhook's own namespace", "웹훅 자신의 네임스페이스를 대상에서 제외")
             yield self._fix(title, _patch(configuration, webhooks=webhooks), is_for_all=True)
 
     def _node_beside(self) -> Iterator[SuggestedFix]:
@@ -304,7 +305,7 @@ class FixSearch:
 
 def _nodes_like(like: tuple[str, ...]) -> SuggestedFix:
     title = localized(
-        "Add nodes: {count}, like {nodes}", "{nodes}(과/와) 같은 노드 {count}개 추가",
+        "Add nodes like {nodes} ({count} more)", "{nodes}(과/와) 같은 노드 {count}개 추가",
         count=len(like), nodes=[*dict.fromkeys(like)],
     )
     return SuggestedFix(title, ClusterChange(nodes_like=like), is_for_all=True)

@@ -35,7 +35,7 @@ class Wording:
         worst, when = self.worst, failure_text(self.worst.occasion.failure)
         effect, service = worst.effect, short_name(worst.service)
         if not worst.service:
-            return localized("It shows when {when}.", "{when} 때 나타납니다.", when=when)
+            return localized("This happens when {when}.", "{when} 때 나타납니다.", when=when)
         if effect.state == "partly":
             text = localized(
                 "When {when}, some requests to {service} fail", "{when} 때 {service}의 일부 요청이 실패합니다",
@@ -51,7 +51,7 @@ class Wording:
             text = localized("{text} for {span}", "{text}({span} 동안)", text=text, span=effect.length)
         if not dependents or effect.state == "partly":
             return localized("{text}.", text=text)
-        return localized("{text}, and with it {names}.", "{text}. {names}도 함께 중단됩니다.", text=text,
+        return localized("{text}, which also takes down {names}.", "{text}. {names}도 함께 중단됩니다.", text=text,
                          names=few([*map(short_name, dependents)], 3))
 
 
@@ -67,7 +67,7 @@ def _bare_pod(it: Wording) -> Said:
 
 def _named_pod(it: Wording) -> Said:
     return localized(
-        "The clients of {name} ask only for the Pod {pod}, so its other Pods do not help.",
+        "Clients of {name} connect only to the Pod {pod}, so its other Pods do not help.",
         "{name}의 클라이언트가 {pod} Pod만 찾으므로 다른 Pod는 도움이 되지 않습니다.",
         name=short_name(it.worst.service), pod=it.layout.services[it.worst.service].member,
     ), ""
@@ -93,7 +93,7 @@ def _pinned(it: Wording) -> Said:
     if it.is_refused_by("VolumeBinding") or (field == "volumes" and has_writable_claim(it.workload.document)):
         field = "volumes"
         text = localized(
-            "A Pod of {name} can run only where its volume is, and no other node can reach that.",
+            "A Pod of {name} can run only where its volume is, and no other node can reach that volume.",
             "{name}의 Pod는 볼륨이 있는 곳에서만 실행되는데, 그 볼륨에 접근할 수 있는 다른 노드가 없습니다.",
             name=it.name,
         )
@@ -124,23 +124,23 @@ def _budget_blocks(it: Wording) -> Said:
     budgets = budgets_of(it.workload, it.layout)
     if len(budgets) > 1:
         return localized(
-            "The Pods of {name} have several disruption budgets ({budgets}), so none can be evicted and a drain never "
-            "ends.",
+            "The Pods of {name} are covered by several disruption budgets ({budgets}), so none can be evicted and a "
+            "drain never finishes.",
             "{name}의 Pod에 중단 예산이 여러 개({budgets}) 있어서 축출할 수 없고, 드레인이 끝나지 않습니다.",
             name=it.name, budgets=[*map(name_of, budgets)],
         ), "spec.selector"
     if (condition := find_condition(budgets[0], "DisruptionAllowed") or {}).get("reason") == "SyncFailed":
         return localized(
-            "The disruption budget {budget} also selects Pods that it cannot count ({message}), so it allows no "
-            "eviction of {name}, and a drain never ends.",
+            "The disruption budget {budget} also selects Pods that it cannot count ({message}), so it blocks every "
+            "eviction of {name}, and a drain never finishes.",
             "중단 예산 {budget}(이/가) 개수를 셀 수 없는 Pod도 선택하므로({message}) {name}의 축출을 허용하지 않고, "
             "드레인이 끝나지 않습니다.",
             budget=name_of(budgets[0]), message=str(condition.get("message")), name=it.name,
         ), "spec.selector"
     field = "minAvailable" if "minAvailable" in budgets[0]["spec"] else "maxUnavailable"
     return localized(
-        "The disruption budget {budget} ({field}: {value}, with {healthy} of {count} Pods ready) allows no eviction of "
-        "{name}, so a drain never ends.",
+        "The disruption budget {budget} ({field}: {value}, with {healthy} of {count} Pods ready) blocks every eviction "
+        "of {name}, so a drain never finishes.",
         "중단 예산 {budget}({field}: {value}, Pod {count}개 중 {healthy}개 준비됨)(이/가) {name}의 축출을 허용하지 "
         "않아 드레인이 끝나지 않습니다.",
         budget=name_of(budgets[0]), field=field, value=str(budgets[0]["spec"].get(field, 0)), name=it.name,
@@ -151,7 +151,7 @@ def _budget_blocks(it: Wording) -> Said:
 def _rollout_strategy(it: Wording) -> Said:
     if dig(it.spec, "strategy", "type") == "Recreate":
         return localized(
-            "{name} has the strategy Recreate, which stops all Pods before it starts new ones.",
+            "{name} uses the Recreate strategy, which stops all Pods before it starts new ones.",
             "{name}의 전략은 Recreate여서 모든 Pod를 중지한 뒤에 새 Pod를 시작합니다.", name=it.name,
         ), "spec.strategy.type"
     field = "strategy" if "strategy" in it.spec else "updateStrategy"
@@ -165,13 +165,14 @@ def _rollout_strategy(it: Wording) -> Said:
 def _volume_deadlock(it: Wording) -> Said:
     if it.worst.occasion.failure.kind != "rollout":
         return localized(
-            "{name} shares a ReadWriteOnce disk with another Pod, and waits for ever once that runs on another node.",
+            "{name} shares a ReadWriteOnce disk with another Pod and waits forever if that Pod runs on a different "
+            "node.",
             "{name}(은/는) ReadWriteOnce 디스크를 다른 Pod와 함께 쓰므로, 그 Pod가 다른 노드에 있으면 계속 기다립니다.",
             name=it.name,
         ), f"{_POD}.volumes"
     return localized(
-        "The rollout of {name} never ends: its new Pod waits on another node for a ReadWriteOnce disk, which the old "
-        "Pod keeps until the new one is ready.",
+        "The rollout of {name} never finishes: its new Pod waits on another node for a ReadWriteOnce disk, which the "
+        "old Pod keeps until the new one is ready.",
         "{name}의 롤아웃이 끝나지 않습니다. 새 Pod는 다른 노드에서 ReadWriteOnce 디스크를 기다리고, 이전 Pod는 새 "
         "Pod가 준비될 때까지 그 디스크를 놓지 않습니다.", name=it.name,
     ), "spec.strategy"
@@ -179,7 +180,7 @@ def _volume_deadlock(it: Wording) -> Said:
 
 def _rollout_blocked(it: Wording) -> Said:
     return localized(
-        "The rollout of {name} never ends: it needs room for one more Pod before it stops an old one ({message}).",
+        "The rollout of {name} never finishes: it needs room for one more Pod before it stops an old one ({message}).",
         "{name}의 롤아웃이 끝나지 않습니다. 이전 Pod를 중지하기 전에 Pod 하나가 더 들어갈 자리가 "
         "필요합니다({message}).",
         name=it.name, message=it.message,
@@ -188,7 +189,8 @@ def _rollout_blocked(it: Wording) -> Said:
 
 def _no_readiness_probe(it: Wording) -> Said:
     return localized(
-        "A new Pod of {name} counts as ready before its server listens: no readiness probe waits for that.",
+        "A new Pod of {name} counts as ready before its server is listening, because no readiness probe checks for "
+        "that.",
         "{name}의 새 Pod가 서버가 연결을 받기 전에 준비된 것으로 취급됩니다. 이를 기다리는 준비성 프로브가 없습니다.",
         name=it.name,
     ), f"{_POD}.containers"
@@ -197,13 +199,13 @@ def _no_readiness_probe(it: Wording) -> Said:
 def _no_prestop(it: Wording) -> Said:
     if any(dig(each, "lifecycle", "preStop") for each in dig(it.spec, "template", "spec", "containers", default=())):
         return localized(
-            "A Pod of {name} stops while nodes still send it requests. Its preStop hook ends at once here; if the real "
-            "one waits, accept this finding.",
+            "A Pod of {name} stops while nodes are still sending it requests. Its preStop hook returns immediately in "
+            "the simulation; if the real hook waits, accept this finding.",
             "노드가 아직 요청을 보내는 동안 {name}의 Pod가 종료됩니다. preStop 훅이 여기에서는 바로 끝납니다. 실제 "
             "훅이 기다린다면 이 문제를 허용 목록(accept)에 넣으세요.", name=it.name,
         ), f"{_POD}.containers"
     return localized(
-        "A Pod of {name} stops at once, while nodes still send it requests.",
+        "A Pod of {name} stops immediately, while nodes are still sending it requests.",
         "노드가 아직 요청을 보내는 동안 {name}의 Pod가 바로 종료됩니다.", name=it.name,
     ), f"{_POD}.containers"
 
@@ -219,8 +221,8 @@ def _probe_follows(it: Wording) -> Said:
 
 def _webhook_deadlock(it: Wording) -> Said:
     return localized(
-        "The webhook configuration {webhook} refuses Pods while its server is down, so these cannot be replaced: "
-        "{names}.",
+        "The webhook configuration {webhook} rejects Pods while its server is down, so the Pods of these workloads "
+        "cannot be replaced: {names}.",
         "웹훅 설정 {webhook}(은/는) 서버가 중단된 동안 Pod를 거부하므로 다음 워크로드의 Pod를 교체할 수 없습니다: "
         "{names}",
         webhook=short_name(it.worst.subject), names=_workloads(it),
@@ -229,7 +231,7 @@ def _webhook_deadlock(it: Wording) -> Said:
 
 def _capacity(it: Wording) -> Said:
     return localized(
-        "Pods of {names} find no node with enough room ({message}).",
+        "No node has enough room for the Pods of {names} ({message}).",
         "{names}의 Pod가 여유가 충분한 노드를 찾지 못합니다({message}).", names=_workloads(it), message=it.message,
     ), f"{_POD}.containers[0].resources"
 
@@ -241,8 +243,8 @@ def _workloads(it: Wording) -> str:
 
 def _control_plane(it: Wording) -> Said:
     return localized(
-        "Half of the control plane or more is in one place, {place}. Without it no Pod is replaced, and dead Pods keep "
-        "getting requests.",
+        "At least half of the control plane is in one place, {place}. If it is lost, no Pods are replaced, and dead "
+        "Pods keep getting requests.",
         "컨트롤 플레인의 절반 이상이 한곳({place})에 있습니다. 이곳을 잃으면 Pod가 교체되지 않고, 죽은 Pod에도 요청이 "
         "계속 전달됩니다.", place=it.worst.occasion.failure.name,
     ), ""
@@ -258,7 +260,7 @@ def _preempted(it: Wording) -> Said:
 def _no_place(it: Wording) -> Said:
     field = "topologySpreadConstraints" if it.is_refused_by("PodTopologySpread") else "affinity"
     return localized(
-        "A Pod of {name} finds no node that its own rules allow ({message}).",
+        "No node satisfies the scheduling rules for a Pod of {name} ({message}).",
         "{name}의 Pod가 자신의 규칙에 맞는 노드를 찾지 못합니다({message}).", name=it.name, message=it.message,
     ), f"{_POD}.{field}"
 
@@ -266,15 +268,15 @@ def _no_place(it: Wording) -> Said:
 def _no_recovery(it: Wording) -> Said:
     if it.worst.stuck is not None and it.worst.stuck.obstacle == "not-replaced":
         return localized(
-            "The Pods of {name} on a dead node are never replaced: they tolerate it without a time limit, or too many "
-            "nodes are down for evictions.",
+            "The Pods of {name} on a dead node are never replaced: either they tolerate its taints indefinitely, or "
+            "too many nodes are down for evictions to proceed.",
             "죽은 노드에 있는 {name}의 Pod가 교체되지 않습니다. 시간 제한 없는 톨러레이션이 있거나, 중단된 노드가 너무 "
             "많아 축출이 멈췄습니다.", name=it.name,
         ), f"{_POD}.tolerations"
     return localized(
-        "{name} does not get all its Pods ready again ({message}).",
+        "Some Pods of {name} never become ready again ({message}).",
         "{name}의 Pod가 다시 모두 준비되지 않습니다({message}).",
-        name=it.name, message=it.message or localized("no reason is known", "원인을 알 수 없음"),
+        name=it.name, message=it.message or localized("reason unknown", "원인을 알 수 없음"),
     ), ""
 
 

@@ -25,7 +25,7 @@ def story_of(symptom: Symptom, outcome: FailureOutcome) -> tuple[TimedLine, ...]
             else localized("some requests to {name} fail", "{name}의 일부 요청 실패", name=service)
         )))
         if stretch.until_ns is not None:
-            again = localized("{name} answers all requests again", "{name} 다시 정상 응답", name=service)
+            again = localized("{name} serves all requests again", "{name} 다시 정상 응답", name=service)
             told.append(TimedLine(max(stretch.until_ns, (stretch.from_ns // SECOND + 1) * SECOND), again))
     end = [TimedLine(None, _stuck_text(symptom.stuck, symptom.workload))] if symptom.stuck is not None else []
     return (TimedLine(0, failure_text(outcome.failure)), *sorted(told, key=lambda each: each.at_ns or 0), *end)
@@ -54,7 +54,7 @@ def _pod_steps(steps: Sequence[PodStep], lost: Sequence[str]) -> Iterator[TimedL
             "deleted": localized("told to stop: {pod}", "종료 요청: {pod}", pod=pod),
             "evicted": localized("evicted from {node}: {pod}", "{node}에서 축출: {pod}", pod=pod, node=first.node),
             "given-up": localized(
-                "the toleration for a dead node ends, and Kubernetes deletes {pod}",
+                "the toleration for a dead node expires, and Kubernetes deletes {pod}",
                 "죽은 노드에 대한 톨러레이션이 끝나 {pod} 삭제", pod=pod,
             ),
             "preempted": localized("preempted on {node}: {pod}", "{node}에서 선점됨: {pod}", pod=pod, node=first.node),
@@ -65,26 +65,26 @@ def _stuck_text(stuck: StuckWorkload, workload: str) -> str:
     message = stuck.message.rstrip(".")
     if stuck.obstacle == "not-replaced" and "/StatefulSet/" in workload:
         return localized(
-            "{pod} is not replaced: a StatefulSet waits until the Node is deleted, or gets the taint out-of-service",
+            "{pod} is not replaced: a StatefulSet waits until the Node is deleted or gets the out-of-service taint",
             "{pod}(은/는) 교체되지 않음: StatefulSet은 노드가 삭제되거나 out-of-service 테인트가 붙을 때까지 기다림",
             pod=stuck.pod,
         )
     if stuck.is_blocked_by("disk-attached"):
         return localized(
-            "{pod} waits on {node} for a disk that another node still has",
+            "{pod} waits on {node} for a disk that is still attached to another node",
             "{pod}(이/가) {node}에서 다른 노드에 연결된 디스크를 기다림",
             pod=stuck.pod, node=stuck.node,
         )
     return {
         "no-node": localized(
-            "{pod} finds no node: {message}", "{pod}에 맞는 노드 없음: {message}", pod=stuck.pod, message=message
+            "{pod} cannot be scheduled: {message}", "{pod}에 맞는 노드 없음: {message}", pod=stuck.pod, message=message
         ),
         "not-created": localized(
             "no new Pod can be created: {message}", "새 Pod를 만들 수 없음: {message}", message=message
         ),
         "not-evicted": localized(
             "{pod} stays on {node}: {message}", "{pod}(이/가) {node}에 남음: {message}", pod=stuck.pod, node=stuck.node,
-            message=message or localized("it does not end", "종료되지 않음"),
+            message=message or localized("it does not terminate", "종료되지 않음"),
         ),
         "not-replaced": localized("{pod} is not replaced", "{pod}(은/는) 교체되지 않음", pod=stuck.pod),
         "not-ready": localized(

@@ -68,9 +68,10 @@ def _grid(rows: Sequence[ServiceRow], paint: Paint) -> Iterator[str]:
         ]
         yield "  ".join((name.ljust(first), *(cells or ["not checked (see below)"]))).rstrip()
     if len(shown) < len(rows):
-        yield f"{counted(len(rows) - len(shown), 'more Service')} without a finding; -o json has all."
+        yield f"{counted(len(rows) - len(shown), 'more Service')} without a finding; -o json lists them all."
     if any(cell.effect.state == "partly" and not cell.finding for row in shown for cell in row.cells.values()):
-        yield "Cells without # are not findings: a dead node gets requests until it is NotReady, with any manifest."
+        yield "Cells without # are not findings: a dead node keeps getting requests until it is NotReady, whatever the "
+        "manifest."
 
 
 def _finding(
@@ -91,7 +92,7 @@ def _finding(
         fix = finding.fix.fix
         changes = "\n".join(line for line in fix.diff if line[0] != " ").replace(short_name(finding.subject), "")
         first = shown.setdefault(changes, finding.number)
-        like = f" The patch is like that of #{first}." if first != finding.number and fix.diff else ""
+        like = f" The patch is similar to the one for #{first}." if first != finding.number and fix.diff else ""
         yield from wrapped(f"Fix: {fix_line(finding.fix)}{like}", "    ")
         yield from (f"      {paint(printable(line), _COLOURS.get(line[0], ''))}" for line in fix.diff if not like)
     if finding.occasion is not None:

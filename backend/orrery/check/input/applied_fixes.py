@@ -12,8 +12,8 @@ from orrery.run.trials.actions import key_with_kind
 
 _NEW = ObjectOrigin("fixes.yaml", 1)  # the name under which the page saves them
 PATCHES_BEGIN = (
-    "# Patches of orrery check.\n"
-    "# Copy their fields into your manifests. To check them first, name this file beside those.\n"
+    "# Patches from orrery check.\n# Copy their fields into your manifests. To check them first, pass this file along "
+    "with the manifests.\n"
 )
 
 

@@ -29,7 +29,7 @@ def check_size(objects: Sequence[Object]) -> None:
 def _check_nodes(count: int) -> None:
     if count > MAX_WORKERS:
         raise UnusableInput(localized(
-            "the input needs {count} nodes, and the limit is {most}; check one node pool at a time",
+            "the input needs {count} nodes, but the limit is {most}; check one node pool at a time",
             "입력에 노드 {count}개가 필요하지만 한도는 {most}개입니다. 노드 풀을 하나씩 검사하세요",
             count=count, most=MAX_WORKERS,
         ))
@@ -38,7 +38,7 @@ def _check_nodes(count: int) -> None:
 def _check_pods(count: int) -> None:
     if count > MOST_PODS:
         raise UnusableInput(localized(
-            "the input has {count} Pods, and the limit is {most}; check some namespaces at a time",
+            "the input has {count} Pods, but the limit is {most}; check a few namespaces at a time",
             "입력의 Pod가 {count}개이지만 한도는 {most}개입니다. 네임스페이스를 나누어 검사하세요",
             count=count, most=MOST_PODS,
         ))
@@ -72,7 +72,8 @@ def cluster_for(
 
     if config.client.name in names:
         raise UnusableInput(
-            f"a node is named {config.client.name}, like a machine of Orrery's own; rename it in the input"
+            f"a node is named {config.client.name}, which clashes with one of Orrery's own machines; rename it in the "
+            "input"
         )
     daemons = len(names) * sum(obj["kind"] == "DaemonSet" for obj in objects)
     application.has_own_nodes, application.nodes = bool(nodes) or is_configured, given

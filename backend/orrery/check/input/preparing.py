@@ -67,7 +67,8 @@ def prepare(
     _note_skipped(application, reading)
     if saved:
         application.assumptions.append(localized(
-            "The patches in {files} were applied here. Your cluster has them only once they are in your manifests.",
+            "The patches in {files} were applied for this check. They will not reach your cluster until you add them "
+            "to your manifests.",
             "{files}의 패치를 적용해 검사했습니다. 실제 클러스터에 반영하려면 매니페스트에 옮겨야 합니다.",
             files=few([each.name for each in saved]),
         ))
@@ -121,7 +122,7 @@ def _namespace_of_the_rest(application: OwnApplication, found: Sequence[GivenObj
     if len(others) != 1:
         return ""
     application.assumptions.append(localized(
-        "Objects without a namespace are in {namespace}, which has what their Pods need.",
+        "Objects without a namespace were placed in {namespace}, which contains what their Pods need.",
         "네임스페이스가 없는 오브젝트는 그 Pod에 필요한 것이 있는 {namespace}에 두었습니다.", namespace=others[0],
     ))
     return others[0]
@@ -198,7 +199,7 @@ def _complete(application: OwnApplication, objects: list[Document], *, is_config
                 application.altered[key_with_kind(obj)] = None
     if removed:
         application.assumptions.append(localized(
-            "These fields need programs that do not run here, and were ignored: {fields}.",
+            "These fields were ignored because they need programs that do not run here: {fields}.",
             "다음 필드는 여기에서 실행되지 않는 프로그램이 필요해서 무시했습니다: {fields}",
             fields=[*removed],
         ))
@@ -245,8 +246,8 @@ def _define_images(application: OwnApplication, documents: Sequence[GivenObject]
     for document, origin in documents:
         if _type(document) != IMAGE_TYPE:
             raise UnusableInput(
-                f"{origin.place_of()}: of Orrery's own kinds, the input may have Check and Image; give a Cluster to "
-                "--config"
+                f"{origin.place_of()}: the only Orrery kinds allowed in the input are Check and Image; pass a Cluster "
+                "with --config"
             )
         try:
             images.apply(deep_copy(document))
@@ -261,7 +262,8 @@ def _note_placeholders(application: OwnApplication, added: Sequence[Object]) -> 
         f"{obj['kind']} {name_of(obj)}" for obj in added if obj["kind"] in ("ConfigMap", "Secret", "PriorityClass")
     ]:
         application.assumptions.append(localized(
-            "The input lacks {names}. They have placeholders, so a Service that only they name is not known as needed.",
+            "The input lacks {names}. Placeholders are used instead, so dependencies on Services mentioned only there "
+            "are not detected.",
             "입력에 없는 {names}에는 임시 값을 썼습니다. 이들에만 적힌 Service는 의존 대상으로 알 수 없습니다.",
             names=few(names),
         ))
@@ -271,7 +273,7 @@ def _note_skipped(application: OwnApplication, reading: ObjectsRead) -> None:
     used = dict.fromkeys(each.origin.file for each in reading.objects)
     if skipped := [name for name in reading.skipped if name not in used]:
         application.assumptions.append(localized(
-            "These files have no Kubernetes objects, and were skipped: {files}.",
+            "These files were skipped because they contain no Kubernetes objects: {files}.",
             "다음 파일은 쿠버네티스 오브젝트가 없어서 건너뛰었습니다: {files}",
             files=few(skipped),
         ))

@@ -84,14 +84,14 @@ def read_texts(texts: Iterable[SourceText]) -> ObjectsRead:
                     reading.skipped[source.name] = None
                 else:
                     raise UnusableInput(localized(
-                        "{place}: this is no Kubernetes object; it needs apiVersion, kind and metadata.name",
+                        "{place}: this is not a Kubernetes object; it needs apiVersion, kind and metadata.name",
                         "{place}: 쿠버네티스 오브젝트가 아닙니다. apiVersion, kind, metadata.name이 필요합니다",
                         place=str(origin.place_of()),
                     ))
         if len(reading.objects) > MOST_OBJECTS:
             raise UnusableInput(localized(
-                "the input has more than {most} objects; leave out Events, or some namespaces",
-                "입력의 오브젝트가 {most}개를 넘습니다. Event나 일부 네임스페이스를 빼세요",
+                "the input has more than {most} objects; leave out Events or some namespaces",
+                "입력의 오브젝트가 {most}개를 넘습니다. 이벤트나 일부 네임스페이스를 빼세요",
                 most=MOST_OBJECTS,
             ))
     return reading
@@ -104,7 +104,7 @@ def _documents(source: SourceText, *, every_line: bool) -> list[Located]:
     except DocumentError as error:
         if "{{" in source.text and (found := _TEMPLATE.search(source.text)):
             raise UnusableInput(localized(
-                "{file} is a template of a Helm chart; check the output of `helm template` instead",
+                "{file} is a Helm chart template; check the output of `helm template` instead",
                 "{file}(은/는) Helm 차트의 템플릿입니다. `helm template`의 출력을 검사하세요",
                 file=str(FilePlace(source.name, source.text.count("\n", 0, found.start()) + 1)),
             )) from None

@@ -63,7 +63,7 @@ def sort_out(application: OwnApplication, kinds: Collection[str]) -> list[Docume
             objects.append(copy)
     if lost := [name for name, usable in nodes.items() if not usable]:
         application.assumptions.append(localized(
-            "These nodes are not Ready, and were left out with their Pods: {nodes}.",
+            "These nodes are not Ready, so they and their Pods were left out: {nodes}.",
             "다음 노드는 Ready가 아니어서 그 Pod와 함께 제외했습니다: {nodes}", nodes=few(lost),
         ))
     objects += _jobs_under_budgets(application.extras, objects)
@@ -162,7 +162,7 @@ def _keep_own_webhooks(application: OwnApplication, objects: Sequence[Object]) -
         configuration["webhooks"] = kept
     if outside:
         application.assumptions.append(localized(
-            "The servers of these webhooks are not in the input, and never fail here: {names}.",
+            "The servers for these webhooks are not in the input, so they never fail here: {names}.",
             "다음 웹훅의 서버는 입력에 없으므로 여기에서는 실패하지 않습니다: {names}", names=few(outside),
         ))
 

@@ -11,19 +11,19 @@ from orrery.cli.progress import Progress
 @click.command()
 @click.option(
     "--only", "only", multiple=True, metavar="ID",
-    help="Play this entry only, such as FLOW-01; may be repeated.",
+    help="Play only this entry, such as FLOW-01. May be repeated.",
 )
 @click.option(
     "--paced", is_flag=True,
     help="Play at the page's pace, with a simulated clock, and print how long each scene takes for viewers.",
 )
 def command(only: tuple[str, ...], paced: bool) -> int:
-    """Play every scene of the atlas without a browser, and count them.
+    """Play every atlas scene without a browser, and count how many pass.
 
-    The atlas is the page's index of concepts. Each entry has an id, a text, and a scene that shows the concept and
-    checks the result. Results go to stderr; the last line on stdout is the number of entries whose scenes passed, of
-    all concepts of the lecture. Four of them are about the class itself: for those the lecture's lesson is
-    played. The exit code is 1 if something failed.
+    The atlas is the page's index of concepts. Each entry has an id, a description, and a scene that shows the concept
+    and checks the result. Results go to stderr; the last line on stdout shows how many of the lecture's concepts
+    passed. Four concepts concern the class itself and are checked by playing the lecture. The exit code is 1 if
+    anything failed.
     """
     from orrery.teaching.lessons.class_concepts import IDS
     from orrery.teaching.scenes.atlas import ATLAS, TOTAL, by_scene, play, play_at_pace
@@ -31,7 +31,7 @@ def command(only: tuple[str, ...], paced: bool) -> int:
     for entry_id in only:
         if entry_id not in (*ATLAS, *IDS):
             raise click.BadParameter(
-                f"there is no entry '{entry_id}'; there are {_ranges([*ATLAS, *IDS])}.", param_hint="--only"
+                f"there is no entry '{entry_id}'; choose from {_ranges([*ATLAS, *IDS])}.", param_hint="--only"
             )
     scenes = by_scene([item for item in ATLAS.values() if not only or item.id in only])
     about_class = [entry_id for entry_id in IDS if not only or entry_id in only]

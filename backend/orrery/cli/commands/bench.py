@@ -19,62 +19,63 @@ QUICK_SCALE = 0.1  # of the scheduler's workloads and of the reads and hours for
 @click.argument("part", type=click.Choice(PARTS), required=False)
 @click.option(
     "--repetitions", type=click.IntRange(1, 99), default=5, show_default=True,
-    help="How often each side is measured; the median counts.",
+    help="How many times to measure each side. The median is reported.",
 )
-@click.option("--only", type=click.Choice(PARTS), help="Measure one part only: the same as naming it.")
+@click.option("--only", type=click.Choice(PARTS), help="Measure only this part (the same as passing PART).")
 @click.option(
     "--soak", type=click.FloatRange(0, 24 * 60), default=0.5, show_default=True, metavar="MINUTES",
-    help="How long to watch the page's memory; 30 gives a reliable figure, 0 skips it.",
+    help="How long to monitor the page's memory; 30 gives a reliable figure, 0 skips it.",
 )
 @click.option(
     "--workload", "workloads", multiple=True, metavar="NAME",
-    help="Run this workload of the scheduler only; may be repeated. 'Memory' measures the size of its state.",
+    help="Run only this scheduler workload. May be repeated. 'Memory' measures the size of the scheduler's state.",
 )
 @click.option(
     "--scale", type=click.FloatRange(0, 1, min_open=True),
-    help="Scale the Nodes and Pods of 'pods', 'check' and the scheduler, the reads and hours for memory, and the "
-    "server's long run. The requirements apply to 1, the default; with all parts the default is 0.1.",
+    help="Scale the benchmarks: Node and Pod counts for 'pods', 'check' and 'scheduler', reads and hours for 'memory', "
+    "and the long run for 'server'. The requirements apply at scale 1. The default is 1 for a single part and 0.1 when "
+    "running all parts.",
 )
 @click.option(
     "--check", is_flag=True,
-    help="Exit with 1 if the scheduler is too slow or needs too much memory.",
+    help="Exit with code 1 if the scheduler is too slow or needs too much memory.",
 )
 def command(
     part: str | None, repetitions: int, only: str | None, soak: float, workloads: tuple[str, ...], scale: float | None,
     check: bool,
 ) -> None:
-    """Measure speed, compared side by side on this machine.
+    """Run side-by-side benchmarks on this machine.
 
     \b
-    kernel    events a second of Orrery's kernel and of SimPy, on the same workloads
-    cluster   the idle default cluster: with and without its trace, and virtual seconds a second
-    pods      CPU time for starting one Pod, with 600 Pods on 20 workers and 6,000 on 200; takes minutes at full size
-    memory    of a run after 10,000 reads by etcd clients, and after four virtual hours with chaos; takes ten minutes
+    kernel    events per second in Orrery's kernel and in SimPy, on the same workloads
+    cluster   the idle default cluster: with and without its trace, and virtual seconds per second
+    pods      CPU time to start one Pod, with 600 Pods on 20 workers and 6,000 on 200; takes minutes at full size
+    memory    memory use after 10,000 reads by etcd clients, and after four virtual hours with chaos; takes ten minutes
               at full size
     etcd      writes through three members, the store and watches, compared with a simple prototype and a real etcd;
-              test runs of Raft a second
+              Raft test runs per second
     api       requests to one API server, compared with the first release: get, create, patch, a list of 5,000 Pods,
               and 1,000 watches
     scheduler kube-scheduler's twelve benchmark workloads, compared with the speeds that Kubernetes requires: decisions
               alone, and with API server, etcd and watches; memory. Takes minutes at full size
-    server    the delay of 300 viewers and voters, answers beside a busy run, and actions in the past of a long run
+    server    latency with 300 viewers and voters, while another run is busy, and when branching from a long run
     laptop    memory and CPU time of a server after an hour of rollouts, with a class of 40, and after a crash; takes
               ten minutes at full size
-    check     'orrery check' of a shop, and of a dump with 50 nodes; takes a quarter of an hour at full size
+    check     'orrery check' on a shop and on a dump with 50 nodes; takes a quarter of an hour at full size
     browser   the page in a real Chromium: first paint, idle load, clicks, a recorded hour, memory; and with 500 Pods
               on 50 nodes and 300 messages in flight, compared with a simple SVG page
-    clicks    how soon the page acknowledges a click, and sorts or filters 1,500 Pods
-    lessons   the lecture in Chromium: preparing it, each key, going live, the handout and the HTML file
-    site      a static site in Chromium: download, start, a lesson, speed, memory. Needs what 'orrery site' needs
+    clicks    how quickly the page acknowledges a click, and sorts or filters 1,500 Pods
+    lessons   the lecture in Chromium: preparing it, key presses, going live, the handout and the HTML file
+    site      a static site in Chromium: download, start, a lesson, speed, memory. Same setup as 'orrery site'
     class     a server with 300 scripted students and three browsers whose clusters run in the browser; takes six
-              minutes, and only runs when it is named
+              minutes, and runs only when requested
 
-    Both sides are measured in turn, and the median counts. Compare the ratios: the figures depend on the machine and on
-    what else it does. Takes about two minutes without the browser.
+    Both sides are measured in turn, and the median is reported. Compare the ratios, because absolute figures depend on
+    the machine and its load. The command takes about two minutes without the browser.
     """
     only = part or only
     if check and only not in (None, "scheduler"):
-        raise click.UsageError(f"--check needs the scheduler, but only {only} is measured.")
+        raise click.UsageError(f"--check applies to the scheduler, but only {only} is being measured.")
     missed: list[str] = []
     if only is None:
         scale = scale or QUICK_SCALE
@@ -107,13 +108,13 @@ def _kernel(repetitions: int, progress: Progress) -> str:
     from orrery.bench import kernel_speed
 
     try:
-        rows = kernel_speed.measure(repetitions, lambda: progress.say("measuring the kernel and SimPy in turns ..."))
+        rows = kernel_speed.measure(repetitions, lambda: progress.say("measuring the kernel and SimPy in turn ..."))
     except ModuleNotFoundError as missing:
         if missing.name != "simpy":
             raise
         raise click.ClickException(
-            "SimPy, with which the kernel is compared, is not installed: run 'pip install simpy', or 'make bench' in a "
-            "checkout; 'orrery bench cluster' does not need it."
+            "SimPy, the baseline for the kernel, is not installed: run 'pip install simpy', or 'make bench' in a "
+            "checkout ('orrery bench cluster' works without it)."
         ) from None
     return measure.table("Kernel", "Orrery", "SimPy", rows)
 
@@ -136,7 +137,7 @@ def _pods(scale: float, progress: Progress) -> str:
         rows = pod_start.measure(scale, progress.say)
     except pod_start.PodsNotReady as error:
         return f"Starting a Pod: not measured: {error}."
-    return measure.table("CPU time for starting a Pod, scaled to the machine of the stored figures", "limit",
+    return measure.table("CPU time to start a Pod, scaled to the reference machine", "limit",
                          "measured", rows)
 
 
@@ -156,12 +157,12 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
     figures = etcd_speed.measure_all(repetitions, report)
     before = measure.read_baseline(etcd_speed.BASELINE)
     rows = measure.beside_baseline(etcd_speed.FIGURES, figures, before)
-    yield measure.table("etcd, compared with the simple prototype before the first release", "now", "then", rows)
+    yield measure.table("etcd, compared with a simple early prototype", "now", "then", rows)
     target_row = measure.BenchRow(*etcd_speed.raft_tests_beside_target(figures, before), target=1)
     yield measure.table("Raft under random faults: tests per second, compared with the target",
                         "this core", "wanted", [target_row])
     try:
-        progress.say("a real etcd of three members ...")
+        progress.say("measuring a real three-member etcd ...")
         real = etcd_real.measure_all()
     except (etcd_real.NoEtcd, OSError) as error:
         yield f"etcd, real: not measured: {error}."
@@ -170,7 +171,7 @@ def _etcd(repetitions: int, progress: Progress) -> Iterator[str]:
     figures["reads"] = count / took_s
     titles = etcd_speed.FIGURES | {"reads": ("ranges of 50 keys of 20,000 by three members, 32 clients", "ranges/s")}
     yield measure.table(
-        "etcd, simulated in one process by its core's time, beside a real one over gRPC and a real disk by the wall's",
+        "etcd, simulated in one process (CPU time), compared with a real etcd using gRPC and a disk (wall-clock time)",
         "simulated", "real", [measure.BenchRow(*titles[name], figures[name], figure) for name, figure in real.items()],
     )
 
@@ -182,7 +183,7 @@ def _api(repetitions: int, progress: Progress) -> str:
     figures = api_speed.measure_all(repetitions, lambda: progress.say("measuring it again ..."))
     before = measure.read_baseline(api_speed.BASELINE)
     rows = measure.beside_baseline(api_speed.FIGURES, figures, before)
-    return measure.table(f"API server, beside {before['of']}", "now", "then", rows)
+    return measure.table(f"API server, compared with {before['of']}", "now", "then", rows)
 
 
 def _scheduler(
@@ -198,7 +199,7 @@ def _scheduler(
         chosen = scheduler_speed.chosen(named, scale) if named or not workloads else []
     except KeyError as unknown:
         known = ", ".join([*(workload.name for workload in WORKLOADS), memory])
-        raise click.BadParameter(f"no workload {unknown}; there are {known}", param_hint="--workload") from None
+        raise click.BadParameter(f"no workload {unknown}; choose from {known}", param_hint="--workload") from None
     yield f"Scheduler, kube-scheduler's own workloads{'' if scale == 1 else f', at {scale:g} times their size'}"
     if chosen:
         yield scheduler_speed.heading()
@@ -254,7 +255,7 @@ def _in_chromium(title: str, tables: Callable[[Any], Iterator[str]]) -> Iterator
     except ModuleNotFoundError as missing:
         if missing.name != "playwright":
             raise
-        yield f"{title}: not measured, since Playwright is not installed; 'make bench-browser' in a checkout has it."
+        yield f"{title}: not measured, since Playwright is not installed; run 'make bench-browser' in a checkout."
     except (OSError, SiteError) as error:
         yield f"{title}: not measured: {error}."
 

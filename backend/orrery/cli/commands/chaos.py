@@ -26,39 +26,39 @@ INTERRUPTED = 130
 @click.option("--seeds", type=click.IntRange(1, 10_000_000), default=200, show_default=True, help="The number of runs.")
 @click.option("--first", type=Seed(), default=0, show_default=True, help="The first seed.")
 @click.option("--members", type=click.IntRange(1, 7), default=3, show_default=True,
-              help="The number of Raft or etcd members, of API servers, or of control planes.")
-@click.option("--mutants", is_flag=True, help="Check the tests themselves: plant bugs, and find each.")
+              help="The number of Raft members, etcd members, API servers or control plane nodes.")
+@click.option("--mutants", is_flag=True, help="Check the tests themselves by planting bugs that they must find.")
 @click.option("--sizes", is_flag=True, help="Compare how many failures clusters of 1 to 7 members survive.")
 @click.option("--jobs", type=click.IntRange(1, 256), default=None, help="Cores to use. Default: all.")
 @ray_option("Run the seeds on all CPUs of the Ray cluster at this address.")
 def command(
     profile: str, seeds: int, first: int, members: int, jobs: int | None, mutants: bool, sizes: bool, ray: str | None
 ) -> int:
-    """Test a part of the cluster with random faults, one run for each seed, and check the results.
+    """Test part of the cluster with random faults, one run per seed, and check the results.
 
     \b
-    raft      Raft alone, 30 virtual seconds a seed: crashes (also during writes, snapshots and membership changes),
-              torn writes, pauses, partitions (also one-way), lost, duplicated and reordered messages, slow disks,
+    raft      Raft alone, 30 virtual seconds per seed: crashes (even during writes, snapshots and membership changes),
+              torn writes, pauses, partitions (even one-way), lost, duplicated and reordered messages, slow disks,
               clocks that run fast or slow, membership changes, leadership transfers, snapshots
-    etcd      etcd members and several clients, 22 virtual seconds a seed: faults of hosts, processes, links, disks and
-              clocks. Histories of keys must be linearizable, watches complete and in order, leases correct
+    etcd      etcd members and several clients, 22 virtual seconds per seed: faults in hosts, processes, links, disks,
+              and clocks. Key histories must be linearizable, watches complete and in order, leases correct
     scheduler queue, cache and scheduling cycle while Pods and Nodes come, go and change and bindings fail. Every filter
-              result and score is computed again with simple formulas, and no Pod may wait that fits on a node
-    api       API servers with their etcd members and clients, 8 virtual seconds a seed: crashes, pauses and network
+              result and score is recomputed with simple formulas, and no Pod may stay pending if it fits on a node
+    api       API servers with their etcd members and clients, 8 virtual seconds per seed: crashes, pauses and network
               faults. No acknowledged write may be lost, watches must be complete and in order, informers must agree
               with etcd, and random roles and bindings must allow exactly what a simple model allows
-    cluster   a whole cluster, whose workloads people change while any component, machine or link fails for up to 400
+    cluster   a whole cluster whose workloads are edited while any component, machine or link fails for up to 400
               virtual seconds. No address, volume or Pod may have two owners, evictions must respect budgets, and after
-              the last fault every workload, endpoint and kube-proxy rule must be right again
-    diagnosis the demo shop or a random application meets one to three faults, wrong edits and repairs. What the page is
-              told must agree with real requests from the clients, an outage must shrink without the inputs that are
+              the last fault every workload, endpoint and kube-proxy rule must be correct again
+    diagnosis the demo shop or a random application undergoes one to three faults, bad edits and repairs. What the page
+              shows must match the results of real client requests, an outage must shrink without the inputs that are
               blamed for it, "Try again" must help, and a countdown must end with its event or be withdrawn for a reason
 
-    A failure is run again with fewer and fewer faults. The smallest set that still fails is printed, and the exit code
-    is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
+    A failing run is repeated with fewer and fewer faults. The smallest set that still fails is printed, and the exit
+    code is 1. Ctrl-C stops with a summary. The same seed gives the same run on any machine.
 
     --mutants checks the tests themselves: each planted bug must be found, by a schedule written for it or by random
-    runs (at most --seeds), and as many runs without bugs must pass.
+    runs (at most --seeds), and the same number of runs without bugs must pass.
     """
     if ray and (jobs or mutants or sizes):
         raise click.UsageError("--ray cannot be used together with --jobs, --mutants or --sizes.")
@@ -127,7 +127,7 @@ def summary(run: campaign.Campaign) -> list[str]:
     of = f" of {run.seeds:,} (interrupted)" if run.interrupted else ""
     speed = f"{tally.seeds / run.wall_s:,.1f} a second" if run.wall_s else ""
     if run.cpu_s:
-        speed += f", {tally.seeds / run.cpu_s:,.1f} a second a core"
+        speed += f", {tally.seeds / run.cpu_s:,.1f} per second per core"
     members = "" if run.profile == "scheduler" else f", {run.members} members"
     lines = [f"{run.profile}: {tally.seeds:,} seeds{of}{members}: {speed}"]
     lines += ["what happened      " + _counts(tally.facts), "faults injected    " + _counts(tally.injected)]
@@ -143,7 +143,7 @@ def shown(profile: str, members: int, seed: int) -> list[str]:
     lines = ["", f"seed {seed}: {failure.broken[0].invariant}: {failure.broken[0].text}"]
     lines.append(f"  {len(failure.script)} of {failure.whole} faults are enough:")
     lines += [f"    {fault}" for fault in failure.script]
-    lines.append(f"  again: orrery chaos --profile {profile} --members {members} --first {seed} --seeds 1")
+    lines.append(f"  to reproduce: orrery chaos --profile {profile} --members {members} --first {seed} --seeds 1")
     return lines + _replay_lines(failure, members, profile) if profile in REPLAYABLE else lines
 
 
@@ -155,10 +155,10 @@ def _replay_lines(failure: MinimalFailure, members: int, profile: str) -> list[s
     run = replay_failure(failure, members, profile)
     code = to_code(run.document)
     if len(code) > MAX_LINK:
-        return ["  (no link: the run has too many inputs for an address)"]
+        return ["  (no link: the run has too many inputs to fit in a URL)"]
     lines = [f"  in the browser, while 'orrery serve' runs: http://127.0.0.1:{PAGE_PORT}/#run={code}"]
     which = "these faults" if run.faults == len(failure.script) else f"all {run.faults} faults of the seed"
-    lines.append(f"    It plays {which} at the same times on a whole cluster; other messages are different.")
+    lines.append(f"    The link injects {which} at the same times on a whole cluster; other messages will differ.")
     lines += [f"    Difference: {note}." for note in run.notes]
     if run.broken:
         lines += [f"    {broken.invariant} is violated there too: {broken.text}" for broken in run.broken]

@@ -27,24 +27,25 @@ NOT_CHECKABLE = 2
 @click.argument("paths", nargs=-1, required=True, metavar="PATH...")
 @click.option(
     "--config", type=click.Path(path_type=Path), metavar="FILE",
-    help="The cluster for manifests: Orrery's Cluster. Default: three zones, with room for everything.",
+    help="An Orrery Cluster file to run the manifests on. Default: three zones with enough capacity for everything.",
 )
 @click.option("-o", "--output", type=click.Choice(["table", "json", "junit", "sarif"]), default="table",
               show_default=True, help="The output format.")
 @click.option(
     "--fail-on", default="error", show_default=True, metavar="LIST",
-    help="Which findings give exit code 1, with commas: error, warning or note (each with the worse ones), causes such "
-    "as one-replica, not-checked, or never.",
+    help="A comma-separated list of the findings that cause exit code 1: a minimum severity (error, warning or note), "
+    "a cause such as one-replica, not-checked, or never.",
 )
 @click.option("--placements", type=click.IntRange(1, MOST_PLACEMENTS), default=3, show_default=True,
-              help="In how many ways the Pods of manifests are placed. A dump has its own placement.")
+              help="How many different Pod placements to try for manifests. A dump uses its existing placement.")
 @click.option(
-    "--in-place", is_flag=True, help="An upgrade drains each node and keeps it, instead of adding a new one first."
+    "--in-place", is_flag=True, help="Upgrade each node in place instead of adding a replacement first."
 )
-@click.option("--quick", is_flag=True, help="Try only a sample of the failures, in one placement, and no fixes.")
+@click.option("--quick", is_flag=True, help="Try only a sample of the failures, with one placement and no fixes.")
 @click.option("--fixes", type=click.IntRange(0), metavar="N",
-              help="For how many findings a fix is tried, the worst first.  [default: 40; with --quick 0]")
-@click.option("--jobs", type=click.IntRange(1, 1024), metavar="N", help="Failures at a time.  [default: all cores]")
+              help="How many findings to try fixes for, starting with the worst.  [default: 40; 0 with --quick]")
+@click.option("--jobs", type=click.IntRange(1, 1024), metavar="N", help="How many failures to simulate in parallel.  "
+              "[default: all cores]")
 @ray_option("Try the failures on all CPUs of the Ray cluster at this address.")
 def command(
     paths: tuple[str, ...], config: Path | None, output: str, fail_on: str, placements: int, in_place: bool,
@@ -53,20 +54,20 @@ def command(
 ) -> int:
     """Find out what would break your own application.
 
-    PATH is a file or folder with manifests or a dump of a cluster, or - for standard input. On copies of a simulated
-    cluster, each node and each zone is lost, each node is drained, all nodes are upgraded, and each workload is rolled
-    out. The report says which Services are down and for how long, why, and which patch has helped. No real cluster is
-    contacted, and the values of Secrets are replaced while they are read.
+    PATH is a file or folder containing manifests or a cluster dump, or - for standard input. Using copies of a
+    simulated cluster, Orrery takes down each node and zone, drains each node, upgrades all nodes, and rolls out each
+    workload. The report shows which Services went down, for how long and why, and which patch helped. No real cluster
+    is contacted, and Secret values are replaced as they are read.
 
     \b
       orrery check deploy/
       helm template shop ./chart | orrery check - -o sarif
       orrery check deploy/ check.yaml --fail-on warning
 
-    A document of the kind Check gives start-up times and dependencies, and accepts known outages: see
+    Use a Check document to declare start-up times and dependencies and to accept known outages: see
     docs/guides/check.md.
 
-    The exit code is 0 without findings that count, 1 with them, and 2 if the input could not be checked.
+    The exit code is 0 if no findings match --fail-on, 1 if any do, and 2 if the input could not be checked.
     """
     from orrery.check.checking import check
     from orrery.check.formats.parts import ReportContext, printable
@@ -112,7 +113,7 @@ def _fail_on(text: str) -> list[str]:
     known, words = (*SEVERITIES, NOT_CHECKED, "never", *CAUSES), [word.strip() for word in text.split(",")]
     for word in words:
         if word not in known:
-            raise click.BadParameter(f"'{word}' is none of {', '.join(known)}.", param_hint="--fail-on")
+            raise click.BadParameter(f"'{word}' is not one of {', '.join(known)}.", param_hint="--fail-on")
     return words
 
 

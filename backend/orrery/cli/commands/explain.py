@@ -23,7 +23,7 @@ MAX_OBJECTS = 512 << 20  # bytes of one file
 @click.command()
 @click.option(
     "-f", "--filename", "files", multiple=True, required=True, metavar="FILE",
-    help="Nodes, Pods and other objects, as `kubectl get -o yaml` prints them; a folder; or - for standard input. "
+    help="A file or folder of Nodes, Pods and other objects in `kubectl get -o yaml` format, or - for standard input. "
     "Several files can follow one -f.",
 )
 @click.argument("more_files", nargs=-1, metavar="[FILE]...")
@@ -34,12 +34,12 @@ MAX_OBJECTS = 512 << 20  # bytes of one file
 @plugin_option
 @click.option(
     "--scheduler", metavar="NAME",
-    help="Only the Pods with this schedulerName; if there are none, those of the default scheduler. Without --config, "
-    "the default profile gets this name.",
+    help="Explain only Pods with this schedulerName, or the default scheduler's Pods if none match. Without --config, "
+    "the default profile takes this name.",
 )
 @click.option(
     "-o", "--output", type=click.Choice(["table", "json", "yaml"]), default="table", show_default=True,
-    help="The output format. JSON and YAML are a list with one entry per Pod.",
+    help="The output format. JSON and YAML produce a list with one entry per Pod.",
 )
 def command(
     files: tuple[str, ...], more_files: tuple[str, ...], config_file: Path | None, plugins: tuple[Path, ...],
@@ -47,18 +47,18 @@ def command(
 ) -> None:
     """Explain where Pods would be scheduled, and why, without a cluster.
 
-    Every Pod without a node is scheduled in the order of the scheduler's queue: by priority, then by age. Each one that
-    gets a node uses resources there for the next. A Deployment, StatefulSet or Job that was not applied yet stands for
-    the Pods that it would create.
+    Every Pod without a node is scheduled in queue order: by priority, then by age. Each Pod that is placed leaves fewer
+    resources for the next. A Deployment, StatefulSet or Job that has not been applied yet is treated as the Pods it
+    would create.
 
     \b
       kubectl get nodes,ns,pods,deploy,rs,quota,limits,pdb,pvc,pv,sc -A -o yaml | orrery explain -f -
       orrery explain -f cluster.yaml -f new-pod.yaml --config scheduler.yaml -o json
 
     The scheduler uses Nodes, Pods, Namespaces, Services, ReplicaSets, PriorityClasses, PodDisruptionBudgets,
-    RuntimeClasses and storage objects. A new Pod that a ResourceQuota, a LimitRange or Pod Security refuses gets no
-    node. For a Pod without a node, the output names the causes, and changes that would make it fit; each was tried.
-    If nodes have equal totals, the real scheduler picks one at random; this command picks the first. Extenders in the
+    RuntimeClasses and storage objects. A new Pod is not scheduled if a ResourceQuota, a LimitRange or Pod Security
+    rejects it. If a Pod cannot be placed, the output explains why and lists tested changes that would make it fit. If
+    nodes tie for the best score, the real scheduler picks one at random; this command picks the first. Extenders in the
     configuration are called over HTTP.
     """
     from orrery.scheduler.explainer.decisions import decide_pending
@@ -68,7 +68,7 @@ def command(
     shown = list(decide_pending(cluster, options, scheduler))
     if scheduler is not None and cluster.pending and not shown:
         others = ", ".join(dict.fromkeys(pod.scheduler_name for pod in cluster.pending))
-        cluster.warn(f"No pending Pod has the schedulerName {scheduler}; the pending ones have {others}.")
+        cluster.warn(f"No pending Pod has the schedulerName {scheduler}; the pending Pods use {others}.")
     for warning in cluster.warnings:
         click.echo(f"orrery: {warning}", err=True)
     if output == "table":
@@ -160,7 +160,7 @@ def _read(objects: "list[LocatedObject]") -> "OfflineCluster":
     from orrery.scheduler.explainer.cluster import ObjectError, read_cluster
 
     if not objects:
-        raise click.ClickException("there are no objects in the input: it needs Nodes and Pods.")
+        raise click.ClickException("there are no objects in the input: provide Nodes and Pods.")
     try:
         return read_cluster(objects)
     except ObjectError as error:

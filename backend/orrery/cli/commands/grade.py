@@ -18,17 +18,17 @@ if TYPE_CHECKING:
 @click.command()
 @click.argument("files", nargs=-1, required=True)
 @click.option("--lesson", type=click.Path(path_type=Path),
-              help="The lesson or exercise that was set. Without it: the exercises or the exam that come with Orrery.")
+              help="The lesson or exercise you assigned. Default: Orrery's built-in exercises or exam.")
 @click.option("--exercise", "names", multiple=True, metavar="ID",
-              help="Grade only this exercise. Repeat it for each one that was set.")
+              help="Grade only this exercise. Repeat the option for each exercise you assigned.")
 @click.option("--csv", "csv_file", type=click.Path(path_type=Path, dir_okay=False),
-              help="Where to write a column for each goal, and the hints used. Without it: a new file, grades.csv or "
-                   "grades-2.csv and so on.")
+              help="Where to write the detailed results, including each goal and the hints used. Default: a new file "
+                   "named grades.csv, grades-2.csv and so on.")
 @click.option("--gradebook", type=click.Path(path_type=Path, dir_okay=False),
-              help="Also write a CSV to import into a gradebook: a row for each student's id, and a column for each "
-                   "exercise that was set.")
+              help="Also write a CSV to import into a gradebook, with one row per student ID and one column per "
+                   "assigned exercise.")
 @click.option("--cpu-minutes", type=click.FloatRange(0, 10_000, min_open=True), default=15.0, show_default=True,
-              help="The CPU time for one file; an attempt gets at most a third of it.")
+              help="The CPU time limit per file. A single attempt may use up to a third of it.")
 @ray_option("Grade on all CPUs of the Ray cluster at this address.")
 def command(
     files: tuple[str, ...], lesson: Path | None, names: tuple[str, ...], csv_file: Path | None, gradebook: Path | None,
@@ -36,10 +36,10 @@ def command(
 ) -> int:
     """Grade hand-ins: files, links, or files that contain a link.
 
-    Each student's actions are repeated on the lesson's own start and goals, so results that a file claims earn nothing.
-    The best attempt at each exercise counts. One in which a rule was broken has no points, nor has practice if the
-    lesson is an exam. The exit code is 1 if a file cannot be read or is not from that exam, or if a goal could not be
-    checked.
+    Each student's actions are replayed against the lesson's own starting state and goals, so any results claimed in the
+    file are ignored. The best attempt at each exercise counts. An attempt that breaks a rule earns no points, and
+    practice attempts do not count towards an exam. The exit code is 1 if a file cannot be read or is not from that
+    exam, or if a goal could not be checked.
     """
     from orrery.cli import campaign, grade_tables, grades
     from orrery.cli.grade_replays import grade_all
@@ -47,7 +47,7 @@ def command(
     from orrery.teaching.lessons.spreadsheet import spreadsheet
 
     if not cpu_minutes > 0:
-        raise click.ClickException(f"--cpu-minutes {cpu_minutes}: give a number, such as 30.")
+        raise click.ClickException(f"--cpu-minutes {cpu_minutes}: specify a number, such as 30.")
     given = _lesson_at(lesson) if lesson is not None else None
     _check_target("--csv", csv_file, [*files, lesson])
     _check_target("--gradebook", gradebook, [*files, lesson, csv_file])
@@ -67,7 +67,10 @@ def command(
         is_exam = given.exam if given is not None else any(each.exam for each in graded)
         if given is None and not names and not is_exam:
             exercises = {name: each for name, each in exercises.items() if any(name in one.grades for one in graded)}
-            click.echo("Without --lesson or --exercise, the gradebook has the exercises that somebody has begun.")
+            click.echo(
+                "Without --lesson or --exercise, the gradebook includes every exercise that at least one student "
+                "started."
+            )
         gradebook.write_bytes(spreadsheet(grade_tables.gradebook_rows(graded, exercises, is_exam=is_exam)))
         click.echo(f"Wrote {gradebook}.")
     return int(any(each.has_problem for each in graded))
@@ -82,7 +85,7 @@ def _lesson_at(path: Path) -> "Lesson":
     except LessonError as error:
         raise click.ClickException(f"{path}: {error}.") from None
     if not found.exercises:
-        raise click.ClickException(f"{path} has no exercises: name the lesson that was set.")
+        raise click.ClickException(f"{path} has no exercises: specify the lesson you assigned.")
     return found
 
 
@@ -95,7 +98,7 @@ def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequen
     known = {each.id: each for each in (given.exercises.values() if given is not None else built_in_exercises())}
     for name in names:
         if name not in known:
-            raise click.ClickException(f"--exercise {name}: there is no such exercise; there are {', '.join(known)}.")
+            raise click.ClickException(f"--exercise {name}: there is no such exercise; choose from {', '.join(known)}.")
     for file in files:
         is_built_in = bool(file.exam) and (given is None or given in built_in_exams().values())
         exams = (*built_in_exams().values(), built_in(EARLIER_EXAM).lesson) if is_built_in else ()
@@ -105,7 +108,7 @@ def _assign(files: Sequence["GradedFile"], given: "Lesson | None", names: Sequen
         grades.assign(file, chosen, lesson if lesson is not None and lesson.exam else None)
         if file.exam and lesson is None and not names:
             file.most = None
-            file.notes.append(f"from the exam '{file.exam[:100]}': name its file with --lesson")
+            file.notes.append(f"from the exam '{file.exam[:100]}': specify its file with --lesson")
     read = [file for file in files if file.hand_in is not None] or files
     return {name: each for file in read for name, each in file.exercises.items()}
 
@@ -117,7 +120,8 @@ def _check_is_known(files: Sequence["GradedFile"], *, has_names: bool) -> None:
         is_unknown = not has_names and (file.most is None or len(file.attempts) < len(hand_in.attempts))
         if is_unknown or file.exam != read[0][0].exam:
             raise click.ClickException(
-                f"--gradebook: it is not clear what was set for {file.source}: name the lesson or exam with --lesson."
+                f"--gradebook: cannot tell which assignment {file.source} belongs to; specify the lesson or exam with "
+                "--lesson."
             )
 
 

@@ -38,21 +38,20 @@ current-context: failed
     "--branch",
     default="",
     metavar="ID",
-    help="A branch's own address, such as b2.  [default: the branch that "
-    "real clients use, which can be changed in the page]",
+    help="Connect to a specific branch, such as b2.  [default: the branch selected on the page for real clients]",
 )
 def command(host: str, port: int, branch: str) -> None:
     """Print the kubeconfig of the running server, for kubectl, helm and client libraries.
 
-    It contains the address of the server's Kubernetes API, its certificate authority and an administrator's token: keep
-    it secret.
+    It contains the address of the server's Kubernetes API, its certificate authority and an administrator's token, so
+    keep it secret.
 
     \b
       orrery kubeconfig > orrery.kubeconfig
       kubectl --kubeconfig orrery.kubeconfig get nodes -o wide
 
-    If no server answers, the exit code is 2. A file then gets a kubeconfig with which kubectl stops at once; with an
-    empty file, kubectl would ask localhost:8080.
+    If no server responds, the exit code is 2. Redirected output then contains a kubeconfig that makes kubectl fail
+    immediately, because an empty file would make kubectl fall back to localhost:8080.
     """
     try:
         text = _download(host, port, branch)
@@ -75,15 +74,18 @@ def _download(host: str, port: int, branch: str) -> str:
             raise click.ClickException(f"{address} has no branch '{branch}' that is ready.") from None
         if error.code == 403:
             raise click.ClickException(
-                f"{address} has a class: download the kubeconfig of your branch at the top of the page."
+                f"{address} is hosting a class: download your branch's kubeconfig from the top of the page."
             ) from None
         raise click.ClickException(
-            f"{address} answered {error.code}: it is not an Orrery server, or not one of this version."
+            f"{address} returned {error.code}: it is not an Orrery server, or it runs a different version."
         ) from None
     except (OSError, ValueError, http.client.HTTPException):
         raise click.ClickException(
-            f"no Orrery server answers on {address}: start one with 'orrery serve', or name its port with --port."
+            f"no Orrery server is responding at {address}: start one with 'orrery serve', or specify its port with "
+            "--port."
         ) from None
     if not text.startswith("apiVersion: v1"):
-        raise click.ClickException(f"what answers on {address} is not an Orrery server: name its port with --port.")
+        raise click.ClickException(
+            f"the program at {address} is not an Orrery server: specify the correct port with --port."
+        )
     return text

@@ -10,8 +10,8 @@ from orrery.cli.progress import Progress
 
 SCHEMA_FILE = "lesson.schema.json"
 SHORT_FORMS = (
-    "For pod:UID write app=NAME or pod/NAME, for host:NAME the name, for request:EVENT 'request', "
-    "and for a Service, claim, quota or autoscaler KIND/NAME."
+    "Write app=NAME or pod/NAME for pod:UID, just the name for host:NAME, 'request' for request:EVENT, and KIND/NAME "
+    "for a Service, claim, quota or autoscaler."
 )
 TOO_LONG = 1.15  # of the planned duration
 CLIP_SCALES = {"1280x720": 1, "1920x1080": 1.5}
@@ -20,20 +20,20 @@ OTHER_VIDEOS = (".avi", ".m4v", ".mkv", ".mov", ".mpeg", ".mpg", ".webm", ".wmv"
 
 @click.group()
 def command() -> None:
-    """Write, check, prepare and export lessons. docs/reference/lessons.md describes the file."""
+    """Write, check, prepare and export lessons. See docs/reference/lessons.md for the file format."""
 
 
 @command.command()
 @click.argument("file", type=click.Path(path_type=Path), default="lesson.yaml")
 def new(file: Path) -> None:
-    """Write a small commented lesson to FILE (lesson.yaml), and its JSON Schema beside it, for editors."""
+    """Write a short, commented example lesson to FILE (default: lesson.yaml), plus a JSON Schema for your editor."""
     from orrery.teaching.lessons.library import EXAMPLE
 
     try:
         with file.open("x", encoding="utf-8") as written:
             written.write(f"# yaml-language-server: $schema={SCHEMA_FILE}\n{EXAMPLE.read_text(encoding='utf-8')}")
     except FileExistsError:
-        raise click.ClickException(f"{file} exists already: name another file.") from None
+        raise click.ClickException(f"{file} already exists: choose a different file name.") from None
     except OSError:
         if file.is_file():
             file.unlink()
@@ -45,7 +45,7 @@ def new(file: Path) -> None:
 @command.command()
 @click.argument("name", required=False)
 def names(name: str | None) -> None:
-    """List the scenes and pictures. With a NAME: that scene's captions, or that picture's special subjects."""
+    """List the scenes and pictures. With NAME, show that scene's captions or that picture's special subjects."""
     from orrery.teaching.pictures import PICTURES
     from orrery.teaching.scenes import SCENES
     from orrery.teaching.scenes.scene import Say
@@ -53,9 +53,9 @@ def names(name: str | None) -> None:
     if name is None:
         click.echo("\n".join(f"scene: {scene.id:<24}{scene.title}" for scene in SCENES.values()))
         click.echo("\n".join(f"show:  {each:<24}{picture.title}" for each, picture in PICTURES.items()))
-        click.echo("'orrery lesson names NAME' tells more about one.")
+        click.echo("Run 'orrery lesson names NAME' for details.")
     elif name not in SCENES and name not in PICTURES:
-        raise click.ClickException(f"{name} is no scene or picture: 'orrery lesson names' lists them.")
+        raise click.ClickException(f"{name} is not a scene or picture: 'orrery lesson names' lists them.")
     if name in SCENES:
         said = [step.text for step in SCENES[name].steps if isinstance(step, Say)]
         click.echo("\n".join([f"scene: {name}", *(f"  {at}. {text}" for at, text in enumerate(said, 1))]))
@@ -66,29 +66,29 @@ def names(name: str | None) -> None:
 
 @command.command()
 def schema() -> None:
-    """Print the JSON Schema of lessons."""
+    """Print the JSON Schema for lesson files."""
     click.echo(_schema(), nl=False)
 
 
 @command.command()
 @click.argument("file", type=click.Path(path_type=Path))
 @click.option("--seeds", type=click.IntRange(0, 100), default=3, show_default=True,
-              help="With how many seeds to play it. 0: only read it, and check its fields.")
+              help="How many seeds to play it with. Use 0 to validate the file without playing it.")
 def check(file: Path, seeds: int) -> int:
     """Play a lesson without a browser, and print its mistakes and the duration of each part.
 
-    FILE may also be a built-in lesson: lecture, raft or scheduling. Every question must have exactly one right option,
-    the same with each seed. The branches of wrong options and the rows of tables are played too. It warns if one
-    position, or the longest option, is usually right.
+    FILE may also be a built-in lesson: lecture, raft or scheduling. Every question must have exactly one correct
+    option, which must be the same for every seed. Table rows and the branches for wrong options are played too. You get
+    a warning if the correct option is usually in the same position or is usually the longest.
 
-    For an exercise, in a lesson or by its own file or id, it proves that the start and waiting alone fail, that every
-    solution passes, and that every cheat fails. Of a chapter it plays each step with its solutions and its usual
-    mistakes; FILE may be 'course', for the built-in chapters.
+    An exercise can be part of a lesson, or you can pass its file or id. The command verifies that the exercise is not
+    solved at the start or just by waiting, that every solution passes, and that every cheat fails. For a chapter, it
+    plays each step with its solutions and common mistakes. Pass 'course' to check the built-in chapters.
 
-    Every expression may use only fields that exist, and names that one of the runs had.
+    Expressions may refer only to fields that exist and to names that occur in at least one run.
 
-    A duration is an estimate: the time in which the pictures move, captions and notes read aloud, and the time for
-    votes and tables. The exit code is 1 if there is a mistake.
+    Durations are estimates that allow for animations, votes, tables, and reading the captions and notes aloud. The exit
+    code is 1 if there is a mistake.
     """
     from orrery.cli.lesson_check import check_lesson, mistakes_without_playing
     from orrery.teaching.lessons.format import in_both
@@ -101,7 +101,7 @@ def check(file: Path, seeds: int) -> int:
         return 1
     if not seeds:
         found = sorted(read.mistake(place, text) for place, text in mistakes_without_playing(read.lesson))
-        click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in found) or f"{file} can be read.")
+        click.echo("\n".join(f"{file}: {mistake.sentence}" for mistake in found) or f"{file} is well formed.")
         return int(bool(found))
     with Progress() as progress:
         report = check_lesson(read.lesson, range(1, seeds + 1), progress)
@@ -109,7 +109,7 @@ def check(file: Path, seeds: int) -> int:
     for part, seconds in zip(read.lesson.parts, report.seconds, strict=True):
         note = "  (longer than planned)" if seconds > 60 * part.minutes * TOO_LONG else ""
         click.echo(f"{part.minutes:3g} min  {seconds / 60:5.1f} min  {in_both(part.title).en}{note}")
-    click.echo(f"{sum(part.minutes for part in read.lesson.parts):3g} min  {sum(report.seconds) / 60:5.1f} min  in all")
+    click.echo(f"{sum(part.minutes for part in read.lesson.parts):3g} min  {sum(report.seconds) / 60:5.1f} min  total")
     for mistake in sorted(read.mistake(place, text) for place, text in report.mistakes):
         click.echo(f"{file}: {mistake.sentence}")
     for warning in report.warnings:
@@ -124,12 +124,12 @@ def check(file: Path, seeds: int) -> int:
 @click.option("--scenes", "with_scenes", is_flag=True, help="Prepare all scenes too.")
 @seed_option
 def prepare(files: tuple[Path, ...], with_scenes: bool, seed: int) -> None:
-    """Simulate lessons beforehand, so that no step has to wait in class. Use the same --seed as for 'orrery serve'.
+    """Simulate lessons in advance so that steps load instantly in class. Use the same --seed as for 'orrery serve'.
 
-    FILE may also be a built-in lesson: lecture, raft or scheduling. Without one, these three are prepared.
+    FILE may also be a built-in lesson: lecture, raft or scheduling. By default, all three are prepared.
 
-    The recordings are kept in ~/.cache/orrery/sections, up to 500 MB. A section is simulated again when it changes,
-    and after an update of Orrery.
+    The recordings are kept in ~/.cache/orrery/sections, up to 500 MB. A section is simulated again when it changes or
+    when you update Orrery.
     """
     from orrery.cli import preparation
     from orrery.teaching.lessons.library import BUILT_IN

@@ -20,23 +20,24 @@ _CODE = re.compile(r"(?:.*run=)?([A-Za-z0-9_=-]{80,})")
 @click.argument("file", type=click.Path(path_type=Path))
 @plugin_option
 @click.option("--trace", "trace_path", type=click.Path(path_type=Path), metavar="FILE",
-              help="Write the trace here, one JSON object a line.")
+              help="Write the trace to this file, one JSON object per line.")
 def command(file: Path, plugins: tuple[Path, ...], trace_path: Path | None) -> int:
-    """Run a saved run again, as fast as possible, and compare the digest of its trace.
+    """Replay a saved run as fast as possible and verify its trace digest.
 
-    FILE is a run that was saved in the page; a link to a run, or its part after "run=", also works. Progress goes to
-    stderr. The last line on stdout is one JSON object:
+    FILE is a run saved from the page. You can also pass a link to a run, or just the part after "run=". Progress goes
+    to stderr. The last line on stdout is one JSON object:
 
     \b
       virtual_s  virtual seconds
       wall_s     real seconds
       events     trace events
       sha256     digest of the trace without translated sentences: the run's digest
-      digest     the same
+      digest     same as sha256
       same       whether the file has the same digest
 
-    Runs of other releases also open: the same actions happen at the same virtual times, but the result may differ. Then
-    "same" is false, stderr says why, and the exit code is 0. It is 1 if the same release gives another digest.
+    You can also replay runs from other releases: the same actions happen at the same virtual times, but the result may
+    differ. In that case "same" is false, stderr says why, and the exit code is 0. The exit code is 1 if the same
+    release produces a different digest.
     """
     from orrery.cli.local_run import LocalRun
     from orrery.machinery.encoding.text import NotText, read_text

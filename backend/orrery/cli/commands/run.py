@@ -48,23 +48,23 @@ def _describe(argument: "FaultArgument") -> str:
 @plugin_option
 @click.option(
     "--script", type=click.Path(path_type=Path), metavar="FILE",
-    help="What people do during the run: a YAML list of steps, as below.",
+    help="The actions to perform during the run, as a YAML list of steps (see above).",
 )
 @click.option(
     "--for", "span_ns", type=SpanType(), required=True, metavar="SPAN",
-    help="How much virtual time to run, the boot included: 60s, 5m, 1h30m.",
+    help="How much virtual time to run, including the boot: 60s, 5m, 1h30m.",
 )
 @click.option("--faults", is_flag=True, is_eager=True, expose_value=False, callback=_list_faults,
               help="List the faults that a script can use, with their arguments, and exit.")
 @click.option("--trace", "trace_path", type=click.Path(path_type=Path), metavar="FILE",
-              help="Write the trace here, one JSON object a line.")
+              help="Write the trace to this file, one JSON object per line.")
 def command(
     seed: int, config: Path | None, plugins: tuple[Path, ...], script: Path | None, span_ns: int,
     trace_path: Path | None,
 ) -> None:
-    """Run a cluster without a browser, as fast as it can.
+    """Run a cluster without a browser, as fast as possible.
 
-    A script is a list of steps, each with its virtual time, counted from the beginning:
+    A script is a list of steps, each with a virtual time measured from the start of the run:
 
     \b
       - at: 10s
@@ -79,16 +79,16 @@ def command(
 
     --faults lists the faults and their arguments.
 
-    Progress and the output of commands go to stderr. The last line on stdout is one JSON object:
+    Progress and command output go to stderr. The last line on stdout is one JSON object:
 
     \b
       virtual_s  virtual seconds run
-      wall_s     seconds that took
+      wall_s     real seconds elapsed
       events     trace events
-      sha256     of the trace, and of the file that --trace writes
+      sha256     checksum of the trace, and of the file that --trace writes
       digest     the same without translated sentences: it identifies the run
 
-    The same seed, configuration and script give the same digests anywhere.
+    The same seed, configuration and script give the same digests on any machine.
     """
     cluster_config = read_config(config, plugins)
     steps = _within(_read_script(script), span_ns)
@@ -134,8 +134,9 @@ def _within(steps: "list[Step]", span_ns: int) -> "list[Step]":
     late = [step.at_ns / SECOND for step in steps if step.at_ns > span_ns]
     if late:
         click.echo(
-            f"orrery: warning: the run ends at {span_ns / SECOND:g} s, before {len(late)} of the {len(steps)} steps of "
-            f"--script, from {min(late):g} s on: to include them, make --for longer than {max(late):g}s.", err=True,
+            f"orrery: warning: the run ends at {span_ns / SECOND:g} s, before {len(late)} of the {len(steps)} steps in "
+            f"--script (the first is at {min(late):g} s): to include them, make --for longer than {max(late):g}s.",
+            err=True,
         )
     return [step for step in steps if step.at_ns <= span_ns]
 

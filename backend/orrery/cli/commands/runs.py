@@ -27,8 +27,8 @@ TIMEOUT_S = 30
 def command(context: click.Context) -> None:
     """List, open, rename and delete earlier runs.
 
-    `orrery serve` keeps each run with its recording. RUN is an id from the list, or its beginning, or a name. Above the
-    limit of `orrery serve --data-limit`, the oldest runs are deleted, except those that you have renamed (KEPT).
+    `orrery serve` keeps each run with its recording. RUN is an id from the list, an id prefix, or a name. When the data
+    exceeds `orrery serve --data-limit`, the oldest runs are deleted, except those you have renamed (marked KEPT).
 
     \b
       orrery runs list
@@ -42,9 +42,9 @@ def command(context: click.Context) -> None:
 @command.command("list")
 @data_option
 @click.option("-o", "output", type=click.Choice(["table", "json"]), default="table", show_default=True,
-              help="json prints the same as GET /api/runs.")
+              help="The output format. JSON output matches GET /api/runs.")
 def list_(data: Path | None, output: Literal["table", "json"]) -> None:
-    """List the runs, the latest first."""
+    """List the runs, newest first."""
     found = _store(data).list({})
     if output == "json":
         click.echo(found.model_dump_json())
@@ -69,7 +69,7 @@ def list_(data: Path | None, output: Literal["table", "json"]) -> None:
 @data_option
 @server_option
 def open_(run: str, data: Path | None, host: str, port: int) -> None:
-    """Open a run in the running server, as a branch. It continues where it ended."""
+    """Open a run as a branch in the running server. It resumes where it left off."""
     found = _find(_store(data), run)
     reply = _ask(f"http://{host}:{port}", {"action": "open", "id": found.id})
     _warn_of_damage(found)
@@ -82,7 +82,7 @@ def open_(run: str, data: Path | None, host: str, port: int) -> None:
 @click.argument("name")
 @data_option
 def rename(run: str, name: str, data: Path | None) -> None:
-    """Name a run, so that it is never deleted automatically. An empty name takes the name away."""
+    """Name a run so that it is never deleted automatically. Pass an empty name to remove the name."""
     store = _store(data)
     _refusing(lambda: store.rename(_find(store, run).id, name))
 
@@ -106,7 +106,9 @@ def _store(data: Path | None) -> "RunStore":
 
     folder = data_folder(data)
     if not (folder / "data.json").exists():
-        raise click.ClickException(f"there are no runs in {folder}: 'orrery serve' keeps them there, or see --data.")
+        raise click.ClickException(
+            f"there are no runs in {folder}: start one with 'orrery serve', or choose another folder with --data."
+        )
     store: RunStore = _refusing(lambda: RunStore(folder))
     return store
 
@@ -149,7 +151,8 @@ def _ask(address: str, body: object) -> Any:
         raise click.ClickException(f"{address}: {_message(error)}.") from None
     except (OSError, ValueError, http.client.HTTPException):
         raise click.ClickException(
-            f"no Orrery server answers on {address}: start one with 'orrery serve', or name its port with --port."
+            f"no Orrery server is responding at {address}: start one with 'orrery serve', or specify its port with "
+            "--port."
         ) from None
 
 
@@ -158,5 +161,5 @@ def _message(error: urllib.error.HTTPError) -> str:
     try:
         message = json.load(error)["error"]["message"]
     except (ValueError, KeyError, TypeError):
-        return f"it answered {error.code}"
+        return f"it returned {error.code}"
     return str(message["en"] if isinstance(message, dict) else message)

@@ -43,55 +43,60 @@ MAX_EXIT_S = 1.5  # from the signal to the end
 @config_option
 @plugin_option
 @seed_option
-@click.option("--demo", is_flag=True, help="Begin with a small shop and its visitors, instead of an empty cluster.")
+@click.option("--demo", is_flag=True, help="Start with a small shop and its visitors instead of an empty cluster.")
 @click.option("--from", "sources", multiple=True, metavar="PATH",
-              help="Begin with your own manifests or dump, as 'orrery check' reads them. May be repeated.")
+              help="Start with your own manifests or dump, in any form that 'orrery check' accepts. May be repeated.")
 @click.option(
-    "--placement", type=click.IntRange(1, MOST_PLACEMENTS), help="With --from: a placement of a check.  [default: 1]"
+    "--placement", type=click.IntRange(1, MOST_PLACEMENTS), help="With --from: which of the check's Pod placements to "
+    "use.  [default: 1]"
 )
 @click.option("--failure", metavar="NAME",
-              help="With --from: a failure of a check, such as lose-node/worker-2. The run is paused at its beginning.")
+              help="With --from: the failure to show, such as lose-node/worker-2. The run pauses just as the failure "
+              "starts.")
 @click.option("--skip", type=click.IntRange(0), default=0, metavar="SECONDS",
-              help="With --failure: the run is paused this much later.")
+              help="With --failure: pause this long after the failure starts.")
 @click.option("--class", "is_class", is_flag=True,
-              help="For a class: others can watch and act in branches of their own. Only you can change the main run.")
+              help="Host a class. Others can watch and experiment in their own branches, but only you can change the "
+              "main run.")
 @click.option("--in-browser", is_flag=True,
-              help="With --class: students' clusters run in their own browsers, so that hundreds can take part. "
-              "It needs what 'orrery site' needs.")
+              help="With --class: students' clusters run in their own browsers, so that hundreds can take part. The "
+              "requirements are the same as for 'orrery site'.")
 @lessons_option
-@click.option("--host", help="The address to listen on. With 0.0.0.0 other machines can connect.  "
-              "[default: 127.0.0.1; with --class 0.0.0.0]")
-@click.option("--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port of the page.")
+@click.option("--host", help="The address to listen on. Use 0.0.0.0 to let other machines connect.  [default: "
+              "127.0.0.1; 0.0.0.0 with --class]")
+@click.option("--port", type=Port(), default=PAGE_PORT, show_default=True, help="The port for the page.")
 @click.option("--kube-port", type=Port(), default=6443, show_default=True,
-              help="The port of the Kubernetes API (https).")
+              help="The port for the Kubernetes API (https).")
 @click.option(
     "--etcd-ports",
     type=EtcdPorts(),
     default="2379,12379,22379,32379,42379,52379,62379",
     show_default=True,
     metavar="PORTS",
-    help="The ports of the etcd members, in order; one number: the first of several consecutive ports; or off.",
+    help="The etcd members' ports, in order. A single number starts a consecutive range, and 'off' disables them.",
 )
-@click.option("--etcd-host", help="The address for the etcd ports, which ask for no token.  [default: only local]")
+@click.option("--etcd-host", help="The address for the etcd ports, which require no authentication.  [default: local "
+              "only]")
 @click.option("--allow-host", "allowed_hosts", type=HostName(), multiple=True,
-              help="A further name of this server. Requests with other names are refused.")
+              help="An additional host name for this server. Requests for unknown host names are rejected.")
 @click.option("--public-url", type=PageUrl(),
-              help="Behind a proxy: the address at which people open the page, such as https://example.org/orrery/.")
+              help="The page's public URL when it is behind a proxy, such as https://example.org/orrery/.")
 @click.option("--pace", type=click.Choice(["cinematic", "real-time", "fastest"]), default="cinematic",
-              show_default=True, help="The pace at the start; it can be changed in the page.")
+              show_default=True, help="The initial pace. You can change it on the page.")
 @data_option
 @click.option("--no-data", is_flag=True, help="Keep nothing: runs are deleted when the server stops.")
 @click.option("--data-limit", type=ByteSize(), default="4Gi", show_default=True,
-              help="The disk space for runs. Above it, the oldest ones are deleted, except those that you renamed.")
+              help="The disk space limit for runs. When it is exceeded, the oldest runs are deleted, except those you "
+              "renamed.")
 @click.option("--checkpoint-memory", type=ByteSize(), metavar="SIZE",
-              help="The memory for copies of earlier moments, from which branches begin at once.  "
-              "[default: 1Gi, at most a quarter of the machine's]")
+              help="The memory limit for checkpoints, which let branches start instantly from earlier moments.  "
+              "[default: 1Gi, at most a quarter of total memory]")
 @click.option("--run-memory", type=ByteSize(), metavar="SIZE",
-              help="The memory at which a run is stopped, so that it cannot harm the others.  "
-              "[default: a quarter of the machine's; at least 1Gi or half]")
-@ray_option("Play the runs on the machines of the Ray cluster at this address.")
-@click.option("--new", is_flag=True, help="Begin a new run, also after a crash.")
-@click.option("--open", "open_page", is_flag=True, help="Open the page in a browser, if this machine has a screen.")
+              help="Stop any run that exceeds this much memory, to protect the others.  [default: a quarter of total "
+              "memory, but at least 1Gi or half of total memory, whichever is less]")
+@ray_option("Simulate the runs on the Ray cluster at this address.")
+@click.option("--new", is_flag=True, help="Start a new run, even after a crash.")
+@click.option("--open", "open_page", is_flag=True, help="Open the page in a browser if this machine has a display.")
 def command(
     config: Path | None, plugins: tuple[Path, ...], seed: int, is_class: bool, host: str | None, port: int,
     kube_port: int, etcd_ports: tuple[int, ...], etcd_host: str | None, allowed_hosts: tuple[str, ...],
@@ -101,36 +106,36 @@ def command(
     public_url: "PublicUrl | None", in_browser: bool, demo: bool, sources: tuple[str, ...], placement: int | None,
     failure: str | None, skip: int,
 ) -> None:
-    """Start the server: the page, the Kubernetes API and each etcd member have a port of their own.
+    """Start the server, with separate ports for the page, the Kubernetes API and each etcd member.
 
     The page shows a cluster that has just booted. Real clients work with the same cluster: kubectl with the kubeconfig
-    that `orrery kubeconfig` prints, and etcdctl at the ports of the etcd members.
+    that `orrery kubeconfig` prints, and etcdctl through the etcd members' ports.
 
-    Ctrl-C or SIGTERM stops it within two seconds, with exit code 0.
+    Ctrl-C or SIGTERM stops the server within two seconds, with exit code 0.
 
-    Only this machine can connect, unless --host or --class is given. Without --class, everybody who can open the page
-    can change the cluster. The cluster is simulated and cannot reach anything outside.
+    Only this machine can connect, unless --host or --class is given. Without --class, anyone who can open the page can
+    change the cluster. The cluster is simulated and cannot reach anything outside.
 
-    With --class the terminal shows a private address for the presenter. Everybody else watches, and can make a branch
-    to try things in.
+    With --class the terminal shows a private address for the presenter. Everyone else can watch and create a branch to
+    experiment in.
 
-    Each start begins a new run. But after a crash or a power cut, the same command continues the run at the same
-    moment; --new begins a new one. Earlier runs stay on the disk: the page and 'orrery runs' list them.
+    The server normally starts a new run. After a crash or power cut, however, the same command resumes the interrupted
+    run unless you pass --new. Earlier runs stay on disk, and both the page and 'orrery runs' list them.
 
-    At the "cinematic" pace the clock slows down when something happens, so that people can follow. While no page is
-    open, the main branch runs in real time, and clients are answered at once; other branches wait for a client.
-    "fastest" runs as fast as the machine can.
+    At the "cinematic" pace the clock slows down when something happens, so that people can follow along. While no page
+    is open, the main branch runs in real time and responds to clients immediately; other branches wait for a client.
+    "fastest" runs as fast as the machine allows.
     """
     if sys.platform == "win32":
         raise click.ClickException("the server needs Linux or macOS: on Windows, start it in WSL.")
     if in_browser and not is_class:
-        raise click.UsageError("--in-browser is for a class: add --class, or write a site with 'orrery site'.")
+        raise click.UsageError("--in-browser is for a class: add --class, or build a site with 'orrery site'.")
     if (placement or failure) and not sources:
-        raise click.UsageError("--placement and --failure belong to an application of your own: add --from PATH.")
+        raise click.UsageError("--placement and --failure require your own application: add --from PATH.")
     if skip and not failure:
-        raise click.UsageError("--skip belongs to a failure: add --failure NAME.")
+        raise click.UsageError("--skip requires a failure: add --failure NAME.")
     if sources and (demo or plugins):
-        raise click.UsageError("--from brings its own cluster: leave out --demo and --scheduler-plugin.")
+        raise click.UsageError("--from defines its own cluster: omit --demo and --scheduler-plugin.")
     host = host or ("0.0.0.0" if is_class else "127.0.0.1")
     first_process = None if ray else first_process_of_runs()
     cluster_config = read_config(config, plugins)
@@ -159,8 +164,8 @@ def command(
     def ready() -> None:
         address = tell_addresses(options, len(members))
         if failure:
-            moment = f"{skip} s after {failure} has begun" if skip else f"where {failure} begins"
-            click.echo(f"The run is paused {moment}: press Space in the page.", err=True)
+            moment = f"{skip} s after {failure} begins" if skip else f"where {failure} begins"
+            click.echo(f"The run is paused {moment}: press Space on the page to continue.", err=True)
         if not is_class:
             page.open(address)
 
@@ -183,7 +188,7 @@ def _check_ports(host: str, port: int, kube_port: int, etcd_ports: tuple[int, ..
         )
     for taken, option in ((port, "--port"), (kube_port, "--kube-port")):
         if taken in etcd_ports:
-            raise click.UsageError(f"{option} and --etcd-ports both name port {taken}: change one of them.")
+            raise click.UsageError(f"{option} and --etcd-ports both use port {taken}: change one of them.")
     _check_free(host, port, "--port")
     _check_free(host, kube_port, "--kube-port")
 
@@ -265,7 +270,7 @@ def _check_free(host: str, port: int, option: str) -> None:
             probe.bind(address)
         except PermissionError:
             raise click.ClickException(
-                f"port {port} may not be used by this account: choose one above 1023 with {option}."
+                f"this account is not allowed to use port {port}: choose one above 1023 with {option}."
             ) from None
         except OSError as error:
             if error.errno == errno.EADDRINUSE:

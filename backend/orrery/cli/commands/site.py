@@ -11,18 +11,19 @@ from orrery.cli.options import checked_lesson, config_option, lessons_option, re
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False), metavar="DIR")
 @lessons_option
 @click.option("--prepare", "wanted", metavar="NAMES", default="all", show_default=True,
-              help="Which built-in lessons and scenes play at once: all, none, or names such as lecture,leader-crash. "
-              "A visitor's browser has to simulate the others. Those of --lesson are always prepared.")
-@click.option("--empty", is_flag=True, help="Visitors begin with an empty cluster, instead of the demo shop.")
+              help="Which built-in lessons and scenes to simulate in advance: all, none, or a list such as "
+              "lecture,leader-crash. The rest are simulated in the visitor's browser. Lessons passed with --lesson are "
+              "always prepared.")
+@click.option("--empty", is_flag=True, help="Give visitors an empty cluster instead of the demo shop.")
 @config_option
 @seed_option
 def command(folder: Path, lessons: tuple[Path, ...], wanted: str, empty: bool, config: Path | None, seed: int) -> None:
-    """Write a static site into DIR, for any web host. Every visitor's browser runs a cluster of its own.
+    """Build a static site in DIR that works on any web host. Each visitor's browser runs its own cluster.
 
-    The first build needs the network: it downloads Pyodide and Python packages, and keeps them in ~/.cache/orrery.
-    Every build needs Node, which comes with: pip install '.[site]'
+    The first build needs network access to download Pyodide and Python packages, which are cached in ~/.cache/orrery.
+    Every build needs Node, which you can install with: pip install '.[site]'
 
-    The first build also simulates all lessons and scenes, which takes some minutes.
+    The first build also simulates all lessons and scenes, which takes a few minutes.
 
     To update a site, run the same command again. To try it: python -m http.server --directory DIR
     """
@@ -45,7 +46,9 @@ def command(folder: Path, lessons: tuple[Path, ...], wanted: str, empty: bool, c
         )
     except (SiteError, BootFailure) as error:
         raise click.ClickException(f"{str(error).rstrip('.')}.") from None
-    click.echo(f"Wrote {folder} ({size / 1e6:.0f} MB). Copy it to a web host; opened from the disk it does not start.")
+    click.echo(
+        f"Wrote {folder} ({size / 1e6:.0f} MB). Copy it to a web host; it will not start if opened directly from disk."
+    )
 
 
 def _built_in(wanted: str) -> list[str]:
@@ -58,6 +61,7 @@ def _built_in(wanted: str) -> list[str]:
     names = {"all": list(ids), "none": []}.get(wanted, [name.strip() for name in wanted.split(",")])
     if unknown := [name for name in names if name not in ids]:
         raise click.UsageError(
-            f"--prepare: '{unknown[0]}' is none of {', '.join(BUILT_IN)} and no scene: see 'orrery lesson names'."
+            f"--prepare: '{unknown[0]}' is not a scene or a built-in lesson ({', '.join(BUILT_IN)}): see 'orrery "
+            "lesson names'."
         )
     return [ids[name] for name in names]

@@ -111,7 +111,7 @@ class ApiClients:
                 yield BrokenInvariant("WatchOrdered", f"watch {number} got {follower.versions}")
             elif follower.begins and not follower.expired and follower.versions != wanted:
                 missing = sorted(set(wanted) ^ set(follower.versions))
-                yield BrokenInvariant("WatchComplete", f"watch {number}: revisions {missing} are missing or made up")
+                yield BrokenInvariant("WatchComplete", f"watch {number}: revisions {missing} are missing or spurious")
         last: dict[str, int] = {}
         for revision, changes in versions.items():
             for key, value in changes.items():

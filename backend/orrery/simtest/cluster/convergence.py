@@ -135,7 +135,7 @@ def budgets_counted(world: ClusterWorld) -> Iterator[str]:
         status = budget.get("status", {})
         counted = (status.get("currentHealthy"), status.get("desiredHealthy"), status.get("disruptionsAllowed"))
         if counted != (healthy, wanted, max(healthy - wanted, 0)):
-            yield f"{name(budget)} counts {counted}, and {healthy} Pods are healthy"
+            yield f"{name(budget)} counts {counted}, but {healthy} Pods are healthy"
 
 
 # -- network
@@ -160,7 +160,7 @@ def endpoints_match_readiness(world: ClusterWorld) -> Iterator[str]:
         )
         ready = ready_addresses(world, service)
         if listed != ready:
-            yield f"{name(service)} has the endpoints {listed}, and ready are {ready}"
+            yield f"{name(service)} has the endpoints {listed}, but the ready Pods are {ready}"
 
 
 def rules_match_endpoints(world: ClusterWorld) -> Iterator[str]:
@@ -176,7 +176,8 @@ def rules_match_endpoints(world: ClusterWorld) -> Iterator[str]:
         targets.pop("default/kubernetes", None)
         for service in services.keys() | targets.keys():
             if sorted(targets.get(service, ())) != services.get(service):
-                yield f"{node} sends {service} to {targets.get(service)}, and ready are {services.get(service)}"
+                yield f"{node} sends {service} to {targets.get(service)}, but the ready Pods are "
+                f"{services.get(service)}"
 
 
 # -- what runs on the workers

@@ -84,7 +84,7 @@ class SafetyChecker:
             machine = network.machine
             for path, volume in list(machine.mounts.items()):
                 if machine.host.up and machine.has_mounted(path) and users.setdefault(volume, node) != node:
-                    self._broke("SingleVolumeUser", f"{users[volume]} and {node} both have mounted {volume}")
+                    self._broke("SingleVolumeUser", f"{users[volume]} and {node} have both mounted {volume}")
 
     # -- Pods
 
@@ -124,7 +124,8 @@ class SafetyChecker:
             healthy = [each for each in pods if each["metadata"]["uid"] in self._once_ready]
             left = [each for each in healthy if each is not pod and each["metadata"]["uid"] not in self._evicted]
             if len(left) < wanted:
-                self._broke("BudgetHolds", f"{name(pod)} was evicted: {len(left)} Pods are left, {wanted} must be")
+                self._broke("BudgetHolds", f"{name(pod)} was evicted: {len(left)} Pods are left, but {wanted} are "
+                            "required")
 
 
 def _host(event: TraceEvent) -> str:

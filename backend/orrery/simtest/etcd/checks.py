@@ -39,7 +39,7 @@ class RevisionHistory:
     def applied(self, member: str, revision: int, changes: tuple[Change, ...]) -> None:
         known = self.revisions.setdefault(revision, changes)
         if known != changes:
-            text = f"{member} applied {changes} as revision {revision}, another {known}"
+            text = f"{member} applied {changes} as revision {revision}, but another member applied {known}"
             self.broken.append(BrokenInvariant("SameHistory", text))
 
 
@@ -110,7 +110,8 @@ def check_operations(history: Sequence[ClientOperation]) -> tuple[list[BrokenInv
             unknown += 1
         elif not verdict:
             broken.append(
-                BrokenInvariant("Linearizable", f"what {len(operations)} operations saw of {key} fits no register")
+                BrokenInvariant("Linearizable", f"the history of {len(operations)} operations on {key} is not "
+                                "linearizable")
             )
     return broken + check_revisions(history), unknown
 
@@ -125,7 +126,7 @@ def check_revisions(history: Sequence[ClientOperation]) -> list[BrokenInvariant]
             newest = max(newest, ends[place][1])
             place += 1
         if op.revision < newest:
-            broken.append(BrokenInvariant("RevisionOrder", f"{op}, after an answer of revision {newest}"))
+            broken.append(BrokenInvariant("RevisionOrder", f"{op}, after a response at revision {newest}"))
         if op.kind == "write" or (op.kind in ("cas", "delete") and op.answer):
             other = writers.setdefault(op.revision, op)
             if other is not op:
@@ -158,7 +159,7 @@ def check_watch(watching: WatchRecord, history: Mapping[int, tuple[Change, ...]]
         if any(revision in gone for gone in watching.gone):
             continue
         if revision in history and delivered.get(revision, []) != wanted:
-            broke("WatchReliable", f"was told {delivered.get(revision, [])} of revision {revision}, not {wanted}")
+            broke("WatchReliable", f"received {delivered.get(revision, [])} for revision {revision}, not {wanted}")
             break
     return broken
 
@@ -177,10 +178,10 @@ class LeaseRecord:
 def check_lease(lease: LeaseRecord, now_ns: int, grace_ns: int) -> list[BrokenInvariant]:
     if lease.gone_ns and lease.gone_ns < lease.renewed_ns + lease.ttl_ns:
         early_ms = (lease.renewed_ns + lease.ttl_ns - lease.gone_ns) // 1_000_000
-        return [BrokenInvariant("LeaseKept", f"{lease.key} went {early_ms} ms before its lease's time was over")]
+        return [BrokenInvariant("LeaseKept", f"{lease.key} was deleted {early_ms} ms before its lease expired")]
     if not lease.gone_ns and now_ns > lease.asked_ns + lease.ttl_ns + grace_ns:
         late_ms = (now_ns - lease.asked_ns - lease.ttl_ns) // 1_000_000
         return [
-            BrokenInvariant("LeaseExpires", f"{lease.key} is still there {late_ms} ms after its lease's time was over")
+            BrokenInvariant("LeaseExpires", f"{lease.key} is still there {late_ms} ms after its lease expired")
         ]
     return []

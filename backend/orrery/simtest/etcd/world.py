@@ -130,7 +130,7 @@ class EtcdWorld:
         }
         first = next(iter(dumps.values()), b"")
         return [
-            BrokenInvariant("SameHistory", f"{name} holds something else than the others")
+            BrokenInvariant("SameHistory", f"{name} holds different data from the others")
             for name, dump in dumps.items()
             if dump != first
         ]
@@ -140,7 +140,7 @@ class EtcdWorld:
         here = [member.process.host.name for member in self.alive()]
         gone = [host for host in self.expected() if host not in here]
         broken = [BrokenInvariant("Convergence", f"{', '.join(gone)} did not come back")] if gone else []
-        return broken if self.leader() else [*broken, BrokenInvariant("Convergence", "no member leads")]
+        return broken if self.leader() else [*broken, BrokenInvariant("Convergence", "there is no leader")]
 
     def bugs(self) -> list[BrokenInvariant]:
         return [BrokenInvariant("NoCrash", f"{name}: {type(e).__name__}: {e}") for name, e in self.kernel.faults.bugs]

@@ -90,7 +90,7 @@ MUTANTS = tuple(
         (api_watch_resumes_late, "a resumed watch misses its first event"),
         (informer_ignores_deletions, "an informer keeps deleted objects"),
         (revoked_permissions_remain, "the API server does not notice changed roles and bindings"),
-        (bindings_apply_in_every_namespace, "a RoleBinding gives its role in all namespaces"),
+        (bindings_apply_in_every_namespace, "a RoleBinding grants its role in all namespaces"),
         (resource_names_ignored, "a rule for one object covers all objects of its kind"),
         (roles_granted_without_having_them, "a user can bind a role with more permissions than their own"),
     )

@@ -141,11 +141,12 @@ MUTANTS = (
             (replica_sets_do_not_notice_deleted_pods, "a ReplicaSet does not replace deleted Pods"),
             (old_replica_sets_stay, "a rollout does not scale down the old ReplicaSets"),
             (daemon_sets_do_not_notice_pods, "a DaemonSet does not replace deleted Pods"),
-            (jobs_do_not_notice_ended_pods, "a Job does not count its ended Pods"),
+            (jobs_do_not_notice_ended_pods, "a Job does not count its finished Pods"),
             (provisioners_are_not_asked, "no provisioner learns that a claim needs a volume"),
             (unready_pods_are_endpoints, "an EndpointSlice lists Pods that are not ready as ready"),
         )
     ),
     Mutant(taints_stay_on_ready_nodes, "a Node that is ready again keeps its taints", a_worker_is_isolated, "cluster"),
-    Mutant(pods_deleted_before_they_stop, "a Pod's name is free while it still runs", a_worker_is_lost, "cluster"),
+    Mutant(pods_deleted_before_they_stop, "a Pod's name is released while it is still running",
+           a_worker_is_lost, "cluster"),
 )

@@ -57,7 +57,7 @@ MUTANTS = (
         for plant, sentence in (
             (pod_addresses_given_twice, "two Pods get the same address"),
             (pod_addresses_never_released, "the addresses of deleted Pods stay in use"),
-            (volumes_mounted_before_they_are_attached, "a kubelet mounts a volume that another node still has"),
+            (volumes_mounted_before_they_are_attached, "a kubelet mounts a volume that another node is still using"),
             (proxy_does_not_notice_changes, "kube-proxy does not notice changed EndpointSlices"),
         )
     ),

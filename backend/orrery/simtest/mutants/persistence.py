@@ -123,7 +123,7 @@ def torn_record_not_truncated() -> Planted:
 
 MUTANTS = (
     Mutant(messages_sent_before_the_sync, "a member's messages do not wait for its log", power_cuts.when_acknowledged),
-    Mutant(vote_not_synced, "a vote leaves before it is durable", profile="etcd"),
+    Mutant(vote_not_synced, "a vote is sent before it is durable", profile="etcd"),
     Mutant(sync_counted_for_later_writes, "a sync counts for what was written while it ran", profile="etcd"),
     Mutant(unsynced_data_trusted_after_a_kill, "after a process was killed, unsynced writes count as durable",
            power_cuts.when_acknowledged_after_a_kill),
@@ -133,5 +133,5 @@ MUTANTS = (
            power_cuts.while_a_leaders_snapshot_is_saved),
     Mutant(log_truncated_before_the_snapshot, "old segments are deleted before the snapshot is durable",
            power_cuts.while_a_snapshot_is_saved),
-    Mutant(torn_record_not_truncated, "the log continues behind a torn record", profile="etcd"),
+    Mutant(torn_record_not_truncated, "the log continues past a torn record", profile="etcd"),
 )

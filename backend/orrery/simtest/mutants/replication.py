@@ -187,7 +187,7 @@ class _two:
 
 
 MUTANTS = (
-    Mutant(old_term_committed_by_counting, "an entry of an older term is committed by counting copies",
+    Mutant(old_term_committed_by_counting, "an entry from an older term is committed by counting copies",
            schedules.figure_8),
     Mutant(no_previous_entry_check, "entries are appended without a consistency check"),
     Mutant(conflicting_suffix_kept, "a follower keeps entries that conflict with the leader's"),
@@ -195,10 +195,10 @@ MUTANTS = (
     Mutant(uncommitted_entries_dropped, "a new leader drops entries that may be committed"),
     Mutant(heartbeat_commits_anything, "a heartbeat's commit index may exceed the follower's log"),
     Mutant(follower_commits_its_whole_log, "a follower commits up to its own last entry, not the last one compared"),
-    Mutant(applied_twice, "an entry is applied once more after a restart"),
+    Mutant(applied_twice, "an entry is applied again after a restart"),
     Mutant(messages_sent_before_the_write, "messages do not wait for the disk"),
     Mutant(log_tail_lost, "the last entry of a write does not reach the disk"),
-    Mutant(truncated_entries_left_on_disk, "truncated entries are back after a restart", first=25),
+    Mutant(truncated_entries_left_on_disk, "truncated entries reappear after a restart", first=25),
     Mutant(snapshot_over_newer_log, "an old snapshot replaces a newer state", schedules.old_snapshot),
     Mutant(chunks_of_two_snapshots, "chunks of different snapshots are combined", schedules.chunks_of_two_snapshots),
     Mutant(compaction_beyond_applied, "a snapshot includes entries that were not applied", first=79),

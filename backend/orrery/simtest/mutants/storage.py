@@ -129,7 +129,7 @@ _LIST = (
     (storage_capacity_of_other_zones_counted, "capacity in another zone counts"),
     (read_write_once_pod_claim_shared, "a ReadWriteOncePod claim is used by two Pods"),
     (read_only_disk_not_shared, "Pods that only read a disk exclude each other"),
-    (volume_limit_exceeded_by_one, "a node attaches one volume above its limit"),
+    (volume_limit_exceeded_by_one, "a node attaches one volume more than its limit"),
     (existing_attachments_not_counted, "volumes still attached do not count"),
     (shared_volumes_counted_twice, "a volume counts once for each of its Pods"),
     (missing_driver_ignored, "Pods run on nodes without their CSI driver"),

@@ -193,7 +193,7 @@ MUTANTS = tuple(
         (watch_repeats_a_revision, "a resumed watch gets the last revision again"),
         (watch_ignores_snapshots, "a watch misses the changes in a snapshot"),
         (watch_splits_a_revision, "the changes of one revision arrive separately"),
-        (lease_expired_by_a_follower, "a follower expires leases, although only the leader knows their time"),
+        (lease_expired_by_a_follower, "a follower expires leases, although only the leader knows their remaining time"),
         (lease_not_renewed, "a keep-alive does not renew the lease"),
         (lease_not_extended_by_a_new_leader, "a new leader does not extend leases"),
         (lease_never_expires, "an expired lease is not revoked"),

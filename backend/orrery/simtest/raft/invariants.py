@@ -122,7 +122,8 @@ class GroupInvariants:
     def _judge_change(self, member: str, index: int, applied: int) -> None:
         for other, _, content in self.raft.log_of(member):
             if applied < other < index and type(content) is ConfChange:
-                text = f"{member} began a change at {index}, having applied {applied}, before that at {other}"
+                text = f"{member} began a change at {index}, having applied {applied}, before applying the change at "
+                f"{other}"
                 self.broke("OneChangeAtATime", text)
 
     def _judge_quorum(self, member: str, entry: Entry, hosts: Mapping[str, HasDisk]) -> None:
@@ -131,7 +132,7 @@ class GroupInvariants:
         holders = [name for name, host in hosts.items() if host.disk.holds(entry.index, entry.term)]
         if not self.group.is_quorum(holders) and not self._group_before.is_quorum(holders):
             alone = ", ".join(holders) or "nobody"
-            self.broke("CommitQuorum", f"{member} applied entry {entry.index}, which {alone} alone has on disk")
+            self.broke("CommitQuorum", f"{member} applied entry {entry.index}, which only {alone} has on disk")
 
     def restored(self, member: str, entries: tuple[Entry, ...], index: int, before: int) -> None:
         """A snapshot replaced a member's state machine: as if all these entries were applied."""

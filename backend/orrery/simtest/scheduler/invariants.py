@@ -45,7 +45,8 @@ class Invariants:
                 continue
             fits = [name for name in state.nodes if not obstacles(pod, name, state)]
             if fits:
-                self.violated("NoPodForgotten", f"{pod['metadata']['name']} still waits, and {fits[0]} would take it")
+                self.violated("NoPodForgotten", f"{pod['metadata']['name']} is still pending, although it fits on "
+                              f"{fits[0]}")
 
     # -- the cache
 
@@ -54,7 +55,7 @@ class Invariants:
         for node in snapshot.nodes:
             there = state.on(node.name)
             if len(there) != len(node.pods):
-                self.violated("Cache", f"{node.name} has {len(there)} Pods, and the cache says {len(node.pods)}")
+                self.violated("Cache", f"{node.name} has {len(there)} Pods, but the cache says {len(node.pods)}")
                 return
             for name, factor in (("cpu", 1), ("memory", 1 << 20)):
                 used = sum(needs(pod).get(name, 0) for pod in there) * factor
@@ -71,9 +72,10 @@ class Invariants:
         fitting = [name for name in state.nodes if not obstacles(pod, name, state)]
         if decision.selected is not None and decision.selected not in fitting:
             against = obstacles(pod, decision.selected, state)
-            self.violated("Refusals", f"{pod['metadata']['name']} was placed on {decision.selected} against {against}")
+            self.violated("Refusals", f"{pod['metadata']['name']} was placed on {decision.selected} in violation of "
+                          f"{against}")
         if decision.selected is None and fitting:
-            self.violated("Refusals", f"{pod['metadata']['name']} was refused, and {fitting[0]} would take it")
+            self.violated("Refusals", f"{pod['metadata']['name']} was rejected, although it fits on {fitting[0]}")
         for verdict in decision.nodes:
             self._verdict(pod, verdict, state)
         if decision.selected is None:
@@ -108,18 +110,18 @@ class Invariants:
                 return
             where = [node for node in state.nodes if could_make_room(pod, node, state)]
             if where:
-                self.violated("Preemption", f"{name} could make room on {where[0]} and does not: {decision.message}")
+                self.violated("Preemption", f"{name} could make room on {where[0]} but does not: {decision.message}")
             return
         if pod["spec"].get("preemptionPolicy") == "Never":
-            self.violated("Preemption", f"{name} never preempts, and did on {made.node}")
+            self.violated("Preemption", f"{name} must never preempt, but did on {made.node}")
         gone = [each.uid for each in made.victims]
         placed = {each.pod["metadata"]["uid"]: each for each in state.placed}
         wrong = [uid for uid in gone if placed[uid].node != made.node or priority(placed[uid].pod) >= priority(pod)]
         if wrong:
-            self.violated("Preemption", f"{name} would evict {wrong}, which it may not")
+            self.violated("Preemption", f"{name} would evict {wrong}, which is not allowed")
         left = state.without(lambda each: each.pod["metadata"]["uid"] in gone)
         if obstacles(pod, made.node, left):
-            self.violated("Preemption", f"{gone} would leave {made.node} for {name} in vain")
+            self.violated("Preemption", f"evicting {gone} from {made.node} would not make room for {name}")
         self._needed(pod, made, state)
         mine = (made.budget_violations, *_cost(made.victims))
         for other in made.candidates:
@@ -155,11 +157,11 @@ class Invariants:
             scores = expected[plugin]
             wanted: list[int | None] = [None] * len(names) if scores is None else [*scores]
             if given != wanted:
-                text = f"{plugin} likes {dict(zip(names, given, strict=True))}, not {wanted}"
+                text = f"{plugin} scores {dict(zip(names, given, strict=True))}, not {wanted}"
                 self.violated("Scores", f"{pod['metadata']['name']}: {text}")
                 return
             if any(each.weight != weight for row in rows for each in row.scores if each.plugin == plugin):
-                self.violated("Weights", f"{plugin} does not weigh {weight}")
+                self.violated("Weights", f"{plugin} does not have weight {weight}")
         totals = {
             name: sum(weight * (expected[plugin] or [0] * len(names))[place] for plugin, weight in WEIGHTS.items())
             for place, name in enumerate(names)
@@ -168,10 +170,11 @@ class Invariants:
         tied = [name for name in names if totals[name] == best]
         if decision.selected not in tied:
             self.violated(
-                "HighestScore", f"{decision.selected} has {totals.get(decision.selected or '')}, the best {best}"
+                "HighestScore", f"{decision.selected} has {totals.get(decision.selected or '')}, but the best score is "
+                f"{best}"
             )
         if len(tied) > 1 and sorted(decision.tied) != sorted(tied):
-            self.violated("Ties", f"{tied} share {best}, and {decision.tied} were drawn from")
+            self.violated("Ties", f"{tied} share {best}, but the node was picked from {decision.tied}")
 
 
 def _cost(victims: Sequence[Victim]) -> tuple[int, int, int]:

@@ -54,11 +54,11 @@ class _Story:
         fits = [name for name in world.nodes if not obstacles(pod, name, world, self._taken)]
         passed = [each.node for each in decision.nodes if each.passed]
         if sorted(passed) != sorted(fits):
-            self._broke("Fits", f"{info.key} fits on {fits}, and passed on {passed}: {decision.message}")
+            self._broke("Fits", f"{info.key} fits on {fits}, but passed on {passed}: {decision.message}")
             return False
         for each in decision.nodes:
             if not each.passed and each.filters[-1].plugin not in obstacles(pod, each.node, world, self._taken):
-                self._broke("Reasons", f"{each.filters[-1]} has nothing against {each.node} for {info.key}")
+                self._broke("Reasons", f"{each.filters[-1]} has no reason to reject {each.node} for {info.key}")
         selected = decision.selected
         if selected is None or decided.attempt is None:
             return False
@@ -76,7 +76,7 @@ class _Story:
         chosen = {name_of(claim): name_of(volume) for claim, volume in plan.volumes} if plan is not None else {}
         chosen |= {name_of(claim): "" for claim in plan.claims} if plan is not None else {}
         if chosen != wanted:
-            self._broke("Volumes", f"{info.key} on {node.name} gets {chosen}, and should get {wanted}")
+            self._broke("Volumes", f"{info.key} on {node.name} gets {chosen}, but should get {wanted}")
         for claim, volume in wanted.items():
             if volume:
                 self._taken[volume] = claim

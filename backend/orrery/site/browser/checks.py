@@ -23,7 +23,7 @@ def answer(body: str, undoing: Callable[[Callable[[], str]], str], send: Callabl
             try:
                 return pickle.dumps(work()).hex()
             except Exception as error:
-                log.error("A copy of the run has failed.", exc_info=error)
+                log.error("A copy of the run failed.", exc_info=error)
                 return ""
 
         if not (text := undoing(pickled)):

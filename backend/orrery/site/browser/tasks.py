@@ -86,7 +86,7 @@ class RunTask:
         except SystemExit:
             pass  # it has told why
         except Exception as error:
-            log.error("A run has ended with an error.", exc_info=error)
+            log.error("A run stopped with an error.", exc_info=error)
         finally:
             self.pipe.close()
             self.process.end()

@@ -70,12 +70,12 @@ def _earlier_version(folder: Path) -> str:
     if not (above := next(path for path in (folder, *folder.absolute().parents) if path.exists())).is_dir():
         raise SiteError(f"{above} is a file: choose another folder")
     if not os.access(above, os.W_OK):
-        raise SiteError(f"{above} cannot be written: choose another folder")
+        raise SiteError(f"{above} is not writable: choose another folder")
     if not (folder / INDEX).exists():
         return ""
     found = re.search(f'data-site="./({VERSION.pattern})/"', (folder / INDEX).read_text("utf-8", errors="replace"))
     if found is None:
-        raise SiteError(f"{folder} has an {INDEX} that Orrery has not written: choose another folder")
+        raise SiteError(f"{folder} contains an {INDEX} that Orrery did not create: choose another folder")
     return found[1]
 
 

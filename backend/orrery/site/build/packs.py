@@ -161,7 +161,7 @@ def _trial(parts: SiteParts, files: Files, settings: str, say: Say) -> tuple[lis
     data, loader = marshal.dumps(files, MARSHAL_VERSION), LOADER.read_text()
     known = parts.cache / "trials" / f"{_key(data, loader.encode(), settings.encode(), SCRIPT.read_bytes())}.json"
     if not known.exists():
-        say("Starting the cluster in Pyodide, as a trial ...")
+        say("Checking that the cluster starts in Pyodide ...")
         with tempfile.TemporaryDirectory() as folder:
             (pack := Path(folder, "all")).write_bytes(data)
             asked = {"contents": {"all": _modules(files)}, "pack": str(pack), "loader": loader, "settings": settings}

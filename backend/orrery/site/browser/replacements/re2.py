@@ -330,7 +330,7 @@ class _Regexp:
         self._parser = _Parser(pattern)
         self._whole = self._parser.parse()
         if self._whole.size > MAX_SIZE:
-            raise _Unsupported("so large a pattern")
+            raise _Unsupported("such a large pattern")
         self._ascii = ["".join(filter(test, _ASCII)) for test in self._parser.tests]
         self._automaton = lru_cache(maxsize=8)(self._build)
         self._automaton(())
@@ -344,7 +344,7 @@ class _Regexp:
         try:
             return Automaton(self._whole.template.format(*classes), re.ASCII, longest=False)
         except PatternTooComplex:
-            raise _Unsupported("so large a pattern") from None
+            raise _Unsupported("such a large pattern") from None
 
     def _kind(self, char: str) -> tuple[bool, ...]:
         """A character's classes. RE2 also finds \\B between its bytes, and may take the Kelvin sign for [Kk]."""
@@ -366,7 +366,7 @@ class _Regexp:
                 yield from [match] * (2 if at < start == end else 1)  # re2 goes on at its end, and finds it again
                 at = end + (start == end)
         except PatternTooComplex:
-            raise _Unsupported("matching it in so long a text") from None
+            raise _Unsupported("matching it in such a long text") from None
 
 
 def compile(pattern: str, options: Options | None = None) -> _Regexp:
