@@ -100,7 +100,7 @@ def test_after_a_failure_the_kubeconfig_command_prints_an_unusable_file(capsys: 
     port = free_port()
     assert application.run(["kubeconfig", "--port", str(port)]) == 2
     said = capsys.readouterr()
-    assert said.err.startswith(f"orrery: no Orrery server answers on http://127.0.0.1:{port}")
+    assert said.err.startswith(f"orrery: no Orrery server is responding at http://127.0.0.1:{port}")
     cluster = yaml.safe_load(said.out)["clusters"][0]["cluster"]
     assert cluster["server"] and cluster["certificate-authority"].startswith("/orrery-kubeconfig-failed")
 
@@ -111,7 +111,7 @@ def test_an_internal_error_is_one_sentence_too(
     monkeypatch.setattr(application.application, "main", lambda *arguments, **named: {}["nothing"])
     assert application.run(["run"]) == 70
     assert capsys.readouterr().err == (
-        "orrery: internal error: KeyError: 'nothing'. ORRERY_TRACEBACK=1 shows the traceback.\n"
+        "orrery: internal error: KeyError: 'nothing'. Set ORRERY_TRACEBACK=1 to see the traceback.\n"
     )
 
 

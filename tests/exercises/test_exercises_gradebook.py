@@ -140,7 +140,7 @@ def test_copies_get_a_note_and_equal_solutions_do_not(replays):
     ]
     assert grade(*files) == 0
     notes = {row[1]: row[-1] for row in rows("all.csv")[1:]}
-    assert [file for file in files if "same instants" in notes[file]] == ["ann", "bob", "went-on"]
+    assert [file for file in files if "same times" in notes[file]] == ["ann", "bob", "went-on"]
     assert "bob, went-on" in notes["ann"] and not notes["honest"] and "own-again" in notes["own"]
     assert [row[0] for row in rows("book.csv") if "same attempt" in row[-1]] == ["ann", "bob", "went-on"]
 

@@ -109,5 +109,5 @@ def test_a_new_lesson_and_the_built_in_ones_match_the_schema(tmp_path: Path) -> 
     schema = json.loads((tmp_path / "lesson.schema.json").read_text())
     for path in (file, *(FILES / f"{name}.yaml" for name in BUILT_IN)):
         jsonschema.validate(yaml.safe_load(path.read_text()), schema)
-    assert "exists already" in CliRunner().invoke(command, ["new", str(file)]).output
-    assert "can be read" in CliRunner().invoke(command, ["check", str(file), "--seeds", "0"]).output
+    assert "already exists" in CliRunner().invoke(command, ["new", str(file)]).output
+    assert "is well formed" in CliRunner().invoke(command, ["check", str(file), "--seeds", "0"]).output

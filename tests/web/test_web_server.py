@@ -350,7 +350,7 @@ def test_a_port_in_use_and_an_invalid_file_give_one_sentence_each(server: LiveSe
         (("run", "--for", "1s", "--seed", "minus"), "is not a seed"),
         (("run", "--for", "1s", "--config", "/does/not/exist"), "cannot be read"),
         (("run", "--for", "never"), "is not a duration"),
-        (("kubeconfig", "--port", "1"), "no Orrery server answers"),
+        (("kubeconfig", "--port", "1"), "no Orrery server is responding"),
     ):
         result = server.cli(*arguments)
         assert result.returncode == 2 and sentence in result.stderr, (arguments, result.stderr)
