@@ -2,7 +2,9 @@ format: lesson/1
 course: true
 title: {en: Kubernetes from the first Pod, ko: 첫 Pod부터 배우는 쿠버네티스}
 text:
-  en: Twelve short chapters in which you build a web shop, break it and repair it. You only need to have used a shell.
+  en: >-
+    Twelve short chapters in which you build a web shop, break it and repair it. All you need is some experience with a
+    shell.
   ko: 짧은 열두 장에 걸쳐 웹 쇼핑몰을 만들고, 망가뜨리고, 복구합니다. 셸을 써 본 경험만 있으면 됩니다.
 parts:
   - title: {en: All chapters, ko: 전체 장}
@@ -25,8 +27,8 @@ glossary:
     name: {en: Kubernetes, ko: 쿠버네티스 (Kubernetes)}
     text:
       en: >-
-        Kubernetes runs programs in containers on a group of machines. You say what should run, and it keeps working to
-        make that true.
+        Kubernetes runs programs in containers on a group of machines. You describe what should be running, and it works
+        continuously to keep things that way.
       ko: >-
         쿠버네티스는 여러 머신에서 프로그램을 컨테이너로 실행하는 시스템입니다. 무엇이 실행되어야 하는지 알려 주면 그
         상태가 되도록 계속 일합니다.
@@ -37,7 +39,7 @@ glossary:
     name: {en: Node, ko: 노드 (Node)}
     text:
       en: >-
-        A node is one machine of a cluster, real or virtual. Worker nodes run your Pods.
+        A node is a physical or virtual machine in a cluster. Worker nodes run your Pods.
       ko: >-
         노드는 클러스터를 이루는 물리 머신이나 가상 머신 한 대입니다. 사용자의 Pod는 워커 노드에서 실행됩니다.
     sketch:
@@ -47,8 +49,8 @@ glossary:
     name: {en: Cluster, ko: 클러스터 (Cluster)}
     text:
       en: >-
-        A cluster is a group of machines that Kubernetes manages as one. It has a control plane, and worker nodes for
-        your programs.
+        A cluster is a group of machines that Kubernetes manages as a unit. It consists of a control plane and the
+        worker nodes that run your programs.
       ko: >-
         클러스터는 쿠버네티스가 하나로 묶어 관리하는 머신의 집합입니다. 컨트롤 플레인과, 프로그램을 실행할 워커 노드로
         이루어집니다.
@@ -59,8 +61,8 @@ glossary:
     name: kubectl
     text:
       en: >-
-        kubectl is the command with which you read and change a cluster. It only sends requests; the cluster does the
-        work.
+        kubectl is the command-line tool for inspecting and changing a cluster. It only sends requests; the cluster does
+        the work.
       ko: >-
         kubectl은 클러스터를 조회하고 변경하는 명령입니다. 요청을 보낼 뿐이고 실제 작업은 클러스터가 합니다.
     sketch:
@@ -70,7 +72,7 @@ glossary:
     name: {en: Control plane, ko: 컨트롤 플레인 (Control plane)}
     text:
       en: >-
-        The control plane is the set of programs that manage a cluster. It stores what you have asked for, and decides
+        The control plane is the set of programs that manage a cluster. It stores what you have asked for and decides
         which node does what.
       ko: >-
         컨트롤 플레인은 클러스터를 관리하는 프로그램들입니다. 사용자의 요청을 저장하고 어느 노드가 무엇을 할지
@@ -82,8 +84,8 @@ glossary:
     name: {en: Image, ko: 이미지 (Image)}
     text:
       en: >-
-        An image is a package with a program and all files that it needs. Any number of containers can be started from
-        one image.
+        An image is a package containing a program and all the files it needs. You can start any number of containers
+        from one image.
       ko: >-
         이미지는 프로그램과 실행에 필요한 파일을 모두 묶은 것입니다. 이미지 하나로 컨테이너를 몇 개든 시작할 수
         있습니다.
@@ -94,11 +96,11 @@ glossary:
     name: {en: Container, ko: 컨테이너 (Container)}
     text:
       en: >-
-        A container is a program that was started from an image, and runs apart from the others on its machine. The
-        files that it writes for itself are lost when it is replaced.
+        A container is a program that is started from an image and runs in isolation from other programs on the same
+        machine. Files written inside a container are lost when it is replaced, unless they are on a volume.
       ko: >-
-        컨테이너는 이미지로 시작해 같은 머신의 다른 프로그램과 격리되어 실행되는 프로그램입니다. 컨테이너 안에 쓴 파일은
-        컨테이너가 교체되면 사라집니다.
+        컨테이너는 이미지로 시작해 같은 머신의 다른 프로그램과 격리되어 실행되는 프로그램입니다. 볼륨이 아닌 곳에 쓴
+        파일은 컨테이너가 교체되면 사라집니다.
     sketch:
       en: "image > Pod(*container)"
       ko: "이미지 > Pod(*컨테이너)"
@@ -106,8 +108,8 @@ glossary:
     name: {en: Pod, ko: Pod (파드)}
     text:
       en: >-
-        A Pod is the smallest thing that Kubernetes runs: one container, or a few that belong together. It has its own
-        IP address, and stays on one node for its whole life.
+        A Pod is the smallest unit that Kubernetes runs: one container, or a few that belong together. It has its own IP
+        address and stays on one node for its whole life.
       ko: >-
         Pod는 쿠버네티스가 실행하는 가장 작은 단위로, 컨테이너 하나 또는 함께 동작하는 몇 개를 담습니다. 자기 IP 주소를
         가지며 끝날 때까지 한 노드에 머뭅니다.
@@ -118,8 +120,8 @@ glossary:
     name: {en: Registry, ko: 레지스트리 (Registry)}
     text:
       en: >-
-        A registry is a server that stores images, such as Docker Hub. A node pulls an image from there before it can
-        start a container.
+        A registry, such as Docker Hub, is a server that stores images. A node pulls (downloads) an image from a
+        registry before starting a container from it.
       ko: >-
         레지스트리는 Docker Hub처럼 이미지를 보관하는 서버입니다. 노드는 여기에서 이미지를 내려받아야 컨테이너를 시작할
         수 있습니다.
@@ -130,8 +132,8 @@ glossary:
     name: {en: Tag, ko: 태그 (Tag)}
     text:
       en: >-
-        A tag names one version of an image, and comes after the colon: `nginx:1.27`. Without one, the tag `latest` is
-        used.
+        A tag identifies one version of an image. It comes after the colon, as in `nginx:1.27`, and defaults to `latest`
+        if you leave it out.
       ko: >-
         태그는 이미지의 버전을 가리키며 `nginx:1.27`처럼 콜론 뒤에 씁니다. 생략하면 `latest` 태그가 쓰입니다.
     sketch: "nginx(*1.27, *1.28)"
@@ -139,11 +141,11 @@ glossary:
     name: kubelet
     text:
       en: >-
-        The kubelet is the program on each node that starts the containers of that node's Pods. It restarts those that
-        end, and reports to the control plane.
+        The kubelet runs on every node, where it starts the Pods' containers and reports to the control plane. By
+        default it restarts any container that exits; a Pod's `restartPolicy` can change that.
       ko: >-
-        kubelet은 각 노드에서 그 노드에 배정된 Pod의 컨테이너를 시작하는 프로그램입니다. 끝난 컨테이너를 다시 시작하고
-        상태를 컨트롤 플레인에 보고합니다.
+        kubelet은 각 노드에서 Pod의 컨테이너를 시작하고 상태를 컨트롤 플레인에 보고하는 프로그램입니다. 기본 설정에서는
+        종료된 컨테이너를 다시 시작하며, 이 동작은 Pod의 `restartPolicy`로 바꿀 수 있습니다.
     sketch:
       en: "control plane > node(*kubelet, Pod)"
       ko: "컨트롤 플레인 > 노드(*kubelet, Pod)"
@@ -151,7 +153,7 @@ glossary:
     name: {en: Object, ko: 오브젝트 (Object)}
     text:
       en: >-
-        An object is a record that the cluster stores, for example about a Pod or a node. You control Kubernetes by
+        An object is a record that the cluster keeps about something, such as a Pod or a node. You control Kubernetes by
         creating, changing and deleting objects.
       ko: >-
         오브젝트는 Pod나 노드 등에 대해 클러스터가 저장하는 기록입니다. 오브젝트를 만들고 바꾸고 삭제하는 것으로
@@ -163,7 +165,7 @@ glossary:
     name: {en: Kind, ko: 종류 (Kind)}
     text:
       en: >-
-        The kind says what an object is, such as Pod or Node. Most commands take the kind first, and then the name.
+        An object's kind is its type, such as Pod or Node. Most commands take the kind first and then the name.
       ko: >-
         종류(kind)는 Pod나 Node처럼 오브젝트가 무엇인지를 나타냅니다. 대부분의 명령에는 종류를 먼저, 이름을 나중에
         씁니다.
@@ -172,8 +174,8 @@ glossary:
     name: {en: API server, ko: API 서버 (API server)}
     text:
       en: >-
-        The API server is the part of the control plane that checks and stores objects. kubectl and all parts of
-        Kubernetes read and change objects only through it.
+        The API server is the part of the control plane that validates and stores objects. kubectl and all the other
+        parts of Kubernetes go through it to read or change an object.
       ko: >-
         API 서버는 컨트롤 플레인에서 오브젝트를 검사하고 저장하는 부분입니다. kubectl과 쿠버네티스의 모든 컴포넌트는
         API 서버를 통해서만 오브젝트를 읽고 바꿉니다.
@@ -184,11 +186,11 @@ glossary:
     name: {en: Log, ko: 로그 (Log)}
     text:
       en: >-
-        A container's log is everything that its program has printed. `kubectl logs` shows it, and with `--previous`
-        that of the container before the last restart.
+        A container's log is the output that its program prints; a long log is split into files (rotated), and
+        `kubectl logs` shows only the latest one. Add `--previous` to see the log from before the last restart.
       ko: >-
-        컨테이너의 로그는 프로그램이 출력한 모든 내용입니다. `kubectl logs`로 보고, `--previous`를 붙이면 재시작 직전
-        컨테이너의 로그를 봅니다.
+        컨테이너의 로그는 프로그램이 출력한 내용으로, 길어지면 여러 파일로 나뉘며(로테이션) `kubectl logs`는 가장 최근
+        파일만 보여 줍니다. `--previous`를 붙이면 재시작 직전 컨테이너의 로그를 봅니다.
     sketch:
       en: "container > *log > kubectl logs"
       ko: "컨테이너 > *로그 > kubectl logs"
@@ -196,8 +198,8 @@ glossary:
     name: {en: Event, ko: 이벤트 (Event)}
     text:
       en: >-
-        An Event is a short note on what Kubernetes did with an object, or could not do. `kubectl describe` lists the
-        recent ones at its end.
+        An Event is a short note about something Kubernetes did, or failed to do, with an object. `kubectl describe`
+        lists recent Events at the end of its output.
       ko: >-
         이벤트는 쿠버네티스가 오브젝트에 한 일이나 하지 못한 일을 적은 짧은 기록입니다. `kubectl describe` 출력의 끝에
         최근 이벤트가 나옵니다.
@@ -206,8 +208,8 @@ glossary:
     name: {en: Scheduler, ko: 스케줄러 (Scheduler)}
     text:
       en: >-
-        The scheduler is the part of the control plane that chooses a node for each new Pod. If no node fits, the Pod
-        waits as `Pending`.
+        The scheduler is the part of the control plane that chooses a node for each new Pod. If no node is suitable, the
+        Pod stays `Pending`.
       ko: >-
         스케줄러는 컨트롤 플레인에서 새 Pod가 실행될 노드를 고르는 부분입니다. 맞는 노드가 없으면 Pod는 `Pending` 상태로
         기다립니다.
@@ -218,20 +220,20 @@ glossary:
     name: CrashLoopBackOff
     text:
       en: >-
-        A container keeps ending, and the kubelet waits before it starts it again, a little longer each time. The cause
-        is usually in the container's log.
+        This status means that a container keeps exiting, so the kubelet waits before restarting it, doubling the delay
+        each time up to five minutes. You can usually find the cause in the container's log.
       ko: >-
-        컨테이너가 계속 끝나서 kubelet이 재시작 전에 점점 더 오래 기다리는 상태입니다. 원인은 대개 컨테이너의 로그에
-        있습니다.
+        컨테이너가 계속 종료되어 kubelet이 재시작 전에 기다리는 상태로, 대기 시간은 최대 5분까지 매번 두 배로
+        늘어납니다. 원인은 대개 컨테이너의 로그에 있습니다.
     sketch:
-      en: "start > !end > *wait > start"
+      en: "start > !exit > *wait > start"
       ko: "시작 > !종료 > *대기 > 시작"
   - id: image-pull
     name: ImagePullBackOff
     text:
       en: >-
-        The node could not pull an image (`ErrImagePull`), and waits before it tries again. Usually the name or the tag
-        is wrong, and the Events say which.
+        This status means that the node could not pull an image (`ErrImagePull`) and is waiting before it tries again.
+        Usually the name or the tag is wrong; the Events give the details.
       ko: >-
         노드가 이미지를 내려받지 못해(`ErrImagePull`) 다시 시도하기 전에 기다리는 상태입니다. 대개 이름이나 태그가 틀린
         것이며 이벤트에 자세한 내용이 나옵니다.
@@ -250,8 +252,8 @@ glossary:
     name: YAML
     text:
       en: >-
-        YAML is a text format of keys and values, in which indentation shows what belongs to what. Indent with spaces,
-        never with tabs.
+        YAML is a text format made up of keys and values, with indentation to show how they are nested. Indent with
+        spaces, never with tabs.
       ko: >-
         YAML은 키와 값으로 이루어지며 들여쓰기로 소속을 나타내는 텍스트 형식입니다. 들여쓰기에는 탭이 아니라 공백을
         씁니다.
@@ -260,7 +262,7 @@ glossary:
     name: {en: spec, ko: spec (명세)}
     text:
       en: >-
-        The spec is the part of an object that says what you want. You write it, and Kubernetes acts on it.
+        The spec is the part of an object that describes what you want. You write it, and Kubernetes acts on it.
       ko: >-
         spec은 오브젝트에서 원하는 바를 적는 부분입니다. 사용자가 쓰고 쿠버네티스가 그에 따라 동작합니다.
     sketch:
@@ -270,20 +272,20 @@ glossary:
     name: {en: Desired state, ko: 원하는 상태 (Desired state)}
     text:
       en: >-
-        The desired state is how the cluster should be, as the specs of its objects say. Kubernetes keeps comparing it
-        with the current state, and corrects the difference.
+        The desired state is what the cluster should look like, according to the specs of its objects. Kubernetes
+        constantly compares it with the current state and corrects any difference.
       ko: >-
         원하는 상태는 오브젝트의 spec에 적힌, 클러스터가 갖춰야 할 모습입니다. 쿠버네티스는 이를 현재 상태와 계속 비교해
         차이를 없앱니다.
     sketch:
-      en: "*wanted: 3 Pods, now: 2 Pods > start one more"
+      en: "*desired: 3 Pods, now: 2 Pods > start one more"
       ko: "*원하는 상태: Pod 3개, 현재: Pod 2개 > 하나 더 시작"
   - id: status
     name: {en: status, ko: status (현재 상태)}
     text:
       en: >-
-        The status is the part of an object in which Kubernetes reports how things are. You read it, but do not write
-        it.
+        The status is the part of an object where Kubernetes reports the current state. You read it, but you do not
+        write it.
       ko: >-
         status는 오브젝트에서 쿠버네티스가 현재 상태를 보고하는 부분입니다. 사용자는 읽기만 하고 쓰지 않습니다.
     sketch:
@@ -293,17 +295,18 @@ glossary:
     name: {en: Deployment, ko: Deployment (디플로이먼트)}
     text:
       en: >-
-        A Deployment keeps a number of identical Pods running. When you change its template, it replaces them step by
-        step.
+        A Deployment keeps a set number of identical Pods running. When you change its template, it replaces them, by
+        default a few at a time.
       ko: >-
-        Deployment는 똑같은 Pod를 정해진 개수만큼 유지합니다. 템플릿을 바꾸면 Pod를 차례로 교체합니다.
+        Deployment는 똑같은 Pod를 정해진 개수만큼 유지합니다. 템플릿을 바꾸면 Pod를 교체하며, 기본 설정에서는 몇 개씩
+        차례로 바꿉니다.
     sketch: "*Deployment > ReplicaSet > Pod, Pod, Pod"
   - id: replica
     name: {en: Replica, ko: 레플리카 (Replica)}
     text:
       en: >-
-        A replica is one of the identical Pods of an application. More replicas share the work, and the others go on
-        when one fails.
+        A replica is one of an application's identical Pods. Replicas share the work, and if one fails, the others carry
+        on.
       ko: >-
         레플리카는 한 애플리케이션의 똑같은 Pod 중 하나입니다. 레플리카가 여럿이면 일을 나누고, 하나가 죽어도 나머지가
         계속 일합니다.
@@ -312,8 +315,8 @@ glossary:
     name: {en: ReplicaSet, ko: ReplicaSet (레플리카셋)}
     text:
       en: >-
-        A ReplicaSet counts its Pods, and creates or deletes some until the number is right. A Deployment makes one
-        ReplicaSet for each version of its template.
+        A ReplicaSet creates or deletes Pods until it has the right number. A Deployment creates one ReplicaSet for each
+        version of its template.
       ko: >-
         ReplicaSet은 자기 Pod의 수를 세어 개수가 맞을 때까지 Pod를 만들거나 삭제합니다. Deployment는 템플릿의 버전마다
         ReplicaSet을 하나씩 만듭니다.
@@ -322,19 +325,19 @@ glossary:
     name: {en: Controller, ko: 컨트롤러 (Controller)}
     text:
       en: >-
-        A controller is a program that watches objects, and acts when the current state differs from the desired one.
+        A controller is a program that watches objects and acts when the current state differs from the desired state.
         The control plane has one for Deployments, one for ReplicaSets, and many more.
       ko: >-
         컨트롤러는 오브젝트를 지켜보다가 현재 상태가 원하는 상태와 다르면 조치하는 프로그램입니다. 컨트롤 플레인에는
         Deployment용, ReplicaSet용을 비롯해 많은 컨트롤러가 있습니다.
     sketch:
-      en: "wanted: 3, found: 2 > *controller > new Pod"
+      en: "desired: 3, found: 2 > *controller > new Pod"
       ko: "원하는 수: 3, 현재: 2 > *컨트롤러 > 새 Pod"
   - id: template
     name: {en: Pod template, ko: Pod 템플릿 (Pod template)}
     text:
       en: >-
-        The template is the part of a Deployment that describes its Pods. Each new Pod is a copy of it.
+        The template is the part of a Deployment that describes its Pods. Every new Pod is created from it.
       ko: >-
         템플릿은 Deployment에서 Pod의 모습을 적는 부분입니다. 새 Pod는 모두 템플릿을 본떠 만들어집니다.
     sketch:
@@ -344,7 +347,7 @@ glossary:
     name: {en: Label, ko: 레이블 (Label)}
     text:
       en: >-
-        A label is a pair of a key and a value on an object, such as `app=shop`. Labels let you, and Kubernetes, find
+        A label is a key-value pair attached to an object, such as `app=shop`. Labels let both you and Kubernetes find
         objects without knowing their names.
       ko: >-
         레이블은 `app=shop`처럼 오브젝트에 붙이는 키와 값의 쌍입니다. 레이블이 있으면 사용자도 쿠버네티스도 이름을
@@ -354,8 +357,8 @@ glossary:
     name: {en: Selector, ko: 셀렉터 (Selector)}
     text:
       en: >-
-        A selector chooses objects by their labels. An object is chosen only if it has all the labels that the selector
-        names.
+        A selector picks out objects by their labels. An object matches only if it has all the labels listed in the
+        selector.
       ko: >-
         셀렉터는 레이블로 오브젝트를 고르는 조건입니다. 셀렉터에 적힌 레이블을 모두 가진 오브젝트만 선택됩니다.
     sketch: "*app=shop? > Pod(app=shop), Pod(app=shop) | Pod(app=db)"
@@ -363,8 +366,8 @@ glossary:
     name: {en: Service, ko: Service (서비스)}
     text:
       en: >-
-        A Service gives a group of Pods one name and one address that stay the same. It passes each connection to one of
-        the ready Pods that its selector chooses.
+        A Service gives a group of Pods a single name and address that do not change. It forwards each connection to one
+        of the ready Pods that match its selector.
       ko: >-
         Service는 여러 Pod에 변하지 않는 이름과 주소를 하나 줍니다. 각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로
         전달합니다.
@@ -375,8 +378,8 @@ glossary:
     name: {en: Port, ko: 포트 (Port)}
     text:
       en: >-
-        A port is the number that tells the programs at one IP address apart; web servers usually listen on 80. A
-        Service takes connections on its `port`, and passes them to the Pods' `targetPort`.
+        A port is a number that identifies one of the programs at an IP address; web servers usually listen on port 80.
+        A Service accepts connections on its `port` and forwards them to the `targetPort` on its Pods.
       ko: >-
         포트는 한 IP 주소에 있는 프로그램을 구분하는 번호이며 웹 서버는 보통 80번을 씁니다. Service는 `port`로 연결을
         받아 Pod의 `targetPort`로 전달합니다.
@@ -419,8 +422,8 @@ glossary:
     name: {en: Environment variable, ko: 환경 변수 (Environment variable)}
     text:
       en: >-
-        An environment variable is a named value that a program gets when it starts. A running container keeps the
-        values with which it has started.
+        An environment variable is a named value that a program receives when it starts. A running container keeps the
+        values it started with.
       ko: >-
         환경 변수는 프로그램이 시작할 때 받는, 이름이 붙은 값입니다. 실행 중인 컨테이너는 시작할 때 받은 값을 그대로
         유지합니다.
@@ -431,8 +434,8 @@ glossary:
     name: {en: ConfigMap, ko: ConfigMap (컨피그맵)}
     text:
       en: >-
-        A ConfigMap is an object that holds settings as keys and values. Pods get them as environment variables or as
-        files.
+        A ConfigMap is an object that stores settings as keys and values. Pods receive them as environment variables or
+        as files.
       ko: >-
         ConfigMap은 설정을 키와 값으로 담는 오브젝트입니다. Pod는 이를 환경 변수나 파일로 받습니다.
     sketch: "*ConfigMap(CURRENCY=EUR) > Pod, Pod"
@@ -440,18 +443,19 @@ glossary:
     name: {en: Secret, ko: Secret (시크릿)}
     text:
       en: >-
-        A Secret is like a ConfigMap, but for passwords and keys, so that access to it can be limited separately. Its
-        values are only encoded, so anybody who may read it can decode them.
+        A Secret is like a ConfigMap, but is meant for passwords and keys, and access to it can be restricted
+        separately. Its values are only encoded, so they are visible to anyone who can read the Secret or create Pods in
+        its namespace.
       ko: >-
         Secret은 ConfigMap과 비슷하지만 비밀번호와 키를 담아 접근 권한을 따로 제한할 수 있게 한 것입니다. 값은 인코딩만
-        되어 있어서 읽을 권한이 있으면 누구나 복원할 수 있습니다.
+        되어 있어서 Secret을 읽거나 같은 네임스페이스에 Pod를 만들 권한이 있으면 누구나 알아낼 수 있습니다.
     sketch: "*Secret(password) > Pod"
   - id: probe
     name: {en: Probe, ko: 프로브 (Probe)}
     text:
       en: >-
-        A probe is a test that the kubelet repeats on a container, such as fetching a web page. Without probes, a
-        container counts as healthy while its program runs.
+        A probe is a check that the kubelet runs on a container at regular intervals, such as fetching a web page.
+        Without probes, a container counts as healthy as long as its program is running.
       ko: >-
         프로브는 웹 페이지 요청처럼 kubelet이 컨테이너에 반복해서 하는 검사입니다. 프로브가 없으면 프로그램이 실행
         중이기만 해도 정상으로 봅니다.
@@ -462,8 +466,8 @@ glossary:
     name: {en: Readiness probe, ko: 준비성 프로브 (Readiness probe)}
     text:
       en: >-
-        A readiness probe asks whether a container can take requests now. While it fails, the Pod is not ready and
-        Services leave it out, but nothing is restarted.
+        A readiness probe checks whether a container can handle requests right now. While the probe is failing, the Pod
+        is not ready and Services send it no traffic, but nothing is restarted.
       ko: >-
         준비성 프로브는 컨테이너가 지금 요청을 받을 수 있는지 검사합니다. 실패하는 동안 Pod는 준비되지 않은 상태가 되어
         Service에서 빠지지만 재시작되지는 않습니다.
@@ -474,11 +478,11 @@ glossary:
     name: {en: Liveness probe, ko: 활성 프로브 (Liveness probe)}
     text:
       en: >-
-        A liveness probe asks whether a container still works at all. When it has failed several times in a row, the
-        kubelet restarts the container.
+        A liveness probe checks whether a container is still working. If the probe fails several times in a row, the
+        kubelet stops the container and, by default, restarts it.
       ko: >-
         활성 프로브는 컨테이너가 아직 살아서 동작하는지 검사합니다. 연속으로 여러 번 실패하면 kubelet이 컨테이너를
-        재시작합니다.
+        종료하고, 기본 설정에서는 다시 시작합니다.
     sketch:
       en: "!stuck container > *probe fails > new container"
       ko: "!멈춘 컨테이너 > *프로브 실패 > 새 컨테이너"
@@ -486,8 +490,8 @@ glossary:
     name: {en: Resource request, ko: 리소스 요청 (Resource request)}
     text:
       en: >-
-        A request is the amount of CPU or memory that is reserved for a container. The scheduler adds up requests, and
-        not real use, to see whether a Pod fits on a node.
+        A request is the amount of CPU or memory reserved for a container. To decide whether a Pod fits on a node, the
+        scheduler adds up requests rather than actual usage.
       ko: >-
         리소스 요청은 컨테이너를 위해 예약하는 CPU나 메모리의 양입니다. 스케줄러는 실제 사용량이 아니라 요청의 합으로
         Pod가 노드에 들어가는지 판단합니다.
@@ -498,8 +502,8 @@ glossary:
     name: {en: Resource limit, ko: 리소스 제한 (Resource limit)}
     text:
       en: >-
-        A limit is the most CPU or memory that a container may use. At its CPU limit it is slowed down, and above its
-        memory limit it is killed (`OOMKilled`).
+        A limit is the maximum amount of CPU or memory that a container may use. A container that reaches its CPU limit
+        is slowed down, and one that exceeds its memory limit is killed (`OOMKilled`).
       ko: >-
         리소스 제한은 컨테이너가 쓸 수 있는 CPU나 메모리의 상한입니다. CPU 제한에 닿으면 느려지고 메모리 제한을 넘으면
         강제 종료됩니다(`OOMKilled`).
@@ -545,8 +549,8 @@ glossary:
     name: {en: Volume, ko: 볼륨 (Volume)}
     text:
       en: >-
-        A volume is a folder that a Pod attaches (mounts) in its containers. An `emptyDir` lasts as long as the Pod, and
-        a volume from a claim outlives it.
+        A volume is a directory that a Pod attaches to its containers, which is called mounting. An `emptyDir` volume
+        lasts as long as the Pod, whereas a volume backed by a claim outlives the Pod.
       ko: >-
         볼륨은 Pod가 컨테이너에 연결(마운트)하는 디렉터리입니다. `emptyDir`은 Pod와 수명이 같고, 클레임으로 얻은 볼륨은
         Pod가 사라져도 남습니다.
@@ -557,8 +561,8 @@ glossary:
     name: {en: PersistentVolumeClaim, ko: PersistentVolumeClaim (클레임)}
     text:
       en: >-
-        A PersistentVolumeClaim (PVC) asks for storage of some size, access mode and class. It is `Pending` until a
-        PersistentVolume is bound to it.
+        A PersistentVolumeClaim (PVC) requests storage with a given size, access mode and class. It stays `Pending`
+        until a PersistentVolume is bound to it.
       ko: >-
         PersistentVolumeClaim(PVC)은 크기, 접근 모드, 클래스를 정해 저장 공간을 요청합니다. PersistentVolume이 바인딩될
         때까지는 `Pending` 상태입니다.
@@ -569,8 +573,8 @@ glossary:
     name: {en: PersistentVolume, ko: PersistentVolume (퍼시스턴트 볼륨)}
     text:
       en: >-
-        A PersistentVolume (PV) stands for one piece of real storage, such as a disk. It exists apart from any Pod, and
-        serves one claim.
+        A PersistentVolume (PV) represents a piece of real storage, such as a disk. It exists independently of any Pod
+        and is bound to at most one claim.
       ko: >-
         PersistentVolume(PV)은 디스크 같은 실제 저장 공간 하나를 나타냅니다. Pod와 별개로 존재하며 클레임 하나에
         바인딩됩니다.
@@ -581,11 +585,12 @@ glossary:
     name: {en: StorageClass, ko: StorageClass (스토리지 클래스)}
     text:
       en: >-
-        A StorageClass names a kind of storage, and usually creates a PersistentVolume for each claim that asks for it.
-        A claim that names no class gets the default one, if the cluster has one.
+        A StorageClass describes a type of storage, and a PersistentVolume is usually created automatically for each
+        claim that requests the class. A claim that does not specify a class gets the cluster's default, if there is
+        one.
       ko: >-
-        StorageClass는 저장 공간의 종류이며, 보통 이를 요청하는 클레임마다 PersistentVolume을 만들어 줍니다. 클래스를
-        적지 않은 클레임에는 기본 클래스가 있으면 그것이 쓰입니다.
+        StorageClass는 저장 공간의 종류이며, 보통 이를 요청하는 클레임마다 PersistentVolume이 자동으로 만들어집니다.
+        클래스를 적지 않은 클레임에는 기본 클래스가 있으면 그것이 쓰입니다.
     sketch:
       en: "claim > *StorageClass > new PersistentVolume"
       ko: "클레임 > *StorageClass > 새 PersistentVolume"
@@ -593,18 +598,18 @@ glossary:
     name: {en: Namespace, ko: 네임스페이스 (Namespace)}
     text:
       en: >-
-        A namespace is a named group of objects, within which names must be unique. It separates names and rights, but
-        not nodes or the network.
+        A namespace is a named group of objects in which no two objects of the same kind can share a name. Namespaces
+        keep names and permissions separate, but they share the same nodes and network.
       ko: >-
-        네임스페이스는 오브젝트를 묶는 단위이며 이름은 그 안에서만 고유하면 됩니다. 이름과 권한은 나누지만 노드나
-        네트워크를 나누지는 않습니다.
+        네임스페이스는 오브젝트를 묶는 단위이며 이름은 그 안에서 같은 종류끼리만 겹치지 않으면 됩니다. 이름과 권한은
+        나누지만 노드나 네트워크를 나누지는 않습니다.
     sketch: "*default(shop, db) | *test(shop)"
   - id: service-account
     name: {en: ServiceAccount, ko: ServiceAccount (서비스 어카운트)}
     text:
       en: >-
-        A ServiceAccount is the identity with which a program talks to the API server. A new one may do almost nothing
-        until a role is bound to it.
+        A ServiceAccount is the identity that a program uses when it talks to the API server. A new ServiceAccount can
+        do almost nothing until a Role is bound to it.
       ko: >-
         ServiceAccount는 프로그램이 API 서버에 접근할 때 쓰는 신원입니다. 새로 만든 계정은 Role을 받기 전에는 거의
         아무것도 할 수 없습니다.
@@ -615,8 +620,8 @@ glossary:
     name: {en: Role, ko: Role (롤)}
     text:
       en: >-
-        A Role lists which verbs are allowed on which kinds, in one namespace. Roles only allow; whatever no role allows
-        is forbidden.
+        A Role lists the verbs that are allowed on each kind of object within one namespace. Roles can only grant
+        permissions, and anything that has not been granted is forbidden.
       ko: >-
         Role은 한 네임스페이스에서 어떤 종류에 어떤 동사를 허용할지 나열합니다. Role은 허용만 하며, 어느 Role도 허용하지
         않은 것은 금지됩니다.
@@ -625,8 +630,8 @@ glossary:
     name: {en: RoleBinding, ko: RoleBinding (롤 바인딩)}
     text:
       en: >-
-        A RoleBinding gives a role to users or ServiceAccounts, in one namespace. This way of granting rights is called
-        RBAC, role-based access control.
+        A RoleBinding grants a Role to users or ServiceAccounts within one namespace. This way of managing permissions
+        is called role-based access control (RBAC).
       ko: >-
         RoleBinding은 한 네임스페이스에서 사용자나 ServiceAccount에 Role을 부여합니다. 이렇게 권한을 주는 방식을 RBAC(역할
         기반 접근 제어)라고 합니다.
@@ -635,11 +640,11 @@ glossary:
     name: {en: Eviction, ko: 축출 (Eviction)}
     text:
       en: >-
-        An eviction ends a Pod because its node has failed or must be emptied. The Pod does not move: its ReplicaSet
-        creates a new one elsewhere.
+        An eviction terminates a Pod because its node has failed, is being drained, or is running out of memory or disk
+        space. The Pod itself does not move, but if it belongs to a ReplicaSet, a new one is created to replace it.
       ko: >-
-        축출은 노드에 장애가 났거나 노드를 비워야 해서 Pod를 끝내는 것입니다. Pod가 옮겨 가는 것이 아니라 ReplicaSet이
-        다른 곳에 새 Pod를 만듭니다.
+        축출은 노드에 장애가 났거나, 노드를 드레인하거나, 노드의 메모리나 디스크가 부족해서 Pod를 종료하는 것입니다.
+        Pod가 옮겨 가는 것은 아니며, ReplicaSet에 속한 Pod라면 새 Pod가 대신 만들어집니다.
     sketch:
       en: "node(Pod) > *eviction > other node(new Pod)"
       ko: "노드(Pod) > *축출 > 다른 노드(새 Pod)"
@@ -647,8 +652,8 @@ glossary:
     name: {en: Drain, ko: 드레인 (Drain)}
     text:
       en: >-
-        `kubectl drain` closes a node for new Pods and evicts those on it, for example before maintenance. `kubectl
-        uncordon` opens it again.
+        `kubectl drain` closes a node to new Pods and evicts the ones already running there, typically before
+        maintenance. `kubectl uncordon` opens the node again.
       ko: >-
         `kubectl drain`은 정비 등을 앞두고 노드에 새 Pod가 오지 못하게 막고 기존 Pod를 축출합니다. `kubectl
         uncordon`으로 다시 엽니다.
@@ -659,11 +664,12 @@ glossary:
     name: {en: PodDisruptionBudget, ko: PodDisruptionBudget (중단 예산)}
     text:
       en: >-
-        A PodDisruptionBudget says how many Pods of an application must stay available during planned work. A drain
-        waits for it, but it cannot prevent a crash.
+        A PodDisruptionBudget specifies how many of an application's Pods must stay available during planned work, such
+        as a drain. It does not protect against crashes, or against evictions when a node runs out of memory or disk
+        space.
       ko: >-
         PodDisruptionBudget은 계획된 작업 중에 애플리케이션의 Pod가 몇 개는 남아 있어야 하는지 정합니다. 드레인은 이를
-        지키며 기다리지만 장애까지 막지는 못합니다.
+        지키며 기다리지만, 장애나 노드의 메모리·디스크 부족으로 인한 축출은 막지 못합니다.
     sketch:
       en: "drain > *at least 2 > Pod, Pod"
       ko: "드레인 > *최소 2개 > Pod, Pod"

@@ -2,7 +2,7 @@ format: exercise/1
 id: pods
 title: {en: Containers and Pods, ko: 컨테이너와 Pod}
 task:
-  en: Start your first program on a cluster, and see what happens when it stops.
+  en: Start your first program on a cluster and see what happens when it stops.
   ko: 클러스터에서 첫 프로그램을 실행하고, 프로그램이 멈추면 어떻게 되는지 봅니다.
 topic: workloads
 level: 1
@@ -15,16 +15,16 @@ steps:
   - id: cluster
     say:
       en: |
-        You are going to open a web shop, and keep it running. [[kubernetes]] helps with that: you tell it which
-        programs should run, and it finds machines for them.
+        You are going to open a web shop and keep it running. [[kubernetes]] will help: you tell it which programs
+        should run, and it finds machines for them.
 
-        Each machine is a [[node|node]], and together they are a [[cluster|cluster]]. Nodes that run your programs are
-        called workers. The picture shows your two, which are still empty. On a phone, tabs switch between text,
-        terminal and picture.
+        Each machine is a [[node|node]], and together they form a [[cluster|cluster]]. The nodes that run your programs
+        are called workers. The picture shows your two workers, which are still empty. On a phone, use the tabs to
+        switch between the text, the terminal and the picture.
 
-        This cluster is simulated and is yours alone, so you cannot break anything. **Undo** at the terminal takes back
-        your last change, and the round arrow beside it begins the chapter again. Click an underlined word whenever you
-        want to know what it means.
+        This simulated cluster is yours alone, so you cannot do any harm. The terminal's **Undo** button reverts your
+        last change, and the circular arrow next to it restarts the chapter. Click any underlined word to see what it
+        means.
       ko: |
         이 코스에서는 웹 쇼핑몰을 열고 계속 운영해 봅니다. [[kubernetes]]가 이 일을 돕습니다. 어떤 프로그램을 실행할지
         알려 주면 쿠버네티스가 실행할 머신을 찾아 줍니다.
@@ -39,8 +39,8 @@ steps:
   - id: nodes
     say:
       en: |
-        You talk to a cluster with one program, [[kubectl]]. After its name comes a verb, such as `get`, and then what
-        the verb is about.
+        You talk to a cluster through a program called [[kubectl]]. Type its name, then a verb such as `get`, and then
+        the thing you want to act on.
       ko: |
         클러스터에는 [[kubectl]]이라는 프로그램으로 명령합니다. 프로그램 이름 뒤에 `get` 같은 동사를 쓰고, 그 뒤에
         대상을 씁니다.
@@ -53,15 +53,16 @@ steps:
     mistakes:
       - when: last.output.contains('No resources found')
         say:
-          en: That listed something else, and there is none of it yet. Ask for `nodes`.
+          en: That command looked for something else, which your cluster does not have yet. Ask for `nodes`.
           ko: 다른 것을 조회했고, 그것은 아직 하나도 없습니다. `nodes`를 조회하세요.
         example: [kubectl get pods]
     then:
       en: |
-        `Ready` means that a node is working. There is a third one, `cp-1`. It runs the [[control-plane|control plane]],
-        the programs that manage the cluster. Your terminal is on it too, which is why the prompt says `cp-1`.
+        `Ready` means that a node is working. The list includes a third node, `cp-1`. It runs the
+        [[control-plane|control plane]], the programs that manage the cluster. Your terminal runs there too, which is
+        why the prompt says `cp-1`.
 
-        kubectl often prints more than you need. The course names what matters, and you can ignore the rest.
+        kubectl often prints more than you need. The course points out what matters, and you can ignore the rest.
       ko: |
         `Ready`는 노드가 정상이라는 뜻입니다. 그림에 없는 `cp-1` 노드도 있습니다. 클러스터를 관리하는 프로그램인
         [[control-plane]]이 이 노드에서 실행됩니다. 터미널도 이 노드에 접속해 있어서 프롬프트에 `cp-1`이 보입니다.
@@ -71,11 +72,11 @@ steps:
     details: [image]
     say:
       en: |
-        The shop's pages come from nginx, a common web server. You do not install it on a node. It comes as an
-        [[image|image]]: a package with the program and all files that it needs. A running copy of an image is a
-        [[container|container]].
+        The shop's pages are served by nginx, a popular web server. You do not need to install it on a node, because it
+        comes as an [[image|image]]: a package containing the program and all the files it needs. A running copy of an
+        image is a [[container|container]].
 
-        Kubernetes always wraps a container in a [[pod]], and it is the Pod that gets a name and a place.
+        Kubernetes always wraps a container in a [[pod]]. The Pod is what you name and what gets placed on a node.
       ko: |
         쇼핑몰 페이지는 널리 쓰이는 웹 서버인 nginx가 제공합니다. nginx를 노드에 직접 설치하지는 않습니다. 프로그램과
         필요한 파일을 모두 묶은 [[image]]로 받습니다. 이미지를 실행한 것이 [[container]]입니다.
@@ -83,13 +84,15 @@ steps:
         쿠버네티스는 컨테이너를 항상 [[pod]]로 감싸서 실행합니다. 이름이 붙고 노드에 배치되는 단위는 Pod입니다.
     question:
       ask:
-        en: You ask for a Pod, and do not name a node. Where will it run?
+        en: You ask for a Pod without specifying a node. Where will it run?
         ko: 노드를 지정하지 않고 Pod를 요청합니다. Pod는 어디에서 실행될까요?
       options:
         - text: {en: "On `cp-1`, where I type the command", ko: 명령을 입력한 `cp-1`에서}
           right: apps.shop.nodes == ['cp-1']
           why:
-            en: kubectl only sends your request. The control plane then chooses a worker, wherever you have typed.
+            en: >-
+              kubectl only sends your request. The control plane then chooses a worker, no matter where you typed the
+              command.
             ko: kubectl은 요청을 보낼 뿐입니다. 어디에서 입력했든 컨트롤 플레인이 워커를 고릅니다.
         - text: {en: On one of the two workers, ko: 두 워커 중 한 곳에서}
           right: apps.shop.nodes in [['worker-1'], ['worker-2']]
@@ -99,7 +102,7 @@ steps:
             en: A Pod runs on exactly one node. To use two nodes, you need two Pods.
             ko: Pod 하나는 노드 하나에서만 실행됩니다. 노드 두 대를 쓰려면 Pod가 두 개 필요합니다.
     task:
-      en: Start a Pod with the name `shop`, and watch the picture.
+      en: Start a Pod named `shop` and watch the picture.
       ko: 이름이 `shop`인 Pod를 시작하고 그림을 지켜보세요.
     type: [kubectl run shop --image=nginx:1.27]
     until: >-
@@ -109,27 +112,30 @@ steps:
       - when: >-
           objects['pods/shop'].status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
         say:
-          en: The Pod exists, but its image does not. Press **Undo**, and copy the name exactly.
+          en: The Pod exists, but its image does not. Press **Undo** and copy the image name exactly.
           ko: Pod는 생겼지만 그런 이미지는 없습니다. 터미널의 **되돌리기**를 누르고 이미지 이름을 정확히 입력하세요.
         example: [kubectl run shop --image=ngnix:1.27]
       - when: last.output.matches('^pod/.* created') && !('pods/shop' in objects)
         say:
-          en: That started a Pod with another name. Press **Undo**, and call it `shop`.
+          en: That started a Pod with a different name. Press **Undo** and name it `shop`.
           ko: 다른 이름의 Pod가 생겼습니다. 터미널의 **되돌리기**를 누르고 이름을 `shop`으로 하세요.
         example: [kubectl run web --image=nginx:1.27]
     then:
       en: |
         The control plane chose a worker. That node downloaded the image from a [[registry|registry]], a server that
-        stores images, and started the container. The `1.27` after the colon is the image's [[tag|tag]]: its version.
+        stores images, and started the container. The `1.27` after the colon is the image's [[tag|tag]], which
+        identifies its version.
       ko: |
         컨트롤 플레인이 워커를 골랐습니다. 이미지는 [[registry]]라는 서버에 있습니다. 워커가 거기서 이미지를 내려받아
         컨테이너를 시작했습니다. 콜론 뒤의 `1.27`은 이미지의 버전을 나타내는 [[tag]]입니다.
   - id: list
     say:
-      en: A real cluster has no picture, so you need to see the same in the terminal.
+      en: >-
+        A real cluster does not come with a picture, so you need to be able to find the same information in the
+        terminal.
       ko: 실제 클러스터에는 그림이 없으므로 같은 내용을 터미널에서도 볼 수 있어야 합니다.
     task:
-      en: List the Pods. The command is like the one that listed the nodes.
+      en: List the Pods. The command is similar to the one you used for the nodes.
       ko: Pod 목록을 보세요. 노드 목록을 볼 때와 비슷한 명령입니다.
     until: printed.matches('shop[^\\n]*Running') || printed.matches('Status:\\s+Running')
     hints:
@@ -143,10 +149,10 @@ steps:
         example: [kubectl get nodes]
     then:
       en: |
-        `1/1` under `READY` says that the Pod has one container, and that one is ready for work. `RESTARTS` counts how
-        often a container was started again.
+        The `1/1` under `READY` means that the Pod has one container and that it is ready for work. `RESTARTS` shows how
+        many times the container has been restarted.
 
-        If you have a mouse, point at the name `shop` in the terminal: the picture marks the Pod.
+        If you have a mouse, hover over the name `shop` in the terminal to highlight the Pod in the picture.
       ko: |
         그림의 "실행 중"이 터미널에서는 `Running`입니다. `READY` 열의 `1/1`은 Pod의 컨테이너 한 개 중 한 개가 일할
         준비가 되었다는 뜻입니다. `RESTARTS` 열은 컨테이너를 다시 시작한 횟수입니다.
@@ -155,10 +161,10 @@ steps:
   - id: inside
     say:
       en: |
-        A container has its own files and programs, apart from those of its node. `kubectl exec` runs a command in it.
-        Write the Pod's name, then `--`, and then the command.
+        A container has its own files and programs, separate from the node's. `kubectl exec` runs a command inside a
+        container. Give it the Pod's name, then `--`, and then the command.
 
-        Here the command is curl, which fetches a web page. `localhost` means "from this Pod itself".
+        Here the command is curl, which fetches a web page. `localhost` refers to the Pod itself.
       ko: |
         컨테이너에는 노드와 분리된 자기만의 파일과 프로그램이 있습니다. `kubectl exec`는 그 안에서 명령을 실행합니다.
         Pod 이름, `--`, 실행할 명령 순서로 씁니다.
@@ -180,18 +186,22 @@ steps:
   - id: stop
     do: [save: {restarts: apps.shop.restarts}]
     say:
-      en: "Programs sometimes crash. Imitate that: `nginx -s stop` ends the web server, and with it the container."
+      en: >-
+        Programs sometimes crash. You can simulate that with `nginx -s stop`, which stops the web server and therefore
+        the container.
       ko: 프로그램은 가끔 죽습니다. 흉내를 내 봅시다. `nginx -s stop`은 웹 서버를 종료하고, 그러면 컨테이너도 끝납니다.
     question:
       ask:
-        en: The program in the container ends. What happens next?
+        en: The program in the container exits. What happens next?
         ko: 컨테이너의 프로그램이 끝나면 어떻게 될까요?
       options:
         - text: {en: The Pod stays stopped until I start it, ko: 내가 시작할 때까지 Pod가 멈춰 있다}
           right: apps.shop.ready == 0
           why:
-            en: You asked for a Pod that runs, and that request still holds. Nobody has to repeat it.
-            ko: Pod를 실행해 달라는 요청은 여전히 유효합니다. 다시 요청할 필요가 없습니다.
+            en: >-
+              You asked for a running Pod, and that request still applies. By default, its container is restarted for
+              you.
+            ko: Pod를 실행해 달라는 요청은 여전히 유효합니다. 기본 설정에서는 컨테이너가 자동으로 다시 시작됩니다.
         - text: {en: A new Pod starts on the other worker, ko: 다른 워커에서 새 Pod가 시작된다}
           right: "!original['pods/shop']"
           why:
@@ -205,14 +215,18 @@ steps:
     accepts: [[kubectl exec shop -- kill 1]]
     then:
       en: |
-        Every node runs a helper, the [[kubelet]]. It starts the containers of the Pods on its node, and starts them
-        again when they end. `kubectl get pods` now counts a restart.
+        Every node runs a helper program called the [[kubelet]]. It starts the containers in that node's Pods and, by
+        default, restarts them when they exit. A Pod can change this with its `restartPolicy` setting.
+        `kubectl get pods` now shows the restart.
       ko: |
         모든 노드에서는 [[kubelet]]이라는 프로그램이 실행됩니다. kubelet은 그 노드에 있는 Pod의 컨테이너를 시작하고,
-        컨테이너가 끝나면 다시 시작합니다. 이제 `kubectl get pods`에 재시작 횟수가 보입니다.
+        기본 설정에서는 컨테이너가 종료되면 다시 시작합니다. 이 동작은 Pod의 `restartPolicy` 설정으로 바꿀 수 있습니다.
+        이제 `kubectl get pods`에 재시작 횟수가 보입니다.
   - id: delete
     say:
-      en: Now break more. The verb `delete` takes the kind of thing, here `pod`, and then its name.
+      en: >-
+        Now try something more drastic. The verb `delete` is followed by the kind of thing to delete (here, `pod`) and
+        then its name.
       ko: 이번에는 더 크게 망가뜨려 봅시다. `delete` 동사 뒤에는 종류(여기서는 `pod`)와 이름을 씁니다.
     question:
       ask: {en: "You delete the Pod `shop`. Does it come back?", ko: "`shop` Pod를 삭제하면 다시 생길까요?"}
@@ -222,7 +236,9 @@ steps:
         - text: {en: "Yes, the kubelet starts it again", ko: "네, kubelet이 다시 시작한다"}
           right: size(apps.shop.pods) > 0
           why:
-            en: The kubelet restarts containers of a Pod that exists. It does not create Pods that you have deleted.
+            en: >-
+              The kubelet restarts containers only in Pods that still exist. It does not recreate a Pod that you have
+              deleted.
             ko: kubelet은 존재하는 Pod의 컨테이너를 다시 시작합니다. 삭제한 Pod를 새로 만들지는 않습니다.
     task: {en: Delete the Pod `shop`., ko: "`shop` Pod를 삭제하세요."}
     type: [kubectl delete pod NAME]
@@ -232,13 +248,13 @@ steps:
     mistakes:
       - when: last.output.contains('resource type "shop"')
         say:
-          en: "Nothing was deleted: kubectl needs the kind before the name. Write `pod` in front of `shop`."
+          en: "Nothing was deleted, because kubectl needs the kind before the name. Put `pod` in front of `shop`."
           ko: 삭제되지 않았습니다. 이름 앞에 종류가 필요합니다. `shop` 앞에 `pod`를 쓰세요.
         example: [kubectl delete shop]
     then:
       en: >-
-        Nothing replaces a single Pod. In chapter 4 you will meet something that does. The word `default` in kubectl's
-        answer is the group that your Pods are in; chapter 11 explains it.
+        A standalone Pod is never replaced. In chapter 4 you will learn how to have Pods replaced automatically. The
+        word `default` in kubectl's output is the name of the group your Pods are in, which chapter 11 explains.
       ko: >-
         단독으로 만든 Pod는 삭제되면 아무도 다시 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다. kubectl의
         응답에 나온 `default`는 Pod가 속한 그룹의 이름이며 11장에서 설명합니다.
@@ -248,43 +264,44 @@ steps:
       objects['pods/shop'].status.containerStatuses[0].state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']
     say:
       en: |
-        A colleague has noticed that the shop is closed, and has started it again in a hurry. It does not run.
+        A colleague noticed that the shop was closed and restarted it in a hurry, but it is not running.
 
-        `ErrImagePull` means that the node could not download ("pull") the image. [[image-pull]] means that it waits
-        before it tries again.
+        `ErrImagePull` means that the node could not download ("pull") the image. [[image-pull]] means that the node is
+        waiting before it tries again.
       ko: |
         쇼핑몰이 닫힌 것을 본 동료가 급하게 다시 시작했는데 실행되지 않습니다.
 
         `ErrImagePull`은 노드가 이미지를 내려받지(pull) 못했다는 뜻입니다. [[image-pull]]는 다시 시도하기 전에 기다리는
         중이라는 뜻입니다.
     task:
-      en: Find the mistake in the picture. Then get a Pod `shop` running again, with the image `nginx:1.27`.
+      en: Use the picture to find the mistake. Then get a Pod named `shop` running again with the image `nginx:1.27`.
       ko: 그림에서 실수를 찾으세요. 그리고 `nginx:1.27` 이미지로 `shop` Pod가 다시 실행되게 하세요.
     until: apps.shop.ready == 1 && objects['pods/shop'].spec.containers[0].image.contains('nginx')
     hints:
-      - en: Read the image's name in the picture letter by letter.
+      - en: Read the image name in the picture letter by letter.
         ko: 그림에 있는 이미지 이름을 한 글자씩 읽어 보세요.
-      - en: The name is misspelt. Delete this Pod with `kubectl delete`, and start a new one with `kubectl run`.
+      - en: The name is misspelt. Delete this Pod with `kubectl delete` and start a new one with `kubectl run`.
         ko: 이름의 철자가 틀렸습니다. `kubectl delete`로 이 Pod를 삭제하고 `kubectl run`으로 새로 시작하세요.
     solution: [kubectl delete pod shop, kubectl run shop --image=nginx:1.27]
     accepts: [[kubectl set image pod/shop shop=nginx:1.27]]
     mistakes:
       - when: last.output.contains('already exists')
         say:
-          en: The broken Pod still has the name `shop`, so no new one was created. Delete it first.
+          en: The broken Pod is still using the name `shop`, so no new Pod was created. Delete the broken one first.
           ko: 고장 난 Pod가 아직 `shop` 이름을 쓰고 있어서 새 Pod가 만들어지지 않았습니다. 먼저 삭제하세요.
         example: [kubectl run shop --image=nginx:1.27]
     then:
-      en: The cluster accepts any image name. Whether the image exists shows only when a node tries to pull it.
+      en: >-
+        The cluster accepts any image name. You do not find out whether the image exists until a node tries to pull it.
       ko: 클러스터는 이미지 이름을 일단 받아들입니다. 이미지가 실제로 있는지는 노드가 내려받을 때에야 드러납니다.
 debrief:
   en: |
     - An image is a packaged program, and a container is a running copy of it.
-    - A Pod wraps a container, and runs on one node.
-    - The kubelet restarts a container that ends. A deleted Pod stays deleted.
+    - A Pod wraps a container and runs on one node.
+    - By default, the kubelet restarts a container that exits. A deleted Pod stays deleted.
     - You have used `kubectl get`, `run`, `exec` and `delete`.
   ko: |
     - 이미지는 프로그램을 묶은 것이고, 컨테이너는 이미지를 실행한 것입니다.
     - Pod는 컨테이너를 감싸며 노드 하나에서 실행됩니다.
-    - 끝난 컨테이너는 kubelet이 다시 시작합니다. 삭제한 Pod는 돌아오지 않습니다.
+    - 기본 설정에서는 종료된 컨테이너를 kubelet이 다시 시작합니다. 삭제한 Pod는 돌아오지 않습니다.
     - `kubectl get`, `run`, `exec`, `delete`를 써 봤습니다.

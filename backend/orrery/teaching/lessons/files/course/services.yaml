@@ -2,7 +2,7 @@ format: exercise/1
 id: services
 title: {en: Labels and Services, ko: 레이블과 Service}
 task:
-  en: Give the shop one address, although its Pods come and go.
+  en: Give the shop an address that stays the same as its Pods come and go.
   ko: Pod가 바뀌어도 변하지 않는 주소를 쇼핑몰에 줍니다.
 topic: networking
 level: 1
@@ -37,13 +37,13 @@ steps:
     details: [labels]
     say:
       en: |
-        Your Pods get new names and new addresses whenever they are replaced. What stays is their [[label|label]],
-        `app=shop`. A [[selector|selector]] finds objects by their labels. In kubectl you write one after `-l`.
+        Your Pods get new names and addresses whenever they are replaced, but their [[label|label]], `app=shop`, stays
+        the same. A [[selector|selector]] finds objects by their labels. In kubectl, you put the selector after `-l`.
       ko: |
         Pod는 교체될 때마다 이름과 주소가 바뀝니다. 변하지 않는 것은 `app=shop`이라는 [[label]]입니다. [[selector]]는
         레이블로 오브젝트를 찾습니다. kubectl에서는 `-l` 뒤에 씁니다.
     task:
-      en: List the Pods with this label, and all their labels.
+      en: List the Pods that have this label, and show all their labels.
       ko: 이 레이블이 붙은 Pod를 레이블과 함께 조회하세요.
     type: [kubectl get pods -l app=shop --show-labels]
     until: printed.contains('app=shop')
@@ -56,7 +56,7 @@ steps:
         example: [kubectl get pods -l app=shp]
       - when: last.output.contains('RESTARTS')
         say:
-          en: That list has no labels. Add `--show-labels`.
+          en: That list does not show labels. Add `--show-labels`.
           ko: 이 목록에는 레이블이 없습니다. `--show-labels`를 덧붙이세요.
         example: [kubectl get pods -l app=shop]
     then:
@@ -65,18 +65,18 @@ steps:
   - id: expose
     say:
       en: |
-        Customers cannot follow changing addresses. A [[service]] has one name and one address that stay. It passes each
-        connection to one of the ready Pods that its selector finds.
+        Customers cannot keep track of changing addresses. A [[service]] provides a single name and address that stay
+        the same. It forwards each connection to one of the ready Pods that match its selector.
 
-        `kubectl expose` makes a Service with the Deployment's selector. It needs the [[port|port]]: the number on which
-        a program takes connections. For nginx that is 80.
+        `kubectl expose` creates a Service that uses the Deployment's selector. You need to give it a [[port|port]], the
+        number on which a program accepts connections. nginx uses port 80.
       ko: |
         방문자가 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다.
         Service는 각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로 전달합니다.
 
         `kubectl expose`는 Deployment의 셀렉터로 Service를 만듭니다. 프로그램이 연결을 받는 번호인 [[port]]가 필요한데,
         nginx는 80번입니다.
-    task: {en: Create a Service `shop` for the shop., ko: 이름이 `shop`인 쇼핑몰의 Service를 만드세요.}
+    task: {en: Create a Service named `shop`., ko: 이름이 `shop`인 쇼핑몰의 Service를 만드세요.}
     type: [kubectl expose deployment shop --port=80]
     until: >-
       objects['services/shop'].spec.selector == {'app': 'shop'}
@@ -85,12 +85,12 @@ steps:
     mistakes:
       - when: objects['services/shop'].spec.ports[0].targetPort != 80
         say:
-          en: The Service exists, but nginx does not listen on that port. Press **Undo**, and use 80.
+          en: The Service exists, but nginx does not listen on that port. Press **Undo** and use 80.
           ko: Service는 생겼지만 nginx는 그 포트를 쓰지 않습니다. **되돌리기**를 누르고 80을 쓰세요.
         example: [kubectl expose deployment shop --port=8080]
       - when: last.output.matches('^service/.* (exposed|created)') && !('services/shop' in objects)
         say:
-          en: That Service has another name. Press **Undo**, and call it `shop`.
+          en: That Service has a different name. Press **Undo** and name it `shop`.
           ko: Service의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `shop`으로 하세요.
         example: [kubectl expose deployment shop --port=80 --name=web]
       - when: last.output.contains('find port')
@@ -99,34 +99,34 @@ steps:
   - id: visitors
     say:
       en: |
-        Pods can reach a Service by its name, as in `http://shop`. The image `orrery/visitors` plays your customers: it
-        fetches an address every two seconds. With `kubectl run`, the words after `--` are given to the image's program.
+        Pods can reach a Service by name, as in `http://shop`. The `orrery/visitors` image simulates your customers by
+        requesting an address every two seconds. `kubectl run` passes everything after `--` to the program in the image.
       ko: |
         Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 방문자 역할을
         합니다. 주소 하나를 2초마다 요청합니다. `kubectl run`에서 `--` 뒤의 단어는 이미지의 프로그램에 전달됩니다.
     task:
-      en: Let the visitors in, and watch where their requests go.
+      en: Let the visitors in and watch where their requests go.
       ko: visitors Pod를 실행하고 요청이 어디로 가는지 지켜보세요.
     type: ["kubectl run visitors --image=orrery/visitors -- http://shop"]
     until: traffic.visitors.ok >= 6
     mistakes:
       - when: last.output.matches('^pod/.* created') && !('pods/visitors' in objects)
         say:
-          en: That Pod has another name. Press **Undo**, and call it `visitors`.
+          en: That Pod has a different name. Press **Undo** and name it `visitors`.
           ko: Pod의 이름이 다릅니다. **되돌리기**를 누르고 이름을 `visitors`로 하세요.
         example: ["kubectl run visitor --image=orrery/visitors -- http://shop"]
       - when: traffic.visitors.failed > 0 && traffic.visitors.ok == 0
         say:
-          en: The visitors ask for another address. Press **Undo**, and end the command with `http://shop`.
+          en: The visitors are requesting the wrong address. Press **Undo** and end the command with `http://shop`.
           ko: 방문자가 다른 주소를 요청하고 있습니다. **되돌리기**를 누르고 명령 끝에 `http://shop`을 쓰세요.
         example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
       en: |
-        `200 OK` is a web server's word for success, and the number after `×` counts the latest requests. Each goes to a
-        Pod that is chosen at random, so the counts differ. A grey line has had none lately.
+        `200 OK` is how a web server reports success, and the number after `×` counts recent requests. Each request goes
+        to a randomly chosen Pod, so the counts differ. A line turns grey if it has had no requests lately.
 
-        Services have types. Yours has the default type, `ClusterIP`, which works only inside the cluster. Other types
-        also let the outside in.
+        There are several types of Service. Yours has the default type, `ClusterIP`, which works only inside the
+        cluster. Other types also accept connections from outside.
       ko: |
         `200 OK`는 웹 서버가 성공을 알리는 응답이고 `×` 뒤의 숫자는 최근의 요청 횟수입니다. 요청은 무작위로 전달되므로
         Pod마다 횟수가 다릅니다. 최근에 요청이 없었던 선은 회색입니다.
@@ -136,7 +136,7 @@ steps:
   - id: endpoints
     details: [labels, address]
     say:
-      en: "Each Pod that a Service has found is an [[endpoint|endpoint]]: an address with a port."
+      en: "Each Pod that matches a Service's selector becomes an [[endpoint|endpoint]]: an address and a port."
       ko: Service가 찾은 Pod 하나하나를 [[endpoint]]라고 합니다. 주소와 포트로 이루어집니다.
     task: {en: Describe the Service., ko: Service의 상세 정보를 보세요.}
     type: [kubectl describe service shop]
@@ -144,8 +144,8 @@ steps:
     accepts: [[kubectl get endpointslices]]
     then:
       en: |
-        Three lines matter. `Selector` says which Pods are wanted, and `Endpoints` which were found. `TargetPort` is the
-        port in the Pods to which connections are passed.
+        Three lines matter here. `Selector` shows which Pods the Service is looking for, and `Endpoints` lists the ones
+        it found. `TargetPort` is the port on the Pods that receives the connections.
       ko: |
         세 줄이 중요합니다. `Selector`는 어떤 Pod를 찾는지, `Endpoints`는 무엇을 찾았는지입니다. `TargetPort`는 연결을
         전달할 Pod 쪽의 포트입니다.
@@ -153,22 +153,24 @@ steps:
     details: [labels]
     do: [save: {pods: apps.shop.pods}]
     say:
-      en: "`kubectl label` changes labels. A minus after the key, as in `app-`, removes that label."
+      en: "`kubectl label` changes labels. A minus sign after the key, as in `app-`, removes that label."
       ko: "`kubectl label`은 레이블을 바꿉니다. `app-`처럼 키 뒤에 빼기 기호를 쓰면 그 레이블을 없앱니다."
     question:
       ask:
-        en: One of a Deployment's three Pods loses its label. How many of its Pods run afterwards, with that one?
+        en: >-
+          You remove the label from one of a Deployment's three Pods. Counting that one, how many Pods are running
+          afterwards?
         ko: Deployment의 Pod 세 개 중 하나에서 레이블을 없앱니다. 그 Pod까지 합쳐 몇 개가 실행될까요?
       options:
         - text: {en: "Two: that Pod is stopped", ko: 두 개. 그 Pod는 멈춘다}
           right: "!saved.pods.all(pod, original['pods/' + pod])"
           why:
-            en: A label does not keep a Pod running. It only decides who finds the Pod.
-            ko: 레이블이 Pod를 실행시키는 것은 아닙니다. 누가 그 Pod를 찾는지만 정합니다.
+            en: A label does not keep a Pod running. It only determines which selectors match the Pod.
+            ko: 레이블이 Pod를 실행시키는 것은 아닙니다. 어느 셀렉터에 선택되는지만 정합니다.
         - text: {en: "Three: a label changes nothing", ko: 세 개. 아무것도 달라지지 않는다}
           right: apps.shop.ready < 3
           why:
-            en: The ReplicaSet counts its Pods by that label too. It found only two, and made another.
+            en: The ReplicaSet uses the same label to count its Pods. It found only two, so it created another.
             ko: ReplicaSet도 이 레이블로 Pod를 셉니다. 두 개만 보여서 하나를 더 만들었습니다.
         - text: {en: "Four: a new one is added", ko: 네 개. 새 Pod가 하나 더 생긴다}
           right: apps.shop.ready == 3 && saved.pods.all(pod, original['pods/' + pod])
@@ -184,29 +186,29 @@ steps:
     mistakes:
       - when: last.output.contains('deployment.apps/') && last.line.contains('label')
         say:
-          en: That changed the Deployment's own label, and not that of a Pod. Write `pod` and a Pod's name.
+          en: That changed the label on the Deployment itself, not on a Pod. Use `pod` followed by a Pod's name.
           ko: Pod가 아니라 Deployment 자체의 레이블을 바꿨습니다. `pod`와 Pod 이름을 쓰세요.
         example: [kubectl label deployment shop app-]
       - when: last.line.contains('delete') && last.ok
         say:
-          en: That deleted the Pod, and it was replaced. This time keep the Pod, and remove only its label.
+          en: That deleted the Pod, and a new one replaced it. This time, keep the Pod and remove only its label.
           ko: Pod가 삭제되고 새것으로 교체되었습니다. 이번에는 Pod는 두고 레이블만 없애세요.
         example: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
     then:
       en: |
-        The Pod keeps running, but gets no more requests, and belongs to nobody. Labels are all that ties a Service to
-        its Pods. Your colleague will now delete the stray Pod.
+        The Pod keeps running, but it no longer receives requests or belongs to the ReplicaSet. Labels are the only link
+        between a Service and its Pods. Your colleague will now delete the stray Pod.
       ko: |
         그 Pod는 계속 실행되지만 요청을 받지 않고 어디에도 속하지 않습니다. Service와 Pod를 잇는 것은 레이블뿐입니다.
         레이블을 뗀 Pod는 동료가 삭제해 줍니다.
   - id: break
     do: [run: "kubectl delete pods -l 'pod-template-hash,app!=shop'"]
     say:
-      en: Now make a typing error on the other side. `kubectl set selector` replaces a Service's whole selector.
+      en: Now introduce a typo on the Service's side. `kubectl set selector` replaces a Service's entire selector.
       ko: 이번에는 반대쪽인 Service의 셀렉터에 오타를 내 봅시다. `kubectl set selector`는 셀렉터 전체를 바꿉니다.
     question:
       ask:
-        en: A Service's selector gets a label that no Pod has. What happens?
+        en: You set a Service's selector to a label that no Pod has. What happens?
         ko: Service의 셀렉터를 어느 Pod에도 없는 레이블로 바꾸면 어떻게 될까요?
       options:
         - text: {en: All requests to it are refused, ko: 모든 요청이 거부된다}
@@ -214,18 +216,18 @@ steps:
         - text: {en: kubectl reports the mistake, ko: kubectl이 실수를 알려 준다}
           right: objects['services/shop'].spec.selector.app == 'shop'
           why:
-            en: A selector that finds nothing is allowed, because matching Pods might come later.
+            en: A selector that matches nothing is allowed, because matching Pods might be created later.
             ko: 일치하는 Pod가 나중에 생길 수도 있으므로 아무것도 찾지 못하는 셀렉터도 허용됩니다.
         - text: {en: Pods with that label are created, ko: 그 레이블이 붙은 Pod가 생긴다}
           right: traffic.visitors.working
           why:
-            en: A Service only looks for Pods. Creating them is the work of a ReplicaSet.
+            en: A Service only looks for Pods. Creating them is a ReplicaSet's job.
             ko: Service는 Pod를 찾기만 합니다. Pod를 만드는 것은 ReplicaSet의 일입니다.
     task: {en: Break the selector., ko: 셀렉터를 망가뜨리세요.}
     type: [kubectl set selector service shop app=shpo]
     until: objects['services/shop'].spec.selector.app != 'shop' && traffic.visitors.blocked
     then:
-      en: Every Pod is healthy, and yet the shop is closed. The Service has no endpoints.
+      en: Every Pod is healthy, yet the shop is closed because the Service has no endpoints.
       ko: Pod는 모두 정상인데 쇼핑몰은 닫혔습니다. Service에 엔드포인트가 없기 때문입니다.
   - id: mend
     say: {en: Compare the selector with the Pods' labels., ko: 셀렉터를 Pod의 레이블과 비교해 보세요.}
@@ -239,7 +241,9 @@ steps:
     mistakes:
       - when: last.output.contains('labeled')
         say:
-          en: That changed Pods, but new Pods get their labels from the template. Press **Undo**, and fix the Service.
+          en: >-
+            That relabelled the existing Pods, but new Pods get their labels from the template. Press **Undo** and fix
+            the Service instead.
           ko: Pod를 바꿨지만 새 Pod는 템플릿의 레이블을 받습니다. **되돌리기**를 누르고 Service를 고치세요.
         example: [kubectl label pods -l app=shop app=shpo --overwrite]
   - id: repair
@@ -247,17 +251,17 @@ steps:
     begins: objects['services/shop'].spec.ports[0].targetPort == 8080 && traffic.visitors.blocked
     say:
       en: >-
-        A colleague has tidied up the Service, and the requests are refused again. This time the selector is right.
-        Remember that `KUBE_EDITOR=nano kubectl edit` with a kind and a name changes any object. The names of its fields
-        begin with a small letter, unlike those in `describe`.
+        A colleague has tidied up the Service, and requests are being refused again. This time the selector is correct.
+        Remember that you can change any object with `KUBE_EDITOR=nano kubectl edit KIND NAME`. In the editor, field
+        names start with a lowercase letter, whereas `describe` capitalizes them.
       ko: >-
         동료가 Service를 손본 뒤 요청이 또 거부됩니다. 이번에는 셀렉터가 맞습니다. 어떤 오브젝트든
-        `KUBE_EDITOR=nano kubectl edit` 뒤에 종류와 이름을 쓰면 고칠 수 있습니다. 필드 이름은 `describe`의 출력과 달리
-        소문자로 시작합니다.
-    task: {en: Find the cause and repair it., ko: 원인을 찾아 복구하세요.}
+        `KUBE_EDITOR=nano kubectl edit KIND NAME`으로 고칠 수 있습니다. 필드 이름은 `describe`의 출력과 달리 소문자로
+        시작합니다.
+    task: {en: Find the cause and fix it., ko: 원인을 찾아 복구하세요.}
     until: traffic.visitors.working
     hints:
-      - en: Run `kubectl describe service shop`. To which port of the Pods do connections go?
+      - en: Run `kubectl describe service shop`. Which port on the Pods do the connections go to?
         ko: "`kubectl describe service shop`을 실행해 보세요. 연결이 Pod의 몇 번 포트로 가나요?"
       - en: nginx listens on port 80. Correct `targetPort` with `KUBE_EDITOR=nano kubectl edit service shop`.
         ko: nginx는 80번 포트를 씁니다. `KUBE_EDITOR=nano kubectl edit service shop`으로 `targetPort`를 고치세요.
@@ -266,18 +270,18 @@ steps:
     mistakes:
       - when: last.output.matches('pod .* deleted')
         say:
-          en: New Pods have started, but they are like the old ones. The mistake is in the Service.
-          ko: 새 Pod가 시작되었지만 이전 Pod와 똑같습니다. 실수는 Service에 있습니다.
+          en: New Pods have started, but they are no different from the old ones. The problem is in the Service.
+          ko: 새 Pod가 시작되었지만 이전 Pod와 똑같습니다. 원인은 Service에 있습니다.
         example: [kubectl delete pods -l app=shop]
     then:
-      en: The Service had endpoints, but at a port where no program listened.
+      en: The Service had endpoints, but they pointed to a port where nothing was listening.
       ko: 엔드포인트는 있었지만 그 포트에서 연결을 받는 프로그램이 없었습니다.
 debrief:
   en: |
-    - Labels mark objects, and a selector finds those that have all its labels.
-    - A Service is a lasting name and address for the ready Pods that its selector finds.
-    - When a Service does not answer, describe it. Without endpoints, check the selector and whether the Pods are ready.
-      With endpoints, check `targetPort`.
+    - Labels mark objects, and a selector finds the objects that have all the labels it lists.
+    - A Service provides a stable name and address for the ready Pods that match its selector.
+    - When a Service does not respond, describe it. If it has no endpoints, check the selector and whether the Pods are
+      ready. If it does have endpoints, check `targetPort`.
   ko: |
     - 레이블은 오브젝트에 붙이는 표시이고, 셀렉터는 거기 적힌 레이블을 모두 가진 오브젝트를 찾습니다.
     - Service는 셀렉터로 찾은 준비된 Pod들의 변하지 않는 이름과 주소입니다.

@@ -56,21 +56,24 @@ steps:
   - id: write
     say:
       en: |
-        The shop has one Pod here, and gets its first order. It keeps orders as files in the folder `/srv`.
+        In this chapter the shop has a single Pod, and its first order has just come in. It stores orders as files in
+        the `/srv` directory.
 
         `sh -c` runs the quoted text in a shell inside the container. Without it, your own shell would handle the `>`.
       ko: |
         이번 장의 쇼핑몰은 Pod가 하나이고, 첫 주문이 들어왔습니다. 주문은 `/srv` 디렉터리에 파일로 저장합니다.
 
         `sh -c`는 따옴표 안의 내용을 컨테이너 안의 셸에서 실행합니다. 이것이 없으면 `>`를 터미널의 셸이 처리합니다.
-    task: {en: Write an order into the container., ko: 컨테이너 안에 주문을 기록하세요.}
+    task: {en: Save an order inside the container., ko: 컨테이너 안에 주문을 기록하세요.}
     type: &order ["kubectl exec deployment/shop -- sh -c 'echo tea > /srv/order'"]
     until: files.shop['/srv/order'] != ''
     mistakes:
       - when: last.ok && last.line.matches('-- echo .*>')
         say:
-          en: Your own shell took the `>`, so the file is on `cp-1`. Put the whole command into `sh -c '…'`.
-          ko: "`>`를 터미널의 셸이 처리해서 파일이 `cp-1`에 생겼습니다. 명령 전체를 `sh -c '…'` 안에 넣으세요."
+          en: >-
+            Your own shell handled the `>`, so the file ended up on `cp-1`. Put the whole command inside
+            `sh -c 'COMMAND'`.
+          ko: "`>`를 터미널의 셸이 처리해서 파일이 `cp-1`에 생겼습니다. 명령 전체를 `sh -c 'COMMAND'` 안에 넣으세요."
         example: [kubectl exec deployment/shop -- echo tea > /tmp/order]
     then:
       en: You can read it with `kubectl exec deployment/shop -- cat /srv/order`.
@@ -79,18 +82,18 @@ steps:
     say: {en: Pods are replaced in every rollout., ko: Pod는 롤아웃 때마다 교체됩니다.}
     question:
       ask:
-        en: A container has written a file, and its Pod is replaced. Does the new Pod have the file?
+        en: A container writes a file, and then its Pod is replaced. Does the new Pod have the file?
         ko: 컨테이너가 파일을 쓴 뒤 Pod가 교체됩니다. 새 Pod에 그 파일이 있을까요?
       options:
         - text: {en: "Yes, the Deployment keeps it", ko: "네, Deployment가 보관한다"}
           right: files.shop['/srv/order'] != ''
           why:
-            en: A Deployment keeps only the template. Each new container begins with the files of its image.
+            en: A Deployment keeps only the template. Each new container starts with just the files from its image.
             ko: Deployment는 템플릿만 보관합니다. 새 컨테이너는 이미지에 있는 파일만 가지고 시작합니다.
-        - text: {en: "No, it begins from the image", ko: "아니요, 이미지 그대로 시작한다"}
+        - text: {en: "No, it starts from the image", ko: "아니요, 이미지 그대로 시작한다"}
           right: files.shop['/srv/order'] == ''
     task:
-      en: Delete the Pod, and list the folder in the new one.
+      en: Delete the Pod, then list the directory in the new one.
       ko: Pod를 삭제하고 새 Pod에서 디렉터리를 조회하세요.
     type: [kubectl delete pods -l app=shop, kubectl exec deployment/shop -- ls -l /srv]
     until: >-
@@ -98,14 +101,14 @@ steps:
       && (last.ok || last.output.contains('No such file'))
     solution: [kubectl delete pods -l app=shop, sleep 10, kubectl exec deployment/shop -- ls -l /srv]
     then:
-      en: "The folder is empty, and the order is lost."
+      en: "The directory is empty, and the order is lost."
       ko: "디렉터리가 비어 있습니다. 주문이 사라졌습니다."
   - id: claim
     say:
       en: |
-        Data that must last needs storage outside the Pod. You ask for it with a [[claim]], or claim for short. kubectl
-        cannot write its manifest for you, so people copy one such as `claim.yaml`. The course map lets you come back to
-        it.
+        Data that you want to keep needs storage outside the Pod. You request that storage with a [[claim]], or claim
+        for short. kubectl cannot generate a claim's manifest, so people usually copy an example such as `claim.yaml`.
+        You can come back to this one from the course map.
 
         ```
         apiVersion: v1
@@ -119,8 +122,8 @@ steps:
               storage: 1Gi
         ```
 
-        `1Gi` is about a gigabyte. The access mode `ReadWriteOnce` means that one node at a time may use it. Square
-        brackets are YAML's way to write a list in one line.
+        `1Gi` is about a gigabyte. The `ReadWriteOnce` access mode means that only one node at a time can use the
+        storage. Square brackets are YAML's way of writing a list on one line.
       ko: |
         남아야 하는 데이터에는 Pod 밖의 저장 공간이 필요합니다. 저장 공간은 [[claim]], 줄여서 클레임으로 요청합니다.
         클레임의 매니페스트는 kubectl이 만들어 주지 않으므로 `claim.yaml` 같은 예를 복사해서 씁니다. 코스 지도에서
@@ -145,12 +148,12 @@ steps:
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
     then:
       en: |
-        The cluster has made a disk for it, which it knows as a [[persistent-volume]] (`Volume` in the picture). `Bound`
-        means that claim and disk now belong together.
+        The cluster has created a disk for the claim, represented by a [[persistent-volume]] (`Volume` in the picture).
+        `Bound` means that the claim and the disk are now linked.
 
-        What kind of disk a claim gets is up to its [[storage-class]]. This claim names none in the field
-        `storageClassName`, and got this cluster's default. Not every cluster has one, and some classes make the disk
-        only when a Pod uses the claim.
+        The type of disk depends on the claim's [[storage-class]]. This claim does not set the `storageClassName` field,
+        so it got the cluster's default class. Not every cluster has a default, and some classes do not create the disk
+        until a Pod uses the claim.
       ko: |
         클러스터가 디스크를 하나 만들었습니다. 이 디스크를 나타내는 오브젝트가 [[persistent-volume]]입니다(그림에서는
         `볼륨`). `Bound`는 클레임과 디스크가 서로 연결(바인딩)되었다는 뜻입니다.
@@ -160,23 +163,24 @@ steps:
         디스크를 만드는 클래스도 있습니다.
   - id: list
     say:
-      en: These kinds have long names, so kubectl also knows them as `pvc` and `pv`.
+      en: These kinds have long names, so kubectl lets you shorten them to `pvc` and `pv`.
       ko: 종류 이름이 길어서 kubectl에서는 `pvc`와 `pv`로 줄여 쓸 수 있습니다.
     task: {en: List the claim., ko: 클레임을 조회하세요.}
     type: [kubectl get pvc]
     until: printed.contains('Bound')
     then:
       en: >-
-        It shows the claim's disk with its size, access mode and class, as `kubectl get pv` does for all disks. `RWO` is
-        short for `ReadWriteOnce`.
+        The output shows the claim's disk along with its size, access mode and class. `kubectl get pv` shows the same
+        details for every disk. `RWO` is short for `ReadWriteOnce`.
       ko: >-
         클레임이 받은 디스크와 그 크기, 접근 모드, 클래스가 나옵니다. 모든 디스크는 `kubectl get pv`로 봅니다. `RWO`는
         `ReadWriteOnce`의 줄임말입니다.
   - id: mount
     say:
       en: |
-        A Pod uses storage as a [[volume|volume]]. `volumes` says where it comes from, and `volumeMounts` at which
-        folder the container sees it, or "mounts" it. `shop-with-volume.yaml` adds both to the template's `spec`:
+        A Pod accesses storage through a [[volume|volume]]. `volumes` specifies where the storage comes from, and
+        `volumeMounts` specifies the directory where it appears (is "mounted") in the container. `shop-with-volume.yaml`
+        adds both to the template's `spec`:
 
         ```
         containers:
@@ -191,8 +195,8 @@ steps:
             claimName: orders
         ```
 
-        You may also meet `emptyDir: {}` in the place of the last two lines. Such a volume is deleted with its Pod. The
-        order of an item's keys does not matter.
+        You may also see `emptyDir: {}` in place of the last two lines. That kind of volume is deleted along with its
+        Pod. The keys within a list item can appear in any order.
       ko: |
         Pod는 저장 공간을 [[volume]]으로 씁니다. `volumes`에는 어디에서 가져올지를, `volumeMounts`에는 컨테이너의 어느
         디렉터리에 연결(마운트)할지를 적습니다. `shop-with-volume.yaml`의 템플릿 `spec`에 둘 다 추가해 두었습니다.
@@ -212,46 +216,46 @@ steps:
 
         마지막 두 줄 자리에 `emptyDir: {}`가 있는 경우도 있습니다. 그런 볼륨은 Pod와 함께 삭제됩니다. 항목 안에서 키의
         순서는 상관없습니다.
-    task: {en: Apply it., ko: 이 파일을 적용하세요.}
+    task: {en: Apply the file., ko: 이 파일을 적용하세요.}
     type: [kubectl apply -f shop-with-volume.yaml]
     until: >-
       apps.shop.ready == 1 && size(apps.shop.pods) == 1
       && objects['pods/' + apps.shop.pods[0]].spec.volumes.exists(each, has(each.persistentVolumeClaim))
   - id: write-again
-    say: {en: The customer orders once more., ko: 방문자가 다시 주문합니다.}
-    task: {en: Write the order again., ko: 주문을 다시 기록하세요.}
+    say: {en: The customer places the order again., ko: 방문자가 다시 주문합니다.}
+    task: {en: Save the order again., ko: 주문을 다시 기록하세요.}
     type: *order
     until: files.shop['/srv/order'] != ''
   - id: break
-    say: {en: This time destroy more than the Pod., ko: 이번에는 Pod보다 더 큰 것을 없애 봅시다.}
+    say: {en: "This time, delete more than just the Pod.", ko: 이번에는 Pod보다 더 큰 것을 없애 봅시다.}
     question:
       ask:
-        en: You delete a whole Deployment. What happens to the claim that its Pod has used?
+        en: You delete an entire Deployment. What happens to the claim that its Pod was using?
         ko: Deployment 전체를 삭제하면 그 Pod가 쓰던 클레임은 어떻게 될까요?
       options:
-        - text: {en: It stays with its data, ko: 데이터와 함께 남는다}
+        - text: {en: "It is kept, with its data", ko: 데이터와 함께 남는다}
           right: original['persistentvolumeclaims/orders']
-        - text: {en: It is deleted as well, ko: 함께 삭제된다}
+        - text: {en: It is deleted with the Pod, ko: 함께 삭제된다}
           right: "!original['persistentvolumeclaims/orders']"
           why:
-            en: You made the claim as an object of its own. The Deployment only refers to it, and does not own it.
+            en: You created the claim as a separate object. The Deployment refers to it but does not own it.
             ko: 클레임은 별개의 오브젝트로 만들었습니다. Deployment는 참조만 할 뿐 소유하지 않습니다.
     task: {en: Delete the Deployment., ko: Deployment를 삭제하세요.}
     type: [kubectl delete deployment shop]
     until: "!('deployments/shop' in objects) && size(apps.shop.pods) == 0"
     then:
       en: >-
-        Take care with the claim itself. With this cluster's default class, deleting it also deletes the disk and the
-        data.
+        Be careful with the claim itself. With this cluster's default class, deleting the claim also deletes the disk
+        and its data.
       ko: 클레임 자체는 조심해야 합니다. 이 클러스터의 기본 클래스에서는 클레임을 삭제하면 디스크와 데이터도 삭제됩니다.
   - id: return
-    say: {en: The shop is gone but its disk is not., ko: 쇼핑몰은 사라졌지만 디스크는 남아 있습니다.}
+    say: {en: "The shop is gone, but its disk is still there.", ko: 쇼핑몰은 사라졌지만 디스크는 남아 있습니다.}
     task:
-      en: Bring the shop back, and print the order from its new Pod.
+      en: Bring the shop back and print the order from its new Pod.
       ko: 쇼핑몰을 되살리고 새 Pod에서 주문 내용을 출력하세요.
     until: files.shop['/srv/order'] != '' && printed.matches('(?m)^' + files.shop['/srv/order'].trim())
     hints:
-      - en: Apply the manifest that has the volume. Then run `cat /srv/order` in the Pod, with `kubectl exec`.
+      - en: Apply the manifest that includes the volume. Then use `kubectl exec` to run `cat /srv/order` in the Pod.
         ko: 볼륨이 있는 매니페스트를 적용하세요. 그리고 `kubectl exec`로 Pod에서 `cat /srv/order`를 실행하세요.
     solution: [kubectl apply -f shop-with-volume.yaml, sleep 10, kubectl exec deployment/shop -- cat /srv/order]
     mistakes:
@@ -279,13 +283,14 @@ steps:
     begins: "'persistentvolumeclaims/archive' in objects"
     say:
       en: |
-        Some disks are prepared by hand, such as the PersistentVolume `old-disk`, which is `Available`: no claim has it
-        yet. A claim is bound to one only if it names the same class, asks for an access mode that the disk has, and for
-        no more than its size.
+        Some disks are set up by hand, such as the PersistentVolume `old-disk`. It is `Available`, which means that it
+        has not been claimed yet. A claim can bind to a disk only if their classes match, the disk supports the
+        requested access mode, and the disk is large enough.
 
-        A colleague wants that disk for old orders, and has applied `archive.yaml`. The claim stays `Pending`. Its Event
-        says that the class was `not found`; that only means that nothing makes new disks of this class. A waiting claim
-        cannot be corrected in place: it must be deleted and created again.
+        A colleague wants to use that disk for old orders and has applied `archive.yaml`, but the claim is stuck in
+        `Pending`. Its Event says that the class was `not found`, which just means that disks of this class are not
+        created automatically. You cannot edit what a pending claim requests, so you have to delete it and create it
+        again.
       ko: |
         `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 아직 클레임이 없으면 상태가
         `Available`입니다. 클레임은 클래스가 같고, 디스크가 지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을
@@ -293,9 +298,9 @@ steps:
 
         동료가 이 디스크에 지난 주문을 보관하려고 `archive.yaml`을 적용했는데 클레임이 계속 `Pending`입니다. 이벤트에는
         클래스가 없다고(`not found`) 나오는데, 이 클래스로는 새 디스크가 만들어지지 않는다는 뜻일 뿐입니다. 대기 중인
-        클레임은 그 자리에서 고칠 수 없고, 삭제한 뒤 다시 만들어야 합니다.
+        클레임의 요청 내용은 수정할 수 없으므로 삭제한 뒤 다시 만들어야 합니다.
     task:
-      en: Get the claim `archive` bound to `old-disk`. Leave the disk as it is.
+      en: Get the `archive` claim bound to `old-disk` without changing the disk.
       ko: "`archive` 클레임이 `old-disk`에 바인딩되게 하세요. 디스크는 그대로 두세요."
     until: >-
       objects['persistentvolumeclaims/archive'].spec.volumeName == 'old-disk'
@@ -304,7 +309,7 @@ steps:
       - en: Compare `kubectl get pv old-disk` with `cat archive.yaml`.
         ko: "`kubectl get pv old-disk` 출력과 `cat archive.yaml` 출력을 비교하세요."
       - en: >-
-          The claim asks for too much. Correct the file, delete the claim, and apply the file again.
+          The claim asks for too much space. Fix the file, delete the claim and apply the file again.
         ko: >-
           클레임이 너무 큰 용량을 요청합니다. 파일을 고치고, 클레임을 삭제한 뒤, 파일을 다시 적용하세요.
     solution: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl delete pvc archive, kubectl apply -f archive.yaml]
@@ -313,27 +318,27 @@ steps:
       - when: last.output.matches('immutable|only dynamically|less than')
         say:
           en: >-
-            The API server does not allow this change of a claim. Delete the claim `archive`, and apply the file again.
+            The API server does not allow this change to a claim. Delete the `archive` claim and apply the file again.
           ko: >-
             API 서버는 클레임을 이렇게 바꾸는 것을 허용하지 않습니다. `archive` 클레임을 삭제하고 파일을 다시
             적용하세요.
         example: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl apply -f archive.yaml]
       - when: objects['persistentvolumes/old-disk'].spec.capacity.storage != '2Gi'
         say:
-          en: A larger number in the object does not make the real disk larger. Press **Undo**, and change the claim.
+          en: A larger number in the object does not make the real disk larger. Press **Undo** and change the claim.
           ko: 오브젝트의 숫자를 키워도 실제 디스크는 커지지 않습니다. **되돌리기**를 누르고 클레임을 바꾸세요.
         example: ["kubectl patch pv old-disk -p '{\"spec\":{\"capacity\":{\"storage\":\"5Gi\"}}}'"]
     then:
-      en: A Pod that uses a pending claim is `Pending` too. So look at its claims when a Pod gets no node.
+      en: A Pod that uses a pending claim stays `Pending` too, so check a Pod's claims if it is not being scheduled.
       ko: 대기 중인 클레임을 쓰는 Pod도 `Pending`이 됩니다. Pod가 노드에 배정되지 못하면 클레임도 확인하세요.
 debrief:
   en: |
     - A container's own files are lost when it is replaced.
-    - A claim asks for storage, and is bound to a PersistentVolume. Both outlive Pods.
-    - A Pod names the claim under `volumes`, and its container mounts it with `volumeMounts`.
-    - If a claim stays `Pending`, compare its size, access mode and class with those of the disks.
+    - A claim requests storage and is bound to a PersistentVolume. Both outlive Pods.
+    - A Pod lists the claim under `volumes`, and its container mounts it with `volumeMounts`.
+    - If a claim stays `Pending`, check its size, access mode and class against the available disks.
 
-    The claim's manifest, to copy from:
+    Here is the claim's manifest for you to copy:
 
     ```
     apiVersion: v1
