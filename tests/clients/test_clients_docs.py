@@ -44,7 +44,7 @@ LONG = (
 )
 
 # These cannot run here: make (its targets are checked), what needs a Ray cluster, docker, and pip. `orrery serve` does
-# not end; it, `grade` and `site` have their own tests.
+# not end; it, `grade`, `site` and clips have their own tests.
 PREAMBLE = """
 set -euo pipefail
 make() { command make -n -C "$ROOT" "$@" > /dev/null; }
@@ -56,7 +56,7 @@ ray() { reads ray "$@"; }
 curl() { "$PYTHON" -c 'import sys, urllib.request as u; print(u.urlopen(sys.argv[-1]).read().decode())' "$@"; }
 orrery() {
   case "$*" in
-    serve*|grade*|site*|*--ray*) reads orrery "$@";;
+    serve*|grade*|site*|*--ray*|*.mp4*|*.gif*) reads orrery "$@";;
     "runs open"*|kubeconfig*) "$PYTHON" -m orrery.cli "$@" --port "$PORT";;
     *) "$PYTHON" -m orrery.cli "$@";;
   esac
