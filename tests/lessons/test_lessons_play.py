@@ -141,7 +141,16 @@ def test_there_are_enough_questions_and_all_texts_have_both_languages() -> None:
     for name in BUILT_IN:
         assert list(class_concepts.untranslated(built_in(name).lesson)) == []
         text = (FILES / f"{name}.yaml").read_text()
-        assert [other for other, _ in OTHER_WORDS if other in text] == []
+        assert [other for other, _ in OTHER_WORDS if other in text.replace(f"({other})", "")] == []
+
+
+def test_the_lecture_gives_each_term_of_the_korean_documentation_once_beside_its_own() -> None:
+    text = built_in("lecture").lesson.model_dump_json()
+    terms = {
+        "Kubernetes": "쿠버네티스", "권한 부여": "인가", "승인 제어": "어드미션 컨트롤", "제어 루프": "컨트롤 루프",
+        "원하는 상태": "의도한 상태", "점수 매기기": "스코어링", "토폴로지 분산": "토폴로지 분배",
+    }
+    assert [own for own, documented in terms.items() if text.count(f"{own}({documented})") != 1] == []
 
 
 @pytest.mark.parametrize("name", BUILT_IN)

@@ -122,7 +122,7 @@ def lesson_text(run: PictureRun, asked: RecordRequest) -> str:
         steps[0] = {"start": {"do": before}, **steps[0]}
     notes = [f"# Not recorded: {' '.join(what.split())}\n" for what in recorder.left_out]
     if run.cluster.config != default_config():
-        notes.append("# This was recorded on another cluster than the default one: name its file in start.cluster.\n")
+        notes.append("# This was not recorded on the default cluster. Set start.cluster to your configuration file.\n")
     part = {"title": asked.title, "minutes": len(steps), "steps": steps}
     lesson = {"format": "lesson/1", "title": asked.title, "parts": [part]}
     return "".join(notes) + yaml.safe_dump(orjson.loads(orjson.dumps(lesson)), sort_keys=False, allow_unicode=True)

@@ -48,7 +48,7 @@ def _output(output: ShownOutput) -> Show:
         printed = terminal.output(run, TERMINAL)
         if output.lines and not any(word in printed for word in output.lines):
             raise StepFailed(localized(
-                "no line of the output has {words}", "출력에 {words}(이/가) 있는 줄이 없습니다", words=output.lines
+                "no output line contains {words}", "출력에 {words}(이/가) 있는 줄이 없습니다", words=output.lines
             ))
         return show(run)
 
@@ -107,7 +107,7 @@ def _object(run: SceneRun, subject: str) -> list[str]:
     resource = by_name(kind) if len(path) in (1, 2) else None
     if resource is None:
         raise StepFailed(localized(
-            "the subject '{subject}' is no host, component, label or object of this cluster",
+            "the subject '{subject}' is not a host, component, label or object in this cluster",
             "이 클러스터에 '{subject}'라는 호스트, 컴포넌트, 레이블, 오브젝트가 없습니다",
             subject=subject,
         ))

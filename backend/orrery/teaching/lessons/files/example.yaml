@@ -1,22 +1,22 @@
 format: lesson/1
-title: {en: Self-healing, ko: 자가 치유}   # a text is a string, or has en and ko
+title: {en: Self-healing, ko: 자가 치유}   # any text can be a plain string, or have en and ko versions
 parts:
   - title: Pods come back
     minutes: 4
     detours: [worker-crash]                # scenes to offer if there is time
     steps:
-      # A caption stands after the actions that make it true.
+      # List the actions first, then a caption that describes their result.
       - do:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
-          - wait: apps.web.ready == 3      # a condition in CEL, or a time such as 30s
+          - wait: apps.web.ready == 3      # a condition in CEL, or a duration such as 30s
         say: A Deployment runs three Pods.
         show: applications
         notes: Only the presenter sees these notes.
-        explanation: Replicas are identical Pods that share the work.   # for students who study alone
+        explanation: Replicas are identical Pods that share the work.   # for students studying on their own
 
-      # The class votes first. Then the actions run, and the run decides which option is right.
+      # The class votes first. Then the actions run, and the outcome determines which option is right.
       - question:
-          ask: One Pod is deleted. How many run ten seconds later?
+          ask: One Pod is deleted. How many are running ten seconds later?
           show: applications
           options:
             - text: Two
@@ -25,7 +25,7 @@ parts:
               instead:                     # a branch in which this option would be right
                 before:
                   - {fault: crash-process, component: "*/kube-controller-manager"}
-                say: Without the controller manager, nobody replaces the Pod.
+                say: Without the controller manager, nothing replaces the Pod.
             - text: Three
               right: apps.web.running == 3
         do:
@@ -34,6 +34,6 @@ parts:
         say: The ReplicaSet has created a new Pod.
         show: applications
 
-      # A built-in scene plays on a cluster of its own.
+      # A built-in scene plays on its own cluster.
       - scene: rolling-update
         captions: [2, 4]

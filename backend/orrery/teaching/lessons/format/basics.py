@@ -60,7 +60,7 @@ Expression = Annotated[str, Field(min_length=1, max_length=1000)]
 Name = Annotated[str, Field(min_length=1, max_length=253)]
 Id = Annotated[str, Field(pattern=r"^[a-z0-9][a-z0-9-]{0,39}$")]
 ClusterSource = Annotated[str | dict[str, Any], Field(
-    description="default, small, lecture, the name of a file beside the lesson, or the keys of a Cluster.",
+    description="default, small, lecture, the name of a file in the lesson's folder, or the keys of a Cluster.",
 )]
 
 
@@ -92,32 +92,32 @@ class Deletion(Keys):
 
 
 class NewWorker(Keys):
-    zone: str = Field("", max_length=253, description="By default the zone with the fewest workers.")
+    zone: str = Field("", max_length=253, description="Defaults to the zone with the fewest workers.")
 
 
 class LessonAction(ExtendedKeys):
-    """One thing to do or to wait for. A fault has its arguments beside it. ${{ … }} inserts the value of an
+    """One thing to do or to wait for. A fault takes its arguments as extra keys. ${{ … }} inserts the value of an
     expression."""
 
     model_config = ConfigDict(extra="allow", json_schema_extra=schema_of_one(*map(to_camel, VERBS)))
     later = ("add_worker", "remove_worker")
 
-    run: Sentences | None = Field(None, description="A line for the terminal.")
+    run: Sentences | None = Field(None, description="A command to run in the terminal.")
     apply: str | dict[str, Any] | list[dict[str, Any]] | None = Field(
-        None, description="Objects, or the name of a file beside the lesson."
+        None, description="Objects, or the name of a file in the lesson's folder."
     )
     scale: Scaling | None = None
     delete: Deletion | None = None
     fault: Name | None = Field(None, description="A fault or repair; `orrery run --faults` lists them.")
-    wait: Expression | None = Field(None, description="A time such as 30s, or a condition.")
+    wait: Expression | None = Field(None, description="A duration such as 30s, or a condition.")
     expect: Expression | None = Field(None, description="A condition that must be true now.")
     save: dict[Name, Expression] | None = Field(None, description="Values to keep, as saved.NAME.")
     add_worker: NewWorker | None = Field(None, description="Adds a worker: {} or {zone: zone-a}.")
     remove_worker: Name | None = Field(None, description="The worker to switch off for good; its Node is deleted.")
-    host: Name | None = Field(None, description="Where the line is typed, or what the fault hits.")
-    background: bool = Field(False, description="Do not wait until the command ends.")
-    may_fail: bool = Field(False, description="The lesson goes on if the command or request fails.")
-    within: Name = Field("8m", description="The longest wait, in the cluster's time.")
+    host: Name | None = Field(None, description="The host that runs the command, or that the fault affects.")
+    background: bool = Field(False, description="Do not wait for the command to finish.")
+    may_fail: bool = Field(False, description="Continue the lesson even if the command or request fails.")
+    within: Name = Field("8m", description="The maximum time to wait, in simulated time.")
 
     @model_validator(mode="after")
     def _has_one_verb(self) -> Self:
@@ -133,7 +133,7 @@ Actions = Annotated[tuple[LessonAction, ...], Field(max_length=MOST_ACTIONS)]
 
 
 class Start(Keys):
-    """A new cluster, and what is done in it before the class sees it."""
+    """A new cluster, and the actions that set it up before the class sees it."""
 
     cluster: ClusterSource = "default"
     do: Actions = ()

@@ -35,14 +35,14 @@ _NOT_WITH_STEPS = ("goals", "problem", "never", "hints", "solutions", "cheats", 
 
 
 class Goal(Keys):
-    """What the student must achieve. With `after` it is about the future, and is tried on copies of the cluster."""
+    """What the student must achieve. With `after`, the goal is tested by running actions on copies of the cluster."""
 
     id: Id
     text: Text
     check: Expression = Field(description="The condition.")
-    holds: Name = Field("0s", description="For how long it must be true without a break.")
+    holds: Name = Field("0s", description="How long the condition must stay true.")
     expected: Text | None = Field(None, description="The condition in words.")
-    found: Text | None = Field(None, description="What is the case now, with ${{ … }} for values.")
+    found: Text | None = Field(None, description="The current state in words, with ${{ … }} for values.")
     needs: tuple[Id, ...] = Field((), max_length=10, description="Earlier goals that must be met.")
     points: int = Field(1, ge=0, le=100)
     after: Actions = Field((), description="What happens in the copy before the condition is checked.")
@@ -61,14 +61,14 @@ class ExerciseRule(Keys):
 
 
 class ExerciseHint(Keys):
-    when: Expression = Field("true", description="It is given only while this is true.")
+    when: Expression = Field("true", description="The hint is offered only while this is true.")
     text: Text
 
 
 class WorkedStep(Keys):
     """A part of the worked solution."""
 
-    when: Expression = Field("true", description="It belongs to the solution if this is true when the attempt begins.")
+    when: Expression = Field("true", description="Include this step only if this is true when the attempt begins.")
     say: Text
     run: Sentences | None = Field(None, description="Typed into the student's terminal, after the earlier ones.")
 
@@ -87,10 +87,10 @@ class Exercise(ExtendedKeys):
     minutes: int = Field(10, ge=1, le=120)
     vary: Choices = Field({}, description="Each student gets one of the values, as saved.NAME.")
     variants: Choices = Field({}, description="Like vary, but a first attempt gets the first value.")
-    show: TaskPicture | None = Field(None, description="The picture beside the terminal; the Applications if none.")
+    show: TaskPicture | None = Field(None, description="The picture beside the terminal. Defaults to Applications.")
     start: Start = Field(Start(), description="The cluster, and what it runs while all is well.")
-    problem: Actions = Field((), description="What goes wrong then.")
-    allow: tuple[Aid | Shortcut, ...] = Field((), description="Otherwise why and pictures count as hints.")
+    problem: Actions = Field((), description="The actions that cause the problem.")
+    allow: tuple[Aid | Shortcut, ...] = Field((), description="Unless listed, why and pictures count as hints.")
     goals: tuple[Goal, ...] = Field((), max_length=10)
     never: tuple[ExerciseRule, ...] = Field((), max_length=10)
     hints: tuple[ExerciseHint, ...] = Field((), max_length=20)

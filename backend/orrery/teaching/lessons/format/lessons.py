@@ -29,25 +29,25 @@ class ShownOutput(Keys):
     """The last command, with its output."""
 
     mark: tuple[Name, ...] = Field((), max_length=10, description="Words to highlight.")
-    lines: tuple[Name, ...] = Field((), max_length=10, description="Only lines with one of these words.")
-    last: int = Field(0, ge=0, le=12, description="Only so many lines, from the end.")
-    width: int = Field(100, ge=20, le=100, description="Longer lines are cut. Short ones are set in larger type.")
+    lines: tuple[Name, ...] = Field((), max_length=10, description="Show only lines with one of these words.")
+    last: int = Field(0, ge=0, le=12, description="Show only this many lines from the end.")
+    width: int = Field(100, ge=20, le=100, description="Longer lines are truncated. Shorter lines use larger type.")
 
 
 class Shown(Keys):
     show: Name | None = Field(None, description="overview, machines, applications, raft, file, keywords or a picture.")
     subjects: tuple[Name, ...] = Field((), max_length=40, description="What the picture is about.")
-    only: bool = Field(False, description="The Overview leaves out all but the subjects, and Raft all but the ring.")
-    whole: bool = Field(False, description="Draw all that has happened on this cluster, not only in this step.")
+    only: bool = Field(False, description="Show only the subjects on the Overview, or only the ring for Raft.")
+    whole: bool = Field(False, description="Also draw what happened in earlier steps on this cluster.")
     output: ShownOutput | None = None
 
 
 class Alternative(Shown):
-    """What would have made a wrong option right. Keys that are left out stay as in the lesson."""
+    """What would have made a wrong option right. Omitted keys keep the values of the original step."""
 
     say: Text
     cluster: ClusterSource | None = None
-    before: Actions = Field((), description="Done before the question's actions.")
+    before: Actions = Field((), description="Actions to run before the question's own.")
     do: Actions | None = None
 
 
@@ -59,10 +59,10 @@ class Option(Keys):
 
 
 class Prediction(Shown):
-    """A question. It is asked between its own actions and the step's, and answered by the run after them."""
+    """A question. It is asked after its own actions run. The step's actions then determine the answer."""
 
     ask: Text
-    do: Actions = Field((), description="Done before the vote, so that the picture shows what is asked about.")
+    do: Actions = Field((), description="Actions that set the scene before the vote.")
     options: tuple[Option, ...] = Field(min_length=2, max_length=4)
 
 
@@ -82,23 +82,23 @@ class LessonTable(ExtendedKeys):
 
     later = ("settle",)
 
-    title: Text = Field(description="Stands above the rows' titles.")
+    title: Text = Field(description="The heading above the row titles.")
     columns: tuple[TableColumn, ...] = Field(min_length=1, max_length=6)
     rows: tuple[TableRow, ...] = Field(min_length=1, max_length=10)
     settle: bool = Field(
-        False, description="Wait after a row's actions until nothing more will change, and time the columns that stop."
+        False, description="Let the cluster settle after a row's actions, and measure how long each check holds."
     )
 
 
 class LessonStep(Shown, ExtendedKeys):
-    """A built-in scene, an exercise, or a caption that stands after the actions that make it true."""
+    """A built-in scene, an exercise, or a caption with the actions that it describes."""
 
     model_config = ConfigDict(json_schema_extra=schema_of_one("scene", "say", "exercise"))
     later = ("detour", "explanation")
 
     scene: Name | None = None
     captions: tuple[int, ...] = Field((), max_length=20, description="The scene's captions to keep, counted from 1.")
-    exercise: Exercise | None = Field(None, description="Its keys, a built-in one's id, or a file beside the lesson.")
+    exercise: Exercise | None = Field(None, description="An inline exercise, a built-in exercise's id, or a file name.")
     say: Text | None = None
     start: Start | None = None
     do: Actions = ()
@@ -106,7 +106,7 @@ class LessonStep(Shown, ExtendedKeys):
     table: LessonTable | None = None
     notes: CaptionTexts = Field(None, description="For the presenter. A list has one text for each caption.")
     explanation: CaptionTexts = Field(
-        None, description="For students who are alone, and for the handout. A lesson without any gives them its notes."
+        None, description="For self-study and the handout. If a lesson has no explanations, its notes are used."
     )
     detour: Text | None = Field(
         None, description="With scene or start: the steps on this cluster are a detour with this title."
@@ -148,7 +148,7 @@ class LessonPart(ExtendedKeys):
     detours: tuple[Name, ...] = Field((), max_length=40, description="Scenes to offer if there is time.")
     steps: tuple[LessonStep, ...] = Field(min_length=1, max_length=MOST_STEPS)
     opening: PartOpening | None = None
-    summary: tuple[Text, ...] = Field((), max_length=4, description="Short statements with which the part ends.")
+    summary: tuple[Text, ...] = Field((), max_length=4, description="Short statements that conclude the part.")
 
 
 class Lesson(ExtendedKeys):
@@ -159,10 +159,10 @@ class Lesson(ExtendedKeys):
     format: Literal["lesson/1"]
     title: Text
     text: Text | None = Field(None, description="One sentence for the list of lessons.")
-    exam: bool = Field(False, description="Its exercises are a practice exam: no hints, and only its parts' minutes.")
+    exam: bool = Field(False, description="Makes the exercises a timed practice exam without hints.")
     parts: tuple[LessonPart, ...] = Field(min_length=1, max_length=20)
-    pass_mark: int = Field(0, ge=0, le=100, description="The share of an exam's points that passes, in per cent.")
-    course: bool = Field(False, description="Its exercises are the chapters of a course, which students take alone.")
+    pass_mark: int = Field(0, ge=0, le=100, description="The percentage of points needed to pass the exam.")
+    course: bool = Field(False, description="Makes the exercises the chapters of a self-study course.")
     glossary: tuple[GlossaryTerm, ...] = Field((), max_length=200)
 
     @property
