@@ -53,8 +53,8 @@ def configuration() -> str:
         sections[heading].append((f"`{path}`", meaning, _default(default)))
     sections["An image"] = [(f"`{key}`", meaning, _of_an_image(key)) for key, (meaning, _) in IMAGE_KEYS.items()]
     introduction = (
-        "The keys of a document with `apiVersion: orrery.dev/v1` and `kind: Cluster`. `[]` stands for an item of a "
-        "list.\n[Configure a cluster](../guides/configure.md) has an example, and lists the other kinds of documents."
+        "This page lists the keys of a document with `apiVersion: orrery.dev/v1` and `kind: Cluster`. `[]` marks a "
+        "list item.\nSee [Configure a cluster](../guides/configure.md) for an example and the other document kinds."
     )
     return _page("Cluster configuration", "cluster/keys.py", introduction, sections, "key", "meaning", "default")
 
