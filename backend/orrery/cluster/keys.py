@@ -18,14 +18,14 @@ _WORKER, _PLANE, _LATENCY, _IMAGES = _USUAL.workers[0], _USUAL.control_planes[0]
 CLUSTER_KEYS: dict[str, tuple[str, object]] = {
     "metadata.name": ("the cluster's name", _USUAL.name),
     "kubernetesVersion": (
-        "the version that the cluster reports until it is [upgraded](nodes.md#upgrades), `v1.36` means `v1.36.0`; "
-        "[two scheduler formulas](../decisions/0005-formulas-by-version.md) and "
-        "kube-proxy's mode `userspace` depend on it", _USUAL.kubernetes_version),
-    "controlPlanes": (f"how many (1 to {config.MAX_CONTROL_PLANES}), or a list", len(_USUAL.control_planes)),
+        "the version that the cluster reports until it is [upgraded](nodes.md#upgrades) (`v1.36` means `v1.36.0`). "
+        "[Two scheduler formulas](../decisions/0005-formulas-by-version.md) and "
+        "kube-proxy's `userspace` mode depend on it", _USUAL.kubernetes_version),
+    "controlPlanes": (f"a count (1 to {config.MAX_CONTROL_PLANES}) or a list of machines", len(_USUAL.control_planes)),
     "controlPlanes[].name": ("the host's name; the defaults count up", _PLANE.name),
     "controlPlanes[].ip": ("its address; the defaults count up", _PLANE.ip),
     "controlPlaneNodes": ("`false`: control-plane machines are not Nodes", _USUAL.control_plane_nodes),
-    "workers": (f"how many (1 to {config.MAX_WORKERS}), or a list", len(_USUAL.workers)),
+    "workers": (f"a count (1 to {config.MAX_WORKERS}) or a list of machines", len(_USUAL.workers)),
     "workers[].name": ("the host's name; the defaults count up", _WORKER.name),
     "workers[].ip": ("its address; the defaults count up", _WORKER.ip),
     "workers[].cpu": ("its CPUs", _WORKER.cpu),
