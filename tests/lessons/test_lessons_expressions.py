@@ -49,7 +49,7 @@ def rule(check: str) -> list[dict[str, str]]:
     ("objects['widgets/a'].spec.sise > 1", "did you mean 'size'?"),
     ("false && apps.web.restart > 0", "did you mean 'restarts'?"), ("false && app.web", "no variable 'app'"),
     ("false && last.output.contain('a')", "no function 'contain'"), ("false && saved.ap", "saved.ap;"),
-    (f"{WEB}.spec.paused == 'true'", "compares true or false with a text"),
+    (f"{WEB}.spec.paused == 'true'", "compares true or false with a string"),
     ("saved.app == 'shpo'", "are never equal: one of them is shop, web"),
     ("apps.wbe.restarts > 0", "no run had the app 'wbe'; did you mean 'web'?"), ("apps.wbe.ready > 3", "'wbe'"),
     ("traffic.visitr.failed > 0", "'visitr'"), ("traffic.visitor.server == 'wbe'", "'wbe'"),

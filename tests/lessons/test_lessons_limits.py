@@ -32,4 +32,4 @@ def test_a_step_that_needs_too_much_real_time_is_reported_with_its_line(monkeypa
     [trial] = checking.trials(file.lesson)
     [(place, text)] = checking.mistakes_of(trial, {1: lesson_check._play((trial, 1)).progress})
     sentence = file.mistake(place, text).sentence
-    assert "line 11" in sentence and "takes more than 120 real seconds" in sentence
+    assert "line 11" in sentence and "takes more than 120 seconds of real time" in sentence

@@ -22,60 +22,62 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
         "[Two scheduler formulas](../decisions/0005-formulas-by-version.md) and "
         "kube-proxy's `userspace` mode depend on it", _USUAL.kubernetes_version),
     "controlPlanes": (f"a count (1 to {config.MAX_CONTROL_PLANES}) or a list of machines", len(_USUAL.control_planes)),
-    "controlPlanes[].name": ("the host's name; the defaults count up", _PLANE.name),
-    "controlPlanes[].ip": ("its address; the defaults count up", _PLANE.ip),
-    "controlPlaneNodes": ("`false`: control-plane machines are not Nodes", _USUAL.control_plane_nodes),
+    "controlPlanes[].name": ("the host name, numbered consecutively by default", _PLANE.name),
+    "controlPlanes[].ip": ("the IP address, assigned consecutively by default", _PLANE.ip),
+    "controlPlaneNodes": ("if `false`, control-plane machines are not Nodes", _USUAL.control_plane_nodes),
     "workers": (f"a count (1 to {config.MAX_WORKERS}) or a list of machines", len(_USUAL.workers)),
-    "workers[].name": ("the host's name; the defaults count up", _WORKER.name),
-    "workers[].ip": ("its address; the defaults count up", _WORKER.ip),
-    "workers[].cpu": ("its CPUs", _WORKER.cpu),
-    "workers[].memory": ("its memory", _WORKER.memory),
-    "workers[].storage": ("its disk", _WORKER.storage),
-    "workers[].zone": ("its zone. If `workers` is a number, the first half is in zone-a and the rest in zone-b", None),
-    "workers[].labels": ("further labels of its Node: `{disk: ssd}`", None),
+    "workers[].name": ("the host name, numbered consecutively by default", _WORKER.name),
+    "workers[].ip": ("the IP address, assigned consecutively by default", _WORKER.ip),
+    "workers[].cpu": ("the number of CPUs", _WORKER.cpu),
+    "workers[].memory": ("the amount of memory", _WORKER.memory),
+    "workers[].storage": ("the disk size", _WORKER.storage),
+    "workers[].zone": ("the zone. If `workers` is a count, the first half are in zone-a and the rest in zone-b", None),
+    "workers[].labels": ("additional Node labels, such as `{disk: ssd}`", None),
     "workers[].taints": ("a list of `{key, value, effect}`", None),
-    "workers[].os": ("`linux`, or [`windows`](containers.md#windows)", _WORKER.os),
-    "workers[].runtime": ("`containerd`, `cri-o` or `docker`: [differences](containers.md#runtimes)", _WORKER.runtime),
-    "workers[].kubelet": ("[settings](kubelet.md) that differ from those of the other nodes", None),
+    "workers[].os": ("`linux` or [`windows`](containers.md#windows)", _WORKER.os),
+    "workers[].runtime": ("`containerd`, `cri-o` or `docker` ([comparison](containers.md#runtimes))", _WORKER.runtime),
+    "workers[].kubelet": ("[kubelet settings](kubelet.md) to override on this worker", None),
     "workers[].numaNodes": (
-        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](resources.md) with an equal part of the "
+        f"1 to {resource_managers.MAX_NUMA_NODES} sockets, each a [NUMA node](resources.md) with an equal share of the "
         "CPUs and memory", _WORKER.numa_nodes),
-    "workers[].threadsPerCore": ("1 or 2 CPUs on each core", _WORKER.threads),
-    "workers[].hugePages": ("how many of each size: `{2Mi: 512, 1Gi: 2}`", None),
+    "workers[].threadsPerCore": ("the number of logical CPUs per core (1 or 2)", _WORKER.threads),
+    "workers[].hugePages": ("the number of huge pages of each size, such as `{2Mi: 512, 1Gi: 2}`", None),
     "etcd.external": (
-        f"how many members run on machines of their own (1 to {config.MAX_ETCD}), instead of the control planes", None),
+        f"runs this many members (1 to {config.MAX_ETCD}) on dedicated machines instead of the control plane", None),
     "etcd.reads": (
-        "`quorum` asks a majority before each read; `lease` trusts the leader's lease",
+        "`quorum` confirms each read with a majority; `lease` trusts the leader's lease",
         "lease" if _USUAL.etcd_flags.lease_reads else "quorum"),
     "standbyEtcd": (
-        f"members of a second, independent etcd (0 to {config.MAX_STANDBY}), for "
+        f"the number of members in a second, independent etcd cluster (0 to {config.MAX_STANDBY}), for "
         "[mirrors](../guides/backup.md#a-mirror)", len(_USUAL.standby)),
-    "network.latency": ("one way, between machines; with the jitter below 100ms", go_duration(_LATENCY.lan_ns)),
-    "network.jitter": ("the most that is added to it at random", go_duration(_LATENCY.lan_jitter_ns)),
-    "network.registryLatency": ("one way, to the image registry", go_duration(_LATENCY.outside_ns)),
-    "network.registryJitter": ("the most that is added to it at random", go_duration(_LATENCY.outside_jitter_ns)),
-    "network.plugin": ("`kindnet` or `flannel`: [differences](network.md#network-plugins)", _USUAL.network_plugin),
+    "network.latency": (
+        "the one-way latency between machines. Latency plus jitter must be below 100ms", go_duration(_LATENCY.lan_ns)),
+    "network.jitter": ("the maximum random delay added to that latency", go_duration(_LATENCY.lan_jitter_ns)),
+    "network.registryLatency": ("the one-way latency to the image registry", go_duration(_LATENCY.outside_ns)),
+    "network.registryJitter": ("the maximum jitter for the image registry", go_duration(_LATENCY.outside_jitter_ns)),
+    "network.plugin": ("`kindnet` or `flannel` ([comparison](network.md#network-plugins))", _USUAL.network_plugin),
     "network.podSubnet": ("an IPv4 subnet, or two subnets for [dual-stack](network.md#dual-stack)", _USUAL.pod_subnet),
-    "network.serviceSubnet": ("the same for Services", _USUAL.service_subnet),
+    "network.serviceSubnet": ("the subnet or subnets for Services", _USUAL.service_subnet),
     "budget.pods": (
-        f"the run's [budget](limits.md#objects) of Pods: at least {config.MIN_PODS}. The default grows with the "
-        "workers", _USUAL.pod_budget),
-    "budget.objects": (f"the same for all other objects: at least {config.MIN_OBJECTS:,}", _USUAL.object_budget),
-    "cloud": ("with `{}`, the machines belong to a simulated [cloud](network.md#load-balancers)", _USUAL.cloud),
-    "cloud.region": ("its region", config.CloudConfig().region),
+        f"the run's [Pod budget](limits.md#objects) (at least {config.MIN_PODS}). The default grows with the "
+        "number of workers", _USUAL.pod_budget),
+    "budget.objects": (f"the budget for all other objects (at least {config.MIN_OBJECTS:,})", _USUAL.object_budget),
+    "cloud": ("set to `{}` to run the machines in a simulated [cloud](network.md#load-balancers)", _USUAL.cloud),
+    "cloud.region": ("the cloud's region", config.CloudConfig().region),
     "images.unknown": (
-        "`refuse`: only [well-known images](images.md) and those of the catalogue exist",
+        "set to `refuse` to allow only [well-known images](images.md) and images in the catalogue",
         "pull" if _IMAGES.unknown else "refuse"),
-    "images.bandwidth": ("bytes per second that one node pulls", format_bytes(_IMAGES.client_bytes_per_s)),
-    "images.registryBandwidth": ("bytes per second that the registry sends", format_bytes(_IMAGES.line_bytes_per_s)),
-    "images.logins": ("further private registries, each with its `user:password`", dict(_IMAGES.logins)),
+    "images.bandwidth": ("each node's pull speed, in bytes per second", format_bytes(_IMAGES.client_bytes_per_s)),
+    "images.registryBandwidth": (
+        "the registry's total bandwidth, in bytes per second", format_bytes(_IMAGES.line_bytes_per_s)),
+    "images.logins": ("additional private registries, each with its `user:password`", dict(_IMAGES.logins)),
     "images.catalogue": (
-        "[your images](../guides/define-an-image.md): `name`, `tags` and [these keys](#an-image)", None),
+        "[your images](../guides/define-an-image.md), each with a `name`, `tags` and [these keys](#an-image)", None),
     "scheduler": (
-        "a [`KubeSchedulerConfiguration`](scheduler.md#configuration), the name of a file with one, or "
+        "a [`KubeSchedulerConfiguration`](scheduler.md#configuration), the name of a file containing one, or "
         "`{configuration: FILE, plugins: [{file: my_plugin.py}]}`", _USUAL.scheduler),
     "encryptionConfiguration": (
-        "Kubernetes' `EncryptionConfiguration`: `aesgcm`, `aescbc`, `secretbox`, `identity`", None),
+        "a Kubernetes `EncryptionConfiguration` using `aesgcm`, `aescbc`, `secretbox` or `identity`", None),
     "kubeadm": ("a [`ClusterConfiguration`](kubeadm.md)", None),
 }
 

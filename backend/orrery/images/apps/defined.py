@@ -235,36 +235,37 @@ def _address(value: ConfigValue) -> str:
 
 # By key, in the order of reading: its meaning in Markdown, and the fields that its value sets.
 IMAGE_KEYS: dict[str, tuple[str, Callable[[ConfigValue], dict[str, Any]]]] = {
-    "ports": ("where it listens; without any, at the ports that its Pod declares", lambda value: {
+    "ports": ("the ports to listen on, which default to the ports that the Pod declares", lambda value: {
         "ports": tuple(port.integer(1, 65535) for port in _items(value, value.list()))}),
-    "paths": ("its answers: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths give 404; "
-              "without any, or with `true`, a path names the Pod", lambda value: {
+    "paths": ("responses by path: `{/: hello, /healthz: 503, /old: {status: 410, text: gone}}`. Other paths return "
+              "404. If `paths` is omitted or a path is set to `true`, the response identifies the Pod", lambda value: {
         "paths": tuple(_path(*item) for item in _items(value, value.items()))}),
-    "calls": ("the Services that it asks for each request or HTTP probe: `[cart, api:8080/items]`. It answers "
-              "500 if one does, refuses, or takes 2 s to connect", lambda value: {
+    "calls": ("the Services to call on each request or HTTP probe: `[cart, api:8080/items]`. The response is "
+              "500 if any call returns 500, is refused, or takes 2 s to connect", lambda value: {
         "calls": tuple(map(_address, _items(value, value.list())))}),
-    "healthPath": ("a path for probes, such as `/healthz`. It answers 200 there, without `calls`, `cpuPerRequest` or "
+    "healthPath": ("a path for probes, such as `/healthz`. It returns 200 and skips `calls`, `cpuPerRequest` and "
                    "`logRequests`", lambda value: {"health_path": _checked_path(value.value, value)}),
-    "cpuPerRequest": ("the extra CPU time that a request needs, such as `50ms`; at most `10s`. The answer waits for it",
+    "cpuPerRequest": ("the extra CPU time spent before responding to each request, such as `50ms` (at most `10s`)",
                       lambda value: {"request_cpu_ns": value.span_ns(0, 10 * SECOND)}),
-    "logRequests": ("`true`: it logs each request with its client and status, and the reason for a status from 500 on",
+    "logRequests": ("if `true`, logs each request's client and status, plus the reason for any 5xx status",
                     lambda value: {"logs_requests": value.flag()}),
-    "onlyVersions": ("`true`: only `latest`, versions such as `1.2` or `v2`, and its `tags` can be pulled",
+    "onlyVersions": ("if `true`, only `latest`, versions such as `1.2` or `v2`, and the listed `tags` can be pulled",
                      lambda value: {"has_only_versions": value.flag()}),
-    "errorPercent": ("the share of requests and probes that get 500", lambda value: {
+    "errorPercent": ("the percentage of requests and probes that fail with status 500", lambda value: {
         "error_percent": value.integer(0, 100)}),
-    "latency": ("the time before each answer", lambda value: {"latency_ns": value.span_ns()}),
-    "startup": ("the time until it listens", lambda value: {"ready_ns": value.span_ns()}),
-    "shutdown": ("the time from SIGTERM to its end", lambda value: {"stop_ns": value.span_ns()}),
-    "runs": ("`forever`; `once`: it ends after `startup`; or how long it serves before it ends, such as `30s`", _runs),
-    "exitCode": ("with which it ends. Without a duration in `runs`, any but 0 ends it at its start", lambda value: {
+    "latency": ("the delay before each response", lambda value: {"latency_ns": value.span_ns()}),
+    "startup": ("how long the program takes to start listening", lambda value: {"ready_ns": value.span_ns()}),
+    "shutdown": ("how long the program takes to exit after SIGTERM", lambda value: {"stop_ns": value.span_ns()}),
+    "runs": ("`forever`, `once` (exits after `startup`), or how long to serve before exiting, such as `30s`", _runs),
+    "exitCode": ("the exit code. A non-zero code makes the program exit at startup unless `runs` is "
+                 "a duration", lambda value: {
         "exit_code": value.integer(0, 255)}),
-    "log": ("the lines that it prints at its start; `{time}`, `{pod}` and `{tag}` are filled in", lambda value: {
+    "log": ("the lines to print at startup, with `{time}`, `{pod}` and `{tag}` filled in", lambda value: {
         "log": _texts(value)}),
-    "user": ("the number of its user; without one, root", lambda value: {"user": str(value.integer(0))}),
-    "memory": ("what it needs: a lower limit gives `OOMKilled`", lambda value: {"memory_bytes": _bytes(value)}),
-    "size": ("what a node pulls", lambda value: {"size_bytes": _bytes(value)}),
-    "command": ("its default command", lambda value: {"command": _texts(value)}),
+    "user": ("the numeric user ID (root by default)", lambda value: {"user": str(value.integer(0))}),
+    "memory": ("the memory needed; a lower limit causes `OOMKilled`", lambda value: {"memory_bytes": _bytes(value)}),
+    "size": ("the image's download size", lambda value: {"size_bytes": _bytes(value)}),
+    "command": ("the default command", lambda value: {"command": _texts(value)}),
 }
 
 

@@ -173,6 +173,7 @@ class KeptAttempt:
         if not goes_on:
             self.result = AttemptResult(is_resumed=self.label.is_resumed).with_claim(claim)
         elif not is_same or (self.result.check == "differs" and known is not None and handed.inputs != known.inputs):
+            self.keep_result_of_other_release()
             self.result = self.result.with_claim(claim)
         self.opened_s = time.time()
         self.note(claim)
