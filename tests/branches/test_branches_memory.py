@@ -136,7 +136,7 @@ def test_clients_and_pages_learn_how_long_a_replay_will_take(tmp_path: Path) -> 
     with pytest.raises(NotReady) as refused:
         manager.for_clients("")
     answer = _unavailable(refused.value)
-    assert answer.code == 503 and "25 % of its run has been replayed, about 30 s are left" in str(answer.body)
+    assert answer.code == 503 and "25 % of its run has been replayed (about 30 s left)" in str(answer.body)
     manager.close()
 
 

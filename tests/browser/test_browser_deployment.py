@@ -180,7 +180,7 @@ def test_a_deployment_is_told_as_a_story_and_its_pod_says_why_it_is_there(stage:
     stage.wait("the line opens into its messages", lambda: "POST pods" in stage.text("story-messages"))
     stage.save_screenshots("1-deployment-story")
     stage.part("flow-detail").click()
-    stage.wait("all messages", lambda: "earlier steps" in stage.text("flow-messages"))
+    stage.wait("all messages", lambda: "earlier step" in stage.text("flow-messages"))
     stage.page.locator("[data-testid^='pod-web-']").first.click()
     stage.wait("the Pod's answer", lambda: "applied Deployment web" in stage.text("why"))
     stage.expect(lambda: stage.text("why").startswith("Why is web-"))

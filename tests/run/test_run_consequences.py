@@ -60,7 +60,7 @@ def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
     cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
-    assert "Some requests to web can fail" in cluster.closing_line()
+    assert "Some requests to web may fail" in cluster.closing_line()
     cluster.fault("restart-host", 30, host="worker-2")
     assert "worker-2 is back" in cluster.closing_line()
     cluster.fault("crash-process", 1, component="worker-3/kube-proxy")
@@ -72,7 +72,7 @@ def test_with_replicas_only_some_requests_fail():
     cluster.run(WEB)
     cluster.fault("crash-host", 1, host="worker-2")
     assert cluster.closing_line() == (
-        "No Service went down. Some requests to web can fail: worker-2 is off, and web runs there."
+        "No Service went down. Some requests to web may fail: worker-2 is off, and web runs there."
     )
     cluster.wait(70)
     assert cluster.closing_line().startswith("No Service went down. For ")

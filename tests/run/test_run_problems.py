@@ -52,7 +52,7 @@ def test_replicas_that_fail_alike_are_one_problem_with_their_field():
     cluster = WatchedCluster()
     cluster.run("kubectl create deployment web --image=nginx:1.999 --replicas=3; sleep 20")
     ((text, needs_edit),) = problems(cluster)
-    assert text.startswith("3 Pods of web are not running: ") and needs_edit
+    assert text.startswith("3 web Pods are not running: ") and needs_edit
     assert text.endswith("tag that the registry does not have. (spec.containers[0].image=nginx:1.999)")
     assert "레지스트리에 없는" in cluster.records("problem")[0].text.ko
     cluster.run("kubectl set image deployment/web nginx=nginx:1.27")

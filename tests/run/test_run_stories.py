@@ -137,7 +137,7 @@ def test_pods_that_do_not_run_name_their_obstacle(lab: Lab) -> None:
     tells(lab.why("big"), "You applied Deployment big", "had 0 of 1 Pods", "Insufficient cpu", "will retry")
     tells(lab.why("typo"), "You applied Pod typo", "cannot pull nginx:nope", "keeps trying")
     tells(lab.why("claims"), "You applied", 'persistentvolumeclaim "data" not found')
-    tells(lab.why("sick"), "You applied", "liveness probe of sick fail [3 × periodSeconds=3]", "killed sick")
+    tells(lab.why("sick"), "You applied", "sick fail its liveness probe [3 × periodSeconds=3]", "killed sick")
     tells(lab.why("hungry"), "You applied", "out of memory [limits.memory=64Mi]")
     tells(lab.why(service("deaf")), "You applied", "deaf fail its readiness probe", "no matching Pod is ready")
     tells(lab.why(service("lonely")), "You applied", "app=lonely: no Pod has these labels")
@@ -177,12 +177,12 @@ def test_what_others_withhold_is_part_of_the_answer(lab: Lab) -> None:
         lab.apply({**manifests.service(f"{name}-door"), "spec": spec | ({"type": "ClusterIP"} if change else {})})
     lab.apply(manifests.pod("late", container={"envFrom": [{"configMapRef": {"name": "sizes"}}]}), then_s=8)
     tells(lab.why("late"), "You ran kubectl delete configmap sizes", "You applied Pod late", '"sizes" not found')
-    tells(lab.why("marked"), "You applied", "You ran kubectl exec marked -- rm", "readiness probe of marked fail")
+    tells(lab.why("marked"), "You applied", "You ran kubectl exec marked -- rm", "marked fail its readiness probe")
     tells(lab.why("store"), "You applied", 'slow: storageclass.storage.k8s.io "gold" not found', "will retry")
     tells(lab.why(service("deaf-door")), "You applied", "3 of 3", "listens on 80 [spec.ports[0].targetPort=8080]")
     tells(lab.why(service("nameless-door")), "You applied", "no container has [spec.ports[0].targetPort=gone]")
     tells(lab.why(service("outer-door")), "You applied", "no cloud")
-    assert "listens" not in text_of(lab.why(service("outer-door")))
+    assert "listen" not in text_of(lab.why(service("outer-door")))
     lab.type("kubectl delete pod store marked late --wait=false", 1)
 
 

@@ -114,7 +114,7 @@ def test_a_registry_that_is_off_is_blamed_instead_of_the_image(cluster):
 
 def test_a_deleted_deployment_is_not_told_as_a_deleted_pod(cluster):
     cluster.run("kubectl -n shop delete deployment cart; sleep 15")
-    assert cluster.closing_line() == "The shop application is down: the workload of cart was deleted."
+    assert cluster.closing_line() == "The shop application is down: the workload behind cart was deleted."
 
 
 def test_a_pod_that_somebody_has_deleted_was_not_evicted(cluster):

@@ -41,8 +41,8 @@ def test_dead_proxies_keep_the_shop_down_after_its_cart_is_back(shop):
     shop.run("kubectl -n shop delete pod -l app=cart; sleep 20")
     assert shop.states() == CART_IS_DOWN and offer(shop) is None
     assert shop.closing_line() == (
-        "The shop application is down: kube-proxy is not running on worker-2 and worker-4, so stale rules still point to "
-        "a lost cart Pod."
+        "The shop application is down: kube-proxy is not running on worker-2 and worker-4, so stale rules still point "
+        "to a lost cart Pod."
     )
 
 

@@ -102,7 +102,7 @@ MISTAKES = [
     Mistake(pod("named", "ports: [{name: http, containerPort: 80}], readinessProbe: {httpGet: {port: web}}"),
             f"{FIRST}.readinessProbe.httpGet.port=web", "no port named web (found: http)"),
     Mistake(pod("path", "readinessProbe: {httpGet: {port: 80, path: /up}}"),
-            f"{FIRST}.readinessProbe.httpGet.path=/up", "answers /up with status 404"),
+            f"{FIRST}.readinessProbe.httpGet.path=/up", "responds to /up with status 404"),
     Mistake(pod("scheme", "readinessProbe: {httpGet: {port: 80, scheme: HTTPS}}"),
             f"{FIRST}.readinessProbe.httpGet.scheme=HTTPS", "speaks HTTP, not HTTPS"),
     Mistake(pod("check", "readinessProbe: {exec: {command: [cat, /ok]}}"),
@@ -139,7 +139,7 @@ MISTAKES = [
             "(found: 2Gi)"),
     Mistake(claim("shared", "storageClassName: manual", mode="ReadWriteMany"), "spec.accessModes=[ReadWriteMany]",
             "(found: ReadWriteOnce)"),
-    Mistake(claim("second", "storageClassName: reserved"), "spec.storageClassName=reserved", "have taken: kept"),
+    Mistake(claim("second", "storageClassName: reserved"), "spec.storageClassName=reserved", "other claims: kept"),
     Mistake(claim("direct", "volumeName: disc"), "spec.volumeName=disc", "(found: disk, kept)"),
     Mistake(pod("hungry", "image: polinux/stress, command: [stress, --vm, '1'], resources: {limits: {memory: 64Mi}}"),
             f"{FIRST}.resources.limits.memory=64Mi", "more memory than its limit"),
@@ -258,7 +258,7 @@ def test_the_cluster_dns_has_no_wrong_port(mistakes: Mistakes) -> None:
 
 def test_a_program_that_is_still_starting_has_no_wrong_port(mistakes: Mistakes) -> None:
     stories = [mistakes.why(pod("patient"), at_ns) for at_ns in mistakes.seconds(-32, 10)]
-    assert any("readiness probe of patient fail" in text_of(story) for story in stories)
+    assert any("patient fail its readiness probe" in text_of(story) for story in stories)
     assert [field for story in stories for field in named_fields(story)] == []
 
 

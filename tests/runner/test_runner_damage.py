@@ -114,7 +114,7 @@ def test_a_journal_that_is_shorter_than_its_position_says_so(
     path.write_bytes(short)
     if not short:
         path.unlink()
-    assert f"too short: {lost} of 3 actions are missing" in folder.find_damage()
+    assert f"truncated: {lost} of 3 actions are missing" in folder.find_damage()
     Journal(folder).close()
     assert f"{lost} of 3 actions" in caplog.text and path.read_bytes().startswith(short)
     assert numbers(folder) == [1, 2, 3][:lines] and folder.outline().until_ns == END.now_ns
@@ -204,7 +204,7 @@ def test_a_damaged_last_chapter_is_kept_and_shown_up_to_the_damage(folder: RunFo
     path.write_bytes(damaged)
     (folder.recording / "notes.lines").touch()
     folder.repair()
-    assert "a part after 00:00:06.000 cannot be shown" in folder.damage
+    assert "a section after 00:00:06.000 cannot be shown" in folder.damage
     Recorder(folder.recording)
     assert (last_state(folder.recording) or {})["now_ns"] == 6 * SECOND
     assert [kept.read_bytes() for kept in (folder.path / "damaged").iterdir()] == [damaged]
@@ -214,7 +214,7 @@ def test_a_damaged_earlier_chapter_is_refused_in_one_sentence(folder: RunFolder)
     first, second = chapters_in(folder.recording)
     first.path.write_bytes(changed(first.path.read_bytes(), 40))
     for read in (first.packed, first.text):
-        with pytest.raises(Refusal, match=r"a part after 00:00:00\.000 cannot be shown"):
+        with pytest.raises(Refusal, match=r"a section after 00:00:00\.000 cannot be shown"):
             read()
     assert len(orjson.loads(second.text())["batches"]) == 2 and "after 00:00:00.000" in folder.find_damage()
 

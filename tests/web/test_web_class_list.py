@@ -58,7 +58,7 @@ def test_a_list_may_have_one_column_or_commas_in_names(text, students):
     (b"PK\3\4abc", "CSV UTF-8"),
     (b"1,\x81\x8d\n", "CSV UTF-8"),
     (b"id,name\n1,a\n\n1,b\n", "lines 2 and 4 have the same id 1"),
-    (b"id,name\n1,a\n,b\n", "line 3 lacks"),
+    (b"id,name\n1,a\n,b\n", "line 3 is missing"),
     (b"id,name\n2.02601E+11,a\n", "line 2: Excel has rounded"),
     (b"id,name\n1," + b"a" * 101, "line 2 has an id or name longer than"),
     (b'id,name\n1,"a\n2,b\n', "line 2 has an unclosed quotation mark"),
