@@ -172,7 +172,8 @@ def test_a_damaged_position_is_taken_from_the_recording(folder: RunFolder, at: i
     damaged = b"" if at is None else changed(path.read_bytes(), at)
     path.write_bytes(damaged)
     folder.repair()
-    assert "'position' was damaged" in folder.damage and (folder.path / "damaged" / "position").read_bytes() == damaged
+    assert "'position' file was damaged" in folder.damage
+    assert (folder.path / "damaged" / "position").read_bytes() == damaged
     assert folder.position() == Position(8 * SECOND, 0, inputs=3) and folder.find_damage() == ""
 
 

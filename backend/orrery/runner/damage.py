@@ -65,7 +65,7 @@ def read_copy(path: Path, parse: Callable[[bytes], T]) -> T | None:
 
 def restored_from_copy(name: str) -> str:
     return localized(
-        "the run's file {name} was damaged and has been restored from its copy: nothing is missing",
+        "the run's {name} file was damaged and has been restored from its copy: nothing is missing",
         "실행의 {name} 파일이 손상되어 사본으로 복구했습니다. 잃은 내용은 없습니다.",
         name=name,
     )

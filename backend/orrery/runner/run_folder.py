@@ -214,7 +214,7 @@ class RunFolder:
         if not is_written and all(chapter.from_ns >= now_ns for chapter in chapters_in(self.recording)[:1]):
             return None, ""
         return Position(now_ns, 0), localized(
-            "the run's file 'position' was damaged: the run is paused at its last recorded moment or action",
+            "the run's 'position' file was damaged: the run is paused at its last recorded moment or action",
             "실행의 position 파일이 손상되어 마지막으로 기록된 순간이나 작업에서 일시 정지했습니다.",
         )
 

@@ -3,7 +3,8 @@ export const acts = {
   'act.follow': 'Follow this flow',
   'act.menu': 'Actions for {name}',
 
-  'purpose.pod': 'A Pod is what Kubernetes places on a node: one or more containers that share an address and volumes.',
+  'purpose.pod':
+    'A Pod is the unit that Kubernetes places on a node: one or more containers that share an address and volumes.',
   'purpose.worker': 'A worker node runs Pods. Its kubelet starts them and reports their state to the API server.',
   'purpose.control-plane':
     'A control-plane host runs the API server, the scheduler and the controllers, and often an etcd member.',

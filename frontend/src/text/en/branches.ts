@@ -4,7 +4,7 @@ export const branches = {
   'branch.at': 'from {time}',
   'branch.here': 'Branch here',
   'branch.hereHint': 'Start a new branch from the moment shown',
-  'branch.forked': 'New branch from {time}. Real clients stay on the original branch.',
+  'branch.forked': 'New branch created at {time}. Real clients stay on the original branch.',
   'branch.opened': 'Opened {name}. Its replay matches the saved run (digest {digest}).',
   'branch.from': 'branched from {parent} at {time}',
   'branch.opened.from': 'opened run, seed {seed}',

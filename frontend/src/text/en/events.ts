@@ -39,7 +39,7 @@ export const events = {
   'events.toInstant': 'Go to the moment shown',
   'events.follow': 'Follow new events',
   'events.following': 'following',
-  'events.keys': '↑ ↓ or J K: next match · stage and timeline follow · the panel shows the layers',
+  'events.keys': '↑ ↓ or J K: next match · the stage and timeline jump to it · the panel shows its details',
 
   'logs.all': 'All components',
   'logs.none': 'No log lines yet.',

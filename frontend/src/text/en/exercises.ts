@@ -46,7 +46,7 @@ export const exercises = {
   'exercise.pictures': 'Pictures and Why?',
   'exercise.offer.why': '“Why?” reveals the cause. In this exercise, using it counts as a hint.',
   'exercise.offer.pictures':
-    'The pictures show what a terminal does not. In this exercise, opening them counts as one hint.',
+    'The pictures reveal things you cannot see in a terminal. In this exercise, opening them counts as one hint.',
   'exercise.take': 'Use a hint and show it',
   'exercise.noScenes': 'Scenes are disabled during this exercise. If you leave the exercise, your progress is saved.',
   'exercise.back': 'Back to the task',

@@ -23,7 +23,7 @@ export const faults = {
   'faults.chaos': 'Chaos',
   'faults.gentleHint':
     'Faults are injected and repaired automatically, in an order determined by the seed. etcd keeps its majority.',
-  'faults.wildHint': 'Faults come fast and can hit anything: etcd may lose its quorum.',
+  'faults.wildHint': 'Faults occur in quick succession and can hit anything: etcd may lose its quorum.',
   'faults.seed': 'seed',
   'faults.wild': 'aggressive',
   'faults.begin': 'Start',

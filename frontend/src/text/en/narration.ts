@@ -48,7 +48,8 @@ export const narration = {
   'say.eviction.pod': 'Evicting {pod} from {node}.',
   'say.scheduled': 'The scheduler has chosen a node for {subject}.',
   'say.scheduled.node': 'The scheduler places {pod} on {node}.',
-  'say.scheduled.tie': 'The scheduler places {pod} on {node}, picked at random: {ties} nodes tie with score {score}.',
+  'say.scheduled.tie':
+    'The scheduler places {pod} on {node}, picked at random: {ties} nodes tie with a score of {score}.',
   'say.scheduled.score': 'The scheduler places {pod} on {node}: score {score}, the best of {nodes} {nodes|node|nodes}.',
   'say.unschedulable': 'No node fits {subject}.',
   'say.nominated':

@@ -32,7 +32,7 @@ export const navigation = {
   'access.look': 'Look around',
   'terminal.keys': 'Extra keys',
   'panel.close': 'Close the panel',
-  'app.notCopied': 'The browser does not allow copying. Select the text and copy it yourself.',
+  'app.notCopied': 'The browser blocked access to the clipboard. Select the text and copy it manually.',
   'place.all': 'Places',
   'place.learn': 'Learn',
   'place.teach': 'Teach',

@@ -1,7 +1,7 @@
 export const pictures = {
   'top.present': 'Present',
   'present.leave': 'Leave',
-  'key.present': 'present: only the picture and its caption',
+  'key.present': 'present: show only the picture and its caption',
   'key.picture': 'next cluster picture',
   'picture.switch': 'Picture of the cluster',
   'overview.kube-scheduler': 'Scheduler',

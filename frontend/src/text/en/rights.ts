@@ -22,7 +22,7 @@ export const rights = {
   'rights.send': 'Send this request',
   'rights.sendNote': 'Sends it to the API server as this user',
   'rights.nameNeeded': 'Enter an object name to send this request',
-  'rights.onlyAsked': 'This cannot be sent: it is a permission that is checked during other requests',
+  'rights.onlyAsked': 'This cannot be sent as a request: the permission is only checked as part of other requests',
   'rights.body': 'The object to send (YAML or JSON)',
   'rights.allowed': 'Allowed',
   'rights.refused': 'Not allowed',

@@ -44,7 +44,7 @@ export const scheduling = {
   'sched.refused': 'rejected',
   'sched.raw': 'raw {raw}',
   'sched.sumOf': '{raw} → {normalized}',
-  'sched.scoreTitle': '{plugin}: raw {raw}, normalized {normalized}, times weight {weight} is {weighted}',
+  'sched.scoreTitle': '{plugin}: raw {raw}, normalized {normalized}, × weight {weight} = {weighted}',
   'sched.tiedMark': 'tied',
   'sched.alone': 'the only node that fits: chosen without scoring',
   'sched.many': '{first} and {count} more',
@@ -153,7 +153,7 @@ export const scheduling = {
   'why.inHand': 'The scheduler is working on it now.',
   'why.backoff': 'Backing off after attempt {attempts}; back in the active queue at {time}.',
   'why.unschedulable': 'Unschedulable since attempt {attempts}. Rejected by {plugins}.',
-  'why.held': 'Not tried yet: {plugins} keeps it out of the queue.',
+  'why.held': 'Not tried yet: held out of the queue by {plugins}.',
   'why.no-leader': 'No scheduler holds the lease, so no Pods are scheduled.',
   'why.no-scheduler': 'Its schedulerName is “{scheduler}”, but the cluster has no such scheduler.',
 

@@ -32,7 +32,8 @@ export const terminal = {
   'download.asked': 'Your browser will request:',
   'download.hint': 'The file is fetched by your browser, not by the server. Its text becomes part of this run.',
   'download.closed': 'This site does not let other pages read its files.',
-  'download.page': 'This address is a web page that shows the file. Cancel, and use the address of its Raw button.',
+  'download.page':
+    'This address points to a web page, not to the file itself. Cancel and use the link from the page’s Raw button.',
   'download.more': 'Do not ask again in this tab for files from {place}',
   'download.refused':
     'The file could not be fetched: there is no connection, or the site does not let other pages read it.',
@@ -40,7 +41,7 @@ export const terminal = {
   'download.tooLarge': 'The file is larger than {size} KiB. Use only the part that you need.',
   'download.binary': 'This is not a text file. Programs and archives cannot be used here.',
   'download.open': 'Open the address in a new tab.',
-  'download.paste': 'Then paste its text here, or drop or choose the file.',
+  'download.paste': 'Then paste the text here, drop the file here, or choose it from your computer.',
   'download.text': 'File contents',
   'download.file': 'Choose the file',
   'download.fetch': 'Fetch',

@@ -24,7 +24,7 @@ export const time = {
   'transport.back.milestone': 'Previous milestone',
   'transport.backward': 'Play backward',
   'time.fork': 'Branch {name} starts here',
-  'time.bar': 'Timeline: drag to look at the past',
+  'time.bar': 'Timeline: drag to go back in time',
   'time.term': 'term {term}',
   'time.noLeader': 'no leader',
   'time.all': 'Whole run',

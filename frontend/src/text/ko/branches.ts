@@ -118,7 +118,7 @@ export const branches = {
   'compare.pod': '{node}에서 {status}',
   'compare.podWaiting': '{status}, 노드 없음',
   'compare.node': '{ready}, Pod {pods}개',
-  'compare.line': '{name}의 시간선',
+  'compare.line': '{name}의 타임라인',
   'compare.leads': '리더',
   'compare.alike': '이 순간에는 다른 것이 없습니다.',
 };

@@ -39,7 +39,7 @@ export const events = {
   'events.toInstant': '화면의 순간으로 가기',
   'events.follow': '지금 일어나는 일 따라가기',
   'events.following': '따라가는 중',
-  'events.keys': '↑ ↓ 또는 J K: 조건에 맞는 다음 것 · 무대와 시간선이 함께 움직입니다 · 오른쪽에 계층별로 나옵니다',
+  'events.keys': '↑ ↓ 또는 J K: 조건에 맞는 다음 항목 · 무대와 타임라인이 함께 움직입니다 · 오른쪽에 계층별로 나옵니다',
 
   'logs.all': '모든 컴포넌트',
   'logs.none': '아직 아무것도 기록하지 않았습니다.',

@@ -30,7 +30,7 @@ export const faults = {
   'faults.now': '현재 장애',
   'faults.nothing': '없습니다.',
   'faults.stalled': '예상 결과: 당분간 저절로 복구되지 않습니다. {what}',
-  'faults.last-node': '예상 결과: 준비되어 있고 열려 있는 다른 워커가 없어 {node}의 Pod가 새 자리를 찾지 못합니다.',
-  'faults.last-node.tainted': '예상 결과: {node}의 Pod는 다른 워커의 테인트를 허용해야만 새 자리를 찾습니다.',
+  'faults.last-node': '예상 결과: Ready 상태이면서 스케줄 가능한 다른 워커가 없어 {node}의 Pod를 다시 배치할 수 없습니다.',
+  'faults.last-node.tainted': '예상 결과: {node}의 Pod는 다른 워커의 테인트를 허용해야만 다시 배치됩니다.',
   'faults.undo': '되돌리기',
 };

@@ -16,7 +16,7 @@ export const legacy = {
   'legacy.note.ports': '이전 이름은 PodFitsPorts입니다.',
   'legacy.note.host': '문서에서는 PodFitsHost라고 했습니다. spec.nodeName을 확인합니다.',
   'legacy.note.selector': 'nodeSelector와 필수 노드 어피니티.',
-  'legacy.note.condition': '준비되지 않은 노드에는 node.kubernetes.io/not-ready 테인트가 있습니다. 이를 톨러레이션하는 Pod만 실행할 수 있습니다.',
+  'legacy.note.condition': '준비되지 않은 노드에는 node.kubernetes.io/not-ready 테인트가 있습니다. 이에 대한 톨러레이션이 있는 Pod만 실행할 수 있습니다.',
   'legacy.note.memory': 'node.kubernetes.io/memory-pressure 테인트로 대체되었습니다.',
   'legacy.note.disk': 'node.kubernetes.io/disk-pressure 테인트로 대체되었습니다.',
   'legacy.note.pid': 'node.kubernetes.io/pid-pressure 테인트로 대체되었습니다.',

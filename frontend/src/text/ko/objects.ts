@@ -25,7 +25,7 @@ export const objects = {
   'objects.past': '과거는 읽기만 할 수 있습니다. 고치려면 현재로 돌아오세요.',
   'objects.edited': '버전 {revision}에서 고치는 중',
   'objects.newer': '지금은 버전 {revision}입니다',
-  'objects.editHint': '바로 고칠 수 있습니다. Ctrl-S를 누르면 적용 결과를 미리 봅니다.',
+  'objects.editHint': '바로 수정할 수 있습니다. Ctrl-S를 누르면 적용 결과를 미리 봅니다.',
   'objects.merged': '그사이 다른 변경이 있어 병합했습니다(버전 {revision}). 확인한 뒤 Ctrl-S를 다시 누르세요.',
   'objects.conflict': '같은 필드를 다른 쪽에서도 바꿨습니다(버전 {revision}). Ctrl-S를 다시 누르면 지금 내용이 남습니다.',
   'objects.both': '그 사이 {by}(이/가) {value}(으로/로) 바꿨습니다(버전 {revision})',

@@ -1,7 +1,7 @@
 export const rights = {
   'rights.who': '사용자, 그룹, ServiceAccount',
   'rights.search': '이름으로 찾기',
-  'rights.nobody': '이 이름은 없습니다.',
+  'rights.nobody': '일치하는 사용자, 그룹, ServiceAccount가 없습니다.',
   'rights.kind.User': '사용자',
   'rights.kind.Group': '그룹',
   'rights.kind.ServiceAccount': 'ServiceAccount',

@@ -47,7 +47,7 @@ export const shell = {
   'key.event': '다음 이벤트 (Shift: 이전)',
   'key.skip': '다음 이정표로 건너뛰기',
   'key.backward': '거꾸로 재생',
-  'key.timeZoom': '시간선 멀리, 가까이',
+  'key.timeZoom': '타임라인 멀리, 가까이',
   'key.live': '현재로 돌아가기, 애니메이션 끝내기',
   'key.blank': '화면 가리기, 아무 키나 누르면 돌아옴',
   'key.lift': '화면을 가렸습니다. 아무 키나 누르세요',

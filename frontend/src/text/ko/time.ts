@@ -24,7 +24,7 @@ export const time = {
   'transport.back.milestone': '이전 이정표',
   'transport.backward': '거꾸로 재생',
   'time.fork': '여기서 {name} 브랜치가 갈라짐',
-  'time.bar': '시간선: 끌어서 지난 순간을 봅니다',
+  'time.bar': '타임라인: 끌어서 지난 순간을 봅니다',
   'time.term': '임기 {term}',
   'time.noLeader': '리더 없음',
   'time.all': '전체',
