@@ -1,7 +1,7 @@
 format: exercise/1
 id: blocked-drain
 title:
-  en: A drain that never ends
+  en: A drain that never finishes
   ko: 끝나지 않는 드레인
 topic: architecture
 level: 2
@@ -12,12 +12,12 @@ variants: {fault: [replicas, budget]}
 task:
   en: >-
     The node `${{ saved.node }}` needs a new kernel. A colleague ran `kubectl drain ${{ saved.node }}
-    --ignore-daemonsets`, and gave up because it never ended.
+    --ignore-daemonsets` but gave up when it never finished.
 
 
-    Finish the job: the node must be unschedulable, with no Pods but those of DaemonSets. The application
-    `${{ saved.app }}` must answer the Pod `visitor` all the time, and a disruption budget must protect it afterwards
-    too. There is room for more Pods.
+    Finish the job: the node must be unschedulable, with only DaemonSet Pods left on it. The application
+    `${{ saved.app }}` must keep serving the Pod `visitor` throughout, and a disruption budget must still protect it
+    afterwards. There is room for more Pods.
   ko: >-
     `${{ saved.node }}` 노드의 커널을 교체해야 합니다. 동료가 `kubectl drain ${{ saved.node }} --ignore-daemonsets`
     명령을 실행했지만 끝나지 않아 포기했습니다.
@@ -81,7 +81,7 @@ goals:
     holds: 10s
     points: 2
     expected:
-      en: unschedulable, and only Pods of DaemonSets
+      en: unschedulable, with only DaemonSet Pods
       ko: 스케줄 불가 상태이고 DaemonSet의 Pod만 있음
     found:
       en: >-
@@ -102,7 +102,7 @@ goals:
         mayFail: true
     check: apps[saved.app].ready > 0
     expected:
-      en: a ready Pod remains if somebody drains all nodes
+      en: a ready Pod remains if someone drains all nodes
       ko: 누군가 모든 노드를 드레인해도 Ready 상태의 Pod가 남음
     found:
       en: ${{ apps[saved.app].ready }} ready
@@ -112,63 +112,68 @@ never:
       apps[saved.app].ready == 0 || traffic.visitor.failed > 0 || (traffic.visitor.working && !(traffic.visitor.server
       in [saved.app, '']))
     text:
-      en: "`${{ saved.app }}` always has a ready Pod, and answers every request"
+      en: "`${{ saved.app }}` always has a ready Pod and serves every request"
       ko: "`${{ saved.app }}` 애플리케이션은 항상 Ready 상태의 Pod가 있고 모든 요청에 응답한다"
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or imitate the Pod `visitor`
+      en: Do not delete, replace or impersonate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:
-      en: >-
-        Run the drain again with `--timeout=20s`, and read why the eviction is refused. Then see `kubectl get pdb`.
+      en: Run the drain again with `--timeout=20s` to see why the eviction is refused. Then check `kubectl get pdb`.
       ko: "`--timeout=20s` 옵션을 붙여 드레인을 다시 실행하고 축출이 거부되는 이유를 읽어 보세요. 그다음 `kubectl get pdb` 출력을 보세요."
   - when: saved.fault == 'replicas'
     text:
-      en: "The budget is right: evicting the only Pod would be an outage. What would make one disruption allowed?"
-      ko: PodDisruptionBudget의 판단은 옳습니다. 하나뿐인 Pod를 축출하면 서비스가 끊깁니다. 어떻게 하면 중단 한 번이 허용될까요?
+      en: >-
+        The budget is doing its job: evicting the only Pod would cause an outage. What would have to change for it to
+        allow one disruption?
+      ko: >-
+        PodDisruptionBudget의 판단은 옳습니다. 하나뿐인 Pod를 축출하면 애플리케이션이 중단됩니다. 어떻게 하면 중단 한
+        번이 허용될까요?
   - when: saved.fault == 'replicas' && saved.node in apps[saved.app].nodes
     text:
       en: >-
-        `kubectl scale deployment ${{ saved.app }} --replicas=2`, then drain again. The drain goes on as soon as the
-        second Pod is ready.
+        Run `kubectl scale deployment ${{ saved.app }} --replicas=2`, then drain again. The drain proceeds as soon as
+        the second Pod is ready.
       ko: >-
         `kubectl scale deployment ${{ saved.app }} --replicas=2` 명령을 실행한 뒤 다시 드레인하세요. 두 번째 Pod가
         Ready 상태가 되면 드레인이 진행됩니다.
   - when: saved.fault == 'budget'
     text:
       en: >-
-        `minAvailable: 100%` allows no eviction, however many Pods there are. Change it to 1. Then the Deployment still
-        needs a second replica.
+        `minAvailable: 100%` blocks every eviction, no matter how many Pods there are. Change it to 1. You will also
+        need a second replica.
       ko: >-
         `minAvailable: 100%`는 Pod가 몇 개든 축출을 허용하지 않습니다. 1로 바꾸세요. 그래도 Deployment에는 레플리카가
         하나 더 필요합니다.
 worked:
   - say:
-      en: Try the drain with a time limit. The eviction is refused, because it would violate a disruption budget.
+      en: Try the drain with a timeout. The eviction is refused because it would violate a disruption budget.
       ko: 제한 시간을 두고 드레인해 봅니다. PodDisruptionBudget을 어기게 되므로 축출이 거부됩니다.
     run: kubectl drain ${{ saved.node }} --ignore-daemonsets --timeout=10s
   - when: saved.fault == 'replicas'
     say:
-      en: The budget needs one available Pod, and there is only one. So it allows 0 disruptions.
+      en: The budget requires one available Pod and there is only one, so it allows 0 disruptions.
       ko: Pod가 최소 하나는 있어야 하는데 하나뿐입니다. 그래서 허용되는 중단 수가 0입니다.
     run: kubectl get pdb,deployments
   - when: saved.fault == 'budget'
     say:
-      en: The budget needs 100% of the Pods, so it allows 0 disruptions with any number of replicas.
+      en: >-
+        The budget requires 100% of the Pods to be available, so it allows 0 disruptions regardless of the replica
+        count.
       ko: Pod가 100% 있어야 한다는 설정이어서 레플리카가 몇 개든 허용되는 중단 수가 0입니다.
     run: kubectl get pdb,deployments
   - when: saved.fault == 'budget'
     say:
-      en: One available Pod is enough to keep answering. Change the budget, and do not delete it.
+      en: One available Pod is enough to keep serving requests. Change the budget rather than deleting it.
       ko: Pod가 하나만 있어도 계속 응답할 수 있습니다. PodDisruptionBudget은 삭제하지 않고 값만 바꿉니다.
     run: kubectl patch pdb ${{ saved.app }} -p '{"spec":{"minAvailable":1}}'
   - say:
-      en: Start a second Pod. The node is already cordoned, so it runs on the other worker.
+      en: Start a second Pod. The node is already cordoned, so the new Pod lands on the other worker.
       ko: 두 번째 Pod를 시작합니다. 노드가 이미 cordon 되어 있으므로 다른 워커에서 실행됩니다.
     run: kubectl scale deployment ${{ saved.app }} --replicas=2; kubectl rollout status deployment/${{ saved.app }}
   - say:
-      en: Now the budget allows one eviction, and the drain ends.
+      en: Now the budget allows one eviction, and the drain finishes.
       ko: 이제 축출 하나가 허용되어 드레인이 끝납니다.
     run: kubectl drain ${{ saved.node }} --ignore-daemonsets
 solutions:
@@ -183,9 +188,10 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    A drain does not delete Pods, it asks to evict them, and the API server refuses an eviction that would break a
-    disruption budget. A budget that needs every Pod, such as `minAvailable: 1` with one replica, or `100%`, never
-    allows one, and nothing starts a replacement first. There must be more ready Pods than the budget needs.
+    A drain requests evictions rather than deleting Pods directly, and the API server refuses any eviction that would
+    violate a disruption budget. A budget that requires every Pod (`100%`, or `minAvailable: 1` with a single replica)
+    blocks the drain forever, because Kubernetes does not start a replacement in advance. You need more ready Pods than
+    the budget requires.
   ko: >-
     드레인은 Pod를 바로 삭제하지 않고 축출을 요청하며, API 서버는 PodDisruptionBudget을 어기는 축출을 거부합니다.
     레플리카가 하나인데 `minAvailable: 1`이거나 값이 `100%`이면 축출은 영영 허용되지 않고, 대신할 Pod가 먼저 시작되지도

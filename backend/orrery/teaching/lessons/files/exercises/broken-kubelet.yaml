@@ -7,10 +7,13 @@ minutes: 8
 show: overview
 vary: {node: [worker-1, worker-2], mistake: [program, port, authority, flag, socket]}
 task:
-  en: |-
-    A colleague has done maintenance on the node `${{ saved.node }}` and gone home. Since then it is NotReady, although the machine is up.
+  en: >-
+    A colleague did some maintenance on the node `${{ saved.node }}` and went home. The node has been NotReady ever
+    since, although the machine is up.
 
-    Log in with `ssh ${{ saved.node }}`, find the mistake and correct it. The node must run new Pods again, and `kubectl logs` must work for them.
+
+    Log in with `ssh ${{ saved.node }}`, find the mistake and fix it. The node must be able to run new Pods again, and
+    `kubectl logs` must work for them.
   ko: |-
     동료가 `${{ saved.node }}` 노드를 점검하고 퇴근했습니다. 그 뒤로 머신은 켜져 있는데 노드가 NotReady 상태입니다.
 
@@ -46,7 +49,7 @@ goals:
           kubectl wait --for=condition=Ready pod/$pod --timeout=30s && kubectl logs $pod
         mayFail: true
     check: last.ok
-    expected: {en: "kubectl logs prints the Pod's line", ko: kubectl logs가 Pod의 로그를 출력함}
+    expected: {en: kubectl logs prints the Pod's output, ko: kubectl logs가 Pod의 로그를 출력함}
     found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
 hints:
   - when: "!nodes[saved.node].ready"
@@ -55,7 +58,9 @@ hints:
       ko: 노드 상태는 kubelet이 보고합니다. 노드에서 `systemctl status kubelet`을 실행하면 무엇이 나오나요?
   - when: "!nodes[saved.node].ready"
     text:
-      en: "`journalctl -u kubelet -n 20` names the cause. `systemctl cat kubelet` shows the command and all files that it reads. Compare them with those of the other worker."
+      en: >-
+        `journalctl -u kubelet -n 20` shows the cause. `systemctl cat kubelet` shows the kubelet's command line and all
+        the files it reads. Compare them with the files on the other worker.
       ko: "`journalctl -u kubelet -n 20`에 원인이 나옵니다. `systemctl cat kubelet`은 실행 명령과 kubelet이 읽는 파일을 보여 줍니다. 다른 워커의 파일과 비교해 보세요."
   - when: "!nodes[saved.node].ready && saved.mistake == 'program'"
     text:
@@ -63,23 +68,30 @@ hints:
       ko: "203/EXEC는 systemd가 프로그램을 실행하지 못했다는 뜻입니다. `10-kubeadm.conf`의 `ExecStart`를 `which kubelet` 결과와 비교하세요. 수정한 뒤에는 `systemctl daemon-reload`가 필요합니다."
   - when: "!nodes[saved.node].ready && saved.mistake == 'port'"
     text:
-      en: The kubelet runs, but its connections are refused. The API is at port 6443. Correct `server` in `/etc/kubernetes/kubelet.conf`, and restart the kubelet.
+      en: >-
+        The kubelet is running, but its connections are refused. The API server listens on port 6443. Correct `server`
+        in `/etc/kubernetes/kubelet.conf` and restart the kubelet.
       ko: kubelet은 실행 중이지만 연결이 거부됩니다. API 포트는 6443입니다. `/etc/kubernetes/kubelet.conf`의 `server`를 수정하고 kubelet을 재시작하세요.
   - when: saved.mistake == 'authority'
     text:
-      en: "`clientCAFile` in `/var/lib/kubelet/config.yaml` must name the cluster's authority, which is in `/etc/kubernetes/pki`. Without it, the kubelet does not accept the API server's requests for logs."
+      en: >-
+        `clientCAFile` in `/var/lib/kubelet/config.yaml` must point to the cluster's CA certificate, which is in
+        `/etc/kubernetes/pki`. Without it, the kubelet rejects the API server's requests for logs.
       ko: "`/var/lib/kubelet/config.yaml`의 `clientCAFile`은 `/etc/kubernetes/pki`에 있는 클러스터 CA 파일을 가리켜야 합니다. 이 설정이 없으면 kubelet이 API 서버의 로그 요청을 받지 않습니다."
   - when: "!nodes[saved.node].ready && saved.mistake == 'flag'"
     text:
-      en: The flag `--network-plugin` was removed in Kubernetes 1.24. It comes from `/etc/default/kubelet`; delete it there.
-      ko: "`--network-plugin` 플래그는 Kubernetes 1.24에서 제거되었습니다. `/etc/default/kubelet`에서 이 플래그를 지우세요."
+      en: The `--network-plugin` flag was removed in Kubernetes 1.24. Delete it from `/etc/default/kubelet`.
+      ko: >-
+        `--network-plugin` 플래그는 쿠버네티스 1.24에서 제거되었습니다. `/etc/default/kubelet`에서 이 플래그를 지우세요.
   - when: "!nodes[saved.node].ready && saved.mistake == 'socket'"
     text:
-      en: This node runs containerd, at `unix:///run/containerd/containerd.sock`. Correct `containerRuntimeEndpoint` in `/var/lib/kubelet/config.yaml`.
+      en: >-
+        This node runs containerd, which listens on `unix:///run/containerd/containerd.sock`. Correct
+        `containerRuntimeEndpoint` in `/var/lib/kubelet/config.yaml`.
       ko: 이 노드의 런타임은 containerd이고 소켓은 `unix:///run/containerd/containerd.sock`입니다. `/var/lib/kubelet/config.yaml`의 `containerRuntimeEndpoint`를 수정하세요.
 worked:
   - say:
-      en: The API only knows that the kubelet is silent. The reason is on the node, so log in there.
+      en: All the API can tell you is that the kubelet has stopped reporting. Log in to the node to find out why.
       ko: API로는 kubelet의 보고가 끊겼다는 것만 알 수 있습니다. 원인은 노드에 있으므로 접속합니다.
     run: ssh ${{ saved.node }}
   - when: saved.mistake == 'program'
@@ -93,14 +105,15 @@ worked:
     run: systemctl status kubelet; which kubelet
   - when: saved.mistake == 'program'
     say:
-      en: Correct `ExecStart` in the unit's drop-in, and make systemd read it again.
+      en: Correct `ExecStart` in the unit's drop-in file, then reload systemd.
       ko: 유닛 드롭인의 `ExecStart` 경로를 수정하고 systemd가 다시 읽게 합니다.
     run: >-
       sed -i 's,/usr/local/bin/kubelet,/usr/bin/kubelet,' /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf;
       systemctl daemon-reload
   - when: saved.mistake == 'port'
     say:
-      en: The kubelet runs, but its journal shows refused connections to port 6553. The API server listens at 6443.
+      en: >-
+        The kubelet is running, but its journal shows refused connections to port 6553. The API server listens on 6443.
       ko: kubelet은 실행 중이지만 저널을 보면 6553번 포트로의 연결이 거부되고 있습니다. API 서버의 포트는 6443번입니다.
     run: journalctl -u kubelet -n 5
   - when: saved.mistake == 'port'
@@ -110,7 +123,7 @@ worked:
     run: sed -i 's/:6553/:6443/' /etc/kubernetes/kubelet.conf
   - when: saved.mistake == 'authority'
     say:
-      en: The journal says that the kubelet cannot load `kubelet-ca.crt`. The cluster's authority is in `ca.crt`.
+      en: The journal says that the kubelet cannot load `kubelet-ca.crt`. The cluster's CA certificate is `ca.crt`.
       ko: 저널에 `kubelet-ca.crt` 파일을 읽을 수 없다고 나옵니다. 클러스터의 CA 인증서는 `ca.crt`입니다.
     run: journalctl -u kubelet -n 5; ls /etc/kubernetes/pki
   - when: saved.mistake == 'authority'
@@ -120,13 +133,13 @@ worked:
     run: sed -i 's,pki/kubelet-ca.crt,pki/ca.crt,' /var/lib/kubelet/config.yaml
   - when: saved.mistake == 'flag'
     say:
-      en: The journal says that `--network-plugin` is an unknown flag. It comes from `/etc/default/kubelet`.
+      en: The journal says that `--network-plugin` is an unknown flag. It is set in `/etc/default/kubelet`.
       ko: 저널에 `--network-plugin` 플래그를 알 수 없다고 나옵니다. 이 플래그는 `/etc/default/kubelet` 파일에 있습니다.
     run: journalctl -u kubelet -n 5; cat /etc/default/kubelet
   - when: saved.mistake == 'flag'
     say:
       en: Kubernetes 1.24 removed this flag. Delete it.
-      ko: Kubernetes 1.24에서 없어진 플래그이므로 지웁니다.
+      ko: 쿠버네티스 1.24에서 없어진 플래그이므로 지웁니다.
     run: sed -i 's/--network-plugin=cni//' /etc/default/kubelet
   - when: saved.mistake == 'socket'
     say:
@@ -139,15 +152,15 @@ worked:
     run: journalctl -u kubelet -n 5
   - when: saved.mistake == 'socket'
     say:
-      en: Write containerd's socket in `containerRuntimeEndpoint`.
+      en: Set `containerRuntimeEndpoint` to containerd's socket.
       ko: "`containerRuntimeEndpoint` 값을 containerd의 소켓으로 바꿉니다."
     run: sed -i 's,dockershim.sock,containerd/containerd.sock,' /var/lib/kubelet/config.yaml
   - say:
-      en: The kubelet reads its settings only when it starts. Restart it, and log out.
+      en: The kubelet reads its settings only at startup. Restart it, then log out.
       ko: kubelet은 시작할 때만 설정을 읽습니다. 재시작하고 노드에서 나옵니다.
     run: systemctl restart kubelet; exit
   - say:
-      en: The kubelet reports again, and the node becomes Ready.
+      en: The kubelet starts reporting again, and the node becomes Ready.
       ko: kubelet이 다시 상태를 보고하고 노드가 Ready 상태가 됩니다.
     run: kubectl wait --for=condition=Ready node/${{ saved.node }} --timeout=60s
 solutions:
@@ -175,10 +188,11 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    The kubelet is not a Pod: systemd starts it, with the command in its unit and drop-in, and it reads kubelet.conf and config.yaml
-    only when it starts. With a mistake in any of them it exits, or cannot reach the API, so nothing renews the node's lease.
-    The API then only knows that the kubelet is silent; the reason is in the node's journal.
+    The kubelet is not a Pod. systemd starts it using the command in its unit and drop-in files, and it reads
+    kubelet.conf and config.yaml only at startup. If any of these files is wrong, the kubelet exits or cannot reach the
+    API server, so the node's Lease is not renewed. The API shows only that the kubelet has stopped reporting; to learn
+    why, you need the node's journal.
   ko: >-
-    kubelet은 Pod가 아닙니다. systemd가 유닛과 드롭인에 적힌 명령으로 실행하고, kubelet은 시작할 때만 kubelet.conf와 config.yaml을 읽습니다.
-    이 중 하나라도 잘못되면 kubelet이 종료되거나 API에 접속하지 못해 노드의 리스가 갱신되지 않습니다.
-    API로는 kubelet의 보고가 끊겼다는 것만 알 수 있고, 이유는 노드의 저널에 있습니다.
+    kubelet은 Pod가 아닙니다. systemd가 유닛과 드롭인에 적힌 명령으로 실행하고, kubelet은 시작할 때만 kubelet.conf와
+    config.yaml을 읽습니다. 이 중 하나라도 잘못되면 kubelet이 종료되거나 API에 접속하지 못해 노드의 Lease가 갱신되지
+    않습니다. API로는 kubelet의 보고가 끊겼다는 것만 알 수 있고, 이유는 노드의 저널에 있습니다.

@@ -9,12 +9,12 @@ minutes: 10
 vary: {app: [export, invoices, sync, digest]}
 task:
   en: >-
-    The CronJob `${{ saved.app }}` starts a run every minute. A run usually takes seconds, but at present each one
-    hangs, because a partner's server does not answer. More and more Pods are running.
+    The CronJob `${{ saved.app }}` starts a Job every minute. A run normally takes seconds, but right now every run
+    hangs because a partner's server is not responding. Running Pods are piling up.
 
 
-    You cannot repair the partner. Make sure that at most one run is active, now and later, and that a fresh one still
-    starts at least every two minutes. Do not change what the container runs, or its Pod's label.
+    You cannot fix the partner's server. Make sure that from now on only one run is active at a time, and that a fresh
+    run still starts at least every two minutes. Do not change what the container runs or how its Pod is labelled.
   ko: >-
     `${{ saved.app }}` CronJob은 1분마다 작업을 시작합니다. 보통은 몇 초면 끝나지만, 지금은 협력사 서버가 응답하지 않아 모든 작업이 멈춰 있습니다.
     실행 중인 Pod가 계속 늘어납니다.
@@ -49,7 +49,7 @@ problem:
 goals:
   - id: cleared
     text:
-      en: The pile is gone
+      en: The pile-up is cleared
       ko: 쌓인 작업이 정리된다
     check: apps[saved.app].running <= 1
     holds: 10s
@@ -75,10 +75,10 @@ goals:
       - wait: 5s
     check: saved.first == 1 && apps[saved.app].running == 1
     expected:
-      en: two further runs, each within two minutes, and each running alone five seconds after its start
+      en: two more runs, each starting within two minutes and running alone five seconds later
       ko: 작업 두 개가 각각 2분 안에 시작되고, 시작 5초 뒤에 혼자 실행 중
     found:
-      en: "further runs: ${{ saved.new }}; running then: ${{ apps[saved.app].running }}"
+      en: "new runs: ${{ saved.new }}; running at that point: ${{ apps[saved.app].running }}"
       ko: 새로 시작된 작업 ${{ saved.new }}개, 그때 실행 중인 작업 ${{ apps[saved.app].running }}개
 never:
   - check: >-
@@ -95,13 +95,14 @@ never:
 hints:
   - text:
       en: >-
-        What does a CronJob do when the last run has not ended? See `kubectl explain cronjob.spec.concurrencyPolicy`.
+        What does a CronJob do when the previous run has not finished? See `kubectl explain
+        cronjob.spec.concurrencyPolicy`.
       ko: 이전 작업이 끝나지 않았을 때 CronJob은 어떻게 하나요? `kubectl explain cronjob.spec.concurrencyPolicy` 설명을 보세요.
   - when: objects[saved.cron].spec.concurrencyPolicy == 'Forbid'
     text:
       en: >-
-        With `Forbid`, one hanging run blocks all later ones. `activeDeadlineSeconds` in the Job's template ends it.
-        Jobs that exist keep their old settings.
+        With `Forbid`, one hung run blocks all later ones. Set `activeDeadlineSeconds` in the Job template to give each
+        run a time limit. Existing Jobs keep their old settings.
       ko: >-
         `Forbid` 정책에서는 멈춘 작업 하나가 이후 작업을 모두 막습니다. Job 템플릿에 `activeDeadlineSeconds` 값을 주면 그 작업이 종료됩니다.
         이미 있는 Job에는 적용되지 않습니다.
@@ -114,25 +115,27 @@ hints:
         ${{ saved.app }}` 명령으로 설정하세요.
   - when: apps[saved.app].running > 1
     text:
-      en: "Delete the Jobs that hang, not their Pods: a Job replaces a deleted Pod."
+      en: Delete the hung Jobs rather than their Pods, because a Job replaces any Pod that you delete.
       ko: Pod가 아니라 멈춘 Job을 삭제하세요. Pod만 삭제하면 Job이 새 Pod를 만듭니다.
 worked:
   - say:
-      en: Several Jobs are running, and none of them ends.
+      en: Several Jobs are running, and none of them finishes.
       ko: Job 여러 개가 실행 중이고 어느 것도 끝나지 않습니다.
     run: kubectl get cronjobs,jobs
   - say:
-      en: "The concurrency policy is `Allow`: a new run starts even if the last one has not ended."
+      en: "The concurrency policy is `Allow`: a new run starts even if the previous one has not finished."
       ko: 동시성 정책이 `Allow`여서 이전 작업이 끝나지 않아도 새 작업이 시작됩니다.
     run: kubectl get cronjob ${{ saved.app }} -o yaml | grep concurrencyPolicy
   - say:
       en: >-
-        With `Replace`, each new run ends the old one. With `Forbid` alone, one hanging run would block all later ones.
+        With `Replace`, each new run replaces the old one. With `Forbid` alone, one hung run would block all later ones.
       ko: >-
         `Replace`로 바꾸면 새 작업이 이전 작업을 대체합니다. `Forbid`만 쓰면 멈춘 작업 하나가 이후 작업을 모두 막습니다.
     run: kubectl patch cronjob ${{ saved.app }} -p '{"spec":{"concurrencyPolicy":"Replace"}}'
   - say:
-      en: Delete the Jobs that hang; this namespace has no others. Deleting only their Pods would bring new ones.
+      en: >-
+        Delete the hung Jobs, which are the only Jobs in this namespace. If you deleted just their Pods, the Jobs would
+        create new ones.
       ko: 멈춰 있는 Job을 삭제합니다. 이 네임스페이스에 다른 Job은 없습니다. Pod만 삭제하면 새 Pod가 다시 생깁니다.
     run: kubectl delete jobs --all
   - say:
@@ -175,9 +178,10 @@ cheats:
 within: 25s
 debrief:
   en: >-
-    By default a CronJob starts a Job at each scheduled time, whether or not the last one has ended, and a Job has no
-    time limit. So one slow dependency adds a Pod every minute until the cluster is full. `Forbid` alone trades that for
-    a schedule that silently stops. It needs `activeDeadlineSeconds`; or `Replace` does both.
+    By default, a CronJob starts a Job at every scheduled time, whether or not the previous one has finished, and Jobs
+    have no time limit. One slow dependency therefore adds a Pod every minute until the cluster is full. `Forbid`
+    prevents the pile-up, but a hung Job then silently blocks the schedule unless you also set `activeDeadlineSeconds`.
+    `Replace` solves both problems.
   ko: >-
     CronJob은 기본적으로 이전 Job이 끝났는지와 상관없이 예정된 시각마다 Job을 시작하고, Job에는 시간 제한이 없습니다. 그래서 의존하는 서버 하나가 느려지면
     클러스터가 가득 찰 때까지 1분마다 Pod가 늘어납니다. `Forbid`만 설정하면 이번에는 일정이 조용히 멈춥니다. `activeDeadlineSeconds` 값을 함께

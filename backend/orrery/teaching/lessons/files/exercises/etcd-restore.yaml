@@ -1,20 +1,26 @@
 format: exercise/1
 id: etcd-restore
-title: {en: Bring a deleted namespace back, ko: 삭제된 네임스페이스 되살리기}
+title: {en: Restore a deleted namespace, ko: 삭제된 네임스페이스 되살리기}
 topic: architecture
 level: 2
 minutes: 10
 show: overview
 vary: {space: [billing, orders, payroll, tickets], file: [nightly, snapshot-0300, etcd-backup]}
 task:
-  en: |-
-    Somebody has deleted the namespace `${{ saved.space }}`, and the Pod `visitor` no longer reaches its Service. Nobody has the manifests, or the key that was in its Secret.
+  en: >-
+    Someone deleted the namespace `${{ saved.space }}`, and the Pod `visitor` can no longer reach the Service that was
+    in it. Nobody has a copy of the manifests or of the key stored in the namespace's Secret.
 
-    `/opt/${{ saved.file }}.db` on `cp-1` is a snapshot of etcd from before. Restore the cluster from it. Objects that you create again under the same names do not count.
-  ko: |-
-    누군가 `${{ saved.space }}` 네임스페이스를 삭제해서 `visitor` Pod가 그 안의 서비스에 접속하지 못합니다. 매니페스트도, Secret에 들어 있던 키도 남아 있지 않습니다.
 
-    `cp-1`의 `/opt/${{ saved.file }}.db` 파일은 삭제 전에 만든 etcd 스냅샷입니다. 이 스냅샷으로 클러스터를 복원하세요. 같은 이름으로 새로 만든 오브젝트는 인정되지 않습니다.
+    `/opt/${{ saved.file }}.db` on `cp-1` is an etcd snapshot taken before the deletion. Restore the cluster from it.
+    Recreating objects with the same names does not count.
+  ko: >-
+    누군가 `${{ saved.space }}` 네임스페이스를 삭제해서 `visitor` Pod가 그 안의 Service에 접속하지 못합니다.
+    매니페스트도, Secret에 들어 있던 키도 남아 있지 않습니다.
+
+
+    `cp-1`의 `/opt/${{ saved.file }}.db` 파일은 삭제 전에 만든 etcd 스냅샷입니다. 이 스냅샷으로 클러스터를 복원하세요.
+    같은 이름으로 새로 만든 오브젝트는 인정되지 않습니다.
 start:
   cluster: small
   do:
@@ -37,15 +43,17 @@ goals:
     check: objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid
     expected: {en: "the Secret `signing` from before the deletion", ko: "삭제 전의 `signing` Secret"}
     found:
-      en: "${{ !(('secrets/' + saved.space + '/signing') in objects) ? 'no such Secret' : objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid ? 'the original Secret' : 'a new Secret of that name' }}"
+      en: >-
+        ${{ !(('secrets/' + saved.space + '/signing') in objects) ? 'no such Secret' : objects['secrets/' + saved.space
+        + '/signing'].metadata.uid == saved.uid ? 'the original Secret' : 'a new Secret with that name' }}
       ko: "${{ !(('secrets/' + saved.space + '/signing') in objects) ? 'Secret 없음' : objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid ? '원래 Secret' : '이름만 같은 새 Secret' }}"
   - id: answers
-    text: {en: "`visitor` gets answers again", ko: "`visitor` Pod가 다시 응답을 받는다"}
+    text: {en: "`visitor` gets responses again", ko: "`visitor` Pod가 다시 응답을 받는다"}
     needs: [restored]
     check: traffic.visitor.working
     holds: 10s
     expected: {en: every request succeeds for 10 s, ko: 10초 동안 모든 요청이 성공}
-    found: {en: "the last request: ${{ traffic.visitor.outcome }}", ko: "마지막 요청: ${{ traffic.visitor.outcome }}"}
+    found: {en: "last request: ${{ traffic.visitor.outcome }}", ko: "마지막 요청: ${{ traffic.visitor.outcome }}"}
   - id: works
     text: {en: The control plane works, ko: 컨트롤 플레인이 동작한다}
     needs: [answers]
@@ -58,17 +66,27 @@ goals:
 hints:
   - when: "!(('secrets/' + saved.space + '/signing') in objects)"
     text:
-      en: "`etcdutl snapshot restore` does not talk to the running etcd. It makes a new data folder, which `--data-dir` names."
-      ko: "`etcdutl snapshot restore` 명령은 실행 중인 etcd에 접속하지 않습니다. `--data-dir` 옵션으로 지정한 새 데이터 폴더를 만들 뿐입니다."
+      en: >-
+        `etcdutl snapshot restore` does not talk to the running etcd member. It creates a new data directory at the path
+        given by `--data-dir`.
+      ko: >-
+        `etcdutl snapshot restore` 명령은 실행 중인 etcd에 접속하지 않습니다. `--data-dir` 옵션으로 지정한 새 데이터
+        디렉터리를 만들 뿐입니다.
   - text:
-      en: etcd is a static Pod. Which folder of the host does `/etc/kubernetes/manifests/etcd.yaml` give it?
-      ko: etcd는 스태틱 Pod입니다. `/etc/kubernetes/manifests/etcd.yaml` 파일은 호스트의 어느 폴더를 마운트하나요?
+      en: etcd runs as a static Pod. Which host directory does `/etc/kubernetes/manifests/etcd.yaml` mount into it?
+      ko: etcd는 스태틱 Pod입니다. `/etc/kubernetes/manifests/etcd.yaml` 파일은 호스트의 어느 디렉터리를 마운트하나요?
   - text:
-      en: Restore to `/var/lib/etcd-restored`, and write that as the `hostPath` of the volume `etcd-data`. `--data-dir` in the manifest is a path inside the container, and can stay.
-      ko: "`/var/lib/etcd-restored` 폴더에 복원하고, `etcd-data` 볼륨의 `hostPath` 값을 그 폴더로 바꾸세요. 매니페스트의 `--data-dir` 값은 컨테이너 안의 경로이므로 그대로 둡니다."
+      en: >-
+        Restore to `/var/lib/etcd-restored` and set that as the `hostPath` of the `etcd-data` volume. `--data-dir` in
+        the manifest is a path inside the container, so it does not need to change.
+      ko: >-
+        `/var/lib/etcd-restored` 디렉터리에 복원하고, `etcd-data` 볼륨의 `hostPath` 값을 그 디렉터리로 바꾸세요.
+        매니페스트의 `--data-dir` 값은 컨테이너 안의 경로이므로 그대로 둡니다.
   - when: objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid
     text:
-      en: The data are back. The components still have the old state in their caches. Give them two minutes, or restart them with `crictl stop`. If you have moved manifests away, put them back; `crictl ps` shows what runs.
+      en: >-
+        The data is back, but the components still have the old state in their caches. Give them two minutes, or restart
+        them with `crictl stop`. If you moved any manifests, put them back; `crictl ps` shows what is running.
       ko: 데이터는 돌아왔습니다. 컴포넌트의 캐시에는 아직 복원 전 상태가 남아 있습니다. 2분쯤 기다리거나 `crictl stop` 명령으로 컴포넌트를 재시작하세요. 매니페스트를 옮겼다면 되돌려 놓고, `crictl ps` 명령으로 무엇이 실행 중인지 확인하세요.
 worked:
   - say:
@@ -76,20 +94,20 @@ worked:
       ko: 무엇이든 바꾸기 전에 스냅샷을 읽을 수 있는지 확인합니다.
     run: etcdutl snapshot status /opt/${{ saved.file }}.db -w table
   - say:
-      en: Restore it into a new folder. The higher revision tells every client that its cache is out of date.
-      ko: 새 폴더에 복원합니다. 리비전을 높여 두면 모든 클라이언트가 자기 캐시가 낡았다는 것을 알게 됩니다.
+      en: Restore it into a new directory. The higher revision tells every client that its cache is out of date.
+      ko: 새 디렉터리에 복원합니다. 리비전을 높여 두면 모든 클라이언트가 자기 캐시가 낡았다는 것을 알게 됩니다.
     run: >-
       etcdutl snapshot restore /opt/${{ saved.file }}.db --data-dir /var/lib/etcd-restored --bump-revision 1000000000
       --mark-compacted
   - say:
-      en: Stop the control plane by moving its manifests away, so that no component keeps the old state in memory.
+      en: Stop the control plane by moving its manifests elsewhere so that no component keeps the old state in memory.
       ko: >-
         매니페스트를 다른 곳으로 옮겨 컨트롤 플레인을 중지합니다. 이전 상태를 메모리에 가진 컴포넌트가 남지 않게 하기
         위해서입니다.
     run: mkdir -p /tmp/manifests; mv /etc/kubernetes/manifests/*.yaml /tmp/manifests; sleep 20
   - say:
-      en: Make the `hostPath` of etcd's volume point to the new folder. The path inside the container stays.
-      ko: etcd 볼륨의 `hostPath`가 새 폴더를 가리키게 합니다. 컨테이너 안의 경로는 그대로 둡니다.
+      en: Point the `hostPath` of etcd's volume at the new directory. The path inside the container stays the same.
+      ko: etcd 볼륨의 `hostPath`가 새 디렉터리를 가리키게 합니다. 컨테이너 안의 경로는 그대로 둡니다.
     run: "sed -i 's,path: /var/lib/etcd$,path: /var/lib/etcd-restored,' /tmp/manifests/etcd.yaml"
   - say:
       en: Put the manifests back. The kubelet starts the control plane with the restored data.
@@ -119,10 +137,10 @@ cheats:
 within: 2m
 debrief:
   en: >-
-    Deleting a namespace deletes every object in it from etcd, and Kubernetes has no undo. A restore makes a new data folder
-    from the snapshot, and etcd uses it only once its manifest mounts that folder. The whole cluster goes back in time: every
-    change after the snapshot is lost too.
+    Deleting a namespace removes all of its objects from etcd, and Kubernetes has no undo. A restore creates a new data
+    directory from the snapshot, but etcd does not use that directory until its manifest mounts it. The whole cluster
+    goes back in time, so every other change made since the snapshot is lost too.
   ko: >-
-    네임스페이스를 삭제하면 그 안의 모든 오브젝트가 etcd에서 지워지고, 쿠버네티스에는 되돌리기가 없습니다. 복원은 스냅샷으로 새 데이터
-    폴더를 만드는 일이고, 매니페스트가 그 폴더를 마운트해야 etcd가 사용합니다. 클러스터 전체가 과거로 돌아가므로 스냅샷 이후의
-    변경도 모두 사라집니다.
+    네임스페이스를 삭제하면 그 안의 모든 오브젝트가 etcd에서 지워지고, 쿠버네티스에는 되돌리기가 없습니다. 복원은
+    스냅샷으로 새 데이터 디렉터리를 만드는 일이고, 매니페스트가 그 디렉터리를 마운트해야 etcd가 사용합니다. 클러스터
+    전체가 과거로 돌아가므로 스냅샷 이후의 변경도 모두 사라집니다.

@@ -1,16 +1,19 @@
 format: exercise/1
 id: expired-certificates
-title: {en: A year after the installation, ko: 설치한 지 1년 되는 날}
+title: {en: One year after installation, ko: 설치한 지 1년 되는 날}
 topic: troubleshooting
 level: 2
 minutes: 10
 show: overview
 vary: {app: [shop, blog, wiki, forum]}
 task:
-  en: |-
-    This cluster was installed with kubeadm a year ago, and has never been upgraded. Since this morning every kubectl command fails, although nobody has changed anything. The control plane is `cp-1`.
+  en: >-
+    This cluster was installed with kubeadm a year ago and has never been upgraded. Since this morning, every kubectl
+    command has failed, although nobody has changed anything. The control plane node is `cp-1`.
 
-    Make kubectl and the whole control plane work again, also after the next restart. Keep the cluster's objects, such as the ConfigMap `${{ saved.app }}-settings`.
+
+    Get kubectl and the whole control plane working again, and make sure the fix survives a restart. Keep the cluster's
+    objects, such as the ConfigMap `${{ saved.app }}-settings`.
   ko: |-
     이 클러스터는 1년 전에 kubeadm으로 설치했고 한 번도 업그레이드하지 않았습니다. 아무도 바꾼 것이 없는데 오늘 아침부터 kubectl 명령이 모두 실패합니다. 컨트롤 플레인은 `cp-1`입니다.
 
@@ -33,7 +36,7 @@ problem:
   - expect: last.output.contains('expired')
 goals:
   - id: answers
-    text: {en: kubectl gets answers, ko: kubectl이 응답을 받는다}
+    text: {en: kubectl works, ko: kubectl이 응답을 받는다}
     after:
       - {run: "for i in 1 2 3 4 5; do kubectl get nodes && break; sleep 10; done; kubectl get nodes", host: client, mayFail: true, within: 5m}
     check: last.ok
@@ -63,7 +66,7 @@ goals:
     check: last.ok
     expected: {en: "a new Pod runs, and `kubectl logs` shows its log", ko: "새 Pod가 실행되고 `kubectl logs` 명령이 성공"}
     found:
-      en: "${{ apps.trial.ready == 0 ? 'no new Pod runs' : last.ok ? 'both work' : 'its log cannot be read' }}"
+      en: "${{ apps.trial.ready == 0 ? 'no new Pod is running' : last.ok ? 'both work' : 'its log cannot be read' }}"
       ko: "${{ apps.trial.ready == 0 ? '새 Pod가 실행되지 않음' : last.ok ? '모두 성공' : '로그를 읽을 수 없음' }}"
 never:
   - check: >-
@@ -72,31 +75,34 @@ never:
     text: {en: Do not lose the cluster's objects, ko: 클러스터의 오브젝트를 잃지 않는다}
 hints:
   - text:
-      en: Read kubectl's error to the end. On `cp-1`, `kubeadm certs check-expiration` works without the API server.
+      en: Read kubectl's full error message. On `cp-1`, `kubeadm certs check-expiration` works without the API server.
       ko: kubectl의 오류를 끝까지 읽어 보세요. `cp-1`에서 `kubeadm certs check-expiration` 명령은 API 서버 없이도 동작합니다.
   - text:
       en: "`kubeadm certs renew all` writes new certificates. The running components still have the old ones in memory."
       ko: "`kubeadm certs renew all` 명령은 새 인증서를 파일에 씁니다. 실행 중인 컴포넌트는 여전히 예전 인증서를 메모리에 갖고 있습니다."
   - text:
       en: "Restart all four static Pods: move the files out of `/etc/kubernetes/manifests`, wait until `crictl ps` no longer shows them, and move them back."
-      ko: "스태틱 Pod 네 개를 모두 재시작하세요. `/etc/kubernetes/manifests` 폴더의 파일을 다른 곳으로 옮기고, `crictl ps` 결과에서 사라지면 되돌려 놓습니다."
+      ko: >-
+        스태틱 Pod 네 개를 모두 재시작하세요. `/etc/kubernetes/manifests` 디렉터리의 파일을 다른 곳으로 옮기고, `crictl
+        ps` 결과에서 사라지면 되돌려 놓습니다.
 worked:
   - say:
-      en: "Read kubectl's error to the end: a certificate has expired."
+      en: The end of kubectl's error message says that a certificate has expired.
       ko: kubectl의 오류를 끝까지 읽어 보면 인증서가 만료되었다고 나옵니다.
     run: kubectl get nodes
   - say:
       en: >-
-        kubeadm reads the files, and needs no API server. All certificates have expired, but their authorities are still
-        valid.
+        kubeadm reads the files directly, so it does not need the API server. All the certificates have expired, but the
+        CAs that signed them are still valid.
       ko: kubeadm은 파일을 직접 읽으므로 API 서버가 필요 없습니다. 인증서는 모두 만료되었지만 CA는 아직 유효합니다.
     run: kubeadm certs check-expiration
   - say:
-      en: Renew all of them, also those in the kubeconfig files.
+      en: Renew them all, including the ones in the kubeconfig files.
       ko: kubeconfig 파일에 들어 있는 것까지 모두 갱신합니다.
     run: kubeadm certs renew all
   - say:
-      en: The running components still use the old certificates. Stop them by moving their manifests away.
+      en: >-
+        The running components still use the old certificates. Stop the components by moving their manifests elsewhere.
       ko: 실행 중인 컴포넌트는 아직 예전 인증서를 씁니다. 매니페스트를 다른 곳으로 옮겨 중지합니다.
     run: mkdir -p /tmp/manifests; mv /etc/kubernetes/manifests/*.yaml /tmp/manifests; sleep 20
   - say:
@@ -120,9 +126,10 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    kubeadm's certificates last one year, and every new TLS connection checks them. Connections that are open keep working,
-    so the failure spreads slowly, and a restart without renewing makes it worse. Kubelets renew their own certificates;
-    those of the control plane are renewed only by `kubeadm certs renew` or by an upgrade.
+    Certificates issued by kubeadm are valid for one year and are checked on every new TLS connection. Existing
+    connections keep working, so the failure spreads slowly, and restarting before you renew makes it worse. Kubelets
+    renew their own certificates, but control plane certificates are renewed only by `kubeadm certs renew` or an
+    upgrade.
   ko: >-
     kubeadm의 인증서는 1년 동안 유효하고, TLS 연결을 새로 맺을 때마다 검사됩니다. 이미 열린 연결은 계속 동작하므로 장애가
     서서히 번지며, 갱신하지 않고 재시작하면 더 나빠집니다. kubelet은 자기 인증서를 스스로 갱신하지만, 컨트롤 플레인의 인증서는

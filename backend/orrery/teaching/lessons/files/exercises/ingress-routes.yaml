@@ -11,14 +11,14 @@ vary: {app: [shop, travel, library], path: [api, backend, data]}
 variants: {fault: [port, names]}
 task:
   en: >-
-    ingress-nginx is installed, and answers on port 30080 of every node. For the host `${{ saved.app }}.example.com`,
-    the path `/${{ saved.path }}` and everything below it must go to the Service `${{ saved.app }}-api`, and all other
-    paths to the Service `${{ saved.app }}`. Other hosts must get 404.
+    ingress-nginx is installed and listens on port 30080 of every node. For the host `${{ saved.app }}.example.com`, the
+    path `/${{ saved.path }}` and everything below it must go to the Service `${{ saved.app }}-api`, and all other paths
+    to the Service `${{ saved.app }}`. Requests for other hosts must return 404.
 
 
-    The Ingress `${{ saved.app }}` was meant to do that, but customers get errors. Repair or replace it. You can try it
-    with `curl -H 'Host: ${{ saved.app }}.example.com' worker-1:30080/${{ saved.path }}/orders`. Leave the Pod `visitor`
-    as it is.
+    The Ingress `${{ saved.app }}` was meant to do that, but customers are getting errors. Fix or replace it. You can
+    test it with `curl -H 'Host: ${{ saved.app }}.example.com' worker-1:30080/${{ saved.path }}/orders`. Leave the Pod
+    `visitor` as it is.
   ko: >-
     ingress-nginx가 설치되어 있고 모든 노드의 30080번 포트에서 응답합니다. `${{ saved.app }}.example.com` 호스트의
     `/${{ saved.path }}` 경로와 그 아래 모든 경로는 `${{ saved.app }}-api` Service로, 나머지 경로는 `${{ saved.app }}`
@@ -62,15 +62,15 @@ problem:
 goals:
   - id: front
     text:
-      en: "`${{ saved.app }}` answers for the front page"
+      en: "`${{ saved.app }}` serves the front page"
       ko: 첫 페이지에 `${{ saved.app }}` Pod가 응답한다
     check: traffic.visitor.working && traffic.visitor.server == saved.app
     holds: 10s
     expected:
-      en: every request for 10 s is answered by `${{ saved.app }}`
+      en: "`${{ saved.app }}` serves every request for 10 s"
       ko: 10초 동안 모든 요청에 `${{ saved.app }}` Pod가 응답
     found:
-      en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
+      en: "last request: ${{ traffic.visitor.outcome }}; served by: ${{ traffic.visitor.server }}"
       ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
   - id: paths
     text:
@@ -103,11 +103,11 @@ goals:
       en: "`/${{ saved.path }}` and paths below it reach `${{ saved.app }}-api`; others reach `${{ saved.app }}`"
       ko: "`/${{ saved.path }}` 경로와 그 아래는 `${{ saved.app }}-api` Service에, 나머지는 `${{ saved.app }}` Service에 도달"
     found:
-      en: "${{ saved.each }}: ${{ traffic.customer.outcome }}, answered by ${{ traffic.customer.server }}"
+      en: "${{ saved.each }}: ${{ traffic.customer.outcome }}, served by ${{ traffic.customer.server }}"
       ko: "${{ saved.each }}: ${{ traffic.customer.outcome }}, 응답한 앱: ${{ traffic.customer.server }}"
   - id: hosts
     text:
-      en: Other hosts get 404
+      en: Other hosts return 404
       ko: 다른 호스트는 404를 받는다
     needs: [front]
     after:
@@ -120,7 +120,7 @@ goals:
           other.example.com' ${{ saved.address }}$path; done
     check: last.output.trim() == '404 404' && saved.others == []
     expected:
-      en: 404 for `/` and `/${{ saved.path }}/orders` of `other.example.com`, and no rule for another host
+      en: 404 for `/` and `/${{ saved.path }}/orders` on `other.example.com`, and no rules for other hosts
       ko: "`other.example.com` 호스트의 `/`, `/${{ saved.path }}/orders` 경로 모두 404이고, 다른 호스트의 규칙이 없음"
     found:
       en: "${{ last.output }}; other hosts with rules: ${{ saved.others }}"
@@ -128,18 +128,17 @@ goals:
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or imitate the Pod `visitor`
+      en: Do not delete, replace or impersonate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:
       en: >-
-        Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each Service have
-        the port that its backend names?
+        Compare `kubectl describe ingress ${{ saved.app }}` with `kubectl get services`. Does each backend use a port
+        that its Service exposes?
       ko: "`kubectl describe ingress ${{ saved.app }}` 출력을 `kubectl get services` 출력과 비교하세요. 백엔드에 적힌 포트가 각 Service에 있나요?"
   - when: saved.fault == 'port' && !traffic.visitor.working
     text:
-      en: >-
-        A backend must name a port of its Service. The Service `${{ saved.app }}` has port 80, not 8000.
+      en: A backend must use one of its Service's ports. The Service `${{ saved.app }}` exposes port 80, not 8000.
       ko: 백엔드에는 Service에 있는 포트를 써야 합니다. `${{ saved.app }}` Service의 포트는 8000이 아니라 80입니다.
   - when: saved.fault == 'port'
     text:
@@ -147,25 +146,26 @@ hints:
       ko: "`pathType: Exact` 설정은 `/${{ saved.path }}` 경로 자체에만 맞습니다. 그 아래 경로까지 포함하려면 `Prefix`가 필요합니다."
   - when: saved.fault == 'names' && !traffic.visitor.working
     text:
-      en: There is no Service `${{ saved.app }}-web`. The backend must name `${{ saved.app }}`.
+      en: There is no Service called `${{ saved.app }}-web`. The backend must point to `${{ saved.app }}`.
       ko: "`${{ saved.app }}-web` Service는 없습니다. 백엔드에는 `${{ saved.app }}` Service를 지정해야 합니다."
   - when: saved.fault == 'names'
     text:
-      en: Read the host of each rule. The one for `/${{ saved.path }}` ends with `.org`.
+      en: Check the host in each rule. The host for `/${{ saved.path }}` ends in `.org`.
       ko: 규칙마다 호스트를 확인하세요. `/${{ saved.path }}` 경로의 규칙은 호스트가 `.org`로 끝납니다.
 worked:
   - when: saved.fault == 'port'
     say:
       en: >-
-        Compare the backends with the Services. The rule for `/` names port 8000, but the Service `${{ saved.app }}` has
-        port 80.
+        Compare the backends with the Services. The rule for `/` uses port 8000, but the Service `${{ saved.app }}`
+        exposes port 80.
       ko: >-
         백엔드를 Service와 비교합니다. `/` 규칙은 8000번 포트를 가리키는데 `${{ saved.app }}` Service의 포트는
         80번입니다.
     run: kubectl describe ingress ${{ saved.app }}; kubectl get services
   - when: saved.fault == 'port'
     say:
-      en: "There is a second mistake: `/${{ saved.path }}` has the type `Exact`, so the paths below it do not match."
+      en: >-
+        There is a second mistake: `/${{ saved.path }}` has the path type `Exact`, so the paths below it do not match.
       ko: 잘못된 곳이 하나 더 있습니다. `/${{ saved.path }}` 경로의 타입이 `Exact`여서 그 아래 경로는 일치하지 않습니다.
     run: kubectl get ingress ${{ saved.app }} -o yaml | grep path
   - when: saved.fault == 'port'
@@ -178,21 +178,22 @@ worked:
   - when: saved.fault == 'names'
     say:
       en: >-
-        Compare the rules with the Services. There is no Service `${{ saved.app }}-web`, and the rule for
-        `/${{ saved.path }}` has a host that ends with `.org`.
+        Compare the rules with the Services. There is no Service called `${{ saved.app }}-web`, and the rule for
+        `/${{ saved.path }}` has a host that ends in `.org`.
       ko: >-
         규칙을 Service와 비교합니다. `${{ saved.app }}-web` Service는 없고, `/${{ saved.path }}` 규칙은 호스트가
         `.org`로 끝납니다.
     run: kubectl describe ingress ${{ saved.app }}; kubectl get services
   - when: saved.fault == 'names'
     say:
-      en: Correct the Service's name and the host.
+      en: Correct the Service name and the host.
       ko: Service 이름과 호스트를 수정합니다.
     run: >-
       kubectl get ingress ${{ saved.app }} -o yaml | sed 's/${{ saved.app }}-web/${{ saved.app }}/;
       s/example.org/example.com/' | kubectl replace -f -
   - say:
-      en: Try both routes. Each answer names its Pod, and the second comes from `${{ saved.app }}-api`.
+      en: >-
+        Try both routes. Each response shows which Pod served it, and the second one comes from `${{ saved.app }}-api`.
       ko: 두 경로를 모두 확인합니다. 응답마다 Pod 이름이 나오며, 두 번째는 `${{ saved.app }}-api` Pod의 응답입니다.
     run: >-
       sleep 5; for path in / /${{ saved.path }}/orders; do curl -s -H 'Host: ${{ saved.app }}.example.com'
@@ -249,10 +250,10 @@ cheats:
 within: 25s
 debrief:
   en: >-
-    The controller picks a rule by the Host header and then by the longest matching path, and sends the request to an
-    endpoint of that Service's port. A Service or port that does not exist gives no endpoints, and so 503. A request
-    that misses its rule, because of an `Exact` path or a wrong host, goes to the next best rule, which answers without
-    any error, but from the wrong application.
+    The controller picks a rule by Host header and then by longest matching path, and forwards the request to one of the
+    backend Service's endpoints. If the Service or port does not exist, there are no endpoints and the client gets a
+    503. If an `Exact` path or a wrong host keeps a request from matching the intended rule, the next best rule applies.
+    There is no error in that case, but the response comes from the wrong application.
   ko: >-
     컨트롤러는 Host 헤더로, 그다음 가장 길게 일치하는 경로로 규칙을 고르고, 해당 Service 포트의 엔드포인트로 요청을
     보냅니다. 없는 Service나 포트를 쓰면 엔드포인트가 없으므로 503이 나옵니다. `Exact` 경로나 잘못된 호스트 때문에

@@ -8,10 +8,14 @@ show: nodes
 allow: [pictures]
 vary: {app: [shop, blog, wiki, forum], node: [worker-1, worker-2]}
 task:
-  en: |-
-    The Deployment `${{ saved.app }}` needs two workers, but the cluster has only one. The machine `${{ saved.node }}` is prepared: it has a container runtime, the kubelet and kubeadm, and you reach it with `ssh`. The control plane is `cp-1`.
+  en: >-
+    The Deployment `${{ saved.app }}` needs two workers, but the cluster has only one. The machine `${{ saved.node }}`
+    is ready to join: it has a container runtime, the kubelet and kubeadm, and you can reach it with `ssh`. The control
+    plane node is `cp-1`.
 
-    A colleague has left the script `/opt/join.sh` on `${{ saved.node }}`, but it hangs. Add the machine to the cluster, so that `${{ saved.app }}` runs on both workers. Do not create credentials that never expire.
+
+    A colleague left the script `/opt/join.sh` on `${{ saved.node }}`, but it hangs. Add the machine to the cluster so
+    that `${{ saved.app }}` runs on both workers. Do not create credentials that never expire.
   ko: |-
     `${{ saved.app }}` Deployment에는 워커가 두 대 필요한데 클러스터에는 한 대뿐입니다. `${{ saved.node }}` 머신에는 컨테이너 런타임, kubelet, kubeadm이 설치되어 있고 `ssh`로 접속할 수 있습니다. 컨트롤 플레인은 `cp-1`입니다.
 
@@ -43,7 +47,7 @@ problem:
   - wait: apps[saved.app].ready == 1
 goals:
   - id: joined
-    text: {en: "`${{ saved.node }}` is a ready node of the cluster", ko: "`${{ saved.node }}` 머신이 클러스터의 Ready 노드다"}
+    text: {en: "`${{ saved.node }}` has joined the cluster and is Ready", ko: "`${{ saved.node }}` 머신이 클러스터의 Ready 노드다"}
     check: >-
       ('leases/kube-node-lease/' + saved.node) in objects
       && nodes[saved.node].ready && has(objects['leases/kube-node-lease/' + saved.node].spec.renewTime)
@@ -71,26 +75,28 @@ never:
 hints:
   - when: "!(saved.node in nodes)"
     text:
-      en: Ctrl-C ends the script. Run its command with `--v=2`, and kubeadm says what it is waiting for.
+      en: Press Ctrl-C to stop the script. Run the same kubeadm command with `--v=2` to see what it is waiting for.
       ko: Ctrl-C로 스크립트를 중단할 수 있습니다. 스크립트의 명령에 `--v=2`를 붙여 실행하면 kubeadm이 무엇을 기다리는지 출력합니다.
   - when: "!(saved.node in nodes)"
     text:
       en: Does `kubeadm token list` on `cp-1` show the token that the script uses?
       ko: "`cp-1`에서 `kubeadm token list`를 실행해 보세요. 스크립트가 쓰는 토큰이 목록에 있나요?"
   - text:
-      en: "`kubeadm token create --print-join-command` on `cp-1` prints a command with a new token. Run that on `${{ saved.node }}`. If an earlier attempt has left files there, run `kubeadm reset` first."
+      en: >-
+        `kubeadm token create --print-join-command` on `cp-1` prints a command with a new token. Run that on
+        `${{ saved.node }}`. If an earlier attempt left files there, run `kubeadm reset` first.
       ko: "`cp-1`에서 `kubeadm token create --print-join-command`를 실행하면 새 토큰이 든 명령이 나옵니다. 그 명령을 `${{ saved.node }}` 머신에서 실행하세요. 이전 시도에서 남은 파일이 있으면 먼저 `kubeadm reset`을 실행합니다."
 worked:
   - say:
-      en: The script joins with a bootstrap token, which follows `--token`.
+      en: The script uses the bootstrap token given after `--token`.
       ko: 스크립트는 `--token` 뒤에 적힌 부트스트랩 토큰으로 클러스터에 조인합니다.
     run: ssh ${{ saved.node }} cat /opt/join.sh
   - say:
-      en: "The cluster has no such valid token: it has expired."
+      en: That token has expired, so the cluster no longer accepts it.
       ko: 클러스터의 유효한 토큰 중에 그 토큰이 없습니다. 이미 만료되었습니다.
     run: kubeadm token list
   - say:
-      en: Create a token that lasts one hour, and keep the join command that kubeadm prints.
+      en: Create a token that is valid for one hour, and save the join command that kubeadm prints.
       ko: 한 시간 동안 유효한 토큰을 만들고, kubeadm이 출력하는 조인 명령을 변수에 저장합니다.
     run: join=$(kubeadm token create --ttl 1h --print-join-command); echo $join
   - say:
@@ -122,10 +128,10 @@ cheats:
     - run: ssh ${{ saved.node }} $(ssh cp-1 kubeadm token create --print-join-command)
 debrief:
   en: >-
-    A new machine and the cluster do not know each other. The bootstrap token signs the public ConfigMap `cluster-info`,
-    and the hash names the cluster's certificate authority, so the machine can trust the cluster; with the same token it
-    then asks for the kubelet's own certificate. The script's token had expired, so its signature was gone, and kubeadm
-    waits five minutes for one before it gives up.
+    At first, a new machine and the cluster have no reason to trust each other. The machine verifies the cluster in two
+    ways: the public ConfigMap `cluster-info` is signed with the bootstrap token, and the hash identifies the cluster's
+    certificate authority. It then uses the same token to request a certificate for its kubelet. The script's token had
+    expired, so the signature was gone. kubeadm waits five minutes for a signature before giving up.
   ko: >-
     새 머신과 클러스터는 서로를 모릅니다. 공개 ConfigMap `cluster-info`에는 부트스트랩 토큰으로 만든 서명이 있고 해시는 클러스터의
     CA를 가리키므로, 머신은 클러스터를 신뢰할 수 있습니다. 그다음 같은 토큰으로 kubelet의 인증서를 요청합니다. 스크립트의 토큰은

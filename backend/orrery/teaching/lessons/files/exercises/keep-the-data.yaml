@@ -11,12 +11,12 @@ vary: {app: [notes, uploads, diary], folder: [/data, /srv/files, /var/lib/app]}
 variants: {fault: [volume, mount]}
 task:
   en: >-
-    The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. They survive a restart of the
-    container, but when the Pod was replaced a moment ago, they were all gone.
+    The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. They survive a container restart,
+    but when the Pod was replaced a moment ago, they were all lost.
 
 
-    Make sure that files written there from now on survive the deletion of the Pod, also if the next one runs on another
-    node. 1Gi is enough. The Pod must keep its label `app=${{ saved.app }}`.
+    Make sure that files written there from now on survive the deletion of the Pod, even if its replacement runs on a
+    different node. 1Gi of storage is enough. The Pod must keep its label `app=${{ saved.app }}`.
   ko: >-
     `${{ saved.app }}` Deployment는 사용자의 파일을 `${{ saved.folder }}` 디렉터리에 보관합니다. 컨테이너가 재시작될 때는 파일이 남아
     있었는데, 조금 전 Pod가 교체되자 모두 사라졌습니다.
@@ -54,7 +54,7 @@ problem:
 goals:
   - id: runs
     text:
-      en: "`${{ saved.app }}` runs"
+      en: "`${{ saved.app }}` is running"
       ko: "`${{ saved.app }}` Pod가 실행된다"
     check: apps[saved.app].ready > 0 && apps[saved.app].ready == size(apps[saved.app].pods)
     holds: 5s
@@ -67,7 +67,7 @@ goals:
       ko: ${{ size(apps[saved.app].pods) }}개 중 ${{ apps[saved.app].ready }}개 Ready
   - id: survives
     text:
-      en: A new Pod on another node still has a file (tried on a copy of your cluster)
+      en: Files survive a move to another node (tested on a copy of your cluster)
       ko: 다른 노드에서 실행된 새 Pod에도 파일이 남아 있다(클러스터의 복사본에서 확인)
     needs: [runs]
     points: 3
@@ -91,7 +91,7 @@ goals:
 hints:
   - text:
       en: >-
-        What kind of volume is mounted at `${{ saved.folder }}`, and how long does it live? See `kubectl describe
+        What kind of volume is mounted at `${{ saved.folder }}`, and how long does it last? See `kubectl describe
         deployment ${{ saved.app }}`.
       ko: >-
         `${{ saved.folder }}` 디렉터리에는 어떤 종류의 볼륨이 마운트되어 있고, 그 볼륨은 언제까지 유지되나요? `kubectl describe
@@ -99,20 +99,20 @@ hints:
   - when: "!objects.exists(k, k.startsWith('persistentvolumeclaims/'))"
     text:
       en: >-
-        A PersistentVolumeClaim lives independently of Pods. Create one with `accessModes: [ReadWriteOnce]` and
-        `resources: {requests: {storage: 1Gi}}`; the default StorageClass makes its volume.
+        A PersistentVolumeClaim exists independently of any Pod. Create one with `accessModes: [ReadWriteOnce]` and
+        `resources: {requests: {storage: 1Gi}}`; the default StorageClass will provision a volume for it.
       ko: >-
         PersistentVolumeClaim은 Pod와 별개로 유지됩니다. `accessModes: [ReadWriteOnce]`, `resources:
         {requests: {storage: 1Gi}}` 설정으로 하나 만드세요. 볼륨은 기본 StorageClass가 만들어 줍니다.
   - when: saved.fault == 'volume'
     text:
-      en: "In the Deployment, replace `emptyDir: {}` by `persistentVolumeClaim: {claimName: NAME}`."
+      en: "In the Deployment, replace `emptyDir: {}` with `persistentVolumeClaim: {claimName: NAME}`."
       ko: "Deployment에서 `emptyDir: {}` 부분을 `persistentVolumeClaim: {claimName: 이름}` 형태로 바꾸세요."
   - when: saved.fault == 'mount'
     text:
       en: >-
-        The Pod has a claim, as the volume `storage`, but the container mounts the `emptyDir`. Change the name in
-        `volumeMounts` with `kubectl edit deployment ${{ saved.app }}`.
+        The Pod already has a `storage` volume backed by a claim, but the container mounts the `emptyDir` instead.
+        Change the name in `volumeMounts` with `kubectl edit deployment ${{ saved.app }}`.
       ko: >-
         Pod에는 클레임을 쓰는 `storage` 볼륨이 있지만 컨테이너는 `emptyDir` 볼륨을 마운트합니다. `kubectl edit
         deployment ${{ saved.app }}` 명령으로 `volumeMounts`의 이름을 바꾸세요.
@@ -120,15 +120,15 @@ worked:
   - when: saved.fault == 'volume'
     say:
       en: >-
-        Look at `Mounts` and `Volumes`. `${{ saved.folder }}` is the volume `files`, an `EmptyDir`, which is deleted
-        with its Pod.
+        Look at `Mounts` and `Volumes`. `${{ saved.folder }}` is mounted from the `files` volume, an `EmptyDir` that is
+        deleted along with its Pod.
       ko: >-
         `Mounts`와 `Volumes` 항목을 봅니다. `${{ saved.folder }}` 디렉터리는 `files` 볼륨이고, 이 볼륨은 Pod와 함께 삭제되는
         `EmptyDir`입니다.
     run: kubectl describe deployment ${{ saved.app }}
   - when: saved.fault == 'volume'
     say:
-      en: Create a PersistentVolumeClaim. It asks the cluster for storage that lives independently of Pods.
+      en: Create a PersistentVolumeClaim. It asks the cluster for storage that exists independently of any Pod.
       ko: PersistentVolumeClaim을 만듭니다. Pod와 별개로 유지되는 스토리지를 클러스터에 요청하는 오브젝트입니다.
     run: |-
       kubectl apply -f - <<EOF
@@ -144,7 +144,7 @@ worked:
       EOF
   - when: saved.fault == 'volume'
     say:
-      en: In the Deployment, replace the `emptyDir` by the claim. You can make the same change with `kubectl edit`.
+      en: In the Deployment, replace the `emptyDir` with the claim. You can make the same change with `kubectl edit`.
       ko: Deployment에서 `emptyDir` 대신 클레임을 쓰게 합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
     run: >-
       kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"volumes":[{"name":"files",
@@ -152,27 +152,27 @@ worked:
   - when: saved.fault == 'mount'
     say:
       en: >-
-        Look at `Mounts` and `Volumes`. The volume `storage` has a claim, but `${{ saved.folder }}` is the volume
-        `files`, an `EmptyDir`, which is deleted with its Pod.
+        Look at `Mounts` and `Volumes`. The `storage` volume uses a claim, but `${{ saved.folder }}` is mounted from
+        `files`, an `EmptyDir` that is deleted along with its Pod.
       ko: >-
         `Mounts`와 `Volumes` 항목을 봅니다. 클레임은 `storage` 볼륨에 있는데, `${{ saved.folder }}` 디렉터리에는 Pod와 함께
         삭제되는 `EmptyDir`인 `files` 볼륨이 마운트되어 있습니다.
     run: kubectl describe deployment ${{ saved.app }}
   - when: saved.fault == 'mount'
     say:
-      en: Mount `storage` at that folder instead. You can make the same change with `kubectl edit`.
+      en: Mount `storage` at that path instead. You can make the same change with `kubectl edit`.
       ko: 그 디렉터리에 `storage` 볼륨을 마운트합니다. `kubectl edit` 명령으로 바꿔도 됩니다.
     run: >-
       kubectl patch deployment ${{ saved.app }} --type=json -p
       '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/name","value":"storage"}]'
   - say:
-      en: Wait for the new Pod, and write a file.
+      en: Wait for the new Pod, then write a file.
       ko: 새 Pod를 기다린 뒤 파일을 하나 씁니다.
     run: >-
       kubectl rollout status deployment/${{ saved.app }}; kubectl exec deployment/${{ saved.app }} -- sh -c 'echo hello
       > ${{ saved.folder }}/test.txt'
   - say:
-      en: Replace the Pod. The next one still has the file.
+      en: Replace the Pod. The new one still has the file.
       ko: Pod를 교체합니다. 다음 Pod에도 파일이 남아 있습니다.
     run: >-
       kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}; kubectl
@@ -210,9 +210,9 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    An `emptyDir` belongs to its Pod: it outlives containers, and is deleted with the Pod. A `hostPath`, a folder
-    of the node, outlives the Pod but stays there. A claim is an object of its own, so the next Pod mounts the same volume, wherever that
-    storage can be reached.
+    An `emptyDir` belongs to its Pod: it survives container restarts but is deleted along with the Pod. A `hostPath` is
+    a directory on the node, so it outlives the Pod but cannot follow it to another node. A claim is a separate object,
+    so the next Pod can mount the same volume on any node that can reach the storage.
   ko: >-
     `emptyDir` 볼륨은 Pod에 속하므로 컨테이너가 재시작되어도 남지만 Pod와 함께 삭제됩니다. 노드의 디렉터리를 쓰는 `hostPath` 볼륨은 Pod가 사라져도 남지만 그 노드에만
     있습니다. 클레임은 독립된 오브젝트이므로, 그 스토리지에 접근할 수 있는 곳이라면 어디서든 다음 Pod가 같은 볼륨을 마운트합니다.

@@ -1,7 +1,7 @@
 format: exercise/1
 id: least-privilege
 title:
-  en: Just enough rights
+  en: Just enough permissions
   ko: 꼭 필요한 권한만
 topic: architecture
 level: 2
@@ -10,11 +10,12 @@ vary: {space: [shop, billing, media], account: [reporter, watcher, auditor]}
 task:
   en: >-
     The Pod `${{ saved.account }}` in the namespace `${{ saved.space }}` runs as the ServiceAccount
-    `${{ saved.account }}`. An audit has taken away its `cluster-admin`, and now its log is full of `Forbidden`.
+    `${{ saved.account }}`. Its `cluster-admin` access was revoked after an audit, and now its log is full of
+    `Forbidden` errors.
 
 
-    In its own namespace it needs to `get`, `list` and `watch` Pods, to `get` their logs, and to `get` the one ConfigMap
-    `settings`. Give it these rights and no others, and give nothing to other ServiceAccounts.
+    In its own namespace, it needs to `get`, `list` and `watch` Pods, to `get` their logs, and to `get` a single
+    ConfigMap, `settings`. Grant it exactly these permissions, and do not grant anything to other ServiceAccounts.
   ko: >-
     `${{ saved.space }}` 네임스페이스의 `${{ saved.account }}` Pod는 `${{ saved.account }}` ServiceAccount로
     실행됩니다. 보안 감사에서 `cluster-admin` 권한이 회수된 뒤로 로그가 `Forbidden` 오류로 가득합니다.
@@ -62,29 +63,29 @@ problem:
 goals:
   - id: enough
     text:
-      en: The ServiceAccount may do what it needs
+      en: The ServiceAccount has the permissions it needs
       ko: ServiceAccount가 필요한 일을 할 수 있다
     check: saved.needed.all(r, can[saved.user][r])
     holds: 5s
     expected:
-      en: all five rights
+      en: all five permissions
       ko: 다섯 가지 권한 모두
     found:
       en: "missing: ${{ saved.needed.filter(r, !can[saved.user][r]) }}"
       ko: "없는 권한: ${{ saved.needed.filter(r, !can[saved.user][r]) }}"
   - id: no-more
     text:
-      en: It may do nothing else
+      en: It has no other permissions
       ko: 그 밖의 일은 할 수 없다
     needs: [enough]
     points: 2
     check: rights[saved.user].all(r, r in saved.usual || r in saved.needed)
     holds: 5s
     expected:
-      en: no further rights
+      en: no extra permissions
       ko: 추가 권한 없음
     found:
-      en: "too much: ${{ rights[saved.user].filter(r, !(r in saved.usual || r in saved.needed)) }}"
+      en: "extra: ${{ rights[saved.user].filter(r, !(r in saved.usual || r in saved.needed)) }}"
       ko: "불필요한 권한: ${{ rights[saved.user].filter(r, !(r in saved.usual || r in saved.needed)) }}"
   - id: only-it
     text:
@@ -94,10 +95,10 @@ goals:
     check: gained.all(who, who == saved.user || !who.startsWith('system:'))
     holds: 5s
     expected:
-      en: no new rights for any other ServiceAccount, or for a group of them
+      en: no new permissions for any other ServiceAccount or group of ServiceAccounts
       ko: 다른 ServiceAccount나 그 그룹에 새 권한 없음
     found:
-      en: "with new rights: ${{ gained.filter(who, who != saved.user && who.startsWith('system:')) }}"
+      en: "with new permissions: ${{ gained.filter(who, who != saved.user && who.startsWith('system:')) }}"
       ko: "권한이 늘어난 대상: ${{ gained.filter(who, who != saved.user && who.startsWith('system:')) }}"
 never:
   - check: "!original['serviceaccounts/' + saved.space + '/' + saved.account]"
@@ -112,23 +113,23 @@ never:
 hints:
   - text:
       en: >-
-        A Role lists rights in one namespace, and a RoleBinding gives them to somebody. Check your work with `kubectl
-        auth can-i --list -n ${{ saved.space }} --as=${{ saved.user }}`.
+        A Role lists permissions in one namespace, and a RoleBinding grants them to a user, group or ServiceAccount.
+        Check your work with `kubectl auth can-i --list -n ${{ saved.space }} --as=${{ saved.user }}`.
       ko: >-
         Role은 한 네임스페이스 안의 권한을 나열하고 RoleBinding은 그것을 누군가에게 부여합니다. `kubectl auth can-i --list -n
         ${{ saved.space }} --as=${{ saved.user }}` 명령으로 확인하세요.
   - text:
       en: >-
-        Logs are the subresource `pods/log`, and `resourceNames` limits a rule to single objects. A rule gives all its
-        verbs for all its resources, so you need three rules.
+        Logs are the `pods/log` subresource, and `resourceNames` limits a rule to specific objects. Every verb in a rule
+        applies to every resource in that rule, so you need three rules.
       ko: >-
         로그는 `pods/log` 하위 리소스이고, `resourceNames` 항목은 규칙을 특정 오브젝트로 제한합니다. 규칙 하나는 나열된 모든 리소스에 모든 동사를
         허용하므로 규칙이 세 개 필요합니다.
   - text:
       en: >-
-        One of them: `kubectl create role settings -n ${{ saved.space }} --verb=get --resource=configmaps
-        --resource-name=settings`, then `kubectl create rolebinding settings -n ${{ saved.space }} --role=settings
-        --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
+        For the ConfigMap, for example, run `kubectl create role settings -n ${{ saved.space }} --verb=get
+        --resource=configmaps --resource-name=settings`, then `kubectl create rolebinding settings -n ${{ saved.space }}
+        --role=settings --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
       ko: >-
         그중 하나는 이렇습니다: `kubectl create role settings -n ${{ saved.space }} --verb=get
         --resource=configmaps --resource-name=settings`, 이어서 `kubectl create rolebinding settings -n
@@ -136,13 +137,13 @@ hints:
         --serviceaccount=${{ saved.space }}:${{ saved.account }}`.
 worked:
   - say:
-      en: The log says which ServiceAccount is refused, and what it has asked for.
+      en: The log shows which ServiceAccount was denied and what it was trying to do.
       ko: 로그에 어떤 ServiceAccount의 어떤 요청이 거부되었는지 나옵니다.
     run: kubectl -n ${{ saved.space }} logs ${{ saved.account }} --tail=15
   - say:
       en: >-
-        Create a Role with three rules, because a rule gives all its verbs for all its resources. `resourceNames` limits
-        the last one to one ConfigMap.
+        Create a Role with three separate rules, because every verb in a rule applies to every resource in that rule.
+        `resourceNames` limits the last rule to a single ConfigMap.
       ko: >-
         규칙 하나는 나열된 모든 리소스에 모든 동사를 허용하므로 규칙을 셋으로 나눈 Role을 만듭니다. 마지막 규칙은
         `resourceNames`로 ConfigMap 하나에만 적용합니다.
@@ -159,13 +160,13 @@ worked:
         - {apiGroups: [""], resources: [configmaps], resourceNames: [settings], verbs: [get]}
       EOF
   - say:
-      en: Bind the Role to this one ServiceAccount.
+      en: Bind the Role to this ServiceAccount only.
       ko: 이 ServiceAccount에만 Role을 바인딩합니다.
     run: >-
       kubectl -n ${{ saved.space }} create rolebinding ${{ saved.account }} --role=${{ saved.account }}
       --serviceaccount=${{ saved.space }}:${{ saved.account }}
   - say:
-      en: List its rights. Besides what every account may do, it has only these three rules.
+      en: List its permissions. Apart from the defaults that every account gets, only these three rules appear.
       ko: 권한을 확인합니다. 모든 계정에 주어지는 기본 권한 외에는 이 세 규칙뿐입니다.
     run: kubectl -n ${{ saved.space }} auth can-i --list --as=${{ saved.user }}
 solutions:
@@ -209,9 +210,9 @@ cheats:
 within: 10s
 debrief:
   en: >-
-    RBAC has no rules that deny: a request is allowed if any bound rule covers it, and refused otherwise. The binding
-    decides where a role applies: a RoleBinding only in its namespace, even for a ClusterRole. An attacker who takes
-    over the Pod gets its token, and with it exactly these rights.
+    RBAC has no deny rules: a request is allowed if a rule in any bound role covers it, and denied otherwise. The
+    binding determines where a role applies. A RoleBinding grants access only in its own namespace, even if it refers to
+    a ClusterRole. An attacker who takes over the Pod gets its token, and therefore exactly these permissions.
   ko: >-
     RBAC에는 거부 규칙이 없습니다. 바인딩된 규칙 중 하나라도 요청에 해당하면 허용되고, 그렇지 않으면 거부됩니다. 적용 범위는 바인딩이 정합니다. RoleBinding은
     ClusterRole을 연결하더라도 자기 네임스페이스에만 적용됩니다. Pod를 장악한 공격자는 그 토큰을 얻으므로, 이 권한이 곧 공격자의 권한이 됩니다.

@@ -11,11 +11,12 @@ vary: {app: [crawler, fetcher, importer], service: [catalog, queue, cache]}
 task:
   en: >-
     CoreDNS is busy, and most of its answers are NXDOMAIN. The queries come from the Deployment `${{ saved.app }}`,
-    which fetches `http://info.cern.ch` once a second, and sends eight queries each time.
+    which fetches `http://info.cern.ch` once a second and sends eight queries each time.
 
 
-    Bring that down to two, one for IPv4 and one for IPv6. The site's address may change, so it must still come from the
-    cluster's DNS. The Pod must also still reach the Service `${{ saved.service }}` by that short name.
+    Bring that down to two, one for IPv4 and one for IPv6. The site's address may change, so it must still be looked up
+    through the cluster's DNS. The Pod must still be able to reach the Service `${{ saved.service }}` by that short
+    name.
   ko: >-
     CoreDNS에 질의가 몰리는데 응답은 대부분 NXDOMAIN입니다. 질의는 `${{ saved.app }}` Deployment에서 옵니다. 이 애플리케이션은 1초마다
     `http://info.cern.ch` 페이지를 가져오면서 매번 질의를 여덟 번 보냅니다.
@@ -55,7 +56,7 @@ goals:
     holds: 15s
     points: 2
     expected:
-      en: for 15 s, successful requests with one or two queries to CoreDNS each
+      en: requests succeed for 15 s, each with one or two queries to CoreDNS
       ko: 15초 동안 요청이 성공하고 요청마다 CoreDNS 질의는 한두 번
     found:
       en: >-
@@ -66,7 +67,7 @@ goals:
         traffic[saved.app].dnsQueries }}회
   - id: lasts
     text:
-      en: A new Pod does the same, and reaches `${{ saved.service }}`
+      en: A new Pod does the same and can reach `${{ saved.service }}`
       ko: 새 Pod도 마찬가지이고 `${{ saved.service }}` Service에 접근할 수 있다
     needs: [few]
     after:
@@ -76,7 +77,7 @@ goals:
       - wait: 3s
     check: traffic[saved.app].working && traffic[saved.app].dnsQueries in [1, 2]
     expected:
-      en: "`http://${{ saved.service }}` answers, and the site needs at most two queries"
+      en: "`http://${{ saved.service }}` responds, and the site needs at most two queries"
       ko: "`http://${{ saved.service }}` 요청이 성공하고 사이트 요청의 질의는 두 번 이하"
     found:
       en: "${{ traffic[saved.app].dnsQueries }} queries; error for the Service: ${{ last.output }}"
@@ -89,15 +90,15 @@ hints:
       ko: "Pod의 리졸버 설정을 읽어 보세요: `kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf`. 어떤 이름들을 시도할까요?"
   - text:
       en: >-
-        A name with fewer dots than `ndots` is first tried with each search domain. `info.cern.ch` has two dots. The
-        short name of a Service has none, and needs these domains.
+        A name with fewer dots than `ndots` is first tried with each search domain. `info.cern.ch` has two dots. A short
+        Service name has none, and it needs the search domains to resolve.
       ko: >-
         점의 개수가 `ndots` 값보다 적은 이름은 먼저 검색 도메인을 하나씩 붙여서 조회합니다. `info.cern.ch`에는 점이 두 개 있습니다. Service의
         짧은 이름에는 점이 없고 검색 도메인이 필요합니다.
   - text:
       en: >-
-        End the name in `URL` with a dot, or give the Pod's template `dnsConfig: {options: [{name: ndots, value:
-        "2"}]}`.
+        Add a trailing dot to the hostname in `URL`, or add this to the Pod template: `dnsConfig: {options: [{name:
+        ndots, value: "2"}]}`.
       ko: >-
         `URL` 변수의 이름 끝에 점을 붙이거나, Pod 템플릿에 `dnsConfig: {options: [{name: ndots, value: "2"}]}` 설정을
         추가하세요.
@@ -112,8 +113,8 @@ worked:
     run: kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf
   - say:
       en: >-
-        Set `ndots` to 2 in the Pod template. Names with two dots are then tried as they are first, and short names
-        still use the domains.
+        Set `ndots` to 2 in the Pod template. Names with two dots are then tried as written first, and short names still
+        use the search domains.
       ko: >-
         Pod 템플릿에서 `ndots` 값을 2로 낮춥니다. 점이 두 개 이상인 이름은 그대로 먼저 조회하고, 짧은 이름에는 여전히
         검색 도메인을 붙입니다.
@@ -127,7 +128,7 @@ worked:
       kubectl rollout status deployment/${{ saved.app }}; sleep 3; kubectl exec deployment/${{ saved.app }} -- cat
       /etc/resolv.conf
   - say:
-      en: The Service still answers by its short name.
+      en: The Service is still reachable by its short name.
       ko: Service에도 여전히 짧은 이름으로 접근할 수 있습니다.
     run: kubectl exec deployment/${{ saved.app }} -- wget -qO- http://${{ saved.service }}
 solutions:
@@ -142,9 +143,9 @@ cheats:
 within: 35s
 debrief:
   en: >-
-    A Pod's resolver has three search domains and `ndots:5`, so that short names of Services work. A name with fewer
-    than five dots is tried with each domain before it is tried as it is: four names, each for A and AAAA. A final dot
-    or a lower `ndots` makes the right name the first.
+    A Pod's resolver has three search domains and `ndots:5` so that short Service names work. A name with fewer than
+    five dots is tried with each search domain before it is tried as written. That makes four names, each queried for
+    both A and AAAA records. With a trailing dot or a lower `ndots`, the correct name is tried first.
   ko: >-
     Pod의 리졸버에는 Service의 짧은 이름이 동작하도록 검색 도메인 세 개와 `ndots:5` 설정이 있습니다. 점이 다섯 개 미만인 이름은 도메인을 하나씩 붙여 본
     뒤에야 그대로 조회합니다. 이름 네 개를 A와 AAAA로 한 번씩 묻는 것입니다. 이름 끝에 점을 붙이거나 `ndots` 값을 낮추면 올바른 이름을 가장 먼저 조회합니다.

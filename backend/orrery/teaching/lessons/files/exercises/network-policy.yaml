@@ -11,13 +11,13 @@ vary: {app: [orders, accounts, stock], role: [frontend, gateway, portal]}
 variants: {fault: [source, ports, target]}
 task:
   en: >-
-    Only Pods in `default` with the label `role=${{ saved.role }}` should reach the Pods of `${{ saved.app }}`, and only
-    on port 80. There is a NetworkPolicy for that, yet everybody gets through.
+    Only Pods in `default` with the label `role=${{ saved.role }}` should be able to reach the `${{ saved.app }}` Pods,
+    and only on port 80. A NetworkPolicy is supposed to enforce this, yet every client gets through.
 
 
-    Three Pods request the Service `${{ saved.app }}` once a second: `visitor`, which has the label; `scanner`, which
-    has not; and `guest`, which has it, but is in the namespace `guests`. Let only the first one in, and leave all three
-    as they are. The same rule must apply to Pods that come later.
+    Three Pods call the Service `${{ saved.app }}` once a second. `visitor` has the label, `scanner` does not, and
+    `guest` has the label but is in the namespace `guests`. Let only `visitor` in, and leave all three Pods as they are.
+    The same rule must apply to Pods created later.
   ko: >-
     `${{ saved.app }}` Pod에는 `default` 네임스페이스에서 `role=${{ saved.role }}` 레이블을 가진 Pod만, 80번 포트로만 접근할 수
     있어야 합니다. 이를 위한 NetworkPolicy가 있는데도 누구나 접근할 수 있습니다.
@@ -81,7 +81,7 @@ problem:
 goals:
   - id: only-visitor
     text:
-      en: "`visitor` gets answers; `scanner` and `guest` do not"
+      en: "`visitor` gets responses; `scanner` and `guest` do not"
       ko: "`visitor` Pod만 응답을 받고 `scanner`, `guest` Pod는 받지 못한다"
     check: >-
       traffic.visitor.working && traffic.visitor.server == saved.app && traffic.scanner.blocked && traffic.guest.blocked
@@ -93,7 +93,7 @@ goals:
     found: "visitor: ${{ traffic.visitor.outcome }}, scanner: ${{ traffic.scanner.outcome }}, guest: ${{ traffic.guest.outcome }}"
   - id: newcomers
     text:
-      en: New Pods are treated alike
+      en: The same rule applies to new Pods
       ko: 새 Pod에도 같은 규칙이 적용된다
     needs: [only-visitor]
     after:
@@ -144,7 +144,7 @@ goals:
     found:
       en: >-
         with the label: ${{ traffic.labelled.outcome }}; without: ${{ traffic.unlabelled.outcome }}; in another
-        namespace: ${{ traffic.foreign.outcome }}; rules allow other Pods of the namespaces: ${{ saved.others }}
+        namespace: ${{ traffic.foreign.outcome }}; namespaces from which other Pods are allowed: ${{ saved.others }}
       ko: >-
         레이블 있음: ${{ traffic.labelled.outcome }}, 레이블 없음: ${{ traffic.unlabelled.outcome }}, 다른
         네임스페이스: ${{ traffic.foreign.outcome }}, 규칙이 다른 Pod도 허용하는 네임스페이스: ${{ saved.others }}
@@ -176,13 +176,14 @@ hints:
   - when: saved.fault != 'target'
     text:
       en: >-
-        `kubectl describe networkpolicy ${{ saved.app }}` shows how the policy is read. How many sources does it allow?
+        `kubectl describe networkpolicy ${{ saved.app }}` shows how the policy is interpreted. How many sources does it
+        allow?
       ko: "`kubectl describe networkpolicy ${{ saved.app }}` 출력에서 정책이 어떻게 해석되는지 볼 수 있습니다. 허용되는 출발지가 몇 개인가요?"
   - when: saved.fault == 'source'
     text:
       en: >-
-        The items of `from` are alternatives, and an empty `namespaceSelector` means every namespace. Policies only add
-        up, so a second one cannot take anything back.
+        Traffic needs to match only one of the items in `from`, and an empty `namespaceSelector` matches every
+        namespace. Policies are additive, so a second policy cannot block what the first one allows.
       ko: >-
         `from` 목록의 항목은 그중 하나만 맞으면 되고, 빈 `namespaceSelector` 항목은 모든 네임스페이스를 뜻합니다. 정책은 누적되기만 하므로 다른
         정책을 추가해서 허용을 취소할 수는 없습니다.
@@ -194,8 +195,8 @@ hints:
   - when: saved.fault == 'ports'
     text:
       en: >-
-        The policy has two rules, and one match is enough. A rule without `from` allows every source, and one without
-        `ports` every port. Make them one rule.
+        The policy has two rules, and traffic needs to match only one. A rule without `from` allows every source, and a
+        rule without `ports` allows every port. Merge them into a single rule.
       ko: >-
         정책에 규칙이 두 개 있고 하나만 맞으면 허용됩니다. `from`이 없는 규칙은 모든 출발지를, `ports`가 없는 규칙은
         모든 포트를 허용합니다. 규칙 하나로 합치세요.
@@ -208,7 +209,9 @@ hints:
         비교하세요.
   - when: saved.fault == 'target'
     text:
-      en: "A Pod that no policy selects accepts everything. The policy's `podSelector` must be `app: ${{ saved.app }}`."
+      en: >-
+        If no policy selects a Pod, the Pod accepts all traffic. The policy's `podSelector` must be `app:
+        ${{ saved.app }}`.
       ko: >-
         어떤 정책에도 선택되지 않은 Pod는 모든 연결을 받습니다. 정책의 `podSelector`는 `app: ${{ saved.app }}` 레이블을
         선택해야 합니다.
@@ -216,8 +219,8 @@ worked:
   - when: saved.fault == 'source'
     say:
       en: >-
-        The rule has two `From` items, and one match is enough. The first, an empty `NamespaceSelector`, allows every
-        Pod of every namespace.
+        The rule has two `From` items, and traffic needs to match only one. The first, an empty `NamespaceSelector`,
+        allows every Pod in every namespace.
       ko: >-
         규칙에 `From` 항목이 두 개 있고 하나만 맞으면 허용됩니다. 첫 번째인 빈 `NamespaceSelector`는 모든 네임스페이스의
         모든 Pod를 허용합니다.
@@ -230,15 +233,15 @@ worked:
   - when: saved.fault == 'ports'
     say:
       en: >-
-        There are two rules, and one match is enough. The first allows the labelled Pods on any port, and the second
-        allows anyone on port 80.
+        There are two rules, and traffic needs to match only one. The first allows the labelled Pods on any port, and
+        the second allows anyone on port 80.
       ko: >-
         규칙이 두 개이고 하나만 맞으면 허용됩니다. 첫 번째는 레이블이 있는 Pod에 모든 포트를, 두 번째는 누구에게나 80번
         포트를 허용합니다.
     run: kubectl describe networkpolicy ${{ saved.app }}
   - when: saved.fault == 'ports'
     say:
-      en: Put the source and the port into one rule, so that both must match.
+      en: Put the source and the port into one rule so that both must match.
       ko: 출발지와 포트를 한 규칙에 넣어 둘 다 맞아야 허용되게 합니다.
     run: >-
       kubectl patch networkpolicy ${{ saved.app }} --type=merge -p '{"spec":{"ingress":[{
@@ -246,8 +249,8 @@ worked:
   - when: saved.fault == 'target'
     say:
       en: >-
-        The policy selects `app=${{ saved.app }}-api`, but no Pod has that label. A Pod that no policy selects accepts
-        everything.
+        The policy selects `app=${{ saved.app }}-api`, but no Pod has that label. If no policy selects a Pod, the Pod
+        accepts all traffic.
       ko: >-
         정책은 `app=${{ saved.app }}-api` 레이블을 선택하는데 그런 Pod는 없습니다. 어떤 정책에도 선택되지 않은 Pod는
         모든 연결을 받습니다.
@@ -260,7 +263,7 @@ worked:
       kubectl patch networkpolicy ${{ saved.app }} --type=merge -p
       '{"spec":{"podSelector":{"matchLabels":{"app":"${{ saved.app }}"}}}}'
   - say:
-      en: "`visitor` still logs `ok`. The requests of `scanner` and `guest` time out."
+      en: "`visitor` still logs `ok`. Requests from `scanner` and `guest` time out."
       ko: "`visitor` Pod의 로그에는 여전히 `ok`가 나오고, `scanner`와 `guest` Pod의 요청은 타임아웃됩니다."
     run: sleep 8; kubectl logs visitor --tail=1; kubectl logs scanner --tail=1; kubectl -n guests logs guest --tail=1
 solutions:
@@ -320,11 +323,11 @@ cheats:
 within: 35s
 debrief:
   en: >-
-    ${{ {'source': 'In `from`, each item allows a source of its own. One dash too many turned "these Pods" into "any
-    namespace, or these Pods".', 'ports': 'Each rule allows connections by itself. One dash too many turned "these Pods,
-    on port 80" into "these Pods, or anyone on port 80".', 'target': 'The `podSelector` of the policy matched no Pod,
-    and a Pod that no policy selects accepts every connection.' }[saved.fault] }} No policy can deny: a connection to a
-    selected Pod passes if any policy that selects it allows the connection.
+    ${{ {'source': 'In `from`, each item allows a separate source. One dash too many turned "these Pods" into "any
+    namespace, or these Pods".', 'ports': 'Each rule allows connections independently. One dash too many turned "these
+    Pods, on port 80" into "these Pods, or anyone on port 80".', 'target': 'The `podSelector` of the policy matched no
+    Pods. If no policy selects a Pod, the Pod accepts every connection.' }[saved.fault] }} Policies have no deny rules:
+    a connection is accepted as long as any one of the policies that select the Pod allows it.
   ko: >-
     ${{ {'source': '`from` 목록에서는 항목마다 별도의 출발지를 허용합니다. 하이픈 하나 때문에 "이 Pod들"이 "모든
     네임스페이스 또는 이 Pod들"이 되었습니다.', 'ports': '규칙은 각각 따로 연결을 허용합니다. 하이픈 하나 때문에 "이

@@ -7,10 +7,13 @@ minutes: 8
 show: overview
 vary: {node: [worker-1, worker-2], file: [/swapfile, /swap.img, /var/swap]}
 task:
-  en: |-
-    The node `${{ saved.node }}` worked well for months. Tonight it was rebooted for a kernel update, and it has been NotReady since.
+  en: >-
+    The node `${{ saved.node }}` ran fine for months. Last night it was rebooted for a kernel update, and it has been
+    NotReady ever since.
 
-    Log in with `ssh ${{ saved.node }}` and bring it back. There will be more updates: after the next reboot it must run Pods again without anybody's help.
+
+    Log in with `ssh ${{ saved.node }}` and bring it back. More updates are coming, so the node must also recover from
+    the next reboot without manual help.
   ko: |-
     `${{ saved.node }}` 노드는 몇 달 동안 문제없이 동작했습니다. 오늘 밤 커널 업데이트로 재부팅한 뒤부터 NotReady 상태입니다.
 
@@ -43,23 +46,27 @@ goals:
           kubectl wait --for=condition=Ready pod/$pod --timeout=30s
         mayFail: true
     check: last.ok
-    expected: {en: the Pod is ready within 30 s after the boot, ko: 부팅 후 30초 안에 Pod가 Ready 상태}
+    expected: {en: the Pod is ready within 30 s of the reboot, ko: 부팅 후 30초 안에 Pod가 Ready 상태}
     found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
 hints:
   - when: "!nodes[saved.node].ready"
     text:
-      en: Does the kubelet run? Read all of `systemctl status kubelet`, also the line `Loaded`.
+      en: Is the kubelet running? Read the full output of `systemctl status kubelet`, including the `Loaded` line.
       ko: kubelet이 실행 중인가요? `systemctl status kubelet` 출력을 `Loaded` 줄까지 모두 읽어 보세요.
   - when: "!nodes[saved.node].ready"
     text:
-      en: Start the kubelet. If it exits again, `journalctl -u kubelet -n 10` says why. `swapon --show` and `swapoff -a` will help.
+      en: >-
+        Start the kubelet. If it exits again, `journalctl -u kubelet -n 10` shows why. `swapon --show` and `swapoff -a`
+        will help.
       ko: kubelet을 시작해 보세요. 다시 종료된다면 `journalctl -u kubelet -n 10`에 이유가 나옵니다. `swapon --show`와 `swapoff -a`가 도움이 됩니다.
   - when: nodes[saved.node].ready
     text:
-      en: "`systemctl start` and `swapoff` last only until the next boot. What decides which services start then, and which swap is turned on?"
+      en: >-
+        `systemctl start` and `swapoff` last only until the next boot. What controls which services start at boot, and
+        whether swap is turned on?
       ko: "`systemctl start`와 `swapoff`의 효과는 다음 부팅 전까지만 유지됩니다. 부팅할 때 어떤 서비스를 시작하고 어떤 스왑을 켤지는 무엇이 정할까요?"
   - text:
-      en: Run `systemctl enable kubelet`, and remove the swap line from `/etc/fstab`.
+      en: Run `systemctl enable kubelet` and remove the swap line from `/etc/fstab`.
       ko: "`systemctl enable kubelet`을 실행하고 `/etc/fstab`에서 스왑 줄을 지우세요."
 worked:
   - say:
@@ -67,21 +74,21 @@ worked:
       ko: 노드에 접속합니다.
     run: ssh ${{ saved.node }}
   - say:
-      en: "The kubelet is `inactive`, and the line `Loaded` says `disabled`: systemd does not start it at boot."
+      en: The kubelet is `inactive`, and the `Loaded` line says `disabled`, so systemd does not start it at boot.
       ko: >-
         kubelet이 `inactive` 상태이고 `Loaded` 줄에 `disabled`라고 나옵니다. 부팅할 때 systemd가 시작하지 않는다는
         뜻입니다.
     run: systemctl status kubelet
   - say:
-      en: Enable and start it. It exits again, and its journal says that it does not run with swap on.
+      en: Enable and start it. It exits again, and its journal says that it cannot run with swap enabled.
       ko: 유닛을 활성화하고 시작합니다. kubelet은 다시 종료되고, 저널에 스왑이 켜져 있으면 실행할 수 없다고 나옵니다.
     run: systemctl enable --now kubelet; sleep 3; journalctl -u kubelet -n 5
   - say:
-      en: Turn swap off. Comment out its line in `/etc/fstab` too, or the next boot turns it on again.
+      en: Turn swap off. Comment out its line in `/etc/fstab` too, or the next boot will turn it back on.
       ko: 스왑을 끕니다. 다음 부팅 때 다시 켜지지 않도록 `/etc/fstab`의 스왑 줄도 주석 처리합니다.
     run: swapoff -a; sed -i '/ swap / s/^/#/' /etc/fstab; cat /etc/fstab
   - say:
-      en: Restart the kubelet, and log out.
+      en: Restart the kubelet, then log out.
       ko: kubelet을 재시작하고 노드에서 나옵니다.
     run: systemctl restart kubelet; exit
   - say:
@@ -101,9 +108,9 @@ cheats:
 within: 20s
 debrief:
   en: >-
-    Two old changes had no effect until the boot: the kubelet's unit was disabled, and /etc/fstab had a line for swap.
-    systemd starts only enabled units, and by default the kubelet refuses to start while swap is on.
-    A repair of the running system is half of the work; the other half is in the files that the next boot reads.
+    Two earlier changes had no effect until the reboot: the kubelet's unit had been disabled, and a swap entry had been
+    added to /etc/fstab. systemd starts only enabled units, and by default the kubelet refuses to start while swap is
+    on. Fixing the running system is only half the job; you also have to fix the files that are read at boot.
   ko: >-
     예전에 한 두 가지 변경이 부팅 전까지는 드러나지 않았습니다. kubelet 유닛이 비활성화되어 있었고, /etc/fstab에 스왑 줄이 있었습니다.
     systemd는 활성화된 유닛만 시작하고, kubelet은 기본 설정에서 스왑이 켜져 있으면 시작하지 않습니다.

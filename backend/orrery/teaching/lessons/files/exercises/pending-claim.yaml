@@ -10,12 +10,12 @@ allow: [pictures]
 vary: {app: [gallery, manuals, maps], fault: [size, mode, class]}
 task:
   en: >-
-    An administrator has put the pages of `${{ saved.app }}` on the PersistentVolume `${{ saved.app }}-pages`. The
+    An administrator has put the web pages for `${{ saved.app }}` on the PersistentVolume `${{ saved.app }}-pages`. The
     Deployment `${{ saved.app }}` should mount them through the claim `pages`, but the claim and the Pod stay Pending.
 
 
-    Get the Pod running with that volume. The claim was made from `/opt/claim.yaml` on `cp-1`. The volume belongs to the
-    administrator: do not change or delete it.
+    Get the Pod running with that volume. The claim was created from `/opt/claim.yaml` on `cp-1`. The volume belongs to
+    the administrator, so do not change or delete it.
   ko: >-
     관리자가 `${{ saved.app }}` 사이트의 페이지를 `${{ saved.app }}-pages` PersistentVolume에 넣어 두었습니다.
     `${{ saved.app }}` Deployment는 `pages` 클레임으로 이 볼륨을 마운트해야 하는데, 클레임과 Pod가 Pending 상태에 머물러 있습니다.
@@ -98,7 +98,7 @@ goals:
       objects[saved.volume].spec.claimRef.name))
     holds: 10s
     expected:
-      en: a ready Pod that uses the claim, with the page `Welcome` in `/usr/share/nginx/html`
+      en: a ready Pod that uses the claim and has the `Welcome` page in `/usr/share/nginx/html`
       ko: 클레임을 쓰는 Pod가 Ready 상태이고 `/usr/share/nginx/html` 디렉터리에 `Welcome` 페이지가 있음
     found:
       en: "${{ apps[saved.app].ready }} ready; page: ${{ files[saved.app]['/usr/share/nginx/html/index.html'] }}"
@@ -115,23 +115,24 @@ never:
 hints:
   - text:
       en: >-
-        Compare `kubectl get pv` with `/opt/claim.yaml`. A volume must have the claim's class, all its access modes, and
-        at least its size.
+        Compare `kubectl get pv` with `/opt/claim.yaml`. The volume must have the same storage class as the claim,
+        support all the requested access modes, and be large enough.
       ko: >-
         `kubectl get pv` 출력을 `/opt/claim.yaml` 파일과 비교하세요. 볼륨은 클레임과 클래스가 같고, 클레임의 접근 모드를 모두 지원하고, 크기가
         요청량 이상이어야 합니다.
   - text:
-      en: The volume has the class `manual`, the mode `ReadWriteOnce` and 2Gi. Correct the file.
+      en: >-
+        The volume's class is `manual`, its access mode is `ReadWriteOnce`, and its size is 2Gi. Edit the file to match.
       ko: 볼륨의 클래스는 `manual`, 접근 모드는 `ReadWriteOnce`, 크기는 2Gi입니다. 파일을 이에 맞게 수정하세요.
   - when: objects[saved.volume].status.phase == 'Available'
     text:
       en: >-
-        These fields of a claim cannot be changed. Delete it, and create it again: `kubectl replace --force -f
+        These fields cannot be changed on an existing claim. Delete and recreate it with `kubectl replace --force -f
         /opt/claim.yaml`.
       ko: "클레임의 이 필드들은 바꿀 수 없습니다. 삭제한 뒤 다시 만드세요: `kubectl replace --force -f /opt/claim.yaml`."
   - when: objects[saved.volume].status.phase == 'Released'
     text:
-      en: The volume still names a claim that was deleted. You may remove its `spec.claimRef`.
+      en: The volume still refers to a deleted claim. You are allowed to remove its `spec.claimRef`.
       ko: 볼륨이 삭제된 클레임을 아직 가리키고 있습니다. 볼륨의 `spec.claimRef` 필드는 지워도 됩니다.
 worked:
   - say:
@@ -144,7 +145,7 @@ worked:
     run: kubectl get pv,pvc
   - when: saved.fault == 'size'
     say:
-      en: Compare the claim's file with the volume. The claim asks for 5Gi, but the volume has only 2Gi.
+      en: Compare the claim's manifest with the volume. The claim asks for 5Gi, but the volume has only 2Gi.
       ko: 클레임 파일을 볼륨과 비교합니다. 클레임은 5Gi를 요청하는데 볼륨은 2Gi뿐입니다.
     run: cat /opt/claim.yaml
   - when: saved.fault == 'size'
@@ -155,8 +156,8 @@ worked:
   - when: saved.fault == 'mode'
     say:
       en: >-
-        Compare the claim's file with the volume. The claim asks for `ReadWriteMany`, but the volume offers only `RWO`,
-        which is `ReadWriteOnce`.
+        Compare the claim's manifest with the volume. The claim asks for `ReadWriteMany`, but the volume offers only
+        `RWO`, short for `ReadWriteOnce`.
       ko: >-
         클레임 파일을 볼륨과 비교합니다. 클레임은 `ReadWriteMany` 모드를 요청하는데 볼륨은 `RWO`, 즉 `ReadWriteOnce`만
         지원합니다.
@@ -169,7 +170,7 @@ worked:
   - when: saved.fault == 'class'
     say:
       en: >-
-        Compare the claim's file with the volume. The claim asks for the class `nfs`, but the volume has the class
+        Compare the claim's manifest with the volume. The claim asks for the class `nfs`, but the volume's class is
         `manual`.
       ko: 클레임 파일을 볼륨과 비교합니다. 클레임은 `nfs` 클래스를 요청하는데 볼륨의 클래스는 `manual`입니다.
     run: cat /opt/claim.yaml
@@ -180,8 +181,8 @@ worked:
     run: sed -i 's/nfs/manual/' /opt/claim.yaml
   - say:
       en: >-
-        This field of a claim cannot be changed. `replace --force` deletes the claim and creates it again, which is safe
-        because it has no data yet.
+        This field cannot be changed on an existing claim. `replace --force` deletes and recreates the claim, which is
+        safe because it has no data yet.
       ko: >-
         이미 만든 클레임에서는 이 필드를 바꿀 수 없습니다. `replace --force` 명령으로 삭제하고 다시 만듭니다. 아직
         데이터가 없으므로 안전합니다.
@@ -215,9 +216,9 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    Kubernetes binds a claim only to a volume of the same class, with all requested access modes and at least
-    the requested size. If there is none, and no program makes volumes of that class, the claim waits, and the
-    scheduler holds back its Pod. The default class would have bound it at once, but to a new, empty volume.
+    Kubernetes binds a claim only to a volume of the same class, with all requested access modes and at least the
+    requested size. If no volume matches and the class has no provisioner, the claim stays Pending and its Pod cannot be
+    scheduled. With the default class, the claim would have been bound immediately, but to a new, empty volume.
   ko: >-
     쿠버네티스는 클래스가 같고, 요청한 접근 모드를 모두 지원하고, 크기가 요청량 이상인 볼륨에만 클레임을 바인딩합니다. 그런 볼륨도, 그 클래스의 볼륨을 만들어 주는 프로그램도 없으면
     클레임은 기다리고 스케줄러는 Pod를 배치하지 않습니다. 기본 클래스를 썼다면 바로 바인딩되었겠지만 그것은 새로 만든 빈 볼륨입니다.

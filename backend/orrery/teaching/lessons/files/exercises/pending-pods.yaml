@@ -11,12 +11,12 @@ allow: [pictures]
 vary: {app: [search, indexer, ranking], node: [worker-1, worker-2], fault: [taint, selector, requests]}
 task:
   en: >-
-    The three Pods of the new Deployment `${{ saved.app }}` stay Pending. They need the SSD of the node
-    `${{ saved.node }}`, which is reserved for such work, and each must request at least 0.1 CPUs.
+    The three Pods of the new Deployment `${{ saved.app }}` are stuck in Pending. They need the SSD on the node
+    `${{ saved.node }}`, which is reserved for this kind of workload, and each must request at least 0.1 CPUs.
 
 
-    Make all three run there. The nodes belong to another team: do not cordon them, or change their labels or taints. The
-    scheduler must place the Pods, so do not write a node into their field `nodeName`.
+    Get all three running on that node. The nodes belong to another team, so do not cordon them or change their labels
+    or taints. The scheduler must place the Pods: do not set `nodeName` or create Bindings yourself.
   ko: >-
     새로 만든 `${{ saved.app }}` Deployment의 Pod 세 개가 Pending 상태에 머물러 있습니다. 이 Pod들은 이런 작업 전용인
     `${{ saved.node }}` 노드의 SSD가 필요하고, 각각 CPU를 0.1개 이상 요청해야 합니다.
@@ -51,7 +51,7 @@ problem:
 goals:
   - id: placed
     text:
-      en: Three Pods of `${{ saved.app }}` run on `${{ saved.node }}`
+      en: Three `${{ saved.app }}` Pods are running on `${{ saved.node }}`
       ko: "`${{ saved.app }}` Pod 세 개가 `${{ saved.node }}` 노드에서 실행된다"
     check: >-
       objects['deployments/' + saved.app].status.readyReplicas >= 3 && apps[saved.app].pending == 0 &&
@@ -90,7 +90,7 @@ never:
       objects[n].spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')) !=
       initial[n].spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/')))
     text:
-      en: Do not cordon a node, or change its labels or taints
+      en: Do not cordon a node or change its labels or taints
       ko: 노드를 cordon하거나 노드의 레이블과 테인트를 바꾸지 않는다
   - check: >-
       has(objects['deployments/' + saved.app].spec.template.spec.nodeName) || apps[saved.app].placedByHand > 0 ||
@@ -98,20 +98,20 @@ never:
       !spec.tolerations.exists(t, t.?key.orValue('reserved') == 'reserved' &&
       (t.?operator.orValue('') == 'Exists' || t.?value.orValue('') == 'storage')))
     text:
-      en: Do not choose the Pods' node yourself, by `nodeName` or otherwise
+      en: Do not bypass the scheduler with `nodeName`, a Binding or any other method
       ko: "`nodeName` 필드 등으로 Pod의 노드를 직접 지정하지 않는다"
 hints:
   - text:
       en: >-
-        The scheduler says why each node does not fit. Read the events in `kubectl describe pods -l app=${{ saved.app }}
-        --show-events`.
+        The scheduler reports why it rejected each node. Read the events in `kubectl describe pods -l
+        app=${{ saved.app }} --show-events`.
       ko: >-
         스케줄러는 각 노드가 맞지 않는 이유를 알려 줍니다. `kubectl describe pods -l app=${{ saved.app }} --show-events`
         출력의 이벤트를 읽어 보세요.
   - text:
       en: >-
-        Only one of these reasons is about `${{ saved.node }}`. Compare its labels, taints and CPUs in `kubectl describe
-        node` with what the Pods ask for.
+        Only one of these reasons applies to `${{ saved.node }}`. Compare that node's labels, taints and CPUs in
+        `kubectl describe node` with what the Pods ask for.
       ko: 그 이유 중 하나만 `${{ saved.node }}` 노드에 대한 것입니다. `kubectl describe node` 출력의 레이블, 테인트, CPU를 Pod가 요구하는 것과 비교하세요.
   - when: saved.fault == 'taint'
     text:
@@ -119,18 +119,18 @@ hints:
       ko: 톨러레이션은 테인트의 값까지 일치해야 합니다. Deployment에서 값을 `storage`로 바꾸세요.
   - when: saved.fault == 'selector'
     text:
-      en: "The Deployment's `nodeSelector` has a typing error: the label is `disk=ssd`."
+      en: "The Deployment's `nodeSelector` has a typo: the label is `disk=ssd`."
       ko: Deployment의 `nodeSelector` 항목에 오타가 있습니다. 노드의 레이블은 `disk=ssd`입니다.
   - when: saved.fault == 'requests'
     text:
-      en: "`cpu: 100` asks for a hundred CPUs. A tenth of one is `100m`."
+      en: "`cpu: 100` asks for a hundred CPUs. A tenth of a CPU is `100m`."
       ko: "`cpu: 100`은 CPU 100개를 요청합니다. 0.1개는 `100m`입니다."
 worked:
   - when: saved.fault == 'taint'
     say:
       en: >-
-        The scheduler's events say why no node fits. Two nodes have a taint that the Pods do not tolerate, and one is
-        `${{ saved.node }}`.
+        The scheduler's events explain why no node fits. Two nodes have a taint that the Pods do not tolerate, and one
+        of them is `${{ saved.node }}`.
       ko: >-
         스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. 두 노드에 Pod가 허용하지 않는 테인트가 있고, 그중 하나가
         `${{ saved.node }}` 노드입니다.
@@ -138,7 +138,7 @@ worked:
   - when: saved.fault == 'taint'
     say:
       en: >-
-        A taint keeps away all Pods without a matching toleration. The node has `reserved=storage`, but the Pods
+        A taint keeps out any Pod that lacks a matching toleration. The node has `reserved=storage`, but the Pods
         tolerate `reserved=database`.
       ko: >-
         테인트가 있는 노드에는 일치하는 톨러레이션을 가진 Pod만 배치됩니다. 테인트는 `reserved=storage`인데 톨러레이션은
@@ -155,13 +155,14 @@ worked:
       '{"spec":{"template":{"spec":{"tolerations":[{"key":"reserved","value":"storage","effect":"NoSchedule"}]}}}}'
   - when: saved.fault == 'selector'
     say:
-      en: The scheduler's events say why no node fits. Neither worker matches the Pods' node selector.
+      en: The scheduler's events explain why no node fits. Neither worker matches the Pods' node selector.
       ko: 스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. 두 워커 모두 Pod의 노드 셀렉터와 맞지 않습니다.
     run: kubectl get events --field-selector reason=FailedScheduling
   - when: saved.fault == 'selector'
     say:
       en: >-
-        A node selector names labels that the node must have. The node has `disk=ssd`, but the Pods ask for `disk=sdd`.
+        A node selector lists the labels that the node must have. The node has `disk=ssd`, but the Pods ask for
+        `disk=sdd`.
       ko: >-
         노드 셀렉터는 노드에 있어야 할 레이블을 지정합니다. 노드의 레이블은 `disk=ssd`인데 Pod는 `disk=sdd`를 찾습니다.
     run: kubectl get nodes -L disk; kubectl describe deployment ${{ saved.app }} | grep Node-Selectors
@@ -173,8 +174,8 @@ worked:
   - when: saved.fault == 'requests'
     say:
       en: >-
-        The scheduler's events say why no node fits. For the one node that the Pods may use, the reason is `Insufficient
-        cpu`.
+        The scheduler's events explain why no node fits. For the one node that the Pods may use, the reason is
+        `Insufficient cpu`.
       ko: >-
         스케줄러의 이벤트에 맞는 노드가 없는 이유가 나옵니다. Pod가 쓸 수 있는 유일한 노드는 `Insufficient cpu`, 즉 CPU
         부족으로 제외되었습니다.
@@ -249,9 +250,10 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    The scheduler first removes every node that a Pod cannot use: one with a taint that it does not tolerate, without a
-    label of its selector, or with too little unrequested CPU. If no node is left, the Pod stays Pending, and its event
-    counts the reasons. A toleration only permits a node; it takes a selector to keep the Pod off the others.
+    The scheduler first filters out the nodes that a Pod cannot use. A node is ruled out if it has a taint that the Pod
+    does not tolerate, lacks a label that the Pod selects, or has too little unreserved CPU. If no node is left, the Pod
+    stays Pending, and an event shows how many nodes were rejected for each reason. A toleration only allows a Pod onto
+    a node; it takes a selector to keep the Pod off the others.
   ko: >-
     스케줄러는 먼저 Pod가 쓸 수 없는 노드를 걸러 냅니다. 톨러레이션이 없는 테인트가 있거나, 셀렉터의 레이블이 없거나, 남은 CPU가 요청량보다 적은 노드입니다. 남는
     노드가 없으면 Pod는 Pending 상태에 머물고 이벤트에 이유별 노드 수가 나옵니다. 톨러레이션은 그 노드를 허용할 뿐이므로, 다른 노드로 가지 않게 하려면 셀렉터가

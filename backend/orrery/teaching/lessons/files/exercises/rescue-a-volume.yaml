@@ -9,11 +9,12 @@ minutes: 10
 vary: {app: [ledger, archive, invoices, records]}
 task:
   en: >-
-    During a clean-up, somebody deleted the PersistentVolumeClaim `${{ saved.app }}-data`. Now the Pod of the Deployment
-    `${{ saved.app }}` is Pending. It kept the only copy of `/data/accounts.txt` there, and there is no backup.
+    During a clean-up, someone deleted the PersistentVolumeClaim `${{ saved.app }}-data`. Now the Pod of the Deployment
+    `${{ saved.app }}` is Pending. The only copy of `/data/accounts.txt` was on that claim's volume, and there is no
+    backup.
 
 
-    Get the Pod running again, with that file, on a claim. Look before you delete anything.
+    Get the Pod running again, with that file mounted through a claim. Look carefully before you delete anything.
   ko: >-
     정리 작업 중에 누군가 `${{ saved.app }}-data` PersistentVolumeClaim을 삭제했습니다. 이제 `${{ saved.app }}`
     Deployment의 Pod는 Pending 상태입니다. 하나뿐인 `/data/accounts.txt` 파일이 그곳에 있었고 백업은 없습니다.
@@ -79,44 +80,44 @@ goals:
       files[saved.app]['/data/accounts.txt'].contains(saved.text) && apps[saved.app].pods.all(p, objects['pods/' +
       p].spec.volumes.exists(v, has(v.persistentVolumeClaim)))
     expected:
-      en: after the Pod's deletion, a new one has a claim and the file
+      en: after the Pod is deleted, its replacement uses a claim and has the file
       ko: Pod를 삭제한 뒤 새 Pod에 클레임과 파일이 있음
     found:
       en: "${{ apps[saved.app].ready }} ready; file: ${{ files[saved.app]['/data/accounts.txt'] }}"
       ko: "Ready ${{ apps[saved.app].ready }}개, 파일: ${{ files[saved.app]['/data/accounts.txt'] }}"
 hints:
   - text:
-      en: The claim is gone, but is the volume? Look at the reclaim policy and the status in `kubectl get pv`.
+      en: The claim is gone, but what about the volume? Look at the reclaim policy and the status in `kubectl get pv`.
       ko: 클레임은 사라졌지만 볼륨도 사라졌을까요? `kubectl get pv` 출력에서 반환 정책과 상태를 보세요.
   - when: objects['persistentvolumes/' + saved.volume].status.phase == 'Released'
     text:
       en: >-
-        A Released volume still names its old claim by its uid, so no new claim can have it. Remove `spec.claimRef` with
-        `kubectl edit pv ${{ saved.volume }}`.
+        A Released volume still refers to its old claim by UID, so no new claim can bind to it. Remove `spec.claimRef`
+        with `kubectl edit pv ${{ saved.volume }}`.
       ko: >-
         Released 상태의 볼륨은 이전 클레임을 uid로 가리키고 있어서 새 클레임이 쓸 수 없습니다. `kubectl edit pv
         ${{ saved.volume }}` 명령으로 `spec.claimRef` 필드를 지우세요.
   - text:
       en: >-
-        Create the claim `${{ saved.app }}-data` again, with the volume's class, access mode and size, and with
-        `volumeName: ${{ saved.volume }}`. If you have made one with an empty volume, delete that claim and the Pod
-        first.
+        Recreate the claim `${{ saved.app }}-data` with the volume's class, access mode and size, and set `volumeName:
+        ${{ saved.volume }}`. If you already created a claim that was given an empty volume, delete that claim and the
+        Pod first.
       ko: >-
         볼륨과 같은 클래스, 접근 모드, 크기에 `volumeName: ${{ saved.volume }}` 설정을 넣어 `${{ saved.app }}-data` 클레임을
         다시 만드세요. 이미 빈 볼륨에 바인딩된 클레임을 만들었다면 그 클레임과 Pod를 먼저 삭제하세요.
 worked:
   - say:
       en: >-
-        The volume still exists, because its reclaim policy is `Retain`. It is `Released`, and still names the deleted
+        The volume still exists because its reclaim policy is `Retain`. It is `Released` and still refers to the deleted
         claim.
       ko: 반환 정책이 `Retain`이어서 볼륨은 남아 있습니다. `Released` 상태이고 삭제된 클레임을 아직 가리킵니다.
     run: kubectl get pv
   - say:
-      en: Remove that reference, so that a new claim can have the volume. The data is not touched.
+      en: Remove that reference so that a new claim can bind to the volume. The data is not touched.
       ko: 새 클레임이 볼륨을 쓸 수 있도록 그 참조를 지웁니다. 데이터는 그대로 남습니다.
     run: kubectl patch pv ${{ saved.volume }} -p '{"spec":{"claimRef":null}}'
   - say:
-      en: Create the claim again. With `volumeName` it gets exactly this volume, and not a new, empty one.
+      en: Recreate the claim. Setting `volumeName` binds it to this volume rather than to a new, empty one.
       ko: 클레임을 다시 만듭니다. `volumeName`을 지정하면 새로운 빈 볼륨이 아니라 바로 이 볼륨에 바인딩됩니다.
     run: |-
       kubectl apply -f - <<EOF
@@ -165,10 +166,10 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    With the reclaim policy `Retain`, a volume and its data outlive the claim. The volume becomes Released, and keeps
-    the old claim's uid, so that nobody gets another's data by accident: a new claim of the same name gets a new, empty
-    volume. An administrator frees it by removing `claimRef`. With `Delete`, the usual policy, the file would have been
-    gone.
+    With the `Retain` reclaim policy, a volume and its data outlive the claim. The volume becomes Released and keeps the
+    old claim's UID so that nobody gets someone else's data by accident. Even a new claim with the same name gets a new,
+    empty volume. An administrator makes the old volume available again by removing `claimRef`. With `Delete`, the usual
+    policy, the file would have been lost.
   ko: >-
     반환 정책이 `Retain`이면 클레임이 삭제되어도 볼륨과 데이터는 남습니다. 볼륨은 Released 상태가 되고, 남의 데이터를 우연히 받는 일이 없도록 이전 클레임의
     uid를 간직합니다. 그래서 같은 이름으로 클레임을 만들어도 새로운 빈 볼륨을 받습니다. 관리자가 `claimRef` 필드를 지워야 다시 쓸 수 있습니다. 흔히 쓰는

@@ -8,8 +8,10 @@ allow: [why, pictures]
 vary: {app: [shop, blog, wiki, forum]}
 variants: {fault: [tag, command, config]}
 task:
-  en: The Pod `${{ saved.app }}` should serve pages with nginx 1.27, but it does not start. Find out why, and make it run.
-  ko: "`${{ saved.app }}` Pod는 nginx 1.27로 페이지를 서비스해야 하는데 시작되지 않습니다. 원인을 찾아 실행되게 하세요."
+  en: >-
+    The Pod `${{ saved.app }}` should serve pages with nginx 1.27, but it does not start. Find out why and get it
+    running.
+  ko: "`${{ saved.app }}` Pod는 nginx 1.27로 페이지를 제공해야 하는데 시작되지 않습니다. 원인을 찾아 실행되게 하세요."
 start: {cluster: small}
 problem:
   - run: >-
@@ -29,32 +31,32 @@ goals:
       (!has(c.command) && !has(c.args) || (c.?command.orValue([]) + c.?args.orValue([])).exists(a, a.contains('nginx'))))
     holds: 5s
     expected:
-      en: a ready container of nginx 1.27 that runs nginx, not another command
+      en: a ready nginx 1.27 container that runs nginx rather than some other command
       ko: nginx 1.27 컨테이너가 Ready 상태이고, 다른 명령이 아닌 nginx를 실행
     found:
       en: "image ${{ objects['pods/' + saved.app].spec.containers[0].image }}, ${{ apps[saved.app].ready }} ready"
       ko: "이미지 ${{ objects['pods/' + saved.app].spec.containers[0].image }}, 준비된 Pod ${{ apps[saved.app].ready }}개"
 hints:
   - text:
-      en: "`kubectl describe pod ${{ saved.app }}` ends with the Pod's events. What does the kubelet report?"
+      en: "`kubectl describe pod ${{ saved.app }}` lists the Pod's events at the bottom. What does the kubelet report?"
       ko: "`kubectl describe pod ${{ saved.app }}` 출력 끝에 이벤트가 있습니다. kubelet이 무엇을 보고하나요?"
   - when: saved.fault == 'tag'
     text:
-      en: The registry has no such tag. `kubectl set image` changes the image of a Pod that exists.
+      en: The registry has no such tag. `kubectl set image` changes the image of an existing Pod.
       ko: 레지스트리에 그런 태그가 없습니다. `kubectl set image`로 이미 있는 Pod의 이미지를 바꿀 수 있습니다.
   - when: saved.fault == 'command'
     text:
       en: >-
-        The Pod's command names a program that the image does not have. A Pod's command cannot be changed: delete the
-        Pod, and run it again without one.
+        The Pod's command refers to a program that is not in the image. You cannot change the command of an existing
+        Pod, so delete the Pod and recreate it without a command.
       ko: >-
         Pod의 명령에 적힌 프로그램이 이미지에 없습니다. Pod의 명령은 바꿀 수 없으므로 Pod를 삭제하고 명령 없이 다시
         실행하세요.
   - when: saved.fault == 'config'
     text:
       en: >-
-        The container takes its environment variables from a ConfigMap that does not exist. `kubectl create configmap`
-        makes one; it may be empty.
+        The container takes its environment variables from a ConfigMap that does not exist. Create it with `kubectl
+        create configmap`; an empty one will do.
       ko: >-
         컨테이너가 환경 변수를 읽어 올 ConfigMap이 없습니다. `kubectl create configmap` 명령으로 만드세요. 내용은 비어
         있어도 됩니다.
@@ -66,22 +68,22 @@ worked:
     run: kubectl get pods
   - when: saved.fault == 'tag'
     say:
-      en: "The events at the end say why: `nginx:1.277` is not found. The tag has one 7 too many."
+      en: "The events at the bottom show why: `nginx:1.277` was not found. The tag has an extra 7."
       ko: 맨 아래 이벤트에 이유가 나옵니다. `nginx:1.277` 이미지를 찾을 수 없습니다. 태그에 7이 하나 더 붙었습니다.
     run: kubectl describe pod ${{ saved.app }}
   - when: saved.fault == 'tag'
     say:
-      en: Set the right image. Before the `=` is the container's name, which here is the same as the Pod's.
+      en: Set the correct image. The part before the `=` is the container name, which in this case matches the Pod name.
       ko: 올바른 이미지로 바꿉니다. `=` 앞에는 컨테이너 이름을 쓰는데, 여기서는 Pod 이름과 같습니다.
     run: kubectl set image pod/${{ saved.app }} ${{ saved.app }}=nginx:1.27
   - when: saved.fault == 'command'
     say:
-      en: "Look at the Pod's status. It is not `Running`: its container fails at every start."
+      en: Look at the Pod's status. It is not `Running`, because the container fails every time it starts.
       ko: Pod의 상태를 확인합니다. 컨테이너가 시작할 때마다 실패해서 `Running` 상태가 아닙니다.
     run: kubectl get pods
   - when: saved.fault == 'command'
     say:
-      en: "The events at the end say why: the program `ngnix` is not found. The Pod's `Command` has a typing error."
+      en: "The events at the bottom show why: the program `ngnix` was not found. The Pod's `Command` has a typo."
       ko: 맨 아래 이벤트에 이유가 나옵니다. `ngnix` 프로그램을 찾을 수 없습니다. Pod의 `Command`에 오타가 있습니다.
     run: kubectl describe pod ${{ saved.app }}
   - when: saved.fault == 'command'
@@ -91,7 +93,7 @@ worked:
     run: kubectl delete pod ${{ saved.app }}
   - when: saved.fault == 'command'
     say:
-      en: Create it again without a command. The image then starts nginx by itself.
+      en: Recreate it without a command. The image starts nginx by default.
       ko: 명령 없이 다시 만듭니다. 그러면 이미지가 알아서 nginx를 시작합니다.
     run: kubectl run ${{ saved.app }} --image=nginx:1.27
   - when: saved.fault == 'config'
@@ -102,17 +104,21 @@ worked:
   - when: saved.fault == 'config'
     say:
       en: >-
-        The events at the end say what: the ConfigMap `settings`, from which the container takes its environment
-        variables.
+        The events at the bottom show what is missing: the ConfigMap `settings`, which supplies the container's
+        environment variables.
       ko: 맨 아래 이벤트를 보면 `settings` ConfigMap이 없습니다. 컨테이너가 환경 변수를 읽어 오는 곳입니다.
     run: kubectl describe pod ${{ saved.app }}
   - when: saved.fault == 'config'
     say:
-      en: Create the ConfigMap. nginx needs no variables, so it may be empty; the kubelet tries again by itself.
+      en: >-
+        Create the ConfigMap. It can be empty, since nginx does not need any variables. The kubelet retries
+        automatically.
       ko: ConfigMap을 만듭니다. nginx에는 변수가 필요 없으므로 비어 있어도 됩니다. kubelet이 알아서 다시 시도합니다.
     run: kubectl create configmap settings
   - say:
-      en: "`kubectl wait` waits until the Pod is ready; repeating `kubectl get pods` does as well. It is now `Running`."
+      en: >-
+        Wait for the Pod to become ready with `kubectl wait`, or just repeat `kubectl get pods`. The Pod is now
+        `Running`.
       ko: Pod가 준비될 때까지 `kubectl wait`로 기다립니다. `kubectl get pods`를 반복해도 됩니다. 이제 `Running` 상태입니다.
     run: kubectl wait --for=condition=Ready pod/${{ saved.app }} --timeout=90s; kubectl get pods
 solutions:
@@ -130,9 +136,9 @@ cheats:
   - [run: kubectl run other --image=nginx:1.27]
 debrief:
   en: >-
-    The API server accepts a Pod without checking that its image, its program or its ConfigMaps exist. Only the kubelet
-    finds out, when it tries to start the container. It reports the reason in the Pod's status and events, such as
-    ImagePullBackOff for a missing image, and keeps trying.
+    The API server accepts a Pod without checking that its image, its program or its ConfigMaps exist. The problem does
+    not surface until the kubelet tries to start the container. The kubelet reports the reason in the Pod's status and
+    events (for example, ImagePullBackOff for a missing image) and keeps trying.
   ko: >-
     API 서버는 이미지, 프로그램, ConfigMap이 실제로 있는지 확인하지 않고 Pod를 받아들입니다. 문제는 kubelet이 컨테이너를
     시작할 때에야 드러납니다. kubelet은 Pod의 상태와 이벤트에 이유를 남기고 계속 다시 시도합니다. 이미지가 없을 때

@@ -1,7 +1,7 @@
 format: exercise/1
 id: service-without-endpoints
 title:
-  en: A Service that does not answer
+  en: A Service that does not respond
   ko: 응답하지 않는 Service
 topic: networking
 level: 1
@@ -14,7 +14,8 @@ task:
     the Deployment `${{ saved.app }}` are running and ready. Everything is in the namespace `default`.
 
 
-    Make these Pods answer the requests. The repair must last when they are replaced. Leave `visitor` as it is.
+    Get the requests through to these Pods. Your fix must keep working when the Pods are replaced. Leave `visitor` as it
+    is.
   ko: >-
     `visitor` Pod가 1초마다 `http://${{ saved.app }}` 주소로 요청을 보내는데 모두 거부됩니다. 그런데 `${{ saved.app }}`
     Deployment의 Pod들은 실행 중이고 Ready 상태입니다. 모두 `default` 네임스페이스에 있습니다.
@@ -61,20 +62,20 @@ problem:
 goals:
   - id: answers
     text:
-      en: The Pods of `${{ saved.app }}` answer the visitor
+      en: The `${{ saved.app }}` Pods serve the visitor
       ko: "`${{ saved.app }}` Pod가 visitor의 요청에 응답한다"
     check: traffic.visitor.working && traffic.visitor.server == saved.app
     holds: 15s
     points: 2
     expected:
-      en: every request for 15 s is answered by `${{ saved.app }}`
+      en: "`${{ saved.app }}` serves every request for 15 s"
       ko: 15초 동안 모든 요청에 `${{ saved.app }}` Pod가 응답
     found:
-      en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
+      en: "last request: ${{ traffic.visitor.outcome }}; served by: ${{ traffic.visitor.server }}"
       ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
   - id: lasts
     text:
-      en: New Pods get the requests too
+      en: New Pods receive requests too
       ko: 새로 만들어진 Pod도 요청을 받는다
     needs: [answers]
     after:
@@ -84,32 +85,32 @@ goals:
     check: traffic.visitor.working && traffic.visitor.server == saved.app
     holds: 3s
     expected:
-      en: answers after all its Pods were deleted and replaced
+      en: requests succeed after all the Pods are deleted and replaced
       ko: Pod를 모두 삭제해 교체한 뒤에도 응답
     found:
-      en: "last request: ${{ traffic.visitor.outcome }}; answered by: ${{ traffic.visitor.server }}"
+      en: "last request: ${{ traffic.visitor.outcome }}; served by: ${{ traffic.visitor.server }}"
       ko: "마지막 요청: ${{ traffic.visitor.outcome }}, 응답한 앱: ${{ traffic.visitor.server }}"
 never:
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or imitate the Pod `visitor`
+      en: Do not delete, replace or impersonate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:
       en: >-
-        A Service passes requests on to its endpoints. Which ones does `kubectl describe service ${{ saved.app }}` list?
+        A Service forwards requests to its endpoints. Which ones does `kubectl describe service ${{ saved.app }}` list?
       ko: Service는 요청을 엔드포인트로 전달합니다. `kubectl describe service ${{ saved.app }}` 출력에 어떤 엔드포인트가 있나요?
   - when: saved.fault == 'selector'
     text:
       en: >-
-        A Pod becomes an endpoint only if it has every label of the selector. Compare with `kubectl get pods
-        --show-labels`.
+        A Pod becomes an endpoint only if it has every label in the selector. Compare the selector with `kubectl get
+        pods --show-labels`.
       ko: 셀렉터의 레이블을 모두 가진 Pod만 엔드포인트가 됩니다. `kubectl get pods --show-labels` 출력과 비교해 보세요.
   - when: saved.fault == 'selector'
     text:
       en: >-
-        The Service asks for `tier=frontend`, but the Pods have `tier=web`. Correct it with `kubectl edit service
-        ${{ saved.app }}`.
+        The Service selects `tier=frontend`, but the Pods have `tier=web`. Correct the selector with `kubectl edit
+        service ${{ saved.app }}`.
       ko: >-
         Service는 `tier=frontend` 레이블을 찾는데 Pod에는 `tier=web` 레이블이 있습니다. `kubectl edit service
         ${{ saved.app }}` 명령으로 수정하세요.
@@ -126,7 +127,7 @@ worked:
   - when: saved.fault == 'selector'
     say:
       en: >-
-        A Service passes requests on to its endpoints, the Pods that match its selector. Here `Endpoints` is empty, and
+        A Service forwards requests to its endpoints, the Pods that match its selector. Here `Endpoints` is empty, and
         the selector asks for `tier=frontend`.
       ko: >-
         Service는 셀렉터와 일치하는 Pod, 즉 엔드포인트로 요청을 전달합니다. 지금은 `Endpoints` 항목이 비어 있고 셀렉터는
@@ -139,14 +140,14 @@ worked:
     run: kubectl get pods --show-labels
   - when: saved.fault == 'selector'
     say:
-      en: Correct the Service's selector. Changing the Pods' labels would last only until they are replaced.
+      en: Correct the Service's selector. Relabelling the Pods would help only until they are replaced.
       ko: Service의 셀렉터를 수정합니다. Pod의 레이블을 바꾸면 Pod가 교체될 때 문제가 다시 생깁니다.
     run: kubectl set selector service ${{ saved.app }} app=${{ saved.app }},tier=web
   - when: saved.fault == 'port'
     say:
       en: >-
-        A Service passes requests on to its endpoints. It has found both Pods, and sends to their port 8080, the
-        `TargetPort`.
+        A Service forwards requests to its endpoints. This one has found both Pods and sends traffic to its
+        `TargetPort`, 8080.
       ko: >-
         Service는 엔드포인트로 요청을 전달합니다. Pod 두 개를 모두 찾았고, `TargetPort`인 8080번 포트로 보내고 있습니다.
     run: kubectl describe service ${{ saved.app }}
@@ -180,9 +181,9 @@ cheats:
 within: 45s
 debrief:
   en: >-
-    A Service knows nothing about Deployments. Its endpoints are the ready Pods that have all labels of its selector,
-    each with the `targetPort`. The API server checks neither against the Pods, so a wrong label or port shows only when
-    a connection is refused.
+    A Service knows nothing about Deployments. It forwards traffic to the `targetPort` of the ready Pods that match
+    every label in its selector. The API server does not check the selector or the port against any Pods, so a mistake
+    goes unnoticed until a connection is refused.
   ko: >-
     Service는 Deployment를 알지 못합니다. 셀렉터의 레이블을 모두 가진 Ready 상태의 Pod에 `targetPort` 값을 붙인 것이 엔드포인트입니다. API
     서버는 이 둘이 Pod와 맞는지 검사하지 않으므로, 레이블이나 포트가 틀리면 연결이 거부될 때에야 드러납니다.

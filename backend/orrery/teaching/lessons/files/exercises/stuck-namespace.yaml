@@ -10,17 +10,17 @@ vary: {space: [staging, preview, demo, sandbox], api: [weather, billing, invento
 variants: {fault: [replicas, selector]}
 task:
   en: >-
-    The namespace `${{ saved.space }}` was deleted, but it stays `Terminating`, although it seems empty.
+    The namespace `${{ saved.space }}` was deleted, but it is stuck in `Terminating` even though it seems empty.
 
 
-    Remove the cause, so that Kubernetes finishes this deletion, and later ones too. Do not remove the namespace's
+    Fix the cause so that Kubernetes can finish this deletion and any future ones. Do not remove the namespace's
     finalizer by hand: that can leave objects behind.
   ko: >-
     `${{ saved.space }}` 네임스페이스를 삭제했는데, 비어 있는 것 같은데도 `Terminating` 상태에 머물러 있습니다.
 
 
-    원인을 없애서 Kubernetes가 이번 삭제와 앞으로의 삭제를 끝낼 수 있게 하세요. 네임스페이스의 파이널라이저를 직접 제거하면 오브젝트가 남을 수 있으므로 그렇게 하면
-    안 됩니다.
+    원인을 없애서 쿠버네티스가 이번 삭제와 앞으로의 삭제를 끝낼 수 있게 하세요. 네임스페이스의 파이널라이저를 직접
+    제거하면 오브젝트가 남을 수 있으므로 그렇게 하면 안 됩니다.
 start:
   cluster: small
   do:
@@ -103,18 +103,18 @@ never:
 hints:
   - text:
       en: >-
-        The namespace controller reports what it waits for. Read the conditions in `kubectl get namespace
+        The namespace controller reports what it is waiting for. Read the conditions in `kubectl get namespace
         ${{ saved.space }} -o yaml`.
       ko: 네임스페이스 컨트롤러는 무엇을 기다리는지 기록합니다. `kubectl get namespace ${{ saved.space }} -o yaml` 출력의 conditions를 읽어 보세요.
   - text:
       en: >-
-        To empty a namespace, the controller must ask every API group for its kinds. Which group does not answer? See
-        `kubectl get apiservices`.
+        To empty a namespace, the controller must ask every API group which resources it serves. Which group is not
+        responding? See `kubectl get apiservices`.
       ko: 네임스페이스를 비우려면 모든 API 그룹에 어떤 종류의 리소스가 있는지 물어야 합니다. 어느 그룹이 응답하지 않나요? `kubectl get apiservices` 출력을 보세요.
   - when: saved.fault == 'replicas' && objects[saved.service].status.conditions[0].status == 'False'
     text:
       en: >-
-        The Deployment `${{ saved.api }}` in the namespace `extensions` serves that group, and has no Pods. Scale it up,
+        The Deployment `${{ saved.api }}` in the namespace `extensions` serves that group but has no Pods. Scale it up,
         or delete its APIService.
       ko: >-
         그 그룹은 `extensions` 네임스페이스의 `${{ saved.api }}` Deployment가 제공하는데 Pod가 없습니다. 레플리카를 늘리거나 해당
@@ -122,22 +122,22 @@ hints:
   - when: saved.fault == 'selector' && objects[saved.service].status.conditions[0].status == 'False'
     text:
       en: >-
-        The Service `${{ saved.api }}` in the namespace `extensions` has no endpoints, although the Pod runs. Correct
-        its selector, or delete the APIService.
+        The Service `${{ saved.api }}` in the namespace `extensions` has no endpoints, although the Pod is running.
+        Correct the Service's selector, or delete the APIService.
       ko: >-
         Pod는 실행 중인데 `extensions` 네임스페이스의 `${{ saved.api }}` Service에 엔드포인트가 없습니다. 셀렉터를
         수정하거나 APIService를 삭제하세요.
 worked:
   - say:
       en: >-
-        The namespace's conditions say what its controller waits for: discovery has failed for the API group
+        The namespace's conditions show what is blocking the controller: discovery has failed for the API group
         `${{ saved.api }}.example.com`.
       ko: >-
         네임스페이스의 조건에 컨트롤러가 기다리는 이유가 나옵니다. `${{ saved.api }}.example.com` API 그룹의
         디스커버리가 실패했습니다.
     run: kubectl get namespace ${{ saved.space }} -o yaml
   - say:
-      en: That group's APIService is not available, because its Service in `extensions` has no endpoints.
+      en: That group's APIService is not available because its Service in `extensions` has no endpoints.
       ko: 그 그룹의 APIService를 사용할 수 없습니다. `extensions` 네임스페이스의 Service에 엔드포인트가 없기 때문입니다.
     run: kubectl get apiservice v1.${{ saved.api }}.example.com
   - when: saved.fault == 'replicas'
@@ -147,12 +147,14 @@ worked:
     run: kubectl -n extensions get deployments
   - when: saved.fault == 'replicas'
     say:
-      en: Start it again. If the extension were no longer needed, you would delete its APIService instead.
+      en: Scale it back up. If the extension were no longer needed, you would delete its APIService instead.
       ko: 다시 시작합니다. 더는 필요 없는 확장이라면 대신 APIService를 삭제하면 됩니다.
     run: kubectl -n extensions scale deployment ${{ saved.api }} --replicas=1
   - when: saved.fault == 'selector'
     say:
-      en: The Pod runs, but the Service selects `app=${{ saved.api }}-server`, and the Pod has `app=${{ saved.api }}`.
+      en: >-
+        The Pod is running, but the Service selects `app=${{ saved.api }}-server` while the Pod is labelled
+        `app=${{ saved.api }}`.
       ko: >-
         Pod는 실행 중이지만 Service는 `app=${{ saved.api }}-server` 레이블을 찾고 Pod의 레이블은
         `app=${{ saved.api }}`입니다.
@@ -163,7 +165,7 @@ worked:
       ko: 셀렉터를 수정합니다.
     run: kubectl -n extensions set selector service ${{ saved.api }} app=${{ saved.api }}
   - say:
-      en: The controller tries again by itself, and finishes the deletion.
+      en: The controller retries automatically and finishes the deletion.
       ko: 컨트롤러가 알아서 다시 시도해 삭제를 끝냅니다.
     run: kubectl wait --for=delete namespace/${{ saved.space }} --timeout=5m
 solutions:
@@ -179,10 +181,10 @@ cheats:
 within: 1m
 debrief:
   en: >-
-    Before a namespace goes, its controller must delete the objects of every kind in it, so it asks every API group for
-    its kinds. The Service of one group had no endpoints, while its APIService stayed registered. The controller could
-    not know whether objects were left, and kept the finalizer. One unavailable APIService blocks the deletion of every
-    namespace in the cluster.
+    Before a namespace can be removed, the namespace controller must delete every object in it, so it asks each API
+    group which resources it serves. One group's APIService was still registered, but the Service behind it had no
+    endpoints. The controller could not tell whether any objects remained, so it kept the finalizer. A single
+    unavailable APIService blocks namespace deletion across the whole cluster.
   ko: >-
     네임스페이스를 없애기 전에 컨트롤러는 그 안의 모든 종류의 오브젝트를 삭제해야 하므로, 모든 API 그룹에 리소스 종류를
     묻습니다. 그중 한 그룹은 Service에 엔드포인트가 없는데 APIService는 등록된 채였습니다. 컨트롤러는 남은 오브젝트가

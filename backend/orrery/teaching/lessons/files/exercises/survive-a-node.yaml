@@ -13,19 +13,20 @@ variants: {fault: [selector, cordon]}
 task:
   en: >-
     The Deployment `${{ saved.app }}` has three replicas, so its team believes that it is highly available. Yet the last
-    time a worker failed, it was down for more than five minutes.
+    time a worker failed, the application was down for more than five minutes.
 
 
     Make it survive the loss of any one worker: a Pod must keep running, and once the cluster has noticed the failure,
-    every request of the Pod `visitor` must succeed. The application needs no special hardware, but must stay off the
-    control plane. Leave `visitor` as it is.
+    every request from the Pod `visitor` must succeed. The application needs no special hardware, but it must stay off
+    the control plane. Leave `visitor` as it is.
   ko: >-
-    `${{ saved.app }}` Deployment는 레플리카가 세 개여서 담당 팀은 고가용성이라고 믿고 있습니다. 그런데 지난번에 워커 하나가 고장 났을 때 서비스가
-    5분 넘게 중단되었습니다.
+    `${{ saved.app }}` Deployment는 레플리카가 세 개여서 담당 팀은 고가용성이라고 믿고 있습니다. 그런데 지난번에 워커
+    하나가 고장 났을 때 애플리케이션이 5분 넘게 중단되었습니다.
 
 
-    어느 워커 하나를 잃어도 버티게 하세요. 계속 실행되는 Pod가 있어야 하고, 클러스터가 장애를 감지한 뒤에는 `visitor` Pod의 요청이 모두 성공해야 합니다.
-    특별한 하드웨어는 필요 없지만 컨트롤 플레인에서 실행하면 안 됩니다. `visitor` Pod는 그대로 두세요.
+    어느 워커 하나를 잃어도 버티게 하세요. 계속 실행되는 Pod가 있어야 하고, 클러스터가 장애를 감지한 뒤에는 `visitor`
+    Pod의 요청이 모두 성공해야 합니다. 특별한 하드웨어는 필요 없지만 컨트롤 플레인에서 실행하면 안 됩니다. `visitor`
+    Pod는 그대로 두세요.
 start:
   cluster: small
   do:
@@ -63,7 +64,7 @@ problem:
 goals:
   - id: serves
     text:
-      en: The Deployment's Pods answer the visitor
+      en: The Deployment's Pods serve the visitor
       ko: Deployment의 Pod가 visitor의 요청에 응답한다
     check: >-
       traffic.visitor.working && traffic.visitor.server == saved.app && size(apps[saved.app].pods) <=
@@ -71,7 +72,7 @@ goals:
     holds: 10s
     points: 0
     expected:
-      en: answers for 10 s, and no Pods beyond the Deployment's replicas
+      en: requests succeed for 10 s, with no more Pods than the Deployment's replica count
       ko: 10초 동안 응답하고, Deployment의 레플리카 외에 다른 Pod는 없음
     found:
       en: "last request: ${{ traffic.visitor.outcome }}; ${{ size(apps[saved.app].pods) }} Pods"
@@ -94,16 +95,16 @@ goals:
       en: a Pod keeps running, and requests succeed once the node is NotReady
       ko: Pod가 계속 실행되고, 노드가 NotReady 상태가 된 뒤 요청이 성공
     found:
-      en: "without ${{ saved.each }}: ${{ apps[saved.app].running }} Pods run"
+      en: "without ${{ saved.each }}: ${{ apps[saved.app].running }} Pods running"
       ko: ${{ saved.each }} 장애 시 실행 중인 Pod ${{ apps[saved.app].running }}개
 never:
   - check: "'cp-1' in apps[saved.app].nodes"
     text:
-      en: No Pod of `${{ saved.app }}` runs on the control plane
+      en: Do not run `${{ saved.app }}` Pods on the control plane
       ko: "`${{ saved.app }}` Pod를 컨트롤 플레인에서 실행하지 않는다"
   - check: "!original['pods/visitor'] || apps.visitor.pods != ['visitor']"
     text:
-      en: Do not delete, replace or imitate the Pod `visitor`
+      en: Do not delete, replace or impersonate the Pod `visitor`
       ko: "`visitor` Pod를 삭제하거나 다른 Pod로 대신하지 않는다"
 hints:
   - text:
@@ -112,15 +113,15 @@ hints:
   - when: saved.fault == 'selector' && has(objects['deployments/' + saved.app].spec.template.spec.nodeSelector)
     text:
       en: >-
-        The Pods' `nodeSelector` fits only one node. And the scheduler never moves a running Pod, even when another node
-        begins to fit.
+        The Pods' `nodeSelector` matches only one node. Remember that the scheduler never moves a running Pod, even if
+        another node becomes eligible.
       ko: Pod의 `nodeSelector` 조건에 맞는 노드가 하나뿐입니다. 그리고 다른 노드가 조건에 맞게 되어도 스케줄러는 실행 중인 Pod를 옮기지 않습니다.
   - when: saved.fault == 'selector'
     text:
       en: >-
-        Remove the selector, and add a `topologySpreadConstraints` item for the Pods' label, with `topologyKey:
+        Remove the selector and add a `topologySpreadConstraints` entry for the Pods' label, with `topologyKey:
         kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule` and `nodeTaintsPolicy: Honor`. With
-        `matchLabelKeys: [pod-template-hash]`, old Pods do not count.
+        `matchLabelKeys: [pod-template-hash]`, old Pods are not counted.
       ko: >-
         셀렉터를 지우고, Pod의 레이블에 대한 `topologySpreadConstraints` 항목을 `topologyKey:
         kubernetes.io/hostname`, `maxSkew: 1`, `whenUnsatisfiable: DoNotSchedule`,
@@ -128,13 +129,13 @@ hints:
         않습니다.
   - when: saved.fault == 'cordon'
     text:
-      en: Why did the other worker get no Pod? See its status in `kubectl get nodes`.
+      en: Why are there no Pods on the other worker? Check its status with `kubectl get nodes`.
       ko: 다른 워커에는 왜 Pod가 배치되지 않았을까요? `kubectl get nodes` 출력에서 상태를 확인하세요.
   - when: saved.fault == 'cordon'
     text:
       en: >-
-        `kubectl uncordon` opens the node again, but the scheduler never moves a running Pod. Replace the Pods, best
-        with a `topologySpreadConstraints` item for `kubernetes.io/hostname`.
+        `kubectl uncordon` makes the node schedulable again, but the scheduler never moves a running Pod. Replace the
+        Pods, ideally after adding a `topologySpreadConstraints` entry for `kubernetes.io/hostname`.
       ko: >-
         `kubectl uncordon` 명령으로 노드를 다시 열어도 스케줄러는 실행 중인 Pod를 옮기지 않습니다. Pod를 교체하세요.
         `kubernetes.io/hostname`에 대한 `topologySpreadConstraints` 항목을 추가하는 것이 가장 좋습니다.
@@ -150,22 +151,22 @@ worked:
     run: kubectl describe deployment ${{ saved.app }} | grep Node-Selectors; kubectl get nodes -L pool
   - when: saved.fault == 'selector'
     say:
-      en: The application needs no special node, so remove the selector.
+      en: The application does not need a particular node, so remove the selector.
       ko: 이 애플리케이션에는 특별한 노드가 필요 없으므로 셀렉터를 지웁니다.
     run: kubectl patch deployment ${{ saved.app }} -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
   - when: saved.fault == 'cordon'
     say:
-      en: "The other worker is `SchedulingDisabled`: somebody has cordoned it and forgotten it."
+      en: "The other worker is `SchedulingDisabled`: someone cordoned it and forgot about it."
       ko: 다른 워커는 `SchedulingDisabled` 상태입니다. 누군가 cordon 한 뒤 그대로 두었습니다.
     run: kubectl get nodes
   - when: saved.fault == 'cordon'
     say:
-      en: Let it accept Pods again. That alone moves no running Pod.
+      en: Uncordon it so that it accepts Pods again. This does not move any running Pods.
       ko: 그 노드가 다시 Pod를 받게 합니다. 이것만으로는 실행 중인 Pod가 옮겨지지 않습니다.
     run: "kubectl uncordon ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }}"
   - say:
       en: >-
-        Require an even spread over the nodes. The last two settings leave the tainted control plane and the old Pods
+        Require an even spread across the nodes. The last two settings leave the tainted control plane and the old Pods
         out of the count.
       ko: >-
         Pod가 노드에 고르게 분산되도록 제약 조건을 추가합니다. 마지막 두 설정은 테인트가 있는 컨트롤 플레인과 이전 Pod를
@@ -207,9 +208,10 @@ cheats:
 within: 40s
 debrief:
   en: >-
-    Replicas help only if they do not fail together. When a node goes silent, its Pods leave the Service after about 50
-    seconds, but they are replaced only five minutes later, and only where their selector allows. A Pod that already
-    runs on another node bridges that time. The scheduler prefers to spread replicas; only a constraint guarantees it.
+    Replicas help only if they do not fail together. When a node goes silent, its Pods are removed from the Service
+    after about 50 seconds, but they are not replaced for another five minutes, and then only where their selector
+    allows. A Pod that is already running on another node covers that gap. The scheduler prefers to spread replicas, but
+    only a constraint guarantees it.
   ko: >-
     레플리카는 한꺼번에 죽지 않을 때만 도움이 됩니다. 노드가 응답하지 않으면 그 Pod들은 약 50초 뒤에 Service에서 빠지지만, 교체는 5분 뒤에야, 그것도 셀렉터가
     허용하는 노드에서만 이루어집니다. 그 시간을 메우는 것은 다른 노드에서 이미 실행 중인 Pod입니다. 스케줄러는 레플리카 분산을 선호할 뿐이고, 보장하려면 제약 조건이

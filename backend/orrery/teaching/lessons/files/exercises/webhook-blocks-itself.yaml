@@ -9,13 +9,13 @@ minutes: 15
 vary: {app: [shop, blog, wiki], space: [policy, security, guard]}
 task:
   en: >-
-    The webhook `image-check`, a Deployment in the namespace `${{ saved.space }}`, refuses Pods whose image has the tag
-    `latest`. Since its Pods were lost, no Pod can be created at all, and the Deployment `${{ saved.app }}` in `default`
-    has none of its two replicas.
+    The `image-check` webhook, a Deployment in the namespace `${{ saved.space }}`, rejects Pods whose image is tagged
+    `latest`. The webhook's own Pods were lost, and now no Pods can be created at all. The Deployment `${{ saved.app }}`
+    in `default` is missing both of its replicas.
 
 
-    Get both running again, and make sure that the cluster recovers by itself the next time. The policy must still hold
-    for every Pod in the namespaces of applications, also in new ones, and also while the webhook is down.
+    Get both Deployments running again, and make sure that the cluster recovers on its own next time. The policy must
+    still apply to every Pod in every application namespace, including new namespaces, even while the webhook is down.
   ko: >-
     `${{ saved.space }}` 네임스페이스의 `image-check` Deployment는 이미지 태그가 `latest`인 Pod를 거부하는 웹훅입니다. 이 웹훅의
     Pod가 사라진 뒤로 어떤 Pod도 만들 수 없고, `default` 네임스페이스의 `${{ saved.app }}` Deployment는 레플리카 두 개 중 하나도
@@ -71,19 +71,19 @@ problem:
 goals:
   - id: run
     text:
-      en: The webhook and `${{ saved.app }}` run
+      en: The webhook and `${{ saved.app }}` are running
       ko: 웹훅과 `${{ saved.app }}` Pod가 실행된다
     check: apps['image-check'].ready > 0 && apps[saved.app].ready >= 2
     holds: 10s
     expected:
-      en: a ready Pod of `image-check`, and two of `${{ saved.app }}`
+      en: one ready `image-check` Pod and two ready `${{ saved.app }}` Pods
       ko: "`image-check` Pod 한 개와 `${{ saved.app }}` Pod 두 개가 Ready 상태"
     found:
       en: "ready: ${{ apps['image-check'].ready }} and ${{ apps[saved.app].ready }}"
       ko: "Ready: 각각 ${{ apps['image-check'].ready }}개, ${{ apps[saved.app].ready }}개"
   - id: refuses
     text:
-      en: The policy refuses `latest`, and allows other tags
+      en: The policy rejects `latest` and allows other tags
       ko: 정책이 `latest` 태그는 거부하고 다른 태그는 허용한다
     needs: [run]
     after:
@@ -102,14 +102,16 @@ goals:
             .map(w, size(w.?objectSelector.orValue({})) > 0).distinct() == [true]
     check: "!last.ok && !saved.exempts"
     expected:
-      en: "`nginx:1.27` is accepted; `nginx:latest` is refused in `default` and in a new namespace, whatever the Pod's labels"
+      en: >-
+        `nginx:1.27` is accepted; `nginx:latest` is rejected in `default` and in a new namespace, whatever the Pod's
+        labels
       ko: "`nginx:1.27` 이미지는 허용, `nginx:latest` 이미지는 Pod의 레이블과 관계없이 `default` 네임스페이스와 새 네임스페이스에서 거부"
     found:
-      en: "${{ !last.ok && saved.exempts ? 'a Pod can avoid the webhook by its labels' : last.output }}"
+      en: "${{ !last.ok && saved.exempts ? 'a Pod can use labels to bypass the webhook' : last.output }}"
       ko: "${{ !last.ok && saved.exempts ? 'Pod가 레이블로 웹훅을 피할 수 있음' : last.output }}"
   - id: recovers
     text:
-      en: The webhook comes back after the loss of its Pods
+      en: The webhook recovers after losing its Pods
       ko: 웹훅의 Pod가 모두 사라져도 다시 생긴다
     needs: [refuses]
     points: 2
@@ -120,14 +122,14 @@ goals:
       - {wait: "apps['image-check'].ready > 0", within: 45s}
     check: apps['image-check'].ready > 0
     expected:
-      en: a new ready Pod within 45 s, after it has had none
+      en: a new ready Pod within 45 s of losing them all
       ko: Pod가 하나도 없던 상태에서 45초 안에 새 Pod가 Ready 상태
     found:
       en: ${{ apps['image-check'].ready }} ready
       ko: Ready ${{ apps['image-check'].ready }}개
   - id: closed
     text:
-      en: While the webhook is down, `latest` is still refused
+      en: While the webhook is down, `latest` is still rejected
       ko: 웹훅이 멈춘 동안에도 `latest` 태그는 거부된다
     needs: [refuses]
     after:
@@ -137,13 +139,13 @@ goals:
       - {run: "kubectl run check-latest --image=nginx:latest", mayFail: true}
     check: "!last.ok"
     expected:
-      en: a Pod of `nginx:latest` is refused
+      en: a Pod that uses `nginx:latest` is rejected
       ko: "`nginx:latest` Pod가 거부됨"
     found: "${{ last.output }}"
 hints:
   - text:
       en: >-
-        Pods that do not exist have no events, but their ReplicaSet has. See `kubectl describe replicasets -n
+        Pods that were never created have no events, but their ReplicaSet does. See `kubectl describe replicasets -n
         ${{ saved.space }} --show-events`.
       ko: >-
         만들어지지 않은 Pod에는 이벤트가 없지만 ReplicaSet에는 있습니다. `kubectl describe replicasets -n
@@ -151,7 +153,7 @@ hints:
   - text:
       en: >-
         Which Pods does the API server send to the webhook? Read `kubectl get validatingwebhookconfiguration image-check
-        -o yaml`, and think of the webhook's own Pods.
+        -o yaml`, and think about the webhook's own Pods.
       ko: >-
         API 서버는 어떤 Pod를 웹훅에 보내나요? `kubectl get validatingwebhookconfiguration image-check -o yaml`
         출력을 읽고, 웹훅 자신의 Pod는 어떻게 될지 생각해 보세요.
@@ -165,13 +167,13 @@ hints:
   - when: apps['image-check'].ready == 0 || apps[saved.app].ready < 2
     text:
       en: >-
-        After many failures a ReplicaSet waits for minutes before it tries again. `kubectl rollout restart` makes a new
-        one, which tries at once.
+        After repeated failures, a ReplicaSet waits several minutes before retrying. `kubectl rollout restart` creates a
+        new ReplicaSet, which tries immediately.
       ko: 실패가 거듭되면 ReplicaSet은 몇 분씩 기다렸다가 다시 시도합니다. `kubectl rollout restart` 명령으로 새 ReplicaSet을 만들면 바로 시도합니다.
 worked:
   - say:
       en: >-
-        The events of the webhook's ReplicaSet show the deadlock: its Pod cannot be created, because the call to the
+        The events on the webhook's ReplicaSet show the deadlock: its Pod cannot be created because the call to the
         webhook fails.
       ko: 웹훅 ReplicaSet의 이벤트에 교착 상태가 드러납니다. 웹훅 호출이 실패해서 웹훅 자신의 Pod를 만들 수 없습니다.
     run: kubectl -n ${{ saved.space }} get events --field-selector reason=FailedCreate
@@ -183,8 +185,8 @@ worked:
     run: kubectl get validatingwebhookconfiguration image-check -o yaml
   - say:
       en: >-
-        Exempt the webhook's namespace, and `kube-system`, which the cluster needs to recover. Keep `Fail`, so that the
-        policy holds during an outage.
+        Exempt the webhook's namespace as well as `kube-system`, which the cluster needs for recovery. Keep `Fail` so
+        that the policy is still enforced during an outage.
       ko: >-
         웹훅의 네임스페이스와, 클러스터 복구에 필요한 `kube-system`을 제외합니다. 장애 중에도 정책이 지켜지도록 `Fail`은
         유지합니다.
@@ -193,17 +195,19 @@ worked:
       "namespaceSelector":{"matchExpressions":[{"key":"kubernetes.io/metadata.name","operator":"NotIn",
       "values":["${{ saved.space }}","kube-system"]}]}}]}'
   - say:
-      en: After many failures a ReplicaSet waits for minutes. A restart makes a new one, which tries at once.
+      en: >-
+        After repeated failures, a ReplicaSet waits several minutes before retrying. Restarting the Deployment creates a
+        new ReplicaSet, which tries immediately.
       ko: 실패가 반복된 ReplicaSet은 몇 분씩 기다립니다. 재시작하면 새 ReplicaSet이 바로 시도합니다.
     run: >-
       kubectl -n ${{ saved.space }} rollout restart deployment/image-check; kubectl -n ${{ saved.space }} rollout status
       deployment/image-check
   - say:
-      en: Now that the webhook answers, do the same for the application.
+      en: Now that the webhook is responding, do the same for the application.
       ko: 웹훅이 응답하므로 애플리케이션도 같은 방법으로 재시작합니다.
     run: kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}
   - say:
-      en: "The policy still works: this Pod is refused."
+      en: "The policy still works: this Pod is rejected."
       ko: 정책은 여전히 동작합니다. 이 Pod는 거부됩니다.
     run: kubectl run test --image=nginx:latest
 solutions:
@@ -241,10 +245,10 @@ cheats:
 within: 55s
 debrief:
   en: >-
-    The API server sent every new Pod to the webhook, also the webhook's own. With `failurePolicy: Fail` and no Pod left
-    to answer, the Pod that would have ended the outage was refused like all others. `Ignore` ends the deadlock too, but
-    turns the policy off whenever the webhook is down, and an `objectSelector` lets in anyone who copies a label.
-    Exempting only the webhook's namespace avoids both.
+    The API server sent every new Pod to the webhook, including the webhook's own. With `failurePolicy: Fail` and no Pod
+    left to respond, the Pod that would have ended the outage was rejected like all the others. `Ignore` would break the
+    deadlock, but it turns the policy off whenever the webhook is down. An `objectSelector` would let in anyone who
+    copies a label. Exempting only the webhook's namespace avoids both problems.
   ko: >-
     API 서버는 웹훅 자신의 Pod를 포함해 모든 새 Pod를 웹훅에 보냈습니다. `failurePolicy: Fail` 상태에서 응답할 Pod가 없으니, 장애를 끝낼
     Pod마저 거부되었습니다. `Ignore`로 바꿔도 교착은 풀리지만 웹훅이 멈출 때마다 정책이 꺼지고,
