@@ -28,8 +28,8 @@ def _page(title: str, source: str, introduction: str, sections: dict[str, list[t
 def scenes() -> str:
     sections = {chapter.title: [(f"`{one.id}`", one.title, one.text) for one in chapter.scenes] for chapter in CHAPTERS}
     introduction = (
-        f"The page's *Scenes* has these {len(SCENES)} demonstrations. The address `#/present/ID` "
-        "[presents](../tour.md#scenes-and-presenting) one,\nand `scene: ID` makes it a step of a [lesson](lessons.md)."
+        f"These {len(SCENES)} demonstrations are available under *Scenes*. Open `#/present/ID` to "
+        "[present](../tour.md#scenes-and-presenting) one,\nor use `scene: ID` to include it in a [lesson](lessons.md)."
     )
     return _page("Scenes", "teaching/scenes/", introduction, sections, "id", "title", "shows")
 
