@@ -155,7 +155,7 @@ def test_a_pod_waits_until_a_device_that_its_claim_needs_is_free(lab: DeviceLab)
     lab.run(5)
     assert lab.phase("hungry") == "Pending"
     assert lab.messages("hungry", "FailedScheduling") == [
-        "0/2 nodes are available: 2 cannot allocate all claims. still not schedulable, preemption: 0/2 nodes are "
+        "0/2 nodes are available: 2 cannot allocate all claims. preemption: 0/2 nodes are "
         "available: 2 Preemption is not helpful for scheduling."
     ]
     lab.delete(*names)

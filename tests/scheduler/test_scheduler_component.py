@@ -68,7 +68,7 @@ def test_an_unschedulable_pod_reports_why_and_is_retried_after_a_change() -> Non
     world.run_for(2 * SECOND)
     message = (
         "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). "
-        "no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling."
+        "preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling."
     )
     condition = find_condition(world.api.get("pods", "default/web"), "PodScheduled")
     assert condition is not None

@@ -85,7 +85,7 @@ def test_the_failure_message_counts_the_nodes_for_each_reason() -> None:
     assert decision.selected is None
     assert decision.message == (
         "0/4 nodes are available: 1 Insufficient memory, 1 node(s) had untolerated taint(s), 3 Insufficient cpu. "
-        "no new claims to deallocate, preemption: 0/4 nodes are available: 4 Preemption is not helpful for scheduling."
+        "preemption: 0/4 nodes are available: 4 Preemption is not helpful for scheduling."
     )
     assert decision.refused_by == ("TaintToleration", "NodeResourcesFit")
 
@@ -100,7 +100,7 @@ def test_a_refusal_in_pre_filter_is_reported_once() -> None:
     decision = decide(a_pod(affinity=required(both)), [a_node("a"), a_node("b")])
     assert decision.message == (
         "0/2 nodes are available: pod affinity terms conflict. "
-        "no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling."
+        "preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling."
     )
     assert (decision.refused_by, decision.evaluated) == (("NodeAffinity",), 0)
 
@@ -111,7 +111,7 @@ def test_nodes_excluded_by_name_in_affinity_are_not_evaluated() -> None:
     assert decision.evaluated == 1
     assert decision.message == (
         "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) didn't satisfy plugin(s) [NodeAffinity]. "
-        "no new claims to deallocate, preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
+        "preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
     )
     assert [node.filters[-1].plugin for node in decision.nodes] == ["NodeResourcesFit", "NodeAffinity", "NodeAffinity"]
 

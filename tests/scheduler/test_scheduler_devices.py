@@ -92,7 +92,7 @@ def test_a_pod_is_placed_where_enough_devices_are_free(count: int, selected: str
     assert decision.selected == selected
     if selected is None:
         assert decision.message == (
-            "0/2 nodes are available: 2 cannot allocate all claims. still not schedulable, preemption: 0/2 nodes are "
+            "0/2 nodes are available: 2 cannot allocate all claims. preemption: 0/2 nodes are "
             "available: 2 Preemption is not helpful for scheduling."
         )
         assert {change.kind for fix in decision.fixes for change in fix.changes} == {"free-device"}

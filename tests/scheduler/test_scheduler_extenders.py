@@ -92,7 +92,7 @@ def test_a_pod_refused_by_an_extender_is_retried_after_any_change() -> None:
     world.api.put("pods", a_pod("web"))
     world.run_for(5 * SECOND)
     assert message_of(world) == (
-        "0/2 nodes are available: 2 too warm. no new claims to deallocate, preemption: 0/2 nodes are available: "
+        "0/2 nodes are available: 2 too warm. preemption: 0/2 nodes are available: "
         "2 No preemption victims found for incoming pod."
     )
     service.answer = takes("a")

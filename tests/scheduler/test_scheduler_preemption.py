@@ -95,7 +95,7 @@ def test_pods_of_equal_or_higher_priority_are_not_preempted(priority: int) -> No
     decision = tried(high("2"), [a_node("a", "2")], [low("x", "a", "2", priority)])
     assert decision.preemption is None
     assert decision.message == (
-        "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, "
+        "0/1 nodes are available: 1 Insufficient cpu. "
         "preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod."
     )
 
@@ -123,7 +123,6 @@ def test_no_pod_is_evicted_if_evicting_all_would_not_help() -> None:
     decision = tried(high("2"), nodes, [low("x", "a", "1"), low("stays", "a", "1", 100)])
     assert decision.preemption is None and decision.nominated == ""
     assert decision.message.endswith(
-        "no new claims to deallocate, "
         "preemption: 0/2 nodes are available: 1 Insufficient cpu, 1 Preemption is not helpful for scheduling."
     )
 
@@ -138,7 +137,7 @@ def test_a_pod_with_preemption_policy_never_evicts_no_pod() -> None:
     decision = tried(high("2", preemptionPolicy="Never"), [a_node("a", "2")], [low("x", "a", "2")])
     assert decision.preemption is None
     assert decision.message == (
-        "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, "
+        "0/1 nodes are available: 1 Insufficient cpu. "
         "preemption: not eligible due to preemptionPolicy=Never."
     )
 

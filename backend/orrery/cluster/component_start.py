@@ -52,7 +52,8 @@ class ComponentStart:
         self.words = tuple(command_of(container)[1:])
         self.environment = {each["name"]: each.get("value", "") for each in container.get("env") or ()}
         image = str(container["image"])
-        self.tag = usual.image.rpartition(":")[2] if image == usual.image else parse_reference(image).tag
+        self.has_usual_image = image == usual.image
+        self.tag = usual.image.rpartition(":")[2] if self.has_usual_image else parse_reference(image).tag
         self._usual = read_command(process.name, usual.command[1:], usual.command)
         self._configured = cluster.config.extra_args.get(process.name, {})
         given = read_command(process.name, self.words, usual.command)

@@ -18,6 +18,7 @@ from orrery.etcd.member import EtcdMember
 from orrery.etcd.server.membership import CLUSTER_TOKEN, LOOPBACK, address_of
 from orrery.etcd.server.tls import MemberTls, certificate_of
 from orrery.etcd.startup import ANY_ADDRESS, MemberStartup, ports_of
+from orrery.etcd.version import VERSION
 from orrery.kernel import Process
 from orrery.machinery.etcd_ports import CLIENT_PORT, PEER_PORT
 from orrery.machinery.pki.handshake import readable
@@ -42,6 +43,8 @@ def etcd_member(
         options, startup, trust = _options(start, config.etcd_flags), _startup(start), _trust(start, trust)
         variables += _variables(start)
         _check_ports(start, startup, options)
+        if not start.has_usual_image and start.tag.removeprefix("v").partition("-")[0] != VERSION:
+            start.ignore(f"image tag {start.tag}", f"etcd {start.tag} is not simulated; this member runs {VERSION}")
         if not has_booted:  # all members create the cluster together
             options, startup = replace(options, existing=False), replace(startup, initial_cluster="")
     timing = cluster.etcd_timings.get(process.id, options.timing())

@@ -10,6 +10,7 @@ Source: Kubernetes, pkg/controller/nodelifecycle.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -163,6 +164,9 @@ class NodeLifecycleController(Controller):
         if key in self._silent and not _is_unknown(node):
             node = await self._mark_unknown(node)
         if _is_unknown(node):
+            # Kubernetes adds NoSchedule in parallel, so a DaemonSet sees it by the time its Pod becomes unready.
+            with suppress(StatusError):  # tried again below
+                node = await self._taint(node, may_evict=False)
             await self._mark_pods_not_ready(node)
         if taints.all_down(self._nodes.cache.list()):  # undo what was started on the first of them
             for other in self._nodes.cache.list():
@@ -232,18 +236,18 @@ class NodeLifecycleController(Controller):
                     raise
             self.recorder.event(pod, "Warning", "NodeNotReady", "Node is not ready")
 
-    async def _taint(self, node: Document) -> None:
+    async def _taint(self, node: Document, *, may_evict: bool = True) -> Document:
         name, there = name_of(node), _taints_of(node)
         again_ns = self._evict_in_ns(node)
         wanted = taints.wanted_taints(
-            node, there, may_execute=again_ns == 0, now=self.process.timestamp(),
+            node, there, may_execute=may_evict and again_ns == 0, now=self.process.timestamp(),
             everything_down=taints.all_down(self._nodes.cache.list()),
         )
         had, has = [taints.without_time(t) for t in there], [taints.without_time(t) for t in wanted]
-        if taints.needs_execute(node, wanted):
+        if may_evict and taints.needs_execute(node, wanted):
             self.queue.add_after(name, again_ns or taints.EVICTION_PERIOD_NS)
         if sorted(had) == sorted(has):
-            return
+            return node
         if taints.evicts(wanted) and not taints.evicts(there):
             zone = taints.zone_of(node)
             self._tainted_ns[zone] = self.process.now_ns
@@ -266,7 +270,7 @@ class NodeLifecycleController(Controller):
             ],
         )
         patch = {"metadata": {"resourceVersion": node["metadata"]["resourceVersion"]}, "spec": {"taints": wanted}}
-        await self.api.patch(NODES, name, patch, type="merge")
+        return await self.api.patch(NODES, name, patch, type="merge")
 
     def _evict_in_ns(self, node: Document) -> int:
         """How long until this node may get the NoExecute taint, or until the next check; 0 for now."""

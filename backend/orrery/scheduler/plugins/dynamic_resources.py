@@ -65,6 +65,7 @@ from orrery.scheduler.state.nodeinfo import NodeInfo, PodInfo, Snapshot
 NOT_ENOUGH = "cannot allocate all claims"
 ELSEWHERE = "resourceclaim not available on the node"
 BY_DEFAULT: Release = (1, 34)
+QUIET_POST_FILTER: Release = (1, 37)  # from this release on, it gives a reason only if it has deallocated a claim
 """Since then the plugin is part of the default profile, and the messages of other Pods name its PostFilter too."""
 
 
@@ -153,11 +154,12 @@ class DynamicResources(FilterPlugin, PostFilterPlugin, ScorePlugin, ReservePlugi
     def __init__(self) -> None:
         self._assumed = AssumedClaims()
         self._handle: Handle | None = None
-        self._is_default = True
+        self._is_default = self._is_quiet = True
         self._last: tuple[PodInfo, Snapshot, ClaimsCheck] | None = None
 
     def as_of(self, release: Release) -> None:
         self._is_default = release >= BY_DEFAULT
+        self._is_quiet = release >= QUIET_POST_FILTER
 
     def started(self, handle: Handle) -> None:
         self._handle = handle
@@ -210,14 +212,15 @@ class DynamicResources(FilterPlugin, PostFilterPlugin, ScorePlugin, ReservePlugi
     def post_filter(self, pod: PodInfo, snapshot: Snapshot, attempt: Attempt) -> Status:
         check = attempt.checks.get(self.name)
         if not isinstance(check, ClaimsCheck):
-            return unschedulable("no new claims to deallocate") if self._is_default else unschedulable()
+            has_reason = self._is_default and not self._is_quiet
+            return unschedulable("no new claims to deallocate") if has_reason else unschedulable()
         idle = [claim for claim in check.claims if allocation_of(claim) and _is_idle(claim, pod)]
         if idle and self._handle is not None and any(ELSEWHERE in each.reasons for each in attempt.failed.values()):
             for claim in idle:
                 if not all(is_usable(claim, node) for node in snapshot.nodes):
                     self._handle.start(deallocate(self._handle, claim))
                     return unschedulable("deallocation of ResourceClaim completed")
-        return unschedulable("still not schedulable")
+        return unschedulable() if self._is_quiet else unschedulable("still not schedulable")
 
     def pre_score(self, pod: PodInfo, snapshot: Snapshot, feasible: Sequence[NodeInfo]) -> Scorer | Status:
         check = self.pre_filter(pod, snapshot)
