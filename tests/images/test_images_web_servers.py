@@ -39,7 +39,7 @@ class Web:
 
 
 @pytest.mark.parametrize(("image", "command", "root", "missing", "no_index", "moved"), [
-    ("nginx", "", NGINX, "<center>nginx</center>", 403, (301, "http://web/docs/?a=1")),
+    ("nginx", "", NGINX, "<center>nginx/1.29.3</center>", 403, (301, "http://web/docs/?a=1")),
     ("httpd", "", APACHE, "not found on this server", 200, (301, "http://web/docs/?a=1")),
     ("busybox", "httpd -f -h /www", "/www", "<H1>404 Not Found</H1>", 404, (302, "/docs/?a=1")),
     ("python", "python3 -u -m http.server 80 -d /www", "/www", "File not found", 200, (301, "/docs/?a=1")),

@@ -57,6 +57,8 @@ from orrery.images.drivers import (  # noqa: F401
     csi,
     devices,
 )
+from orrery.images.published import version_tag
+from orrery.images.software import SOFTWARE
 from orrery.kernel import SECOND
 from orrery.userland.container_image import ContainerImage, ContainerPurpose
 from orrery.userland.image import Reference
@@ -76,6 +78,14 @@ class AssumedImages:
 
     exist: bool = False
     plain: tuple[tuple[str, int], ...] = ()
+
+
+def _with_tag(image: ContainerImage, tag: str) -> ContainerImage:
+    image = replace(image, tag=tag, known=SOFTWARE)
+    if not image.software or not image.log:
+        return image
+    version = image.version_of(image.software)
+    return replace(image, log=tuple(line.replace("{version}", version) for line in image.log))
 
 
 class Catalogue:
@@ -105,13 +115,13 @@ class Catalogue:
     def find(self, reference: Reference, use: ContainerPurpose | None = None) -> ContainerImage:
         """The image as it is defined, or else the built-in one, or a stand-in."""
         if reference.name in self._plain and (use is not None or str(reference) != self.sandbox):
-            return plain_stand_in(reference, use, self._plain[reference.name])
+            return replace(plain_stand_in(reference, use, self._plain[reference.name]), known=SOFTWARE)
         image, definition = self._built_in(reference, use), self.defined.find(reference)
         if definition is None:
             return image
         is_imitated = image.described or not image.is_stand_in
         defined = definition.image(image if is_imitated else None, reference.tag)
-        image = replace(defined, has_certificate=image.has_certificate)
+        image = replace(defined, has_certificate=image.has_certificate, known=SOFTWARE)
         return image if is_imitated or use is None else with_entry_point(image, use)
 
     def _built_in(self, reference: Reference, use: ContainerPurpose | None) -> ContainerImage:
@@ -120,6 +130,7 @@ class Catalogue:
             name = reference.repository.rpartition("/")[2]
             official = reference._replace(registry="docker.io", repository=f"library/{name}")
             image = stand_in(reference, self.described(official), self._similar.get(name), use)
+        image = _with_tag(image, version_tag(image.tags, reference) if image.described or image.tags else "")
         if image.new_references and search(image.new_references, str(reference)):
             image = replace(image, old_tools=())
         if use is not None and image.described and image.shell:
@@ -128,7 +139,7 @@ class Catalogue:
             image = replace(image, windows_user="ContainerUser")
         if "orrery/" in reference.repository:
             image = replace(image, has_certificate=True)
-        if image.described and "alpine" in reference.tag:
+        if image.described and "alpine" in reference.tag + image.tag:
             clients = None if image.clients is None else (*image.clients, "wget", "nslookup")  # applets of busybox
             return replace(image, base="busybox", clients=clients)
         return image

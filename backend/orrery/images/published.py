@@ -9,7 +9,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import lru_cache
+from itertools import product
 from typing import NamedTuple
+
+from orrery.userland.image import Reference, digest_of
+from orrery.userland.versions import NUMBERED_TAG
 
 NEWER = 4
 
@@ -73,6 +78,25 @@ def has_version(versions: str, tag: str) -> bool:
             fits = len(numbers) <= len(line.ranges) and all(map(_contains, line.ranges, numbers))
             return prefix in line.prefixes and fits
     return False
+
+
+@lru_cache(maxsize=256)
+def version_tag(versions: str, reference: Reference) -> str:
+    """The tag that determines an image's version. A digest from the simulated registry takes precedence over the tag.
+    A number that the software never had, as in ``me/nginx:v2``, counts as ``latest``."""
+    if reference.digest:
+        for number, variant in product(("stable", "lts", *_numbered_tags(versions)), ("", "-alpine", "-slim")):
+            if digest_of(reference._replace(tag=number + variant, digest="")) == reference.digest:
+                return number + variant
+    numbered = NUMBERED_TAG.match(reference.tag)
+    return "latest" if versions and numbered and not has_version(versions, numbered[0]) else reference.tag
+
+
+def _numbered_tags(versions: str) -> Iterator[str]:
+    for line in _lines(versions):
+        for length in range(1, len(line.ranges) + 1):
+            for prefix, numbers in product(line.prefixes, product(*line.ranges[:length])):
+                yield prefix + ".".join(str(number).zfill(2 * line.padded) for number in numbers)
 
 
 def _contains(numbers: range, number: int) -> bool:

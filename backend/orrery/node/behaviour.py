@@ -36,6 +36,8 @@ def behaviour_of(
     if official and args and (args[0][:1] == "-" or args[0].endswith(".conf")):
         argv = (*profile.cmd[:1], *args)  # docker-entrypoint.sh adds the server's name
     name = argv[0].rpartition("/")[2] if argv else ""
+    if profile.reports_version(name) and profile.version_text(argv):
+        return Behaviour(argv, runs=True, handles_sigterm=False)
     found = (executables or {}).get(name)
     if found is not None and not found.is_in_any_image and profile.described and profile.executable is not found:
         found = None

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cache
 
+from orrery.userland.versions import SYSTEM_SOFTWARE
+
 # Each line: name, number, number of the group, home, shell.
 _DEBIAN = """
 root 0 0 /root /bin/bash
@@ -78,21 +80,20 @@ _GROUPS = {
     ),
 }
 
-_DISTRIBUTIONS = {
-    "alpine": ("Alpine Linux", "alpine", "3.22.2", "Alpine Linux v3.22"),
-    "fedora": ("Fedora Linux", "fedora", "43", "Fedora Linux 43 (Container Image)"),
-    "ubuntu": ("Ubuntu", "ubuntu", "24.04", "Ubuntu 24.04.3 LTS"),
-    "debian": ("Debian GNU/Linux", "debian", "13", "Debian GNU/Linux 13 (trixie)"),
-}
+_NAMES = {"alpine": "Alpine Linux", "fedora": "Fedora Linux", "ubuntu": "Ubuntu", "debian": "Debian GNU/Linux"}
 
 
-def os_release(distribution: str) -> dict[str, str]:
-    """``/etc/os-release`` of an image; none if it contains no distribution."""
-    found = _DISTRIBUTIONS.get(distribution)
-    if found is None:
-        return {}
-    name, short, version, full = found
-    text = f'PRETTY_NAME="{full}"\nNAME="{name}"\nVERSION_ID="{version}"\nID={short}\n'
+def os_release(distribution: str, version: str) -> dict[str, str]:
+    """``/etc/os-release`` of an image."""
+    name, major = _NAMES[distribution], version.partition(".")[0]
+    version = major if distribution == "debian" else version
+    codename = SYSTEM_SOFTWARE[distribution].versions.get(version)
+    pretty = {
+        "alpine": f"v{version.rpartition('.')[0]}", "fedora": f"{version} (Container Image)",
+        "ubuntu": version + " LTS" * (int(major) % 2 == 0 and version.endswith(".04")),
+        "debian": f"{version} ({codename})" if codename else version,
+    }[distribution]
+    text = f'PRETTY_NAME="{name} {pretty}"\nNAME="{name}"\nVERSION_ID="{version}"\nID={distribution}\n'
     return {"/etc/os-release": text}
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from orrery.machinery.pki.tls import ClientHello
 from orrery.machinery.portable import http_phrase
 
 MAX_HEAD = 64 << 10  # characters of a request's headers
 NOT_HTTP = 0  # stands for an answer that is not HTTP
+NO_TLS_VERSION = 999  # stands for a failed handshake: client and server have no TLS version in common
 QUERY = "QUERY"  # the method of requests to databases; their body, and that of the answer, are JSON
 SCRIPT = "script"  # instead of a command of the machine: a script that runs in the container
 CALLS = "call services"  # a command of the machine: it asks other servers, and prints only a failure
@@ -33,6 +35,7 @@ class Request(Segment):
     secure: bool = False
     agent: str = ""
     headers: tuple[tuple[str, str], ...] = ()  # from ``further_headers``
+    tls_versions: tuple[str, ...] = ClientHello().versions  # that the client offers
 
     @property
     def all_headers(self) -> dict[str, str]:
@@ -68,7 +71,10 @@ class HttpPage(Segment):
     delay_ns: int = 0
     headers: tuple[tuple[str, str], ...] = ()  # further ones
     note: str = ""
+    checks_tls: bool = False  # the server has compared its TLS versions with the client's
 
     @property
     def reason(self) -> str:
+        if self.code == NO_TLS_VERSION:
+            return "TLS handshake failed"
         return "not HTTP" if self.code == NOT_HTTP else http_phrase(self.code)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from orrery.machinery.workloads.image_references import Reference as Reference
 from orrery.machinery.workloads.image_references import parse_reference as parse_reference
 from orrery.userland.distributions import accounts, os_release
+from orrery.userland.versions import SYSTEM_SOFTWARE, Software, version_for
 
 MIB = 1 << 20
 
@@ -59,6 +61,46 @@ class ImageProfile:
     account: str = ""  # its own user: name, number, number of the group, home, shell
     group: str = ""  # a further group: name:number=members
     leaves_root: bool = False  # its entry point switches from root to ``account``
+    tag: str = ""  # determines its versions; the catalogue sets it
+    tag_of: str = ""  # the software that its tags number, if the image has a different name
+    known: Mapping[str, Software] = field(default_factory=lambda: SYSTEM_SOFTWARE, compare=False, repr=False)
+
+    @property
+    def software(self) -> str:
+        """The software that its tags number; "" if that is unknown."""
+        name = self.tag_of or self.short_name
+        return name if self.tag and name in self.known else ""
+
+    def version_of(self, software: str) -> str:
+        """Any other software may appear later in the tag, as in ``-alpine3.20`` or ``-bookworm``."""
+        found = self.known[software]
+        if software == self.software:
+            return version_for(found, self.tag)
+        named = re.search(rf"\b{software}([0-9.]+)", self.tag)
+        return version_for(found, named[1] if named else f"-{self.tag}" * (software == self.distribution))
+
+    def version_text(self, words: Sequence[str]) -> str:
+        """The output of a command line that only asks for a version; "" for any other."""
+        if len(words) != 2 or words[1].lstrip("-") not in ("v", "V", "version"):
+            return ""
+        name = words[0].rpartition("/")[2]
+        if name == "httpd" and not self.reports_version(name):  # busybox has a different one
+            return ""
+        return next((
+            one.text.format(command=name, version=self.version_of(software)) + "\n"
+            for software in filter(None, (self.software, *self.known)) for one in self.known[software].commands
+            if name in one.names.split() and words[1] in one.arguments.split()
+        ), "")
+
+    def reports_version(self, command: str) -> bool:
+        """Whether the command belongs to its own software and can print the version."""
+        return bool(self.software) and any(command in one.names.split() for one in self.known[self.software].commands)
+
+    @property
+    def variables(self) -> dict[str, str]:
+        """The environment variables that the image sets."""
+        name = self.known[self.software].variable if self.software and self.described else ""
+        return {name: self.version_of(self.software)} if name else {}
 
     def has_client(self, client: str) -> bool:
         """Whether it contains this client."""
@@ -87,7 +129,8 @@ class ImageProfile:
     @property
     def files(self) -> dict[str, str]:
         """The files in the image."""
-        release = os_release(self.distribution) if self.described else {}
+        system = self.distribution
+        release = os_release(system, self.version_of(system)) if self.described and system in self.known else {}
         return {**release, **accounts(self.distribution, self.account, self.group), **self.own_files}
 
     @property

@@ -111,6 +111,7 @@ class Launch:
     ip: str = ""  # of the Pod
     environment: Mapping[str, str] = field(default_factory=dict)
     parts: Parts = field(default_factory=Parts)
+    tag: str = ""  # determines the program's version
 
     def client(self, process: Process, user_agent: str) -> ApiClient:
         """A client of the API with the permissions of the Pod's ServiceAccount."""

@@ -37,6 +37,8 @@ class SchedulerBuild(NamedTuple):
 
 async def _main(process: Process, launch: Launch) -> int:
     version, files, gates_in, flags_in = launch.parts[SchedulerBuild]
+    if "/kube-scheduler:v1." in launch.image and release_of(launch.tag):
+        version = launch.tag
     flags = flags_in(launch.arguments)
     config, written = SchedulerConfig(), flags.get("config")
     if written is not None:

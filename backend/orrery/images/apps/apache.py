@@ -7,10 +7,19 @@ from urllib.parse import quote
 
 from orrery.images.building import server_image
 from orrery.machinery.portable import http_phrase
-from orrery.userland.container_image import Answer, Imitation, NeededFolder, ServerUsage, StartConditions
+from orrery.userland.container_image import (
+    Answer,
+    Imitation,
+    NeededFolder,
+    ServerContainer,
+    ServerUsage,
+    StartConditions,
+)
+from orrery.userland.http import HttpPage, Request
 from orrery.userland.web_files import WebServer, path_of, status_text
 
 _ROOT, _PHP_ROOT = "/usr/local/apache2/htdocs", "/var/www/html"
+_SERVER = "Apache/{version} (Unix)"
 _WHY = {
     403: "You don't have permission to access this resource.", 404: "The requested URL was not found on this server.",
 }
@@ -34,15 +43,20 @@ def _listing(path: str, names: list[str]) -> str:
 
 
 def _serving(server: WebServer, root: str) -> Answer:
-    return lambda container, port, request: server.page(container.files, root + path_of(request), request)
+    def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
+        named = server._replace(name=server.name.format(version=container.image.version_of("httpd")))
+        return named.page(container.files, root + path_of(request), request)
+
+    return answer
 
 
 IMAGES = (
     server_image(
         "httpd", 58, "httpd-foreground", (80,), 400, logs_to_stderr=True, tools=("ab",), tags="2.2.29-34 2.4.10-72",
+        log=(f"[{{time}}] [mpm_event:notice] [pid 1] AH00489: {_SERVER} configured -- resuming normal operations",),
         root=_ROOT, own_files={f"{_ROOT}/index.html": "<html><body><h1>It works!</h1></body></html>\n"},
         imitation=Imitation(  # its configuration has "Options Indexes"
-            answer=_serving(WebServer("httpd", _error, _listing), _ROOT), usage=ServerUsage(12, 5, 1, 250),
+            answer=_serving(WebServer(_SERVER, _error, _listing), _ROOT), usage=ServerUsage(12, 5, 1, 250),
             options=("-DFOREGROUND", "-D"), unread_files=("/usr/local/apache2/conf",),
         ),
         conditions=StartConditions(

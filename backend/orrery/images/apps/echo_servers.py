@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from orrery.images.building import SAMPLES, anywhere, server_image, text_page
+from orrery.images.software import launched_version
 from orrery.node.containerd.log import go_log_time
 from orrery.userland.container_image import ServerContainer, StartConditions
 from orrery.userland.http import Request
-from orrery.userland.image import parse_reference
 
 _IN_USE = StartConditions(port_in_use="listen tcp :{port}: bind: address already in use")
 
@@ -16,14 +16,12 @@ _IN_USE = StartConditions(port_in_use="listen tcp :{port}: bind: address already
 def _hello_app(container: ServerContainer, request: Request) -> str:
     path = request.path.partition("?")[0]
     container.log.write_error(f"{go_log_time(container.host.wall_ns())} Serving request: {path}\n")
-    tag = parse_reference(container.launch.image).tag
-    version = tag if tag[:1].isdigit() else "1.0"
-    return f"Hello, world!\nVersion: {version}.0\nHostname: {container.launch.pod}\n"
+    version = launched_version(container.launch, "hello-app")
+    return f"Hello, world!\nVersion: {version}\nHostname: {container.launch.pod}\n"
 
 
 def _bootcamp(container: ServerContainer, request: Request) -> str:
-    tag = parse_reference(container.launch.image).tag
-    version = tag.removeprefix("v") if tag.startswith("v") else "1"
+    version = launched_version(container.launch, "kubernetes-bootcamp")
     return f"Hello Kubernetes bootcamp! | Running on: {container.launch.pod} | v={version}\n"
 
 

@@ -30,7 +30,7 @@ IMAGES = (
     ),
     shell_image("fedora", 80, "bash", "curl", system="fedora", tags="20-44+"),
     shell_image("perl", 340, "perl", "curl wget", tags="5.18-44+.0-4"),
-    shell_image("python", 360, "python3", "curl wget", tools=("python",), tags="2.7.7-18 3.2-15+.0-22"),
+    shell_image("python", 360, "python3", "curl wget", tools=("python",), tags="2.7.7-18 3.2-15+.0-25"),
     shell_image(
         "node", 390, "node", "curl wget", account="node 1000 1000 /home/node /bin/bash",
         tags="0.8-12.0-48 4-26+.0-26.0-12",

@@ -78,7 +78,7 @@ class ContainerContents:
         """The environment variables of every program in it."""
         home = "/root" if self.files.user.uid == 0 else "/"
         terminal = {"TERM": "xterm"} if self.tty else {}
-        given = {"PATH": PATH, "HOSTNAME": self.hostname, **terminal, **self.environment}
+        given = {"PATH": PATH, "HOSTNAME": self.hostname, **terminal, **self.image.variables, **self.environment}
         return {**given, "HOME": given.get("HOME") or home}
 
 

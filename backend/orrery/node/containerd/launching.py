@@ -16,6 +16,7 @@ from orrery.node.containerd.machine import Machine, Running
 from orrery.node.cri import ContainerStatus, SandboxStatus
 from orrery.node.startup import port_problem, startup_problem
 from orrery.userland.container_image import ContainerImage
+from orrery.userland.image import parse_reference
 from orrery.userland.program import Behaviour, Launch
 from orrery.userland.resolver import HOSTS
 from orrery.userland.shell.interpreter import Shell
@@ -59,6 +60,7 @@ def plan_launch(
         behaviour.program[1:], sandbox.namespace, sandbox.name, container.name,
         str(config.get("account", "default")), container.image, dict(config.get("files") or ()),
         environment=interior.environment, parts=machine.parts,
+        tag=interior.image.tag or parse_reference(container.image).tag,
     )
     problem = ""
     if "execve" in confinement.blocked:

@@ -7,9 +7,10 @@ from urllib.parse import parse_qsl
 
 import orjson
 
-from orrery.client.tls import shake_hands
+from orrery.client.tls import AlertReceived, shake_hands
 from orrery.kernel import Address, ConnectionRefused, ConnectionReset, Host, Process, sleep
 from orrery.machinery.pki.authority import cluster_authority
+from orrery.machinery.pki.tls import SUITES, ClientHello
 from orrery.machinery.wire import ApiRequest, ApiResponse
 from orrery.node.local_pages import HEALTHZ_PORT
 from orrery.node.traffic.connection import PodConnection
@@ -17,7 +18,7 @@ from orrery.node.traffic.http_text import text_of
 from orrery.node.traffic.names import look_up, routable
 from orrery.node.traffic.network import PodNetwork
 from orrery.node.traffic.websites import ANSWER_NS, is_site, page_at
-from orrery.userland.http import NOT_HTTP, HttpPage, Request, further_headers
+from orrery.userland.http import NO_TLS_VERSION, NOT_HTTP, HttpPage, Request, further_headers
 from orrery.userland.http_client import HttpAnswer, HttpTarget, NoReply, NotHttp, NotTls, SelfSigned, UnknownAuthority
 from orrery.userland.program import Execution
 from orrery.userland.resolver import is_loopback
@@ -55,7 +56,8 @@ async def fetch(
         connected(ip)
         connection.answered_directly()
         front = page_at(ip, wanted.method, wanted.path_and_query)
-        return HttpAnswer(front.code, front.text, server=front.server, certificate=wanted.host)
+        note = _unused_tls(wanted, front)
+        return HttpAnswer(front.code, front.text, server=front.server, certificate=wanted.host, note=note)
     await connection.open(target)
     connected(ip)
     try:
@@ -64,25 +66,38 @@ async def fetch(
             Request(
                 method=wanted.method, path=path, host=wanted.host_header, body=wanted.body, secure=secure,
                 agent=wanted.headers.get("user-agent", wanted.agent), headers=further_headers(wanted.headers),
+                tls_versions=(wanted.hello or ClientHello()).versions,
             )
         )
     finally:
         connection.close()
     if secure and (page is None or not page.certificate):
         raise NotTls(wanted.host)
+    if secure and page is not None and page.code == NO_TLS_VERSION:
+        raise AlertReceived("protocol version not supported")
     if secure and not wanted.trusting:
         raise UnknownAuthority(wanted.host)
     if page is None:
         raise NoReply(wanted.host)
     if page.code == NOT_HTTP:
         raise NotHttp(wanted.host)
-    note = page.note + _UNCHECKED * bool(secure and wanted.trusted)
+    note = page.note + _UNCHECKED * bool(secure and wanted.trusted) + _unused_tls(wanted, page)
     if is_inside:
         client = next(host.name for host in process.kernel.hosts.values() if host.role == "client")
         note += _INSIDE.format(node=process.host.name, client=client)
     return HttpAnswer(
         page.code, page.text, "1.1", page.server, page.location, page.certificate, dict(page.headers), note
     )
+
+
+def _unused_tls(wanted: HttpTarget, page: HttpPage) -> str:
+    """A note that lists the client's TLS settings that had no effect, or ""."""
+    hello = wanted.hello or ClientHello()
+    unused = [name for name, is_unused in (
+        ("the choice of TLS version", hello.versions != ClientHello().versions and not page.checks_tls),
+        ("the choice of ciphers", not {*SUITES} <= {*hello.suites}), ("client certificates", wanted.certificate),
+    ) if is_unused]
+    return f"[orrery] Not simulated for this server: {', '.join(unused)}\n" if unused else ""
 
 
 async def connect(

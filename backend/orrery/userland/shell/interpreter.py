@@ -17,7 +17,7 @@ from orrery.userland.shell import execution, grammar
 from orrery.userland.shell.context import Context
 from orrery.userland.shell.flow import KILLED, SIGINT_CODE, Abort, Break, Closed, Return, ShellError, ShellExit
 from orrery.userland.shell.inputs import Interrupted, Io, LineInput, Write
-from orrery.userland.shell.scope import BASH_VERSION, SET_OPTIONS, ShellScope
+from orrery.userland.shell.scope import MACHINE_TYPE, SET_OPTIONS, ShellScope
 from orrery.userland.shell.tokens import ShellSyntaxError
 from orrery.userland.system.memory import TOO_DEEP, KeptOutput, OutOfMemory, size_of_words
 
@@ -310,8 +310,8 @@ class Shell(ShellScope):
                 "SECONDS": self.seconds + (context.kernel.now_ns + self._late_ns - self._started_ns) // SECOND,
                 "EPOCHSECONDS": context.wall_ns() // SECOND, "UID": self.files.user.uid, "EUID": self.files.user.uid,
                 "FUNCNAME": self.calls[-1][0] if self.calls else None, "BASH_SOURCE": self.name,
-                "BASH_VERSION": "{}.{}.{}({})-{}".format(*BASH_VERSION), "OSTYPE": "linux-gnu", "HOSTTYPE": "x86_64",
-                "MACHTYPE": BASH_VERSION[-1], "BASH": "/bin/bash", "BASH_COMMAND": self.command,
+                "BASH_VERSION": f"{context.image.version_of('bash')}(1)-release", "OSTYPE": "linux-gnu",
+                "HOSTTYPE": "x86_64", "MACHTYPE": MACHINE_TYPE, "BASH": "/bin/bash", "BASH_COMMAND": self.command,
                 "EPOCHREALTIME": "{}.{:06}".format(*divmod(context.wall_ns() // 1000, 10**6)),
             }
         return None if known.get(name) is None else str(known[name])

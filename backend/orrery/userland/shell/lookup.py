@@ -61,6 +61,10 @@ class Toolbox:
         path = shell.path(words[0])
         if "/" in words[0] and context.files.exists(path) and not context.files.is_folder(path):  # a script
             return await self._script(shell, path, words, io, last=last)
+        version = context.image.version_text(words)
+        if version and self.has(shell, name) and _knows_version(context, name):
+            io.out(version)
+            return 0
         if name in SHELLS and (added or self.runs_in(context.image, name)):
             return await self._nested(shell, words, io, words)
         if name in context.clients:
@@ -82,6 +86,9 @@ class Toolbox:
             return await self._script(shell, script, words, io, last=last)
         if name in context.image.programs or (context.assumes and not _is_removed(shell, words[0])):
             return await _assumed(shell, words, last=last or name in context.image.programs)
+        if context.image.reports_version(name):
+            io.err(f"{name}: only printing the version is simulated\n")
+            return 1
         raise NotFound(words[0])
 
     def has(self, shell: Shell, name: str, *, alone: bool = False) -> bool:
@@ -103,7 +110,7 @@ class Toolbox:
             return context.image.has_client(bare)
         if bare in context.image.programs or (context.assumes and not _is_removed(shell, name)):
             return True
-        return self._contains(context, bare)
+        return self._contains(context, bare) or context.image.reports_version(bare)
 
     def _contains(self, context: Context, name: str) -> bool:
         """Whether the image has a tool. An unknown one has all clients, which fail if their server does not answer."""
@@ -166,6 +173,11 @@ async def _assumed(shell: Shell, words: list[str], *, last: bool) -> int:
     shell.context.on_assumed(words[0])
     await shell.pause(20 * MILLISECOND)
     return 0
+
+
+def _knows_version(context: Context, name: str) -> bool:
+    """In an unknown image, only the imitated programs have a version."""
+    return context.image.described or context.image.reports_version(name) or name in context.image_tools
 
 
 def _dialect(image: ImageProfile, name: str) -> str:

@@ -20,7 +20,7 @@ SET_OPTIONS = {
 }
 _REFERENCE = re.compile(r"([A-Za-z_]\w*)(?:\[(.+)\])?", re.ASCII | re.DOTALL)
 _FUNCTION_SIZE = 1024
-BASH_VERSION = ("5", "2", "15", "1", "release", "x86_64-pc-linux-gnu")
+MACHINE_TYPE = "x86_64-pc-linux-gnu"
 
 
 class SavedVariable(NamedTuple):
@@ -117,7 +117,8 @@ class ShellScope(ABC):
     def elements(self, name: str) -> dict[str, str]:
         """Those of an array in order, by their keys. Any other variable is an array of one."""
         if name == "BASH_VERSINFO" and self.dialect == "bash":
-            return {str(at): part for at, part in enumerate(BASH_VERSION)}
+            parts = (*re.findall(r"\w+", self._plain("BASH_VERSION") or ""), MACHINE_TYPE)
+            return {str(at): part for at, part in enumerate(parts)}
         if name not in self.arrays:
             return {"0": value} if (value := self._plain(name)) is not None else {}
         array = self.arrays[name]

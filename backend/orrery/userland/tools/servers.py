@@ -46,7 +46,7 @@ def _python_listing(path: str, names: list[str]) -> str:
 
 
 _BUSYBOX = WebServer("", _busybox_error, no_index=404, moved=302, unreadable=404, names_host=False)
-_PYTHON = WebServer("SimpleHTTP", _python_error, _python_listing, unreadable=404, names_host=False)
+_PYTHON = WebServer("SimpleHTTP/0.6", _python_error, _python_listing, unreadable=404, names_host=False)
 
 
 async def _serve(shell: Shell, server: WebServer, address: str, folder: str, io: Io, *, waits: bool = True) -> int:
@@ -84,7 +84,8 @@ async def _httpd(shell: Shell, given: ParsedOptions, io: Io) -> int:
 @tool("-d|--directory= -b|--bind=", status=2)
 async def _http_server(shell: Shell, given: ParsedOptions, io: Io) -> int:
     address = f"{given.last('bind')}:{next(iter(given.rest), '8000')}"
-    return await _serve(shell, _PYTHON, address, given.last("directory", "."), io)
+    server = _PYTHON._replace(name=f"{_PYTHON.name} Python/{shell.context.image.version_of('python')}")
+    return await _serve(shell, server, address, given.last("directory", "."), io)
 
 
 async def _interpreter(shell: Shell, words: list[str], io: Io) -> int:

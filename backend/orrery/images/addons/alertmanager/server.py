@@ -18,6 +18,7 @@ from orrery.images.addons.alertmanager.muting import Muting
 from orrery.images.addons.alertmanager.notifying import Notifier
 from orrery.images.addons.alertmanager.silences import Silences, shown_silence
 from orrery.images.addons.settings import SettingsError, reload_page
+from orrery.images.software import launched_version
 from orrery.kernel import Fatal, Process
 from orrery.machinery.time import format_micro_time
 from orrery.node.traffic.network import PodNetwork
@@ -25,7 +26,6 @@ from orrery.userland.http import HttpPage, Request
 from orrery.userland.program import Execution, Launch
 
 PORT = 9093
-VERSION = "0.29.0"
 FILE = "/etc/alertmanager/alertmanager.yml"
 Query = dict[str, list[str]]
 
@@ -36,6 +36,7 @@ class Alertmanager:
     def __init__(self, process: Process, network: PodNetwork, launch: Launch) -> None:
         self._process = process
         self._launch = launch
+        self._version = launched_version(launch, "alertmanager")
         self._begun_ns = process.wall_ns()
         self._text, self._configuration = self._read_configuration()
         self._alerts = AlertStore()
@@ -98,7 +99,7 @@ class Alertmanager:
                 return reload_page(request, self._reload)
             case "/metrics":
                 firing = len(self._alerts.firing(now_ns))
-                return HttpPage(code=200, text=f'alertmanager_build_info{{version="{VERSION}"}} 1\n'
+                return HttpPage(code=200, text=f'alertmanager_build_info{{version="{self._version}"}} 1\n'
                                 f'alertmanager_alerts{{state="active"}} {firing}\n')
             case "/" | "/alerts":
                 return HttpPage(code=200, text=pages.alerts_page(self._found_alerts({})))
@@ -158,7 +159,7 @@ class Alertmanager:
     def _status(self) -> dict[str, Any]:
         return {
             "cluster": {"status": "disabled"}, "config": {"original": self._text},
-            "uptime": format_micro_time(self._begun_ns), "versionInfo": {"version": VERSION},
+            "uptime": format_micro_time(self._begun_ns), "versionInfo": {"version": self._version},
         }
 
     def _filter(self, query: Query) -> Callable[[Alert], bool]:

@@ -8,7 +8,7 @@ from orrery.machinery.serving.metrics import Metrics
 from orrery.userland.dns import DNS_PORT
 from orrery.userland.http import HttpPage, Request
 
-VERSION, GO_VERSION = "1.14.2", "go1.26.1"
+GO_VERSION = "go1.26.1"
 MISSING = HttpPage(code=404, text="404 page not found\n")
 _SERVER = f"dns://:{DNS_PORT}"
 _DURATIONS_S = tuple(0.00025 * 2**number for number in range(16))
@@ -17,14 +17,14 @@ _DURATIONS_S = tuple(0.00025 * 2**number for number in range(16))
 class DnsMetrics:
     """Answers requests at the port for metrics; ``text`` is the page."""
 
-    def __init__(self, process: Process) -> None:
+    def __init__(self, process: Process, version: str) -> None:
         metrics = Metrics()
         self.text = metrics.text
         add_process_metrics(metrics, process)
         metrics.gauge(
             "coredns_build_info",
             "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was "
-            "built.", "goversion", "revision", "version", read=lambda: {(GO_VERSION, "", VERSION): 1},
+            "built.", "goversion", "revision", "version", read=lambda: {(GO_VERSION, "", version): 1},
         )
         metrics.counter("coredns_panics_total", "A metrics that counts the number of panics.")
         self.failed_reloads = metrics.counter(

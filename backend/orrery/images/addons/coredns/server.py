@@ -7,10 +7,11 @@ import hashlib
 from orrery.client import ApiClient
 from orrery.images.addons.coredns.corefile import CorefileError, ServerBlock, covers, parse
 from orrery.images.addons.coredns.forward import AskServer, Forwarder, PluginFailure, Question
-from orrery.images.addons.coredns.metrics import GO_VERSION, MISSING, VERSION, DnsMetrics
+from orrery.images.addons.coredns.metrics import GO_VERSION, MISSING, DnsMetrics
 from orrery.images.addons.coredns.plugins import PluginChain, ServiceCaches, not_simulated
 from orrery.images.addons.coredns.services import service_of
 from orrery.images.addons.events import NameAnswered
+from orrery.images.software import launched_version
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, sleep
 from orrery.machinery.ip_families import without_port
 from orrery.userland.dns import DNS_PORT, MACHINE_SERVER, REFUSED, SERVFAIL, DnsAnswer, DnsQuery, DnsRecord
@@ -36,7 +37,7 @@ class CoreDns:
         self._caches = ServiceCaches(api, service_of)
         self._text = ""
         self._chains: list[PluginChain] = []
-        self._metrics = DnsMetrics(process)
+        self._metrics = DnsMetrics(process, launched_version(launch, "coredns"))
         self._answered = 0
         self._ports: list[int] = []  # for HTTP
         self._probes: dict[str, int] = {}  # the names that the plugin loop has asked for, and how often each arrived
@@ -112,7 +113,7 @@ class CoreDns:
         if self._has("reload"):
             digest = hashlib.sha512(self._text.encode()).hexdigest()
             self._process.log(f"[INFO] plugin/reload: Running configuration SHA512 = {digest}")
-        for line in (f"CoreDNS-{VERSION}", f"linux/amd64, {GO_VERSION}"):
+        for line in (f"CoreDNS-{launched_version(self._launch, 'coredns')}", f"linux/amd64, {GO_VERSION}"):
             self._process.log(line)
 
     def _reload(self) -> None:

@@ -21,6 +21,7 @@ from orrery.images.addons.prometheus.scraping import ScrapeError, Scraper
 from orrery.images.addons.prometheus.series import Labels, Series, SeriesStore
 from orrery.images.addons.prometheus.targets import ScrapeTarget, Targets
 from orrery.images.addons.settings import SettingsError, reload_page
+from orrery.images.software import launched_version
 from orrery.kernel import MILLISECOND, NO_CAUSE, SECOND, Fatal, Process, Task, sleep
 from orrery.machinery.time import format_time
 from orrery.userland.http import HttpPage, Request
@@ -194,7 +195,8 @@ class Prometheus:
             case "/-/reload":
                 return HttpPage(code=403, text="Lifecycle API is not enabled.")
             case "/metrics":
-                return HttpPage(code=200, text='prometheus_build_info{version="3.7.0"} 1\n')
+                version = launched_version(self._launch, "prometheus")
+                return HttpPage(code=200, text=f'prometheus_build_info{{version="{version}"}} 1\n')
             case "/api/v1/query":
                 answer = self._result(query.get("query", ""))
                 return HttpPage(code=200 if answer["status"] == "success" else 400, text=orjson.dumps(answer).decode())

@@ -12,6 +12,7 @@ from orrery.images.apps.databases.protocol import (
     FIRST_SCRIPTS,
     MAX_MESSAGE,
     UNRESOLVED,
+    Ask,
     DatabaseReply,
     database,
     send,
@@ -32,13 +33,14 @@ _HELLO = {
     "helloOk": True, "ismaster": True, "isWritablePrimary": True, "maxBsonObjectSize": MAX_MESSAGE,
     "maxMessageSizeBytes": MAX_MESSAGE, "minWireVersion": 0, "maxWireVersion": 21, "readOnly": False,
 }
-_ANSWERS: dict[str, dict[str, Any]] = {"hello": _HELLO, "ismaster": _HELLO, "ping": {}, "buildinfo": {"version": "7.0"}}
+_ANSWERS: dict[str, dict[str, Any]] = {"hello": _HELLO, "ismaster": _HELLO, "ping": {}}
 
 
 class MongoConnection:
     """One client. ``write`` sends to it."""
 
-    def __init__(self, write: Callable[[bytes], object]) -> None:
+    def __init__(self, ask: Ask, write: Callable[[bytes], object]) -> None:
+        self._ask = ask
         self._write = write
         self._unread = b""
 
@@ -53,18 +55,21 @@ class MongoConnection:
                 break
             body, self._unread = self._unread[_HEADER.size:length], self._unread[length:]
             if kind == _QUERY:  # flags, a collection's name, two numbers, the command
-                kind, answer = _REPLY, struct.pack("<iqii", 0, 0, 0, 1) + _answer(body[4:].partition(b"\0")[2][8:])
+                command = body[4:].partition(b"\0")[2][8:]
+                kind, answer = _REPLY, struct.pack("<iqii", 0, 0, 0, 1) + _answer(command, self._ask)
             elif body[0] & _WANTS_NO_ANSWER:
                 continue
             else:  # flags, the kind of a section, the command
-                answer = bytes(5) + _answer(body[5:])
+                answer = bytes(5) + _answer(body[5:], self._ask)
             self._write(_HEADER.pack(_HEADER.size + len(answer), number, number, kind) + answer)
         return True
 
 
-def _answer(command: bytes) -> bytes:
+def _answer(command: bytes, ask: Ask) -> bytes:
     """The first key of a command's document is its name."""
     name = command[5:].partition(b"\0")[0].decode(errors="replace")
+    if name.lower() == "buildinfo":
+        return _document(ask({"mongo": name}))
     if name.lower() in _ANSWERS:
         return _document({**_ANSWERS[name.lower()], "ok": 1})
     text = f"no such command: '{name}': of MongoDB, only ping is simulated"
@@ -84,8 +89,9 @@ def _document(values: dict[str, Any]) -> bytes:
 
 
 def _query(container: ServerContainer, body: str) -> DatabaseReply | None:
-    """It only says that it is there."""
-    return DatabaseReply('{"ok": 1}') if '"mongo"' in body else None
+    """It only reports that it is running, and its version."""
+    version = container.image.version_of("mongo")
+    return DatabaseReply(f'{{"version": "{version}", "ok": 1}}') if '"mongo"' in body else None
 
 
 async def _load(container: ServerContainer, shell: Shell) -> list[str]:
@@ -98,7 +104,7 @@ async def _load(container: ServerContainer, shell: Shell) -> list[str]:
 
 @tool("--host= --port= --eval=", harmless="--quiet --norc -u|--username= -p|--password= --authenticationDatabase=")
 async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    """``mongosh [URL] [--host HOST] [--port PORT] --eval SCRIPT``. Of all scripts only ``ping`` is simulated."""
+    """``mongosh [URL] [--host HOST] [--port PORT] --eval SCRIPT``. Simulates ``ping`` and ``db.version()``."""
     line, where = given.last("eval"), given.last("host", next((each for each in given.rest if "://" in each), ""))
     place = re.match(r"(?:mongodb://(?:\S*@)?)?([\w.-]+)(?::(\d{1,5}))?", where)
     host, port = place[1] if place else "127.0.0.1", given.last("port", (place and place[2]) or "27017")
@@ -107,6 +113,9 @@ async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
         why = f"getaddrinfo ENOTFOUND {host}" if code == UNRESOLVED else f"connect ECONNREFUSED {host}:{port}"
         io.err(f"MongoNetworkError: {why}\n")
         return 1
+    if line.strip("; ") == "db.version()":
+        io.out(f"{answer['version']}\n")
+        return 0
     if not re.search(r"\bping\b", line):
         io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
         return int(shell.context.is_typed)
@@ -123,7 +132,7 @@ IMAGES = (
         own_files=entry_point("mongod", option="--bind_ip_all"),
         tags="2.2-6.0-12 3.0-7.0-23 4.0-4.0-30 5-7.0-3.0-40 8+.0-3+.0-30",
         imitation=database(
-            _query, lambda ask, send: MongoConnection(send), usage=ServerUsage(150, 80, 9, 2000),
+            _query, MongoConnection, usage=ServerUsage(150, 80, 9, 2000),
             unread_files=(FIRST_SCRIPTS,), unread_variables=r"MONGO_INITDB_\w+", load=_load,
             options=("--port", "--bind_ip_all"),
         ),

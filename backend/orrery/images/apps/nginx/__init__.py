@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from orrery.images.apps.nginx.config import Block, not_simulated, read_config
-from orrery.images.apps.nginx.serving import BAD_GATEWAY, answer, loaded_by
+from orrery.images.apps.nginx.serving import answer, finish, loaded_by
 from orrery.images.apps.nginx.sites import FOLDER, MAIN, main_file, sites_of
 from orrery.images.building import entry_point, server_image
 from orrery.node.ignored import ignored_line
@@ -137,7 +137,7 @@ async def _command(shell: Shell, given: ParsedOptions, io: Io) -> int:
     words = [given.command, *(word for name, value in given.order for word in (f"-{name}", value) if word)]
     path = main_file(words)
     if "v" in given or "V" in given:
-        io.err("nginx version: nginx/1.29\n")
+        io.err(f"nginx version: nginx/{shell.context.image.version_of('nginx')}\n")
     elif await _check(shell, words, io, tells=any(flag in given for flag in "tTs")):
         io.err(f"nginx: configuration file {path} test failed\n" * ("t" in given or "T" in given))
         return 1
@@ -163,7 +163,7 @@ _NGINX = Imitation(
         for given in ("nginx -g daemon_off", "nginx -g daemon off;", "nginx")
     ),
     worker=("nginx: worker process", 101), load=_load, reloads=True, unread_files=("/docker-entrypoint.d",),
-    finish=lambda _, first, text: replace(first, code=int(text[-3:]), text=text[:-3]) if text else BAD_GATEWAY,
+    finish=finish,
 )
 
 
@@ -176,7 +176,7 @@ def _image(name: str, mib: int, port: int = 80, **more: Any) -> ContainerImage:
 IMAGES = (
     _image(
         "nginx", 72, own_files=_files(80) | entry_point("nginx", "/docker-entrypoint.sh"),
-        log=_LOG, own_tools={"nginx": _command}, tags=(
+        log=(*_LOG, "{go} [notice] 1#1: nginx/{version}"), own_tools={"nginx": _command}, tags=(
             "1.7.1-12 1.8.0-1 1.9.0-15 1.10.0-3 1.11.0-13 1.12.0-2 1.13.0-12 1.14.0-2 1.15.0-12 1.16.0-1 "
             "1.17.0-10 1.18.0 1.19.0-10 1.20.0-2 1.21.0-6 1.22.0-1 1.23.0-4 1.24.0 1.25.0-5 1.26.0-3 1.27.0-5 "
             "1.28-31+.0-12"
@@ -192,7 +192,7 @@ IMAGES = (
     ),
     _image(
         "docker.io/nginxinc/nginx-unprivileged", 72, 8080, user="101", clients=None, tags="1.12-31+.0-13",
-        conditions=StartConditions(
+        tag_of="nginx", conditions=StartConditions(
             (NeededFolder(("/tmp",), True, 'nginx: [emerg] mkdir() "/tmp/proxy_temp" failed ({number}: {problem})'),),
             port_in_use=_IN_USE,
         ),

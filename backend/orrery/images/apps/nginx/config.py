@@ -9,10 +9,12 @@ from functools import lru_cache
 from posixpath import join, split
 from typing import NamedTuple
 
+from orrery.machinery.pki.tls import VERSIONS
 from orrery.userland.files.interface import MISSING, FileSystem
 from orrery.userland.options import UsageError
 
 MAX_DEPTH, MAX_FILES = 10, 200  # of blocks and includes in each other; of included files
+PROTOCOLS = {"sslv2": "", "sslv3": "", **dict(zip(("tlsv1", "tlsv1.1", "tlsv1.2", "tlsv1.3"), VERSIONS, strict=True))}
 _TOKEN = re.compile(r"""\s+|#[^\n]*|([;{}])|"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|((?:\$\{|\\.|[^\s;{])+)""", re.S)
 _SHIPPED = re.compile(r"/etc/nginx/(mime\.types|fastcgi\.conf|(fastcgi|scgi|uwsgi)_params)|.*[*?].*")  # may be absent
 _BLOCKS = ("events", "http", "server", "upstream", "location", "if", "limit_except")  # others do not hold directives
@@ -33,7 +35,7 @@ _LISTEN = re.compile(r"default(_server)?|ssl|http2|quic|bind|deferred|reuseport|
 _QUIET = re.compile(  # the other directives that are followed, and those that change no answer here
     r"index|error_log|log_(format|not_found)|worker_\w+|use|multi_accept|tcp_no(push|delay)|keepalive(_requests)?|"
     r"(?!proxy_)\w+_timeout|\w+_(temp_path|buffers|buffer_size|hash_(max|bucket)_size)|gzip_\w+|proxy_(buffering|http_version)|"
-    r"ssl_(certificate_key|protocols|ciphers|prefer_server_ciphers|session_\w+)"
+    r"ssl_(certificate_key|protocols|prefer_server_ciphers|session_\w+)"
 )
 _REAL = re.compile(  # the rest, by the beginning of their names
     r"(if|set|map|geo|ssi|aio|env|etag|hash|zone|types|break|mail|slice|http[23]|flv|mp4|random|sticky)(_\w+)?$|"
@@ -113,7 +115,9 @@ def not_simulated(block: Block, *, is_known: bool, outer: str = "") -> Iterator[
             raise UsageError(f'open() "{each.words[1]}" failed (2: {MISSING}) in {each.place}'.removesuffix(" in "))
         if re.match(r"include|location [~@]|listen (127\.|localhost|\[::1]|unix:)|return (444|\D)|gzip on", shown) or (
             name in ("return", "add_header", "proxy_pass", "root", "alias") and "$" in shown
-        ) or (name == outer == "location") or (outer == "upstream" and name == "server" and each is not block[0]):
+        ) or (name == "listen" and "proxy_protocol" in each.words) or (
+            name == outer == "location"
+        ) or (outer == "upstream" and name == "server" and each is not block[0]):
             yield shown
         elif not is_followed or name in ("stream", "auth_basic", "proxy_set_header", "default_type"):
             yield name
@@ -131,5 +135,7 @@ def _problem(directive: NginxDirective, outer: str, *, is_real: bool) -> str:
         return f'directive "{name}" ' + ('has no opening "{"' if opens else 'is not terminated by ";"')
     if len(rest) not in _COUNTS.get(name, (len(rest),)) or (name in _PLACES and not rest and not opens):
         return f'invalid number of arguments in "{name}" directive'
+    if name == "ssl_protocols":
+        return next((f'invalid value "{word}"' for word in rest if word.lower() not in PROTOCOLS), "")
     wrong = [word for word in rest[1:] if name == "listen" and not _LISTEN.fullmatch(word)]
     return f'invalid parameter "{wrong[0]}"' if wrong else ""

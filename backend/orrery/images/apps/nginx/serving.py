@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
+from functools import partial
 from html import escape
 from http import HTTPStatus
 from posixpath import normpath
@@ -13,11 +14,12 @@ from urllib.parse import quote
 from orrery.images.apps.nginx.sites import Location, Site, site_at, sites_of
 from orrery.kernel import SECOND
 from orrery.machinery.ip_families import without_port
+from orrery.machinery.pki.tls import VERSIONS
 from orrery.node.proxy.rules import is_in
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.container import ContainerFiles
 from orrery.userland.files.identity import Identity
-from orrery.userland.http import HttpPage, Request
+from orrery.userland.http import NO_TLS_VERSION, HttpPage, Request
 from orrery.userland.web_files import WebServer, path_of, status_text
 
 _CODES = frozenset(str(each.value) for each in HTTPStatus if each >= 200)
@@ -26,11 +28,11 @@ _NO_RANGE = HttpPage(code=501, text="[orrery] requests with a Range header are n
 _STATUS = "Active connections: 1 \nserver accepts handled requests\n {0} {0} {0} \nReading: 0 Writing: 1 Waiting: 0 \n"
 
 
-def _error(code: int, location: str) -> str:
+def _error(name: str, code: int, location: str) -> str:
     status = status_text(code)
     return (
         f"<html>\n<head><title>{status}</title></head>\n<body>\n<center><h1>{status}</h1></center>\n"
-        "<hr><center>nginx</center>\n</body>\n</html>\n"
+        f"<hr><center>{name}</center>\n</body>\n</html>\n"
     )
 
 
@@ -42,8 +44,19 @@ def _listing(path: str, names: list[str]) -> str:
     )
 
 
-_NGINX = WebServer("nginx", _error)
-BAD_GATEWAY = _NGINX.refusal(502)
+def _server(name: str) -> WebServer:
+    return WebServer(name, partial(_error, name))
+
+
+def finish(request: Request, first: HttpPage, output: str | None) -> HttpPage:
+    """The response to a proxied request; ``output`` is the upstream's body followed by its status."""
+    return replace(first, code=int(output[-3:]), text=output[:-3]) if output else _server(first.server).refusal(502)
+
+
+def _tls_versions(site: Site, version: str) -> tuple[str, ...]:
+    """TLS 1.3 has been on by default since nginx 1.23.4."""
+    is_old = tuple(map(int, version.split("."))) < (1, 23, 4)
+    return site.location("/").protocols or (VERSIONS[:3] if is_old else VERSIONS[2:])
 
 
 @dataclass(slots=True)
@@ -65,11 +78,17 @@ def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
     """Also writes the access log."""
     files, root, is_own = container.files, container.image.root, without_port(request.source) == container.ip
     loaded = loaded_by(container)
+    version, default = container.image.version_of("nginx"), site_at(loaded.sites, port)
+    accepted = _tls_versions(default, version) if request.secure and default and default.ports[port] else ()
+    if accepted and not any(each in accepted for each in request.tls_versions):
+        return HttpPage(code=NO_TLS_VERSION, text="")
     loaded.requests += 1
     site = site_at(loaded.sites, port, without_port(request.host).lower()) or Site({}, (Location("/", root=root),))
     place = site.location(path_of(request))
     worker = Identity(101, 101) if files.user.uid == 0 and place.user != "root" else files.user
-    page = _page(files.seen_by(worker), site, replace(request, source="127.0.0.1:0") if is_own else request, loaded)
+    nginx = _server("nginx" if place.tokens == ("off",) else f"nginx/{version}")
+    seen = replace(request, source="127.0.0.1:0") if is_own else request
+    page = replace(_page(nginx, files.seen_by(worker), site, seen, loaded), server=nginx.name, checks_tls=True)
     page = replace(page, headers=tuple((one[0].lower(), one[1]) for one in place.headers if page.code < 400 or one[2:]))
     now = datetime.fromtimestamp(container.host.wall_ns() // SECOND, UTC)
     container.log.write(
@@ -80,17 +99,18 @@ def answer(container: ServerContainer, port: int, request: Request) -> HttpPage:
 
 
 def _page(
-    files: ContainerFiles, site: Site, request: Request, loaded: Loaded, redirects: int = _MAX_REDIRECTS
+    nginx: WebServer, files: ContainerFiles, site: Site, request: Request, loaded: Loaded,
+    redirects: int = _MAX_REDIRECTS,
 ) -> HttpPage:
     path = path_of(request)
     place = site.location(path)
     if place.answer and place.answer[0] in _CODES:
         code, text = int(place.answer[0]), "".join(place.answer[1:2])
         moved = text if 300 <= code < 400 else ""
-        return HttpPage(code=code, text="" if moved else text.replace("\\n", "\n"), server="nginx", location=moved)
+        return HttpPage(code=code, text="" if moved else text.replace("\\n", "\n"), location=moved)
     fitting = (rule[0] for rule in place.rules if rule[-1] == "all" or is_in(without_port(request.source), rule[-1]))
     if next(fitting, "") == "deny":
-        return _NGINX.refusal(403)
+        return nginx.refusal(403)
     if place.shows_status:
         return HttpPage(code=200, text=_STATUS.format(loaded.requests))
     if place.passes_to:
@@ -101,20 +121,20 @@ def _page(
         if ip := loaded.addresses.get(host):
             url = url.replace(f"//{host}", f"//[{ip}]" if ":" in ip else f"//{ip}", 1)
         asks = ("curl", "-s", "-g", "-k", "-w", "%{http_code}", "-H", f"Host: {request.host}", *further, url)
-        return HttpPage(code=200, text="", server="nginx", asks=asks)
+        return HttpPage(code=200, text="", asks=asks)
     if place.tries:
         *tried, last = (each.replace("$uri", path) for each in place.tries)
         found = next((each for each in tried if _is_there(files, place.file(each))), "")
         if not found and last.startswith("="):
-            return _NGINX.refusal(int(last[1:]) if last[1:] in _CODES else 500)
+            return nginx.refusal(int(last[1:]) if last[1:] in _CODES else 500)
         if not found:
             again = replace(request, path=quote(last, safe="/?"))
-            return _page(files, site, again, loaded, redirects - 1) if redirects else _NGINX.refusal(500)
+            return _page(nginx, files, site, again, loaded, redirects - 1) if redirects else nginx.refusal(500)
         path = path if found.rstrip("/") == path.rstrip("/") else found
-    server = _NGINX._replace(no_index=_listing) if place.lists else _NGINX
+    server = nginx._replace(no_index=_listing) if place.lists else nginx
     page = server.page(files, place.file(path), request, place.indexes)
     if request.method not in ("GET", "HEAD") and (request.method != "POST" or page.code == 200):
-        return _NGINX.refusal(405)
+        return nginx.refusal(405)
     return _NO_RANGE if "range" in request.all_headers and page.code == 200 else page
 
 

@@ -11,7 +11,7 @@ from itertools import pairwise
 from posixpath import join
 from typing import NamedTuple
 
-from orrery.images.apps.nginx.config import Block, read_config
+from orrery.images.apps.nginx.config import PROTOCOLS, Block, read_config
 from orrery.userland.files.interface import FileSystem
 from orrery.userland.options import UsageError
 
@@ -35,6 +35,8 @@ class Location(NamedTuple):
     headers: tuple[tuple[str, ...], ...] = ()  # ``add_header``
     shows_status: bool = False
     user: str = ""  # of the workers
+    tokens: tuple[str, ...] = ()  # ``server_tokens``
+    protocols: tuple[str, ...] = ()  # ``ssl_protocols``
 
     def file(self, path: str) -> str:
         """The path in the container for that of a request."""
@@ -98,6 +100,7 @@ def _site(block: Block, usual: Location, upstreams: dict[str, str]) -> Site:
 def _location(outer: Location, block: Block, upstreams: dict[str, str]) -> Location:
     """With the directives of a block. Some are inherited from the block around it."""
     root, alias, lists, url = ("".join(_value(block, key)[:1]) for key in ("root", "alias", "autoindex", "proxy_pass"))
+    protocols = tuple(PROTOCOLS.get(word.lower(), "") for one in _all(block, "ssl_protocols") for word in one.words[1:])
     return outer._replace(
         answer=outer.answer or _value(block, "return"), tries=_value(block, "try_files"),
         passes_to=re.sub(r"(?<=://)[^/]+", lambda host: upstreams.get(host[0], host[0]), url, count=1),
@@ -105,6 +108,7 @@ def _location(outer: Location, block: Block, upstreams: dict[str, str]) -> Locat
         lists=lists == "on" if lists else outer.lists, shows_status=bool(_all(block, "stub_status")),
         rules=tuple(each.words for each in _all(block, "allow", "deny")) or outer.rules,
         headers=tuple(each.words[1:] for each in _all(block, "add_header") if each.words[2:]) or outer.headers,
+        tokens=_value(block, "server_tokens") or outer.tokens, protocols=protocols or outer.protocols,
     )
 
 

@@ -23,7 +23,6 @@ from orrery.userland.resolver import Unresolved, is_address
 from orrery.userland.tools.network import tls_options
 from orrery.userland.tools.network.client import NetCall, client, family_asked, span_ns
 
-AGENT = "curl/8.5.0"
 MAX_URLS = 1000  # of one pattern
 _MAX_REDIRECTS = 50
 _GLOB = re.compile(r"(\{[^{}]*\}|\[[^\[\]:]+\]|\[\w+-\w+:[0-9]+\])")
@@ -56,8 +55,11 @@ _FAILURES: dict[type[RpcError], tuple[int, str]] = {
 async def curl(call: NetCall) -> int:
     given = call.given
     if "version" in given:
-        call.io.out("curl 8.5.0 (x86_64-pc-linux-gnu) libcurl/8.5.0 OpenSSL/3.0.13\nProtocols: http https\n")
+        version = call.shell.context.image.version_of("curl")
+        call.io.out(f"curl {version} (x86_64-pc-linux-gnu) libcurl/{version} OpenSSL/3.0.13\nProtocols: http https\n")
         return 0
+    if given.last("tls-max", "default") not in ("default", "1.0", "1.1", "1.2", "1.3"):
+        raise UsageError("option --tls-max: is badly used here")
     if not (patterns := [*given.rest, *given.all("url")]):
         raise UsageError("(2) no URL specified")
     outputs = [value if name == "output" else None for name, value in given.order if name in ("output", "remote-name")]
@@ -176,8 +178,9 @@ class _Transfer:
         headers |= map(header_of, given.all("header"))
         private = ("authorization", "cookie", "host") if first_host not in ("", url.hostname) else ()
         method = given.last("request") or ("HEAD" if "head" in given else "GET" if body is None else "POST")
+        agent = f"curl/{self._call.shell.context.image.version_of('curl')}"
         wanted = HttpTarget(
-            url, method, given.last("user-agent", AGENT), body=body or "", family=family_asked(given),
+            url, method, given.last("user-agent", agent), body=body or "", family=family_asked(given),
             headers={name: value for name, value in headers.items() if value and name not in private},
         )
         for entry in given.all("resolve"):

@@ -6,6 +6,7 @@ from contextlib import ExitStack
 from datetime import UTC, datetime
 from itertools import count
 
+from orrery.client.tls import AlertReceived
 from orrery.kernel import SECOND, ConnectionRefused, RpcError, TimeoutExpired, Unreachable, sleep
 from orrery.machinery.encoding.byte_text import bytes_of
 from orrery.machinery.ip_families import with_port
@@ -15,6 +16,7 @@ from orrery.userland.options import UsageError
 from orrery.userland.resolver import Unresolved
 from orrery.userland.tools.network.client import NetCall, client, family_asked, is_applet, span_ns
 
+_NO_HANDSHAKE = (NotTls, AlertReceived)
 _MAX_REDIRECTS = 20
 
 
@@ -127,7 +129,7 @@ class _Busybox:
             raise UsageError(f"can't connect to remote host ({self._ip}): {connect_error(error)}")
         if isinstance(error, UnknownAuthority):
             self._call.io.err("ssl_client: certificate verify failed\n")
-        text = "TLS error from peer" if isinstance(error, NotTls) else "error getting response"
+        text = "TLS error from peer" if isinstance(error, _NO_HANDSHAKE) else "error getting response"
         raise UsageError("download timed out" if isinstance(error, TimeoutExpired) else text)
 
     def _answered(self, wanted: HttpTarget, answer: HttpAnswer) -> int:
@@ -185,11 +187,11 @@ class _Gnu(_Busybox):
             self._explain(f"Resolving {wanted.host} ({wanted.host})... failed: {why}.\n")
             self._tell(f"wget: unable to resolve host address '{wanted.host}'\n")
             return 4
-        if isinstance(error, UnknownAuthority | NotTls):
+        if isinstance(error, (UnknownAuthority, *_NO_HANDSHAKE)):
             self._explain("connected.\n")
-            self._tell("Unable to establish SSL connection.\n" if isinstance(error, NotTls) else
+            self._tell("Unable to establish SSL connection.\n" if isinstance(error, _NO_HANDSHAKE) else
                        f"ERROR: The certificate of '{wanted.host}' is not trusted.\n")
-            return 4 if isinstance(error, NotTls) else 5
+            return 4 if isinstance(error, _NO_HANDSHAKE) else 5
         if not self._is_connected:
             self._tell(f"failed: {connect_error(error)}.\n")
             if connect_error(error) != TIMED_OUT:

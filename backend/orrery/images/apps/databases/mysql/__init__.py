@@ -29,7 +29,7 @@ def _image(name: str, mib: int, cmd: str, ready_ms: int, prefix: str, **more: An
     if prefix == "MARIADB":
         needs += tuple(f"MYSQL_{each.partition('_')[2]}" for each in needs)
     log = (
-        f"{{time}} 0 [System] [MY-010116] [Server] /usr/sbin/{cmd} starting as process 1",
+        f"{{time}} 0 [System] [MY-010116] [Server] /usr/sbin/{cmd} ({cmd} {{version}}) starting as process 1",
         f"{{time}} 0 [System] [MY-010931] [Server] /usr/sbin/{cmd}: ready for connections. port: 3306",
     )
     return server_image(

@@ -15,8 +15,8 @@ from orrery.userland.shell.interpreter import Shell
 from orrery.userland.tools.tool import Tool, tool
 
 _DATA, _BINLOG = "ibdata1", "xtrabackup_binlog_info"
-_LOGIN = "--host|-h= --user|-u= --port|-P= --password[=]"
-_HARMLESS = "--protocol= --connect-timeout= --no-defaults --default-character-set= --ssl-mode= --skip-ssl"
+_LOGIN = "--host|-h= --user|-u= --port|-P= --password[=] --ssl-mode="
+_HARMLESS = "--protocol= --connect-timeout= --no-defaults --default-character-set= --skip-ssl"
 
 
 def _port_of(shell: Shell, host: str, options: Mapping[str, str]) -> str:
@@ -25,6 +25,12 @@ def _port_of(shell: Shell, host: str, options: Mapping[str, str]) -> str:
     if host == "localhost" and own and "P" not in options:
         return own[0]
     return options.get("P") or shell.variables.get("MYSQL_TCP_PORT") or "3306"
+
+
+def _options_of(given: ParsedOptions) -> dict[str, str]:
+    if given.last("ssl-mode").upper().startswith("VERIFY"):
+        raise UsageError("verifying the server's certificate is not simulated; use --ssl-mode=REQUIRED")
+    return dict(given.order)
 
 
 class _Client:
@@ -85,7 +91,7 @@ def _table(result: Mapping[str, Any], *, plain: bool, headless: bool) -> str:
     harmless=f"{_HARMLESS} -A|--no-auto-rehash",
 )
 async def _mysql(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    options, rest = dict(given.order), given.rest
+    options, rest = _options_of(given), given.rest
     client = _Client(shell, io, options, options.get("D") or next(iter(rest), ""))
     if "e" in options:
         return await client.run(options["e"])
@@ -109,7 +115,7 @@ async def _mysql(shell: Shell, given: ParsedOptions, io: Io) -> int:
 @tool(_LOGIN, harmless=f"{_HARMLESS} -s|--silent")
 async def _mysqladmin(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """``ping``: whether the server answers, also if it refuses the password. Probes may ask that with ``status``."""
-    options = dict(given.order)
+    options = _options_of(given)
     if given.rest not in (["ping"], ["status"]):
         raise UsageError("only the command ping is simulated")
     host = options.get("h") or "localhost"

@@ -176,7 +176,8 @@ def _is_read_only(running: ServerContainer) -> bool:
 
 
 def _functions(running: ServerContainer) -> dict[str, Any]:
-    version = running.launch.image.rpartition(":")[2]
+    image = running.image
+    version = f"{image.version_of('mariadb')}-MariaDB" if image.software == "mariadb" else image.version_of("mysql")
     return {
         "now()": lambda: f"{datetime.fromtimestamp(running.host.wall_ns() // SECOND, UTC):%Y-%m-%d %H:%M:%S}",
         "@@server_id": lambda: int(_options(running).get("server-id", 1)), "@@hostname": lambda: running.hostname,

@@ -19,7 +19,8 @@ _NO_PASSWORD = (
 IMAGES = (
     server_image(
         "postgres", 156, "postgres", (5432,), 3500, stop_ns=900 * MILLISECOND, logs_to_stderr=True,
-        log=("{time} [1] LOG:  starting PostgreSQL", "{time} [1] LOG:  listening on IPv4 address, port 5432",
+        log=("{time} [1] LOG:  starting PostgreSQL {version} on x86_64-pc-linux-gnu",
+             "{time} [1] LOG:  listening on IPv4 address, port 5432",
              "{time} [1] LOG:  database system is ready to accept connections"),
         tools=(*TOOLS, "gosu"), complaint=_NO_PASSWORD, own_files=entry_point("postgres"),
         needs=("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), tags="8.4.0-22 9.0-6.0-25 10-19+.0-25",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import unquote, urlsplit
@@ -50,6 +51,9 @@ class _Connection:
         self, program: str, shell: Shell, io: Io, options: Mapping[str, str], database: str = ""
     ) -> None:
         self._io, self._program, self._shell, self._options = io, program, shell, options
+        mode = f"{options.get('d') or database} sslmode={shell.variables.get('PGSSLMODE')}"
+        if re.search("sslmode=(require|verify)", mode):
+            io.err("[orrery] TLS for PostgreSQL is not simulated, so sslmode has no effect\n")
         options, around = {**options, **_address(options.get("d") or database)}, shell.variables
         self.host = options.get("h") or around.get("PGHOST") or ""
         self.port = options.get("p") or around.get("PGPORT") or "5432"
@@ -184,17 +188,11 @@ def table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *, bare: bool =
     return f"{body}\n" if bare else f"{head}\n{rule}\n{body}{end}\n"
 
 
-_VERSION = "18.1 (Debian 18.1-1.pgdg13+2)"
-
-
 @tool(
-    f"{_LOGIN} --dbname|-d= --command|-c= --file|-f= --tuples-only|-t --no-align|-A --quiet|-q --list|-l --version|-V",
+    f"{_LOGIN} --dbname|-d= --command|-c= --file|-f= --tuples-only|-t --no-align|-A --quiet|-q --list|-l",
     harmless=f"{_HARMLESS} -X|--no-psqlrc -v|--set=",
 )
 async def _psql(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    if "V" in given:
-        io.out(f"psql (PostgreSQL) {_VERSION}\n")
-        return 0
     options, rest = dict(given.order), given.rest
     if rest[1:]:
         options.setdefault("U", rest[1])
@@ -213,7 +211,7 @@ async def _psql(shell: Shell, given: ParsedOptions, io: Io) -> int:
         return await _one(connection, await io.stdin.rest())
     if await connection.ask(DESCRIBE) is None:
         return 2
-    io.out(f'psql ({_VERSION})\nType "help" for help.\n\n')
+    io.out(f'psql ({shell.context.image.version_of("postgres")})\nType "help" for help.\n\n')
     begun = ""
     while (line := await read_line(io, f"{connection.database}{'-' if begun else '='}# ")) is not None:
         begun = f"{begun}\n{line}".strip()

@@ -133,8 +133,7 @@ def _plain(text: str) -> str:
 
 
 def _version(running: ServerContainer) -> str:
-    tag = running.launch.image.rpartition(":")[2].partition("-")[0]
-    return tag if tag[:1].isdigit() else "18.1"
+    return running.image.version_of("postgres")
 
 
 def _functions(running: ServerContainer, user: str, database: str) -> dict[str, Any]:

@@ -24,7 +24,8 @@ _REDIS = database(
 
 IMAGES = (
     server_image(
-        "redis", 45, "redis-server", (PORT,), 300, tools=("redis-cli", "gosu"), log=_LOG, account=_ACCOUNT,
+        "redis", 45, "redis-server", (PORT,), 300, tools=("redis-cli", "gosu"), account=_ACCOUNT,
+        log=(_LOG[0], "1:C {time} * Redis version={version}, bits=64, pid=1, just started", *_LOG[1:]),
         own_tools={"redis-cli": redis_cli}, packages={"redis-tools": ("redis-cli",)},
         own_files=entry_point("redis-server"), leaves_root=True, imitation=_REDIS, tags=(
             "2.6-8.0-24 3.0.0-7 3.2.0-13 4.0.0-14 5.0.0-15 6.0.0-20 6.2.0-24 7.0.0-15 7.2.0-16 7.4.0-12 "

@@ -16,11 +16,8 @@ from orrery.userland.tools.tool import tool
 _URL = re.compile(r"redis://(?:.*@)?([\w.-]+)(?::(\d{1,5}))?(?:/0?)?")
 
 
-@tool("-h= -p= -u= -n= --raw --version", harmless="-a|--pass= --user= --no-auth-warning -c", mixed=False)
+@tool("-h= -p= -u= -n= --raw", harmless="-a|--pass= --user= --no-auth-warning -c", mixed=False)
 async def redis_cli(shell: Shell, given: ParsedOptions, io: Io) -> int:
-    if "version" in given:
-        io.out("redis-cli 8.2.2\n")
-        return 0
     url = _URL.fullmatch(given.last("u", "redis://127.0.0.1"))
     if url is None or given.number("n", 0):
         raise UsageError("only the database 0 is simulated, at -h HOST or -u redis://HOST:PORT")

@@ -145,7 +145,7 @@ def _config(running: ServerContainer, rest: list[str]) -> list[str]:
 
 def _info(running: ServerContainer, keys: int, wanted: str) -> str:
     """``INFO [SECTION]``"""
-    now_ns, tag = running.host.kernel.now_ns, running.launch.image.rpartition(":")[2].partition("-")[0]
+    now_ns, version = running.host.kernel.now_ns, running.image.version_of("redis")
     memory = running.memory_bytes()
     state, leader = state_of(running), leader_of(running)
     role = {"role": "master"} if leader is None else {
@@ -153,7 +153,7 @@ def _info(running: ServerContainer, keys: int, wanted: str) -> str:
         "master_link_status": "up" if state.is_linked else "down",
     }
     sections: dict[str, dict[str, object]] = {
-        "Server": {"redis_version": tag if "." in tag else "8.2.3", "redis_mode": "standalone", "process_id": 1,
+        "Server": {"redis_version": version, "redis_mode": "standalone", "process_id": 1,
                    "tcp_port": 6379, "uptime_in_seconds": (now_ns - running.started_ns) // SECOND},
         "Clients": {"connected_clients": 1},
         "Memory": {"used_memory": memory, "used_memory_human": f"{memory / (1 << 20):.2f}M",
