@@ -14,7 +14,7 @@ from orrery.teaching.lessons.library import BUILT_IN
 from orrery.teaching.scenes import SCENES
 
 LINK = re.compile(r"!?\[([^]]*)\]\([^)]+\)")
-NO_PROMISES = ("Often needed:", "Apache License 2.0.")
+NO_PROMISES = ("Apache License 2.0.",)
 
 
 def sentences():
