@@ -56,7 +56,7 @@ def test_without_a_running_member_there_is_a_remedy() -> None:
     assert {box.tone for box in parts_of(PICTURES["copies"].draw(run, Asked()), Box)} == {"bad"}
     for name in ("keys", "revisions", "etcd-leases"):
         assert "part:standby" not in dict(PICTURES[name].subjects(run))
-        with pytest.raises(NothingToDraw, match="No member of etcd is running"):
+        with pytest.raises(NothingToDraw, match="No etcd member is running"):
             PICTURES[name].draw(run, Asked())
 
 
@@ -77,7 +77,7 @@ def test_an_encrypted_key_hides_its_value() -> None:
     boxes = titled("sealed-secret", 1, Box)
     assert "correct-horse" in text_of(boxes["settings"])
     assert boxes["db"].symbol == "lock" and "correct-horse" not in text_of(boxes["db"])
-    assert {"encrypts", "as it is"} <= {text_of(arrow.label) for arrow in parts("sealed-secret", 0, Arrow)}
+    assert {"encrypts", "unchanged"} <= {text_of(arrow.label) for arrow in parts("sealed-secret", 0, Arrow)}
 
 
 @pytest.mark.long

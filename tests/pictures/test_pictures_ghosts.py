@@ -59,4 +59,4 @@ def test_rules_that_are_gone_are_crossed_out() -> None:
 
 def test_a_lifted_cordon_is_no_ghost_but_an_open_node() -> None:
     boxes = list(parts_of(shown_by("drain")[2].figure, Box))
-    assert [text_of(box.title) for box in boxes if not box.id.startswith("pod:")] == ["open again", "has no Pods"]
+    assert [text_of(box.title) for box in boxes if not box.id.startswith("pod:")] == ["uncordoned", "no Pods"]

@@ -86,7 +86,7 @@ def test_preemption_avoids_the_protected_pod_and_leaves_the_victims_outline():
 def test_an_extender_refuses_nodes_or_does_not_answer():
     answered, silent, _ = frames("extender")
     assert sorted(refusals(answered)) == ["host:worker-1", "host:worker-2", "host:worker-3"]
-    assert text_of(box(silent, "worker-1:8888").state) == "no answer"
+    assert text_of(box(silent, "worker-1:8888").state) == "no response"
 
 
 @pytest.mark.long
@@ -96,7 +96,7 @@ def test_a_volume_appears_in_its_pods_zone_and_is_out_of_reach_of_the_other():
     assert [each.title for each in parts_of(bound, Border) if "zone" in each.id] == ["zone-b", "zone-b"]
     steps = [text_of(arrow.label) for arrow in parts_of(mounted, Arrow) if arrow.number]
     assert steps == ["NodeStage", "NodePublish", "runtime"]
-    assert refusals(conflict) == {"volume": "out of reach"}
+    assert refusals(conflict) == {"volume": "unreachable"}
     assert [text_of(each.state) for each in parts_of(deleted, Box) if each.removed] == ["deleted", "deleted"]
 
 

@@ -43,7 +43,7 @@ def test_access_shows_the_path_or_the_missing_link() -> None:
     assert [titles(each, missing=True) for each in (inside, outside, nodes, bound)] == [
         [], ["RoleBinding"], ["ClusterRoleBinding"], [],
     ]
-    assert "ClusterRole cluster-admin" in text_of(escalation) and "jane does not have it" in text_of(escalation)
+    assert "ClusterRole cluster-admin" in text_of(escalation) and "not granted to jane" in text_of(escalation)
     assert titles(figures("who-may")[2], missing=True) == ["delete nodes"]
 
 
@@ -143,5 +143,5 @@ def test_malformed_objects_are_drawn_and_unknown_requests_are_explained() -> Non
         for event in sent:
             drawn = PICTURES[name].draw(run, Asked((f"request:{event.id}",)))
             assert boxes(drawn) and "X" * 70 not in text_of(drawn)
-        with pytest.raises(NothingToDraw, match="no longer kept"):
+        with pytest.raises(NothingToDraw, match="no longer available"):
             PICTURES[name].draw(run, Asked(("request:nonsense",)))

@@ -77,7 +77,7 @@ CHAPTERS: tuple[Chapter, ...] = (
         "sandboxed-runtime", "autoscaling", "monitoring", "alertmanager", "dashboard",
     ),
     _chapter(
-        "lecture", localized("The cluster of a Kubernetes lecture", "Kubernetes 강의의 클러스터"),
+        "lecture", localized("Configuring and inspecting a cluster", "클러스터 설정과 점검"),
         "lecture-cluster", "commands",
     ),
 )

@@ -26,7 +26,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     calls = [call for call in known if call.request.path == path]
     if not calls:
         raise NothingToDraw(localized(
-            "Nobody lists or watches anything. Type: kubectl get pods --watch",
+            "No client is listing or watching objects. Type: kubectl get pods --watch",
             "목록을 읽거나 watch하는 클라이언트가 없습니다. kubectl get pods --watch를 입력하세요.",
         ))
     users = asked.all("user")[:2] or list(dict.fromkeys(call.user for call in reversed(calls)))[:2]
@@ -113,7 +113,7 @@ def _lost(run: PictureRun, since_ns: int) -> tuple[Box, ...]:
         return ()
     return (Box(
         id="past", title=localized("Past events", "지난 이벤트"), symbol="clock", tone="bad", missing=True,
-        removed=True, state=localized("lost in a restart", "재시작으로 소실"),
+        removed=True, state=localized("lost on restart", "재시작으로 소실"),
     ),)
 
 
@@ -154,7 +154,7 @@ def _objects(holder: str, names: list[str], first: set[str], stored: list[str], 
 
     own = [
         *(named(name, tone="green") for name in names if name not in first and name in stored),
-        *(named(name, tone="wait", state=localized("still here", "남아 있음")) for name in names if name not in stored),
+        *(named(name, tone="wait", state=localized("available", "남아 있음")) for name in names if name not in stored),
         *(named(name, tone="bad", state=shared_words.MISSING, missing=True) for name in stored if name not in names),
         *(named(name, tone="bad", state=shared_words.DELETED, missing=True, removed=True)
           for name in dict.fromkeys(deleted) if name not in stored and name not in names),
@@ -173,7 +173,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Watch and polling", "watch와 폴링"),
+    localized("Watching and polling", "watch와 폴링"),
     localized("How clients keep their copy of a collection up to date.",
               "클라이언트가 오브젝트 목록의 사본을 어떻게 최신으로 유지하는지 보여 줍니다."),
     _draw, _subjects,

@@ -24,7 +24,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     turns = [each for each in run.projections.recent.of(Reconciled, asked.since_ns) if wanted in ("", each.controller)]
     if not turns:
         raise NothingToDraw(localized(
-            "No controller has had to act lately. Run a Deployment, or delete one of its Pods.",
+            "No controller has needed to act recently. Run a Deployment or delete one of its Pods.",
             "최근에 동작한 컨트롤러가 없습니다. Deployment를 실행하거나 그 Pod를 하나 지우세요.",
         ))
     turn = turns[-1]

@@ -21,7 +21,7 @@ STORE = localized("store", "저장")
 # By the lecture's numbers: sender, receiver, protocol and label.
 MESSAGES: dict[int, tuple[str, str, Tone, str]] = {
     1: (CLIENT, API, "blue", localized("create Pod", "Pod 생성")),
-    2: (API, API, "blue", localized("user allowed", "인증, 권한 확인")),
+    2: (API, API, "blue", localized("authorized", "인증, 권한 확인")),
     3: (API, ETCD, "green", STORE),
     4: (ETCD, API, "green", STORED),
     5: (API, CLIENT, "blue", "201 Created"),
@@ -48,7 +48,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     steps = creations.steps(f"{pods[0].namespace}/{pods[0].name}") if pods else {}
     if not steps:
         raise NothingToDraw(localized(
-            "No Pod has been created lately. Create one.", "최근에 만든 Pod가 없습니다. Pod를 하나 만드세요."
+            "No Pod has been created recently. Create one.", "최근에 만든 Pod가 없습니다. Pod를 하나 만드세요."
         ))
     wanted = asked.all("message")
     arrows = tuple(
@@ -80,7 +80,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Creation of a Pod", "Pod 생성 과정"),
+    localized("Pod creation", "Pod 생성 과정"),
     localized("The sixteen main messages from the request to the running container.",
               "요청부터 컨테이너 실행까지의 주요 메시지 열여섯 개입니다."),
     _draw, _subjects,

@@ -39,7 +39,7 @@ def _behind_balancer(run: PictureRun, servers: list[str], asked: Asked) -> Graph
     arrows = [Arrow(source="kubectl", target="balancer", count=len(calls), tone="blue")] if calls else []
     for server, box in zip(servers, boxes, strict=True):
         if not is_up.get(server, True):
-            label: str = localized("taken out", "제외됨")
+            label: str = localized("excluded", "제외됨")
             arrows.append(Arrow(source="balancer", target=box.id, label=label, tone="bad", refused=True))
         elif answered[server]:
             label = f"{last[server].request.method}: {last[server].status}"
@@ -96,8 +96,8 @@ def _with_lease(run: PictureRun, role: str, replicas: list[str], asked: Asked) -
 
 
 PICTURE = Picture(
-    localized("Replicas of the control plane", "컨트롤 플레인의 레플리카"),
-    localized("Which replicas work, and which stand by.",
+    localized("Control plane replicas", "컨트롤 플레인의 레플리카"),
+    localized("Which replicas are active and which are on standby.",
               "어느 레플리카가 일하고 어느 레플리카가 대기하는지 보여 줍니다."),
     _draw, lambda run: [(f"role:{role}", role_name(role)) for role in ROLES],
 )

@@ -21,7 +21,9 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     pod = next((each for each in pods if uid_of(each) == asked.one("pod")), pods[0] if pods else None)
     if pod is None:
         raise NothingToDraw(localized(
-            "No Pod is on a worker. Run a Deployment.", "워커에 배정된 Pod가 없습니다. Deployment를 실행하세요."))
+            "There are no Pods on the workers. Run a Deployment.",
+            "워커에 배정된 Pod가 없습니다. Deployment를 실행하세요.",
+        ))
     node, name = dig(pod, "spec", "nodeName"), shortened(short_name(name_of(pod)), 24)
     actual, _ = PodProcesses(run.cluster).look(node, name_of(pod), uid_of(pod))
     runs, said_to_run = actual == "running", dig(pod, "status", "phase") == "Running"
@@ -32,7 +34,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     reported = pod_box(pod, id="reported", address="", title=name, kind=localized("reported", "보고된 상태"))
     real = Box(
         id=f"pod:{uid_of(pod)}", address=f"pod:{uid_of(pod)}", kind=localized("actual", "실제 상태"), title=name,
-        state="Running" if runs else localized("does not run", "실행되지 않음"), tone="ok" if runs else "unknown",
+        state="Running" if runs else localized("is not running", "실행되지 않음"), tone="ok" if runs else "unknown",
         missing=not runs,
     )
     delay, is_cut = _link_to(run, node)
@@ -84,7 +86,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Desired, actual, reported", "원하는 상태, 실제 상태, 보고된 상태"),
-    localized("What a node really runs of a Pod, beside what the API server knows about it.",
+    localized("A Pod's actual state on its node, compared with the state known to the API server.",
               "노드에서 실제로 실행 중인 Pod와 API 서버가 알고 있는 상태를 나란히 보여 줍니다."),
     _draw, _subjects,
 )

@@ -27,8 +27,8 @@ def draw(run: PictureRun, asked: Asked) -> Figure:
     story = _story(run, subject)
     if story is None or not story.lines:
         raise NothingToDraw(localized(
-            "There is no story about this. Run a Deployment or break something, then choose a Pod or a node.",
-            "이야기할 내용이 없습니다. 디플로이먼트를 실행하거나 장애를 낸 뒤 Pod나 노드를 고르세요.",
+            "There is nothing to explain yet. Run a Deployment or break something, then choose a Pod or a node.",
+            "아직 설명할 내용이 없습니다. Deployment를 실행하거나 장애를 낸 뒤 Pod나 노드를 고르세요.",
         ))
     recent = tuple(line for line in story.lines if line.end_ns >= asked.since_ns)
     lines = recent if len(story.lines) > LONG_STORY and len(recent) >= FEWEST_LINES else story.lines
@@ -98,7 +98,7 @@ PICTURE = Picture(
     title=localized("Why?", "왜 그럴까요?"),
     text=localized(
         "The story of a Pod, a node, a Service or an action: who did what, and where the time went.",
-        "Pod, 노드, 서비스, 사용자 동작의 이야기입니다. 누가 무엇을 했고 시간이 어디에 쓰였는지 보여 줍니다.",
+        "Pod, 노드, Service, 사용자 동작의 이야기입니다. 누가 무엇을 했고 시간이 어디에 쓰였는지 보여 줍니다.",
     ),
     draw=draw,
     subjects=subjects,

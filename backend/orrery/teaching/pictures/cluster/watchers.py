@@ -29,7 +29,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     request = next((each for each in writes if str(each.id) == asked.one("request")), writes[-1] if writes else None)
     if request is None:
         raise NothingToDraw(localized(
-            "Nobody has changed an object lately. Run a Deployment, or create an object with kubectl.",
+            "No one has changed an object recently. Run a Deployment or create an object with kubectl.",
             "최근에 오브젝트를 바꾼 사람이 없습니다. Deployment를 실행하거나 kubectl로 오브젝트를 만드세요.",
         ))
     resource = by_name(request.resource)
@@ -69,8 +69,8 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("Who is told", "변경을 받는 컴포넌트"),
-    localized("The components whose watches received a change that a person has made.",
+    localized("Who is notified", "변경을 받는 컴포넌트"),
+    localized("The components that received a user's change through their watches.",
               "사람이 바꾼 오브젝트를 watch로 받은 컴포넌트를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -109,7 +109,7 @@ def _hashes(run: PictureRun, members: list[EtcdMember], since_ns: int) -> Graph:
         ))
     arrows = (
         Arrow(source=left.id, target=right.id, head=False, tone="ok" if left.chips == right.chips else "bad",
-              label=localized("equal", "일치") if left.chips == right.chips else localized("differs", "불일치"))
+              label=localized("matches", "일치") if left.chips == right.chips else localized("differs", "불일치"))
         for left, right in zip(boxes, boxes[1:], strict=False) if left.chips and right.chips
     )
     return Graph(columns=tuple((box,) for box in boxes), arrows=tuple(arrows))
@@ -117,7 +117,7 @@ def _hashes(run: PictureRun, members: list[EtcdMember], since_ns: int) -> Graph:
 
 def _mirror(run: PictureRun, key: str, since_ns: int) -> Graph:
     original, standby = etcd_state.newest_member(run), etcd_state.newest_member(run, standby=True)
-    sides = (_side(original, localized("Original", "원본"), key), _side(standby, localized("Mirror", "복제본"), key))
+    sides = (_side(original, localized("Original", "원본"), key), _side(standby, localized("Mirror", "미러"), key))
     values = [kv and kv.value for each in (original, standby) for kv in [each.machine.store.get(key.encode())]]
     names = [member.name for member in etcd_state.members(run, standby=True)]
     writes = [
@@ -155,8 +155,8 @@ def _subjects(run: PictureRun) -> list[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd's copies", "etcd의 복제본"),
-    localized("A key on every member of etcd, and on a standby etcd.",
+    localized("Copies in etcd", "etcd의 데이터 사본"),
+    localized("Compares a key across all etcd members and a standby etcd cluster.",
               "etcd의 각 멤버와 대기 etcd에 있는 키를 비교합니다."),
     _draw, _subjects,
 )

@@ -23,7 +23,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     ][-MOST_CALLS:]
     if not calls:
         raise NothingToDraw(localized(
-            "Nobody has called etcd for this lately. Change an object, or type an etcdctl command.",
+            "There are no recent etcd calls to show. Change an object or type an etcdctl command.",
             "최근에 etcd를 호출한 적이 없습니다. 오브젝트를 수정하거나 etcdctl 명령을 입력하세요.",
         ))
     raised = (alarm.alarm for member in etcd_state.members(run) if etcd_state.is_running(member)
@@ -71,7 +71,7 @@ def _arrows(call: ClientCall) -> list[Arrow]:
 
 PICTURE = Picture(
     localized("Calls to etcd", "etcd 호출"),
-    localized("The last reads and writes of etcd's clients, with the answers.",
+    localized("The latest reads and writes from etcd clients, with their responses.",
               "etcd 클라이언트의 최근 읽기, 쓰기와 그 응답을 보여 줍니다."),
     _draw, etcd_state.key_subjects,
 )

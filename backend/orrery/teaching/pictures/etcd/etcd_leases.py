@@ -37,7 +37,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     held = [each for each in held if each.key in keys]
     if not held:
         raise NothingToDraw(localized(
-            "Nobody renews a lease for this. Type etcdctl lock NAME.",
+            "No matching lease is being renewed. Type etcdctl lock NAME.",
             "갱신 중인 리스가 없습니다. etcdctl lock NAME을 입력하세요.",
         ))
 
@@ -79,7 +79,11 @@ def _lease_row(key: str, lives: list[LeaseLife], tones: dict[str, Tone], clock: 
             label = localized("{host} renews", "{host} 갱신", host=host) if len(lives) == 1 else host
             pins[-len(renewals)] = Pin(at=renewals[0], tone="green", label=label)
         if has_expired:
-            label = localized("{ttl} s not renewed", "{ttl}초간 갱신 없음", ttl=life.ttl_s) if life is lives[-1] else ""
+            label = localized(
+                "no renewal for {ttl} s",
+                "{ttl}초간 갱신 없음",
+                ttl=life.ttl_s,
+            ) if life is lives[-1] else ""
             stretches.append(Stretch(
                 start=clock(renewed_ns), end=clock(life.ended_ns), label=label, tone="wait", hollow=True))
             pins.append(Pin(at=clock(life.ended_ns), label=shared_words.EXPIRED, tone="bad"))
@@ -134,8 +138,8 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd's leases", "etcd의 리스"),
-    localized("Keys and locks under a lease against the clock: who renews it, and when it expires.",
+    localized("etcd leases", "etcd의 리스"),
+    localized("A timeline of leased keys and locks, showing who renews each lease and when it expires.",
               "리스에 연결된 키와 락을 시간 축에 놓고, 누가 갱신하고 언제 만료되는지 보여 줍니다."),
     _draw, _subjects,
 )

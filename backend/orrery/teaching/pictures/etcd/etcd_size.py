@@ -36,7 +36,7 @@ def _row(member: EtcdMember, high: int) -> Bar:
     alarm = etcd_words.alarm(alarms)
     return Bar(
         title=etcd_state.host_of(member.name), address=f"component:{member.name}",
-        kind=localized("file of {size}", "파일 {size}", size=size_text(size)),
+        kind=localized("{size} file", "파일 {size}", size=size_text(size)),
         stretches=tuple(
             part if part.start == 0 or part.end - part.start > high * LABELLED_SHARE
             else part.model_copy(update={"label": ""})

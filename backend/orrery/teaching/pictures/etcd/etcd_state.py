@@ -35,7 +35,7 @@ def newest_member(run: PictureRun, *, standby: bool = False) -> EtcdMember:
     running = [member for member in members(run, standby=standby) if is_running(member)]
     if not running:
         raise NothingToDraw(localized(
-            "No member of etcd is running. Start one.", "실행 중인 etcd 멤버가 없습니다. 멤버를 시작하세요."))
+            "No etcd member is running. Start one.", "실행 중인 etcd 멤버가 없습니다. 멤버를 시작하세요."))
     return max(running, key=lambda member: member.machine.store.revision)
 
 

@@ -14,7 +14,7 @@ SNAPSHOT = localized("snapshot", "스냅샷")
 
 
 def lease(seconds: int) -> str:
-    return localized("lease of {seconds} s", "{seconds}초 리스", seconds=seconds)
+    return localized("{seconds} s lease", "{seconds}초 리스", seconds=seconds)
 
 
 def revision(number: int) -> str:

@@ -51,7 +51,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
         work = localized("decrypts", "복호화") if reads else localized("encrypts", "암호화")
         way = [
             Arrow(source=person.id, target=server.id, label=by_key[key].resource.kind, tone="blue"),
-            Arrow(source=server.id, target=box.id, label=work if sealed[key] else localized("as it is", "그대로"),
+            Arrow(source=server.id, target=box.id, label=work if sealed[key] else localized("unchanged", "그대로"),
                   tone="violet" if sealed[key] else "green"),
         ]
         arrows += [each.model_copy(update={"source": each.target, "target": each.source}) if reads else each
@@ -96,8 +96,8 @@ def _watchers(run: PictureRun, stored: Stored, names: list[str]) -> tuple[Border
 
 
 PICTURE = Picture(
-    localized("An object's way to etcd", "오브젝트가 etcd로 가는 길"),
-    localized("How an object gets into etcd and out again, whether it is encrypted on the way, and who watches it.",
+    localized("An object's path to etcd", "오브젝트가 etcd로 가는 길"),
+    localized("How an object is written to and read from etcd, whether it is encrypted, and who watches it.",
               "오브젝트가 etcd에 들어가고 나오는 길과 암호화 여부, 누가 watch하는지 보여 줍니다."),
     _draw,
     lambda run: [each for each in etcd_state.key_subjects(run)

@@ -100,8 +100,10 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd's keys", "etcd의 키"),
-    localized("The keys as a tree. An opened key shows its value, revision and lease, and whether it is encrypted.",
-              "키를 트리로 보여 줍니다. 키를 고르면 값, 리비전, 리스, 암호화 여부가 나옵니다."),
+    localized("etcd keys", "etcd의 키"),
+    localized(
+        "The keys, shown as a tree. Open a key to see its value, revision and lease, and whether it is encrypted.",
+        "키를 트리로 보여 줍니다. 키를 고르면 값, 리비전, 리스, 암호화 여부가 나옵니다.",
+    ),
     _draw, _subjects,
 )

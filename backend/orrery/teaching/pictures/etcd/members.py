@@ -55,7 +55,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     cluster = Border(
         id="etcd", title="etcd", items=hosts, per_row=min(len(hosts), MOST_IN_A_ROW),
         tone="ok" if have >= needed and not alarms else "bad",
-        state=localized("alarm {alarms}", "{alarms} 알람", alarms=alarms) if alarms else state,
+        state=localized("alarm: {alarms}", "{alarms} 알람", alarms=alarms) if alarms else state,
     )
     leader = newest.raft.leader if newest else ""
     joined = next((
@@ -148,8 +148,8 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd's members", "etcd 멤버"),
-    localized("Which members run, what is on their disks, and whether they are a majority.",
+    localized("etcd members", "etcd 멤버"),
+    localized("Which members are running, what is on their disks, and whether they form a majority.",
               "어느 멤버가 실행 중이고 디스크에 데이터가 있는지, 과반이 되는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -137,7 +137,7 @@ def _read_row(call: ClientCall) -> Bar:
     if not isinstance(call.answer, RangeResponse):
         return Bar(title=title, pins=(Pin(at=at + 0.5, label=call.error.rpartition(": ")[2], tone="bad"),))
     found = [line for kv in call.answer.kvs if kv.mod_revision == at for line in value_lines(kv.value)[:1]]
-    label = found[0] if found else localized("answered", "응답함")
+    label = found[0] if found else localized("succeeded", "성공")
     return Bar(title=title, pins=(Pin(at=at + 0.5, label=label, tone="ok"),))
 
 
@@ -186,8 +186,8 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 
 PICTURE = Picture(
-    localized("etcd's revisions", "etcd의 리비전"),
-    localized("Versions of keys on a line, with compaction, snapshots and restores, and the size of the database.",
+    localized("etcd revisions", "etcd의 리비전"),
+    localized("A timeline of key versions, compactions, snapshots and restores, along with the database size.",
               "키의 버전을 압축, 스냅샷, 복원과 함께 한 줄에 놓고, 데이터베이스 크기를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -13,7 +13,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     files = [file for file in backup_files(run, asked) if not file.contents.is_archive]
     if not files:
         raise NothingToDraw(localized(
-            "There is no snapshot. Type etcdctl snapshot save /var/backups/etcd.db on a host of etcd.",
+            "There is no snapshot. Type etcdctl snapshot save /var/backups/etcd.db on an etcd host.",
             "스냅샷이 없습니다. etcd 호스트에서 etcdctl snapshot save /var/backups/etcd.db를 입력하세요.",
         ))
     files.sort(key=lambda file: (not file.contents.last, run.kernel.hosts[file.host].disk.changed_ns(file.path)))
@@ -67,7 +67,7 @@ def file_box(file: BackupFile, *, sums: bool = False) -> Box:
 
 
 PICTURE = Picture(
-    localized("etcd's snapshots", "etcd의 스냅샷"),
+    localized("etcd snapshots", "etcd의 스냅샷"),
     localized("Snapshot files, their copies, and whether their checksums match.",
               "스냅샷 파일과 복사본, 체크섬이 맞는지를 보여 줍니다."),
     _draw,

@@ -24,7 +24,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     ][-MOST_TRANSACTIONS:]
     if not found:
         raise NothingToDraw(localized(
-            "There has been no transaction lately. Create or change an object.",
+            "There are no recent transactions. Create or change an object.",
             "최근에 실행된 트랜잭션이 없습니다. 오브젝트를 만들거나 수정하세요.",
         ))
     ended = "requests" not in asked.all("part")
@@ -97,8 +97,8 @@ def _key(run: PictureRun, key: bytes, *, ended: bool) -> Box:
 
 
 PICTURE = Picture(
-    localized("etcd's transactions", "etcd의 트랜잭션"),
-    localized("The conditions of the last transactions, and which keys they wrote.",
+    localized("etcd transactions", "etcd의 트랜잭션"),
+    localized("The latest transactions, with their conditions and the keys they wrote.",
               "최근 트랜잭션의 조건과, 어떤 키를 기록했는지 보여 줍니다."),
     _draw, etcd_state.key_subjects,
 )

@@ -20,7 +20,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     opened = [each for each in dict.fromkeys(opened) if each[1] in peers]
     if not opened:
         raise NothingToDraw(localized(
-            "This machine has opened no connection. Choose another one.",
+            "This machine has not opened any connections. Choose another machine.",
             "이 머신이 연 연결이 없습니다. 다른 머신을 고르세요.",
         ))
     own = node_border(run, name, *(component_box(run, each) for each in dict.fromkeys(each for each, _, _ in opened)))
@@ -47,7 +47,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("A machine's connections", "머신의 연결"),
-    localized("To which ports the components of a machine have connections open.",
+    localized("The ports that a machine's components are connected to.",
               "머신의 컴포넌트가 어느 포트로 연결을 열어 두었는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -97,7 +97,7 @@ def _node(run: PictureRun, name: str, service: str, ready: list[str], *, with_ki
 
 PICTURE = Picture(
     localized("Endpoints", "엔드포인트"),
-    localized("The ready Pods of a Service, their addresses in its EndpointSlices, and the rules on the nodes.",
-              "서비스의 준비된 Pod, EndpointSlice에 적힌 주소, 노드마다 있는 규칙을 보여 줍니다."),
+    localized("A Service's ready Pods, their addresses in its EndpointSlices, and the rules on each node.",
+              "Service의 준비된 Pod, EndpointSlice에 적힌 주소, 노드마다 있는 규칙을 보여 줍니다."),
     _draw, services,
 )

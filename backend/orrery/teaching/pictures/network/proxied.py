@@ -27,7 +27,7 @@ def chosen_service(run: PictureRun, asked: Asked) -> str:
     if run.projections.objects.get(SERVICES, namespace, name) is None:
         raise NothingToDraw(localized(
             "There is no such Service. Create one with kubectl expose.",
-            "서비스가 없습니다. kubectl expose로 만드세요.",
+            "Service가 없습니다. kubectl expose로 만드세요.",
         ))
     return found
 

@@ -62,8 +62,8 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     name, rules = next((each for each in found if each[1] is not None), ("", None))
     if rules is None:
         raise NothingToDraw(localized(
-            "No node has rules for this Service yet. Check that kube-proxy runs.",
-            "아직 이 서비스의 규칙이 있는 노드가 없습니다. kube-proxy가 실행 중인지 확인하세요.",
+            "No node has rules for this Service yet. Check that kube-proxy is running.",
+            "아직 이 Service의 규칙이 있는 노드가 없습니다. kube-proxy가 실행 중인지 확인하세요.",
         ))
     config = run.cluster.pods.nodes[name].netfilter.config
     proxy = component_box(run, f"{name}/kube-proxy", tone="pink")
@@ -122,7 +122,7 @@ def _chain(node: _Node, pods: list[Box]) -> tuple[list[Box | Border], list[Arrow
     for jump, pod in zip(node.jumps, pods, strict=True):
         went = [event for event in node.routed if event.endpoint == str(jump.endpoint)]
         kept, left = sum(event.kept for event in went), round(1 / jump.probability)
-        chance = localized("with chance 1/{left}", "확률 1/{left}", left=left)
+        chance = localized("probability 1/{left}", "확률 1/{left}", left=left)
         title = chance if left > 1 else localized("all the rest", "나머지 전부")
         rule = f"rule:{node.name}/{jump.chain}"
         rules.append(Box(id=rule, title=title, tone="pink", share=jump.probability))
@@ -169,8 +169,8 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 
 PICTURE = Picture(
-    localized("Rules of a Service", "서비스의 규칙"),
-    localized("How the rules that kube-proxy has written on a node choose a Pod for each connection.",
+    localized("Service rules", "Service의 규칙"),
+    localized("How kube-proxy's rules on a node choose a Pod for each connection.",
               "kube-proxy가 노드에 쓴 규칙이 연결마다 Pod를 어떻게 고르는지 보여 줍니다."),
     _draw, services, _is_removed,
 )

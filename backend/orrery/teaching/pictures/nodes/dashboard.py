@@ -20,7 +20,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
              if asked.one("page") in ("", str(each.id))]
     if not pages:
         raise NothingToDraw(localized(
-            "Nobody has opened a page of the dashboard. Play the scene on the dashboard, which installs it.",
+            "No dashboard page has been opened. Play the dashboard scene to install the dashboard.",
             "대시보드 페이지를 연 적이 없습니다. 대시보드 장면을 재생하면 설치됩니다.",
         ))
     page, title = pages[-1], shared_words.DASHBOARD
@@ -52,7 +52,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     shared_words.DASHBOARD,
-    localized("How the dashboard made a page from an answer of the API server.",
+    localized("How the dashboard built a page from an API server response.",
               "대시보드가 API 서버의 응답으로 페이지를 만든 과정을 보여 줍니다."),
     _draw, _subjects,
 )

@@ -63,7 +63,7 @@ def _image(pod: Pod, key: str, title: str, pull: ImagePulled | None, since_ns: i
     is_new = pull.time_ns >= since_ns
     return Border(
         id=key, title=title, tone="orange" if is_new else "ok",
-        state="" if is_new else localized("already here", "이미 있음"),
+        state="" if is_new else localized("cached", "이미 있음"),
         items=tuple(
             Box(id=f"{key}/{digest}", symbol="layers", tone="orange" if is_new and fetched else "plain",
                 title=localized("Layer {size}", "레이어 {size}", size=amount_text(MEMORY, size)))
@@ -74,7 +74,7 @@ def _image(pod: Pod, key: str, title: str, pull: ImagePulled | None, since_ns: i
 
 PICTURE = Picture(
     shared_words.IMAGES,
-    localized("A Pod's image with its layers on the node, and how it got there.",
+    localized("A Pod's image, its layers on the node, and how they got there.",
               "Pod의 이미지와 노드에 있는 레이어, 그리고 이미지를 받아 온 과정을 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -205,7 +205,7 @@ def _job(run: PictureRun, job: str, since_ns: int) -> Figure:
             label=localized("notified", "통보") if each.status == "firing" else shared_words.RESOLVED)
         for each in recent.of(AlertsNotified, since_ns)[-MOST_MARKS:]
     )
-    title = localized("Targets that answer: {job}", "응답하는 대상: {job}", job=shortened(job, 24))
+    title = localized("Responding targets: {job}", "응답하는 대상: {job}", job=shortened(job, 24))
     return figure(Panel(title=title, body=Plot(
         curves=(Curve(name=name, points=shown, steps=True),), start=start, end=end, high=count * 1.15,
         periods=periods, moments=moments, ticks=time_ticks(start, end),
@@ -224,7 +224,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Metrics", "메트릭"),
-    localized("A Pod's use, an autoscaler's decisions, or Prometheus' targets and alerts over time.",
+    localized("Pod resource usage, autoscaler decisions, or Prometheus targets and alerts over time.",
               "Pod의 사용량, 오토스케일러의 결정, Prometheus의 대상과 알림을 시간에 따라 보여 줍니다."),
     _draw, _subjects,
 )

@@ -35,7 +35,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _not_installed() -> NothingToDraw:
     return NothingToDraw(localized(
-        "Nothing collects metrics here. Play the scene on monitoring or on autoscaling, which installs an add-on.",
+        "No add-on is collecting metrics. Play the monitoring or autoscaling scene to install one.",
         "메트릭을 수집하는 애드온이 없습니다. 모니터링이나 오토스케일링 장면을 재생하면 설치됩니다.",
     ))
 
@@ -145,7 +145,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Monitoring", "모니터링"),
-    localized("The way of metrics: to Prometheus, its alerts and their receiver, or to an autoscaler.",
+    localized("How metrics reach Prometheus or an autoscaler, and how alerts reach their receiver.",
               "메트릭이 Prometheus와 알림, 수신자까지, 또는 오토스케일러까지 가는 경로를 보여 줍니다."),
     _draw, _subjects,
 )

@@ -26,7 +26,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     found = [each for each in _requests(run) if asked.one("request") in ("", str(each.id))]
     if not found:
         raise NothingToDraw(localized(
-            "Nobody has connected to a Pod lately. Type kubectl exec or kubectl logs in the terminal.",
+            "No one has connected to a Pod recently. Type kubectl exec or kubectl logs in the terminal.",
             "최근 Pod에 연결한 적이 없습니다. 터미널에서 kubectl exec나 kubectl logs를 입력하세요.",
         ))
     request = found[-1]
@@ -91,7 +91,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("exec and logs", "exec와 logs"),
-    localized("The way from kubectl to a command in a container, or to its log.",
+    localized("How kubectl runs a command in a container or reads its log.",
               "kubectl에서 컨테이너 안의 명령이나 로그까지 가는 경로를 보여 줍니다."),
     _draw, _subjects,
 )

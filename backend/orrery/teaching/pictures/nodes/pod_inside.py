@@ -37,7 +37,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
 
 def _not_started() -> NothingToDraw:
     return NothingToDraw(localized(
-        "This Pod has not started lately. Wait until it starts, or choose a newer one.",
+        "This Pod has not started recently. Wait for it to start, or choose a newer one.",
         "최근에 시작된 Pod가 아닙니다. 시작될 때까지 기다리거나 더 새로운 Pod를 고르세요.",
     ))
 
@@ -88,7 +88,7 @@ def _files(run: PictureRun, pods: list[Pod]) -> Graph:
         ))
         arrows.append(Arrow(
             source=container.id, target=places[-1].id, tone="ok" if writable else "bad", refused=not writable,
-            label=localized("may write", "쓰기 가능") if writable else _READ_ONLY,
+            label=localized("writable", "쓰기 가능") if writable else _READ_ONLY,
         ))
     return Graph(columns=((container,), tuple(places)), arrows=tuple(arrows))
 
@@ -174,7 +174,7 @@ def _kernels(run: PictureRun, pods: list[Pod]) -> Graph:
 ASPECTS: dict[str, tuple[str, Callable[[PictureRun, list[Pod]], Graph]]] = {
     "pod": (localized("sandbox", "샌드박스"), _sandbox),
     "files": (localized("files", "파일"), _files),
-    "rights": (localized("rights", "권한"), _rights),
+    "rights": (localized("privileges", "권한"), _rights),
     "handler": (localized("handler", "핸들러"), _handlers),
     "kernel": (shared_words.KERNEL, _kernels),
 }
@@ -188,7 +188,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Inside a Pod", "Pod 내부"),
-    localized("A Pod's sandbox and containers, where they may write, their rights, and the kernel that they use.",
+    localized("A Pod's sandbox and containers, with their writable paths, their privileges and the kernel they use.",
               "Pod의 샌드박스와 컨테이너, 쓸 수 있는 경로, 권한, 사용하는 커널을 보여 줍니다."),
     _draw, _subjects,
 )

@@ -47,7 +47,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     sandboxes = [event for event in recent.of(SandboxChanged) if event.uid == uid]
     if not changes and not sandboxes:
         raise NothingToDraw(localized(
-            "Nothing has happened to this Pod on its node lately. Choose a newer one, or run a Deployment.",
+            "This Pod has had no recent activity on its node. Choose a newer one or run a Deployment.",
             "최근 노드에서 이 Pod에 일어난 일이 없습니다. 더 새로운 Pod를 고르거나 Deployment를 실행하세요.",
         ))
     low = max(seconds(min(event.time_ns for event in (*sandboxes, *changes))), now - seconds(LONGEST_NS))
@@ -118,7 +118,7 @@ def _back_off_rows(pod: Pod, name: str, lives: list[Life], now: float) -> Iterat
     if is_waiting and lives and lives[-1][2] is not None:
         waits.append(Stretch(start=lives[-1][1], end=now, label=BACK_OFF, tone="wait", hollow=True))
     if waits:
-        yield Bar(title=localized("Waits", "대기"), kind="kubelet", stretches=tuple(waits))
+        yield Bar(title=localized("Back-off", "대기"), kind="kubelet", stretches=tuple(waits))
 
 
 def _ending(ended: ContainerChanged) -> str:
@@ -180,8 +180,8 @@ def _service_rows(run: PictureRun, pod: Pod, low: float, now: float) -> Iterator
 
 
 PICTURE = Picture(
-    localized("A Pod's time line", "Pod 타임라인"),
-    localized("When a Pod's containers ran, what its probes said, and when its Services sent it traffic.",
+    localized("Pod timeline", "Pod 타임라인"),
+    localized("When a Pod's containers ran, when its probes passed or failed, and when it received Service traffic.",
               "Pod의 컨테이너가 언제 실행되었고, 프로브 결과가 어땠고, Service가 언제 트래픽을 보냈는지 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

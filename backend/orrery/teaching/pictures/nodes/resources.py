@@ -168,7 +168,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Resources", "리소스"),
-    localized("Requests, limits and use of CPU and memory on a node, with throttling, OOM kills and evictions.",
+    localized("CPU and memory requests, limits and usage on a node, including throttling, OOM kills and evictions.",
               "노드의 CPU와 메모리 요청, 제한, 사용량을 스로틀링, OOM 종료, 축출과 함께 보여 줍니다."),
     _draw, _subjects,
 )

@@ -42,7 +42,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     }
     if not calls:
         raise NothingToDraw(localized(
-            "The kubelet has made no call for this Pod lately. Run a Deployment, and choose one of its Pods.",
+            "The kubelet has made no recent calls for this Pod. Run a Deployment and choose one of its Pods.",
             "최근 kubelet이 이 Pod 때문에 호출한 것이 없습니다. Deployment를 실행하고 그 Pod를 고르세요.",
         ))
     node = effects[0].source.partition("/")[0]
@@ -113,7 +113,7 @@ def _call_behind(run: PictureRun, effect: TraceEvent) -> MessageSent | None:
 
 PICTURE = Picture(
     localized("Calls to the runtime", "런타임 호출"),
-    localized("What the kubelet asked of the container runtime to start or stop a Pod.",
+    localized("The calls that the kubelet made to the container runtime to start or stop a Pod.",
               "Pod를 시작하거나 중지하려고 kubelet이 컨테이너 런타임에 보낸 호출을 보여 줍니다."),
     _draw, lambda run: [(f"pod:{uid}", title) for uid, title in offered_pods(run)],
 )

@@ -121,7 +121,7 @@ def _totals(decision: SchedulingDecision, nodes: list[NodeVerdict]) -> Bars:
         wins = node.node == decision.selected
         result = str(node.total)
         if wins and decision.ties > 1:
-            result = localized("{total} wins by lot", "{total} 무작위 선택", total=result)
+            result = localized("{total} random pick", "{total} 무작위 선택", total=result)
         elif wins:
             result = localized("{total} wins", "{total} 선택", total=result)
         rows.append(Bar(title=shortened(node.node, 24), stretches=tuple(stretches), address=f"host:{node.node}",
@@ -137,7 +137,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Scheduling decision", "스케줄링 결정"),
-    localized("The filters that refused nodes for a Pod, and the scores that chose among the others.",
+    localized("The filters that ruled out nodes for a Pod, and the scores of the remaining nodes.",
               "어느 필터가 노드를 제외했고, 남은 노드 중 어느 노드가 점수로 선택되었는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -78,7 +78,8 @@ class _Placement:
         nodes, left_out = self._nodes()
         if not nodes:
             raise NothingToDraw(localized(
-                "The cluster has no nodes for Pods. Add a worker.", "Pod를 실행할 노드가 없습니다. 워커를 추가하세요."
+                "The cluster has no nodes that can run Pods. Add a worker.",
+                "Pod를 실행할 노드가 없습니다. 워커를 추가하세요.",
             ))
         borders = {name_of(node): self._node(node) for node in nodes}
         graph = Graph(columns=placing.around(self._queue(), self._zones(borders)), arrows=tuple(self._arrows(borders)))
@@ -152,9 +153,9 @@ class _Placement:
             yield Box(id=f"cordon:{name}", title=CORDONED, symbol="lock", tone="orange",
                       round=True)
         elif self._was_cordoned(name):
-            yield Box(id=f"cordon:{name}", title=localized("open again", "다시 열림"), tone="ok", round=True)
+            yield Box(id=f"cordon:{name}", title=localized("uncordoned", "cordon 해제"), tone="ok", round=True)
             if all(node_name_of(pod) != name for pod in self.pods):
-                yield Box(id=f"empty:{name}", title=localized("has no Pods", "Pod가 없음"), missing=True)
+                yield Box(id=f"empty:{name}", title=localized("no Pods", "Pod가 없음"), missing=True)
         for taint in dig(node, "spec", "taints") or ():
             if taint["key"] != f"{BUILT_IN_TAINTS}unschedulable":
                 yield Box(
@@ -291,7 +292,7 @@ def _is_removed(run: PictureRun, box_id: str) -> bool:
 
 PICTURE = Picture(
     localized("Placement", "Pod 배치"),
-    localized("Zones and nodes with their Pods, and why a waiting Pod fits on none.",
+    localized("The Pods in each zone and on each node, and why a waiting Pod cannot be scheduled.",
               "존과 노드에 배치된 Pod, 그리고 대기 중인 Pod가 배치되지 못한 이유를 보여 줍니다."),
     _draw, _subjects, _is_removed,
 )

@@ -55,7 +55,7 @@ def mount_panels(run: PictureRun, pod: Object, claim: Stored, volume: Stored) ->
     if driver:
         arrows.append(Arrow(
             source=kubelet.id, target=mounter.id, tone="orange" if is_mounted else "wait", dashed=not is_mounted,
-            label="" if is_mounted else localized("waits", "대기 중"),
+            label="" if is_mounted else localized("waiting", "대기 중"),
         ))
     yield Graph(columns=((kubelet,), (mounter,), chain) if driver else ((kubelet,), chain), arrows=tuple(arrows))
     if failure is not None:

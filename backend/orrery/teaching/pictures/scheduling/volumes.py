@@ -85,7 +85,10 @@ def _binding(run: PictureRun, claim: Stored, volume: Stored | None, pods: list[O
         middle.append(_class_box(run, class_of(claim.document), "volumeBindingMode"))
         arrows.append(Arrow(source="claim", target="class"))
         if volume is not None and class_of(volume.document) == class_of(claim.document):
-            arrows.append(Arrow(source="class", target="volume", tone="orange", label=localized("provides", "제공")))
+            arrows.append(Arrow(source="class", target="volume", tone="orange", label=localized(
+                "provisions",
+                "프로비저닝",
+            )))
     right: Box | Border = Box(id="volume", title=localized("No volume yet", "아직 볼륨 없음"), symbol="disk",
                               tone="unknown", missing=True)
     if volume is not None:
@@ -99,7 +102,7 @@ def _use(run: PictureRun, pod: Object) -> Arrow:
     decision = None if node_name_of(pod) else placing.last_decision(run, uid_of(pod))
     if decision is not None and _CONFLICT in decision.message:
         return Arrow(source=f"pod:{uid_of(pod)}", target="volume", tone="bad", refused=True,
-                     label=localized("out of reach", "접근 불가"))
+                     label=localized("unreachable", "접근 불가"))
     return Arrow(source=f"pod:{uid_of(pod)}", target="claim", tone="blue", label=shared_words.USES)
 
 
@@ -150,7 +153,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Volumes", "볼륨"),
-    localized("A claim with its Pods, its class and its volume, their zones, and how far the volume is mounted.",
+    localized("A claim's Pods, StorageClass and volume, with their zones and the progress of the mount.",
               "클레임과 그 Pod, 클래스, 볼륨, 각각의 존, 그리고 마운트가 어디까지 되었는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -75,7 +75,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     requests = [each for each in judged_requests(run, asked, _of_rbac) if _of_rbac(each.event)]
     if not requests:
         raise NothingToDraw(localized(
-            "RBAC has not decided about this request. Choose another one.",
+            "RBAC did not evaluate this request. Choose another one.",
             "RBAC가 판정한 요청이 아닙니다. 다른 요청을 고르세요.",
         ))
     paths = _Paths()
@@ -115,7 +115,7 @@ def _add_path(paths: _Paths, request: JudgedRequest) -> None:
             title=f"{shortened(action.verb, LONGEST)} {_target(action)}",
             missing=True,
             tone="unknown" if granted else "bad",
-            state=localized("changed since", "그 뒤 바뀜") if granted else _MISSING,
+            state=localized("since changed", "그 뒤 바뀜") if granted else _MISSING,
         )
     )
     role = paths.add(2, _role(binding, box))
@@ -141,7 +141,7 @@ def _add_escalation(paths: _Paths, request: JudgedRequest) -> None:
         return
     rule = Box(
         id="lacking", kind=_RULE, title=_named(lacking[1]), chips=(Line(text=_verb(lacking[2])),), tone="bad",
-        state=localized("{user} does not have it", "{user}에게 없는 권한", user=shortened(event.user, LONGEST)),
+        state=localized("not granted to {user}", "{user}에게 없는 권한", user=shortened(event.user, LONGEST)),
     )
     kind, name = dig(sent, "roleRef", "kind"), dig(sent, "roleRef", "name")
     target = paths.add(2, _role(_Binding(event.namespace, "", str(kind), str(name)), rule) if name else rule)
@@ -238,7 +238,7 @@ def _result(request: JudgedRequest, action: RequestedAction) -> Box:
 
 PICTURE = Picture(
     localized("Access", "접근 권한"),
-    localized("The binding, role and rule that allowed a request, or the link that is missing.",
+    localized("The binding, role and rule that allowed a request, or the missing link in that chain.",
               "요청을 허용한 바인딩, Role, 규칙을 보여 줍니다. 거부되었다면 빠진 것을 보여 줍니다."),
     _draw, request_subjects(_of_rbac),
 )

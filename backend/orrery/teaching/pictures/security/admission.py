@@ -47,7 +47,7 @@ _PLUGINS = {
     ),
     "violates PodSecurity": ("PodSecurity", ""),
     "usage per (Container|Pod)": ("LimitRanger", ""),
-    "error looking up service account": ("ServiceAccount", localized("no such account", "없는 어카운트")),
+    "error looking up service account": ("ServiceAccount", localized("no such account", "ServiceAccount 없음")),
     "because it is being terminated": (
         "NamespaceLifecycle",
         localized("namespace is being deleted", "네임스페이스 삭제 중"),
@@ -291,7 +291,7 @@ def _policy(run: PictureRun, name: str, policy: Mapping[str, Any]) -> Graph:
 
 PICTURE = Picture(
     shared_words.ADMISSION,
-    localized("What admission changed in an object, and which plugin, webhook or policy refused it.",
+    localized("How admission modified an object, or which plugin, webhook or policy rejected it.",
               "승인 단계가 오브젝트에서 바꾼 것과, 거부한 플러그인, 웹훅, 정책을 보여 줍니다."),
     _draw, request_subjects(_was_admitted),
 )

@@ -34,7 +34,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
             by_user.setdefault(user, Counter())[f"{each.verb} {each.subresource}".strip()] += 1
     if not by_user:
         raise NothingToDraw(localized(
-            "No such write has been logged lately. Create or change an object.",
+            "No matching write has been logged recently. Create or change an object.",
             "최근에 기록된 쓰기가 없습니다. 오브젝트를 만들거나 수정하세요.",
         ))
     shown = dict(list(by_user.items())[-MOST_USERS:])
@@ -58,7 +58,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Writes in the audit log", "감사 로그의 쓰기"),
-    localized("Who has changed objects of one kind, and how.",
+    localized("Who changed objects of a given kind, and how.",
               "한 종류의 오브젝트를 누가 어떻게 바꿨는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -111,7 +111,7 @@ def _witness(request: JudgedRequest) -> tuple[Box, str] | None:
         return Box(
             id="webhook", kind=shared_words.WEBHOOK, title=shortened(access.authenticator.name, 28),
             symbol="globe", tone="violet",
-        ), localized("asks whose it is", "누구의 토큰인지 질의")
+        ), localized("looks up the user", "누구의 토큰인지 질의")
     if method == "bootstrap token" and user.name:
         name = f"bootstrap-token-{user.name.rpartition(':')[2]}"
         return Box(id=name, kind="Secret", title=name, symbol="lock", tone="green"), localized("compares", "비교")
@@ -126,7 +126,7 @@ def _user(request: JudgedRequest, box_id: str) -> Box:
     user = request.proof[1]
     if not user.name:
         return Box(
-            id=box_id, title=localized("nobody", "사용자 없음"), symbol="person", tone="bad", missing=True,
+            id=box_id, title=localized("no user", "사용자 없음"), symbol="person", tone="bad", missing=True,
             state=status_of(request.code) if request.code else "",
         )
     groups = tuple(Line(text=shortened(group, 24)) for group in _groups(request)[:1])
@@ -135,7 +135,7 @@ def _user(request: JudgedRequest, box_id: str) -> Box:
 
 PICTURE = Picture(
     shared_words.AUTHENTICATION,
-    localized("The credential of a request, what it is checked with, and the user that it proves.",
+    localized("A request's credentials, how they are verified, and the user they identify.",
               "요청의 자격 증명을 무엇으로 확인하고 어느 사용자로 인정하는지 보여 줍니다."),
     _draw, request_subjects(),
 )

@@ -24,7 +24,7 @@ MOST_ACROSS = 2  # more authorizers stand one below the other
 _ALLOWED = re.compile(r"allowed by (\w+)(?:: (.*?))?(?: \(no opinion: [^)]*\))?", re.DOTALL)
 _POLICY_FIELD = re.compile(r'"(?:user|group|resource|nonResourcePath)": "([^"]+)"|"(readonly)": true')
 _SYMBOLS: dict[str, Symbol] = {NODE: "node", RBAC: "shield", ABAC: "file", WEBHOOK: "globe"}
-_NOTHING_FOUND = {RBAC: localized("no rule", "규칙 없음"), ABAC: localized("no line", "맞는 줄 없음")}
+_NOTHING_FOUND = {RBAC: localized("no rule", "규칙 없음"), ABAC: localized("no match", "맞는 줄 없음")}
 
 
 def was_authorized(event: RequestAuthorized) -> bool:
@@ -89,7 +89,7 @@ def _passing(box: Box, request: JudgedRequest, reason: str) -> Box:
 
 PICTURE = Picture(
     localized("Authorizers", "권한 부여 순서"),
-    localized("The authorizers that an API server asks in turn, and what each said about a request.",
+    localized("The authorizers that an API server consults in turn, and each one's verdict on a request.",
               "API 서버가 차례로 묻는 권한 부여 방식과, 각각이 요청에 내린 판정을 보여 줍니다."),
     _draw, request_subjects(was_authorized),
 )

@@ -43,7 +43,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     files = _files(run, host)
     if not files:
         raise NothingToDraw(localized(
-            "This host has no certificates of the control plane. Choose another one.",
+            "This host has no control plane certificates. Choose another host.",
             "이 호스트에는 컨트롤 플레인 인증서가 없습니다. 다른 호스트를 고르세요.",
         ))
     return figure(_validity(run, files) if asked.one("host") else _tree(run, files, asked.all("authority")))
@@ -125,7 +125,7 @@ def _of_kubelets(run: PictureRun, nodes: list[str]) -> Bars:
     events = [(node, event) for node in nodes for event in loaded.get(node, [])[-2:]]
     if not events:
         raise NothingToDraw(localized(
-            "This kubelet has no client certificate. Choose another one.",
+            "This kubelet has no client certificate. Choose another kubelet.",
             "이 kubelet에는 클라이언트 인증서가 없습니다. 다른 것을 고르세요.",
         ))
     low_ns = min(event.time_ns for _, event in events)
@@ -209,7 +209,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Certificates", "인증서"),
-    localized("Which authority signed which certificate. Choose a host for how long each is valid.",
+    localized("Which authority signed each certificate. Choose a host to see how long its certificates are valid.",
               "어느 인증 기관이 어느 인증서에 서명했는지 보여 줍니다. 호스트를 고르면 유효 기간이 나옵니다."),
     _draw, _subjects,
 )

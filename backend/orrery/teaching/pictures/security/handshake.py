@@ -49,7 +49,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     events = [known[name] for name in wanted if name in known] if wanted else _recent(run, asked.since_ns)[-1:]
     if not events:
         raise NothingToDraw(localized(
-            "There is no such handshake. Restart a component, or type a kubectl command.",
+            "There is no such handshake. Restart a component or type a kubectl command.",
             "그런 핸드셰이크가 없습니다. 컴포넌트를 다시 시작하거나 kubectl 명령을 입력하세요.",
         ))
     first = events[0]

@@ -121,14 +121,14 @@ def judged_requests(run: PictureRun, asked: Asked, fits: Filter = bool) -> list[
     if asked.all("request") and not events:
         raise NothingToDraw(
             localized(
-                "This request is no longer kept. Choose another one.",
+                "This request is no longer available. Choose another one.",
                 "이 요청은 더 이상 남아 있지 않습니다. 다른 요청을 고르세요.",
             )
         )
     events = events or _newest_first(run, fits, asked.since_ns)[:1]
     if not events:
         raise NothingToDraw(localized(
-            "Nobody has sent such a request lately. Run a Deployment, or type a kubectl command.",
+            "No matching request has been sent recently. Run a Deployment or type a kubectl command.",
             "최근에 받은 요청이 없습니다. Deployment를 실행하거나 kubectl 명령을 입력하세요.",
         ))
     codes = {answer.call: answer.code for answer in run.projections.recent.of(RequestAudited)}

@@ -49,7 +49,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     servers = _servers(run)
     if not servers:
         raise NothingToDraw(
-            localized("No API server runs. Restart one.", "실행 중인 API 서버가 없습니다. 다시 시작하세요.")
+            localized("No API server is running. Restart one.", "실행 중인 API 서버가 없습니다. 다시 시작하세요.")
         )
     users, recent = asked.all("user")[:MOST_USERS], run.projections.recent
     busy = Counter(event.source for event in recent.of(RequestQueued, asked.since_ns))
@@ -96,10 +96,10 @@ def _ways(requests: dict[str, _Requests], levels: dict[str, PriorityLevel]) -> G
         level = levels[found.level]
         sender = user_box(user, kind="")
         queue = Box(
-            id=f"queues {user}", title=localized("Its queues", "자기 대기열"), chips=_chips(found.waiting, "wait"),
+            id=f"queues {user}", title=localized("Its queues", "자기 큐"), chips=_chips(found.waiting, "wait"),
             tone="wait" if found.waiting else "plain", state="" if found.waiting else shared_words.EMPTY,
         ) if level.queues else Box(
-            id=f"queues {user}", title=localized("No queue", "대기열 없음"), missing=True,
+            id=f"queues {user}", title=localized("No queue", "큐 없음"), missing=True,
             tone="bad" if found.rejected else "unknown", state=f"429 ×{found.rejected}" if found.rejected else "",
         )
         seats[level.name] = Box(
@@ -131,7 +131,7 @@ def _stacked(*parts: tuple[int, str, Tone]) -> tuple[Stretch, ...]:
 def _outcomes(requests: dict[str, _Requests]) -> Bars:
     rows = tuple(
         Bar(title=user_box(user).title, stretches=_stacked(
-            (found.answered, localized("{count} answered", "{count}개 응답", count=found.answered), "ok"),
+            (found.answered, localized("{count} served", "{count}개 응답", count=found.answered), "ok"),
             (found.waiting, shared_words.WAITING.filled({"count": found.waiting}), "wait"),
             (found.rejected, localized("{count} rejected", "{count}개 거부", count=found.rejected), "bad"),
         ))
@@ -170,7 +170,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Priority levels", "우선순위 레벨"),
-    localized("The seats and queues with which an API server shares its time between clients.",
-              "API 서버가 클라이언트들에게 처리 능력을 나누는 자리와 대기열을 보여 줍니다."),
+    localized("The seats and queues that an API server uses to share its capacity among clients.",
+              "API 서버가 클라이언트들에게 처리 능력을 나누는 자리와 큐를 보여 줍니다."),
     _draw, _subjects,
 )

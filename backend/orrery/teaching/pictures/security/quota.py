@@ -41,7 +41,7 @@ def _draw(run: PictureRun, asked: Asked) -> Figure:
     bars = Panel(
         body=Bars(rows=rows, high=min(high, 3), rules=tuple(rules)),
         title=localized(
-            "Quota of the namespace {name}", "{name} 네임스페이스의 쿼터", name=shortened(quota.namespace, 32)
+            "Quota for namespace {name}", "{name} 네임스페이스의 쿼터", name=shortened(quota.namespace, 32)
         ),
     )
     owners = [each for each in run.projections.objects.all_of(DEPLOYMENTS) if each.namespace == quota.namespace]
@@ -119,7 +119,7 @@ def _deployment(stored: Stored) -> Box:
     )
     return Box(
         id=stored.id, address=f"object:{stored.id}", kind="Deployment", title=shortened(stored.name, 24), chips=chips,
-        state=localized("{ready} of {wanted} run", "{wanted}개 중 {ready}개 실행", ready=ready, wanted=wanted),
+        state=localized("{ready} of {wanted} running", "{wanted}개 중 {ready}개 실행", ready=ready, wanted=wanted),
         tone="ok" if ready >= wanted else "wait",
     )
 
@@ -131,7 +131,7 @@ def _subjects(run: PictureRun) -> Iterator[tuple[str, str]]:
 
 PICTURE = Picture(
     localized("Quota", "쿼터"),
-    localized("How much of a ResourceQuota is used, and what did not fit.",
-              "리소스 쿼터를 얼마나 썼고 무엇이 들어가지 못했는지 보여 줍니다."),
+    localized("How much of a ResourceQuota is in use, and what was rejected for exceeding it.",
+              "ResourceQuota를 얼마나 썼고 무엇이 들어가지 못했는지 보여 줍니다."),
     _draw, _subjects,
 )

@@ -6,12 +6,13 @@ from orrery.teaching.scenes.atlas.entry import AtlasEntry
 ENTRIES = (
     AtlasEntry(
         "CONF-01", "lecture-cluster",
-        localized("The lecture's ClusterConfiguration", "강의의 ClusterConfiguration"),
+        localized("kubeadm's ClusterConfiguration", "kubeadm의 ClusterConfiguration"),
         localized(
-            "The lecture's YAML is used unchanged: external etcd, endpoint, version, subnets and audit log. "
-            "Certificate files and SANs are read and checked, but have no effect.",
-            "강의의 YAML을 한 글자도 고치지 않고 부팅합니다. 외부 etcd 셋, 엔드포인트, 버전, 서브넷, 감사 로그 경로가 "
-            "그대로 적용됩니다. 인증서 경로와 SAN은 읽고 검사할 뿐 효과는 없습니다.",
+            "The cluster starts from an unmodified kubeadm file that specifies external etcd, the endpoint, the "
+            "version, subnets, certificate SANs and the audit log. Certificate file paths are checked but have no "
+            "effect.",
+            "kubeadm 설정 파일을 수정 없이 그대로 씁니다. 외부 etcd, 엔드포인트, 버전, 서브넷, 인증서 SAN, 감사 "
+            "로그가 적용됩니다. 인증서 파일 경로는 검사만 하고 쓰지 않습니다.",
         ),
     ),
 )

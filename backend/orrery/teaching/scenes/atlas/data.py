@@ -16,18 +16,18 @@ ENTRIES = (
         "DATA-02", "etcd-store",
         localized("Hierarchical keys", "계층적 키 네임스페이스"),
         localized(
-            "Keys are flat, but named /registry/KIND/NAMESPACE/NAME, so that a prefix can be read or watched as one "
-            "range.",
-            "키는 평평하지만 /registry/종류/네임스페이스/이름으로 지어, 앞부분이 같은 범위를 한 번에 읽고 watch할 수 "
-            "있습니다.",
+            "The key space is flat, but keys follow the pattern /registry/KIND/NAMESPACE/NAME, so clients can read or "
+            "watch everything under a prefix.",
+            "키에 실제 계층은 없지만 /registry/종류/네임스페이스/이름 형식이어서, 접두사가 같은 범위를 한 번에 읽고 "
+            "watch할 수 있습니다.",
         ),
     ),
     AtlasEntry(
         "DATA-03", "etcd-store",
         localized("Versions and history", "버전 관리와 히스토리"),
         localized(
-            "Each write raises the store's revision and the key's version. Past revisions can be read until they are "
-            "compacted.",
+            "Each write increments the store's revision and the key's version. Past revisions remain readable until "
+            "they are compacted.",
             "쓸 때마다 저장소 전체의 리비전이 하나 오르고 키의 버전도 오릅니다. 압축되기 전까지는 지난 리비전의 값을 "
             "읽을 수 있습니다.",
         ),
@@ -36,16 +36,16 @@ ENTRIES = (
         "DATA-04", "lease-expiry",
         localized("TTL (leases)", "TTL (리스)"),
         localized(
-            "A key under a lease is deleted when nobody renews the lease.",
-            "키를 리스에 걸어 두면, 갱신이 끊겨 리스가 다할 때 키도 함께 지워집니다.",
+            "A key attached to a lease is deleted if the lease is not renewed in time.",
+            "키를 리스에 걸어 두면, 갱신이 끊겨 리스가 만료될 때 키도 함께 지워집니다.",
         ),
     ),
     AtlasEntry(
         "DATA-05", "atomic-claim",
         localized("Transactions", "트랜잭션 처리"),
         localized(
-            "'If these keys have these revisions, write those', in one step. Every write of an API server has this "
-            "form.",
+            "A transaction checks key revisions and writes new values in one atomic step. The API server writes every "
+            "object this way.",
             "'이 키들의 리비전이 이렇다면 이것들을 쓴다'를 한 번에 처리합니다. 오브젝트를 쓰는 요청은 모두 이 "
             "형태입니다.",
         ),
@@ -54,28 +54,28 @@ ENTRIES = (
         "DATA-06", "etcd-compaction",
         localized("Compaction and defragmentation", "압축과 조각 모음"),
         localized(
-            "Compaction removes versions older than a revision. Defragmentation gives the space back. API servers "
-            "compact etcd every five minutes.",
-            "압축은 한 리비전보다 오래된 버전을 잊고, 조각 모음은 그렇게 빈 자리를 파일에서 없앱니다. API 서버는 "
-            "5분마다 압축을 시킵니다.",
+            "Compaction removes versions older than a given revision, and defragmentation frees the disk space. The "
+            "API servers compact etcd every five minutes.",
+            "압축은 지정한 리비전보다 오래된 버전을 삭제하고, 조각 모음은 그 공간을 반환합니다. API 서버는 5분마다 "
+            "etcd를 압축합니다.",
         ),
     ),
     AtlasEntry(
         "DATA-07", "etcd-backup",
         localized("Snapshots", "스냅샷 백업"),
         localized(
-            "A running member sends its whole database as it is at one moment, and keeps answering. A real etcd can "
-            "start from the file.",
-            "돌고 있는 멤버 하나가 데이터베이스 전체를 그 순간 그대로 내줍니다. 다른 요청은 기다리지 않습니다. 파일은 "
-            "진짜 etcd가 읽는 bbolt 파일입니다.",
+            "A member sends a point-in-time copy of its entire database while it continues to serve requests. You can "
+            "restore a real etcd cluster from the file.",
+            "멤버가 요청을 계속 처리하면서 한 시점의 데이터베이스 전체를 보냅니다. 이 파일로 실제 etcd도 복원할 수 "
+            "있습니다.",
         ),
     ),
     AtlasEntry(
         "DATA-08", "etcd-archive",
         localized("Incremental backup", "증분 백업"),
         localized(
-            "etcd itself saves only full snapshots. A watch that records every later revision costs only as much as "
-            "the changes.",
+            "etcd itself saves only full snapshots. To back up just the changes, use a watch to record every revision "
+            "after the snapshot.",
             "etcd가 스스로 하는 것은 전체 스냅샷뿐입니다. 스냅샷 뒤의 모든 리비전을 watch로 받아 적어 두면 바뀐 만큼만 "
             "백업합니다.",
         ),
@@ -84,7 +84,8 @@ ENTRIES = (
         "DATA-09", "etcd-point-in-time",
         localized("Point-in-time recovery", "특정 시점 복구"),
         localized(
-            "A snapshot plus the archive gives the state at any revision: for example just before a mistake.",
+            "With a snapshot and the change archive, you can restore any later revision, such as the one just before "
+            "a mistake.",
             "스냅샷에 기록을 원하는 리비전이나 시각까지만 이어 붙이면 그 순간의 스냅샷이 됩니다. 실수하기 직전으로 "
             "돌아갑니다.",
         ),
@@ -93,9 +94,9 @@ ENTRIES = (
         "DATA-10", "etcd-mirror",
         localized("Replication between clusters", "클러스터 간 복제"),
         localized(
-            "make-mirror copies keys and values to another etcd as they change: no revisions, no leases, and always a "
-            "little late.",
-            "make-mirror가 다른 etcd에 키와 값을 따라 씁니다. 리비전과 리스는 옮기지 않고, 복제본은 늘 조금 "
+            "make-mirror copies keys and values to another etcd cluster as they change. It does not preserve "
+            "revisions or leases, and it always lags slightly behind.",
+            "make-mirror가 다른 etcd에 키와 값을 따라 씁니다. 리비전과 리스는 옮기지 않고, 미러는 늘 조금 "
             "뒤따라갑니다.",
         ),
     ),
@@ -103,8 +104,8 @@ ENTRIES = (
         "DATA-11", "etcd-disaster",
         localized("Disaster recovery", "재해 복구"),
         localized(
-            "If a majority loses its disks, the cluster never recovers by itself. All members get new data from one "
-            "snapshot, and start a new cluster.",
+            "If a majority of members lose their disks, the cluster cannot recover on its own. You restore every "
+            "member from the same snapshot to form a new cluster.",
             "과반의 디스크를 잃으면 클러스터는 돌아오지 않습니다. 같은 스냅샷으로 모든 멤버의 데이터를 새로 만들고 새 "
             "클러스터로 시작합니다.",
         ),
@@ -113,10 +114,10 @@ ENTRIES = (
         "DATA-12", "etcd-backup",
         localized("Integrity checks", "데이터 무결성 검사"),
         localized(
-            "A snapshot with a wrong SHA-256 is rejected. If the hashes of all keys (hashkv) differ between members, "
-            "one of them has damaged data.",
-            "스냅샷 끝의 SHA-256이 맞지 않으면 복원을 거절하고, 멤버들의 키 해시(hashkv)가 서로 다르면 잃은 것이 "
-            "있다는 뜻입니다.",
+            "A snapshot is rejected if its SHA-256 checksum does not match. If members report different hashes "
+            "(hashkv) for the same revision, one of them has corrupt data.",
+            "SHA-256 체크섬이 맞지 않는 스냅샷은 거부됩니다. 같은 리비전의 해시(hashkv)가 멤버마다 다르면 어느 한쪽의 "
+            "데이터가 손상된 것입니다.",
         ),
     ),
 )

@@ -39,9 +39,9 @@ def _is_available(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="aggregated-api",
-    title=localized("An API server of your own", "직접 만든 API 서버"),
+    title=localized("Your own API server", "직접 만든 API 서버"),
     text=localized(
-        "The API server passes requests for some groups on to other servers. The metrics server works like this.",
+        "The API server forwards requests for some API groups to other servers. This is how metrics-server works.",
         "API 서버는 일부 그룹의 요청을 다른 서버로 넘깁니다. 메트릭 서버가 이렇게 동작합니다.",
     ),
     steps=(
@@ -49,12 +49,12 @@ SCENE = Scene(
         Do("run and register it", lambda run: run.actions.apply(_documents())),
         Wait("it is available", _is_available, 2 * MINUTE),
         START,
-        say("An APIService hands one group of kinds to a server that runs in a Pod.",
+        say("An APIService delegates an API group to a server running in a Pod.",
             "APIService가 API 그룹 하나를 Pod에서 실행되는 서버에 맡깁니다.",
             GROUPS),
         *_type("forecasts"),
         Expect("it answers", lambda run: "seoul" in output(run, "forecasts") and "busan" in output(run, "forecasts")),
-        say("kubectl asks the API server as always, which passes the request on to the Pod.",
+        say("kubectl calls the API server as usual, and the API server forwards the request to the Pod.",
             "kubectl은 평소처럼 API 서버에 요청하고, API 서버가 그 요청을 Pod로 넘깁니다.",
             focus.picture("api-groups", focus.last_request(resource="forecasts"), focus.step("handler"))),
         Do("delete the Pod", lambda run: run.actions.delete("pods", "default", NAME)),
@@ -63,7 +63,7 @@ SCENE = Scene(
         *_type("pods"),
         Expect("its group fails", lambda run: "ServiceUnavailable" in output(run, "forecasts")),
         Expect("others work", lambda run: "No resources found" in output(run, "pods")),
-        say("Without the Pod only its group fails. All other kinds still work.",
+        say("If the Pod goes down, only its API group fails. All other kinds still work.",
             "그 Pod가 없어지면 그 그룹만 실패합니다. 다른 종류는 그대로 동작합니다.",
             GROUPS),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

@@ -65,9 +65,9 @@ def _send_wrong(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="networking-api",
-    title=localized("Ingress and NetworkPolicy", "인그레스와 네트워크 정책"),
+    title=localized("Ingress and NetworkPolicy", "Ingress와 NetworkPolicy"),
     text=localized(
-        "Both describe traffic. Programs that are not part of Kubernetes read them and do the work.",
+        "Both objects only describe traffic. Add-ons that are not part of Kubernetes read them and do the actual work.",
         "둘 다 트래픽을 기술하는 오브젝트입니다. 실제 일은 쿠버네티스에 들어 있지 않은 프로그램이 합니다.",
     ),
     steps=(
@@ -85,8 +85,8 @@ SCENE = Scene(
             f"{dig(pod, 'status', 'podIP')}:80" in output(run, "ingress") for pod in state.pods(run, "cart"))),
         Expect("no controller gave it an address", lambda run: not dig(
             state.stored(run, INGRESSES, "shop"), "status", "loadBalancer", "ingress")),
-        say("An Ingress leads /cart to a Service. It has no address until an ingress controller is installed.",
-            "인그레스는 /cart를 서비스로 연결합니다. 인그레스 컨트롤러를 설치하기 전에는 주소가 없습니다.",
+        say("An Ingress routes /cart to a Service. It has no address until an ingress controller is installed.",
+            "Ingress는 /cart를 Service로 연결합니다. Ingress 컨트롤러를 설치하기 전에는 주소가 없습니다.",
             focus.applications(focus.object_(INGRESSES, "shop"))),
         Do("create a wrong Ingress", _send_wrong),
         Wait("422 Invalid", lambda run: api.code(run, "wrong") == 422),
@@ -100,10 +100,10 @@ SCENE = Scene(
         Wait("both calls have ended", lambda run: all(terminal.finished(run, app) for app in CALLERS)),
         Expect("only cart gets an answer", lambda run: (
             "Hello" in output(run, "cart") and "curl: (28)" in output(run, "guest"))),
-        say("A NetworkPolicy draws a border around the database, and admits only Pods labelled cart.",
-            "네트워크 정책은 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
+        say("A NetworkPolicy isolates the database and allows traffic only from Pods labelled cart.",
+            "NetworkPolicy는 데이터베이스 둘레에 경계를 만들고 cart 레이블의 Pod만 허용합니다.",
             focus.applications(focus.object_(NETWORKPOLICIES, "database"))),
-        say("The API server only stores the policy. A watch sends it to the network plugin on every node.",
+        say("The API server just stores the policy. The network plugin on each node receives it through a watch.",
             "API 서버는 정책을 저장만 합니다. watch가 이를 모든 노드의 네트워크 플러그인에 전달합니다.",
             focus.picture("watchers", focus.last_request(resource="networkpolicies", verb="create"),
                           focus.step("watch"), "watcher:kindnetd")),

@@ -34,9 +34,9 @@ def _openapi_names_groups(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="rest-api",
-    title=localized("The REST API by hand", "REST API로 직접 다루기"),
+    title=localized("Calling the REST API by hand", "REST API로 직접 다루기"),
     text=localized(
-        "One ConfigMap, handled with POST, GET, PUT, PATCH and DELETE.",
+        "We manage a ConfigMap with POST, GET, PUT, PATCH and DELETE.",
         "ConfigMap 하나를 POST, GET, PUT, PATCH, DELETE로 다룹니다.",
     ),
     steps=(
@@ -66,7 +66,7 @@ SCENE = Scene(
         Wait("it is patched", lambda run: api.code(run, "patched") == 200),
         Expect("both changes are there",
                lambda run: api.answer(run, "patched").body["data"] == {"soup": "kimchi", "rice": "white"}),
-        say("PATCH changes a part, and leaves the rest.",
+        say("PATCH changes part of the object and leaves the rest alone.",
             "PATCH는 일부만 수정하고 나머지는 그대로 둡니다.",
             MENU),
         Do("delete", lambda run: api.send(run, "deleted", "DELETE", ONE)),
@@ -74,7 +74,7 @@ SCENE = Scene(
         Do("read again", lambda run: api.send(run, "gone", "GET", ONE)),
         Wait("404 Not Found", lambda run: api.code(run, "gone") == 404),
         Expect("nothing is stored", lambda run: state.stored(run, CONFIGMAPS, "menu") is None),
-        say("DELETE removes it. Another GET gives 404 Not Found.",
+        say("DELETE removes the object. A GET now returns 404 Not Found.",
             "DELETE로 삭제합니다. 다시 GET하면 404 Not Found입니다.",
             MENU),
     ),

@@ -75,9 +75,9 @@ POLL = (
 
 SCENE = Scene(
     id="watch",
-    title=localized("A watch instead of polling", "폴링 대신 watch"),
+    title=localized("Watching instead of polling", "폴링 대신 watch"),
     text=localized(
-        "One request stays open, and changes arrive in order. Clients need not poll.",
+        "A single request stays open and delivers changes in order, so clients do not need to poll.",
         "요청 하나를 열어 두면 변경이 일어난 순서대로 옵니다. 폴링할 필요가 없습니다.",
     ),
     steps=(
@@ -97,20 +97,20 @@ SCENE = Scene(
         Do("create", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("news", headline="first"))),
         Wait("ADDED", lambda run: api.event_types(run, "watch") == ["ADDED"]),
-        say("A new object reaches the watcher at once, as one small event. The poller does not have it.",
+        say("The watcher receives a new object immediately, as one small event. The poller has not seen it yet.",
             "새 오브젝트는 작은 이벤트로 watch하는 쪽에 바로 도착합니다. 폴링하는 쪽은 아직 모릅니다.",
             CLIENTS),
         Do("forget what was heard", trace.clear),
         *POLL * 5,
         Expect("no component polled", lambda run: not _polls(run)),
-        say("The poller fetches the whole list again and again, even if nothing changes. The watch is silent.",
+        say("The poller keeps fetching the whole list even when nothing changes. The watch stays idle.",
             "폴링은 변경이 없어도 전체 목록을 계속 받아 옵니다. watch는 아무것도 보내지 않습니다.",
             CLIENTS),
         Do("change", _change),
         Wait("MODIFIED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED"]),
         Do("delete", lambda run: api.send(run, "gone", "DELETE", ONE)),
         Wait("DELETED", lambda run: api.event_types(run, "watch") == ["ADDED", "MODIFIED", "DELETED"]),
-        say("A change and a deletion arrive in order. The poller still has the deleted object.",
+        say("The watcher receives an update and a deletion in order. The poller still has the deleted object.",
             "수정과 삭제가 순서대로 도착합니다. 폴링하는 쪽에는 삭제된 오브젝트가 남아 있습니다.",
             CLIENTS),
         Expect("in the order of their revisions", _in_order),

@@ -52,16 +52,16 @@ SCENE = Scene(
     id="atomic-claim",
     title=localized("All or nothing", "전부 아니면 전무"),
     text=localized(
-        "Two Services want the same cluster IP. An etcd transaction checks and writes in one step, so only one gets "
-        "it.",
-        "두 서비스가 같은 클러스터 IP를 원합니다. etcd 트랜잭션이 확인과 쓰기를 한 번에 처리합니다.",
+        "Two Services request the same cluster IP. An etcd transaction checks and writes in one step, so only one of "
+        "them gets it.",
+        "두 Service가 같은 클러스터 IP를 원합니다. etcd 트랜잭션이 확인과 쓰기를 한 번에 처리합니다.",
     ),
     steps=(
         START,
         Do("create both at once", _race),
         Wait("both are answered", lambda run: all(_codes(run))),
-        say("Two Services want the same address. Each transaction writes its two keys only if the address is free.",
-            "두 서비스가 같은 주소를 원합니다. 각 트랜잭션은 주소가 비어 있을 때만 키 두 개를 씁니다.",
+        say("Two Services request the same address. Each transaction writes two keys, but only if the address is free.",
+            "두 Service가 같은 주소를 원합니다. 각 트랜잭션은 주소가 비어 있을 때만 키 두 개를 씁니다.",
             focus.picture("transactions", CLAIM, focus.part("requests"))),
         say("etcd checks and writes in one step. One transaction writes both keys, and the other writes nothing.",
             "etcd는 확인과 쓰기를 한 번에 처리합니다. 한쪽은 두 키를 모두 쓰고, 다른 쪽은 아무것도 쓰지 못합니다.",
@@ -71,8 +71,8 @@ SCENE = Scene(
             "spec.clusterIP" in api.answer(run, name).body.get("message", "") for name in RIVALS)),
         Expect("transactions with conditions and several writes", lambda run: _transactions(run) and all(
             len(txn.compare) >= 2 and len(txn.success) == 2 for txn in _transactions(run))),
-        say("The Service and its address begin at the same revision: one never existed without the other.",
-            "서비스와 주소는 같은 리비전에서 시작합니다. 하나만 존재한 순간은 없습니다.",
+        say("Here, both keys have the same revision. A real API server reserves the address in a separate write.",
+            "여기서는 두 키의 리비전이 같습니다. 실제 API 서버는 별도의 쓰기로 주소를 먼저 예약합니다.",
             focus.picture("revisions", lambda run: f"key:{SERVICES.key('default', _winner(run))}", CLAIM)),
         Expect("both keys in one revision", _together),
         Expect("only the winner is stored", lambda run: [

@@ -56,8 +56,8 @@ SCENE = Scene(
     id="cluster-settings",
     title=localized("The cluster's own settings", "클러스터의 설정도 etcd에"),
     text=localized(
-        "kubeadm's configuration and network policies are stored in etcd too. Storing is not enforcing.",
-        "kubeadm의 설정과 네트워크 정책도 etcd에 저장됩니다. 저장과 적용은 다른 일입니다.",
+        "etcd also stores kubeadm's configuration and network policies, but it does not enforce them.",
+        "kubeadm의 설정과 NetworkPolicy도 etcd에 저장됩니다. 저장과 적용은 다른 일입니다.",
     ),
     steps=(
         START,
@@ -70,13 +70,13 @@ SCENE = Scene(
                           "field:podSubnet", "field:dnsDomain")),
         Do("write a policy", _write),
         Wait("all members have applied it", _everywhere),
-        say("A NetworkPolicy is a key like any other. To etcd, its rules are only a value.",
+        say("A NetworkPolicy is stored under a key like any other object. To etcd, its rules are just data.",
             "NetworkPolicy도 키 하나입니다. etcd에게 그 규칙은 값일 뿐입니다.",
             focus.picture("keys", f"key:{POLICY_KEY}", "field:from", "field:policyTypes")),
         Expect("it is stored", lambda run: state.stored(run, NETWORKPOLICIES, "only-web") is not None),
         Wait("the network plugin of every worker is told", _told),
-        say("etcd enforces nothing. The network plugin kindnetd watches the policy on each node, and enforces it.",
-            "etcd는 정책을 적용하지 않습니다. 각 노드의 네트워크 플러그인 kindnetd가 watch로 받아 적용합니다.",
+        say("etcd does not enforce the policy. That is the job of kindnetd, the network plugin on each node.",
+            "etcd는 정책을 적용하지 않습니다. 적용은 각 노드의 네트워크 플러그인 kindnetd가 합니다.",
             focus.picture("key-path", f"key:{POLICY_KEY}", "watcher:kindnetd")),
     ),
 )

@@ -69,7 +69,8 @@ SCENE = Scene(
     id="etcd-archive",
     title=localized("Incremental backup", "증분 백업"),
     text=localized(
-        "We save one snapshot, and then only what changes. Together they make a full snapshot.",
+        "We save one snapshot and from then on record only the changes. Combining the two produces a new full "
+        "snapshot.",
         "스냅샷을 한 번 저장하고, 그 뒤로는 바뀐 것만 적습니다. 둘을 합치면 온전한 스냅샷이 됩니다.",
     ),
     steps=(
@@ -87,7 +88,7 @@ SCENE = Scene(
         Wait("all of it is archived", _archived),
         Expect("the hash chain of the records is complete", lambda run: not _archive(run).torn),
         Expect("a record is small", _small),
-        say("After that, only the changes are saved. The archive has three of them, and is much smaller.",
+        say("After that, only changes are saved. With three changes, the archive is much smaller than the snapshot.",
             "그 뒤로는 변경만 저장합니다. 세 번의 변경을 담은 기록은 스냅샷보다 훨씬 작습니다.",
             focus.picture("revisions", BACKUP, focus.object_(CONFIGMAPS, "ledger"))),
         Do("stop", lambda run: terminal.interrupt(run, "backup")),
@@ -96,7 +97,7 @@ SCENE = Scene(
         Do("build one", lambda run: _type(run, "build", f"etcd-backup build --dir {WHERE} {BUILT}")),
         Do("list", lambda run: _type(run, "list", f"etcd-backup list --dir {WHERE}")),
         Wait("they are there", lambda run: all(finished(run, note) for note in ("whole", "build", "list"))),
-        say("The snapshot and the archive together make a new full snapshot.",
+        say("Merging the archive into the snapshot produces a new full snapshot.",
             "스냅샷에 변경 기록을 합치면 새 전체 스냅샷이 됩니다.",
             focus.picture("revisions", BACKUP, f"file:cp-1:{BUILT}")),
         Expect("it tells its span", lambda run: " revisions " in output(run, "list")),

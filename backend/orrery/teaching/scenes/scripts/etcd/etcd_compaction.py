@@ -49,7 +49,7 @@ SCENE = Scene(
     id="etcd-compaction",
     title=localized("Compaction and defragmentation", "압축과 조각 모음"),
     text=localized(
-        "Old versions can be read until they are compacted. Only defragmentation makes the file smaller.",
+        "Old versions remain readable until they are compacted. The file does not shrink until it is defragmented.",
         "옛 버전은 압축하기 전까지 읽을 수 있습니다. 파일은 조각 모음을 해야 줄어듭니다.",
     ),
     steps=(
@@ -64,8 +64,8 @@ SCENE = Scene(
         Expect("the first version is still there", lambda run: '"first"' in output(run, "past")),
         Do("ask for the size", lambda run: _type(run, "full", "endpoint status -w json")),
         Wait("it answers", lambda run: finished(run, "full")),
-        say("etcd keeps every version of an object. After 24 changes, the first one can still be read.",
-            "etcd는 오브젝트의 모든 버전을 보관합니다. 24번 수정한 뒤에도 첫 버전을 읽을 수 있습니다.",
+        say("etcd keeps old versions of each object. After 24 changes, the first version is still readable.",
+            "etcd는 오브젝트의 이전 버전을 보관합니다. 24번 수정한 뒤에도 첫 버전을 읽을 수 있습니다.",
             VERSIONS),
         Do("compact", _compact),
         Wait("it is done", lambda run: finished(run, "compact"), MINUTE),
@@ -91,7 +91,7 @@ SCENE = Scene(
         Expect("the file is smaller",
                lambda run: _status(run, "small")[0] < _status(run, "freed")[0] - CHANGES * BLOB_BYTES // 2),
         Expect("Kubernetes does not notice", lambda run: state.stored(run, CONFIGMAPS, "churn") is not None),
-        say("Defragmentation gives the empty space back, one member at a time. The file of cp-1 has shrunk.",
+        say("Defragmentation frees the unused space, one member at a time. The file on cp-1 has shrunk.",
             "조각 모음은 멤버마다 따로 빈 공간을 반환합니다. cp-1의 파일이 줄었습니다.",
             SIZES),
         Do("leave", lambda run: terminal.close(run, *NOTES)),

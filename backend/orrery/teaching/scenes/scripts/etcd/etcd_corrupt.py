@@ -70,7 +70,8 @@ SCENE = Scene(
     id="etcd-corrupt",
     title=localized("When one bit flips", "비트 하나가 뒤집히면"),
     text=localized(
-        "A bit flips on one member's disk. The leader notices it by the checksums, and etcd stops taking writes.",
+        "A bit flips on one member's disk. The leader detects this by comparing checksums, and etcd stops accepting "
+        "writes.",
         "한 멤버의 디스크에서 비트 하나가 뒤집힙니다. 리더가 체크섬으로 알아채면 etcd가 쓰기를 멈춥니다.",
     ),
     config=_config,
@@ -85,7 +86,7 @@ SCENE = Scene(
         Do("write", lambda run: api.send(run, "refused", "POST", ALL, manifests.config_map("refused"))),
         Wait("it is refused", lambda run: api.code(run, "refused") >= 500, 30 * SECOND),
         Expect("in etcd's words", lambda run: "corrupt cluster" in api.answer(run, "refused").body["message"]),
-        say("The leader finds that one checksum differs. It raises the CORRUPT alarm, and writes fail.",
+        say("The leader detects a checksum mismatch and raises the CORRUPT alarm. Writes now fail.",
             "리더가 체크섬 하나가 다른 것을 발견합니다. CORRUPT 알람이 켜지고 쓰기가 실패합니다.",
             CHECKSUMS),
         *_types("remove", "etcdctl member remove ID"),
@@ -100,7 +101,7 @@ SCENE = Scene(
         *_types("compare", "etcdctl endpoint hashkv --cluster --rev=REVISION"),
         Expect("three members have one checksum",
                lambda run: len(_checksums(run)) == 3 and len({*_checksums(run)}) == 1),
-        say("A new member gets the leader's data. All checksums are equal, and writes succeed again.",
+        say("A new member receives the leader's data. All checksums match, and writes succeed again.",
             "새 멤버가 리더의 데이터를 받습니다. 체크섬이 모두 같아지고 다시 쓰기가 됩니다.",
             CHECKSUMS),
     ),

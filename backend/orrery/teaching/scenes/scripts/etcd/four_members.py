@@ -19,8 +19,9 @@ SCENE = Scene(
     id="four-members",
     title=localized("Why not four?", "왜 넷이 아닌가"),
     text=localized(
-        "A majority of four is three. Like three members they can lose only one, but every write waits for more votes.",
-        "넷의 과반은 셋입니다. 셋일 때처럼 하나만 잃을 수 있고, 기다릴 표만 더 많습니다.",
+        "With four members, a majority is three. The cluster still tolerates only one failure, but every write waits "
+        "for an extra copy.",
+        "넷의 과반은 셋입니다. 셋일 때처럼 하나만 잃을 수 있는데, 쓰기마다 한 멤버의 저장을 더 기다립니다.",
     ),
     config=four,
     steps=(
@@ -35,13 +36,13 @@ SCENE = Scene(
         Wait("another leads", leader_losses.has_new_leader, 20 * SECOND),
         Expect("three votes were needed", lambda run: set(_needed(run)) == {3}),
         Wait("a write succeeds", lambda run: api.create_config_map(run, "three-left"), MINUTE),
-        say("The leader crashes. A new one needs the votes of all three that are left.",
+        say("The leader crashes. Electing a new one takes all three remaining votes.",
             "리더가 죽습니다. 남은 셋이 모두 찬성해야 새 리더가 됩니다.",
             leader_losses.VOTES),
         Do("crash the new leader", leader_losses.crash_leader),
         Wait("a write fails", leader_losses.is_refused, 2 * MINUTE),
         Expect("there is no leader", lambda run: state.etcd_leader(run) is None),
-        say("Two of four are no majority, so writes fail. Like three members, four can lose only one.",
+        say("Two out of four is not a majority, so writes fail. Four members tolerate no more failures than three.",
             "넷 중 둘은 과반이 아니어서 쓰기가 실패합니다. 넷도 셋처럼 하나만 잃을 수 있습니다.",
             leader_losses.VOTES),
         Do("restart them", leader_losses.restart_members),

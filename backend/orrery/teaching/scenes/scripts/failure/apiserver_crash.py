@@ -52,7 +52,7 @@ SCENE = Scene(
     id="apiserver-crash",
     title=localized("When an API server crashes", "API 서버가 죽으면"),
     text=localized(
-        "API servers keep no state. When one crashes, the load balancer sends requests to the others.",
+        "API servers are stateless. When one crashes, the load balancer sends requests to the others.",
         "API 서버는 상태를 갖지 않습니다. 하나가 죽으면 로드 밸런서가 요청을 다른 서버로 보냅니다.",
     ),
     steps=(
@@ -64,13 +64,13 @@ SCENE = Scene(
         Do("look at the clock", lambda run: run.notes.update(at_ns=run.kernel.now_ns)),
         Wait("the answers have arrived", lambda run: run.kernel.now_ns > run.notes["at_ns"] + SECOND // 10),
         Expect("more than one server answered", lambda run: len(_servers(run)) >= 2),
-        say("The load balancer spreads the connections over the API servers.",
+        say("The load balancer spreads connections across the API servers.",
             "로드 밸런서가 연결을 여러 API 서버에 나눕니다.",
             SERVERS),
         Do("write through one of them", lambda run: api.send(
             run, "made", "POST", ALL, manifests.config_map("ledger", balance="100"))),
         Wait("201 Created", lambda run: api.code(run, "made") == 201),
-        say("One of them stores the ConfigMap ledger in etcd.",
+        say("One of the servers stores a ConfigMap named ledger in etcd.",
             "그중 한 서버가 ConfigMap ledger를 etcd에 저장합니다.",
             SERVERS),
         Do("crash it", _crash),
@@ -85,7 +85,7 @@ SCENE = Scene(
         Do("write", lambda run: api.send(
             run, "spent", "PATCH", ONE, {"data": {"balance": "90"}}, content_type=api.MERGE_PATCH)),
         Wait("writes go on", lambda run: api.code(run, "spent") == 200),
-        say("After three failed health checks the load balancer takes it out, and writes go on.",
+        say("After three failed health checks, the load balancer takes the server out of rotation. Writes continue.",
             "헬스 체크가 세 번 실패하면 로드 밸런서가 그 서버를 제외합니다. 쓰기는 계속됩니다.",
             SERVERS),
         Do("restart it", lambda run: run.actions.fault("restart-process", component=run.notes["server"])),

@@ -1,1 +1,1 @@
-"""The scenes of the chapter "The cluster of a Kubernetes lecture"."""
+"""The scenes of the chapter "Configuring and inspecting a cluster"."""

@@ -21,8 +21,9 @@ SCENE = Scene(
     id="ipvs",
     title=localized("kube-proxy with IPVS", "IPVS 모드의 kube-proxy"),
     text=localized(
-        "IPVS is the kernel's own load balancer. It finds a Service in one step, and knows several schedulers.",
-        "IPVS는 커널에 든 로드 밸런서입니다. 서비스를 한 번에 찾고, 스케줄러를 고를 수 있습니다.",
+        "IPVS is the Linux kernel's built-in load balancer. It finds a Service in a single lookup and supports "
+        "several balancing algorithms.",
+        "IPVS는 리눅스 커널에 내장된 로드 밸런서입니다. Service를 한 번에 찾고, 여러 분배 알고리즘을 지원합니다.",
     ),
     steps=(
         Do("make a Service, and a caller", callers.make),
@@ -31,8 +32,8 @@ SCENE = Scene(
         *callers.typing("servers", "ipvsadm -Ln"),
         Expect("it lists the Service", lambda run: (
             f"{callers.service(run)['clusterIP']}:80 rr" in terminal.output(run, "servers"))),
-        say("With IPVS, a Service is one virtual server in the kernel, with its Pods behind it.",
-            "IPVS 모드에서 서비스는 커널의 가상 서버 하나이고, 그 뒤에 Pod가 있습니다.", callers.RULES),
+        say("With IPVS, a Service is a virtual server in the kernel, with its Pods as backends.",
+            "IPVS 모드에서 Service는 커널의 가상 서버 하나이고, 그 뒤에 Pod가 있습니다.", callers.RULES),
         *callers.asking("turns", 9),
         Expect("the Pods take turns", _in_turn),
         say("Round robin leaves nothing to chance: nine requests go to the three Pods in turn.",

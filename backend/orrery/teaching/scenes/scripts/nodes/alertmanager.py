@@ -42,9 +42,9 @@ def _restart_kubelets(run: SceneRun) -> None:
 
 SCENE = Scene(
     id="alertmanager",
-    title=localized("Alertmanager notifies a pager", "Alertmanager의 호출"),
+    title=localized("Paging with Alertmanager", "Alertmanager의 호출"),
     text=localized(
-        "Prometheus decides that something is wrong. Alertmanager decides who hears of it, and how often.",
+        "Prometheus detects that something is wrong. Alertmanager decides who is notified and how often.",
         "무엇이 잘못되었는지는 Prometheus가, 누구에게 얼마나 자주 알릴지는 Alertmanager가 정합니다.",
     ),
     steps=(
@@ -68,8 +68,8 @@ SCENE = Scene(
              aside=True),
         *seconds_pass(8),
         Expect("there were two notifications", lambda run: len(trace.events(run, AlertsNotified)) == 2),
-        say("While the alerts keep firing, the pager stays quiet. The next notification says that they are resolved.",
-            "알림이 계속되는 동안에는 다시 통보하지 않습니다. 다음 통보는 해결되었다는 소식입니다.",
+        say("The pager does not keep ringing while the alerts fire. The next notification says they are resolved.",
+            "알림이 계속되어도 한동안은 다시 통보하지 않습니다. 다음 통보는 해결되었다는 소식입니다.",
             since_begin("metrics", "job:kubelet")),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),
     ),

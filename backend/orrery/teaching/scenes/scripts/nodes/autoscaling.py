@@ -67,7 +67,7 @@ SCENE = Scene(
     id="autoscaling",
     title=localized("More Pods under load", "부하에 따라 늘어나는 Pod"),
     text=localized(
-        "An autoscaler compares the CPU usage of Pods with a target, and changes their number.",
+        "An autoscaler compares the Pods' CPU usage with a target and adjusts the number of replicas.",
         "오토스케일러가 Pod의 CPU 사용량을 목표와 비교해 Pod 수를 조절합니다.",
     ),
     steps=(
@@ -80,7 +80,7 @@ SCENE = Scene(
         START,
         *_type("top"),
         Expect("it shows the Pod", lambda run: f"{NAME}-" in output(run, "top")),
-        say("metrics-server collects the usage from every kubelet. The autoscaler compares it with its target.",
+        say("metrics-server collects CPU usage from every kubelet. The autoscaler compares it with the target.",
             "metrics-server가 모든 kubelet에서 사용량을 모으고, 오토스케일러가 이를 목표와 비교합니다.",
             focus.picture("monitoring", _AUTOSCALER)),
         say("Under load, CPU usage rises far above the target, so the autoscaler adds Pods.",

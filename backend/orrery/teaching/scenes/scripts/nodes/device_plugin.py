@@ -60,7 +60,7 @@ SCENE = Scene(
             "Pod 둘이 GPU를 하나씩 요청하고, 각자 전용 GPU를 받습니다.", focus.picture("devices")),
         Do("apply a third", lambda run: run.actions.apply([_trainer(TRAINERS[2])])),
         Wait("it waits", lambda run: _is_unschedulable(run, TRAINERS[2]), MINUTE),
-        say("GPUs are not shared. None is free for a third Pod, so it waits.",
-            "GPU는 나눠 쓰지 않습니다. 남은 GPU가 없어 세 번째 Pod는 기다립니다.", focus.picture("devices")),
+        say("By default, GPUs are not shared. Both are in use, so a third Pod has to wait.",
+            "GPU는 기본적으로 나눠 쓰지 않습니다. 남은 GPU가 없어 세 번째 Pod는 기다립니다.", focus.picture("devices")),
     ),
 )

@@ -29,7 +29,8 @@ SCENE = Scene(
     id="garbage-collection",
     title=localized("When the owner is gone", "소유자가 사라지면"),
     text=localized(
-        "Delete a Deployment, and its ReplicaSets and Pods go too. The garbage collector follows ownerReferences.",
+        "When you delete a Deployment, the garbage collector follows ownerReferences and deletes its ReplicaSets and "
+        "Pods too.",
         "Deployment를 지우면 ReplicaSet이, 이어 Pod가 지워집니다. 가비지 컬렉터가 ownerReferences를 따라갑니다.",
     ),
     steps=(
@@ -45,11 +46,11 @@ SCENE = Scene(
         say("Only the Deployment is deleted. Its ReplicaSet is left without an owner.",
             "Deployment만 삭제합니다. ReplicaSet은 소유자가 없는 상태가 됩니다.", TREE),
         Wait("the ReplicaSet is gone", lambda run: not _replica_sets(run), MINUTE),
-        say("The garbage collector deletes what has lost its owner: first the ReplicaSet.",
+        say("The garbage collector deletes objects whose owner is gone, starting with the ReplicaSet.",
             "가비지 컬렉터는 소유자가 없어진 오브젝트를 삭제합니다. 먼저 ReplicaSet입니다.", TREE),
         Wait("the Pods are gone, with their containers", lambda run: not any(
             found.name.startswith("tree-") for found in run.projections.objects.all_of(PODS)), 2 * MINUTE),
-        say("Then the Pods have no owner either, and are deleted too. Nothing is left.",
+        say("That leaves the Pods without an owner, so they are deleted too. Nothing is left.",
             "그러면 Pod도 소유자가 없어져 삭제됩니다. 아무것도 남지 않습니다.", TREE),
     ),
 )

@@ -42,7 +42,8 @@ SCENE = Scene(
     id="image-pull",
     title=localized("When an image cannot be pulled", "이미지를 받을 수 없으면"),
     text=localized(
-        "A missing image leads to ErrImagePull, then ImagePullBackOff. An existing one is pulled once per node.",
+        "A missing image causes ErrImagePull, followed by ImagePullBackOff. A valid image is downloaded only once per "
+        "node.",
         "없는 이미지는 ErrImagePull, 이어 ImagePullBackOff가 됩니다. 있는 이미지는 노드에 한 번만 받습니다.",
     ),
     steps=(
@@ -63,7 +64,7 @@ SCENE = Scene(
         Expect("layers came from the registry", lambda run: trace.events(run, MessageSent, protocol="image")),
         Expect("by the image API", lambda run: _image_calls(run)[0] == "ImageStatus"
                and "PullImage" in _image_calls(run)),
-        say("An image that exists is pulled from the registry to the node, layer by layer. Then the Pod runs.",
+        say("With a valid tag, the node pulls the image from the registry layer by layer, and the Pod starts.",
             "존재하는 이미지는 레지스트리에서 노드로 레이어별로 받습니다. 그다음 Pod가 실행됩니다.",
             focus.picture("images", focus.pod("first"))),
         Do("apply a second Pod there", _apply_second),
@@ -74,7 +75,7 @@ SCENE = Scene(
                and "ImageStatus" in _image_calls(run)),
         Expect("the container runs", lambda run: dig(
             state.pods(run, "second")[0], "status", "containerStatuses", 0, "state", "running")),
-        say("A second Pod on that node uses the same layers. Nothing is pulled again.",
+        say("A second Pod on that node reuses the layers, so there is nothing to download.",
             "같은 노드의 두 번째 Pod는 이미 있는 레이어를 씁니다. 다시 받지 않습니다.",
             focus.picture("images", focus.pod("first"), focus.pod("second"))),
     ),

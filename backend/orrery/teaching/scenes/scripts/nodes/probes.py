@@ -54,10 +54,10 @@ _READINESS = focus.picture("pod-timeline", focus.pod("patient-check"), "probe:re
 
 SCENE = Scene(
     id="probes",
-    title=localized("Probes: ready? alive?", "프로브: 준비됐는가, 살아 있는가"),
+    title=localized("Readiness and liveness probes", "준비성 프로브와 활성 프로브"),
     text=localized(
         "A failed readiness probe takes the Pod out of its Service; a failed liveness probe restarts the container.",
-        "준비성 프로브가 실패하면 서비스의 엔드포인트에서 빠지고, 활성 프로브가 실패하면 컨테이너가 재시작됩니다.",
+        "준비성 프로브가 실패하면 Service의 엔드포인트에서 빠지고, 활성 프로브가 실패하면 컨테이너가 재시작됩니다.",
     ),
     steps=(
         START,
@@ -67,14 +67,14 @@ SCENE = Scene(
         Wait("now it is ready", _is_ready, MINUTE),
         Wait("it is an endpoint", lambda run: _ready_endpoints(run) == 1),
         *seconds_pass(6),
-        say("The container runs at once, but gets traffic only when its readiness probe passes.",
+        say("The container starts immediately but receives no traffic until its readiness probe passes.",
             "컨테이너는 바로 실행되지만, 준비성 프로브가 성공해야 트래픽을 받습니다.",
             _READINESS),
         Wait("it is not ready any more", lambda run: not _is_ready(run), MINUTE, aside=True),
         Wait("nor an endpoint", lambda run: _ready_endpoints(run) == 0),
         *seconds_pass(6),
         Expect("it was not restarted", lambda run: _is_running(run) and _status(run)["restartCount"] == 0),
-        say("The readiness probe fails, so the traffic stops. The container keeps running.",
+        say("The readiness probe fails, so the Pod stops receiving traffic. The container keeps running.",
             "준비성 프로브가 실패하면 트래픽이 끊깁니다. 컨테이너는 계속 실행됩니다.",
             _READINESS),
         Wait("it is restarted", lambda run: _status(run)["restartCount"] == 1, MINUTE),
@@ -83,7 +83,7 @@ SCENE = Scene(
         Wait("an Event says so", lambda run: state.events_about(run, "patient-check", "Unhealthy")),
         Wait("and it is ready again", _is_ready, MINUTE),
         *seconds_pass(8),
-        say("The liveness probe failed six times, so the kubelet killed the container and restarted it.",
+        say("After the liveness probe fails six times, the kubelet kills and restarts the container.",
             "활성 프로브가 여섯 번 실패하자 kubelet이 컨테이너를 종료하고 다시 시작했습니다.",
             focus.picture("pod-timeline", focus.pod("patient-check"), "probe:liveness")),
     ),

@@ -33,9 +33,10 @@ def _inside(aspect: str, *names: str) -> Show:
 
 SCENE = Scene(
     id="security-context",
-    title=localized("A container with fewer rights", "권한을 줄인 컨테이너"),
+    title=localized("A container with fewer privileges", "권한을 줄인 컨테이너"),
     text=localized(
-        "A read-only root file system protects a container's programs. The server needs volumes for its own files.",
+        "A read-only root file system protects a container's programs from tampering. The server then needs volumes "
+        "for the files it writes.",
         "루트 파일 시스템을 읽기 전용으로 하면 침입자가 프로그램을 바꿀 수 없습니다. 서버가 쓸 곳은 볼륨으로 줍니다.",
     ),
     steps=(
@@ -45,7 +46,7 @@ SCENE = Scene(
         Wait("it crashes", lambda run: state.pod_status(run, STRICT) in ("Error", "CrashLoopBackOff"), MINUTE),
         *_type("logs"),
         Expect("the log says why", lambda run: "Read-only file system" in output(run, "logs")),
-        say("This nginx may not write to its root file system, so it crashes when it starts.",
+        say("This nginx container cannot write to its root file system, so it crashes on startup.",
             "루트 파일 시스템에 쓸 수 없는 nginx는 시작하자마자 비정상 종료됩니다.",
             _inside("files", STRICT)),
         Do("apply one with volumes for these folders", lambda run: run.actions.apply([_careful()])),
@@ -53,10 +54,10 @@ SCENE = Scene(
         *_type("write"),
         Expect("the root is read-only, the volume is not", lambda run: all(
             words in output(run, "write") for words in ("groups=0(root),2000", "Read-only file system", "rwxrws"))),
-        say("With volumes for the two folders that it writes to, it runs. Everything else stays read-only.",
-            "써야 하는 폴더 두 곳에 볼륨을 주면 실행됩니다. 나머지는 여전히 읽기 전용입니다.",
+        say("With volumes mounted at the two directories it writes to, nginx runs. Everything else stays read-only.",
+            "써야 하는 디렉터리 두 곳에 볼륨을 주면 실행됩니다. 나머지는 여전히 읽기 전용입니다.",
             _inside("files", CAREFUL)),
-        say("The kubelet passes the security context on, and the runtime starts the container with these rights.",
+        say("The kubelet passes the security context to the runtime, which starts the container with those privileges.",
             "kubelet이 보안 컨텍스트를 전달하면 런타임이 그 권한으로 컨테이너를 시작합니다.",
             _inside("rights", CAREFUL)),
         Do("close the terminals", lambda run: terminal.close(run, *LINES)),

@@ -71,8 +71,10 @@ SCENE = Scene(
     id="extender",
     title=localized("A scheduler extender", "스케줄러 익스텐더"),
     text=localized(
-        "An extender is your own HTTP server that the scheduler asks about nodes. If it does not answer, Pods wait.",
-        "익스텐더는 스케줄러가 노드마다 묻는 우리의 HTTP 서버입니다. 답하지 않으면 Pod가 기다립니다.",
+        "An extender is a custom HTTP server that the scheduler consults when choosing a node. If it does not "
+        "respond, Pods stay Pending.",
+        "익스텐더는 스케줄러가 노드를 고를 때 호출하는 별도의 HTTP 서버입니다. 응답하지 않으면 Pod가 Pending으로 "
+        "남습니다.",
     ),
     steps=(
         Do("label the nodes", _label),
@@ -87,7 +89,7 @@ SCENE = Scene(
         Expect("on the cool node", lambda run: state.node_of(state.pods(run, "first")[0]) == _cool_node(run)),
         Expect("for the extender refused all others", lambda run: len(_refused_by_extender(run)) == len(
             state.workers(run)) - 1),
-        say("The scheduler asks an extender over HTTP. This one refuses all nodes but the cool one.",
+        say("The scheduler calls an extender over HTTP. This extender accepts only the node labelled cool.",
             "스케줄러가 HTTP로 익스텐더에 묻습니다. 이 익스텐더는 cool 레이블이 있는 노드만 허용합니다.",
             focus.picture("schedulers", focus.pod("first"), f"label:{COOL}")),
         Do("delete it", lambda run: run.actions.delete("pods", "default", EXTENDER)),
@@ -95,13 +97,13 @@ SCENE = Scene(
         Do("apply another Pod", lambda run: _ask(run, "second")),
         Wait("it stays Pending, with a reason", _why),
         Expect("which has the extender's address", lambda run: _url(run) in _why(run)),
-        say("The extender does not answer, so the next Pod stays Pending.",
+        say("The extender stops responding, so the next Pod stays Pending.",
             "익스텐더가 응답하지 않으면 다음 Pod는 Pending으로 남습니다.",
             focus.picture("schedulers", focus.pod("second"))),
         Do("run it again", _run_extender),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "second"), 120 * SECOND),
         Wait("and so is the extender", lambda run: state.ready_pods(run, EXTENDER)),
-        say("The extender runs again, and the Pod that waited is placed on the cool node too.",
+        say("The extender is back, and the waiting Pod is also placed on the node labelled cool.",
             "익스텐더가 다시 실행되자 기다리던 Pod도 cool 노드에 배치됩니다.",
             focus.picture("placement", "namespace:default", f"label:{COOL}")),
     ),

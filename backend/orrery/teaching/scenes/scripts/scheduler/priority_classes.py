@@ -42,9 +42,10 @@ def _order(run: SceneRun) -> list[str]:
 
 SCENE = Scene(
     id="priority-classes",
-    title=localized("Priority classes", "우선순위 클래스"),
+    title=localized("Priority classes", "PriorityClass와 우선순위"),
     text=localized(
-        "A PriorityClass is a name for a number. It decides which Pod in the queue is placed first.",
+        "A PriorityClass gives a name to a priority value. That value determines which Pod in the queue is scheduled "
+        "first.",
         "PriorityClass는 숫자에 붙인 이름입니다. 큐에서 어느 Pod를 먼저 배치할지 정합니다.",
     ),
     steps=(
@@ -75,14 +76,14 @@ SCENE = Scene(
         Expect("admission gave them their numbers",
                lambda run: (_priority(run, FIRST), _priority(run, LATER)) == (10, 1000)),
         Expect("it preempts no Pod", lambda run: "preemptionPolicy=Never" in state.why_pending(run, LATER)),
-        say("A later Pod gets priority 1000 from its PriorityClass, and moves to the front of the queue.",
+        say("A second Pod gets priority 1000 from its PriorityClass and moves to the front of the queue.",
             "나중에 온 Pod가 PriorityClass에서 우선순위 1000을 받아 큐의 맨 앞에 섭니다.",
             focus.picture("placement", "namespace:default", "show:queue")),
         Do("make room", _make_room),
         Wait("the later one is Ready", lambda run: state.ready_pods(run, LATER), 2 * MINUTE),
         Expect("it was tried first", lambda run: _order(run)[0] == LATER),
         Expect("the first one still waits", lambda run: state.why_pending(run, FIRST)),
-        say("There is room for one Pod. The higher priority gets it, although it came later.",
+        say("Room opens up for one Pod. It goes to the higher-priority Pod, even though that one arrived later.",
             "자리가 하나 나자, 나중에 왔어도 우선순위가 높은 Pod가 먼저 배치됩니다.",
             focus.picture("placement", "namespace:default")),
     ),

@@ -99,7 +99,7 @@ SCENE = Scene(
     id="scheduler-decision",
     title=localized("Inside a scheduling decision", "스케줄러의 결정 들여다보기"),
     text=localized(
-        "Filters remove nodes that do not fit, scores rank the rest. Every node has its reasons.",
+        "Filters rule out unsuitable nodes, and scores rank the rest. You can see the reasoning for every node.",
         "필터가 맞지 않는 노드를 빼고, 점수가 나머지의 순서를 정합니다. 노드마다 이유가 남습니다.",
     ),
     steps=(
@@ -109,7 +109,7 @@ SCENE = Scene(
         Wait("the cordon is stored", lambda run: dig(
             state.stored(run, NODES, state.workers(run)[CLOSED]), "spec", "unschedulable")),
         START,
-        say("Two workers already run Pods that request CPU, and one is cordoned.",
+        say("Two workers are already running Pods that request CPU, and one worker is cordoned.",
             "워커 둘에는 CPU를 요청한 Pod가 이미 있고, 하나는 cordon되어 있습니다.",
             focus.picture("placement", focus.pods("occupant"), "show:cpu")),
         Do("apply the Pod", _ask),
@@ -121,12 +121,12 @@ SCENE = Scene(
                lambda run: _refusal(run, FULL) == ("NodeResourcesFit", "Insufficient cpu")),
         Expect("the cordoned node: unschedulable", lambda run: _refusal(run, CLOSED) == (
             "NodeUnschedulable", "node(s) were unschedulable")),
-        say("A new Pod requests 2.5 CPUs. First, filters remove the nodes that do not fit.",
+        say("A new Pod requests 2.5 CPUs. First, filters rule out the nodes that cannot run it.",
             "새 Pod가 CPU 2.5개를 요청합니다. 먼저 필터가 맞지 않는 노드를 제외합니다.",
             _until("fits")),
         Expect("resources were scored",
                lambda run: {"NodeResourcesFit", "NodeResourcesBalancedAllocation"} <= _scorers(run)),
-        say("Then plugins score the remaining nodes. Only the points in which they differ can decide.",
+        say("Next, plugins score the remaining nodes. Only scores that differ between nodes affect the result.",
             "다음으로 플러그인이 남은 노드에 점수를 매깁니다. 노드 간에 차이가 나는 점수가 결과를 가릅니다.",
             _until("score")),
         Expect("the sums are right", _adds_up),
@@ -140,7 +140,7 @@ SCENE = Scene(
         Wait("by one POST of a Binding", lambda run: _asked(run, "create") == ["pods/binding"]),
         Expect("without reading anything", lambda run: not _asked(run, "get") and not _asked(run, "list")),
         Wait("it is Ready", lambda run: state.ready_pods(run, "newcomer"), 60 * SECOND),
-        say("The scheduler sends one Binding to the API server. The kubelet sees it through its watch.",
+        say("The scheduler sends a Binding to the API server. The kubelet learns of the Pod through its watch.",
             "스케줄러는 API 서버에 Binding 하나를 보냅니다. kubelet은 watch로 이를 알게 됩니다.",
             focus.overview(focus.leader("kube-scheduler"), focus.beside("newcomer", "kubelet"), focus.pod("newcomer"),
                            whole=True)),

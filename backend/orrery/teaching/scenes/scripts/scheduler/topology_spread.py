@@ -67,9 +67,9 @@ _ZONES = focus.picture("placement", focus.pods("even"))
 
 SCENE = Scene(
     id="topology-spread",
-    title=localized("Spread evenly", "고르게 펼치기"),
+    title=localized("Spreading Pods evenly", "고르게 펼치기"),
     text=localized(
-        "The number of Pods per zone may not differ by more than maxSkew. If that is impossible, the Pod waits.",
+        "Pod counts must not differ between zones by more than maxSkew. A Pod that would break this rule has to wait.",
         "존마다 Pod 수가 maxSkew보다 많이 차이 나지 않게 합니다. 지킬 수 없으면 Pod가 기다립니다.",
     ),
     steps=(
@@ -77,7 +77,7 @@ SCENE = Scene(
         Do("apply four Pods", _begin),
         Wait("all are Ready", lambda run: len(state.ready_pods(run, "even")) == len(NAMES)),
         Expect("the zones have as many each", lambda run: len({*_counts(run).values()}) == 1),
-        say("With maxSkew 1, zones may differ by one Pod at most. Four Pods are spread two and two.",
+        say("With maxSkew: 1, zones can differ by at most one Pod. Four Pods are split evenly, two per zone.",
             "maxSkew가 1이면 존 사이의 Pod 수 차이는 하나까지입니다. Pod 넷이 둘씩 나뉩니다.", _ZONES),
         Do("close a zone", _close_a_zone),
         Wait("it is closed", _is_closed),
@@ -85,12 +85,12 @@ SCENE = Scene(
         Wait("it finds no node", _why),
         Expect("the spread forbids the open zone",
                lambda run: "didn't match pod topology spread constraints" in _why(run)),
-        say("The zone with one Pod is cordoned. A third Pod in the other would be too uneven, so it waits.",
+        say("The zone with one Pod is cordoned. A third Pod in the other zone would exceed maxSkew, so it has to wait.",
             "Pod가 하나인 존은 cordon되었습니다. 다른 존에 가면 차이가 둘이 되므로 새 Pod는 기다립니다.", _ZONES),
         Do("open the zone", _open),
         Wait("the zones have as many each again",
              lambda run: len(state.ready_pods(run, "even")) == 4 and len({*_counts(run).values()}) == 1),
-        say("The nodes are uncordoned. The Pod that waited goes to the zone that lacked one.",
+        say("The nodes are uncordoned, and the waiting Pod goes to the zone with fewer Pods.",
             "cordon을 풀자 기다리던 Pod가 하나 모자라던 존에 배치됩니다.", _ZONES),
     ),
 )

@@ -65,8 +65,9 @@ SCENE = Scene(
     id="admission-policy",
     title=localized("Policies in CEL", "CEL로 쓴 정책"),
     text=localized(
-        "A ValidatingAdmissionPolicy is one expression. The API server evaluates it itself, without a webhook.",
-        "ValidatingAdmissionPolicy는 식 하나로 된 규칙입니다. 웹훅 없이 API 서버가 직접 계산합니다.",
+        "A ValidatingAdmissionPolicy defines rules as CEL expressions. The API server evaluates them itself, without "
+        "a webhook.",
+        "ValidatingAdmissionPolicy는 CEL 식으로 쓴 규칙입니다. 웹훅 없이 API 서버가 직접 평가합니다.",
     ),
     steps=(
         Do("create the policy", lambda run: run.actions.apply([manifests.namespace(PRODUCTION), _policy()])),
@@ -75,7 +76,7 @@ SCENE = Scene(
         START,
         *_try("nginx:latest", PRODUCTION),
         Expect("it is accepted", lambda run: api.code(run, PRODUCTION) == 201),
-        say("A policy forbids the tag latest. Without a binding it has no effect, and the Pod passes.",
+        say("A policy forbids the :latest tag. It has no effect without a binding, so the Pod is admitted.",
             "정책이 latest 태그를 금지합니다. 하지만 바인딩이 없으면 효과가 없어 Pod가 통과합니다.",
             focus.picture("admission", POLICY, _request(PRODUCTION))),
         Do("create the binding", lambda run: run.actions.apply([_binding()])),
@@ -90,7 +91,7 @@ SCENE = Scene(
         *_try("nginx:latest", "default"),
         Expect("a version is accepted", lambda run: api.code(run, PRODUCTION) == 201),
         Expect("another namespace is free", lambda run: api.code(run, "default") == 201),
-        say("An image with a version passes in production. In other namespaces, latest still passes.",
+        say("An image with a version tag is allowed in production. Other namespaces can still use :latest.",
             "버전을 적은 이미지는 production에서도 통과합니다. 다른 네임스페이스에서는 latest도 통과합니다.",
             focus.picture("admission", _request(PRODUCTION), _request("default"))),
     ),

@@ -68,9 +68,9 @@ SCENE = Scene(
     id="rolling-update",
     title=localized("A rolling update", "롤링 업데이트"),
     text=localized(
-        "We change the image. The Deployment grows a new ReplicaSet and shrinks the old one; three of four Pods stay "
-        "ready.",
-        "이미지를 바꾸면 Deployment가 새 ReplicaSet을 늘리고 옛것을 줄입니다. 넷 중 셋은 늘 준비되어 있습니다.",
+        "We change the image. The Deployment scales a new ReplicaSet up and the old one down, keeping at least three "
+        "Pods ready.",
+        "이미지를 바꾸면 Deployment가 새 ReplicaSet을 늘리고 기존 것을 줄입니다. 적어도 Pod 셋은 늘 준비되어 있습니다.",
     ),
     steps=(
         Do("apply a Deployment of four",
@@ -82,11 +82,12 @@ SCENE = Scene(
             "업데이트 전에는 Deployment에 ReplicaSet 하나와 Pod 넷이 있습니다.", focus.applications(WAVE)),
         Do("apply the new image", _update),
         Wait("the first new Pods are there", lambda run: _has_grown(run, 2, 0), 5 * MINUTE),
-        say("A new image gets a second ReplicaSet. Its first Pods start while three old ones still serve.",
+        say("Changing the image creates a second ReplicaSet. Its first Pods start while three old ones keep serving.",
             "새 이미지에는 새 ReplicaSet이 생깁니다. 새 Pod가 시작하는 동안 기존 Pod 셋이 계속 동작합니다.",
             focus.applications(WAVE)),
         Wait("the new ReplicaSet has most Pods", lambda run: _has_grown(run, 4, 2), 5 * MINUTE),
-        say("For each new Pod that is ready, an old one is stopped. The new ReplicaSet grows, the old one shrinks.",
+        say("Each time a new Pod becomes ready, an old one is stopped. The new ReplicaSet grows as the old one "
+            "shrinks.",
             "새 Pod가 준비될 때마다 기존 Pod가 하나 종료됩니다. 새 ReplicaSet은 늘고 기존 것은 줄어듭니다.",
             focus.applications(WAVE)),
         Wait("all four run the new image, and the controller has seen it", _finished, 5 * MINUTE),
@@ -100,7 +101,7 @@ SCENE = Scene(
              lambda run: _condition(run, "Progressing") == ("True", "NewReplicaSetAvailable")),
         Expect("Available all along", lambda run: _condition(run, "Available")[0] == "True"),
         *_type("status"),
-        say("All four Pods run the new image, and the status says so. The old ReplicaSet is kept, empty.",
+        say("The status shows that all four Pods run the new image. The old ReplicaSet is kept, scaled to zero.",
             "Pod 넷이 모두 새 이미지로 실행되고 status에도 반영됩니다. 기존 ReplicaSet은 빈 채로 남습니다.",
             focus.together(focus.applications(WAVE), focus.output(
                 "status", "NewReplicaSetAvailable", only="eneration:|NewReplicaSetAvailable"))),

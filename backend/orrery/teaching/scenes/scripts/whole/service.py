@@ -95,7 +95,7 @@ def _is_open(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="service",
-    title=localized("A Service: many Pods, one address", "서비스: 여러 Pod, 한 주소"),
+    title=localized("A Service: many Pods, one address", "Service: 여러 Pod, 한 주소"),
     text=localized(
         "A controller collects the addresses of ready Pods in EndpointSlices. kube-proxy turns them into rules on "
         "every node.",
@@ -111,14 +111,14 @@ SCENE = Scene(
         Wait("every kube-proxy has rules for them", _rules_follow, 30 * SECOND),
         START,
         Expect("a virtual address", _virtual_ip),
-        say("A Service is one address in front of three Pods.",
-            "서비스는 Pod 셋 앞에 놓인 하나의 주소입니다.", focus.applications(FRONT)),
+        say("This Service provides a single address for three Pods.",
+            "Service는 Pod 셋 앞에 놓인 하나의 주소입니다.", focus.applications(FRONT)),
         say("An EndpointSlice lists the ready Pods. On every node, kube-proxy turns it into rules for that address.",
             "준비된 Pod는 EndpointSlice에 적힙니다. 노드마다 kube-proxy가 이것을 규칙으로 바꿉니다.", ON_ALL_NODES),
         Expect("in a chain of its own", lambda run: all(
             _rules(run, node)["chain"].startswith("KUBE-SVC-") for node in state.workers(run))),
         Expect("equal probabilities", _fair),
-        say("The rules are tried in order: 1/3, then 1/2, then the rest. So each Pod gets a third.",
+        say("The rules are tried in order, with probabilities 1/3, 1/2 and 1. Each Pod gets a third of the traffic.",
             "규칙은 1/3, 1/2, 나머지 순서로 적용됩니다. 그래서 Pod마다 3분의 1씩 받습니다.",
             focus.picture("service-rules", SERVICE, focus.worker(0))),
         Do("delete a Pod", _kill_one),
@@ -126,12 +126,12 @@ SCENE = Scene(
         Wait("the rules have the new Pod, not the old one", lambda run: _rules_follow(run)
              and run.notes["ip"] not in _endpoints(run, state.workers(run)[0]), 60 * SECOND),
         Wait("the old Pod is gone", lambda run: len(state.labelled(run, "front")) == 3),
-        say("A Pod is deleted and replaced. The Service keeps its address, and leads to the new Pod.",
-            "Pod 하나가 삭제되고 교체됩니다. 서비스의 주소는 그대로이고 새 Pod로 이어집니다.",
+        say("A Pod is deleted and replaced. The Service keeps its address and routes traffic to the new Pod.",
+            "Pod 하나가 삭제되고 교체됩니다. Service의 주소는 그대로이고 새 Pod로 이어집니다.",
             focus.applications(FRONT)),
         Do("open it to the outside", _open),
         Wait("it is in every node's rules", _is_open, 30 * SECOND),
-        say("With a NodePort and an external IP, every node opens the same port and accepts that address.",
+        say("With a NodePort and an external IP, every node accepts traffic on that port and for that address.",
             "NodePort와 외부 IP를 지정하면 모든 노드가 같은 포트를 열고 그 주소도 받습니다.", ON_ALL_NODES),
     ),
 )
