@@ -9,7 +9,7 @@ from orrery.teaching.scenes.atlas.keywords import KEYWORDS
 
 IDS = ("CLASS-01", "CLASS-02", "CLASS-03", "CLASS-04")
 TIMETABLE = [5, 20, 15, 10, 7, 3]
-TEXT_KEYS = ("title", "text", "say", "notes", "explanation", "ask", "why", "summary", "detour")
+TEXT_KEYS = ("title", "text", "say", "notes", "explanation", "ask", "why", "summary", "detour", "reasons")
 
 
 def failures(lesson: Lesson, mistakes: list[str]) -> dict[str, str]:
