@@ -89,6 +89,7 @@ def test_a_policy_holds_only_where_it_is_bound() -> None:
 def test_a_quota_shows_its_pods_and_what_did_not_fit() -> None:
     _, full, _, raised = figures("quota")
     assert [(each.end, each.tone) for each in parts_of(full, Stretch)] == [(0.5, "blue"), (1, "blue"), (1.5, "bad")]
+    assert [len(each.chips) for each in parts_of(full, Box)] == [2] and "2 never created" in text_of(full)
     assert [each.end for each in parts_of(raised, Stretch)] == [0.25, 0.5, 0.75, 1] and "was 1" in text_of(raised)
 
 

@@ -113,14 +113,14 @@ def _deployment(stored: Stored) -> Box:
     wanted, ready = dig(stored.document, "spec", "replicas") or 0, dig(stored.document, "status", "readyReplicas") or 0
     conditions = dig(stored.document, "status", "conditions") or ()
     refused = any(each["type"] == "ReplicaFailure" for each in conditions)
-    chips = tuple(
-        Line(text="Pod", tone="ok" if number < ready else "bad" if refused else "wait")
-        for number in range(min(wanted, MOST_CHIPS))
-    )
+    existing = dig(stored.document, "status", "replicas") or 0
+    chips = tuple(Line(text="Pod", tone="ok" if at < ready else "wait") for at in range(min(existing, MOST_CHIPS)))
+    missing = localized("{count} never created", "{count}개는 생성되지 않음", count=wanted - existing)
     return Box(
         id=stored.id, address=f"object:{stored.id}", kind="Deployment", title=shortened(stored.name, 24), chips=chips,
         state=localized("{ready} of {wanted} running", "{wanted}개 중 {ready}개 실행", ready=ready, wanted=wanted),
         tone="ok" if ready >= wanted else "wait",
+        lines=(Line(text=missing, tone="bad"),) if refused and wanted > existing else (),
     )
 
 
