@@ -48,7 +48,7 @@ def _is_damaged(run: SceneRun) -> bool:
 
 SCENE = Scene(
     id="etcd-backup",
-    title=localized("Taking an etcd snapshot", "etcd 스냅샷"),
+    title=localized("A snapshot of etcd", "etcd 스냅샷"),
     text=localized(
         "We take a snapshot of a running member and verify it. A damaged copy is rejected. The snapshot file also "
         "works with real etcd.",
