@@ -16,11 +16,13 @@ from orrery.machinery.objects import Document
 from orrery.machinery.resource import Resource
 
 KEPT = 1024  # sentences: the same users send most requests
-NOT_LIMITED = localized("not limited: it lasts as long as the client wants", "제한 없음: 클라이언트가 끊을 때까지 유지")
+NOT_LIMITED = localized(
+    "not limited: it stays open as long as the client wants", "제한 없음: 클라이언트가 끊을 때까지 유지"
+)
 FROM_CACHE = localized("from the watch cache", "watch 캐시에서 읽음")
-FROM_ETCD = localized("from etcd, by a linearizable read", "etcd에서 선형화 가능한 읽기로 읽음")
-_PATH = localized("a path of the API server itself, no object", "오브젝트가 아닌 API 서버 자체의 경로")
-_UNKNOWN = localized("no handler has this path", "이 경로를 맡은 핸들러가 없음")
+FROM_ETCD = localized("from etcd, using a linearizable read", "etcd에서 선형화 가능한 읽기로 읽음")
+_PATH = localized("one of the API server's own paths, not an object", "오브젝트가 아닌 API 서버 자체의 경로")
+_UNKNOWN = localized("no handler serves this path", "이 경로를 맡은 핸들러가 없음")
 
 
 @lru_cache(maxsize=KEPT)
@@ -32,7 +34,7 @@ def authenticated(method: str, user: User, acts_as: str) -> str:
     )
     if acts_as == user.name:
         return text
-    return localized('{text}, acts as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
+    return localized('{text}, acting as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
 
 
 @lru_cache(maxsize=KEPT)
@@ -52,7 +54,7 @@ def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
     if decision.by == RBAC and decision.reason:
         return decision.reason
     if decision.by == MASTERS:
-        return localized("the group {group} may do everything", "{group} 그룹은 모든 것이 허용됨", group=MASTERS)
+        return localized("the group {group} has full access", "{group} 그룹은 모든 것이 허용됨", group=MASTERS)
     text = localized("allowed by {mode}", "{mode}에서 허용", mode=decision.by)
     if why := decision.reason or decision.rule:
         text = localized("{text}: {why}", text=text, why=why)
@@ -65,7 +67,7 @@ def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
 def undecided(error: str) -> str:
     """Why authorization has failed with an error."""
     return localized(
-        "no authorizer allows it, and the webhook has failed: {error}",
+        "no authorizer allows it, and the webhook failed: {error}",
         "허용하는 권한 부여 방식이 없고 웹훅 호출은 실패함: {error}", error=error,
     )
 
@@ -82,8 +84,8 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
         return _PATH if info.known else _UNKNOWN
     if resource.served_by is not None:
         return localized(
-            "aggregation: the APIService {api} leads to the Service {namespace}/{name}, port {port}",
-            "애그리게이션: APIService {api}에 따라 서비스 {namespace}/{name}의 {port}번 포트로 전달",
+            "aggregation: the APIService {api} points to the Service {namespace}/{name}, port {port}",
+            "애그리게이션: APIService {api}에 따라 Service {namespace}/{name}의 {port}번 포트로 전달",
             api=f"{resource.version}.{resource.group}", namespace=resource.served_by[0], name=resource.served_by[1],
             port=resource.served_by[2],
         )
@@ -137,7 +139,7 @@ def _only_in(one: Any, other: Any, path: str) -> Iterator[str]:
 
 def inserted(key: str, encrypted: str) -> str:
     """The condition of a creation in etcd. ``encrypted``: with what; "" if it is not."""
-    return _encrypted(localized("if there is no {key}", "{key} 키가 없을 때만 저장", key=key), encrypted)
+    return _encrypted(localized("if {key} does not exist", "{key} 키가 없을 때만 저장", key=key), encrypted)
 
 
 def replaced(revision: str, encrypted: str) -> str:

@@ -49,7 +49,7 @@ def _modes(found: Field, config: AccessConfig) -> tuple[str, ...]:
     modes = tuple(found.text().split(","))
     for mode in modes:
         if mode not in MODES or modes.count(mode) > 1:
-            raise found.error(f"{mode!r} is not valid here; list some of {', '.join(MODES)}, each once")
+            raise found.error(f"{mode!r} is not valid here; list one or more of {', '.join(MODES)}, each once")
     if "ABAC" in modes and not config.policies:
         raise found.error("ABAC needs a policy file; add authorization-policy-file")
     if "Webhook" in modes and config.authorizer is None:
@@ -68,10 +68,12 @@ def _policies(found: Field, files: NamedFiles) -> tuple[Mapping[str, Any], ...]:
             why = error.parser.problem if error.parser else error
             raise found.error(f"line {number} of the file is not JSON: {why}") from None
         if not isinstance(document, dict) or document.get("apiVersion") != ABAC_VERSION:
-            raise found.error(f'line {number} of the file is no policy; write {{"apiVersion": "{ABAC_VERSION}", ...}}')
+            raise found.error(
+                f'line {number} of the file is not a policy; write {{"apiVersion": "{ABAC_VERSION}", ...}}'
+            )
         spec = document.get("spec") or {}
         if not isinstance(spec, dict) or not all(isinstance(spec.get(field, ""), str) for field in _OF_POLICIES):
-            raise found.error(f'line {number} of the file has a wrong spec; write for example {{"user": "jane"}}')
+            raise found.error(f'line {number} of the file has an invalid spec; for example, write {{"user": "jane"}}')
         if not isinstance(spec.get("readonly", False), bool):
             raise found.error(f"line {number} of the file: readonly must be true or false, without quotes")
         policies.append(spec)
@@ -89,7 +91,7 @@ def webhook_service(found: Field, files: NamedFiles) -> WebhookService:
         url = urlsplit(str(document["clusters"][0]["cluster"]["server"]))
         port = url.port
     except (KeyError, IndexError, TypeError, ValueError):
-        raise found.error("the file is no kubeconfig with a cluster and its server") from None
+        raise found.error("the file is not a kubeconfig with a cluster and its server") from None
     name, _, rest = (url.hostname or "").partition(".")
     namespace, _, domain = rest.partition(".")
     if not name or not namespace or domain.partition(".")[0] != "svc":

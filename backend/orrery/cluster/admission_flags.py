@@ -45,7 +45,7 @@ def admission_flags(arguments: Mapping[str, Field], base: AdmissionConfig, files
         base = _with_file(base, file, files)
     for name in NEED_SETTINGS:
         if enabled is not None and name in base.enabled and name not in base.settings:
-            raise enabled.error(f"{name} needs its configuration; name a file in admission-control-config-file")
+            raise enabled.error(f"{name} needs a configuration; specify a file in admission-control-config-file")
     return base
 
 
@@ -154,7 +154,7 @@ def _node_selectors(document: Field, files: NamedFiles) -> Settings:
         try:
             selectors.labels_in(text.text())
         except ValueError as error:
-            raise text.error(f"{error}; write for example disk=ssd,zone=a") from None
+            raise text.error(f"{error}; for example, write disk=ssd,zone=a") from None
     return {selectors.SETTINGS: given.plain()}
 
 

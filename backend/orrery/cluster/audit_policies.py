@@ -31,7 +31,7 @@ def audit_policy(document: Field) -> AuditPolicy:
     omitted, rules = _stages(document), document.need("rules", "[{level: Metadata}]")
     document.done()
     if not rules.list():
-        raise rules.error("is empty; write for example [{level: Metadata}]")
+        raise rules.error("is empty; for example, write [{level: Metadata}]")
     return AuditPolicy(tuple(_rule(item, unmanaged) for item in rules.list()), omitted)
 
 
@@ -45,10 +45,10 @@ def _rule(item: Field, unmanaged: bool) -> AuditRule:
     )
     item.done()
     if rule.paths and (rule.resources or rule.namespaces):
-        raise item.error("can be about resources or about nonResourceURLs, not both; make two rules")
+        raise item.error("can cover resources or nonResourceURLs, but not both; write two rules")
     for path in rule.paths:
         if path != "*" and (not path.startswith("/") or "*" in path[:-1]):
-            raise item.error(f"{path!r} must begin with / and may have * only at its end; write for example /healthz*")
+            raise item.error(f"{path!r} must begin with / and may have * only at its end; for example, write /healthz*")
     return rule
 
 
@@ -64,7 +64,7 @@ def _resources(item: Field) -> AuditedResources:
     )
     item.done()
     if found.names and not found.resources:
-        raise item.error("has resourceNames without resources; add for example resources: [configmaps]")
+        raise item.error("has resourceNames without resources; for example, add resources: [configmaps]")
     return found
 
 

@@ -72,14 +72,16 @@ def _requests_in_flight(arguments: Mapping[str, Field], before: int) -> int:
 def _threshold(found: Field) -> int:
     """Zero and negative numbers mean no limit."""
     if not re.fullmatch(r"-?[0-9]{1,10}", found.text()):
-        raise found.error(f'{found.value!r} is not a number; write for example "100", or "0" to keep all ended Pods')
+        raise found.error(
+            f'{found.value!r} is not a number; for example, write "100", or "0" to keep all terminated Pods'
+        )
     return int(found.text())
 
 
 def _number(found: Field) -> int:
     text = found.text()
     if not text.isdecimal() or len(text) > 6:
-        raise found.error(f'{found.value!r} is not a number; write for example "400"')
+        raise found.error(f'{found.value!r} is not a number; for example, write "400"')
     return int(text)
 
 
@@ -90,13 +92,13 @@ def _audit(arguments: Mapping[str, Field], audit: AuditConfig, files: NamedFiles
     path = arguments.get("audit-log-path")
     if path is not None:
         if not path.text().startswith("/") and path.text() != "-":
-            raise path.error(f"{path.value!r} is not an absolute path; write for example /var/log/audit.log")
+            raise path.error(f"{path.value!r} is not an absolute path; for example, write /var/log/audit.log")
         audit = replace(audit, path=path.text())
     for flag, attribute in AUDIT_NUMBERS.items():
         value = arguments.get(flag)
         if value is not None:
             if not value.text().isdecimal():
-                raise value.error(f'{value.value!r} is not a number; write for example "30"')
+                raise value.error(f'{value.value!r} is not a number; for example, write "30"')
             numbers: dict[str, Any] = {attribute: int(value.text())}
             audit = replace(audit, **numbers)
     return audit

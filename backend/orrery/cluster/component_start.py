@@ -65,7 +65,7 @@ class ComponentStart:
             return True
         if self._configured.get(flag) != path or self.files.host_path(path) is not None:
             raise StartFailure(self.files.why_not(path, "stat" if flag.endswith("kubeconfig") else "open"))
-        self.ignore(f"--{flag}", f"--{flag} has no effect: the cluster's configuration came without {path}")
+        self.ignore(f"--{flag}", f"--{flag} has no effect: the cluster's configuration does not include {path}")
         return False
 
     def value(self, flag: str, default: str = "") -> str:

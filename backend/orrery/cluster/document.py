@@ -48,20 +48,20 @@ class Field(ConfigValue):
         if isinstance(self.value, bool) or not isinstance(self.value, (str, int, float)):
             raise self.error(f"must be a quantity such as 4, 500m or 8Gi, not {self._kind()}")
         if not quantity.is_valid(self.value) or quantity.nano(self.value) <= 0:
-            raise self.error(f"{self._shown()} is not a positive quantity; write for example 4, 500m or 8Gi")
+            raise self.error(f"{self._shown()} is not a positive quantity; for example, write 4, 500m or 8Gi")
         return str(self.value)
 
     def ip(self) -> str:
         try:
             return str(IPv4Address(self.text()))
         except AddressValueError:
-            raise self.error(f"{self.value!r} is not an IPv4 address; write for example 10.0.0.21") from None
+            raise self.error(f"{self.value!r} is not an IPv4 address; for example, write 10.0.0.21") from None
 
     def subnet(self) -> IPv4Network:
         try:
             return IPv4Network(self.text())
         except (AddressValueError, NetmaskValueError, ValueError):
-            raise self.error(f"{self.value!r} is not an IPv4 subnet; write for example 10.244.0.0/16") from None
+            raise self.error(f"{self.value!r} is not an IPv4 subnet; for example, write 10.244.0.0/16") from None
 
     def below(self, path: str) -> Field:
         """The field at a path below this one (``profiles[0].plugins``), or the last existing field on the way to it."""

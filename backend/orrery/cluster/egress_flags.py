@@ -38,7 +38,7 @@ def _selections(document: Field) -> EgressConfig | None:
         name, connection = item.need("name", "cluster"), item.need("connection", "{proxyProtocol: Direct}")
         item.done()
         if name.choice("cluster", "controlplane", "etcd") in found:
-            raise name.error(f"{name.value} is there twice; remove one of them")
+            raise name.error(f"{name.value} appears twice; remove one of them")
         found[name.text()] = _connection(connection)
         if found[name.text()] is not None and name.text() != "cluster":
             raise connection.error("only the traffic to the cluster can use a proxy here; write proxyProtocol: Direct")
@@ -61,5 +61,5 @@ def _connection(connection: Field) -> EgressConfig | None:
     url = tcp.need("url", "https://127.0.0.1:8131")
     parts = _URL.fullmatch(url.text())
     if parts is None:
-        raise url.error("must have a host and a port; write for example https://127.0.0.1:8131")
+        raise url.error("must have a host and a port; for example, write https://127.0.0.1:8131")
     return EgressConfig(protocol, host=parts[1], port=int(parts[2]))

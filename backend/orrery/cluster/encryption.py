@@ -38,7 +38,7 @@ def encryption_rules(document: Field) -> tuple[EncryptionRule, ...]:
     document.done()
     rules = tuple(_rule(item) for item in listed.list())
     if not rules:
-        raise listed.error("is empty; name at least one resource with its providers")
+        raise listed.error("is empty; list at least one resource with its providers")
     return rules
 
 
@@ -48,17 +48,17 @@ def _rule(item: Field) -> EncryptionRule:
     item.done()
     resources = tuple(one.text() for one in named.list())
     if not resources:
-        raise named.error("is empty; write for example [secrets]")
+        raise named.error("is empty; for example, write [secrets]")
     chain = tuple(_provider(one) for one in providers.list())
     if not chain:
-        raise providers.error("is empty; the first provider writes, so there has to be one")
+        raise providers.error("is empty; add at least one provider, because the first one is used for writing")
     return EncryptionRule(resources, chain)
 
 
 def _provider(item: Field) -> Provider:
     kinds = dict(item.items())
     if len(kinds) != 1:
-        raise item.error("has to name exactly one provider, such as {identity: {}}")
+        raise item.error("must specify exactly one provider, such as {identity: {}}")
     ((kind, content),) = kinds.items()
     if kind in _NOT_HERE:
         raise item.error(f"{kind} {_NOT_HERE[kind]}")
@@ -70,11 +70,11 @@ def _provider(item: Field) -> Provider:
     content.done()
     keys = tuple(_key(one, kind) for one in listed.list())
     if not keys:
-        raise listed.error("is empty; the first key encrypts, so there has to be one")
+        raise listed.error("is empty; add at least one key, because the first one is used for encryption")
     names = [key.name for key in keys]
     for name in names:
         if names.count(name) > 1:
-            raise listed.error(f"two keys are called {name}; give each a name of its own")
+            raise listed.error(f"two keys are called {name}; give each a unique name")
     return Provider(kind, keys)
 
 
@@ -88,7 +88,7 @@ def _key(item: Field, kind: str) -> EncryptionKey:
     except (binascii.Error, ValueError):
         raise secret.error("is not base64; write the output of: head -c 32 /dev/urandom | base64") from None
     if kind == SECRETBOX and len(raw) != BOX_KEY_BYTES:
-        raise secret.error(f"has {len(raw)} bytes; a key for secretbox has {BOX_KEY_BYTES}")
+        raise secret.error(f"has {len(raw)} bytes; a secretbox key must have {BOX_KEY_BYTES}")
     if len(raw) not in KEY_BYTES:
-        raise secret.error(f"has {len(raw)} bytes; a key for AES has 16, 24 or 32")
+        raise secret.error(f"has {len(raw)} bytes; an AES key must have 16, 24 or 32")
     return EncryptionKey(name.text(), secret.text())

@@ -131,7 +131,7 @@ def _urls(field: Field) -> str:
         if not _METRICS_URL.fullmatch(url) or int(url.rpartition(":")[2]) > 65535:
             raise field.error(f"{url!r} must be a URL with an address and a port, such as http://0.0.0.0:2381")
         if int(url.rpartition(":")[2]) in (CLIENT_PORT, PEER_PORT):
-            raise field.error(f"{url!r} has a port that etcd uses for clients or members; write for example :2381")
+            raise field.error(f"{url!r} has a port that etcd uses for clients or members; for example, write :2381")
     return field.text()
 
 

@@ -67,6 +67,6 @@ def _switches(field: Field, default: str = "") -> dict[str, bool]:
         name, _, value = item.partition("=")
         value = (value or default).lower()
         if value not in ("true", "false"):
-            raise field.error(f"{item!r} says neither true nor false; write for example {name or 'GATE'}=true")
+            raise field.error(f"{item!r} must be set to true or false; for example, write {name or 'GATE'}=true")
         given[name] = value == "true"
     return given

@@ -46,5 +46,5 @@ def without_missing_files(arguments: Mapping[str, Field], files: FilesBeside) ->
 def without_own_flags(arguments: Mapping[str, Field]) -> tuple[dict[str, Field], list[str]]:
     """Likewise for the flags whose values belong to the machines of another cluster."""
     own = [found for flag, found in arguments.items() if flag in _OWN]
-    warnings = [str(found.error("the flag has no effect here: the simulated machines decide it")) for found in own]
+    warnings = [str(found.error("the flag has no effect here: the simulated machines determine it")) for found in own]
     return {flag: found for flag, found in arguments.items() if flag not in _OWN}, warnings

@@ -87,7 +87,7 @@ def _version(version: Field) -> str:
     if newest is not None:  # kubeadm asks a server which it is
         return f"v1.{newest[1]}.0" if newest[1] else KUBERNETES_VERSION
     if not _VERSION.fullmatch(text):
-        raise version.error(f"{text!r} is not a Kubernetes version; write for example v1.37.0")
+        raise version.error(f"{text!r} is not a Kubernetes version; for example, write v1.37.0")
     return text if text.startswith("v") else f"v{text}"
 
 
@@ -98,11 +98,11 @@ def _endpoint(document: Field, config: ClusterConfig) -> ClusterConfig:
     host, _, port_text = found.text().partition(":")
     port = int(port_text) if port_text.isdecimal() else API_PORT if not port_text else 0
     if not host or not 0 < port < 65536:
-        raise found.error(f"{found.value!r} is not an endpoint; write for example k8s-api.example.com:6443")
+        raise found.error(f"{found.value!r} is not an endpoint; for example, write k8s-api.example.com:6443")
     if any(host in (each.name, each.ip) for each in config.control_planes):
         raise found.error(
-            f"{host} is a control plane, but in Orrery the endpoint is always a load balancer; "
-            "write a name of its own, such as k8s-api.example.com:6443"
+            f"{host} is a control plane, but in Orrery the endpoint is always a load balancer; give it a separate "
+            f"name, such as k8s-api.example.com:6443"
         )
     balancer = config.load_balancer
     names = [alias for alias in (*balancer.aliases, host) if alias not in (balancer.name, balancer.ip)]
@@ -121,7 +121,7 @@ def _etcd(document: Field, config: ClusterConfig) -> ClusterConfig:
     local, external = etcd.get("local"), etcd.get("external")
     etcd.done()
     if local is not None and external is not None:
-        raise etcd.error("local and external exclude each other; keep one of them")
+        raise etcd.error("local and external are mutually exclusive; keep one of them")
     if external is None:
         if local is not None:
             arguments = with_current_names(_arguments(local))
@@ -139,21 +139,23 @@ def _etcd(document: Field, config: ClusterConfig) -> ClusterConfig:
     external.done()
     endpoints = listed.list()
     if not endpoints:
-        raise listed.error("is empty; list the members, an odd number of them")
+        raise listed.error("is empty; list an odd number of members")
     names = [_member(endpoint) for endpoint in endpoints]
     hosts = etcd_hosts([f"etcd{number}" if _is_ip(name) else name for number, name in enumerate(names, start=1)])
     hosts = tuple(replace(host, ip=name) if _is_ip(name) else host for host, name in zip(hosts, names, strict=True))
     shorts = [host.name for host in hosts]
     for endpoint, short in zip(endpoints, shorts, strict=True):
         if shorts.count(short) > 1 or any(short == host.name for host in config.control_planes):
-            raise endpoint.error(f"two hosts would be called {short!r}; give each member a name of its own")
+            raise endpoint.error(f"two hosts would be called {short!r}; give each member a unique name")
     return config.replace(etcd=hosts)
 
 
 def _member(endpoint: Field) -> str:
     match = _ENDPOINT.fullmatch(endpoint.text())
     if match is None:
-        raise endpoint.error(f"{endpoint.value!r} is not an endpoint; write for example https://etcd1.example.com:2379")
+        raise endpoint.error(
+            f"{endpoint.value!r} is not an endpoint; for example, write https://etcd1.example.com:2379"
+        )
     if int(match[2]) != CLIENT_PORT:
         raise endpoint.error(f"members listen on port {CLIENT_PORT}, not {match[2]}; write :{CLIENT_PORT}")
     return Field(match[1], endpoint.line, endpoint.path).name()
@@ -197,7 +199,7 @@ def _components(document: Field, config: ClusterConfig, folder: Path | None) -> 
         )
         address = arguments.get("bind-address")
         if address is not None and not _is_ip(address.text()) and address.text() != "::":
-            raise address.error(f"{address.value!r} is not an IP address; write 0.0.0.0 for all of the machine's")
+            raise address.error(f"{address.value!r} is not an IP address; write 0.0.0.0 for all addresses")
         if component != "kube-apiserver" and COORDINATED in feature_flags(arguments, frozenset()):
             config = config.replace(coordinated=config.coordinated | {component})
         if component == "kube-apiserver":
@@ -245,7 +247,7 @@ def _arguments(section: Field) -> dict[str, Field]:
         result = dict(found.items())
     for flag, value in result.items():
         if not _FLAG.fullmatch(flag):
-            raise value.error(f"{flag!r} is not the name of a flag; leave out the dashes in front")
+            raise value.error(f"{flag!r} is not a flag name; omit the leading dashes")
         value.text()
     return result
 

@@ -97,7 +97,7 @@ class KubeletSetup:
         host = self._host
         for name, own in (("node-ip", (*host.ips, ",".join(host.ips))), ("hostname-override", (host.name,))):
             if flags.get(name) and flags[name] not in own:
-                raise ConfigError(f"--{name} with another value than {own[0]} is not simulated")
+                raise ConfigError(f"--{name} with a value other than {own[0]} is not simulated")
         labels = dict(pair.partition("=")[::2] for pair in flags.get("node-labels", "").split(",") if pair)
         return replace(config, labels={**config.labels, **labels})
 

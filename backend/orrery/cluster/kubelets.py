@@ -123,7 +123,7 @@ def kubelet_settings(document: Field) -> dict[str, Any]:
     if found.get("pulls_most", 1) > 1 and found.setdefault("serialize_image_pulls", False):
         raise document.error("maxParallelImagePulls cannot be above 1 while serializeImagePulls is true")
     if found.get("critical_ns", 0) > found.get("shutdown_ns", 0):
-        raise document.error("shutdownGracePeriodCriticalPods is a part of shutdownGracePeriod and cannot be longer")
+        raise document.error("shutdownGracePeriodCriticalPods is part of shutdownGracePeriod and cannot be longer")
     if found.get("shutdown_periods") and found.get("shutdown_ns"):
         raise document.error("shutdownGracePeriodByPodPriority replaces shutdownGracePeriod; remove one of them")
     high, low = found.get("image_high_percent", 85), found.get("image_low_percent", 80)
@@ -137,7 +137,7 @@ def kubelet_settings(document: Field) -> dict[str, Any]:
             found[name] = {resource: _reserved(resource, item) for resource, item in field.items()}
     if cpus is not None and cpus.value:
         if not _CPUS.fullmatch(str(cpus.value)):
-            raise cpus.error(f"{cpus.value!r} is not a list of CPUs; write for example 0-1,3")
+            raise cpus.error(f"{cpus.value!r} is not a list of CPUs; for example, write 0-1,3")
         found["reserved_cpus"] = str(cpus.value)
     return found | _eviction(document) | _gates(document)
 
@@ -253,22 +253,22 @@ def _is_signal(name: str, item: Field) -> bool:
     """Whether the signal is simulated. Raises ConfigError if it does not exist."""
     if name not in SIGNALS and name not in ("containerfs.available", "containerfs.inodesFree",
                                             "allocatableMemory.available"):
-        raise item.error(f"{name} is no eviction signal; known are {', '.join(SIGNALS)}")
+        raise item.error(f"{name} is not an eviction signal; use one of {', '.join(SIGNALS)}")
     return name in SIGNALS
 
 
 def _sysctl_pattern(item: Field) -> str:
     text = item.text()
     if len(text) > 253 or not _SYSCTL_PATTERN.fullmatch(text):
-        raise item.error(f"{text} is not a kernel parameter or a pattern; write for example net.core.*")
+        raise item.error(f"{text} is not a kernel parameter or a pattern; for example, write net.core.*")
     if not sysctls.linux_namespace(text):
-        raise item.error(f'the sysctls "{text}" are not known to be namespaced; write for example net.core.*')
+        raise item.error(f'the sysctls "{text}" are not known to be namespaced; for example, write net.core.*')
     return text
 
 
 def _reserved(resource: str, item: Field) -> str:
     if resource not in _RESERVED:
-        raise item.error(f"{resource} cannot be reserved; possible are {', '.join(_RESERVED)}")
+        raise item.error(f"{resource} cannot be reserved; use one of {', '.join(_RESERVED)}")
     return item.amount()
 
 
@@ -281,7 +281,7 @@ def _threshold(item: Field) -> str:
                 return text
         except ValueError:
             pass
-        raise item.error(f"{text} is not a percentage; write for example 10%")
+        raise item.error(f"{text} is not a percentage; for example, write 10%")
     return item.amount()
 
 

@@ -70,7 +70,7 @@ def parse(text: str, *, base: Path | None = None) -> ClusterConfig:
     """The cluster in a YAML text. ``base``: the folder from which it may name other files; None: it may not."""
     documents = read_documents(text)
     if not documents:
-        raise ConfigError(f"there is nothing in it; write a {KIND} or a Cluster")
+        raise ConfigError(f"the file is empty; write a {KIND} or a Cluster")
     by_kind: dict[str, Field] = {}
     beside = [document for document in documents if _is_beside(document)]
     for document in documents:
@@ -183,7 +183,7 @@ def _cluster(document: Field, config: ClusterConfig, base: Path | None, *, alone
         config = config.replace(encryption=encryption.encryption_rules(sealed))
     if embedded is not None:
         if not alone:
-            raise embedded.error(f"there is a {KIND} beside this document as well; keep one of them")
+            raise embedded.error(f"the file also contains a separate {KIND}; keep one of them")
         _kind_of(embedded)
         config = apply_cluster_configuration(embedded, config, base)
     if version is not None:
@@ -271,7 +271,7 @@ def _network(network: Field, config: ClusterConfig) -> ClusterConfig:
         if span is not None:
             latency = replace(latency, **{attribute: span.span_ns(0, 10 * SECOND)})
     if latency.lan_ns + latency.lan_jitter_ns > 100 * MILLISECOND:
-        raise network.error("latency and jitter together must stay below 100ms, for etcd's election time-out is 1s")
+        raise network.error("latency and jitter together must stay below 100ms, because etcd's election timeout is 1s")
     pods, services, plugin = network.get("podSubnet"), network.get("serviceSubnet"), network.get("plugin")
     if plugin is not None:
         config = config.replace(network_plugin=plugin.choice(*NETWORK_PLUGINS))

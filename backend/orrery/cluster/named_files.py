@@ -33,7 +33,7 @@ class FilesBeside:
     def text(self, found: Field) -> str:
         name = Path(found.text()).name
         if self.folder is None or not self.has(found):
-            raise found.error(f"the content of {found.value} is not here; put {name} beside this file")
+            raise found.error(f"{found.value} was not provided; put {name} beside this file")
         try:
             return read_text(self.folder / name)
         except (OSError, NotText) as error:
@@ -42,7 +42,7 @@ class FilesBeside:
     def manifest_folder(self, plugin: str, found: Field) -> ManifestFolder:
         empty, name = ManifestFolder(found.text()), Path(found.text()).name
         if self.folder is None or not (self.folder / name).is_dir():
-            raise found.error(f"the content of {empty.path} is not here; put the folder {name} beside this file")
+            raise found.error(f"{empty.path} was not provided; put the folder {name} beside this file")
         try:
             listed = sorted(file for file in (self.folder / name).iterdir() if manifests.is_manifest(file.name))
             files = {empty.prefix + file.name: read_text(file) for file in listed if file.is_file()}

@@ -34,7 +34,7 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
     zones = [*dict.fromkeys(map(zone_of, cluster.workers))]
     if zone and zone not in zones:
         raise ValueError(localized(
-            "there is no zone '{zone}': leave the zone out, or use one that a worker has",
+            "there is no zone '{zone}': omit the zone, or use an existing one",
             "{zone} 존이 없습니다. 존을 생략하거나 워커가 있는 존을 지정하세요.", zone=zone[:63],
         ))
     zone, hosts = zone or min(zones, key=lambda each: _rank(cluster, each)), cluster.kernel.hosts
@@ -52,7 +52,7 @@ def next_worker(cluster: Cluster, zone: str) -> WorkerConfig:
 def _check_limits(cluster: Cluster) -> None:
     if len(cluster.present_workers) >= MAX_WORKERS:
         raise ValueError(localized(
-            "a cluster has at most {count} workers: remove one first",
+            "a cluster can have at most {count} workers: remove one first",
             "클러스터의 워커는 최대 {count}대입니다. 먼저 하나를 제거하세요.", count=MAX_WORKERS,
         ))
     if len(cluster.joined) >= MOST_JOINED:

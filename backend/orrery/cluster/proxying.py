@@ -72,8 +72,8 @@ def check_release(document: Field, config: ClusterConfig) -> None:
     minor = re.match(r"v1\.(\d+)", config.kubernetes_version)
     if config.proxy.mode == USERSPACE and minor is not None and int(minor[1]) >= _USERSPACE_UNTIL:
         raise document.error(
-            f"the mode userspace was removed in Kubernetes 1.{_USERSPACE_UNTIL}; add kubernetesVersion: v1.25.0 to the "
-            "cluster, or use iptables"
+            f"userspace mode was removed in Kubernetes 1.{_USERSPACE_UNTIL}; add kubernetesVersion: v1.25.0 to the "
+            f"cluster, or use iptables"
         )
 
 

@@ -45,7 +45,7 @@ def is_on(field: Field) -> bool:
 def _options(field: Field) -> tuple[str, ...]:
     for name, item in field.items():
         if name not in CPU_OPTIONS:
-            raise item.error(f"{name} is no option of the CPU manager; known are {', '.join(CPU_OPTIONS)}")
+            raise item.error(f"{name} is not a CPU manager option; use one of {', '.join(CPU_OPTIONS)}")
     options = tuple(name for name, item in field.items() if is_on(item))
     for other in (WHOLE_CORES, ACROSS_NODES):
         if ACROSS_CORES in options and other in options:
@@ -86,7 +86,9 @@ def node_problem(node: KubeletConfig) -> str:
     if hardware.cpus % (node.numa_nodes * node.threads):
         return f"cpu must be a multiple of numaNodes times threadsPerCore, which is {node.numa_nodes * node.threads}"
     if node.huge_pages and 10 * hardware.huge_bytes > 9 * hardware.memory_bytes:
-        return f"its hugePages take {format_bytes(hardware.huge_bytes)}, more than 90 % of its memory; give it more"
+        return (
+            f"its hugePages take {format_bytes(hardware.huge_bytes)}, more than 90 % of its memory; give it more memory"
+        )
     return _cpu_problem(node) or (_memory_problem(node) if node.managers.static_memory else "")
 
 
@@ -97,9 +99,9 @@ def _cpu_problem(node: KubeletConfig) -> str:
     if cpus > _MAX_CPUS:
         return f"cpuManagerPolicy: static is simulated for at most {_MAX_CPUS} CPUs"
     if not node.reserved_milli:
-        return 'cpuManagerPolicy: static needs a reserved CPU; add for example reservedSystemCPUs: "0"'
+        return 'cpuManagerPolicy: static needs a reserved CPU; for example, add reservedSystemCPUs: "0"'
     if node.reserved_milli > 1000 * cpus or max(parse_list(node.reserved_cpus), default=0) >= cpus:
-        return f"it has only the CPUs 0 to {cpus - 1}; reserve some of those"
+        return f"it has only CPUs 0 to {cpus - 1}; reserve some of those"
     if STRICT_RESERVATION in settings.cpu_options and node.reserved_milli > 1000 * (cpus - 1):
         return f"with {STRICT_RESERVATION}, no CPU is left for Pods; reserve fewer"
     alpha = [name for name in settings.cpu_options if name in ALPHA_OPTIONS and not settings.alpha_options]
@@ -109,12 +111,12 @@ def _cpu_problem(node: KubeletConfig) -> str:
 def _memory_problem(node: KubeletConfig) -> str:
     reserved, needed = dict(node.managers.reserved_memory), node.reserved_bytes("memory")
     if missing := [number for number in reserved if number >= node.numa_nodes]:
-        return f"it has no NUMA node {missing[0]}; put this reservedMemory under the key kubelet of the workers that do"
+        return f"it has no NUMA node {missing[0]}; put this reservedMemory under the kubelet key of the workers that do"
     if not needed or sum(reserved.values()) != needed:
         return (
-            "memoryManagerPolicy: Static needs as much reservedMemory as kubeReserved, systemReserved and evictionHard "
-            f"keep together; write for example reservedMemory: [{{numaNode: 0, limits: {{memory: "
-            f"{format_bytes(needed or 100 << 20)}}}}}]"
+            f"memoryManagerPolicy: Static needs as much reservedMemory as kubeReserved, systemReserved and "
+            f"evictionHard combined; for example, write reservedMemory: "
+            f"[{{numaNode: 0, limits: {{memory: {format_bytes(needed or 100 << 20)}}}}}]"
         )
     small = [number for number in range(node.numa_nodes) if allocatable(node, number)["memory"] < 0]
-    return f"NUMA node {small[0]} has less memory than its reservedMemory and huge pages take" if small else ""
+    return f"NUMA node {small[0]} has less memory than its reservedMemory and huge pages require" if small else ""

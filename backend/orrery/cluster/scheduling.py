@@ -51,7 +51,7 @@ def of_cluster(found: Field, config: ClusterConfig, base: Path | None) -> Cluste
             return config
         written = inner
     if config.scheduler is not None and listed is None:
-        raise found.error(f"there is a {KIND} beside this document as well; keep one of them")
+        raise found.error(f"the file also contains a separate {KIND}; keep one of them")
     files = config.scheduler_plugins
     document = named_file(written, base, files) if isinstance(written.value, str) else checked_document(written, files)
     return config.replace(scheduler=enabling(document, plugins_of(files)))
@@ -69,13 +69,13 @@ def _plugin_file(found: Field, base: Path | None) -> PluginFile:
     file = found.need("file", "file: my_plugin.py")
     found.done()
     if base is None:
-        raise file.error("no file can be read from here; give it with --scheduler-plugin")
+        raise file.error("files cannot be read here; pass it with --scheduler-plugin")
     path = base / file.text()
     try:
         return keep(path.name, read_text(path))
     except (OSError, NotText) as error:
         reason = error.strerror if isinstance(error, OSError) else error
-        raise file.error(f"{path} cannot be read: {reason}; write the path from this file's folder") from None
+        raise file.error(f"{path} cannot be read: {reason}; use a path relative to this file's folder") from None
     except PluginError as error:
         raise file.error(str(error)) from None
 
@@ -93,16 +93,18 @@ def checked_document(found: Field, files: Files = ()) -> dict[str, Any]:
 def named_file(found: Field, base: Path | None, files: Files = ()) -> dict[str, Any]:
     """The document in a file, whose name is relative to the file that mentions it."""
     if base is None:
-        raise found.error(f"no file can be read from here; write the {KIND} itself in its place")
+        raise found.error(f"files cannot be read here; write the {KIND} inline")
     path = base / found.text()
     try:
         documents = read_documents(read_text(path))
     except OSError as error:
-        raise found.error(f"{path} cannot be read: {error.strerror}; write the path from this file's folder") from None
+        raise found.error(
+            f"{path} cannot be read: {error.strerror}; use a path relative to this file's folder"
+        ) from None
     except (NotText, ConfigError) as error:
         raise found.error(f"in {path}: {error}") from None
     if len(documents) != 1:
-        raise found.error(f"{path} holds {len(documents)} documents; keep one {KIND} in it")
+        raise found.error(f"{path} contains {len(documents)} documents; keep one {KIND} in it")
     try:
         return checked_document(documents[0], files)
     except ConfigError as error:
@@ -116,8 +118,8 @@ def with_config_file(flag: Field | None, config: ClusterConfig, base: Path | Non
     name = Path(flag.text()).name
     if base is None or not (base / name).is_file():
         raise flag.error(
-            f"the content of {flag.value} is not here; add the {KIND} to this file as a document of its own, or put "
-            f"{name} beside it"
+            f"{flag.value} was not provided; add the {KIND} to this file as a separate document, or put {name} beside "
+            f"it"
         )
     return config.replace(scheduler=named_file(Field(name, flag.line, flag.path), base))
 

@@ -34,8 +34,8 @@ def _by_family(config: ClusterConfig, found: Field) -> tuple[ClusterConfig, Fiel
             warning = f"line {found.line}, {found.path}: IPv4 is the primary family here, although IPv6 is listed first"
             return config.replace(warnings=(*config.warnings, warning)), subnets[1], subnets[0]
     raise found.error(
-        f"{found.value!r} is not an IPv4 subnet, or one for IPv4 and one for IPv6; write for example 10.244.0.0/16 or "
-        "10.244.0.0/16,fd00:10:244::/56"
+        f"{found.value!r} is not an IPv4 subnet, or one for IPv4 and one for IPv6; for example, write 10.244.0.0/16 or "
+        f"10.244.0.0/16,fd00:10:244::/56"
     )
 
 
@@ -44,7 +44,8 @@ def _pod_subnet(found: Field, workers: int) -> str:
     max_nodes = 1 << (NODE_MASK - subnet.prefixlen) if subnet.prefixlen <= NODE_MASK else 0
     if max_nodes <= workers:
         raise found.error(
-            f"{subnet} has no /{NODE_MASK} for each of {workers} workers; use a larger one such as 10.244.0.0/16"
+            f"{subnet} is too small to give a /{NODE_MASK} to each of {workers} workers; use a larger one such as "
+            f"10.244.0.0/16"
         )
     return _apart_from_hosts(found, subnet)
 
@@ -58,7 +59,7 @@ def _service_subnet(found: Field) -> str:
 
 def _apart_from_hosts(found: Field, subnet: IPv4Network) -> str:
     if IPv4Address("10.0.0.11") in subnet:
-        raise found.error(f"{subnet} holds the machines' own addresses (10.0.0.0/23); use another one")
+        raise found.error(f"{subnet} contains the machines' own addresses (10.0.0.0/23); use another one")
     return str(subnet)
 
 
@@ -68,9 +69,9 @@ def _ipv6(found: Field | None) -> str:
     try:
         subnet = IPv6Network(found.text())
     except ValueError:
-        raise found.error(f"{found.value!r} is not an IPv6 subnet; write for example fd00:10:244::/56") from None
+        raise found.error(f"{found.value!r} is not an IPv6 subnet; for example, write fd00:10:244::/56") from None
     if subnet.overlaps(IPv6Network(MACHINES_IPV6)):
-        raise found.error(f"{subnet} holds the machines' own addresses ({MACHINES_IPV6}); use another one")
+        raise found.error(f"{subnet} contains the machines' own addresses ({MACHINES_IPV6}); use another one")
     return str(subnet)
 
 
@@ -85,6 +86,6 @@ def _check_pod_subnet_ipv6(found: Field, config: ClusterConfig) -> None:
     subnet, nodes = IPv6Network(config.pod_subnet_ipv6), len(config.workers) + len(config.control_planes)
     if not 0 <= NODE_MASK_IPV6 - subnet.prefixlen <= _MOST_NODE_BITS or len(config.ipv6_pod_cidrs()) < nodes:
         raise found.error(
-            f"{subnet} must be /48 or smaller, and have a /{NODE_MASK_IPV6} for each of {nodes} nodes; use for "
-            "example fd00:10:244::/56"
+            f"{subnet} must be /48 or smaller, and have a /{NODE_MASK_IPV6} for each of {nodes} nodes; for example, "
+            f"use fd00:10:244::/56"
         )

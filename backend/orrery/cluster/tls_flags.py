@@ -21,6 +21,6 @@ def tls_flags(arguments: Mapping[str, Field], base: tls.TlsPolicy) -> tls.TlsPol
         for name in named:
             if name not in tls.KNOWN_SUITES:
                 example = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"
-                raise suites.error(f"Cipher suite {name} not supported or doesn't exist; write for example {example}")
+                raise suites.error(f"Cipher suite {name} not supported or doesn't exist; for example, write {example}")
         base = base._replace(suites=tls.in_order(named))
     return base

@@ -168,7 +168,7 @@ def _missing(operation: str, path: Sequence[str]) -> PatchError:
 
 def _index(container: list[Any], step: str, operation: str, limit: int) -> int:
     if not step.isascii() or not step.isdecimal() or (step != "0" and step.startswith("0")):
-        raise PatchError(f'{operation} operation does not apply: "{step}" is no index of a list')
+        raise PatchError(f'{operation} operation does not apply: "{step}" is not a list index')
     index = int(step)
     if index >= limit:
         raise PatchError(f"Unable to access invalid index: {index}: invalid index referenced")

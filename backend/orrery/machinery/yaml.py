@@ -256,7 +256,7 @@ class _Builder:
     def count_text(self, node: yaml.Node) -> None:
         self.characters_left -= len(node.value)
         if self.characters_left < 0:
-            raise _error(node, f"its aliases unfold into more than {MAX_ALIASED_TEXT >> 20} MiB of text")
+            raise _error(node, f"its aliases expand to more than {MAX_ALIASED_TEXT >> 20} MiB of text")
 
     def count_aliased(self, node: yaml.CollectionNode) -> None:
         if id(node) not in self._seen:
@@ -264,7 +264,7 @@ class _Builder:
             return
         self.aliased += 1 + len(node.value)
         if self.aliased > MAX_ALIASED:
-            raise _error(node, f"its aliases unfold into more than {MAX_ALIASED:,} values")
+            raise _error(node, f"its aliases expand to more than {MAX_ALIASED:,} values")
 
     def mapping(self, node: yaml.MappingNode, depth: int) -> dict[str, Any]:
         result: dict[str, Any] = {}

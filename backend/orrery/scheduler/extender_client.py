@@ -93,4 +93,4 @@ class ExtenderBinder(BindPlugin):
 
         if await handle.until(is_seen, BINDING_SEEN_NS):
             return ""
-        return f"it said that it had, and {BINDING_SEEN_NS // SECOND} s later the Pod has no node"
+        return f"it reported success, but {BINDING_SEEN_NS // SECOND} s later the Pod has no node"

@@ -237,7 +237,7 @@ def _field(document: Mapping[str, Any], name: str) -> Any:
 
 def _document(extender: ExtenderConfig, found: Any) -> Mapping[str, Any]:
     if not isinstance(found, Mapping):
-        raise _nonsense(extender, f"it answered with {type(found).__name__} in place of an object")
+        raise _nonsense(extender, f"it returned {type(found).__name__} instead of an object")
     error = _field(found, "error")
     if error:
         raise _nonsense(extender, f"reports an error: {error}")

@@ -22,7 +22,7 @@ update-alternatives update-ca-certificates vgs visudo vmstat whereis yq zip
 
 
 async def _not_simulated(shell: Shell, words: list[str], io: Io) -> int:
-    io.err(f"{words[0]}: this command is not simulated; help lists those that are\n")
+    io.err(f"{words[0]}: this command is not simulated; type help to list the available commands\n")
     return 1
 
 

@@ -127,7 +127,7 @@ async def _kubectl(shell: ShellState, invocation: Invocation) -> int:
         invocation.stderr(
             shell.translated(
                 localized(
-                    "-- this cluster calls {other} {real}: using the static Pod of {real} --",
+                    "-- {other} is called {real} in this cluster: using the static Pod on {real} --",
                     "-- 이 클러스터에서는 {other} 대신 {real} 노드를 사용합니다 --",
                     other=other, real=real,
                 )

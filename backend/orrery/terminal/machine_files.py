@@ -43,7 +43,7 @@ MAX_HOME = 2 << 20  # bytes of text in the home directory
 MAX_DISK = 256 << 20  # of a host's disk, beyond which tools write nothing more
 MAX_SETTING, MAX_SETTINGS = 512 << 10, 64  # the size of a manifest or kubeconfig, and their number in a directory
 
-_NOT_SIMULATED = f"{READ_ONLY} (a change of this file is not simulated)"
+_NOT_SIMULATED = f"{READ_ONLY} (changing this file is not simulated)"
 _RUNTIME = "/var/lib/containerd/"
 _LAYERS = f"{_RUNTIME}layers"  # stands for the unpacked images
 _FIXED = ("/proc/", "/sys/", "/dev/", _RUNTIME, DPKG_FOLDER)

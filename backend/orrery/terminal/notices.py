@@ -39,7 +39,7 @@ class Notices:
         elif isinstance(event, LogLine):
             for reason in self._new(_REPLICA.sub("", process), [printable(event.text[-MAX_REASON:])]):
                 self._waiting.append((host, localized(
-                    "{program} fails: {reason}", "{program} 실패: {reason}", program=process,
+                    "{program} failed: {reason}", "{program} 실패: {reason}", program=process,
                     reason=reason.removeprefix("[orrery] "),
                 )))
 

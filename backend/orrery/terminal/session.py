@@ -44,7 +44,7 @@ _ON_CLIENT = localized(
     "이미 클라이언트에 있습니다. 다른 호스트로 가려면: ssh cp-1",
 )
 _TOO_NESTED = localized(
-    "too many shells are open inside each other: leave one with exit",
+    "too many nested shells: type exit to leave one",
     "중첩된 셸이 너무 많습니다. exit로 하나를 끝내세요.",
 )
 _NOT_ON_HOST = localized(
@@ -52,8 +52,8 @@ _NOT_ON_HOST = localized(
     "이 시점에는 {host} 호스트가 꺼져 있어서 터미널은 {other}에 접속해 있습니다.", host="{host}", other="{other}",
 )
 _OUT_OF_MEMORY = localized(
-    "Killed: out of memory. In this terminal a command may hold {size} MiB and nest about 40 calls; look for a "
-    "loop or a recursion without an end.",
+    "Killed: out of memory. In this terminal, a command is limited to {size} MiB and about 40 nested calls; check for "
+    "an infinite loop or recursion.",
     "Killed: 메모리가 부족합니다. 이 터미널의 명령은 {size} MiB까지 쓰고 호출을 40단계쯤까지 중첩할 수 "
     "있습니다. 끝나지 않는 반복이나 재귀가 있는지 확인하세요.",
     size=MAX_HELD >> 20,
@@ -139,7 +139,7 @@ class TerminalSession:
         if len(self._typed) < MAX_TYPED:
             self._typed.put(text)
         else:
-            self._print(f"-bash: {MAX_TYPED} lines are waiting already; this one is dropped\n")
+            self._print(f"-bash: {MAX_TYPED} lines are already waiting; this one was dropped\n")
         if self.kind == "reading":
             self._prompt("busy")
 

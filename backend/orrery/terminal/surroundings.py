@@ -40,11 +40,11 @@ from orrery.userland.tools.tool import tool
 _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
               "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
-_HINT = " (if a real machine has it, it is not simulated; for the commands here: help)"
+_HINT = " (if a real machine has it, it is not simulated; type help to list the commands)"
 
 
 async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
-    io.err(f"{words[0]}: on a machine this is not simulated; run it in a container\n")
+    io.err(f"{words[0]}: this is not simulated on a host; run it in a container\n")
     return 1
 
 

@@ -129,7 +129,7 @@ class Terminal:
             raise ValueError("the line is too long")
         if sum(session.is_single_use for session in self._sessions.values()) >= MAX_SINGLE_USE:
             raise ValueError(localized(
-                "{count} commands are still running: let the clock run until one ends, or stop one",
+                "{count} commands are still running: let the clock run until one finishes, or stop one",
                 "명령 {count}개가 아직 실행 중입니다. 하나가 끝날 때까지 시계를 진행하거나 하나를 중지하세요.",
                 count=MAX_SINGLE_USE,
             ))
@@ -159,7 +159,7 @@ class Terminal:
     def save(self, session: int, name: str, text: str) -> None:
         """Takes the text that the editor saves under a name. Raises ValueError."""
         if len(text) > MAX_EDITED or not 0 < len(name) <= MAX_NAME:
-            raise ValueError(f"the editor saves at most {MAX_EDITED >> 10} KiB, and needs a name of a file")
+            raise ValueError(f"the editor saves at most {MAX_EDITED >> 10} KiB, and needs a file name")
         self._kernel.inbox.take("terminal-save", {"session": session, "name": name, "text": text})
 
     def quit_editor(self, session: int, *, failed: bool = False) -> None:
@@ -168,7 +168,9 @@ class Terminal:
     def give_download(self, session: int, number: int, status: int, text: str) -> None:
         """Takes the page's answer to the request for a file. Raises ValueError."""
         if len(text.encode(errors="replace")) > MAX_DOWNLOAD or not (status in (0, OK) or 400 <= status < 600):
-            raise ValueError(f"a file has at most {MAX_DOWNLOAD >> 10} KiB, and the status 200, that of an error, or 0")
+            raise ValueError(
+                f"a file can be at most {MAX_DOWNLOAD >> 10} KiB, and its status must be 200, an error status, or 0"
+            )
         payload = {"session": session, "id": number, "status": status, "downloaded": text}
         self._kernel.inbox.take("terminal-download", payload)
 

@@ -127,7 +127,7 @@ class OptionSyntax:
 
     def _take(self, given: ParsedOptions, spelling: str, value: str | None, waiting: deque[str]) -> None:
         if spelling not in self.known:
-            raise UsageError(f"option {spelling} is unknown or not simulated; simulated are: {self._listed}")
+            raise UsageError(f"option {spelling} is unknown or not simulated; supported: {self._listed}")
         name, takes = self.known[spelling]
         if value is not None and not takes:
             raise UsageError(f"option {spelling} with a value is not simulated")

@@ -34,7 +34,7 @@ def compile_pattern(
     the user."""
     parts = pattern.split("\n") if dialect == "grep" else [pattern]
     if len(pattern) > MAX_PATTERN or (len(parts) > 1 and not fixed and re.search(r"\\[1-9]", pattern)):
-        raise UsageError("so large a pattern is not simulated")
+        raise UsageError("a pattern this large is not simulated")
     text = "|".join(re.escape(part) if fixed else _translated(part, extended, dialect) for part in parts)
     text = rf"\A(?:{text})\Z" if whole_line else rf"(?<!\w)(?:{text})(?!\w)" if whole_word else text
     try:

@@ -71,7 +71,7 @@ async def _ask(write: Write, service: WebhookService, spec: Document) -> Documen
             return status
     except (orjson.JSONDecodeError, KeyError, TypeError):
         pass
-    raise CallFailed(f"the answer is no ImageReview (status {answer.code})")
+    raise CallFailed(f"the response is not an ImageReview (status {answer.code})")
 
 
 def _handles(operation: str, what: str) -> bool:

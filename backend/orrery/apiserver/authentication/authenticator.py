@@ -26,7 +26,7 @@ NOBODY = User(ANONYMOUS, (UNAUTHENTICATED,))
 _NO_CERTIFICATE = localized("no client certificate", "클라이언트 인증서 없음")
 _CERTIFICATE = localized("client certificate", "클라이언트 인증서")
 _ANONYMOUS = localized("no credentials", "자격 증명 없음")
-_ACCOUNT = localized("ServiceAccount token", "서비스 어카운트 토큰")
+_ACCOUNT = localized("ServiceAccount token", "ServiceAccount 토큰")
 _BOOTSTRAP = localized("bootstrap token", "부트스트랩 토큰")
 _UNKNOWN_TOKEN = localized("bearer token", "베어러 토큰")
 _PROXY = localized("authenticating proxy, header X-Remote-User", "인증 프록시의 X-Remote-User 헤더")
@@ -115,7 +115,7 @@ class Authenticator:
         if bootstrap_tokens.user_of(self._process, self._cacher, token) is not None:
             return _BOOTSTRAP
         if config.oidc is not None and self._oidc is not None and self._oidc.is_from_issuer(token):
-            return localized("OIDC token of {issuer}", "{issuer}의 OIDC 토큰", issuer=config.oidc.issuer_url)
+            return localized("OIDC token from {issuer}", "{issuer}의 OIDC 토큰", issuer=config.oidc.issuer_url)
         if config.authenticator is not None:
             return localized("token webhook {name}", "토큰 웹훅 {name}", name=config.authenticator.name)
         return _UNKNOWN_TOKEN

@@ -99,7 +99,7 @@ class OidcTokens:
         except orjson.JSONDecodeError:
             found = None
         if not isinstance(found, Mapping):
-            raise Invalid(f"oidc: authenticator not initialized: {url} is no JSON document")
+            raise Invalid(f"oidc: authenticator not initialized: {url} is not a JSON document")
         return found
 
 

@@ -58,4 +58,4 @@ class TokenWebhook:
         except CallFailed as error:
             raise Invalid(f"failed to make webhook authenticator request: {error}") from None
         except (orjson.JSONDecodeError, KeyError, TypeError, AttributeError):
-            raise Invalid("the webhook's answer is no TokenReview") from None
+            raise Invalid("the webhook's response is not a TokenReview") from None

@@ -54,7 +54,7 @@ class WebhookAuthorizer:
             status = found["status"]
             allowed, denied, reason = status.get("allowed"), status.get("denied"), str(status.get("reason") or "")
         except (orjson.JSONDecodeError, KeyError, TypeError, AttributeError):
-            raise CallFailed(f"the answer is no SubjectAccessReview (status {answer.code})") from None
+            raise CallFailed(f"the response is not a SubjectAccessReview (status {answer.code})") from None
         if allowed and denied:
             return AuthorizationDecision(False, reason, error=_CONTRADICTION)
         return AuthorizationDecision(True if allowed else False if denied else None, reason)

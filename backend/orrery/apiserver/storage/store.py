@@ -91,7 +91,7 @@ def _object(key: str, value: bytes) -> Document:
         metadata = obj.get("metadata") if isinstance(obj, dict) else None
         if isinstance(metadata, dict) and key.endswith(f"/{metadata.get('name')}") and isinstance(obj.get("kind"), str):
             return cast(Document, obj)
-        reason = "it is no object with this name"
+        reason = "it is not an object with this name"
     raise StatusError.internal_error(f'unable to decode "{key}": {reason}')
 
 

@@ -174,8 +174,8 @@ class CloudNodeLifecycleController(CloudController):
             await set_taints(self.api, node, [*taints, SHUTDOWN])
             self.acted(
                 key,
-                observed=localized("the cloud says that the machine is stopped", "클라우드에서 머신이 중지됨"),
-                difference=localized("the Node has no taint for that", "노드에 해당 테인트가 없음"),
+                observed=localized("the cloud reports that the machine is stopped", "클라우드에서 머신이 중지됨"),
+                difference=localized("the Node lacks the matching taint", "노드에 해당 테인트가 없음"),
                 actions=[localized("added the taint {taint}", "{taint} 테인트 추가", taint=SHUTDOWN["key"])],
             )
         self.queue.add_after(key, MONITOR_NS)
@@ -185,7 +185,7 @@ class CloudNodeLifecycleController(CloudController):
         self.acted(
             name,
             observed=localized("the machine does not exist", "머신이 없음"),
-            difference=localized("a Node needs one", "노드에는 머신이 필요함"),
+            difference=localized("a Node needs a machine", "노드에는 머신이 필요함"),
             actions=[localized("deleted the Node", "노드 삭제")],
         )
         message = f"Deleting node {name} because it does not exist in the cloud provider"

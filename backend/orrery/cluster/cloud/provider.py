@@ -160,7 +160,7 @@ class Cloud:
             raise RpcFailure("InvalidParameter", f"the address {wanted} is not available")
         free = next((ip for ip in own if ip not in taken), None)
         if free is None:
-            raise RpcFailure("QuotaExceeded", f"all {len(own)} addresses of load balancers are in use")
+            raise RpcFailure("QuotaExceeded", f"all {len(own)} load balancer addresses are in use")
         return str(wanted or free)
 
     async def _delete(self, process: Process, body: Object) -> object:

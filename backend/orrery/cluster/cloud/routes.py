@@ -25,7 +25,7 @@ class RouteController(CloudController):
     """Keys are Nodes."""
 
     name = "route"
-    compares = localized("the Pod networks of Nodes with the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
+    compares = localized("each Node's Pod network with the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
     component = "route_controller"
     workers = WORKERS
     backoff_ns = (PERIOD_NS, PERIOD_NS)
@@ -66,7 +66,7 @@ class RouteController(CloudController):
         self.acted(
             name,
             observed=localized("the Node is gone", "노드가 없어짐"),
-            difference=localized("its Pods need no route any more", "그 Pod로 가는 경로가 더는 필요 없음"),
+            difference=localized("its Pods no longer need a route", "그 Pod로 가는 경로가 더는 필요 없음"),
             actions=[localized("deleted the route", "경로 삭제")],
         )
 
@@ -83,7 +83,7 @@ class RouteController(CloudController):
         self.acted(
             name,
             observed=localized("no route to its Pods", "Pod로 가는 경로가 없음"),
-            difference=localized("packets to them get lost", "Pod로 가는 패킷이 유실됨"),
+            difference=localized("packets to them are lost", "Pod로 가는 패킷이 유실됨"),
             actions=[localized("created a route to {cidr}", "{cidr} 경로 생성", cidr=cidr)],
         )
 

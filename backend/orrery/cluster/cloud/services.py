@@ -60,7 +60,7 @@ class ServiceController(CloudController):
     name = "service"
     compares = localized(
         "Services of type LoadBalancer with the cloud's load balancers",
-        "LoadBalancer 타입 서비스와 클라우드의 로드 밸런서",
+        "LoadBalancer 타입 Service와 클라우드의 로드 밸런서",
     )
     backoff_ns = (5 * SECOND, 300 * SECOND)
 
@@ -176,7 +176,7 @@ class ServiceController(CloudController):
                 "its load balancer has nodes: {nodes}, ports: {ports}", "로드 밸런서의 노드 {nodes}개, 포트 {ports}개",
                 nodes=len(before["nodes"]), ports=len(before["ports"]),
             ),
-            difference=localized("the Service or the nodes have changed", "서비스나 노드가 바뀜"),
+            difference=localized("the Service or the nodes have changed", "Service나 노드가 바뀜"),
             actions=[localized(
                 "updated it to nodes: {nodes}, ports: {ports}", "노드 {nodes}개, 포트 {ports}개로 갱신",
                 nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
@@ -220,8 +220,8 @@ class ServiceController(CloudController):
         await self.call("DeleteLoadBalancer", name=_balancer_name(service))
         self.acted(
             key,
-            observed=localized("the Service is deleted or has another type", "서비스가 삭제되거나 유형이 바뀜"),
-            difference=localized("it needs no load balancer any more", "로드 밸런서가 더는 필요 없음"),
+            observed=localized("the Service was deleted or changed type", "Service가 삭제되거나 유형이 바뀜"),
+            difference=localized("it no longer needs a load balancer", "로드 밸런서가 더는 필요 없음"),
             actions=[localized("deleted the load balancer", "로드 밸런서 삭제")],
         )
 

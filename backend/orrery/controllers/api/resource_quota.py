@@ -34,7 +34,7 @@ class ResourceQuotaController(Controller):
 
     name = "resourcequota"
     compares = localized(
-        "what a namespace uses with the status of its ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
+        "a namespace's usage with the status of its ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
     )
 
     def start(self) -> None:

@@ -34,7 +34,7 @@ class StorageMigrationController(Controller):
     """Keys are kinds: ``deployments.apps``."""
 
     name = "storage-version-migrator"
-    compares = localized("requested migrations with those that are done", "요청된 마이그레이션과 끝난 마이그레이션")
+    compares = localized("requested migrations with completed ones", "요청된 마이그레이션과 끝난 마이그레이션")
     workers = 1
 
     def start(self) -> None:
@@ -72,8 +72,8 @@ class StorageMigrationController(Controller):
         await self._write(migration, ended)
         self.acted(
             key, observed=localized("a migration was requested", "마이그레이션이 요청됨"),
-            difference=localized("objects may be stored in an old form", "예전 형식의 오브젝트가 있을 수 있음"),
-            actions=[localized("wrote {count} objects again", "오브젝트 {count}개 다시 기록", count=len(objects))],
+            difference=localized("objects may be stored in an old format", "예전 형식의 오브젝트가 있을 수 있음"),
+            actions=[localized("rewrote {count} objects", "오브젝트 {count}개 다시 기록", count=len(objects))],
         )
 
     async def _rewrite(self, kind: Resource, objects: list[Document]) -> str:

@@ -46,7 +46,7 @@ class HorizontalPodAutoscalerController(Controller):
     """Keys are HorizontalPodAutoscalers. Each is looked at when it is new or its spec changes, and every 15 seconds."""
 
     name = "horizontal-pod-autoscaler"
-    compares = localized("the metrics of a workload with their targets", "워크로드의 메트릭과 그 목표값")
+    compares = localized("a workload's metrics with their targets", "워크로드의 메트릭과 그 목표값")
     component = "horizontal-pod-autoscaler"
     account = "horizontal-pod-autoscaler"
 
@@ -134,7 +134,7 @@ class _Review:
         """Says why the replicas stay as they are: once when an obstacle appears, and once when it ends."""
         before, now = obstacle(self._autoscaler.get("status") or {}) or {}, obstacle(self._status) or {}
         if before.get("reason") != now.get("reason"):
-            self._report(now.get("message", ""), localized("left the replicas as they are", "레플리카 수 유지"))
+            self._report(now.get("message", ""), localized("left the replica count unchanged", "레플리카 수 유지"))
 
     def _report(self, why: str, action: str) -> None:
         self._has_reported = True

@@ -67,7 +67,7 @@ def report_adoption(controller: Controller, owner: Document, obj: Document) -> N
 def report_release(controller: Controller, owner: Document, obj: Document) -> None:
     controller.acted(
         key_of(owner),
-        observed=localized("{name} has other labels", "{name}의 레이블이 바뀜", name=name_of(obj)),
+        observed=localized("{name} has different labels", "{name}의 레이블이 바뀜", name=name_of(obj)),
         difference=localized("the selector no longer matches it", "더는 셀렉터에 해당하지 않음"),
         actions=[RELEASED_IT],
     )

@@ -3,7 +3,7 @@
 from orrery.kernel import LocalizedText, localized
 
 ANYWHERE = localized("anywhere", "위치 제한 없음")
-CLAIM_IS_GONE = localized("the claim of the volume is gone", "볼륨의 클레임이 없어짐")
+CLAIM_IS_GONE = localized("the volume's claim is gone", "볼륨의 클레임이 없어짐")
 DELETED_IT = localized("deleted it", "삭제")
 HAS_NO_VOLUME = localized("the claim has no volume", "클레임에 볼륨이 없음")
 IS_SERVED_HERE = localized("this provisioner serves its class", "이 프로비저너의 StorageClass")

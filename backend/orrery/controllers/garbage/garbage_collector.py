@@ -42,7 +42,7 @@ class GarbageCollector(Controller):
 
     name = "garbage-collector"
     compares = localized(
-        "the owners that an object names with those that exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
+        "an object's owner references with the owners that exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
     )
     workers = 20
     account = "generic-garbage-collector"
@@ -170,7 +170,7 @@ class GarbageCollector(Controller):
         self.acted(
             key_of(obj),
             observed=localized("owned by {owners}", "소유자: {owners}", owners=names),
-            difference=localized("the owner waits for its deletion", "소유자가 이것의 삭제를 기다림")
+            difference=localized("the owner is waiting for it to be deleted", "소유자가 이것의 삭제를 기다림")
             if waiting
             else localized("the owner is gone", "소유자가 삭제됨"),
             actions=[reports.deleted(f"{resource.singular} {name_of(obj)}")],
@@ -274,7 +274,7 @@ class GarbageCollector(Controller):
             key_of(obj),
             observed=localized("no dependents are left to wait for", "딸린 오브젝트를 모두 처리함"),
             difference=localized(
-                "the finalizer {finalizer} still prevents the deletion",
+                "the finalizer {finalizer} still blocks deletion",
                 "{finalizer} 파이널라이저가 삭제를 막음",
                 finalizer=finalizer,
             ),

@@ -31,9 +31,9 @@ from orrery.machinery.wire import StatusError
 PERIOD_NS = 20 * SECOND
 QUARANTINE_NS = 40 * SECOND  # minimum time that a Node must be missing
 
-ENDED = localized("too many Pods have ended", "끝난 Pod가 너무 많이 쌓임")
-STRANDED = localized("its node is out of service", "노드가 서비스 중단 상태임")
-UNSCHEDULED = localized("it was deleted before it had a node", "노드에 배정되기 전에 삭제됨")
+ENDED = localized("too many Pods have terminated", "끝난 Pod가 너무 많이 쌓임")
+STRANDED = localized("its node is out of service", "노드가 out-of-service 상태임")
+UNSCHEDULED = localized("it was deleted before it was scheduled", "노드에 배정되기 전에 삭제됨")
 
 
 class PodGarbageCollector(Controller):
@@ -41,7 +41,8 @@ class PodGarbageCollector(Controller):
 
     name = "pod-garbage-collector"
     compares = localized(
-        "Pods with their Nodes, and the number of ended Pods with its limit", "Pod와 그 노드, 끝난 Pod 수와 그 한도"
+        "Pods with their Nodes, and the number of terminated Pods with its limit",
+        "Pod와 그 노드, 끝난 Pod 수와 그 한도"
     )
     account = "pod-garbage-collector"
     workers = 1

@@ -46,7 +46,7 @@ class AccountSecrets(Controller):
         if account is None or annotations.get(ACCOUNT_UID, uid_of(account)) != uid_of(account):
             await self.api.delete(SECRETS, name_of(secret), namespace_of(secret), uid=uid_of(secret))
             actions: list[str] = [reports.DELETED_IT]
-            difference = localized("its ServiceAccount is gone", "서비스 어카운트가 없음")
+            difference = localized("its ServiceAccount is gone", "ServiceAccount가 없음")
         elif "token" not in (secret.get("data") or {}):
             kernel = self.process.kernel
             authority = cluster_authority(kernel.seed, kernel.epoch_s).pem
@@ -57,7 +57,7 @@ class AccountSecrets(Controller):
             return
         self.acted(
             key,
-            observed=localized("a Secret for the token of a ServiceAccount", "서비스 어카운트 토큰용 Secret"),
+            observed=localized("a Secret for a ServiceAccount token", "ServiceAccount 토큰용 Secret"),
             difference=difference,
             actions=actions,
         )

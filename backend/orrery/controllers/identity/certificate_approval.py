@@ -67,8 +67,8 @@ class CertificateApprover(RequestController):
         await self.api.update(CERTIFICATESIGNINGREQUESTS, changed, "approval")
         self.acted(
             key,
-            observed=localized("a kubelet asks for a certificate", "kubelet이 인증서를 요청함"),
-            difference=localized("it may have one", "받을 권한이 있음"),
+            observed=localized("a kubelet is requesting a certificate", "kubelet이 인증서를 요청함"),
+            difference=localized("it is entitled to one", "받을 권한이 있음"),
             actions=[localized("approved the request", "요청 승인")],
         )
 
@@ -94,8 +94,8 @@ class CertificateCleaner(RequestController):
             self.queue.add_after(key, left_ns + SECOND)
             return
         observed = (
-            localized("the request has had no certificate for a day", "요청에 하루 동안 인증서가 발급되지 않음")
-            if is_open else localized("the request was answered an hour ago", "요청이 처리된 지 1시간 지남")
+            localized("the request has waited a day without a certificate", "요청에 하루 동안 인증서가 발급되지 않음")
+            if is_open else localized("the request was decided an hour ago", "요청이 처리된 지 1시간 지남")
         )
         self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         await self.api.delete(CERTIFICATESIGNINGREQUESTS, key)

@@ -41,7 +41,7 @@ class ClusterRoleAggregationController(Controller):
         await self.api.patch(CLUSTERROLES, key, {"rules": rules})
         self.acted(
             key,
-            observed=localized("a ClusterRole with its label changed", "레이블이 맞는 ClusterRole이 바뀜"),
+            observed=localized("a ClusterRole that it selects has changed", "레이블이 맞는 ClusterRole이 바뀜"),
             difference=localized("its rules are out of date", "규칙이 최신이 아님"),
             actions=[localized("wrote {count} rules", "규칙 {count}개 기록", count=len(rules))],
         )

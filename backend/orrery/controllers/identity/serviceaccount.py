@@ -39,7 +39,7 @@ class ServiceAccountController(Controller):
         })
         self.acted(
             key,
-            observed=localized("no default ServiceAccount", "default 서비스 어카운트가 없음"),
+            observed=localized("no default ServiceAccount", "default ServiceAccount가 없음"),
             difference=reports.ONE_IS_NEEDED,
             actions=[reports.created(ACCOUNT)],
         )

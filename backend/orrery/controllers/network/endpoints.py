@@ -45,7 +45,7 @@ class EndpointsController(ServicePodsController):
     """Keys are Services."""
 
     name = "endpoints"
-    compares = localized("the Pods that a Service selects with its Endpoints", "서비스가 선택한 Pod와 그 Endpoints")
+    compares = localized("the Pods that a Service selects with its Endpoints", "Service가 선택한 Pod와 그 Endpoints")
     account = "endpoint-controller"
     component = "endpoint-controller"
 
@@ -62,7 +62,7 @@ class EndpointsController(ServicePodsController):
             self._times.forget(key)
             if there is not None and labels_of(there).get(MANAGED_BY) == MANAGER:
                 self.acted(
-                    key, observed=localized("the Service is gone", "서비스가 없어짐"),
+                    key, observed=localized("the Service is gone", "Service가 없어짐"),
                     difference=localized("its Endpoints are still there", "Endpoints가 남아 있음"),
                     actions=[reports.DELETED_IT],
                 )

@@ -42,7 +42,7 @@ class EndpointSliceMirroringController(Controller):
 
     name = "endpointslicemirroring"
     compares = localized(
-        "Endpoints that users wrote with their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
+        "user-managed Endpoints with their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
     )
     component = "endpoint-slice-mirroring-controller"
 

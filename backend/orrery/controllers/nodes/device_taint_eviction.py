@@ -58,7 +58,7 @@ class DeviceTaintEvictionController(Controller):
 
     name = "device-taint-eviction"
     compares = localized(
-        "the taints of devices with the tolerations of their claims", "장치의 테인트와 클레임의 톨러레이션"
+        "device taints with the tolerations of their claims", "장치의 테인트와 클레임의 톨러레이션"
     )
 
     def start(self) -> None:

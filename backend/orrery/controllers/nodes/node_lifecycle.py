@@ -156,7 +156,7 @@ class NodeLifecycleController(Controller):
         if labels := taints.stale_labels(node):
             self.acted(
                 key,
-                observed=localized("labels for its system and architecture", "운영체제와 아키텍처 레이블이 있음"),
+                observed=localized("OS and architecture labels", "운영체제와 아키텍처 레이블이 있음"),
                 difference=localized("their beta labels are missing or differ", "베타 레이블이 없거나 값이 다름"),
                 actions=[localized("set {labels}", "{labels} 설정", labels=[*labels])],
             )
@@ -204,7 +204,7 @@ class NodeLifecycleController(Controller):
         self.acted(
             name,
             observed=localized(
-                "no renewal of its lease for {seconds} s", "{seconds}초 동안 리스 갱신이 없음", seconds=grace_s
+                "its Lease has not been renewed for {seconds} s", "{seconds}초 동안 Lease 갱신이 없음", seconds=grace_s
             ),
             difference=localized("it is still marked as Ready", "아직 Ready로 표시됨"),
             actions=[localized("set its conditions to Unknown", "컨디션을 Unknown으로 변경")],
@@ -258,7 +258,7 @@ class NodeLifecycleController(Controller):
             difference=localized("its taints do not match that", "테인트가 이와 다름"),
             actions=[
                 *(
-                    localized("tainted it {taint}", "테인트 {taint} 추가", taint=f"{taint[0]}:{taint[2]}")
+                    localized("tainted it with {taint}", "테인트 {taint} 추가", taint=f"{taint[0]}:{taint[2]}")
                     for taint in has
                     if taint not in had
                 ),

@@ -20,7 +20,7 @@ class NodeTtlController(Controller):
     """Keys are Nodes."""
 
     name = "ttl"
-    compares = localized("the cache time of each Node with the number of Nodes", "각 노드의 캐시 시간과 노드 수")
+    compares = localized("each Node's cache TTL with the number of Nodes", "각 노드의 캐시 시간과 노드 수")
 
     def start(self) -> None:
         self._step = 0
@@ -48,7 +48,7 @@ class NodeTtlController(Controller):
             return
         self.acted(
             key, observed=localized("Nodes: {count}", "노드 {count}개", count=len(self._nodes.cache)),
-            difference=localized("its cache time is missing or wrong", "캐시 시간이 없거나 다름"),
+            difference=localized("its cache TTL is missing or wrong", "캐시 시간이 없거나 다름"),
             actions=[localized("set it to {seconds} s", "{seconds}초로 설정", seconds=seconds)],
         )
         await self.api.patch(NODES, key, {"metadata": {"annotations": {ANNOTATION: seconds}}}, type="strategic")

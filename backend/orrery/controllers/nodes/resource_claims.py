@@ -42,7 +42,7 @@ from orrery.machinery.workloads.resource_claims import (
 
 CLAIM = "claim:"
 MAX_BASE = 57  # of a generated name: it gets five more characters
-_POD_IS_DONE = localized("a Pod of the claim has ended", "클레임을 쓰던 Pod가 끝남")
+_POD_IS_DONE = localized("a Pod that used the claim has terminated", "클레임을 쓰던 Pod가 끝남")
 
 
 class ResourceClaimController(Controller):
@@ -109,7 +109,9 @@ class ResourceClaimController(Controller):
             await self.api.patch(PODS, name_of(pod), patch, namespace_of(pod), type="strategic", subresource="status")
             self.acted(
                 key,
-                observed=localized("the Pod names a ResourceClaimTemplate", "Pod가 ResourceClaimTemplate을 사용함"),
+                observed=localized(
+                    "the Pod references a ResourceClaimTemplate", "Pod가 ResourceClaimTemplate을 사용함"
+                ),
                 difference=reports.NO_CLAIM,
                 actions=[reports.created_claim(claim) for claim in made.values()],
             )
@@ -147,7 +149,7 @@ class ResourceClaimController(Controller):
             if claim is not None and allocation_of(claim) is not None and not is_reserved_for(claim, pod):
                 self.acted(
                     key_of(pod),
-                    observed=localized("it has a node, and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
+                    observed=localized("it is scheduled and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
                     difference=localized("the claim is not reserved for it", "클레임이 이 Pod에 예약되지 않음"),
                     actions=[localized("reserved it", "예약")],
                 )

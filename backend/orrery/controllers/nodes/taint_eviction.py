@@ -105,7 +105,7 @@ class TaintEvictionController(Controller):
             key,
             observed=localized("on {node}, which is tainted NoExecute", "{node}에 NoExecute 테인트가 있음", node=node),
             difference=localized(
-                "it was tolerated for {seconds} s, which have passed",
+                "its toleration of {seconds} s has expired",
                 "톨러레이션이 허용한 {seconds}초가 지남",
                 seconds=seconds,
             )

@@ -131,7 +131,7 @@ class PersistentVolumeBinder(Controller):
         if plugin is None or marks.get(MIGRATED_TO_ANNOTATION) == plugin.driver:
             return False
         self.acted(
-            key, observed=localized("{plugin} has provisioned it", "{plugin}(이/가) 프로비저닝함", plugin=plugin.name),
+            key, observed=localized("{plugin} provisioned it", "{plugin}(이/가) 프로비저닝함", plugin=plugin.name),
             difference=localized("a CSI driver has replaced that plugin", "그 플러그인은 CSI 드라이버로 대체됨"),
             actions=[localized("left it to {driver}", "{driver}에 맡김", driver=plugin.driver)],
         )
@@ -311,7 +311,7 @@ class PersistentVolumeBinder(Controller):
         if not volume_name_of(claim) or BIND_COMPLETED_ANNOTATION not in annotations_of(claim):
             named = {**claim, "spec": {**claim["spec"], "volumeName": name_of(volume)}}
             claim = await self.api.update(PERSISTENTVOLUMECLAIMS, annotated(named, marks))
-            actions.append(localized("the claim names {volume}", "클레임에 {volume} 기록", volume=name_of(volume)))
+            actions.append(localized("the claim references {volume}", "클레임에 {volume} 기록", volume=name_of(volume)))
         if await self._claim_phase(claim, "Bound", volume):
             actions.append(localized("the claim is Bound", "클레임이 Bound"))
         self.acted(
@@ -344,7 +344,9 @@ class PersistentVolumeBinder(Controller):
             elif not is_deleting(volume):
                 await self._reclaim(key, volume)
         else:
-            await self._unbind(volume, localized("its claim has another volume", "클레임에 다른 볼륨이 있음"))
+            await self._unbind(
+                volume, localized("its claim is bound to a different volume", "클레임에 다른 볼륨이 있음")
+            )
 
     async def _release(self, key: str, volume: Document, reference: Document) -> None:
         """The claim is gone, at least in the cache: asks the server to be sure."""

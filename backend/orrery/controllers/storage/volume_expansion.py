@@ -19,7 +19,7 @@ class VolumeExpansionController(Controller):
     """Keys are claims that are too small."""
 
     name = "persistentvolume-expander"
-    compares = localized("the size that a claim requests with the size that it has", "클레임이 요청한 크기와 현재 크기")
+    compares = localized("a claim's requested size with its actual size", "클레임이 요청한 크기와 현재 크기")
     component = "volume_expand"
     account = "expand-controller"
     workers = 10

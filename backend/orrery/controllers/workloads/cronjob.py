@@ -139,7 +139,7 @@ class CronJobController(Controller):
             return dict(status)
         if status.get("active") and spec["concurrencyPolicy"] == REPLACE:
             for job in status["active"]:
-                await self._delete(key, cron_job, job["name"], localized("it is replaced", "새 Job으로 교체함"))
+                await self._delete(key, cron_job, job["name"], localized("it is being replaced", "새 Job으로 교체함"))
             status = _with_active(status, [])
         return await self._create(key, cron_job, status, due_s)
 
@@ -180,7 +180,7 @@ class CronJobController(Controller):
             ended = [job for job in jobs if is_job_finished(job) and job_state(job) == state and not is_deleting(job)]
             ended.sort(key=lambda job: (dig(job, "status", "startTime", default=""), name_of(job)))
             for job in ended[: len(ended) - limit] if limit is not None and len(ended) > limit else ():
-                why = localized("the history keeps {count}", "이력은 {count}개까지 보관", count=limit)
+                why = localized("the history limit is {count}", "이력은 {count}개까지 보관", count=limit)
                 await self._delete(key, cron_job, name_of(job), why)
                 deleted.append(job)
         return deleted

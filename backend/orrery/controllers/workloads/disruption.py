@@ -64,7 +64,7 @@ class DisruptionController(Controller):
 
     name = "disruption"
     compares = localized(
-        "the healthy Pods of a budget with the number that it requires",
+        "a budget's healthy Pods with the number it requires",
         "정상 Pod 수와 PodDisruptionBudget이 요구하는 수",
     )
     component = "controllermanager"
@@ -217,7 +217,7 @@ class DisruptionController(Controller):
         self.acted(
             key,
             observed=localized(
-                "{healthy} of {all} Pods are healthy, {needed} must be",
+                "{healthy} of {all} Pods are healthy; the minimum is {needed}",
                 "Pod {all}개 중 {healthy}개 정상, {needed}개는 유지해야 함",
                 healthy=counts.get("currentHealthy", 0), all=counts.get("expectedPods", 0),
                 needed=counts.get("desiredHealthy", 0),

@@ -47,7 +47,7 @@ class JobController(Controller):
 
     name = "job"
     compares = localized(
-        "the running and finished Pods of a Job with those that it needs", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
+        "a Job's running and finished Pods with the number it needs", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
     )
 
     def start(self) -> None:
@@ -106,7 +106,7 @@ class JobController(Controller):
         self.acted(
             key,
             observed=localized("the Job is done with {pod}", "Job에 더는 필요 없는 {pod}", pod=name_of(pod)),
-            difference=localized("a finalizer still keeps it for counting", "집계용 파이널라이저가 남아 있음"),
+            difference=localized("a finalizer holds it until it is counted", "집계용 파이널라이저가 남아 있음"),
             actions=[reports.REMOVED_FINALIZER],
         )
         patch = {"metadata": {"uid": uid_of(pod), "$deleteFromPrimitiveList/finalizers": [plan.FINALIZER]}}

@@ -44,7 +44,9 @@ class ReplicaSetController(Controller):
     """Keys are ReplicaSets."""
 
     name = "replicaset"
-    compares = localized("a ReplicaSet's replicas with the Pods that it has", "ReplicaSet의 레플리카 수와 실제 Pod 수")
+    compares = localized(
+        "a ReplicaSet's desired replicas with its actual Pods", "ReplicaSet의 레플리카 수와 실제 Pod 수"
+    )
     resource: Resource = REPLICASETS
 
     def start(self) -> None:
@@ -183,7 +185,7 @@ class ReplicationController(ReplicaSetController):
 
     name = "replication"
     compares = localized(
-        "a ReplicationController's replicas with the Pods that it has",
+        "a ReplicationController's desired replicas with its actual Pods",
         "ReplicationController의 레플리카 수와 실제 Pod 수",
     )
     resource = REPLICATIONCONTROLLERS

@@ -86,7 +86,7 @@ async def keep(controller: Controller, owners: Resource, owner: Document, revisi
     controller.acted(
         key_of(owner), observed=reports.old_revisions(len(old)),
         difference=localized("the template is not the newest revision", "템플릿이 최신 리비전이 아님"),
-        actions=[localized("kept it as revision {number}", "리비전 {number}(으로/로) 기록", number=number)],
+        actions=[localized("saved it as revision {number}", "리비전 {number}(으로/로) 기록", number=number)],
     )
     if present is None:
         return await _make(controller.api, owners, owner, number)

@@ -153,7 +153,7 @@ class StatefulSetController(Controller):
         if labels:
             self.acted(
                 key, observed=name_of(pod),
-                difference=localized("a label lacks its name", "레이블에 이름이 없음"),
+                difference=localized("its identity labels are missing or wrong", "레이블에 이름이 없음"),
                 actions=[localized("restored {labels}", "{labels} 복원", labels=[*labels])],
             )
             patch = {"metadata": {"uid": uid_of(pod), "labels": labels}}

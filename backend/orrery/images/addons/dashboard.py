@@ -105,7 +105,7 @@ class Dashboard:
         try:
             content = await show(api, kind, namespace, query.get("name", ""))
         except RpcError as error:
-            content = _Content("Error", 0, f"The API server does not answer: {error}")
+            content = _Content("Error", 0, f"The API server is not responding: {error}")
         self._process.emit(DashboardPageServed(
             client=who, path=f"/{wanted}", user=api.user or "token", code=content.code,
             heading=content.error or content.title, columns=[*content.columns], count=len(content.rows),
@@ -118,7 +118,7 @@ class Dashboard:
         return ApiClient(self._process, self._api.server, user="", user_agent="dashboard", headers=headers)
 
     def _login(self) -> str:
-        skip = [html.paragraph("Or go on with the rights of the dashboard itself:"),
+        skip = [html.paragraph("Or continue with the dashboard's own permissions:"),
                 '<p><a href="deployments?skip=1">Skip</a></p>'] if self._has("enable-skip-login") else []
         text = html.paragraph("Enter a token, for example from: kubectl create token NAME")
         return html.document(_NAME, (), "Sign in", text, html.form("deployments", "token", "Sign in"), *skip)

@@ -27,7 +27,7 @@ async def scheduler_extender(process: Process, launch: Launch) -> int:
     """Answer requests until it is stopped."""
     port = launch.flag("port") or str(PORT)
     if not port.isdecimal() or not 0 < int(port) < 65536:
-        raise Fatal(f"invalid port {port!r}; use for example --port={PORT}")
+        raise Fatal(f"invalid port {port!r}; for example, use --port={PORT}")
     only, prefer, badly = (launch.flag(name) or "" for name in ("only", "prefer", "badly"))
 
     async def answer(call: Call) -> object:

@@ -171,7 +171,9 @@ class DefinedImages:
         new = read_image(name, spec, self.built_in)
         kept = [each for each in self._definitions if each.name != new[0].name or new[0].tag not in ("", each.tag)]
         if len(kept) + len(new) > MAX_DEFINITIONS:
-            raise ValueError(f"a run may define {MAX_DEFINITIONS} images and tags; change one that is defined already")
+            raise ValueError(
+                f"a run can define at most {MAX_DEFINITIONS} images and tags; change an existing definition instead"
+            )
         existed, self._definitions = len(kept) < len(self._definitions), [*kept, *new]
         return existed
 
@@ -209,7 +211,7 @@ def _runs(value: ConfigValue) -> dict[str, Any]:
 
 def _checked_path(path: object, value: ConfigValue) -> str:
     if not isinstance(path, str) or not path.startswith("/") or len(path) > MAX_TEXT:
-        raise value.error("a path begins with /, such as /healthz")
+        raise value.error("a path must start with /, such as /healthz")
     return path
 
 
@@ -277,11 +279,15 @@ def read_image(name: ConfigValue, spec: ConfigValue, built_in: Mapping[str, Cont
             if (value := values.get(key)) is None:
                 continue
             if known is not None and not _has_server(known) and key not in _OF_ANY_IMAGE:
-                raise value.error(f"cannot be changed in the built-in image {known.short_name}, which has no imitated "
-                                  "server; define an image with another name")
+                raise value.error(
+                    f"cannot be changed in the built-in image {known.short_name}, which has no imitated server; define "
+                    f"an image with a different name"
+                )
             definition = replace(definition, keys=(*definition.keys, key), **read(value))
             if key == "exitCode" and definition.exit_code and (runs := values.get("runs")) and runs.value == "forever":
-                raise value.error("a program that runs forever has none; remove runs, or set it to once or a duration")
+                raise value.error(
+                    "a program that runs forever has no exit code; remove runs, or set it to once or a duration"
+                )
         values.done()
         return definition
 
@@ -295,7 +301,7 @@ def read_image(name: ConfigValue, spec: ConfigValue, built_in: Mapping[str, Cont
     tag = reference.tag if ":" in name.text().partition("@")[0].rpartition("/")[2] else ""
     found = [changed(ImageDefinition(reference.name, tag=tag), spec)]
     if tags is not None and tag:
-        raise tags.error(f"the name has the tag {tag} already; remove it from the name")
+        raise tags.error(f"the name already includes the tag {tag}; remove it from the name")
     for key, values in _items(tags, tags.items()) if tags is not None else ():
         usual = replace(found[0], tag=reference_of(values, f"{reference.name}:{key}").tag)
         found.append(usual if values.value is None else changed(usual, values))

@@ -54,12 +54,12 @@ def stand_in(
         own_files={f"/app/{name}": PLACEHOLDER},
     )
     unknown = localized(
-        "The programs of the image {image} are not simulated; only shell commands run.",
+        "The programs in the image {image} are not simulated; only shell commands run.",
         "{image} 이미지의 프로그램은 시뮬레이션하지 않으며, 셸 명령만 실행됩니다.",
         image=reference.name.removeprefix("docker.io/").removeprefix("library/"),
     )
     if namesake is not None and _is_rebuilt(namesake, use):
-        note = localized("{unknown} In place of its server runs the imitation of {name}.",
+        note = localized("{unknown} An imitation of {name} runs in place of its server.",
                          "{unknown} 서버는 {name}의 모방 구현으로 대신합니다.", unknown=unknown, name=name)
         image = replace(namesake, name=reference.name, conditions=StartConditions(), needs=(), note=note)
     else:
@@ -78,7 +78,7 @@ def stand_in(
 def plain_stand_in(reference: Reference, use: ContainerPurpose | None, startup_ns: int) -> ContainerImage:
     """A server at every port, whatever the image and the Pod's command are."""
     note = localized(
-        "A stand-in replaces this container's program and command. It answers at every port, and passes every probe.",
+        "A stand-in replaces this container's program and command. It responds on every port and passes every probe.",
         "이 컨테이너의 프로그램과 명령 대신 대체 프로그램이 실행됩니다. 모든 포트에서 응답하고 모든 프로브를 "
         "통과합니다.",
     )
@@ -92,16 +92,17 @@ def standing_in(image: ContainerImage, use: ContainerPurpose, reason: str = "") 
     reason = reason or localized("This program is not simulated.", "이 프로그램은 시뮬레이션하지 않습니다.")
     ports = _ports(use)
     if use.ends:
-        instead = localized("In an init container or a Job, a stand-in does nothing and ends successfully.",
+        instead = localized("In an init container or a Job, a stand-in does nothing and exits successfully.",
                             "초기화 컨테이너와 Job에서는 대체 프로그램이 아무 일도 하지 않고 성공으로 종료합니다.")
     elif ports:
-        instead = localized("In place of its server, a stand-in answers HTTP at port {ports}, and does nothing else.",
+        instead = localized("A stand-in replaces its server. It responds to HTTP on port {ports} and does nothing "
+                            "else.",
                             "서버 대신 대체 프로그램이 {ports} 포트에서 HTTP 요청에 응답하며, 다른 일은 하지 않습니다.",
                             ports=[*map(str, ports)])
     else:
         instead = localized(
-            "In place of its server, a stand-in answers HTTP at every free port, since none is declared, and does "
-            "nothing else.",
+            "A stand-in replaces its server. Since no port is declared, it responds to HTTP on every free port and "
+            "does nothing else.",
             "선언된 포트가 없어서 서버 대신 대체 프로그램이 비어 있는 모든 포트에서 HTTP 요청에 응답하며, "
             "다른 일은 하지 않습니다.",
         )

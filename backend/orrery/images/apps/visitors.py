@@ -33,7 +33,7 @@ async def visit(process: Process, launch: Launch) -> int:
         if problem:
             process.log(problem.rstrip())
 
-    process.log(f"Asking {url} every {EVERY_NS // SECOND} s; only failures are logged.")
+    process.log(f"Requesting {url} every {EVERY_NS // SECOND} s; only failures are logged.")
     while True:
         await sleep(EVERY_NS)
         process.spawn(ask(), name="visit")

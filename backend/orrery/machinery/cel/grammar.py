@@ -29,7 +29,7 @@ def _grammar() -> str:
     """Without importing the package, which needs libraries that a browser does not have."""
     package = find_spec("celpy")
     if package is None or package.origin is None:
-        raise ImportError("the package cel-python is missing: install Orrery again")
+        raise ImportError("the package cel-python is missing: reinstall Orrery")
     return Path(package.origin).with_name("cel.lark").read_text("utf-8")
 
 

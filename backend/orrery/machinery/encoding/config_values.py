@@ -22,7 +22,7 @@ class ConfigValue:
 
     # parts of messages that differ between configurations
     close_name = "perhaps {} is meant"
-    known_names = "known here are {}"
+    known_names = "expected one of {}"
     text_hint = "; put it in quotes"
     list_hint = "begin each of its lines with '- '"
     durations = "400us, 12ms or 5s"
@@ -67,7 +67,7 @@ class ConfigValue:
     def need(self, name: str, example: str) -> Self:
         found = self.get(name)
         if found is None:
-            raise self.error(f"{name} is missing; add for example {example}")
+            raise self.error(f"{name} is missing; for example, add {example}")
         return found
 
     def ignore(self, *names: str) -> None:
@@ -119,7 +119,7 @@ class ConfigValue:
             raise self.error(f"must be a duration such as {self.durations}, not {self._shown()}")
         if span_ns < low_ns or high_ns is not None and span_ns > high_ns:
             end = "upwards" if high_ns is None else f"to {go_duration(high_ns)}"
-            raise self.error(f"{self.value} is out of range; it may be from {go_duration(low_ns)} {end}")
+            raise self.error(f"{self.value} is out of range; it must be from {go_duration(low_ns)} {end}")
         return span_ns
 
     def list(self) -> list[Self]:

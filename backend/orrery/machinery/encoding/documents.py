@@ -178,7 +178,7 @@ def _explained(text: str, error: ParseError) -> DocumentError:
     elif here.lstrip().startswith("//") or text.lstrip().startswith("//"):
         line = line if here.lstrip().startswith("//") else _line_at(text, text.index("//"))
         message = localized(
-            "line {line} begins with //; a comment in YAML begins with #, and JSON has none",
+            "line {line} starts with //; YAML comments start with #, and JSON does not allow comments",
             "{line}행이 //로 시작합니다. YAML 주석은 #으로 시작하고, JSON에는 주석이 없습니다.",
             line=line,
         )
@@ -190,13 +190,13 @@ def _explained(text: str, error: ParseError) -> DocumentError:
         )
     elif "mapping values are not allowed" in problem:
         message = localized(
-            "line {line}: a key does not fit here; check the indentation, and put text that contains ': ' in quotes",
+            "line {line}: a key is not allowed here; check the indentation, and put text that contains ': ' in quotes",
             "{line}행: 여기에는 키가 올 수 없습니다. 들여쓰기를 확인하고, ': '이 든 텍스트는 따옴표로 묶으세요.",
             line=line,
         )
     elif "expected <block end>" in problem or "did not find expected key" in problem:
         message = localized(
-            "line {line} does not fit the lines above; check its indentation and its quotation marks",
+            "line {line} does not line up with the lines above; check its indentation and its quotation marks",
             "{line}행이 윗줄과 맞지 않습니다. 들여쓰기와 따옴표를 확인하세요.",
             line=line,
         )
@@ -217,7 +217,7 @@ def _explained(text: str, error: ParseError) -> DocumentError:
     elif "already set in map" in problem:
         key = problem.split('"')[1]
         message = localized(
-            "line {line}: the key {key} is there twice; remove one of them",
+            "line {line}: the key {key} appears twice; remove one of them",
             "{line}행: {key} 키가 두 번 나옵니다. 하나를 지우세요.",
             line=line, key=key,
         )
@@ -240,7 +240,7 @@ def _check_keys(document: Any, text: str) -> None:
         if _ODD_KEY.search(key):
             raise DocumentError(localized(
                 "line {line}: the key {key} contains typographic quotes or special spaces, as copied text often does; "
-                "type them again",
+                "retype them",
                 "{line}행: {key} 키에 둥근 따옴표나 특수 공백이 있습니다. 복사한 텍스트에 흔한 문제이니 그 문자를 다시 "
                 "입력하세요.",
                 line=_line_at(text, max(text.find(key), 0)), key=key,

@@ -37,7 +37,7 @@ CUSTOM = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1."
 def decode_protobuf(body: bytes) -> dict[str, Any]:
     """The document in a protobuf body. Raises StatusError 400 if it is malformed, 415 for an unknown kind."""
     if not body.startswith(MAGIC):
-        raise StatusError.bad_request("the body is no protobuf object: it does not start with k8s and a zero byte")
+        raise StatusError.bad_request("the body is not a protobuf object: it does not start with k8s and a zero byte")
     try:
         envelope = dict(fields(body[len(MAGIC) :]))
         names = {number: _text(value) for number, value in fields(envelope.get(1, b""))}
@@ -53,7 +53,7 @@ def decode_protobuf(body: bytes) -> dict[str, Any]:
         properties = definitions()[name]["properties"]
         decoded = _message(raw, message_of(name), properties, 0)
     except (ValueError, TypeError, OverflowError, struct.error) as error:
-        raise StatusError.bad_request(f"the body is no well-formed protobuf object: {error}") from error
+        raise StatusError.bad_request(f"the body is not a well-formed protobuf object: {error}") from error
     return {"apiVersion": api_version, "kind": kind, **decoded}
 
 

@@ -29,7 +29,9 @@ def unicode_text(data: bytes) -> str:
         return data.decode(encoding)
     except UnicodeDecodeError as error:
         if encoding != "utf-8":
-            raise NotText(f"it begins as {encoding.upper()}, but is not; save it as UTF-8") from None
+            raise NotText(
+                f"it is marked as {encoding.upper()} but is not valid in that encoding; save it as UTF-8"
+            ) from None
         line = data.count(b"\n", 0, error.start) + 1
         raise NotText(f"line {line} is not UTF-8; the file may be in a Windows code page: save it as UTF-8") from None
 

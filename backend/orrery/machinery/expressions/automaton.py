@@ -79,7 +79,7 @@ class Automaton:
             while (step := at * MAX_STATES + node) not in seen:
                 seen.add(step)
                 if len(seen) > most:
-                    raise PatternTooComplex("this pattern in so long a line is not simulated")
+                    raise PatternTooComplex("matching this pattern against such a long line is not simulated")
                 kind, value, after = nodes[node]
                 if kind == "test":
                     if (found := value.match(text, at)) is None:
@@ -99,7 +99,7 @@ class Automaton:
 
     def _add(self, kind: str, value: Any, *after: int) -> int:
         if len(self._nodes) >= MAX_STATES:
-            raise PatternTooComplex("so large a pattern is not simulated")
+            raise PatternTooComplex("a pattern this large is not simulated")
         self._nodes.append((kind, value, after))
         return len(self._nodes) - 1
 
@@ -116,7 +116,9 @@ class Automaton:
                 elif kind in _REPEATS:
                     after = self._repeat(value, after, 1 if kind is kinds.MAX_REPEAT else -1)
                 else:
-                    raise PatternTooComplex("references, and looking far ahead, are not simulated in such a pattern")
+                    raise PatternTooComplex(
+                        "backreferences and long lookaheads are not simulated in this kind of pattern"
+                    )
         return after
 
     def _repeat(self, repeat: tuple[int, int, Any], end: int, order: int) -> int:

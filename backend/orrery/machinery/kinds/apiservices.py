@@ -114,7 +114,7 @@ APISERVICES = Resource(
     validate_status=_validate_status,
     columns=(
         NAME,
-        Column("Service", "The Service whose Pods answer; Local: the API server itself."),
+        Column("Service", "The Service that serves this API; Local means the API server itself."),
         Column("Available", "Whether it answers."),
         AGE,
     ),

@@ -34,7 +34,7 @@ COMPONENTSTATUSES = Resource(
     verbs=("get", "list"),
     columns=(
         NAME,
-        Column("Status", "Whether the program answers."),
+        Column("Status", "Whether the program responds."),
         Column("Message", "What it answers."),
         Column("Error", "Why it does not."),
     ),

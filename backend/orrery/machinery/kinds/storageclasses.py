@@ -89,7 +89,7 @@ _COLUMNS = (
     NAME,
     Column("Provisioner", "The provisioner that creates its volumes."),
     Column("ReclaimPolicy", "What happens to a volume when its claim is deleted."),
-    Column("VolumeBindingMode", "Whether claims are bound at once or when a Pod uses them."),
+    Column("VolumeBindingMode", "Whether claims are bound immediately or when a Pod uses them."),
     Column("AllowVolumeExpansion", "Whether claims may request more storage later.", "boolean"),
     AGE,
 )

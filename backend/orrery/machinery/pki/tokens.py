@@ -51,7 +51,7 @@ def _verified(token: str, key: PublicKey) -> bytes:
 def claims_of(token: str, key: PublicKey) -> Claims:
     """The claims of a token with a valid signature. Raises InvalidToken."""
     if len(token) > LONGEST or token.count(".") != 2:
-        raise InvalidToken("it is no JSON Web Token")
+        raise InvalidToken("it is not a JSON Web Token")
     return _object(_verified(token, key))
 
 
@@ -59,7 +59,7 @@ def unverified_claims(token: str) -> Claims:
     """The claims of a token whose signature has not been checked; for finding out who should check it. Raises
     InvalidToken."""
     if len(token) > LONGEST or token.count(".") != 2:
-        raise InvalidToken("it is no JSON Web Token")
+        raise InvalidToken("it is not a JSON Web Token")
     return _object(_decoded(token.split(".")[1]))
 
 
@@ -77,7 +77,7 @@ def _object(data: bytes) -> Claims:
     except orjson.JSONDecodeError:
         found = None
     if not isinstance(found, dict):
-        raise InvalidToken("it is no JSON Web Token")
+        raise InvalidToken("it is not a JSON Web Token")
     return found
 
 
@@ -89,4 +89,4 @@ def _decoded(text: str) -> bytes:
     try:
         return strict_base64(text + "=" * (-len(text) % 4), altchars=b"-_")
     except (binascii.Error, ValueError):
-        raise InvalidToken("it is no JSON Web Token") from None
+        raise InvalidToken("it is not a JSON Web Token") from None

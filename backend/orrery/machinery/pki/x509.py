@@ -126,7 +126,7 @@ def read_request(data: bytes) -> CertificateRequest:
         subject, key = engine().read_request(data)
         return CertificateRequest(subject, key, bool(key_type(key)) and engine().is_request_signed(data, key))
     except (IndexError, ValueError):
-        raise Malformed("asn1: structure error: it is no certificate request") from None
+        raise Malformed("asn1: structure error: it is not a certificate request") from None
 
 
 # -- PEM
@@ -172,7 +172,7 @@ def from_pem(kind: str, text: str) -> bytes:
     try:
         return strict_base64("".join(body.split()))
     except binascii.Error:
-        raise Malformed("it is no base64") from None
+        raise Malformed("it is not base64") from None
 
 
 def private_key_der(key: p256.PrivateKey) -> bytes:
@@ -186,5 +186,5 @@ def read_private_key(text: str) -> p256.PrivateKey:
     """The key in PEM that `private_key_der` has written. Raises Malformed."""
     parts = der.read(from_pem(PRIVATE_KEY, text)).parts
     if len(parts) < 2 or len(parts[1].content) != 32 or not 0 < parts[1].number < curve.ORDER:
-        raise Malformed("this is no key of the curve P-256")
+        raise Malformed("this is not a P-256 key")
     return p256.PrivateKey(parts[1].number)

@@ -87,7 +87,7 @@ def _connection(machine: Machine, server: Running, number: int, port: int, write
     if imitation.wire is not None:
         return _over_wire(server, imitation.wire, write)
     if imitation.speaks_first or port in imitation.hangs_up:
-        raise NotSimulated(f"{server.image.short_name} has a protocol of its own")
+        raise NotSimulated(f"{server.image.short_name} uses its own protocol")
 
     async def answer(request: ReceivedRequest) -> HttpPage | None:
         source = f"{LOCALHOST}:{40000 + number % 25000}"

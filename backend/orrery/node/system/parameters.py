@@ -22,7 +22,7 @@ def set_parameter(machine: MachineState, name: str, value: str) -> str:
     if now is None:
         return f"the parameter {name} is unknown or not simulated"
     if path in fixed_parameters(machine):
-        return "" if value == now else f"another value of {name} than {now} is not simulated"
+        return "" if value == now else f"setting {name} to anything other than {now} is not simulated"
     if not value or len(value) > 200 or not accepts(name, value):
         return f'setting key "{name}": Invalid argument'
     if path.startswith("/net/"):

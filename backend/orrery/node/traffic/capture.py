@@ -79,7 +79,7 @@ class PacketCapture:
             try:
                 return address_text(ip_address(name))
             except ValueError:
-                hint = "; names of the cluster's DNS are not simulated in filters" * bool(self._pod_ip)
+                hint = "; cluster DNS names are not simulated in filters" * bool(self._pod_ip)
                 raise UsageError(f"unknown host '{name}'{hint}") from None
 
     def _on_event(self, event: TraceEvent) -> None:

@@ -27,10 +27,10 @@ _SELF_SIGNED = ("kube-scheduler", "kube-controller-manager")
 SPEAK_THE_API = ("kube-apiserver", "load-balancer", "kubelet", *_SELF_SIGNED)
 _SPEAK_PLAIN_HTTP = ("kube-proxy", "etcd")
 FORWARDER = "kubectl:"  # how the names of the processes of port-forward and proxy begin
-_UNCHECKED = "[orrery] The certificate of a server in a Pod is not checked: neither its authority nor its names\n"
+_UNCHECKED = "[orrery] The certificate of a server in a Pod is not checked for its issuer or host names\n"
 _INSIDE = (
-    "[orrery] This request came from the node {node}, so externalTrafficPolicy: Local did not apply. "
-    "To ask from outside the cluster, first run: ssh {client}\n"
+    "[orrery] This request came from the node {node}, so externalTrafficPolicy: Local did not apply. To send it from "
+    "outside the cluster, first run: ssh {client}\n"
 )
 _PLAIN = "Client sent an HTTP request to an HTTPS server.\n"
 
@@ -168,7 +168,7 @@ async def ask_process(
     finally:
         channel.close()
     if not isinstance(response, ApiResponse):
-        raise ConnectionReset("no answer of the API")
+        raise ConnectionReset("no response from the API")
     connected()
     return HttpAnswer(
         response.code, text_of(response), "2" if is_https else "1.1", location=response.headers.get("location", ""),

@@ -35,5 +35,7 @@ def page_at(ip: str, method: str, path: str) -> HttpPage:
     """The answer of the website at an address; only its front page is simulated."""
     title = _HEADINGS.get(_BY_ADDRESS[ip], url := f"http://{_BY_ADDRESS[ip]}")
     if method not in ("GET", "HEAD") or path not in ("", "/", "/index.html"):
-        return HttpPage(code=501, text=f"{url}{path} is not simulated, only a GET of {url}/\n", server=NO_SUCH_PAGE)
+        return HttpPage(
+            code=501, text=f"{url}{path} is not simulated; only GET {url}/ is supported\n", server=NO_SUCH_PAGE
+        )
     return HttpPage(code=200, text=f"<html><head><title>{url}</title></head>\n<body><h1>{title}</h1></body></html>\n")

@@ -47,7 +47,7 @@ def runtime_class_conflict(pod: PodInfo, key: str, value: str) -> Diagnosis:
     """The Pod and its RuntimeClass select different values of a label."""
     own, right = f"{key}={pod.spec['nodeSelector'][key]}", f"{key}={value}"
     return Diagnosis("runtime-class", localized(
-        "The Pod is never created: it selects nodes with {own}, and its RuntimeClass those with {right}.",
+        "The Pod is never created: it selects nodes with {own}, but its RuntimeClass selects nodes with {right}.",
         "Pod가 생성되지 않습니다. Pod는 {own} 노드를, RuntimeClass는 {right} 노드를 선택합니다.",
         own=own, right=right,
     ), (correction("nodeSelector", own, right, [setting(("spec", "nodeSelector", key), value)]),))
@@ -61,7 +61,7 @@ def low_limit(pod: PodInfo) -> Diagnosis:
         if quantity.compare(amount, dig(container, "resources", "limits", name, default=amount)) > 0
     ]
     return Diagnosis("limit-range", localized(
-        "The Pod is never created: a request is above its limit. A container without a limit gets the default of the "
+        "The Pod is never created: a request is above its limit. A container without a limit gets the default from the "
         "namespace's LimitRange.",
         "Pod가 생성되지 않습니다. 요청이 limit보다 큽니다. limit이 없는 컨테이너에는 네임스페이스의 LimitRange "
         "기본값이 적용됩니다.",
@@ -131,8 +131,8 @@ def unstated(pod: PodInfo, quota: str, limited: Sequence[str]) -> Diagnosis:
     ]
     defaults = remedy("add-limit-range", namespace=pod.namespace, amounts=_amounts_text(changes))
     return Diagnosis("quota", localized(
-        "The Pod is never created: the ResourceQuota {quota} limits {names}, so every container must state that. A "
-        "workload reports this as FailedCreate.",
+        "The Pod is never created: the ResourceQuota {quota} limits {names}, so every container must specify a value. "
+        "A workload reports this as FailedCreate.",
         "Pod가 생성되지 않습니다. ResourceQuota {quota}(이/가) {names}(을/를) 제한하므로 모든 컨테이너가 이 값을 "
         "지정해야 합니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(f"{part}.{name}" for _, part, name, _ in changes),
@@ -154,7 +154,7 @@ def exceeded(pod: PodInfo, quota: str, over: Mapping[str, tuple[str, str, str]])
     shortage = QuotaShortage(quota, tuple((name, each[0]) for name, each in over.items()))
     return Diagnosis("quota", localized(
         "The Pod is not created while the ResourceQuota {quota} has no room for its {names} ({used} of {hard} used), "
-        "however empty the nodes are. A workload reports this as FailedCreate.",
+        "no matter how empty the nodes are. A workload reports this as FailedCreate.",
         "노드에 여유가 있어도 ResourceQuota {quota}의 {names}에 여유가 없으면({hard} 중 {used} 사용) Pod가 생성되지 "
         "않습니다. 워크로드에는 FailedCreate로 표시됩니다.",
         quota=quota, names=few(over), used=used, hard=hard,

@@ -31,7 +31,8 @@ def scheduler_named(pod: PodInfo, known: Sequence[str]) -> Diagnosis | None:
     if not known or name in known:
         return None
     sentence = localized(
-        "Only a scheduler named {name} would take the Pod. If none runs, the Pod stays pending without any event.",
+        "Only a scheduler named {name} would pick up the Pod. If no such scheduler is running, the Pod stays pending "
+        "without any events.",
         "{name} 스케줄러만 이 Pod를 맡습니다. 그런 스케줄러가 없으면 Pod는 이벤트 없이 계속 대기합니다.",
         name=name,
     )

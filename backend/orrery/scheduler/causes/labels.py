@@ -123,7 +123,8 @@ def missing_labels(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (replace(_missing(each, known), path=each.written_at) for each in missing)
     if not missing and len(wanted) > 1:
         yield Diagnosis("labels", localized(
-            "Some node has each label that the Pod asks for, but no node meets all its requirements at once: {labels}.",
+            "Each label that the Pod requires exists on some node, but no single node meets all the requirements: "
+            "{labels}.",
             "Pod가 요구하는 레이블은 각각 어느 노드엔가 있지만, 모든 요구를 만족하는 노드는 없습니다: {labels}.",
             labels=few(map(str, wanted)),
         ))
@@ -133,18 +134,18 @@ def _missing(wanted: WantedLabel, known: LabelValues) -> Diagnosis:
     close = wanted.corrected(known)
     if close is not None:
         return Diagnosis("label", localized(
-            "No node has the label {label} of the Pod's {field}; the closest is {right}.",
+            "No node has the label {label} required by the Pod's {field}; the closest match is {right}.",
             "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
             label=str(wanted), field=wanted.field, right=close[0],
         ), (close[1],))
     if wanted.key in known:
         return Diagnosis("label", localized(
-            "No node has the label {label} of the Pod's {field}; the nodes have {others}.",
+            "No node has the label {label} required by the Pod's {field}; the nodes have {others}.",
             "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 노드에 있는 것은 {others}입니다.",
             label=str(wanted), field=wanted.field, others=few(_label(wanted.key, each) for each in known[wanted.key]),
         ))
     return Diagnosis("label", localized(
-        "No node has the label {label} of the Pod's {field}.",
+        "No node has the label {label} required by the Pod's {field}.",
         "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다.",
         label=str(wanted), field=wanted.field,
     ))

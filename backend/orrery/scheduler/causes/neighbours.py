@@ -41,7 +41,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             patch = patch_text([setting((*path, "namespaces"), [*term.namespaces, namespace])])
             yield Diagnosis("pod-affinity", localized(
                 "The Pod's affinity needs a Pod with {labels}, but does not look in the namespace {namespace}, where "
-                "one runs.",
+                "one is running.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 그런 Pod가 있는 {namespace} 네임스페이스는 대상이 아닙니다.",
                 labels=labels, namespace=namespace,
             ), (remedy("add-namespace", namespace=namespace, patch=patch),), path=(*path, "namespaces"))
@@ -54,7 +54,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             close = (each.corrected(known) for each in wanted if not each.is_among(known))
             first: Remedy | None = next((each[1] for each in close if each is not None), None)
             yield Diagnosis("pod-affinity", localized(
-                "The Pod's affinity needs a Pod with {labels}, and none has a node.",
+                "The Pod's affinity needs a Pod with {labels}, but no such Pod has been scheduled.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 노드에 배치된 그런 Pod가 없습니다.",
                 labels=labels,
             ), () if first is None else (first,), path=(*path, "labelSelector"))
@@ -76,7 +76,7 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
         avoided.update(dict.fromkeys(others))
         if others:
             yield Diagnosis("anti-affinity", localized(
-                "The Pod's anti-affinity needs a {key} without a Pod with {labels}; in the way: {pods}.",
+                "The Pod's anti-affinity requires a {key} that has no Pod with {labels}. It is blocked by {pods}.",
                 "Pod 안티어피니티 때문에 {labels} Pod가 없는 {key}(이/가) 필요합니다. 막고 있는 Pod: {pods}.",
                 key=key, labels=str(term.selector) or "*", pods=few(others),
             ), path=("spec", "affinity", "podAntiAffinity", REQUIRED, index, "topologyKey"))
@@ -87,8 +87,8 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 rejecting.setdefault((term.topology_key, str(term.selector) or "*"), []).append(other.key)
     for (key, labels), others in rejecting.items():
         yield Diagnosis("anti-affinity-of-others", localized(
-            "Anti-affinity works in both directions: that of {pods} keeps Pods with {labels}, such as this one, out of "
-            "the same {key}.",
+            "Anti-affinity works in both directions: the rule on {pods} keeps Pods with {labels}, such as this one, "
+            "out of the same {key}.",
             "안티어피니티는 양방향으로 적용됩니다. {pods}의 안티어피니티가 이 Pod 같은 {labels} Pod를 같은 {key}에 "
             "들이지 않습니다.",
             pods=few(others), labels=labels, key=key,
@@ -104,8 +104,8 @@ def host_ports(inquiry: Inquiry) -> Iterator[Diagnosis]:
     ]
     if holders:
         yield Diagnosis("host-port", localized(
-            "Only one Pod on a node can use a host port (with hostNetwork, every containerPort is one); in the way: "
-            "{pods}.",
+            "Only one Pod per node can use a given host port (with hostNetwork, every containerPort is a host port). "
+            "The Pod is blocked by {pods}.",
             "호스트 포트는 노드마다 Pod 하나만 쓸 수 있습니다(hostNetwork에서는 모든 containerPort가 호스트 "
             "포트입니다). 막고 있는 Pod: {pods}.",
             pods=few(holders),
@@ -123,7 +123,7 @@ def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
     if allowed and inquiry.rejected_only_by(plugin):
         yield Diagnosis("spread", localized(
             "The Pod's topology spread allows only {nodes}, where it is rejected by {plugins}. Nodes that cannot take "
-            "the Pod still count for the skew.",
+            "the Pod still count towards the skew.",
             "토폴로지 분산 때문에 {nodes}에만 갈 수 있는데, 그곳에서는 {plugins}(이/가) 거부합니다. Pod를 받을 수 없는 "
             "노드도 skew 계산에 들어갑니다.",
             nodes=few(node.name for node in allowed),

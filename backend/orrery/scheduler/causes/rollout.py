@@ -51,7 +51,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("rollout-proceeds", sentence, waiting, tentative=True)
         return
     sentence = localized(
-        "The rolling update of the Deployment {name} blocks itself: its old Pods ({pods}) stay until the new one is "
+        "The rolling update of the Deployment {name} is deadlocked: its old Pods ({pods}) stay until the new one is "
         "ready, and the new one needs the place of an old one.",
         "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
         "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",

@@ -38,7 +38,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (_short_of(inquiry, nodes, name, asked[name]) for name in everywhere)
     if nodes and not everywhere and all(short):
         yield Diagnosis("resources-apart", localized(
-            "Each of {resources} is free on some node, but no node has enough of all of them.",
+            "No single node has enough of all these resources, although each is available somewhere: {resources}.",
             "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
         ))
@@ -47,7 +47,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
 def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked: int) -> Diagnosis:
     if resource == PODS:
         return Diagnosis("pod-limit", localized(
-            "The limit for the number of Pods is reached on {nodes}, whatever else is free there.",
+            "The Pod limit has been reached on {nodes}, regardless of any free resources.",
             "다른 리소스의 여유와 관계없이 {nodes}의 Pod 수가 한도에 도달했습니다.",
             nodes=few(node.name for node in nodes),
         ))
@@ -73,7 +73,7 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
     )
     return Diagnosis("full", localized(
         "The Pod requests {asked} {resource}, and the requests of {pods} leave at most {most} on a node that it can "
-        "use. Requests count, not what Pods really use.",
+        "use. The scheduler counts requests, not actual usage.",
         "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
         "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),
@@ -89,7 +89,7 @@ def _not_offered(inquiry: Inquiry, resource: str) -> Diagnosis:
         ))
     changes = [renaming(path, right) for path, _ in amounts_in(inquiry.pod.spec, resource)]
     return Diagnosis("resource", localized(
-        "No node offers {resource}; the closest is {right}.",
+        "No node offers {resource}; the closest match is {right}.",
         "{resource}(을/를) 제공하는 노드가 없습니다. 가장 비슷한 것은 {right}입니다.",
         resource=resource, right=right,
     ), (correction("resources", resource, right, changes),))
@@ -97,8 +97,8 @@ def _not_offered(inquiry: Inquiry, resource: str) -> Diagnosis:
 
 def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Diagnosis:
     sentence = localized(
-        "The Pod requests {asked} {resource}, more than any node that it can use has for Pods ({largest}). More nodes "
-        "of that size do not help.",
+        "The Pod requests {asked} {resource}, more than any eligible node can allocate ({largest}). Adding nodes of "
+        "the same size will not help.",
         "Pod는 {resource} {asked}(을/를) 요청하는데, 쓸 수 있는 노드의 최대 할당 가능량({largest})보다 많습니다. 같은 "
         "크기의 노드를 늘려도 소용없습니다.",
         asked=amount_text(resource, asked), resource=resource, largest=amount_text(resource, largest),
@@ -114,7 +114,7 @@ def _too_large(inquiry: Inquiry, resource: str, asked: int, largest: int) -> Dia
         return Diagnosis("too-large", sentence)
     _, wrong, right = slips[0]
     return Diagnosis("unit", localized(
-        "The Pod asks for {resource}: {wrong}, far more than any node has. Perhaps {right} was meant.",
+        "The Pod asks for {resource}: {wrong}, far more than any node has. Did you mean {right}?",
         "{resource}: {wrong}(은/는) 어느 노드보다도 훨씬 큽니다. {right}(을/를) 잘못 쓴 것일 수 있습니다.",
         resource=resource, wrong=wrong, right=right,
     ), (correction("resources", wrong, right, [setting(path, value) for path, _, value in slips]),))
@@ -129,7 +129,7 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
     for resource in scarce:
         if any(resource in part and " request for " in part for part in defaults.split(";")):
             yield Diagnosis("default-request", localized(
-                "A container requests no {resource} itself, and got the default of a LimitRange.",
+                "A container has no {resource} request, so it received the default from a LimitRange.",
                 "{resource} 요청이 없는 컨테이너에 LimitRange의 기본값이 적용되었습니다.",
                 resource=resource,
             ))

@@ -55,14 +55,15 @@ def missing_claims(inquiry: Inquiry) -> Iterator[Diagnosis]:
         here = (name_of(each) for each in claims if namespace_of(each) == pod.namespace and name_of(each) not in used)
         if elsewhere := [namespace_of(each) for each in claims if name_of(each) == name]:
             yield Diagnosis("claim", localized(
-                "The claim {claim} is in the namespace {other}, but the Pod can only use claims in its own, {own}.",
+                "The claim {claim} is in the namespace {other}, but the Pod can only use claims in its own namespace, "
+                "{own}.",
                 "클레임 {claim}(은/는) {other} 네임스페이스에 있지만, Pod는 {own}의 클레임만 쓸 수 있습니다.",
                 claim=name, other=few(elsewhere), own=pod.namespace,
             ))
         elif right := meant(name, here):
             change = setting(("spec", "volumes", index, "persistentVolumeClaim", "claimName"), right)
             yield Diagnosis("claim", localized(
-                "There is no claim {claim}; the closest is {right}.",
+                "There is no claim {claim}; the closest match is {right}.",
                 "클레임 {claim}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
                 claim=name, right=right,
             ), (correction("claimName", name, right, [change]),))
@@ -87,8 +88,8 @@ def _taken(inquiry: Inquiry, claim: Document) -> Iterator[Diagnosis]:
         by_hand = PROVISIONED_BY_ANNOTATION not in annotations_of(volume) and not _is_released(volume)
         if owner and by_hand and not is_meant_for(volume, claim) and not differences(volume, claim):
             yield Diagnosis("volume-taken", localized(
-                "The volume {volume} would match, but the claim {owner} has it. A volume serves one claim; a claimRef "
-                "reserves it in advance.",
+                "The volume {volume} would match, but it is taken by the claim {owner}. A volume serves only one "
+                "claim; a claimRef reserves it in advance.",
                 "볼륨 {volume}(이/가) 맞지만 클레임 {owner}(이/가) 쓰고 있습니다. 볼륨 하나는 클레임 하나에만 "
                 "바인딩되며, claimRef로 미리 예약할 수 있습니다.",
                 volume=name_of(volume), owner=owner,
@@ -109,15 +110,15 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
     if provisioner not in ("", NO_PROVISIONER) and not named:
         if is_delayed(claim, volumes) and (places := _allowed_places(storage_class)):
             return Diagnosis("storage-class", localized(
-                "The StorageClass {name} creates the volume of the claim {claim} only where {places} "
-                "(allowedTopologies), and no node there suits the Pod.",
+                "The StorageClass {name} can create the volume for the claim {claim} only on nodes with {places} "
+                "(allowedTopologies), and none of them suits the Pod.",
                 "StorageClass {name}(은/는) 클레임 {claim}의 볼륨을 {places}인 곳에만 만드는데(allowedTopologies), "
                 "그곳에는 Pod에 맞는 노드가 없습니다.",
                 claim=name, name=wanted, places=few(places),
             ))
         return None if is_delayed(claim, volumes) else Diagnosis("provisioner", localized(
-            "The claim {claim} waits for the provisioner {provisioner} to create its volume. If that lasts, check that "
-            "a provisioner of this name runs.",
+            "The claim {claim} is waiting for the provisioner {provisioner} to create its volume. If this persists, "
+            "check that the provisioner is running.",
             "클레임 {claim}(은/는) 프로비저너 {provisioner}(이/가) 볼륨을 만들기를 기다립니다. 오래 걸리면 이 이름의 "
             "프로비저너가 실행 중인지 확인하세요.",
             claim=name, provisioner=provisioner,
@@ -127,7 +128,7 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
     unknown = bool(wanted) and storage_class is None and not any(class_of(each) == wanted for each in every)
     if unknown and (right := meant(wanted, classes)):
         return Diagnosis("storage-class", localized(
-            "The claim {claim} names the StorageClass {name}, which does not exist; the closest is {right}.",
+            "The claim {claim} specifies the StorageClass {name}, which does not exist; the closest match is {right}.",
             "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다. 가장 비슷한 것은 {right}입니다.",
             claim=name, name=wanted, right=right,
         ), (remedy("change-class", claim=name, name=right),))
@@ -140,7 +141,7 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
         return _unmatched(inquiry, claim, closest)
     if unknown:
         return Diagnosis("storage-class", localized(
-            "The claim {claim} names the StorageClass {name}, which does not exist.",
+            "The claim {claim} specifies the StorageClass {name}, which does not exist.",
             "클레임 {claim}에 지정된 StorageClass {name}(이/가) 없습니다.",
             claim=name, name=wanted,
         ), tuple(remedy("change-class", claim=name, name=each) for each in classes[:1]))

@@ -48,7 +48,7 @@ def wrong_tolerations(inquiry: Inquiry) -> Iterator[Diagnosis]:
             right.pop("tolerationSeconds", None)
         wrong, change = toleration_text(own), setting(("spec", "tolerations", index), right)
         yield Diagnosis("toleration", localized(
-            "The Pod's toleration {toleration} does not match the taint {taint}: key, value and effect must all agree.",
+            "The Pod's toleration {toleration} does not match the taint {taint}: key, value and effect must all match.",
             "Pod의 톨러레이션 {toleration}(이/가) 테인트 {taint}(와/과) 맞지 않습니다. 키, 값, 효과가 "
             "모두 같아야 합니다.",
             toleration=wrong, taint=taint_text(taint),
@@ -59,7 +59,7 @@ def closed_nodes(inquiry: Inquiry) -> Iterator[Diagnosis]:
     """Nodes that would take the Pod but for a cordon or a taint."""
     if cordoned := inquiry.rejected_only_by("NodeUnschedulable"):
         yield Diagnosis("cordon", localized(
-            "The Pod would fit on {nodes} but for a cordon.",
+            "The Pod would fit on {nodes}, but a cordon prevents it.",
             "cordon 상태만 아니면 Pod가 {nodes}에 들어갈 수 있습니다.",
             nodes=few(node.name for node in cordoned),
         ))

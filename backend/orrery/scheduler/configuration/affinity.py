@@ -48,11 +48,11 @@ def _check_expression(expression: Value) -> None:
     given = [each.text() if each.value != "" else "" for each in values.list()] if values is not None else []
     chosen = operator.choice(*_WITH_VALUES, *_WITHOUT, *_NUMBERS)
     if chosen in _WITH_VALUES and not given:
-        raise expression.error(f"{chosen} needs values; add for example values: [ssd]")
+        raise expression.error(f"{chosen} needs values; for example, add values: [ssd]")
     if chosen in _WITHOUT and given:
         raise expression.error(f"{chosen} takes no values; remove them")
     if chosen in _NUMBERS and (len(given) != 1 or not _INTEGER.fullmatch(given[0])):
-        raise expression.error(f'{chosen} takes one whole number, in quotes; write for example values: ["4"]')
+        raise expression.error(f'{chosen} takes one whole number, in quotes; for example, write values: ["4"]')
     for value in given:
         for problem in label_value(value):
             raise expression.error(f"{value!r} is not a valid label value: {problem}")
@@ -65,5 +65,5 @@ def _check_field(field: Value) -> None:
     key.choice("metadata.name")
     operator.choice(*_WITH_VALUES)
     if len(values.list()) != 1:
-        raise values.error(f"must hold exactly one name, not {len(values.list())}; write one term for each node")
+        raise values.error(f"must contain exactly one name, not {len(values.list())}; write one term for each node")
     values.list()[0].text()

@@ -114,11 +114,11 @@ def _shape(shape: Value) -> tuple[tuple[int, int], ...]:
         used = utilization.integer(0, 100) if utilization is not None else 0
         score = point.get("score")
         if points and used <= points[-1][0]:
-            raise point.error(f"utilization must grow, but {used} follows {points[-1][0]}; sort the points")
+            raise point.error(f"utilization must increase, but {used} follows {points[-1][0]}; sort the points")
         points.append((used, score.integer(0, 10) if score is not None else 0))
         point.done()
     if not points:
-        raise shape.error("needs at least one point; write for example [{utilization: 0, score: 10}]")
+        raise shape.error("needs at least one point; for example, write [{utilization: 0, score: 10}]")
     return tuple(points)
 
 

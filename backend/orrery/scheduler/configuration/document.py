@@ -30,5 +30,5 @@ class Value(ConfigValue):
 
     def text(self) -> str:
         if self.value == "":
-            raise self.error("must be a string, not an empty one")
+            raise self.error("must be a non-empty string")
         return super().text()

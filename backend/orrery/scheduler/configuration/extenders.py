@@ -20,7 +20,7 @@ def read_extenders(found: Value | None) -> tuple[ExtenderConfig, ...]:
     extenders = tuple(_extender(each) for each in found.list())
     binders = [each.url_prefix for each in extenders if each.bind_verb]
     if len(binders) > 1:
-        raise found.error(f"{len(binders)} extenders have a bindVerb, and only one may; leave it to one of them")
+        raise found.error(f"{len(binders)} extenders have a bindVerb, but only one is allowed; remove the others")
     _check_managed_once(found.list(), extenders)
     return extenders
 
@@ -30,7 +30,7 @@ def _check_managed_once(places: Sequence[Value], extenders: Sequence[ExtenderCon
     for place, extender in zip(places, extenders, strict=True):
         for name, _ in extender.managed:
             if name in seen:
-                raise place.error(f"managedResources names {name}, which is managed already; remove one of them")
+                raise place.error(f"managedResources lists {name}, which is already managed; remove one of them")
             seen[name] = None
 
 
@@ -62,7 +62,9 @@ def _url(found: Value) -> str:
     except ValueError:
         usable = False
     if not usable:
-        raise found.error(f"{found.value!r} is not a URL; write for example http://extender.example.com:8888/scheduler")
+        raise found.error(
+            f"{found.value!r} is not a URL; for example, write http://extender.example.com:8888/scheduler"
+        )
     return found.text().rstrip("/")
 
 
@@ -73,5 +75,5 @@ def _managed(resource: Value) -> tuple[str, bool]:
     for problem in qualified(text):
         raise name.error(f"{text!r} is invalid: {problem}")
     if "/" not in text or text.split("/", 1)[0].endswith("kubernetes.io") or text.startswith("requests."):
-        raise name.error(f"{text} is not an extended resource; their names have a domain, such as example.com/gpu")
+        raise name.error(f"{text} is not an extended resource; its name needs a domain, such as example.com/gpu")
     return text, ignored.flag() if ignored is not None else False

@@ -117,7 +117,7 @@ def _read(found: Value, registry: Registry, point: str | None) -> PluginSet:
         if any(name == other for other, _ in result.enabled):
             raise each.error(f"{name} is enabled twice here; remove one of them")
         if point is not None and not registry.has(name, point):
-            own = ", ".join(registry.points[name]) or "no point at all"
+            own = ", ".join(registry.points[name]) or "no extension point"
             raise name_field.error(f"{name} is not called at {point}, but at {own}; move it there or remove it")
         result.enabled.append((name, number))
     return result
@@ -156,6 +156,6 @@ def _check_sorts_and_binds(points: Mapping[str, Sequence[str]], where: Value) ->
     sorts = points["QueueSort"]
     if len(sorts) != 1:
         which = f"{len(sorts)} of them are enabled: {', '.join(sorts)}" if sorts else "none is enabled"
-        raise where.error(f"exactly one QueueSort plugin is needed, and {which}; enable PrioritySort alone")
+        raise where.error(f"exactly one QueueSort plugin is needed, but {which}; enable only PrioritySort")
     if not points["Bind"]:
         raise where.error("at least one Bind plugin is needed; enable DefaultBinder at bind")

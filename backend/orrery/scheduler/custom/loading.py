@@ -133,7 +133,8 @@ def _builtins(bound: StepLimit) -> dict[str, Any]:
 def _import(name: str, *args: Any) -> ModuleType:
     if not any(name == allowed or name.startswith(f"{allowed}.") for allowed in IMPORTS):
         raise ImportError(
-            f"a plugin may not import {name}, because runs must be repeatable; allowed are {', '.join(IMPORTS)}"
+            f"a plugin may not import {name}, because runs must be repeatable; the allowed modules are "
+            f"{', '.join(IMPORTS)}"
         )
     original: Callable[..., ModuleType] = builtins.__import__
     return original(name, *args)

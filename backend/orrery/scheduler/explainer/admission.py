@@ -100,8 +100,8 @@ class Admission:
         for key in wanted:
             if own.get(key, wanted[key]) != wanted[key]:
                 self.warn(
-                    f"{_pod(pod)} wants nodes with {key}={own[key]}, its RuntimeClass {name} those with "
-                    f"{key}={wanted[key]}: an API server refuses it."
+                    f"{_pod(pod)} selects nodes with {key}={own[key]}, but its RuntimeClass {name} selects "
+                    f"{key}={wanted[key]}, so an API server would reject it."
                 )
         borne = spec.get("tolerations") or []
         more = [each for each in dig(found, "scheduling", "tolerations") or () if each not in borne]

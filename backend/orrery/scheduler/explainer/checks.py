@@ -98,7 +98,7 @@ class AdmissionChecks:
             try:
                 found += check(pod)
             except KeyError as error:
-                self._warn(f"Pod {pod.key} or a policy of its namespace lacks a field {error}; a check is skipped.")
+                self._warn(f"Pod {pod.key} or a policy in its namespace lacks the field {error}; a check is skipped.")
         return found
 
     def _all(self, kind: str, namespace: str = "") -> Mapping[str, Document]:

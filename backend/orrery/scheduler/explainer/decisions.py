@@ -210,7 +210,7 @@ def _decide(cluster: OfflineCluster, pod: PodInfo, options: ExplainOptions) -> D
         return replace(blank, message=f"the API server refuses the Pod: {refusals[0].message}", admitted=False)
     if profile is None:
         name = _scheduler_of(pod)
-        message = f"there is no scheduler named {name}; there is {', '.join(options.profiles)}"
+        message = f"there is no scheduler named {name}; choose from {', '.join(options.profiles)}"
         return replace(blank, message=message)
     gate = profile.framework.gate(pod)
     if gate is not None:
@@ -288,7 +288,7 @@ def _split_off_pod(objects: Iterable[Any], pod: Mapping[str, Any] | str) -> tupl
             else:
                 rest.append(placed)
     if found is None:
-        raise ValueError(f"the objects include no Pod {pod}")
+        raise ValueError(f"the input contains no Pod {pod}")
     return rest, found
 
 

@@ -16,7 +16,7 @@ MAX_PROBLEMS = 3
 MAX_CHARACTERS = 60
 _WANTED = {
     "array": "a list", "object": "an object", "string": "a text", "boolean": "true or false",
-    "integer": "a whole number", "IntOrString": "a whole number or a text",
+    "integer": "a whole number", "IntOrString": "a whole number or a string",
     "Quantity": "a quantity, such as 500m, 2 or 1Gi", "Time": "a time, such as 2026-05-01T12:00:00Z",
     "MicroTime": "a time, such as 2026-05-01T12:00:00.000000Z",
 }

@@ -256,7 +256,7 @@ class SpreadSoftly(RemedyKind):
 class RemoveGates(RemedyKind):
     name = "ungate"
     text = localized(
-        "remove the scheduling gates {gates} from the Pod; the controller that set them has to do it",
+        "remove the scheduling gates {gates} from the Pod; the controller that set them is responsible for this",
         "스케줄링 게이트 {gates} 해제하기(게이트를 건 컨트롤러가 해야 합니다)",
     )
     effort = 150

@@ -236,7 +236,7 @@ class EndPods(RemedyKind):
     """Pods that keep the Pod out of the whole zone, or that use its volume: moving them is not always enough."""
 
     name = "pods-go"
-    text = localized("wait for {pods} to end", "{pods}(이/가) 끝날 때까지 기다리기")
+    text = localized("wait for {pods} to terminate", "{pods}(이/가) 끝날 때까지 기다리기")
     effort = 450
 
     def effort_for(self, arguments: Arguments) -> int:

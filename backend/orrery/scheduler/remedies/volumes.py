@@ -160,7 +160,7 @@ class OfferVolume(RemedyKind):
 class ChangeClass(RemedyKind):
     name = "change-class"
     text = localized(
-        "create the claim {claim} again with storageClassName: {name}",
+        "recreate the claim {claim} with storageClassName: {name}",
         "클레임 {claim}(을/를) storageClassName: {name}(으로/로) 다시 만들기",
     )
     effort = 110
@@ -179,7 +179,7 @@ class ChangeClass(RemedyKind):
 class MatchVolume(RemedyKind):
     name = "match-volume"
     text = localized(
-        "create the claim {claim} again with {fields}, if the volume {volume} is meant for it",
+        "recreate the claim {claim} with {fields}, if the volume {volume} is meant for it",
         "볼륨 {volume}(을/를) 쓰려는 것이라면 클레임 {claim}(을/를) {fields}(으로/로) 다시 만들기",
     )
     effort = 130
@@ -202,7 +202,7 @@ class MatchVolume(RemedyKind):
 class ReuseVolume(MatchVolume):
     name = "reuse-volume"
     text = localized(
-        "remove the claimRef of the volume {volume}, if the claim {claim} may get the data that is on it",
+        "remove the claimRef from the volume {volume}, if the claim {claim} should have access to its data",
         "클레임 {claim}(이/가) 남은 데이터를 받아도 된다면 볼륨 {volume}의 claimRef 제거하기",
     )
     effort = 200
@@ -253,7 +253,7 @@ class ReachVolume(RemedyKind):
 class FreeStorage(RemedyKind):
     name = "free-storage"
     text = localized(
-        "free {size} of storage of class {name} for {node}", "{node}에 {name} 클래스의 공간 {size} 확보하기",
+        "free {size} of {name} storage for {node}", "{node}에 {name} 클래스의 공간 {size} 확보하기",
     )
     effort = 500
 

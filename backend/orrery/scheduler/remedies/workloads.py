@@ -96,7 +96,8 @@ class ReplaceOldFirst(AwaitTermination):
 class RecreatePods(ReplaceOldFirst):
     name = "recreate"
     text = localized(
-        "give the Deployment {namespace}/{deployment} the strategy Recreate, if it may be down during each update",
+        "switch the Deployment {namespace}/{deployment} to the Recreate strategy, if downtime during updates is "
+        "acceptable",
         "업데이트할 때마다 중단되어도 된다면 Deployment {namespace}/{deployment}의 전략을 Recreate로 바꾸기",
     )
     command = (
@@ -134,7 +135,7 @@ class PreferApart(RemedyKind):
 
     name = "prefer-apart"
     text = localized(
-        "make the required anti-affinity of {pods} a preference, and create these Pods again",
+        "make the required anti-affinity of {pods} a preference, and recreate these Pods",
         "{pods}의 필수 안티어피니티를 선호 조건으로 바꾸고 해당 Pod를 다시 만들기",
     )
     effort = 480
@@ -160,7 +161,7 @@ class PreferApart(RemedyKind):
 class RemovePodLabel(RemedyKind):
     name = "unlabel-pod"
     text = localized(
-        "remove the label {key} from the Pod, if nothing else selects it by that",
+        "remove the label {key} from the Pod, if no other selector relies on it",
         "다른 곳에서 쓰지 않는다면 Pod에서 {key} 레이블 제거하기",
     )
     effort = 460

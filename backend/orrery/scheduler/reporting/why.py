@@ -34,7 +34,7 @@ def why(decision: Decision) -> str:
         )
     if decision.tied:
         return localized(
-            "{node} has the highest total, {total}, of {count} nodes that pass. {others} got the same total; the "
+            "{node} has the highest total, {total}, of the {count} nodes that pass. {others} got the same total; the "
             "scheduler picks one of them at random.",
             "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {others}(와/과) 동점이라 스케줄러가 "
             "무작위로 고릅니다.",
@@ -54,7 +54,7 @@ def _ahead(decision: Decision, scored: list[NodeVerdict]) -> str:
         ((each.weighted - theirs.get(each.plugin, 0), each.plugin) for each in best.scores), key=lambda lead: -lead[0]
     )
     return localized(
-        "{node} has the highest total, {total}, of {count} nodes that pass: {ahead} more than {second}, because of "
+        "{node} has the highest total, {total}, of the {count} nodes that pass: {ahead} more than {second}, because of "
         "{reasons}.",
         "통과한 노드 {count}개 중 {node}의 합계가 {total}점으로 가장 높습니다. {second}보다 {ahead}점 높습니다: "
         "{reasons}.",
@@ -74,7 +74,7 @@ def _preempting(decision: Decision, preemption: Preemption) -> str:
         )
     victims = [f"{victim.pod} ({victim.priority:,})" for victim in preemption.victims]
     return localized(
-        "{message}. Preemption evicts less important Pods from {node}: {victims}. The Pod waits until they are gone.",
+        "{message}. Preemption evicts lower-priority Pods from {node}: {victims}. The Pod waits until they are gone.",
         "{message}. {node}에서 우선순위가 낮은 Pod를 축출합니다: {victims}. 모두 사라질 때까지 기다립니다.",
         message=message, node=preemption.node, victims=shortlist(victims),
     )

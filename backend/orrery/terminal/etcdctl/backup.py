@@ -109,8 +109,8 @@ class _Run:
             read_back = archive.read(self.files.read(archives[max(archives)]) or b"")
             known = max([known, *(record.revision for record in read_back.records[-1:])])
         if known > revision:
-            what = f"{self.directory} goes on to revision {known}, but the cluster is at {revision}"
-            raise ArchiveError(f"{what}: this is another history")
+            what = f"{self.directory} extends to revision {known}, but the cluster is at {revision}"
+            raise ArchiveError(f"{what}: this is a different history")
 
     async def follow(self) -> None:
         """Archive what a watch reports, until its member is gone."""
@@ -229,10 +229,10 @@ async def _build(invocation: Invocation, files: HostFiles, options: ParsedOption
         to_revision = archive.revision_at(records, to_time_ns)
     elif not to_revision and found and found[-1].torn:
         path, whole = archives[max(archives)], max([*snapshots, *(record.revision for record in records[-1:])])
-        raise ArchiveError(f"the last record of {path} is torn: --revision {whole} is the last whole one")
+        raise ArchiveError(f"the last record of {path} is torn: --revision {whole} is the last complete one")
     fitting = [revision for revision in snapshots if not to_revision or revision <= to_revision]
     if not fitting:
-        raise ArchiveError(f"there is no snapshot of revision {to_revision} or before")
+        raise ArchiveError(f"there is no snapshot at or before revision {to_revision}")
     path = snapshots[fitting[-1]]
     contents = snapshot_file.decode(snapshot_file.verify(files.read(path) or b""))
     built = archive.roll_forward(contents, records, to_revision=to_revision)

@@ -221,7 +221,9 @@ def _check(name: str, options: ParsedOptions) -> None:
     if output not in (*_ALL, "protobuf"):
         raise CommandError(BAD_FEATURE, "unsupported output format")
     if output not in COMMANDS[name].outputs:
-        why = "not supported as output format" if output == "table" else f"is not simulated as output format of {name}"
+        why = "not supported as output format" if output == "table" else (
+            f"is not simulated as an output format for {name}"
+        )
         raise CommandError(BAD_FEATURE, f"{output} {why}")
     if "hex" in options and output in ("json", "fields"):
         raise CommandError(BAD_FEATURE, f"--hex is not simulated with the output format {output}")

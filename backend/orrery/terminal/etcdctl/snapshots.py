@@ -168,8 +168,8 @@ async def make_data_directory(
     log.line("snapshot/v3_snapshot.go:272", "restored snapshot", **facts)
     if len(cluster.members) == 1 and (others := _running_peers(files.host)):
         invocation.stderr(
-            f"[orrery] This directory is for a cluster with one member, and etcd also runs on {others} with the "
-            "present data. To replace that cluster, restore on every member, with --name and --initial-cluster.\n"
+            f"[orrery] This directory is for a cluster with one member, but etcd also runs on {others} with the "
+            f"current data. To replace that cluster, restore on every member, with --name and --initial-cluster.\n"
         )
     return 0
 

@@ -23,7 +23,7 @@ async def watch(context: EtcdctlContext) -> int:
     if not context.arguments:
         raise UsageError("bad number of arguments")
     if options.dashes_at > 0:
-        raise UsageError("a command for each event is not simulated: pipe the events into a loop")
+        raise UsageError("running a command for each event is not simulated: pipe the events into a loop")
     key, range_end = range_of(context, "watch")
     context.flow("other", f"watch {printable(key)}", printable(key))
     client = context.client()

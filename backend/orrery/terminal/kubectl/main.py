@@ -112,7 +112,7 @@ def _find(words: list[str]) -> tuple[Verb, list[str]]:
     while True:
         word, rest = _flags(verb).syntax.command(words)
         if (name := f"{verb.name} {word}".strip()) in absent.COMMANDS:
-            raise error(f"kubectl {name} is not simulated: use a real kubectl, which 'orrery kubeconfig' connects")
+            raise error(f"kubectl {name} is not simulated: use a real kubectl and connect it with 'orrery kubeconfig'")
         if name == "help":
             words = [*rest, "--help"]
         elif inner := by_word(verb.verbs, word):

@@ -30,14 +30,14 @@ _CLUSTER = {
     "curl": localized(
         "sends an HTTP request to a Pod, a Service or an API server: curl worker-1:30080, "
         "curl -k https://k8s-api:6443/healthz",
-        "Pod, 서비스, API 서버에 HTTP 요청: curl worker-1:30080, curl -k https://k8s-api:6443/healthz",
+        "Pod, Service, API 서버에 HTTP 요청: curl worker-1:30080, curl -k https://k8s-api:6443/healthz",
     ),
     "dropped": localized(
-        "says which NetworkPolicies dropped the last connections, and why: dropped [POD]",
+        "shows which NetworkPolicies dropped recent connections, and why: dropped [POD]",
         "최근 연결을 버린 네트워크 정책과 이유: dropped [POD]",
     ),
     "cloud": localized(
-        "the cloud's own command: cloud instances, load-balancers, routes, delete worker-2",
+        "manages the simulated cloud: cloud instances, load-balancers, routes, delete worker-2",
         "클라우드의 명령: cloud instances, load-balancers, routes, delete worker-2",
     ),
     "minikube": localized(
@@ -50,7 +50,7 @@ _HOST = {
         "logs in to another host: ssh worker-1 (exit to return)", "다른 호스트에 접속: ssh worker-1 (돌아오기: exit)",
     ),
     "journalctl": localized(
-        "shows the log of a unit: journalctl -u kubelet -f", "유닛의 로그 보기: journalctl -u kubelet -f",
+        "shows a unit's log: journalctl -u kubelet -f", "유닛의 로그 보기: journalctl -u kubelet -f",
     ),
     "systemctl": localized("shows, stops and starts services", "서비스 상태 보기, 중지, 시작"),
     "apt": localized("lists and installs kubeadm, kubelet and kubectl", "kubeadm, kubelet, kubectl 조회와 설치"),
@@ -74,14 +74,14 @@ _HOST = {
     "ip6tables-save": localized("iptables-save for IPv6", "IPv6용 iptables-save"),
     "ip6tables": localized("iptables for IPv6", "IPv6용 iptables"),
     "ipvsadm": localized(
-        "prints the virtual servers of the mode IPVS: ipvsadm -Ln", "IPVS 모드의 가상 서버 보기: ipvsadm -Ln",
+        "prints the IPVS virtual servers: ipvsadm -Ln", "IPVS 모드의 가상 서버 보기: ipvsadm -Ln",
     ),
     "ipset": localized(
-        "prints the address sets of the mode IPVS: ipset list KUBE-CLUSTER-IP",
+        "prints the address sets used in IPVS mode: ipset list KUBE-CLUSTER-IP",
         "IPVS 모드의 주소 집합 보기: ipset list KUBE-CLUSTER-IP",
     ),
     "nft": localized(
-        "prints the rules of the mode nftables: nft list ruleset", "nftables 모드의 규칙 보기: nft list ruleset",
+        "prints the nftables rules: nft list ruleset", "nftables 모드의 규칙 보기: nft list ruleset",
     ),
     "conntrack": localized(
         "prints the connections that this host has translated: conntrack -L",
@@ -97,8 +97,8 @@ _HOST = {
         "Docker Engine이 있는 노드에서 조회: ps, images, logs, inspect, info, version",
     ),
     "ping": localized("measures the round-trip time to another host", "다른 호스트까지의 왕복 시간 측정"),
-    "nslookup": localized("asks a name server: nslookup NAME 10.96.0.10", "DNS 조회: nslookup NAME 10.96.0.10"),
-    "dig": localized("asks a name server: dig @10.96.0.10 NAME", "DNS 조회: dig @10.96.0.10 NAME"),
+    "nslookup": localized("queries a name server: nslookup NAME 10.96.0.10", "DNS 조회: nslookup NAME 10.96.0.10"),
+    "dig": localized("queries a name server: dig @10.96.0.10 NAME", "DNS 조회: dig @10.96.0.10 NAME"),
     "ss": localized("shows sockets: ss -ltn", "소켓 보기: ss -ltn"),
     "ip": localized("shows network addresses: ip addr", "네트워크 주소 보기: ip addr"),
     "ps": localized("shows the processes on this host", "이 호스트의 프로세스 보기"),
@@ -111,7 +111,7 @@ _HOST = {
     "whoami": localized("shows the current user", "현재 사용자 보기"),
 }
 _FILES = {
-    "du": localized("shows the size of files: du -sh /var", "파일 크기 보기: du -sh /var"),
+    "du": localized("shows file sizes: du -sh /var", "파일 크기 보기: du -sh /var"),
     "ls": localized("lists files: ls -l /var/lib/etcd", "파일 목록 보기: ls -l /var/lib/etcd"),
     "cd": localized("changes the directory", "디렉터리 이동"),
     "pwd": localized("shows the current directory", "현재 디렉터리 보기"),
@@ -119,7 +119,7 @@ _FILES = {
         "shows a file, or writes one: cat > web.yaml <<EOF", "파일 내용 보기, 파일 쓰기: cat > web.yaml <<EOF",
     ),
     "vi": localized(
-        "edits a file: i types, Esc and :wq save and quit, :q! discards",
+        "edits a file: i inserts text, Esc and :wq save and quit, :q! discards",
         "파일 편집: i로 입력, Esc 다음 :wq로 저장 후 종료, :q!로 버리고 종료",
     ),
     "vim": localized("the same as vi", "vi와 같음"),
@@ -128,15 +128,15 @@ _FILES = {
     "head": localized("shows the beginning of a file", "파일의 앞부분 보기"),
     "grep": localized("finds matching lines: -i -v -c -E -n -o", "일치하는 줄 찾기: -i -v -c -E -n -o"),
     "openssl": localized(
-        "makes keys and requests for certificates: openssl req -new -key a.key -subj /CN=jane",
+        "creates keys and certificate requests: openssl req -new -key a.key -subj /CN=jane",
         "키와 인증서 요청 만들기: openssl req -new -key a.key -subj /CN=jane",
     ),
-    "less": localized("shows a text page by page: / searches, q quits", "한 화면씩 보기: /는 검색, q는 종료"),
+    "less": localized("shows text page by page: / searches, q quits", "한 화면씩 보기: /는 검색, q는 종료"),
     "wc": localized("counts lines, words, bytes", "줄, 단어, 바이트 수 세기"),
     "sort": localized("sorts lines", "줄 정렬"),
     "uniq": localized("merges repeated lines", "연속된 같은 줄을 하나로 합치기"),
     "awk": localized("prints columns: awk '{print $1}'", "열 출력: awk '{print $1}'"),
-    "cut": localized("cuts out columns: cut -d: -f1", "열 잘라 내기: cut -d: -f1"),
+    "cut": localized("extracts columns: cut -d: -f1", "열 잘라 내기: cut -d: -f1"),
     "sed": localized("replaces text: sed 's/a/b/'", "텍스트 바꾸기: sed 's/a/b/'"),
     "tr": localized("replaces or deletes characters", "문자 바꾸기, 삭제"),
     "jq": localized("filters JSON: jq .spec", "JSON 필터링: jq .spec"),
@@ -146,7 +146,7 @@ _FILES = {
     "sha256sum": localized("prints a checksum", "체크섬 출력"),
     "xargs": localized("passes lines as arguments to a command", "줄을 명령의 인수로 전달"),
     "tee": localized("also writes the output to a file", "출력을 파일에도 저장"),
-    "chmod": localized("changes the permissions of a file", "파일 권한 바꾸기"),
+    "chmod": localized("changes file permissions", "파일 권한 바꾸기"),
     "mkdir": localized("makes a directory", "디렉터리 만들기"),
     "touch": localized("creates an empty file", "빈 파일 만들기"),
     "rm": localized("deletes files: rm -r DIRECTORY", "파일 삭제: rm -r 디렉터리"),
@@ -160,13 +160,13 @@ SHELL_TITLE = localized("Shell", "셸")
 _SHELL = {
     "echo": localized("prints text", "텍스트 출력"),
     "export": localized("sets an environment variable", "환경 변수 설정"),
-    "alias": localized("renames a command: alias k=kubectl", "별칭: alias k=kubectl"),
+    "alias": localized("defines a shortcut: alias k=kubectl", "별칭: alias k=kubectl"),
     "env": localized("shows the environment variables", "환경 변수 보기"),
     "sleep": localized("waits in virtual time", "가상 시간으로 대기"),
     "seq": localized("prints numbers: seq 1 5", "숫자 출력: seq 1 5"),
     "printf": localized("prints formatted text", "형식에 맞춰 출력"),
-    "test": localized("checks a file or compares texts", "파일 검사, 텍스트 비교"),
-    "timeout": localized("ends a command after a time: timeout 5 CMD", "시간이 지나면 명령 종료: timeout 5 명령"),
+    "test": localized("checks a file or compares strings", "파일 검사, 텍스트 비교"),
+    "timeout": localized("runs a command with a time limit: timeout 5 CMD", "시간이 지나면 명령 종료: timeout 5 명령"),
     "watch": localized("repeats a command: watch -n 1 kubectl get pods", "명령 반복: watch -n 1 kubectl get pods"),
     "bash": localized("runs a script: bash FILE, bash -c '…'", "스크립트 실행: bash 파일, bash -c '…'"),
     "history": localized("shows the command history", "명령 기록 보기"),

@@ -90,7 +90,7 @@ async def crictl(shell: ShellState, invocation: Invocation) -> int:
     before.report_diagnostics(invocation.stderr)
     name = "images" if before.rest[:1] in (["image"], ["img"]) else "".join(before.rest[:1])
     if name not in VERBS:
-        raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+        raise UsageError(f"command '{name}' is unknown or not simulated; supported: {', '.join(VERBS)}")
     options, runtime = VERBS[name].read(before.rest), runtime_of(invocation.process.host)
     options.report_diagnostics(invocation.stderr)
     options.at_most(len(options.rest) if name in ("stop", "rm") else int(name in ("pull", "inspect", "logs")))

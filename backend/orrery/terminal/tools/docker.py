@@ -74,7 +74,7 @@ async def docker(shell: ShellState, invocation: Invocation) -> int:
     long_form = _LONG_FORMS.get(" ".join(words[:2]))
     name = long_form or "".join(words[:1])
     if name not in VERBS:
-        raise UsageError(f"command '{name}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+        raise UsageError(f"command '{name}' is unknown or not simulated; supported: {', '.join(VERBS)}")
     options = VERBS[name].read(words[1:] if long_form else words)
     targets = options.rest
     options.at_most(len(targets) if name in _ON_CONTAINERS else 0)
@@ -151,7 +151,7 @@ def _ps(invocation: Invocation, options: ParsedOptions, engine: _Engine) -> None
     for given in options.all("filter"):
         field, _, value = given.partition("=")
         if field not in ("name", "id", "status"):
-            raise UsageError(f"invalid filter '{field}': simulated are name, id, status")
+            raise UsageError(f"invalid filter '{field}': the simulated filters are name, id, status")
         wanted.setdefault(field, []).append(value)
     kept = [
         each for each in engine.containers

@@ -39,7 +39,7 @@ async def journalctl(shell: ShellState, invocation: Invocation) -> int:
     options.at_most(0)
     output = options.last("output", "short")
     if output not in _OUTPUTS:
-        raise UsageError(f"output '{output}' is unknown or not simulated; simulated are: {', '.join(_OUTPUTS)}")
+        raise UsageError(f"output '{output}' is unknown or not simulated; supported: {', '.join(_OUTPUTS)}")
     journal = shell.services.journal
     units = [process_of(unit) for unit in options.all("unit")]
     note_old_units(shell, invocation, units)
@@ -86,7 +86,7 @@ def _hosts(shell: ShellState, invocation: Invocation, options: ParsedOptions, un
     invocation.stderr(
         shell.translated(
             localized(
-                "-- {host} runs no {units}: showing the journals of {others} (for one alone: ssh {first}) --",
+                "-- {host} does not run {units}: showing the journals of {others} (to see just one: ssh {first}) --",
                 "-- {host}에는 {units} 유닛이 없어 {others}의 저널을 함께 보여 줍니다 (하나만 보려면 ssh {first}) --",
                 host=here.name,
                 units=units,

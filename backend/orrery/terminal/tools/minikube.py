@@ -24,12 +24,12 @@ _ADDONS = {
 }
 _OWN_ADDRESS = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--publish-service="}]'
 _RUNNING = localized(
-    "this cluster runs already; kubectl get nodes shows it",
+    "this cluster is already running; kubectl get nodes shows it",
     "이 클러스터는 이미 실행 중입니다. kubectl get nodes로 확인하세요",
 )
 _INSTEAD: dict[str, LocalizedText] = {
     "start": _RUNNING, "status": _RUNNING,
-    "dashboard": localized("open Objects in the page", "페이지에서 오브젝트를 여세요"),
+    "dashboard": localized("open the Objects view", "페이지에서 오브젝트를 여세요"),
     "ssh": localized("use ssh with a node's name", "ssh에 노드 이름을 주세요"),
     "tunnel": localized(
         "use minikube service NAME, or add cloud: {} to the cluster's configuration",

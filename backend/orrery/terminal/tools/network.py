@@ -48,8 +48,8 @@ def host_network(shell: ShellState, host: Host, downloads: DownloadLink | None) 
         if words[0] in ("curl", "wget"):
             if host.name not in services.pods.nodes and any(_is_service(shell, host, word) for word in words[1:]):
                 err(shell.translated(localized(
-                    "-- {host} runs no kube-proxy, so it has no rules for addresses of Services: ssh {node} --",
-                    "-- {host}에는 kube-proxy가 없어 서비스 주소로 가는 규칙도 없습니다: ssh {node} --",
+                    "-- {host} does not run kube-proxy, so it has no rules for Service addresses: ssh {node} --",
+                    "-- {host}에는 kube-proxy가 없어 Service 주소로 가는 규칙도 없습니다: ssh {node} --",
                     host=host.name, node=next(iter(services.pods.nodes), ""),
                 )) + "\n")
             process.start_flow(kind="request", title=" ".join(words)[:120], subject=words[-1].rpartition(" ")[2][:80])
@@ -81,7 +81,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
             when, found = datetime.fromtimestamp(time_ns // SECOND, UTC), True
             invocation.stdout(f"{when:%H:%M:%S} {node} {decision.ends}: {shell.translated(explain(decision))}\n")
     if not found:
-        text = shell.translated(localized("No dropped connections are recorded", "버려진 연결의 기록이 없습니다"))
+        text = shell.translated(localized("No dropped connections have been recorded", "버려진 연결의 기록이 없습니다"))
         invocation.stderr(f"{text}: {' '.join(wanted)}\n" if wanted else f"{text}\n")
     return int(bool(wanted) and not found)
 

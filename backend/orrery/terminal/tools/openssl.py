@@ -64,7 +64,7 @@ async def _genkey(shell: ShellState, invocation: Invocation, options: ParsedOpti
 def _new_key(shell: ShellState, invocation: Invocation, options: ParsedOptions, path: str) -> p256.PrivateKey:
     asked = " ".join(value for name in ("algorithm", "pkeyopt", "name", "newkey") for value in options.all(name))
     if not re.search("prime256v1|secp256r1|P-256", asked):
-        invocation.stderr("-- this kind of key is not simulated: the new key is of the curve P-256 --\n")
+        invocation.stderr("-- this kind of key is not simulated: the new key uses the P-256 curve --\n")
     key = p256.key_from("openssl", invocation.process.random.hex(64))
     _put(shell, invocation, path, x509.pem(x509.PRIVATE_KEY, x509.private_key_der(key)))
     return key
@@ -89,7 +89,7 @@ async def _req(shell: ShellState, invocation: Invocation, options: ParsedOptions
 async def _new_request(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> str:
     """A request; with ``-x509``, a certificate that is signed with its own key."""
     if "key" not in options and "keyout" not in options:
-        raise UsageError("name the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
+        raise UsageError("specify the key: openssl req -new -key FILE -subj /CN=USER/O=GROUP")
     if not all(extension.startswith("subjectAltName") for extension in options.all("addext")):
         raise UsageError("extensions other than subjectAltName are not simulated")
     sections = read_sections(_text(shell, options.last("config")) if "config" in options else "")
@@ -105,7 +105,7 @@ async def _new_request(shell: ShellState, invocation: Invocation, options: Parse
         key = _new_key(shell, invocation, options, options.last("keyout"))
     if "x509" not in options:
         if wanted.purposes or wanted.is_authority:
-            invocation.stderr("-- of a request's extensions, only subjectAltName is simulated --\n")
+            invocation.stderr("-- subjectAltName is the only request extension that is simulated --\n")
         return x509.pem(x509.REQUEST, x509.request(subject, key))
     begin_s, end_s = _validity(shell, options)
     return x509.pem(x509.CERTIFICATE, x509.issue(
@@ -126,7 +126,7 @@ def _configured_subject(sections: OpensslSections) -> str:
 def _wanted(invocation: Invocation, sections: OpensslSections, section: str) -> CertificateExtensions:
     wanted = extensions_in(sections, section)
     if wanted.left_out:
-        invocation.stderr(f"-- {', '.join(wanted.left_out)}: not simulated, without effect --\n")
+        invocation.stderr(f"-- {', '.join(wanted.left_out)}: not simulated, ignored --\n")
     return wanted
 
 
@@ -141,7 +141,9 @@ async def _asked_subject(invocation: Invocation, is_request: bool) -> str:
         keyboard = invocation.keyboard if invocation.stdin is None else None
         line = await keyboard.next_typed() if keyboard else invocation.stdin and await invocation.stdin.line()
         if not isinstance(line, str):
-            raise InputError("\nError making certificate request: the input has ended; -subj /CN=jane asks nothing")
+            raise InputError(
+                "\nError making certificate request: the input has ended; use -subj /CN=jane to skip the prompts"
+            )
         if line.strip() not in ("", ".") and name in extras:
             raise UsageError("extra attributes are not simulated: leave them empty")
         answers += [f"/{name}={line.strip()}"] * (line.strip() not in ("", "."))
@@ -152,7 +154,7 @@ def _validity(shell: ShellState, options: ParsedOptions) -> tuple[int, int]:
     """From now until the end of ``-days``, in Unix seconds."""
     days, now_s = options.last("days", "30"), shell.host.wall_ns() // SECOND
     if not days.isdecimal() or len(days) > 5:
-        raise UsageError("say for how many days, up to 99999: -days 30")
+        raise UsageError("specify the number of days, up to 99999: -days 30")
     return now_s, now_s + int(days) * _DAY_S
 
 
@@ -189,7 +191,7 @@ async def _x509(shell: ShellState, invocation: Invocation, options: ParsedOption
 
 async def _verify(shell: ShellState, invocation: Invocation, options: ParsedOptions) -> int:
     if "CAfile" not in options or not options.rest:
-        raise UsageError("name the authority and the certificate: openssl verify -CAfile ca.crt FILE")
+        raise UsageError("specify the CA and the certificate: openssl verify -CAfile ca.crt FILE")
     blocks = x509.pem_blocks(_text(shell, options.last("CAfile")))
     keys = [x509.read_certificate(each.data).key for each in blocks if each.kind == x509.CERTIFICATE]
     path, now_s = options.rest[0], shell.host.wall_ns() // SECOND
@@ -228,7 +230,7 @@ def _signed(shell: ShellState, invocation: Invocation, text: str, options: Parse
     if "signkey" in options and "CA" in options:
         raise InputError("Cannot use both -key/-signkey and -CA option")
     if "signkey" not in options and ("CA" not in options or "CAkey" not in options):
-        raise UsageError("name the authority: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
+        raise UsageError("specify the CA: openssl x509 -req -in FILE -CA FILE -CAkey FILE -days 30")
     asked = x509.read_request(x509.from_pem(x509.REQUEST, text))
     subject, wanted = asked.subject, CertificateExtensions()
     if "extfile" in options:
@@ -281,7 +283,7 @@ async def _rand(shell: ShellState, invocation: Invocation, options: ParsedOption
     if ("hex" in options) == ("base64" in options):
         raise UsageError("raw bytes are not simulated: use -hex or -base64")
     if not size.isdecimal() or len(size) > 4 or not 0 < int(size) <= 4096:
-        raise UsageError("say how many bytes, up to 4096: openssl rand -hex 16")
+        raise UsageError("specify the number of bytes, up to 4096: openssl rand -hex 16")
     data = bytes.fromhex(invocation.process.random.hex(2 * int(size)))
     text = base64.b64encode(data).decode() if "base64" in options else data.hex()
     _put(shell, invocation, options.last("out"), f"{text}\n")
@@ -318,7 +320,7 @@ def _subject(invocation: Invocation, text: str) -> x509.CertificateSubject:
     """Parses a subject such as ``/CN=jane/O=developers``."""
     pairs = [part.partition("=") for part in text.split("/") if part]
     if not pairs or any(name not in _ASKED for name, _, _ in pairs):
-        raise UsageError("name the user, and groups if you like: -subj /CN=jane/O=developers")
+        raise UsageError("specify the user and any groups: -subj /CN=jane/O=developers")
     if others := [name for name, _, _ in pairs if name not in ("CN", "O")]:
         invocation.stderr(f"-- {', '.join(others)}: not simulated, left out; Kubernetes reads only CN and O --\n")
     names = [value for name, _, value in pairs if name == "CN"]
@@ -343,7 +345,7 @@ _COMMANDS: dict[str, Callable[[ShellState, Invocation, ParsedOptions], Awaitable
 async def openssl(shell: ShellState, invocation: Invocation) -> int:
     work = _COMMANDS.get("".join(invocation.arguments[:1]))
     if work is None:
-        raise UsageError(f"this command is unknown or not simulated; this openssl knows {', '.join(_COMMANDS)}")
+        raise UsageError(f"this command is unknown or not simulated; this openssl supports {', '.join(_COMMANDS)}")
     words = [word[1:] if re.match(r"--[a-zA-Z]", word) else word for word in invocation.arguments]
     mode = next((_MODES[word] for word in words if word in _MODES), "")
     options = VERBS.get(words[0] + mode, VERBS[words[0]]).read(words)

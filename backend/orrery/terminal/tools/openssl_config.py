@@ -59,7 +59,7 @@ def extensions_in(sections: OpensslSections, name: str) -> CertificateExtensions
     hosts = [host for item in listed.pop("subjectAltName", ()) for host in _hosts(sections, item)]
     purposes = listed.pop("extendedKeyUsage", [])
     if any(purpose not in _PURPOSES for purpose in purposes):
-        raise UsageError(f"of extendedKeyUsage, only {' and '.join(_PURPOSES)} are simulated")
+        raise UsageError(f"for extendedKeyUsage, only {' and '.join(_PURPOSES)} are simulated")
     is_authority = "CA:TRUE" in map(str.upper, listed.pop("basicConstraints", []))
     return CertificateExtensions(tuple(hosts), tuple(_PURPOSES[one] for one in purposes), is_authority, tuple(listed))
 
@@ -71,7 +71,7 @@ def _hosts(sections: OpensslSections, item: str) -> list[str]:
     for key, value in named.items():
         kind = key.partition(".")[0]
         if kind not in ("DNS", "IP") or not value.isascii() or not 0 < len(value) <= 253:
-            raise UsageError("of subjectAltName, only DNS names in ASCII and IP addresses are simulated")
+            raise UsageError("for subjectAltName, only ASCII DNS names and IP addresses are simulated")
         if kind == "IP" and not is_address(value):
             raise InputError(f"Error in subjectAltName: bad ip address: value={value}")
     return [*named.values()]

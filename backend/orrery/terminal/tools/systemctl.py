@@ -221,7 +221,7 @@ class _Service:
             }
         wanted = [name for names in self.options.all("property") for name in names.split(",")]
         if unknown := [name for name in wanted if name not in values]:
-            raise UsageError(f"property {unknown[0]} is unknown or not simulated; simulated are: {', '.join(values)}")
+            raise UsageError(f"property {unknown[0]} is unknown or not simulated; supported: {', '.join(values)}")
         for name in wanted or values:
             self.invocation.stdout(f"{name}=" * ("value" not in self.options) + f"{values[name]}\n")
         return 0
@@ -275,13 +275,13 @@ async def systemctl(shell: ShellState, invocation: Invocation) -> int:
     options = SYSTEMCTL.read(["systemctl", *invocation.arguments])
     verb, names = (*options.rest, "list-units")[0], [process_of(name) for name in options.rest[1:]]
     if verb not in VERBS:
-        raise UsageError(f"verb '{verb}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+        raise UsageError(f"verb '{verb}' is unknown or not simulated; supported: {', '.join(VERBS)}")
     if options.last("type", "service") != "service":
         raise UsageError("units other than services are not simulated")
     if wrong := [name for name in options.values if verb not in _ONLY_FOR.get(name, (verb,))]:
         raise UsageError(f"{verb} with --{wrong[0]} is not simulated")
     if verb in _ON_UNITS and not names:
-        raise UsageError(f"{verb} without the name of a unit is not simulated")
+        raise UsageError(f"{verb} without a unit name is not simulated")
     options.at_most(len(options.rest) if verb in _ON_UNITS else 1)
     systemd = systemd_of(shell)
     services = {
@@ -336,7 +336,7 @@ def _list(invocation: Invocation, options: ParsedOptions, services: list[_Servic
 def _power_off(shell: ShellState, invocation: Invocation, *, reboot: bool) -> int:
     node = shell.services.pods.nodes.get(shell.host.name)
     if node is None:
-        only = localized("only Nodes shut down here; use a fault for other hosts",
+        only = localized("only Nodes can be shut down here; inject a fault for other hosts",
                          "여기서는 노드만 종료할 수 있습니다. 다른 호스트에는 장애 주입을 사용하세요")
         invocation.stderr(f"systemctl: {shell.translated(only)}\n")
         return 1
@@ -365,5 +365,5 @@ async def poweroff(shell: ShellState, invocation: Invocation) -> int:
 async def shutdown(shell: ShellState, invocation: Invocation) -> int:
     options = OptionSyntax("-r|--reboot", harmless="-h -P|--poweroff").read(["shutdown", *invocation.arguments])
     if options.rest not in (["now"], ["+0"], ["0"]):
-        raise UsageError("a later shutdown is not simulated; use shutdown now, or shutdown -r now")
+        raise UsageError("a scheduled shutdown is not simulated; use shutdown now, or shutdown -r now")
     return _power_off(shell, invocation, reboot="reboot" in options)

@@ -142,7 +142,7 @@ async def _set(shell: Shell, words: list[str], io: Io) -> int:
 async def _shopt(shell: Shell, words: list[str], io: Io) -> int:
     options = OptionSyntax("-s -u -q").read(words)
     if unknown := [name for name in options.rest if name not in _SHOPT and "u" not in options]:
-        raise ShellError(f"{unknown[0]} is unknown or not simulated; simulated are: {' '.join(_SHOPT)}")
+        raise ShellError(f"{unknown[0]} is unknown or not simulated; supported: {' '.join(_SHOPT)}")
     if "s" in options or "u" in options:
         shell.options = shell.options | {*options.rest} if "s" in options else shell.options - {*options.rest}
         return 0

@@ -114,7 +114,9 @@ class Redirected(NamedTuple):
 def parse(script: str) -> Block:
     """The commands of a script. Raises ShellSyntaxError."""
     if len(script) > MAX_SCRIPT:
-        raise ShellSyntaxError(f"a simulated script may have {MAX_SCRIPT} characters; split it into several files")
+        raise ShellSyntaxError(
+            f"a simulated script may have at most {MAX_SCRIPT} characters; split it into several files"
+        )
     parser = _ScriptParser(Lexer(script).tokens())
     block = parser.block(may_be_empty=True)
     if parser.here.text:

@@ -80,7 +80,7 @@ class Toolbox:
                 context.on_assumed(name)
                 return 0
         if added:
-            io.err(f"{words[0]}: the simulation does not have this command\n")
+            io.err(f"{words[0]}: this command is not simulated\n")
             return 1
         if script := script_of(shell, words[0]):
             return await self._script(shell, script, words, io, last=last)

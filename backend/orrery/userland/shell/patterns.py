@@ -32,7 +32,7 @@ def _atom(found: re.Match[str]) -> str:
 def _compiled(pattern: str, *, longest: bool = True, backwards: bool = False, end: str = "") -> re.Pattern[str]:
     """Only the last ``*`` ever goes back, so that matching is fast."""
     if len(pattern) > _LONGEST:
-        raise ShellError(f"a simulated pattern may have {_LONGEST} characters")
+        raise ShellError(f"a simulated pattern may have at most {_LONGEST} characters")
     pieces = [""]
     for atom in [*map(_atom, _ATOM.finditer(pattern))][::-1 if backwards else 1]:
         pieces[-1:] = [pieces[-1], ""] if atom == "*" else [pieces[-1] + atom]

@@ -41,7 +41,7 @@ class Redirections:
             try:
                 await self._open(*redirect)
                 if len(self._channels) > _MAX_CHANNELS:
-                    raise OSError(f"Too many open files: a simulated shell may have {_MAX_CHANNELS}")
+                    raise OSError(f"Too many open files: a simulated shell may have at most {_MAX_CHANNELS}")
             except OSError as error:
                 self.io.err(f"{self._scope.name}: {error}\n")
                 return False

@@ -18,10 +18,10 @@ ALL_MEMORY = 1 << 60  # bytes: what a program that grows without end is taken to
 ITEM = 32  # what a word, a variable or an element takes in addition to its text
 PROCESS = 16 << 10  # what a job or a command of a pipeline takes
 
-EXPLANATION = f"out of memory: a simulated program may hold {MAX_HELD >> 20} MiB"
+EXPLANATION = f"out of memory: a simulated program may hold at most {MAX_HELD >> 20} MiB"
 MAX_WRITES = 20_000  # to one file at one instant; each takes real time
-TOO_MANY_WRITES = f"out of memory: a simulated program may write {MAX_WRITES:,} lines to a file at once"
-TOO_DEEP = "out of memory: a simulated program may nest about 40 calls"
+TOO_MANY_WRITES = f"out of memory: a simulated program may write at most {MAX_WRITES:,} lines to a file at once"
+TOO_DEEP = "out of memory: a simulated program is limited to about 40 nested calls"
 
 
 class OutOfMemory(Exception):
@@ -97,5 +97,6 @@ class ProgramMemory:
             check_size(total)
             if total > SMALL and self.of_machine() > MAX_OF_MACHINE:
                 raise OutOfMemory(
-                    f"out of memory: the simulated programs of a node may hold {MAX_OF_MACHINE >> 20} MiB together"
+                    f"out of memory: the simulated programs of a node may hold at most {MAX_OF_MACHINE >> 20} MiB "
+                    f"together"
                 )

@@ -75,7 +75,7 @@ def runs_in(image: ImageProfile, name: str) -> bool:
 
 
 async def _not_simulated(shell: Shell, words: list[str], io: Io) -> int:
-    io.err(f"{words[0]}: the simulation does not have this command\n")
+    io.err(f"{words[0]}: this command is not simulated\n")
     return 1
 
 

@@ -19,7 +19,7 @@ from orrery.userland.tools.tool import Tool, tool
 _LOOK_NS, _LOOKS = 50 * MILLISECOND, 20  # a container's client says only after the start that it has an editor
 _INSTEAD = "change files with sed -i or cat > FILE"
 _NO_PAGE = "the editor opens only when you type its command in the page's terminal, not in a script or pipe"
-_TOO_LARGE = f"the editor takes at most {MAX_EDITED >> 10} KiB"
+_TOO_LARGE = f"the editor can open at most {MAX_EDITED >> 10} KiB"
 _CHANGED = "the file has been changed since reading it; save again to overwrite it"
 
 

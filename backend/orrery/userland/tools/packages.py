@@ -93,7 +93,7 @@ def _asked(call: ToolCall, locked: str, status: int) -> tuple[str, list[str]]:
     for a user who cannot change the system."""
     action, *names = (word.partition("=")[0] for word in call.rest)
     if action not in _ACTIONS:
-        raise UsageError(f"{action} is unknown or not simulated; simulated are: {' '.join(_ACTIONS)}")
+        raise UsageError(f"{action} is unknown or not simulated; supported: {' '.join(_ACTIONS)}")
     if call.files.user.uid != 0 or not call.files.mounted["/"].writable:
         call.io.err(locked.format(DENIED if call.files.user.uid else READ_ONLY) + "\n")
         call.status = status

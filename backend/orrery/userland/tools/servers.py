@@ -58,7 +58,7 @@ async def _serve(shell: Shell, server: WebServer, address: str, folder: str, io:
     await shell.settle()
     if int(port) in context.sites or int(port) in dict(context.open_ports()):
         raise UsageError("bind: Address already in use")
-    note = f"[orrery] Listening only on {host} is not simulated: {context.hostname} answers at every address\n"
+    note = f"[orrery] Listening only on {host} is not simulated: {context.hostname} responds on every address\n"
     note = "" if host in ("", "0.0.0.0", "::", "[::]") else note
     context.sites[int(port)] = lambda request: replace(
         server.page(context.files, root + path_of(request), request), note=note
@@ -134,7 +134,7 @@ async def _one_line(shell: Shell, name: str, code: str, arguments: list[str], io
         return 0
     printed = _PRINTED.fullmatch(code)
     if printed is None:
-        io.err(f"{name}: this program is not simulated, and has done nothing\n")
+        io.err(f"{name}: this program is not simulated, so it did nothing\n")
         return int(shell.context.is_typed)
     io.out(f"{printed[2] or printed[3]}\n")
     return 0

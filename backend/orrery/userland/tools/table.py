@@ -34,7 +34,7 @@ async def _open_device(shell: Shell, path: str) -> LineInput | None:
             raise OSError(problem)
         return LineInput()
     if path.startswith(("/dev/tcp/", "/dev/udp/")):
-        raise OSError("no such file; only /dev/tcp/HOST/PORT of bash is simulated")
+        raise OSError("no such file; only bash's /dev/tcp/HOST/PORT is simulated")
     return device_input(shell, path)
 
 

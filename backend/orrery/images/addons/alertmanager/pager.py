@@ -26,7 +26,7 @@ class Pager:
 
     async def run(self) -> None:
         self._launch.serve(PORT, self.answer)
-        self._process.log(f"waiting for notifications at port {PORT}")
+        self._process.log(f"waiting for notifications on port {PORT}")
         await self._process.event().wait()
 
     async def answer(self, request: Request) -> HttpPage:
@@ -36,7 +36,7 @@ class Pager:
         try:
             lines = notification_lines(orjson.loads(request.body))
         except (AttributeError, KeyError, TypeError, ValueError):
-            return HttpPage(code=400, text="expected a notification of Alertmanager\n")
+            return HttpPage(code=400, text="expected a notification from Alertmanager\n")
         for line in lines:
             self._process.log(line)
         self._shown.append((self._process.timestamp(), "\n".join(lines)))

@@ -139,7 +139,7 @@ class IngressController:
             return
         shown = ", ".join(str(one.get("ip") or one.get("hostname")) for one in addresses) or "<none>"
         self._acted(
-            ingress, localized("its status has another address", "status의 주소가 다름"),
+            ingress, localized("its status shows a different address", "status의 주소가 다름"),
             localized("set the address to {address}", "주소 설정: {address}", address=shown),
         )
         try:

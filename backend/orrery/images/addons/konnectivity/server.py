@@ -144,7 +144,7 @@ class ProxyServer:
             with self._process.timeout(DIAL_NS):
                 packet = await packets.get()
         except TimeoutExpired:
-            agent.call.fail(RpcFailure("DeadlineExceeded", "the agent does not answer"))
+            agent.call.fail(RpcFailure("DeadlineExceeded", "the agent is not responding"))
             raise RpcFailure(NO_TUNNEL, "dial timeout, backstop") from None
         while packet.type != CLOSE_RSP:
             if packet.type == DATA:

@@ -21,7 +21,7 @@ async def promtool(execution: Execution) -> int:
     match execution.arguments:
         case ("query", "instant", server, query):
             return await _query(network, execution, server.rstrip("/"), query)
-    execution.stderr(f"promtool: error: the simulation only has query instant\n{USAGE}")
+    execution.stderr(f"promtool: error: only query instant is simulated\n{USAGE}")
     return 1
 
 

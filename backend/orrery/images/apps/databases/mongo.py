@@ -72,7 +72,7 @@ def _answer(command: bytes, ask: Ask) -> bytes:
         return _document(ask({"mongo": name}))
     if name.lower() in _ANSWERS:
         return _document({**_ANSWERS[name.lower()], "ok": 1})
-    text = f"no such command: '{name}': of MongoDB, only ping is simulated"
+    text = f"no such command: '{name}': only ping is simulated for MongoDB"
     return _document({"ok": 0, "errmsg": text, "code": 59, "codeName": "CommandNotFound"})
 
 
@@ -117,7 +117,7 @@ async def _mongo(shell: Shell, given: ParsedOptions, io: Io) -> int:
         io.out(f"{answer['version']}\n")
         return 0
     if not re.search(r"\bping\b", line):
-        io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
+        io.err(f"{given.command}: the server is responding, but only the ping command is simulated\n")
         return int(shell.context.is_typed)
     io.out("1\n" if ".ok" in line else "{ ok: 1 }\n")
     return 0

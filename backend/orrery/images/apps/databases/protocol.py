@@ -16,7 +16,7 @@ COMMAND = "query database"  # the name of the machines' command that sends a que
 FIRST_SCRIPTS = "/docker-entrypoint-initdb.d"  # the real images run these in a new database
 LOCAL = ("localhost", "127.0.0.1", "")
 UNRESOLVED, _OTHER_PROTOCOL = 6, 52
-_UNREADABLE = "The server cannot read a query, or its data file; real dumps are not simulated"
+_UNREADABLE = "The server cannot read a query or its data file; real dumps are not simulated"
 MAX_MESSAGE = 1 << 20  # bytes of one message of a real client
 
 Ask = Callable[[dict[str, Any]], dict[str, Any]]

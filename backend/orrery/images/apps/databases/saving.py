@@ -5,7 +5,7 @@ from __future__ import annotations
 from orrery.userland.container_image import ServerContainer
 from orrery.userland.files.folders import MAX_FILE
 
-TOO_MUCH = f"out of memory: a simulated database may hold {MAX_FILE >> 20} MiB"
+TOO_MUCH = f"out of memory: a simulated database may hold at most {MAX_FILE >> 20} MiB"
 
 
 def is_too_much(data: str) -> bool:

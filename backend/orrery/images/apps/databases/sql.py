@@ -282,7 +282,7 @@ def note_on(results: Iterable[Result]) -> str:
 
 
 def _not_simulated(text: str) -> SqlError:
-    return SqlError(f"ERROR: [orrery] this SQL is not simulated, or has a mistake: {text.strip()[:80]}")
+    return SqlError(f"ERROR: [orrery] this SQL is not simulated, or contains an error: {text.strip()[:80]}")
 
 
 def _sortable(value: Any) -> tuple[int, int, str]:

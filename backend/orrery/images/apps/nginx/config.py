@@ -65,7 +65,7 @@ def read_config(files: FileSystem, main: str) -> Block:
     def expanded(block: Block, depth: int) -> Iterator[NginxDirective]:
         for each in block:
             if depth > MAX_DEPTH or len(read) > MAX_FILES:
-                raise UsageError(f"so many nested blocks or included files are not simulated in {each.place}")
+                raise UsageError(f"this many nested blocks or included files are not simulated in {each.place}")
             if each.words[0] != "include" or len(each.words) != 2:
                 yield each._replace(block=(*expanded(each.block, depth + 1),)) if each.block else each
                 continue

@@ -28,7 +28,7 @@ class Modifier(Controller):
 
     name = "csi-modifier"
     compares = localized(
-        "the VolumeAttributesClass of a claim with that of its volume", "클레임과 볼륨의 VolumeAttributesClass"
+        "a claim's VolumeAttributesClass with its volume's", "클레임과 볼륨의 VolumeAttributesClass"
     )
     driver = ""
     ask: Ask
@@ -79,8 +79,8 @@ class Modifier(Controller):
             await self._failed(key, claim, progress, error)
             return
         self.acted(
-            key, observed=localized("the claim names the class {name}", "클레임의 클래스가 {name}임", name=wanted),
-            difference=localized("its volume has other settings", "볼륨의 설정이 다름"),
+            key, observed=localized("the claim specifies the class {name}", "클레임의 클래스가 {name}임", name=wanted),
+            difference=localized("its volume has different settings", "볼륨의 설정이 다름"),
             actions=[localized("changed {volume}", "{volume} 변경", volume=name)],
         )
         spec = {**volume["spec"], "volumeAttributesClassName": wanted}

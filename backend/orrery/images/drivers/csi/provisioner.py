@@ -99,7 +99,7 @@ class Provisioner(Controller):
 
     name = "csi-provisioner"
     compares = localized(
-        "the claims of its driver with the volumes that exist", "이 드라이버의 클레임과 실제로 있는 볼륨"
+        "its driver's claims with the existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
     )
     driver = ""
     fs_type = ""
@@ -271,7 +271,9 @@ class Provisioner(Controller):
             self.acted(
                 key_of(claim),
                 observed=reports.HAS_NO_VOLUME,
-                difference=localized("none can be made for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node),
+                difference=localized(
+                    "no volume can be created for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node
+                ),
                 actions=[localized("removed the selected node, so that the scheduler chooses again",
                                    "스케줄러가 다시 고르도록 선택된 노드를 지움")],
             )

@@ -178,7 +178,9 @@ class SnapshotController(Controller):
                 **({"volumeSnapshotClassName": chosen} if chosen else {})}
         self.acted(
             key_of(snapshot),
-            observed=localized("a content names this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"),
+            observed=localized(
+                "a VolumeSnapshotContent references this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"
+            ),
             difference=localized("the content is not bound to it", "콘텐츠가 바인딩되지 않음"),
             actions=[localized("bound the content", "콘텐츠 바인딩")],
         )
@@ -206,7 +208,7 @@ class SnapshotController(Controller):
             why = problem or (many if usual else "cannot find default snapshot class")
             raise _Refused("SetDefaultSnapshotClassFailed", f"Failed to set default snapshot class with error {why}")
         self.acted(
-            key_of(snapshot), observed=localized("the snapshot names no class", "스냅샷에 클래스가 없음"),
+            key_of(snapshot), observed=localized("the snapshot does not specify a class", "스냅샷에 클래스가 없음"),
             difference=reports.ONE_IS_NEEDED,
             actions=[localized("chose the default, {name}", "기본 클래스 {name} 선택", name=name_of(usual[0]))],
         )
@@ -375,7 +377,7 @@ class SnapshotController(Controller):
             observed=localized("{kind} with {count} finalizers", "파이널라이저가 {count}개인 {kind}", kind=kind.kind,
                                count=len(before)),
             difference=localized("a snapshot depends on it", "스냅샷에 필요함") if more
-            else localized("no snapshot depends on it any more", "더는 스냅샷에 필요하지 않음"),
+            else localized("it is no longer needed by any snapshot", "더는 스냅샷에 필요하지 않음"),
             actions=[localized("added a finalizer", "파이널라이저 추가") if more else reports.REMOVED_FINALIZER],
         )
         return await self.api.update(kind, {**obj, "metadata": {**meta(obj), "finalizers": after}})

@@ -79,7 +79,7 @@ class Snapshotter(Controller):
         self.acted(
             name_of(content),
             observed=localized("the content is bound to a VolumeSnapshot", "콘텐츠가 VolumeSnapshot에 바인딩됨"),
-            difference=localized("its status names no snapshot", "상태에 스냅샷이 없음"),
+            difference=localized("its status does not reference a snapshot", "상태에 스냅샷이 없음"),
             actions=[
                 localized("asked the driver to find the snapshot", "드라이버에 스냅샷 조회 요청") if given
                 else localized("asked the driver to take a snapshot", "드라이버에 스냅샷 생성 요청")

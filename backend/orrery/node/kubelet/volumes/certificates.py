@@ -119,7 +119,7 @@ def _new_key(kind: str, seed: str) -> tuple[bytes, bytes]:
     if kind == "ED25519":
         return ed25519.private_key_info(bytes.fromhex(seed)), engine().ed25519_request(bytes.fromhex(seed))
     if kind != "ECDSAP256":
-        raise LookupError("the simulation only has keys of the types ECDSAP256 and ED25519")
+        raise LookupError("the simulation supports only ECDSAP256 and ED25519 keys")
     key = p256.key_from(seed)
     return _pkcs8(key), x509.request(x509.CertificateSubject(""), key)
 

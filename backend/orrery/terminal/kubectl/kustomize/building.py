@@ -43,8 +43,10 @@ def build(files: Mapping[str, str], directory: str, warn: Callable[[str], object
     except KeyError as problem:
         raise error(f"invalid Kustomization in {directory}: the field {problem} is missing") from None
     except (TypeError, AttributeError):
-        raise error(f"invalid Kustomization in {directory}: a field has the wrong type; check the lists, and put "
-                    "numbers that are text in quotes") from None
+        raise error(
+            f"invalid Kustomization in {directory}: a field has the wrong type; check the lists, and quote numbers "
+            f"that should be strings"
+        ) from None
 
 
 def _place(item: KustomizedObject) -> tuple[int, str, str, str, str]:
@@ -66,7 +68,7 @@ class _Build:
             raise error(f"security; file '{path}' is not in or below '{directory}'")
         self._count, self._size = self._count + 1, self._size + len(text)
         if self._count > MAX_FILES or self._size > MAX_TEXT:
-            raise error(f"a simulated kustomization may read {MAX_FILES} files with {MAX_TEXT >> 20} MiB in all")
+            raise error(f"a simulated kustomization can read at most {MAX_FILES} files, totalling {MAX_TEXT >> 20} MiB")
         return text
 
     def _file_in(self, directory: str) -> str:
@@ -91,7 +93,7 @@ class _Build:
         for source in [*(settings.get("resources") or ()), *(settings.get("bases") or ())]:
             items += self._resource(directory, source, depth)
             if len(items) > MAX_OBJECTS:
-                raise error(f"a simulated kustomization may have {MAX_OBJECTS} objects")
+                raise error(f"a simulated kustomization may have at most {MAX_OBJECTS} objects")
         generate(items, settings, lambda path: self._read(directory, path))
         identities = [f"{item.kind}/{item.name}.{item.namespace or '[noNs]'}" for item in items]
         if twice := next((each for at, each in enumerate(identities) if each in identities[:at]), ""):

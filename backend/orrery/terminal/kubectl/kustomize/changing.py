@@ -31,7 +31,7 @@ _KEEP_NAMES = ("Namespace", "CustomResourceDefinition", "APIService")
 def only_known(entry: Document, place: str, known: str) -> None:
     """Raises Failure for any other field."""
     if other := [key for key in entry.keys() if key not in known.split()]:  # noqa: SIM118 (a text has no keys)
-        raise error(f'{place}: the field "{other[0]}" is unknown or not simulated; simulated are: {known}')
+        raise error(f'{place}: the field "{other[0]}" is unknown or not simulated; supported: {known}')
 
 
 def change(items: list[KustomizedObject], settings: Document, read: Callable[[str], str]) -> None:
@@ -94,7 +94,7 @@ def _is_target(item: KustomizedObject, target: Document) -> bool:
     for key, values in facts.items():
         pattern = target.get(key) or ".*"
         if not re.fullmatch(r"[\w:.|-]*", pattern.replace(".*", "")):
-            raise error(f'target: of regular expressions such as "{pattern}", only .* and | are simulated')
+            raise error(f'target: in regular expressions such as "{pattern}", only .* and | are simulated')
         if not any(fnmatchcase(value, each) for value in values for each in pattern.replace(".*", "*").split("|")):
             return False
     return parse_label_selector(target.get("labelSelector", "")).matches(labels_of(item.document))

@@ -73,7 +73,7 @@ async def set_property(kubectl: Kubectl) -> int:
     else:
         kind, name, field = _property(path)
         if field not in _TEXT_FIELDS[kind]:
-            raise error(f'setting "{path}" is not simulated; of a {kind}, these are: {", ".join(_TEXT_FIELDS[kind])}')
+            raise error(f"setting \"{path}\" is not simulated; supported for a {kind}: {', '.join(_TEXT_FIELDS[kind])}")
         content = {**(kubeconfig.named(config, f"{kind}s", kind, name) or {}), field: value}
         config = _without(config, kind, name)
         config[f"{kind}s"].append({"name": name, kind: content})

@@ -38,7 +38,7 @@ async def run(kubectl: Kubectl) -> int:
     if (":" in source) == (":" in target):
         raise error(f"one of src or dest must be a {'local' if ':' in source else 'remote'} file specification")
     if not isinstance(files, ReadableFiles):
-        raise error("cp is not simulated without the files of a terminal")
+        raise error("cp is not simulated without a terminal's file system")
     place, _, path = (source if ":" in source else target).partition(":")
     if not path or not source or not target:
         raise error("filepath can not be empty")
@@ -87,7 +87,7 @@ async def _upload(remote: _Container, files: ReadableFiles, source: str, path: s
             member.type, member.mode, member.size = tarfile.DIRTYPE if is_folder else tarfile.REGTYPE, mode, len(data)
             archive.addfile(member, BytesIO(data))
             if packed.tell() > MAX_UNPACKED:
-                raise error(f"a simulated copy may hold {MAX_UNPACKED >> 20} MiB")
+                raise error(f"a simulated copy may hold at most {MAX_UNPACKED >> 20} MiB")
     await remote.output(["tar", "-xmf", "-", *(["-C", folder] if folder else [])], text_of(packed.getvalue()))
 
 

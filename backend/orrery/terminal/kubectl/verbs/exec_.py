@@ -41,7 +41,7 @@ kubectl exec mypod -- date
 # Start a shell in it; 'exit' ends it
 kubectl exec -it mypod -- sh
 
-# Ask a member of etcd how it is
+# Check the health of an etcd member
 kubectl exec -n kube-system etcd-cp-1 -- etcdctl endpoint health
 """,
 )

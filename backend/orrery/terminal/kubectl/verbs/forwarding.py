@@ -38,7 +38,7 @@ def _free_port(kubectl: Kubectl) -> int:
 
 def _address(kubectl: Kubectl) -> str:
     if (address := kubectl.flags["address"]) not in (*_LOCAL, _EVERYWHERE):
-        raise error(f"--address={address} is not simulated, only 127.0.0.1 and {_EVERYWHERE}")
+        raise error(f"--address={address} is not simulated; use 127.0.0.1 or {_EVERYWHERE}")
     return _EVERYWHERE if address == _EVERYWHERE else "127.0.0.1"
 
 
@@ -51,7 +51,7 @@ def _listening(kubectl: Kubectl, port: int, answer: Answer) -> Iterator[str]:
     if not 0 < port < 1 << 16:
         raise error(f"listen tcp: address {port}: invalid port")
     if sum(name.startswith(FORWARDER) for name in host.processes) >= MAX_PORTS:
-        raise error(f"a simulated host may forward {MAX_PORTS} ports")
+        raise error(f"a simulated host may forward at most {MAX_PORTS} ports")
 
     async def handle(call: Call) -> object:
         if not isinstance(call.body, ApiRequest) or not kubectl.process.alive:

@@ -266,7 +266,7 @@ def _tcp(text: str) -> Document:
 COMMON = (formats.OUTPUT, dryrun.FLAG, Flag("save-config", False, "Save the configuration in an annotation.", "bool"))
 DATA = (
     Flag("from-literal", (), "Specify a key and literal value (i.e. mykey=somevalue).", "array"),
-    Flag("from-file", (), "A file, its name being the key, or key=file, or a directory of files.", "array"),
+    Flag("from-file", (), "A file (its name becomes the key), key=file, or a directory of files.", "array"),
     Flag("from-env-file", (), "A file to read lines of key=val pairs from.", "array"),
 )
 _TCP = Flag("tcp", (), "Port pairs can be specified as '<port>:<targetPort>'.", "strings")
@@ -316,7 +316,7 @@ VERBS: tuple[Verb, ...] = (
          (*COMMON, Flag("value", 0, "The number that Pods of the class get.", "int"),
           Flag("global-default", False, "Whether Pods that name no class are of this one.", "bool"),
           Flag("description", "", "What the class is for."),
-          Flag("preemption-policy", PREEMPT_LOWER, "Whether its Pods may take the place of others.")),
+          Flag("preemption-policy", PREEMPT_LOWER, "Whether its Pods may preempt other Pods.")),
          aliases=("pc",), writes=True),
     Verb("create service", "Create a service using a specified subcommand", "", aliases=("svc",), verbs=(
         _service_verb("clusterip", "ClusterIP", Flag("clusterip", "", "Assign your own ClusterIP or set to 'None'.")),

@@ -335,7 +335,7 @@ kubectl get nodes --watch
 # Return only the phase value of the specified pod
 kubectl get -o template pod/web-pod-13je7 --template={{.status.phase}}
 
-# Ask the API server how it is
+# Check the health of the API server
 kubectl get --raw='/healthz'
 """,
 )

@@ -48,7 +48,7 @@ def _tool(program: str) -> Tool:
         options.report_diagnostics(invocation.stderr)
         verb = "".join(options.rest[:1])
         if verb not in verbs:
-            raise UsageError(f"command '{verb}' is unknown or not simulated; simulated are: {', '.join(verbs)}")
+            raise UsageError(f"command '{verb}' is unknown or not simulated; supported: {', '.join(verbs)}")
         try:
             await verbs[verb](AptCall(shell, invocation, options))
         except AptFailure as failure:

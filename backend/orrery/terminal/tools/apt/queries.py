@@ -80,7 +80,7 @@ async def dpkg(shell: ShellState, invocation: Invocation) -> int:
         raise UsageError("only dpkg -l and dpkg --get-selections are simulated")
     installed = packages.installed(shell.services.config, shell.host)
     if unknown := [pattern for pattern in options.rest if not _matching(list(installed), [pattern])]:
-        raise UsageError(f"package '{unknown[0]}' is unknown or not simulated; simulated are: {', '.join(installed)}")
+        raise UsageError(f"package '{unknown[0]}' is unknown or not simulated; supported: {', '.join(installed)}")
     invocation.stdout(_LEGEND if "list" in options else "")
     for name in _matching(list(installed), options.rest):
         version, is_held = installed[name]

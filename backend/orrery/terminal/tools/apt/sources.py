@@ -43,7 +43,7 @@ class AptCall:
         """Raises UsageError for other packages than those of Kubernetes."""
         if name not in self.installed:
             known = ", ".join(self.installed)
-            raise UsageError(f"package '{name}' is unknown or not simulated; simulated on this host are: {known}")
+            raise UsageError(f"package '{name}' is unknown or not simulated; supported on this host: {known}")
 
     def minors(self) -> list[int]:
         """The minor versions whose repositories are named. Raises AptFailure and UsageError."""
@@ -88,7 +88,7 @@ def _minor_in(line: str, number: int, path: str) -> int:
     found = _KUBERNETES.fullmatch(entry[1])
     if found is None or entry[2] != "/":
         raise UsageError(
-            f"{path}, line {number}: this repository is unknown or not simulated; those of Kubernetes look like "
-            "https://pkgs.k8s.io/core:/stable:/v1.MINOR/deb/ /"
+            f"{path}, line {number}: this repository is unknown or not simulated; Kubernetes repositories look like "
+            f"https://pkgs.k8s.io/core:/stable:/v1.MINOR/deb/ /"
         )
     return int(found[1])

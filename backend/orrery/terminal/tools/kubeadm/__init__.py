@@ -62,7 +62,7 @@ async def kubeadm(shell: ShellState, invocation: Invocation) -> int:
     name = next((name for name in VERBS if words[:len(name.split())] == name.split()), None)
     if name is None:
         given = " ".join(["kubeadm", *words[:2]])
-        raise UsageError(f"'{given}' is unknown or not simulated; simulated are: {', '.join(VERBS)}")
+        raise UsageError(f"'{given}' is unknown or not simulated; supported: {', '.join(VERBS)}")
     call = KubeadmCall(shell, invocation, VERBS[name].read(["kubeadm", *before, *words[len(name.split()):]]))
     call.options.report_diagnostics(invocation.stderr)
     try:

@@ -85,7 +85,7 @@ class KubeadmCall:
         nodes = self.shell.services.pods.nodes
         if self.host.name not in nodes or nodes[self.host.name].machine.system != "linux":
             others = [name for name, node in nodes.items() if node.machine.system == "linux"]
-            remedy = f"; use for example ssh {others[0]} first" if others else ""
+            remedy = f"; run ssh {others[0]} first, for example" if others else ""
             raise UsageError(f"{self.host.name} has no Linux kubelet, so this is not simulated there{remedy}")
         own = kind_on(self.host).socket_files
         if (socket := self.options.last("cri-socket")) and socket.removeprefix("unix://") not in own:

@@ -45,8 +45,10 @@ def manifests(call: KubeadmCall, document: Document, target: KubernetesVersion) 
     assert call.control_plane is not None
     first, now = _settings(cluster_configuration(call.config)), _settings(document)
     if changed := [name for name in first | now if first.get(name) != now.get(name)]:
-        raise UsageError(f"a change of {changed[0]} in the ConfigMap kubeadm-config is not simulated, only of "
-                         "extraArgs; undo it")
+        raise UsageError(
+            f"changing {changed[0]} in the ConfigMap kubeadm-config is not simulated (only extraArgs can change); undo "
+            f"it"
+        )
     arguments = {component: _extra_args(dig(document, *place, "extraArgs")) for component, place in _SECTIONS.items()}
     config = call.config.replace(kubernetes_version=str(target), extra_args=arguments)
     skipped = () if call.is_on("etcd-upgrade", default=True) else ("etcd",)

@@ -22,7 +22,7 @@ from orrery.userland.system.memory import OutOfMemory
 from orrery.userland.tools.call import ToolCall, operand_tool
 
 MAX_UNPACKED = 16 << 20
-_TOO_LARGE = f"out of memory: a simulated archive may hold {MAX_UNPACKED >> 20} MiB"
+_TOO_LARGE = f"out of memory: a simulated archive may hold at most {MAX_UNPACKED >> 20} MiB"
 _DAMAGED = (tarfile.TarError, OSError, EOFError, zlib.error)
 
 
@@ -44,7 +44,7 @@ def _with_dashes(words: list[str]) -> list[str]:
 async def tar(call: ToolCall) -> None:
     folder, name = call.given.last("directory", "."), call.given.last("file", "-")
     if sum(each in call for each in ("create", "extract", "list")) != 1 or len(call.given.all("directory")) > 1:
-        raise UsageError("give one of -c, -x and -t, and at most one -C")
+        raise UsageError("specify one of -c, -x and -t, and at most one -C")
     if not call.check("" if call.files.is_folder(call.path(folder)) else MISSING, f"cannot chdir to '{folder}'"):
         return
     if "create" in call:

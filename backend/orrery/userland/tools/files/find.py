@@ -148,7 +148,7 @@ class _Search:
                 "/": each.status.access.mode & bits,
             }[how]
         if word not in ("-size", "-mmin", "-mtime"):
-            raise UsageError(f"{word} is unknown or not simulated; simulated are: {_SIMULATED}")
+            raise UsageError(f"{word} is unknown or not simulated; supported: {_SIMULATED}")
         sign, number, unit = self._value(word, r"([-+]?)(\d{1,15})([bckMG]?)").groups()
 
         def compare(each: _Found) -> bool:

@@ -143,7 +143,7 @@ def filled(form: str, facts: Mapping[str, object]) -> str:
 
     def fact(found: re.Match[str]) -> str:
         if found[3] not in facts and found[3] != "%":
-            raise UsageError(f"the format {found[0]} is unknown or not simulated; simulated are: {' '.join(facts)}")
+            raise UsageError(f"the format {found[0]} is unknown or not simulated; supported: {' '.join(facts)}")
         text, width = str(facts.get(found[3], "%")), int(found[2] or 0)
         return text.ljust(width) if found[1] == "-" else text.rjust(width, found[1] or " ")
 

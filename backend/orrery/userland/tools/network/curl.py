@@ -101,7 +101,7 @@ def _expanded(pattern: str) -> list[str]:
             choices.append(part[1:-1].split(",") if place % 2 else [part])
     count = math.prod(map(len, choices))
     if count > MAX_URLS:
-        raise UsageError(f"the simulation takes at most {MAX_URLS} URLs from one pattern; use a shorter range")
+        raise UsageError(f"the simulation accepts at most {MAX_URLS} URLs from one pattern; use a shorter range")
     return ["".join(map(str, parts)) for parts in product(*choices)] if count else []
 
 
@@ -135,7 +135,7 @@ class _Transfer:
         self._times = dict.fromkeys(("namelookup", "connect", "starttransfer"), 0)
         self._ip, self._heads = "", list[str]()
         if unknown := [name for name in _VARIABLE.findall(call.given.last("write-out")) if name not in self._values(0)]:
-            raise UsageError(f"%{{{unknown[0]}}} is unknown or not simulated; -w knows: {' '.join(self._values(0))}")
+            raise UsageError(f"%{{{unknown[0]}}} is unknown or not simulated; -w supports: {' '.join(self._values(0))}")
 
     @property
     def _spent_ns(self) -> int:

@@ -35,7 +35,7 @@ def reverse_name(ip: str) -> str:
 def record_type(text: str) -> str:
     """Raises UsageError."""
     if text.upper() not in ("", *TYPES):
-        raise UsageError(f"type {text} is unknown or not simulated; simulated are: {' '.join(TYPES)}")
+        raise UsageError(f"type {text} is unknown or not simulated; supported: {' '.join(TYPES)}")
     return text.upper()
 
 
@@ -98,7 +98,7 @@ async def dig(call: NetCall) -> int:
             flags = [each for each in flags if each not in meant] + [*meant] * (word == f"+{flag}")
         elif word.startswith("+"):
             known = " +".join(("", "short", "search", "time=", "tries=", "retry=", "noall", *_PARTS))
-            raise UsageError(f"option {word} is unknown or not simulated; simulated are:{known}")
+            raise UsageError(f"option {word} is unknown or not simulated; supported:{known}")
         elif word.upper() in TYPES:
             kind = word.upper()
         elif word.upper() != "IN":

@@ -84,7 +84,7 @@ def _change_route(network: NetworkStack, words: list[str]) -> str:
     the words of ip. Raises UsageError."""
     added, words = network.added_routes(), words[:-2] if words[-2:] == ["dev", "eth0"] else words
     if added is None:
-        raise UsageError("changing the routes of a Pod is not simulated")
+        raise UsageError("changing a Pod's routes is not simulated")
     gateway = words[3] if len(words) == 4 and words[2] == "via" else ""
     if not gateway and (words[0] == "add" or len(words) != 2):
         return "Usage: ip route { add PREFIX via ADDRESS | del PREFIX }; other forms are not simulated"

@@ -38,7 +38,7 @@ _MAX_LINES = 100  # of a request
 
 def _port(text: str) -> int:
     if not re.fullmatch("[0-9]{1,5}", text) or not 0 < int(text) < 1 << 16:
-        raise UsageError(f"bad port '{text}'; names and ranges of ports are not simulated")
+        raise UsageError(f"bad port '{text}'; port names and ranges are not simulated")
     return int(text)
 
 
@@ -77,7 +77,7 @@ async def nc(shell: Shell, given: ParsedOptions, io: Io) -> int:
     port = _port(given.last("p") or "".join(given.rest[-1:]))
     if shell.context.listen is None:
         raise UsageError("listening is simulated only in the main program of a container")
-    io.err(f"nc: port {port} is open, but data is not simulated: HTTP requests get a standard answer\n")
+    io.err(f"nc: port {port} is open, but data is not simulated: HTTP requests get a standard response\n")
     await shell.settle()
     shell.context.listen((port,))
     await shell.pause(None)
@@ -109,7 +109,7 @@ async def _talk(call: NetCall) -> int:
     try:
         call.io.out(await _answer(call.sockets, ip, port, lines) if lines else "")
     except RpcError as error:
-        raise UsageError(f"{named} gave no answer that is simulated: {type(error).__name__}") from None
+        raise UsageError(f"the response from {named} is not simulated: {type(error).__name__}") from None
     return 0
 
 
@@ -120,7 +120,7 @@ async def _answer(sockets: ClientSockets, ip: str, port: int, lines: list[str]) 
         page = await sockets.connect(ip, port, asked)
         return str(orjson.loads(page.text)["text"]) if page is not None and page.code == 200 and page.text else ""
     if (first := _REQUEST_LINE.fullmatch(lines[0])) is None or len(lines) > _MAX_LINES:
-        raise UsageError("the port is open, but of data only a GET or HEAD request of HTTP is simulated")
+        raise UsageError("the port is open, but only sending an HTTP GET or HEAD request is simulated")
     url = parse(with_port(ip, port) + first[2])
     answer = await sockets.fetch(HttpTarget(url, first[1], headers=dict(map(header_of, lines[1:]))))
     return "".join(f"{line}\r\n" for line in (*answer.head, "")) + answer.text * (first[1] == "GET")
@@ -136,4 +136,4 @@ async def telnet(call: NetCall) -> int:
     if problem:
         raise UsageError(f"can't connect to remote host ({ip}): {problem}" if ip else f"bad address '{host}'")
     call.io.out(f"\nConnected to {host}\n")
-    raise UsageError("the port is open; a conversation is not simulated")
+    raise UsageError("the port is open; an interactive session is not simulated")

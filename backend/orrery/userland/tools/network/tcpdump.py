@@ -52,7 +52,7 @@ def parse_filter(words: list[str], resolve: Callable[[str], str] = str) -> Filte
     if len(waiting) > _MAX_WORDS:
         raise UsageError(f"filters of more than {_MAX_WORDS} words are not simulated")
     if word := next(filter(_NOT_SIMULATED.fullmatch, waiting), ""):
-        raise UsageError(f"'{word}' in a filter is not simulated; simulated are: host port src dst tcp udp ip ip6")
+        raise UsageError(f"'{word}' in a filter is not simulated; supported: host port src dst tcp udp ip ip6")
     found = _FilterParser(waiting, resolve).expression()
     if waiting:
         raise UsageError(_SYNTAX_ERROR)
@@ -153,7 +153,7 @@ async def tcpdump(call: NetCall) -> int:
     if given.number("c", 1) < 1:
         raise UsageError(f"invalid packet count {given.last('c')}")
     if len(given.all("t")) > 1:
-        raise UsageError("other formats of the time (-tt) are not simulated")
+        raise UsageError("other time formats (-tt) are not simulated")
     asked = CaptureRequest(interface, "n" in given, given.rest, given.number("c", 0), "t" not in given)
     await call.sockets.capture(asked, call.io.out, call.io.err)
     return 0

@@ -100,7 +100,7 @@ class _Busybox:
         path = given.last("output-document") or f"{given.last('directory-prefix', '.')}/{name}".removeprefix("./")
         exists = files.exists(self._call.shell.path(path)) and not path.startswith("/dev/")
         if exists and "continue" in given:
-            raise UsageError(f"continuing a download is not simulated; remove '{path}' first")
+            raise UsageError(f"resuming a download is not simulated; remove '{path}' first")
         if "output-document" not in given:
             path = self._other_name(path) if exists else path
         elif path != "-" and not path.startswith("/dev/"):

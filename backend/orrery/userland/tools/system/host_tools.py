@@ -62,7 +62,7 @@ async def apparmor_parser(call: ToolCall) -> None:
             elif title in loaded or len(loaded) < MAX_PROFILES:
                 loaded[title] = profile
             else:
-                call.fail(f"a simulated node may have {MAX_PROFILES} profiles; remove one with -R")
+                call.fail(f"a simulated node may have at most {MAX_PROFILES} profiles; remove one with -R")
 
 
 @operand_tool(most=0)

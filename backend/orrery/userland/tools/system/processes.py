@@ -96,7 +96,7 @@ async def ps(call: ToolCall) -> None:
     order = call.given.last("sort", "pid")
     *keys, by = (_SYNONYMS.get(name, name) for name in (*(each[0] for each in asked), order.lstrip("+-")))
     if unknown := [key for key in (*keys, by) if key not in _COLUMNS]:
-        raise UsageError(f"the column {unknown[0]} is unknown or not simulated; simulated are: {' '.join(_COLUMNS)}")
+        raise UsageError(f"the column {unknown[0]} is unknown or not simulated; supported: {' '.join(_COLUMNS)}")
     wanted = ",".join((*call.given.all("pid"), *call.given.all("C"))).split(",")
     found = [_facts(context, each) for each in (*seen, own)
              if wanted == [""] or {str(each.pid), _name(each)} & {*wanted}]

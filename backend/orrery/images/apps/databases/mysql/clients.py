@@ -117,7 +117,7 @@ async def _mysqladmin(shell: Shell, given: ParsedOptions, io: Io) -> int:
     """``ping``: whether the server answers, also if it refuses the password. Probes may ask that with ``status``."""
     options = _options_of(given)
     if given.rest not in (["ping"], ["status"]):
-        raise UsageError("only the command ping is simulated")
+        raise UsageError("only the ping command is simulated")
     host = options.get("h") or "localhost"
     code, _ = await send(shell, host, _port_of(shell, host, options), "ping", {"text": "select 1"})
     if code:
@@ -125,7 +125,7 @@ async def _mysqladmin(shell: Shell, given: ParsedOptions, io: Io) -> int:
                "(111)'\n")
         return 1
     if given.rest == ["status"]:
-        io.err(f"{given.command}: the server answers, but only the command ping is simulated\n")
+        io.err(f"{given.command}: the server is responding, but only the ping command is simulated\n")
         return int(shell.context.is_typed)
     io.out("mysqld is alive\n")
     return 0

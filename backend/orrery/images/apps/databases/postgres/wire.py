@@ -12,7 +12,7 @@ _ASKS_FOR_ENCRYPTION = (80877103, 80877104)  # the codes of SSLRequest and GSSEN
 _MAJOR, _TEXT_TYPE = 3, 25
 _SETTINGS = {"client_encoding": "UTF8", "server_encoding": "UTF8", "standard_conforming_strings": "on",
              "DateStyle": "ISO, MDY", "integer_datetimes": "on"}
-_ONLY_SIMPLE = "the simulated PostgreSQL answers only simple queries, as psql sends them, and no prepared statements"
+_ONLY_SIMPLE = "the simulated PostgreSQL supports only simple queries, as sent by psql, and not prepared statements"
 _NO_CATALOG: dict[str, Any] = {
     "results": [], "error": "the simulated PostgreSQL has no pg_catalog: for \\d and \\l, run psql with kubectl exec",
 }

@@ -20,7 +20,7 @@ _URL = re.compile(r"redis://(?:.*@)?([\w.-]+)(?::(\d{1,5}))?(?:/0?)?")
 async def redis_cli(shell: Shell, given: ParsedOptions, io: Io) -> int:
     url = _URL.fullmatch(given.last("u", "redis://127.0.0.1"))
     if url is None or given.number("n", 0):
-        raise UsageError("only the database 0 is simulated, at -h HOST or -u redis://HOST:PORT")
+        raise UsageError("only database 0 is simulated; connect with -h HOST or -u redis://HOST:PORT")
     host, port = given.last("h", url[1]), given.last("p", url[2] or "6379")
     shown = _bare if io.stdin.terminal is None or "raw" in given else _typed
     if given.rest:

@@ -118,7 +118,7 @@ def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> 
         return _info(running, len(stored), rest[0].lower() if rest else "")
     least, work = _COMMANDS.get(name, (0, None))
     if work is None and _REAL.fullmatch(name):
-        raise RedisError(f"ERR the command '{name}' is not simulated; these are: {' '.join(_COMMANDS)}")
+        raise RedisError(f"ERR the command '{name}' is not simulated; supported: {' '.join(_COMMANDS)}")
     if work is None:
         given = " ".join(f"'{word}'" for word in rest)
         raise RedisError(f"ERR unknown command '{words[0] if words else ''}', with args beginning with: {given}")
@@ -134,7 +134,7 @@ def _run(running: ServerContainer, stored: dict[str, Any], words: list[str]) -> 
 def _config(running: ServerContainer, rest: list[str]) -> list[str]:
     """``CONFIG GET NAME``"""
     if [word.lower() for word in rest[:1]] != ["get"]:
-        raise RedisError("ERR of CONFIG, only GET is simulated")
+        raise RedisError("ERR only CONFIG GET is simulated")
     values = dict(state_of(running).settings)
     size = re.fullmatch(r"(\d{1,12})([a-z]*)", values["maxmemory"].lower())
     if size is not None and size[2] in _UNITS:

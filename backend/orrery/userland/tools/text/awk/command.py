@@ -26,7 +26,7 @@ async def awk(job: TextJob) -> None:
     try:
         await run.program(AwkReader("\n".join(lines)).rules())
     except RecursionError:
-        raise UsageError("so deeply nested a program is not simulated") from None
+        raise UsageError("a program nested this deeply is not simulated") from None
     except (ArithmeticError, ValueError) as error:
         raise UsageError(str(error) + ": not simulated" * (type(error).__module__ == "builtins")) from None
 
@@ -65,7 +65,7 @@ class _Run:
         while True:
             end = self._values.text_of(variables["RS"])
             if not end or (len(end) > 1 and re.search(r"[][.*+?|(){}^$\\]", end)):
-                raise UsageError("a pattern or an empty text in RS is not simulated")
+                raise UsageError("a pattern or an empty string in RS is not simulated")
             if self._source is not None and (line := await self._source.line(end)):
                 variables |= {name: number_of(variables[name]) + 1 for name in ("NR", "FNR")}
                 self._values.store(place, InputText(line.removesuffix(end)))

@@ -68,7 +68,7 @@ def _tab_cell(text: str) -> str:
 def _pieces(work: JqBudget, text: str, wanted: str, flags: str | None) -> list[Any]:
     """The texts around the matches, and between them the named groups of each match."""
     if {*(flags or "")} - {"g", "i"}:
-        raise TextScriptError(f"the flags {flags} of a regular expression are not simulated")
+        raise TextScriptError(f"the regular expression flags {flags} are not simulated")
     pattern, pieces, at = compile_pattern(wanted, ignore_case="i" in (flags or ""), dialect="perl"), list[Any](), 0
     for found in islice(pattern.finditer(text), None if "g" in (flags or "") else 1):
         work.spend()
