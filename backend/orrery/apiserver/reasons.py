@@ -67,7 +67,7 @@ def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
 def undecided(error: str) -> str:
     """Why authorization has failed with an error."""
     return localized(
-        "no authorizer allows it, and the webhook failed: {error}",
+        "no authorizer allows it, and the webhook has failed: {error}",
         "허용하는 권한 부여 방식이 없고 웹훅 호출은 실패함: {error}", error=error,
     )
 

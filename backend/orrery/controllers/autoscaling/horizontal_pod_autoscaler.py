@@ -134,7 +134,7 @@ class _Review:
         """Says why the replicas stay as they are: once when an obstacle appears, and once when it ends."""
         before, now = obstacle(self._autoscaler.get("status") or {}) or {}, obstacle(self._status) or {}
         if before.get("reason") != now.get("reason"):
-            self._report(now.get("message", ""), localized("left the replica count unchanged", "레플리카 수 유지"))
+            self._report(now.get("message", ""), localized("left the replicas unchanged", "레플리카 수 유지"))
 
     def _report(self, why: str, action: str) -> None:
         self._has_reported = True
