@@ -9,11 +9,12 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from korean_terms import OTHER_WORDS
+from korean_terms import OTHER_WORDS, wrong_terms
 
 from orrery.kernel import localized
 from orrery.raft.checkers import SENTENCES
 from orrery.records.texts import all_text, localize
+from orrery.teaching.scenes.atlas import ATLAS
 
 PACKAGE = Path(__file__).resolve().parents[2] / "backend" / "orrery"
 SAY = PACKAGE / "teaching" / "scenes" / "scene.py"  # defines `say`, which calls `localized`
@@ -76,12 +77,42 @@ def test_korean_is_korean_and_english_is_not() -> None:
     assert [each for each in sentences() if HANGUL.search(each.english)] == []
 
 
-def test_each_term_has_one_translation() -> None:
-    """The terms are those of the Korean Kubernetes documentation."""
-    catalogue = [path.read_text() for path in sorted((PACKAGE.parents[1] / "frontend/src/text/ko").glob("*.ts"))]
-    texts = "\n".join([*(each.korean for each in sentences()), *catalogue])
-    assert "오브젝트" in texts
-    assert [other for other, _ in OTHER_WORDS if other in texts] == []
+def test_each_term_has_one_translation_in_python() -> None:
+    """The titles of atlas entries quote the lecture, so they may use its terms."""
+    titles = {entry.title.korean for entry in ATLAS.values()}
+    assert [other for other, _ in OTHER_WORDS if other in "\n".join(titles)] == []
+    ours = [each for each in sentences() if not ("/atlas/" in each.place and each.korean in titles)]
+    assert [(each.place, *wrong) for each in ours for wrong in wrong_terms(each.korean, each.english)] == []
+
+
+@pytest.mark.parametrize("files", [
+    "frontend/src/text/ko/*.ts", "static/*.js", "backend/orrery/teaching/lessons/files/**/*.yaml", "README.ko.md",
+])
+def test_each_term_has_one_translation_in_other_files(files: str) -> None:
+    lines = [
+        (f"{path.name}:{number}", line) for path in sorted(PACKAGE.parents[1].glob(files))
+        for number, line in enumerate(path.read_text().splitlines(), 1)
+        if path.name != "lecture.yaml" and HANGUL.search(line)
+    ]
+    assert lines
+    assert [(place, *wrong) for place, line in lines for wrong in wrong_terms(line)] == []
+
+
+@pytest.mark.parametrize(("korean", "english", "terms"), [
+    ("파드의 라벨", "", ["레이블", "Pod"]),
+    ("Pod (파드)", "", []),
+    ("컨테이너(파드)", "", ["Pod"]),
+    ("새 텀", "", ["임기"]),
+    ("커스텀 스케줄러", "", []),
+    ("Kubernetes는", "", ["쿠버네티스"]),
+    ("{en: Kubernetes, ko: 쿠버네티스}", "", []),
+    ("drain은", "", ["드레인"]),
+    ("kubectl drain은 `ls 폴더`", "", []),
+    ("서비스 삭제", "Delete the Service", ["Service"]),
+    ("서비스 시작", "Start the systemd service", []),
+])
+def test_a_wrong_term_is_recognized_by_its_context(korean: str, english: str, terms: list[str]) -> None:
+    assert [term for _, term in wrong_terms(korean, english)] == terms
 
 
 def test_both_languages_have_the_same_placeholders() -> None:
