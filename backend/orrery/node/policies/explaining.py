@@ -19,18 +19,18 @@ def explained(
     """Says why NetworkPolicies allowed or denied a connection, from the fields of a trace event."""
     if policy:
         return localized(
-            "allowed by NetworkPolicy {policy}, rule {rule}", "네트워크 정책 {policy}의 규칙 {rule}(이/가) 허용",
+            "allowed by NetworkPolicy {policy}, rule {rule}", "NetworkPolicy {policy}의 규칙 {rule}(이/가) 허용",
             policy=policy, rule=rule,
         )
     reasons = [_why(direction, name, found) for name, found in missed.items()]
     if direction == "Ingress":
         return localized(
             "no NetworkPolicy allows this connection to {pod} ({reasons})",
-            "{pod}(으로/로) 오는 이 연결을 허용하는 네트워크 정책이 없음({reasons})", pod=pod, reasons=reasons,
+            "{pod}(으로/로) 오는 이 연결을 허용하는 NetworkPolicy가 없음({reasons})", pod=pod, reasons=reasons,
         )
     return localized(
         "no NetworkPolicy allows this connection from {pod} ({reasons})",
-        "{pod}에서 나가는 이 연결을 허용하는 네트워크 정책이 없음({reasons})", pod=pod, reasons=reasons,
+        "{pod}에서 나가는 이 연결을 허용하는 NetworkPolicy가 없음({reasons})", pod=pod, reasons=reasons,
     )
 
 

@@ -34,7 +34,7 @@ _CLUSTER = {
     ),
     "dropped": localized(
         "shows which NetworkPolicies dropped recent connections, and why: dropped [POD]",
-        "최근 연결을 버린 네트워크 정책과 이유: dropped [POD]",
+        "최근 연결을 버린 NetworkPolicy와 이유: dropped [POD]",
     ),
     "cloud": localized(
         "manages the simulated cloud: cloud instances, load-balancers, routes, delete worker-2",

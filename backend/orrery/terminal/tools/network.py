@@ -71,7 +71,7 @@ async def dropped(shell: ShellState, invocation: Invocation) -> int:
     if shell.services.config.network_plugin != "kindnet":
         invocation.stderr(shell.translated(localized(
             "The network plugin {plugin} does not enforce NetworkPolicies",
-            "네트워크 플러그인 {plugin}은(는) 네트워크 정책을 적용하지 않습니다",
+            "네트워크 플러그인 {plugin}은(는) NetworkPolicy를 적용하지 않습니다",
             plugin=shell.services.config.network_plugin,
         )) + "\n")
         return 1
