@@ -111,12 +111,12 @@ steps:
         en: You change a value in a ConfigMap. What happens to that variable in the running Pods?
         ko: ConfigMap의 값을 바꾸면 실행 중인 Pod의 환경 변수는 어떻게 될까요?
       options:
-        - text: {en: It is updated immediately, ko: 곧바로 새 값이 된다}
+        - text: {en: It changes immediately, ko: 곧바로 새 값이 된다}
           right: files.shop['/proc/1/environ'].contains('KRW')
           why:
             en: A program receives its variables once, when it starts. Kubernetes cannot change them afterwards.
             ko: 프로그램은 환경 변수를 시작할 때 한 번만 받습니다. 그 뒤에는 쿠버네티스도 바꿀 수 없습니다.
-        - text: {en: It keeps the old value, ko: 이전 값이 그대로 남는다}
+        - text: {en: It still has the old value, ko: 이전 값이 그대로 남는다}
           right: files.shop['/proc/1/environ'].contains('EUR') && apps.shop.pods.all(pod, original['pods/' + pod])
         - text: {en: A rollout replaces the Pods, ko: 롤아웃이 Pod를 교체한다}
           right: "!apps.shop.pods.all(pod, original['pods/' + pod])"

@@ -200,7 +200,7 @@ steps:
         en: You delete a Deployment. What happens to its Pods?
         ko: Deployment를 삭제하면 그 Pod는 어떻게 될까요?
       options:
-        - text: {en: They are deleted too, ko: 함께 삭제된다}
+        - text: {en: They are deleted with it, ko: 함께 삭제된다}
           right: size(apps.shop.pods) == 0
         - text: {en: They just keep running, ko: 따로 남아 계속 실행된다}
           right: size(apps.shop.pods) > 0

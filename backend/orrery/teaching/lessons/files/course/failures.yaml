@@ -87,7 +87,7 @@ steps:
         en: A node has just become `NotReady`. When are its Pods replaced on other nodes?
         ko: 노드가 방금 `NotReady`가 되었습니다. 그 Pod는 언제 다른 노드에서 다시 만들어질까요?
       options:
-        - text: {en: Within a few seconds, ko: 몇 초 안에}
+        - text: {en: Within seconds, ko: 몇 초 안에}
           right: >-
             objects['nodes/' + saved.node].spec.taints.all(taint, !has(taint.timeAdded) || timestamp(taint.timeAdded)
             + duration('4m') > timestamp(objects['pods/' + apps.shop.pods[0]].metadata.creationTimestamp))

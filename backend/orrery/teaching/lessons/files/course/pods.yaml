@@ -231,7 +231,7 @@ steps:
     question:
       ask: {en: "You delete the Pod `shop`. Does it come back?", ko: "`shop` Pod를 삭제하면 다시 생길까요?"}
       options:
-        - text: {en: "No, it is gone for good", ko: "아니요, 완전히 사라진다"}
+        - text: {en: "No, the Pod is gone for good", ko: "아니요, 완전히 사라진다"}
           right: size(apps.shop.pods) == 0
         - text: {en: "Yes, the kubelet starts it again", ko: "네, kubelet이 다시 시작한다"}
           right: size(apps.shop.pods) > 0

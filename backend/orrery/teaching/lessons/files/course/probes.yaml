@@ -132,7 +132,7 @@ steps:
         en: A Pod's readiness probe starts failing. What happens?
         ko: Pod의 준비성 프로브가 실패하기 시작하면 어떻게 될까요?
       options:
-        - text: {en: The kubelet restarts its container, ko: 컨테이너가 재시작된다}
+        - text: {en: Its container is restarted, ko: 컨테이너가 재시작된다}
           right: apps.shop.restarts > 0
           why:
             en: A readiness probe never restarts anything, because the Pod might just be busy for a moment.

@@ -265,7 +265,7 @@ steps:
         en: You add a taint with the `NoSchedule` effect to a node. What happens to the Pods already running there?
         ko: 노드에 효과가 `NoSchedule`인 테인트를 붙이면 그 노드에서 실행 중인 Pod는 어떻게 될까요?
       options:
-        - text: {en: They have to leave the node, ko: 노드를 떠나야 한다}
+        - text: {en: They are removed, ko: 노드에서 제거된다}
           right: apps.cache.ready == 0
           why:
             en: "`NoSchedule` affects only scheduling, and these Pods have already been scheduled."

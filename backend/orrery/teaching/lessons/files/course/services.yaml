@@ -167,7 +167,7 @@ steps:
           why:
             en: A label does not keep a Pod running. It only determines which selectors match the Pod.
             ko: 레이블이 Pod를 실행시키는 것은 아닙니다. 어느 셀렉터에 선택되는지만 정합니다.
-        - text: {en: "Three: a label changes nothing", ko: 세 개. 아무것도 달라지지 않는다}
+        - text: {en: "Three: nothing changes", ko: 세 개. 아무것도 달라지지 않는다}
           right: apps.shop.ready < 3
           why:
             en: The ReplicaSet uses the same label to count its Pods. It found only two, so it created another.

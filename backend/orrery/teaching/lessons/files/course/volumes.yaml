@@ -90,7 +90,7 @@ steps:
           why:
             en: A Deployment keeps only the template. Each new container starts with just the files from its image.
             ko: Deployment는 템플릿만 보관합니다. 새 컨테이너는 이미지에 있는 파일만 가지고 시작합니다.
-        - text: {en: "No, it starts from the image", ko: "아니요, 이미지 그대로 시작한다"}
+        - text: {en: "No, it starts fresh from the image", ko: "아니요, 이미지 그대로 시작한다"}
           right: files.shop['/srv/order'] == ''
     task:
       en: Delete the Pod, then list the directory in the new one.
