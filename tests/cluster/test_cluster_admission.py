@@ -47,7 +47,7 @@ def test_a_webhook_judges_the_images_of_pods(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(("flags", "problem"), [
     ({"enable_admission_plugins": "AlwaysPullImage"}, 'plugin "AlwaysPullImage" is unknown'),
-    ({"enable_admission_plugins": "EventRateLimit"}, "EventRateLimit needs its configuration"),
+    ({"enable_admission_plugins": "EventRateLimit"}, "EventRateLimit needs a configuration"),
     ({"enable_admission_plugins": "PodSecurity", "disable_admission_plugins": "PodSecurity"}, "remove it from one"),
     ({"enable_admission_plugins": "AlwaysDeny"}, "the cluster cannot start"),
 ])

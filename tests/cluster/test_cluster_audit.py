@@ -47,7 +47,7 @@ def test_the_policy_is_a_document_of_the_file_or_a_file_beside_it(tmp_path: Path
     [
         ("level: Metadata", "level: Meta", "Meta"),
         ("omitStages: [RequestReceived]", "omitStages: [Received]", "Received"),
-        ("nonResourceURLs: [/api*]", "nonResourceURLs: [/api*]\n  namespaces: [a]", "make two rules"),
+        ("nonResourceURLs: [/api*]", "nonResourceURLs: [/api*]\n  namespaces: [a]", "write two rules"),
         ("[/api*]", "[/api/*/pods]", "only at its end"),
         ("resources: [pods]", "resourceNames: [web]", "without resources"),
         ("kind: Policy", "kind: Polcy", "Polcy"),

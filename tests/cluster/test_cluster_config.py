@@ -45,7 +45,7 @@ def test_the_lectures_cluster_file_is_read_without_changes() -> None:
 
 def test_the_limits_of_a_duration_are_given_as_durations() -> None:
     flags = "controllerManager: {extraArgs: {cluster-signing-duration: 1m}}"
-    with pytest.raises(ConfigError, match="1m is out of range; it may be from 10m0s to 87600h0m0s"):
+    with pytest.raises(ConfigError, match="1m is out of range; it must be from 10m0s to 87600h0m0s"):
         parse(f"apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n{flags}\n")
 
 
@@ -91,9 +91,9 @@ def test_eviction_settings_that_turn_something_off_are_accepted() -> None:
 
 
 @pytest.mark.parametrize(("settings", "problem"), [
-    ("evictionHard: {memory.free: 1Gi}", "memory.free is no eviction signal; known are memory.available"),
+    ("evictionHard: {memory.free: 1Gi}", "memory.free is not an eviction signal; use one of memory.available"),
     ("evictionSoft: {memory.available: 1Gi}", "needs a grace period; add it to evictionSoftGracePeriod"),
-    ("systemReserved: {gpu: 1}", "gpu cannot be reserved"), ("reservedSystemCPUs: all", "write for example 0-1,3"),
+    ("systemReserved: {gpu: 1}", "gpu cannot be reserved"), ("reservedSystemCPUs: all", "for example, write 0-1,3"),
     ("allowedUnsafeSysctls: [vm.*]", "not known to be namespaced"), ("allowedUnsafeSysctls: [net.*.a]", "or a pattern"),
     ("evictionMinimumReclaim: {memory.available: 0%}", "must be positive"),
 ])
@@ -255,10 +255,10 @@ def test_supported_controller_manager_flags_take_effect() -> None:
 @pytest.mark.parametrize(
     ("text", "sentence"),
     [
-        ("", "there is nothing in it; write a ClusterConfiguration or a Cluster"),
+        ("", "the file is empty; write a ClusterConfiguration or a Cluster"),
         ("a: [", "line 1: a bracket is not closed"),
         ("just words", "line 1: must be a mapping of fields, not a string"),
-        ("kind: Cluster", "line 1: apiVersion is missing; add for example orrery.dev/v1"),
+        ("kind: Cluster", "line 1: apiVersion is missing; for example, add orrery.dev/v1"),
         (
             "apiVersion: v1\nkind: Pod\n",
             "line 2, kind: Pod is not read here; a file may hold one of each: Cluster, ClusterConfiguration, "
@@ -275,11 +275,12 @@ def test_supported_controller_manager_flags_take_effect() -> None:
         ),
         (
             HEAD + "networking:\n  podSubnet: 10.244.0.0/99\n",
-            "line 4, networking.podSubnet: '10.244.0.0/99' is not an IPv4 subnet; write for example 10.244.0.0/16",
+            "line 4, networking.podSubnet: '10.244.0.0/99' is not an IPv4 subnet; for example, write 10.244.0.0/16",
         ),
         (
             HEAD + "networking:\n  podSubnet: 10.244.0.0/23\n",
-            "line 4, networking.podSubnet: 10.244.0.0/23 has no /24 for each of 4 workers; use a larger one such as "
+            "line 4, networking.podSubnet: 10.244.0.0/23 is too small to give a /24 to each of 4 workers; "
+            "use a larger one such as "
             "10.244.0.0/16",
         ),
         (
@@ -293,18 +294,18 @@ def test_supported_controller_manager_flags_take_effect() -> None:
         ),
         (
             HEAD + "kubernetesVersion: newest\n",
-            "line 3, kubernetesVersion: 'newest' is not a Kubernetes version; write for example v1.37.0",
+            "line 3, kubernetesVersion: 'newest' is not a Kubernetes version; for example, write v1.37.0",
         ),
         (
             HEAD + "etcd:\n  external:\n    endpoints: [etcd1:2379]\n",
-            "line 5, etcd.external.endpoints[0]: 'etcd1:2379' is not an endpoint; write for example "
+            "line 5, etcd.external.endpoints[0]: 'etcd1:2379' is not an endpoint; for example, write "
             "https://etcd1.example.com:2379",
         ),
-        (HEAD + HEAD, "line 3: the key apiVersion is there twice; remove one of them"),
+        (HEAD + HEAD, "line 3: the key apiVersion appears twice; remove one of them"),
         (HEAD + "---\n" + HEAD, "line 4: a second ClusterConfiguration; keep one of them"),
         (OURS + "workers: 0\n", "line 3, workers: must be a whole number from 1 to 200, not 0"),
-        (OURS + "workers: [{cpu: lots}]\n", "line 3, workers[0].cpu: 'lots' is not a positive quantity; write for "
-         "example 4, 500m or 8Gi"),
+        (OURS + "workers: [{cpu: lots}]\n", "line 3, workers[0].cpu: 'lots' is not a positive quantity; for "
+         "example, write 4, 500m or 8Gi"),
         (OURS + "workers: [{name: Worker}]\n", "line 3, workers[0].name: 'Worker' is not a host name; use lower-case "
          "letters, digits, '-' and '.'"),
         (OURS + "workers: [{name: a}, {name: a}]\n", "two hosts are called a; change one of them"),
@@ -351,10 +352,10 @@ def test_an_encryption_configuration_can_be_a_separate_document_or_part_of_the_c
     [
         ("aescbc", "kms", "kms needs a key service"),
         ("aescbc", "rot13", "rot13 is not a provider"),
-        ("bm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm4=", "bm5u", "has 3 bytes; a key for AES has 16, 24 or 32"),
+        ("bm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm4=", "bm5u", "has 3 bytes; an AES key must have 16, 24 or 32"),
         ("bm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm4=", "'%'", "is not base64"),
         ("name: key2", "name: 'a:b'", "is not a valid name for a key"),
-        ("[secrets, configmaps]", "[]", "is empty; write for example"),
+        ("[secrets, configmaps]", "[]", "is empty; for example, write"),
     ],
 )
 def test_an_invalid_encryption_configuration_is_rejected(old: str, new: str, problem: str) -> None:
@@ -366,7 +367,7 @@ def test_an_invalid_encryption_configuration_is_rejected(old: str, new: str, pro
 def test_a_secretbox_key_must_have_the_right_size() -> None:
     boxed = ENCRYPTION.replace("aescbc", "secretbox")
     assert parse(boxed).encryption[0].providers[0].kind == "secretbox"
-    with pytest.raises(ConfigError, match="has 16 bytes; a key for secretbox has 32"):
+    with pytest.raises(ConfigError, match="has 16 bytes; a secretbox key must have 32"):
         parse(boxed.replace("bm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm5ubm4=", "bm5ubm5ubm5ubm5ubm5ubg=="))
 
 

@@ -21,7 +21,7 @@ def test_the_flag_turns_gates_on(tmp_path: Path, flag: str, enabled: set[str]) -
 
 
 def test_a_gate_is_true_or_false(tmp_path: Path) -> None:
-    with pytest.raises(ConfigError, match="'ContainerStopSignals' says neither true nor false; write for example"):
+    with pytest.raises(ConfigError, match="'ContainerStopSignals' must be set to true or false; for example, write"):
         cluster(tmp_path, feature_gates="ContainerStopSignals")
 
 

@@ -41,7 +41,7 @@ def apply(terminal: TerminalClient, manifest: str) -> None:
 
 
 @pytest.mark.parametrize(("selections", "message"), [
-    (f"{UDS}, {UDS}", "cluster is there twice"), (UDS.replace("cluster", "etcd"), "only the traffic to the cluster"),
+    (f"{UDS}, {UDS}", "cluster appears twice"), (UDS.replace("cluster", "etcd"), "only the traffic to the cluster"),
     (UDS.replace("GRPC", "SOCKS"), "must be one of GRPC"), (UDS.replace("uds:", "tcp:"), "needs either uds"),
 ], ids=range(4))
 def test_a_wrong_egress_selection_is_refused(tmp_path: Path, selections: str, message: str) -> None:

@@ -65,11 +65,11 @@ def test_an_error_is_reported_with_its_line_and_field() -> None:
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        (OURS + "scheduler: scheduler.yaml\n", "no file can be read from here"),
-        (INLINE + f"---\n{HEAD}", "there is a KubeSchedulerConfiguration beside this document as well"),
+        (OURS + "scheduler: scheduler.yaml\n", "files cannot be read here"),
+        (INLINE + f"---\n{HEAD}", "the file also contains a separate KubeSchedulerConfiguration"),
         (OURS + "scheduler: {profiles: []}\n", "line 5, scheduler: apiVersion is missing"),
         (OURS + "scheduler: []\n", "line 5, scheduler: must be a mapping"),
-        (KUBEADM + "scheduler: {extraArgs: {config: /etc/x.yaml}}\n", "the content of /etc/x.yaml is not here"),
+        (KUBEADM + "scheduler: {extraArgs: {config: /etc/x.yaml}}\n", "/etc/x.yaml was not provided"),
     ],
 )
 def test_an_impossible_configuration_is_rejected_in_one_sentence(text: str, words: str) -> None:

@@ -244,4 +244,4 @@ def test_the_provisioner_reports_that_it_removed_a_selected_node(lab: Lab) -> No
     lab.make(claim)
     assert 'node "gone" not found' in _event(lab, "astray", "ProvisioningFailed")
     lab.run(1)
-    assert "none can be made for gone" in [event.difference for event in seen if event.key == "default/astray"]
+    assert "no volume can be created for gone" in [one.difference for one in seen if one.key == "default/astray"]

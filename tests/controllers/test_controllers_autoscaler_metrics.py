@@ -100,7 +100,7 @@ def test_each_type_of_metric_scales_by_its_ratio(source: Document, replicas: int
     lab = AutoscalerLab()
     lab.put(autoscaler(source))
     assert lab.events("SuccessfulRescale") == [f"New size: {replicas}; reason: {name} above target"]
-    assert lab.reports() == [(f"replicas: 2, {reading}", f"the metrics ask for {replicas}", [f"scale to {replicas}"])]
+    assert lab.reports() == [(f"replicas: 2, {reading}", f"the metrics call for {replicas}", [f"scale to {replicas}"])]
     status = lab.status(AUTOSCALERS)
     assert (
         lab.replicas, status["desiredReplicas"], status["currentReplicas"], status["observedGeneration"]
@@ -139,7 +139,7 @@ def test_a_metric_that_cannot_be_read_is_explained(source: Document, answer: Any
     lab.put(autoscaler(source))
     assert why in lab.events("FailedComputeMetricsReplicas")[0] and lab.replicas == 2
     lab.run(40)
-    assert [actions for _, _, actions in lab.reports()] == [["left the replicas as they are"]]
+    assert [actions for _, _, actions in lab.reports()] == [["left the replicas unchanged"]]
 
 
 @pytest.mark.parametrize(("target", "active", "replicas"), [("10", "True", 3), ("15", "True", 2), ("30", "False", 2)])

@@ -116,9 +116,10 @@ def test_a_silent_node_becomes_unknown_after_fifty_seconds_and_its_pods_not_read
     assert lab.condition(NODES, "n1", "DiskPressure") == ("Unknown", "NodeStatusNeverUpdated")
     assert lab.writes("pods") == ["patch pods/a/status"] and lab.condition(PODS, "a", "Ready")[0] == "False"
     assert lab.events("NodeNotReady") == ["Node n1 status is now: NodeNotReady", "Node is not ready"]
-    assert lab.reports()[0][0] == "no renewal of its lease for 50 s" and lab.reports()[1][0] == "Ready is Unknown"
+    assert lab.reports()[0][0] == "its Lease has not been renewed for 50 s"
+    assert lab.reports()[1][0] == "Ready is Unknown"
     assert lab.reports()[2][2] == [
-        f"tainted it {taints.UNREACHABLE}:{effect}" for effect in ("NoSchedule", "NoExecute")
+        f"tainted it with {taints.UNREACHABLE}:{effect}" for effect in ("NoSchedule", "NoExecute")
     ]
     lab.change(NODES, "n1", {"status": {"conditions": [condition("Ready", lastHeartbeatTime=at(60))]}})
     assert lab.reports()[-1][2] == [f"removed {taints.UNREACHABLE}:{effect}" for effect in ("NoSchedule", "NoExecute")]

@@ -103,7 +103,9 @@ def test_a_binding_takes_four_writes_and_notes_who_chose_the_volume(named: Docum
         volume("wide", accessModes=["ReadWriteOnce", "ReadWriteMany"], volumeAttributesClassName="gold")
     )
     lab.put(claim(volumeAttributesClassName="gold", **named))
-    assert lab.reports()[0][2] == ["reserved v for the claim", "v is Bound", "the claim names v", "the claim is Bound"]
+    assert lab.reports()[0][2] == [
+        "reserved v for the claim", "v is Bound", "the claim references v", "the claim is Bound",
+    ]
     assert (BY_CONTROLLER in annotations_of(lab.get(CLAIMS, "c"))) == (not named)
     lab.change(VOLUMES, "v", {"spec": {"capacity": {"storage": "3Gi"}}})
     assert lab.status(CLAIMS, "c") == {

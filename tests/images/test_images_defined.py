@@ -38,7 +38,7 @@ def test_a_tag_changes_its_entry_and_a_new_document_replaces_what_it_names() -> 
 
 @pytest.mark.parametrize(("name", "spec", "said"), [
     ("app", "{port: 80}", "spec.port: unknown field; perhaps ports is meant"),
-    ("app", "{paths: {healthz: ok}}", "spec.paths.healthz: a path begins with /"),
+    ("app", "{paths: {healthz: ok}}", "spec.paths.healthz: a path must start with /"),
     ("app", "{paths: {/: 99}}", "from 200 to 599"),
     ("app", "{runs: sometimes}", "must be forever, once, or a duration"),
     ("app", "{runs: forever, exitCode: 2}", "spec.exitCode: a program that runs forever"),
@@ -94,7 +94,7 @@ def test_the_number_of_definitions_is_limited() -> None:
     for number in range(MAX_DEFINITIONS):
         images.apply(image(f"app:{number}"))
     assert images.apply(image("app:7"))
-    with pytest.raises(ValueError, match="change one that is defined already"):
+    with pytest.raises(ValueError, match="change an existing definition instead"):
         images.apply(image("other"))
 
 

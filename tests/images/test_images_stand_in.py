@@ -78,7 +78,7 @@ def lab() -> KubeletLab:
 def test_it_ends_in_a_job_runs_as_root_and_explains_itself_once(lab: KubeletLab) -> None:
     assert lab.word("job") == "Completed"
     note, user = lab.lines("job")
-    assert "not simulated" in note and "ends successfully" in note and user == "0"
+    assert "not simulated" in note and "exits successfully" in note and user == "0"
 
 
 def test_it_ends_as_an_init_container_but_not_as_a_sidecar(lab: KubeletLab) -> None:

@@ -90,7 +90,7 @@ def test_nginx_that_a_script_starts_reads_the_file_that_it_is_given() -> None:
     ("server { lisen 80; }", f'unknown directive "lisen" in {SITE}:1'),
     ("events {}", f'"events" directive is not allowed here in {SITE}:1'),
     ("include /none;", f'open() "/none" failed (2: No such file or directory) in {SITE}:1'),
-    (f"include {SITE};", f"so many nested blocks or included files are not simulated in {SITE}:1"),
+    (f"include {SITE};", f"this many nested blocks or included files are not simulated in {SITE}:1"),
 ])
 def test_nginx_refuses_a_broken_configuration(site: str, problem: str) -> None:
     line, log = f"nginx: [emerg] {problem}\n", (web := Web("nginx", files={SITE: site})).running.log

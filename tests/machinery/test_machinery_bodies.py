@@ -113,7 +113,7 @@ def test_aliases_and_escaped_apostrophes_are_read() -> None:
 def test_yaml_that_expands_without_limit_is_rejected() -> None:
     lines = ["a0: &a0 [x, x, x, x, x, x, x, x, x, x]"]
     lines += [f"a{n}: &a{n} [{', '.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 9)]
-    with pytest.raises(ParseError, match="line 1: its aliases unfold into more than 100,000 values"):
+    with pytest.raises(ParseError, match="line 1: its aliases expand to more than 100,000 values"):
         parse_yaml("\n".join(lines))
     with pytest.raises(ParseError, match="nested too deeply"):
         parse_yaml("[" * 5000)
@@ -182,7 +182,7 @@ def test_an_empty_body_gives_none_and_an_unknown_media_type_is_rejected() -> Non
         ("application/yaml", b"a: 1\n---\nb: 2\n", "expected one document, found 2"),
         ("application/json", b"\xff\xfe", "looking for beginning of value"),
         (MEDIA_TYPE, b"nonsense", "does not start with k8s and a zero byte"),
-        (MEDIA_TYPE, MAGIC + b"\x0a\xff", "no well-formed protobuf object"),
+        (MEDIA_TYPE, MAGIC + b"\x0a\xff", "not a well-formed protobuf object"),
     ],
 )
 def test_a_malformed_body_is_a_bad_request(content_type: str, body: bytes, complaint: str) -> None:

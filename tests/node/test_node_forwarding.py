@@ -103,7 +103,7 @@ def test_postgres_answers_simple_queries() -> None:
     assert answer.startswith(b"NR") and b"INSERT 0 1\0" in answer
     assert answer.endswith(message(b"D", b"\0\1\0\0\0\3fig") + message(b"C", b"SELECT 1\0") + message(b"Z", b"I"))
     assert b'role "bob" does not exist' in exchange("sql", 5432, login(b"bob"))[STDIN]
-    assert b"no prepared statements" in exchange("sql", 5432, login(b"postgres"), message(b"P", b""))[STDIN]
+    assert b"not prepared statements" in exchange("sql", 5432, login(b"postgres"), message(b"P", b""))[STDIN]
     assert exchange("sql", 5432, GET) == {CLOSE: b""}
 
 
@@ -113,7 +113,7 @@ def test_the_control_plane_answers_plain_http() -> None:
 
 
 @pytest.mark.parametrize(("pod", "namespace", "port", "sent", "why"), [
-    ("my", "default", 3306, b"", b"mysql has a protocol of its own"),
+    ("my", "default", 3306, b"", b"mysql uses its own protocol"),
     ("etcd-cp-1", "kube-system", 2379, b"\x16\x03\x01", b"the client speaks TLS"),
     ("etcd-cp-1", "kube-system", 81, GET, b"connection refused"),
 ])

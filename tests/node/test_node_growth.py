@@ -162,7 +162,7 @@ def test_a_container_that_grows_is_oomkilled_and_its_neighbour_is_not(
     lab.pod(f"beside-{name}", shell("sleep 9999"))
     lab.pod(name, shell(script, resources={"limits": limits}), restartPolicy="Never")
     lab.until(name, "OOMKilled")
-    assert lab.lines(name) == ["out of memory: a simulated program may hold 4 MiB"]
+    assert lab.lines(name) == ["out of memory: a simulated program may hold at most 4 MiB"]
     lab.until(f"beside-{name}", "Running")
     assert lab.container(f"beside-{name}")["restartCount"] == 0
 

@@ -234,10 +234,10 @@ CLUSTER = "apiVersion: orrery.dev/v1\nkind: Cluster\nworkers:\n- "
 
 @pytest.mark.parametrize(("text", "why"), [
     (f"{HEAD}cpuManagerPolicy: static", "needs a reserved CPU"),
-    (f"{HEAD}cpuManagerPolicy: static\nreservedSystemCPUs: '4'", "only the CPUs 0 to 3"),
+    (f"{HEAD}cpuManagerPolicy: static\nreservedSystemCPUs: '4'", "only CPUs 0 to 3"),
     (f"{HEAD}memoryManagerPolicy: Static\nkubeReserved: {{memory: 1Gi}}", "limits: {memory: 1124Mi}"),
     (f"{HEAD}memoryManagerPolicy: Static\nreservedMemory: [{{numaNode: 1, limits: {{memory: 100Mi}}}}]", "NUMA node 1"),
-    (f"{HEAD}cpuManagerPolicyOptions: {{fast: 'true'}}", "fast is no option"),
+    (f"{HEAD}cpuManagerPolicyOptions: {{fast: 'true'}}", "fast is not a CPU manager option"),
     (f"{HEAD}featureGates: {{ContainerStopSignals: on-ish}}", "featureGates.ContainerStopSignals"),
     (f"{CLUSTER}{{numaNodes: 3}}", "worker-1: cpu must be a multiple"),
     (f"{CLUSTER}{{hugePages: {{1Gi: 8}}}}", "hugePages take 8Gi"), (f"{CLUSTER}{{hugePages: {{4Mi: 8}}}}", "4Mi"),

@@ -45,7 +45,7 @@ from orrery.userland.system.hardware import Hardware
     ("vi /etc/hostname; echo $?",
      "vi: the editor opens only when you type its command in the page's terminal, not in a script or pipe; "
      "change files with sed -i or cat > FILE\n1\n"),
-    ("traceroute 10.0.0.1", "traceroute: the simulation does not have this command\n"),
+    ("traceroute 10.0.0.1", "traceroute: this command is not simulated\n"),
     ("id -u; id -un; nproc", "0\nroot\n2\n"),
     ("free -m | awk '/Mem/ {print $2, $4}'; df -h / | tail -n 1 | awk '{print $2, $6}'", "1024 1024\n10.0G /\n"),
     ("mount | grep shared", "/dev/vda1 on /shared type ext4 (rw,relatime)\n"),

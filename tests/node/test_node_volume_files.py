@@ -347,7 +347,7 @@ def test_a_refused_certificate_is_explained(state: str) -> None:
         {"status": {"conditions": [condition(state, reason="Why", message="because")]}}
     )
     assert str(lab.files(one)).endswith(f"was {state.lower()}: because")
-    assert "only has keys" in str(lab.files(certified("RSA3072")[1] | {"metadata": {"uid": "b", "name": "b"}}))
+    assert "supports only" in str(lab.files(certified("RSA3072")[1] | {"metadata": {"uid": "b", "name": "b"}}))
 
 
 @pytest.mark.parametrize(("source", "wanted"), [

@@ -139,7 +139,7 @@ def test_a_pod_in_the_input_is_found_by_its_key_and_does_not_block_itself() -> N
     there = {**a_pod("web", "3", node="a"), "kind": "Pod"}
     decision = explain([node("a", "4"), there], "default/web")
     assert decision.selected == "a"
-    with pytest.raises(ValueError, match="the objects include no Pod default/gone"):
+    with pytest.raises(ValueError, match="the input contains no Pod default/gone"):
         explain([node("a"), there], "default/gone")
 
 

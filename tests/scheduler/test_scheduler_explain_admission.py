@@ -98,6 +98,6 @@ def test_a_missing_or_conflicting_runtime_class_gives_a_warning() -> None:
     wish = {"nodeSelector": {"sandbox": "yes"}}
     gvisor = {"kind": "RuntimeClass", "metadata": {"name": "gvisor"}, "scheduling": wish}
     assert read_cluster([pod, gvisor]).warnings == [
-        "Pod default/web wants nodes with sandbox=no, its RuntimeClass gvisor those with sandbox=yes: "
-        "an API server refuses it."
+        "Pod default/web selects nodes with sandbox=no, but its RuntimeClass gvisor selects sandbox=yes, "
+        "so an API server would reject it."
     ]

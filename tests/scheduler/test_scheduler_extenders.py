@@ -131,7 +131,7 @@ def test_invalid_scores_of_an_extender_are_ignored(found: object) -> None:
         ({"Error": "out of paper"}, "reports an error: out of paper"),
         ({"NodeNames": ["c"]}, 'claims a filtered node "c" which is not found in the input node list'),
         ({"Nodes": {"items": [{}]}}, "answered with nodes that cannot be read"),
-        (["a"], "it answered with list in place of an object"),
+        (["a"], "it returned list instead of an object"),
     ],
 )
 def test_a_failing_extender_is_named_and_the_pod_stays_pending(found: object, words: str) -> None:
@@ -191,7 +191,7 @@ def test_a_binding_that_an_extender_only_claims_is_reported() -> None:
     world, _ = lab(lambda verb, body: {"Error": ""}, filter_verb="", bind_verb="bind")
     world.api.put("pods", a_pod("web"))
     world.run_for(40 * SECOND)
-    assert "said that it had, and 30 s later the Pod has no node" in message_of(world)
+    assert "reported success, but 30 s later the Pod has no node" in message_of(world)
     assert URL in message_of(world)
 
 

@@ -227,7 +227,7 @@ def test_checks_of_a_port_tell_open_from_closed_and_blocked(terminal: TerminalCl
     assert succeed(81) == {False}
     assert "Connection refused" in terminal.run(f"kubectl exec shoot -- bash -c '</dev/tcp/{ip}/81'")
     assert "no such file" in terminal.run(f"kubectl exec port -- sh -c 'echo > /dev/tcp/{ip}/80'")
-    assert "does not have this command" in terminal.run("kubectl exec shoot -- tshark -c 1")
+    assert "this command is not simulated" in terminal.run("kubectl exec shoot -- tshark -c 1")
     terminal.run("kubectl label pod port closed=yes")
     policy = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed}\n"
     terminal.run(f"kubectl apply -f - <<'END'\n{policy}spec: {{podSelector: {{matchLabels: {{closed: 'yes'}}}}}}\nEND")

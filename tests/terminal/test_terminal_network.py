@@ -36,7 +36,7 @@ def test_rules_connections_and_refusals_can_be_looked_up() -> None:
     terminal.wait(2)
     assert "exit code 28" in terminal.run(f"kubectl exec c -- curl -s -m 2 {address}")
     assert "no NetworkPolicy allows this connection to default/web-" in terminal.run("dropped c")
-    assert terminal.run("dropped other") == "No dropped connections are recorded: other\n"
+    assert terminal.run("dropped other") == "No dropped connections have been recorded: other\n"
     server = terminal.run("dropped").split()[1]
     assert "default/deny has no rules" in terminal.run(f"ssh {server} journalctl -u kindnetd")
 

@@ -65,7 +65,7 @@ def edited(name, change, kind="configmap", namespace="kube-system"):
     ),
     (
         "echo KUBELET_EXTRA_ARGS=--node-ip=10.0.0.99 > /etc/default/kubelet; systemctl restart kubelet",
-        'cp-1: kubelet fails: "command failed" err="--node-ip with another value than 10.0.0.11 is not simulated"',
+        'cp-1: kubelet failed: "command failed" err="--node-ip with a value other than 10.0.0.11 is not simulated"',
     ),
     ("kubectl run edge --image=traefik:v3.1 --env=TRAEFIK_API=true -- --ping",
      f"traefik {IGNORES} --ping, TRAEFIK_API"),

@@ -133,7 +133,7 @@ def test_an_overwritten_data_file_does_not_end_the_run():
     terminal = fresh()
     start(terminal, "redis:7")
     terminal.run("kubectl exec app -- sh -c 'mkdir /data; echo REDIS0011 > /data/dump.rdb; redis-cli get a'")
-    assert "cannot read a query, or its data file" in terminal.run("kubectl logs app")
+    assert "cannot read a query or its data file" in terminal.run("kubectl logs app")
 
 
 def test_a_client_is_told_of_files_that_the_server_does_not_read():

@@ -162,7 +162,7 @@ def test_logs_tell_errors_from_output(terminal: TerminalClient) -> None:
 
 def test_docker_refuses_what_it_cannot_do(terminal: TerminalClient) -> None:
     assert "command not found" in on(terminal, "crio", "docker ps")
-    assert "simulated are: ps, images" in on(terminal, "moby", "docker run nginx")
+    assert "supported: ps, images" in on(terminal, "moby", "docker run nginx")
     assert "invalid filter 'colour'" in on(terminal, "moby", "docker ps -f colour")
 
 

@@ -87,7 +87,7 @@ def test_journalctl_shows_a_missing_unit_from_another_host_and_says_so(terminal:
     terminal.run("exit")
     found = [match for line in lines if (match := JOURNAL.match(line))]
     nodes = ("cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4")
-    assert note.startswith(f"-- lb runs no kubelet: showing the journals of {', '.join(nodes)}")
+    assert note.startswith(f"-- lb does not run kubelet: showing the journals of {', '.join(nodes)}")
     assert found and {match[1] for match in found} <= set(nodes)
 
 
@@ -247,7 +247,7 @@ def test_static_pods_are_found_by_the_node_names_of_the_lecture(
 ) -> None:
     etcdctl = "etcdctl --endpoints=https://127.0.0.1:2379 endpoint health"
     note, answer = terminal.run(f"kubectl exec -n kube-system etcd-master2 -- {etcdctl}").splitlines()
-    assert note == "-- this cluster calls master2 cp-2: using the static Pod of cp-2 --"
+    assert note == "-- master2 is called cp-2 in this cluster: using the static Pod on cp-2 --"
     assert answer.startswith("https://127.0.0.1:2379 is healthy")
     assert "2/2" not in terminal.run("kubectl get pod pods/kube-scheduler-master1 -n kube-system")
     assert 'pods "etcd-master9" not found' in terminal.run("kubectl get pod etcd-master9 -n kube-system")

@@ -66,7 +66,7 @@ def simulated(line: str, image: str = "python") -> tuple[int, str, str]:
     ("curl --retry 1 web/503", 0, "busy\nbusy\n", "Warning: Problem : HTTP error. Will retry in 1 seconds. 1 retries"),
     ("curl -o a web -o b web/404; cat b a", 0, "no\nhi\n", ""),
     ("curl -o /no/a web", 23, "", "Warning: Failed to open the file /no/a"),
-    ("curl 'web/[1-40][1-40]'", 2, "", "curl: the simulation takes at most 1000 URLs"),
+    ("curl 'web/[1-40][1-40]'", 2, "", "curl: the simulation accepts at most 1000 URLs"),
     ("curl -w '%{certs}' web", 2, "", "curl: %{certs} is unknown or not simulated"),
     ("curl '[fd00::1]'", 0, "hi\n", ""),
     ("curl -m nan web", 2, "", "curl: invalid number of seconds"),

@@ -20,7 +20,7 @@ def test_options_are_read_in_all_their_forms(line: str, order: list[tuple[str, s
 
 
 @pytest.mark.parametrize(("line", "said"), [
-    ("-iP x", "option -P is unknown or not simulated; simulated are: -i -A -e -qps --color"),
+    ("-iP x", "option -P is unknown or not simulated; supported: -i -A -e -qps --color"),
     ("--perl-regexp", "option --perl-regexp is unknown"),
     ("x -A", "option -A requires an argument"),
 ])

@@ -34,7 +34,7 @@ def authenticated(method: str, user: User, acts_as: str) -> str:
     )
     if acts_as == user.name:
         return text
-    return localized('{text}, acting as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
+    return localized('{text}, acts as "{name}"', '{text}, "{name}" 사용자로 가장', text=text, name=acts_as)
 
 
 @lru_cache(maxsize=KEPT)
