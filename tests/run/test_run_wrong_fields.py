@@ -153,22 +153,22 @@ MISTAKES = [
     Mistake(pod("zero", "securityContext: {runAsUser: 0}", "securityContext: {runAsNonRoot: true}"),
             f"{FIRST}.securityContext.runAsUser=0", "which runAsNonRoot forbids"),
     Mistake(pod("selector", spec="nodeSelector: {kubernetes.io/os: linx}"), "spec.nodeSelector.kubernetes.io/os=linx",
-            "the closest is kubernetes.io/os=linux"),
+            "the closest match is kubernetes.io/os=linux"),
     Mistake(pod("affine", spec=f"affinity: {{nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: [{{matchExpressions: "
                                "[{key: disk, operator: In, values: [ssd]}]}]}}}"),
             f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms[0].matchExpressions[0].values=[ssd]",
             "No node has the label disk=ssd"),
     Mistake(pod("lonely", spec=near("podAffinity", "fin")),
             f"spec.affinity.podAffinity.{REQUIRED}[0].labelSelector={{matchLabels: {{app: fin}}}}",
-            "needs a Pod with app=fin, and none has a node"),
+            "needs a Pod with app=fin, but no such Pod has been scheduled"),
     Mistake(pod("shy", spec=near("podAntiAffinity", "fine")),
             f"spec.affinity.podAntiAffinity.{REQUIRED}[0].topologyKey=kubernetes.io/os",
-            "without a Pod with app=fine"),
+            "that has no Pod with app=fine"),
     Mistake(pod("intolerant", spec=ON_THIRD), "spec.tolerations", "does not tolerate team=a:NoSchedule"),
     Mistake(pod("almost", spec=f"{ON_THIRD}, tolerations: [{{key: team, value: b}}]"),
             "spec.tolerations[0]={key: team, value: b}", "does not match the taint team=a:NoSchedule"),
     Mistake(pod("huge", "resources: {requests: {cpu: '64'}}"), f"{FIRST}.resources.requests.cpu=64",
-            "has for Pods (4)"),
+            "can allocate (4)"),
     Mistake(pod("foreign", spec="schedulerName: mine"), "spec.schedulerName=mine", "Only a scheduler named mine"),
     Mistake(deployment("deaf", DEAF), f"{TEMPLATE}.readinessProbe.httpGet.port=8080", "the program listens on 80"),
     Mistake(deployment("robot", spec="serviceAccountName: robot"), "spec.template.spec.serviceAccountName=robot",
@@ -247,7 +247,7 @@ def test_no_field_is_blamed_without_a_reason(mistakes: Mistakes, document: Docum
 
 
 def test_a_cordon_is_told_only_if_the_pod_would_fit_without_it(mistakes: Mistakes) -> None:
-    assert "would fit on worker-4 but for a cordon" in text_of(mistakes.why(pod("cordoned")).lines[-1])
+    assert "would fit on worker-4, but a cordon" in text_of(mistakes.why(pod("cordoned")).lines[-1])
     assert "kubectl cordon worker-4" in text_of(mistakes.why(pod("cordoned")))
     assert "kubectl cordon" not in text_of(mistakes.why(pod("huge")))
 

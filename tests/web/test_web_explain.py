@@ -88,7 +88,7 @@ def test_an_invalid_pod_is_reported_with_its_field_and_the_others_are_decided(se
         ({"objects": "kind: Node", "config": "a: ["}, "config", "line 1: "),
         ({"objects": "kind: Node", "config": CONFIG, "scheduler": "mine"}, "scheduler", "has no profile mine"),
         ({"objects": "a: &a [" + "x," * 1000 + "]\nb: &b [" + "*a," * 1000 + "]\nc: [" + "*b," * 1000 + "]"}, "objects",
-         "its aliases unfold into more than 100,000 values"),
+         "its aliases expand to more than 100,000 values"),
         ({"objects": "[]\n---\n" * 20_001}, "objects", "there are 20,001 objects, but the limit is 20,000"),
         ({"object": ""}, "objects", "Field required"),
     ],
