@@ -29,7 +29,10 @@ OUTSIDE_THE_LECTURE = (
 )
 
 # These words also have other meanings, such as a systemd service. They are wrong where the English names the kind.
-KINDS = (("서비스", "Service"), ("역할", "Role"), ("리스(?![트너])", "Lease"), ("인그레스", "Ingress"))
+KINDS = (
+    ("서비스", "Service"), ("역할", "Role"), ("리스(?![트너])", "Lease"), ("인그레스", "Ingress"),
+    ("네트워크 정책", "NetworkPolicy"), ("리소스 쿼터", "ResourceQuota"),
+)
 
 
 def wrong_terms(korean: str, english: str = "") -> list[tuple[str, str]]:

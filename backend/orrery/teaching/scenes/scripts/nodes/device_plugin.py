@@ -56,7 +56,7 @@ SCENE = Scene(
         Expect("both are on that node", lambda run: {
             state.node_of(pod) for name in TRAINERS for pod in state.ready_pods(run, name)
         } == {state.workers(run)[0]}),
-        say("Two Pods request one GPU each, and each gets its own.",
+        say("Two Pods each request a GPU, and each gets a dedicated one.",
             "Pod 둘이 GPU를 하나씩 요청하고, 각자 전용 GPU를 받습니다.", focus.picture("devices")),
         Do("apply a third", lambda run: run.actions.apply([_trainer(TRAINERS[2])])),
         Wait("it waits", lambda run: _is_unschedulable(run, TRAINERS[2]), MINUTE),

@@ -43,7 +43,7 @@ SCENE = Scene(
             "Deployment는 ReplicaSet을, ReplicaSet은 Pod 셋을 소유합니다.", TREE),
         Do("delete the Deployment", lambda run: run.actions.delete("deployments", "default", "tree")),
         Wait("the Deployment is gone", lambda run: state.deployment(run, "tree") is None),
-        say("Only the Deployment is deleted. Its ReplicaSet is left without an owner.",
+        say("We delete just the Deployment, which leaves its ReplicaSet without an owner.",
             "Deployment만 삭제합니다. ReplicaSet은 소유자가 없는 상태가 됩니다.", TREE),
         Wait("the ReplicaSet is gone", lambda run: not _replica_sets(run), MINUTE),
         say("The garbage collector deletes objects whose owner is gone, starting with the ReplicaSet.",

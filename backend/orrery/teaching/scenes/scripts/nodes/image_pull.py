@@ -52,7 +52,7 @@ SCENE = Scene(
         Wait("ErrImagePull", lambda run: state.pod_status(run, "typo") == "ErrImagePull", 30 * SECOND),
         Wait("ImagePullBackOff", lambda run: state.pod_status(run, "typo") == "ImagePullBackOff", 60 * SECOND),
         Wait("an Event says that it failed", lambda run: state.events_about(run, "typo", "Failed"), 30 * SECOND),
-        say("The registry has no image with this tag, so the Pod waits in ImagePullBackOff.",
+        say("The registry has no image with this tag, so the Pod is stuck in ImagePullBackOff.",
             "레지스트리에 이 태그의 이미지가 없어 Pod는 ImagePullBackOff 상태로 기다립니다.",
             focus.picture("images", focus.pod("typo"))),
         Do("correct the image", lambda run: run.actions.apply([manifests.pod("typo", image="nginx:1.27")])),

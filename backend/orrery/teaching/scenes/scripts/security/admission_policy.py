@@ -84,7 +84,7 @@ SCENE = Scene(
         *_try("nginx:latest", PRODUCTION),
         Expect("it is refused",
                lambda run: "denied request: name a version" in api.answer(run, PRODUCTION).body["message"]),
-        say("A binding applies the policy to production. Now the API server itself rejects nginx:latest there.",
+        say("A binding applies the policy to the production namespace. The API server now rejects nginx:latest there.",
             "바인딩이 정책을 production에 적용합니다. 이제 API 서버가 직접 nginx:latest를 거부합니다.",
             focus.picture("admission", POLICY, _request(PRODUCTION), focus.step("validating admission"))),
         *_try("nginx:1.27", PRODUCTION),

@@ -113,7 +113,7 @@ SCENE = Scene(
         Expect("a virtual address", _virtual_ip),
         say("This Service provides a single address for three Pods.",
             "Service는 Pod 셋 앞에 놓인 하나의 주소입니다.", focus.applications(FRONT)),
-        say("An EndpointSlice lists the ready Pods. On every node, kube-proxy turns it into rules for that address.",
+        say("An EndpointSlice lists the ready Pods. On every node, kube-proxy turns that list into forwarding rules.",
             "준비된 Pod는 EndpointSlice에 적힙니다. 노드마다 kube-proxy가 이것을 규칙으로 바꿉니다.", ON_ALL_NODES),
         Expect("in a chain of its own", lambda run: all(
             _rules(run, node)["chain"].startswith("KUBE-SVC-") for node in state.workers(run))),
