@@ -143,3 +143,27 @@ def test_a_picture_that_scrolls_says_so_and_shows_what_begins_to_fail(stage: Sta
     stage.part("picture-up").wait_for()
     room = picture.bounding_box()
     stage.expect(lambda: 0 < failing.bounding_box()["y"] - room["y"] < room["height"])
+
+
+def test_a_learner_is_led_out_of_a_container_and_back_from_a_deleted_pod(stage: Stage) -> None:
+    page, address = stage.page, f"{stage.server.address}/?lang=en#/exercise"
+    page.goto(f"{address}/kubectl")
+    type_line(stage, "kubectl get pods -o wide")
+    stage.part("step-next").click()
+    stage.part("placeholder").wait_for()
+    for line, said in (("ssh worker-1", "are on worker-1"), ("kubectl exec -it shop -- bash", "inside a container")):
+        type_line(stage, line)
+        stage.part("terminal-note").filter(has_text=said).get_by_role("button", name="Back to cp-1").click()
+        stage.part("terminal-tab").filter(has_text="cp-1").wait_for()
+    type_line(stage, "kubectl delete pod shop")
+    stage.expect(lambda: "The Pod shop no longer exists" in stage.shown("step-damage"))
+    assert stage.violations() == []
+    page.reload()
+    stage.expect(lambda: all(each in stage.shown("terminal") for each in ('pod "shop" deleted', "was reloaded")))
+    stage.part("step-damage").get_by_role("button").click()
+    stage.part("step-restart").wait_for()
+    type_line(stage, "alias curl=false; echo set$?")
+    stage.expect(lambda: "set0" in stage.shown("terminal"))
+    stage.part("step-restart").click()
+    type_line(stage, "curl $(kubectl get pod shop -o jsonpath={.status.podIP})")
+    reach(stage, "visit", "done")

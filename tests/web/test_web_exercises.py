@@ -79,11 +79,17 @@ class Student(Member):
     def card(self) -> Any:
         return next(each for each in self.get("exercises").json()["exercises"] if each["id"] == "two-pods")
 
+    @contextlib.contextmanager
+    def page(self) -> Iterator[Any]:
+        address, cookies = f"ws://127.0.0.1:{self.http.base_url.port}/ws", self.http.build_request("GET", "/").headers
+        headers = {"cookie": cookies["cookie"]}
+        with connect(address, proxy=None, max_size=None, max_queue=None, additional_headers=headers) as socket:
+            socket.send(json.dumps({"type": "hello", "branch": self.branch}))
+            yield socket
+
     @property
     def snapshot(self) -> Any:
-        address, cookies = f"ws://127.0.0.1:{self.http.base_url.port}/ws", self.http.build_request("GET", "/").headers
-        with connect(address, proxy=None, max_size=None, additional_headers={"cookie": cookies["cookie"]}) as socket:
-            socket.send(json.dumps({"type": "hello", "branch": self.branch}))
+        with self.page() as socket:
             return next(frame for frame in map(json.loads, socket) if "records" in frame)
 
     @property
@@ -389,3 +395,18 @@ def test_without_in_browser_no_student_gets_an_exercise_or_reports_progress(serv
     task = http.post("/api/browser/task", json={"exercise": "two-pods", "holder": "laptop"})
     told = http.post("/api/browser/report", json={"holder": "laptop", "takes": True, "report": report})
     assert all(reply.status_code == 422 and "--in-browser" in reply.text for reply in (task, told))
+
+
+def test_open_attempts_keep_their_clusters_and_the_newcomer_is_told_at_the_limit(server):
+    student, branches = Student(server), []
+    with contextlib.ExitStack() as pages:
+        for chapter in ("pods", "kubectl", "yaml", "deployments", "volumes", "namespaces"):
+            student.ask("open", exercise=chapter).raise_for_status()
+            page = pages.enter_context(student.page())
+            next(frame for frame in map(json.loads, page) if "records" in frame)
+            branches.append(student.branch)
+        assert "close one of their tabs" in student.ask("open").text
+        assert all(student.get("info", branch=each).is_success for each in branches)
+        page.close()
+        until(lambda: student.ask("open").is_success)
+        assert [student.get("info", branch=each).is_success for each in branches] == [True] * 5 + [False]
