@@ -9,7 +9,7 @@ from orrery.machinery.objects import is_deleting, labels_of, owners_of
 from orrery.run.simulation import Simulation
 
 Inventory = dict[str, dict[str, Any]]  # by "KIND NAME", with the values that a person can change
-ObjectKey = tuple[str, str, str]  # resource, namespace and name
+ObjectKey = tuple[str, ...]  # resource, namespace and name
 FILE, MACHINE, PROGRAM = "file", "machine", "program"
 MOST_NAMED = 3
 _PROGRAMS = ("kubelet", "containerd", "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")

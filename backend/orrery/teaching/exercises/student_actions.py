@@ -35,7 +35,7 @@ class StudentActions:
         self.count = 0
         self.acted_ns: int | None = None
         self.is_muted = False
-        self.written: deque[tuple[str, str, str]] = deque(maxlen=KEPT)
+        self.written: deque[tuple[str, ...]] = deque(maxlen=KEPT)
         self.deleted_ns = 0
         self.on_action: list[Callable[[StudentAction], object]] = []  # called for each effect of an action
         self._latest: StudentAction | None = None  # it becomes an action when it writes to the API
@@ -95,9 +95,10 @@ class StudentActions:
         self._count(latest)
         namespace = "" if event.resource == "namespaces" else event.namespace
         key = (event.resource, namespace, event.name) if event.name else (event.resource, namespace)
-        if self._written_ns.get(key, -1) < event.time_ns - event.latency_ns:
+        sent_ns = event.time_ns - event.latency_ns
+        if self._written_ns.get(key, -1) < sent_ns:
             return
-        self.written.append((event.resource, namespace, event.name))
+        self.written += (each for each, t_ns in self._written_ns.items() if each[: len(key)] == key and t_ns >= sent_ns)
         self.deleted_ns = event.time_ns if event.verb.startswith("delete") else self.deleted_ns
         running = [action for command, action in self._running.values() if not only_looks(command.line)]
         writer = latest if latest is self._requested else next(reversed(running), self._in_background)

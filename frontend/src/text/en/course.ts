@@ -75,4 +75,5 @@ export const course = {
   'course.terminal.unfinished': 'The shell is waiting for the rest of the command, such as a closing quote.',
   'course.terminal.running': 'The last command is still running. Wait for it, or press Ctrl-C to stop it.',
   'course.terminal.back': 'Back to {home}',
+  'terminal.rewound': 'The cluster and the files have been reset. This is a new shell.',
 } as const;

@@ -75,4 +75,5 @@ export const course = {
   'course.terminal.unfinished': '셸이 닫는 따옴표 같은 명령의 나머지 부분을 기다리고 있습니다.',
   'course.terminal.running': '앞의 명령이 아직 실행 중입니다. 기다리거나 Ctrl-C로 중지하세요.',
   'course.terminal.back': '{home}에 돌아가기',
+  'terminal.rewound': '클러스터와 파일을 되돌렸고 새 셸이 열렸습니다.',
 } as const;

@@ -77,7 +77,7 @@
         class:reached={index <= reached}
         class:read={index === at}
       ></i>{/each}
-    <span class="muted rigid">{Math.min(at + 1, record.steps)}/{record.steps}</span>
+    <span class="muted rigid" hidden={settings.phone}>{Math.min(at + 1, record.steps)}/{record.steps}</span>
   </div>
 </header>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -4,6 +4,7 @@ import { Terminal } from '@xterm/xterm';
 import { tick } from 'svelte';
 import { inThePresent } from '../../actions/branches';
 import { currentBranch, PREPARED } from '../../state/currentBranch.svelte';
+import { exercise } from '../../state/exercise.svelte';
 import { keepValue, keptValue } from '../../model/kept';
 import type { PageSocket } from '../../model/socket';
 import { backend } from '../../backends/current';
@@ -305,7 +306,7 @@ export class Shell {
 
   /** Says that a new session has begun: once until the next command. */
   private announceMove(): void {
-    if (!this.moved) this.screen.note(t('terminal.moved'), true);
+    if (!this.moved) this.screen.note(t(exercise.moving ? 'terminal.rewound' : 'terminal.moved'), true);
     [this.moved, this.machine, this.firstMachine] = [true, '', ''];
   }
 

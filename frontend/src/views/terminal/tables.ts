@@ -6,7 +6,7 @@ const INDENT = '  ';
 const NARROW = 60;
 /** A larger table would scroll out of sight, so its rows wrap instead. */
 const MOST_BANDED_ROWS = 6;
-const MOST_BANDS = 3;
+const MOST_BANDS = 4;
 const TABLE = /^NAME(?:SPACE)?(?: {3,}[A-Z][-A-Z()/]*(?: [A-Z]+)?)+\n(?:[ -~]+\n)+/gm;
 const CELL = /^ +|\S+(?: {1,2}\S+)* */g;
 const isRow = (line: string) => /^[ -~]*$/.test(line) && line.trim().split(/ {3,}/).length > 2;
