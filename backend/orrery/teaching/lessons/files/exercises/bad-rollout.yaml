@@ -22,7 +22,8 @@ task:
     `http://${{ saved.app }}` 주소로 보내는 요청은 모두 500 오류를 받습니다.
 
 
-    바로 전에 실행되던 버전을 레플리카 두 개로 되돌리세요. 그보다 오래된 버전에는 방문자에게 필요한 기능이 없습니다. `visitor` Pod는 그대로 두세요.
+    바로 전에 실행되던 버전을 레플리카 두 개로 되돌리세요. 그보다 오래된 버전에는 고객에게 필요한 기능이 없습니다.
+    `visitor` Pod는 그대로 두세요.
 start:
   cluster: small
   do:
@@ -181,8 +182,8 @@ within: 45s
 debrief:
   en: >-
     Without a readiness probe, a Pod is ready as soon as its container starts, so the Deployment replaced every good Pod
-    with a broken one. It kept the old ReplicaSet with zero replicas, and a rollback just scales it back up. With a
-    probe, the rollout would have stopped at the first new Pod.
+    with a broken one. The old ReplicaSet was kept at zero replicas, and a rollback just scales that ReplicaSet back up.
+    With a probe, the rollout would have stopped at the first new Pod.
   ko: >-
     준비성 프로브가 없으면 컨테이너가 실행되자마자 Pod가 Ready 상태가 되므로, Deployment는 정상 Pod를 모두 고장 난 Pod로 교체했습니다. 이전
     ReplicaSet은 레플리카 0개로 남아 있고, 되돌리기는 그것을 다시 늘리는 일입니다. 프로브가 있었다면 롤아웃은 첫 번째 새 Pod에서 멈췄을 것입니다.

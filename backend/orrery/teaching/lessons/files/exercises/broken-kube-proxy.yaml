@@ -8,8 +8,8 @@ vary: {app: [shop, blog, wiki, forum], file: [configuration.conf, config.yaml, k
 variants: {fault: [flag, selector]}
 task:
   en: >-
-    Since the Pods of the Deployment `${{ saved.app }}` were replaced, the Pod `visitor` has had no response from the
-    Service `${{ saved.app }}`. The new Pods are ready. Other teams report that new Services do not work either.
+    Ever since the Pods of the Deployment `${{ saved.app }}` were replaced, the Pod `visitor` has had no response from
+    the Service `${{ saved.app }}`. The new Pods are ready. Other teams report that new Services do not work either.
 
 
     Make Services work again on every node. Leave `visitor` as it is.

@@ -107,7 +107,7 @@ worked:
     run: kubectl -n kube-system logs kube-scheduler-cp-1 --tail=5; ls /etc/kubernetes
   - when: saved.mistake == 'file'
     say:
-      en: It is a static Pod, so correct `--kubeconfig` in its manifest on `cp-1`.
+      en: The scheduler is a static Pod, so correct `--kubeconfig` in its manifest on `cp-1`.
       ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 `--kubeconfig` 값을 수정합니다.
     run: sed -i 's/kube-scheduler.conf/scheduler.conf/' /etc/kubernetes/manifests/kube-scheduler.yaml
   - when: saved.mistake == 'image'
@@ -117,7 +117,7 @@ worked:
     run: "grep image: /etc/kubernetes/manifests/*"
   - when: saved.mistake == 'image'
     say:
-      en: It is a static Pod, so correct the tag in its manifest on `cp-1`.
+      en: The scheduler is a static Pod, so correct the tag in its manifest on `cp-1`.
       ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 태그를 수정합니다.
     run: sed -i 's/kube-scheduler:1/kube-scheduler:v1/' /etc/kubernetes/manifests/kube-scheduler.yaml
   - when: saved.mistake == 'command'
@@ -127,7 +127,7 @@ worked:
     run: kubectl -n kube-system describe pod kube-scheduler-cp-1 | tail
   - when: saved.mistake == 'command'
     say:
-      en: It is a static Pod, so correct the command in its manifest on `cp-1`.
+      en: The scheduler is a static Pod, so correct the command in its manifest on `cp-1`.
       ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트에서 명령을 수정합니다.
     run: sed -i 's/- kube-schedule$/- kube-scheduler/' /etc/kubernetes/manifests/kube-scheduler.yaml
   - when: saved.mistake == 'cpu'
@@ -137,7 +137,7 @@ worked:
     run: kubectl -n kube-system describe pod kube-scheduler-cp-1 | grep -i cpu
   - when: saved.mistake == 'cpu'
     say:
-      en: It is a static Pod, so change its manifest on `cp-1`. A tenth of a CPU is written `100m`.
+      en: The scheduler is a static Pod, so change its manifest on `cp-1`. A tenth of a CPU is written `100m`.
       ko: 스태틱 Pod이므로 `cp-1`에 있는 매니페스트를 수정합니다. CPU 0.1개는 `100m`으로 씁니다.
     run: "sed -i 's/cpu: 100$/cpu: 100m/' /etc/kubernetes/manifests/kube-scheduler.yaml"
   - when: saved.mistake == 'port'

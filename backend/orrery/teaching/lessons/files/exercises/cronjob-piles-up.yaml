@@ -1,7 +1,7 @@
 format: exercise/1
 id: cronjob-piles-up
 title:
-  en: A CronJob that piles up
+  en: A CronJob whose runs pile up
   ko: 쌓여 가는 CronJob
 topic: workloads
 level: 2

@@ -9,7 +9,7 @@ minutes: 12
 vary: {app: [shop, blog, wiki], fault: [corefile, policy]}
 task:
   en: >-
-    Since a change this morning, the Pod `visitor` has been unable to reach `http://${{ saved.app }}`, although the
+    Ever since a change this morning, the Pod `visitor` has been unable to reach `http://${{ saved.app }}`, although the
     Service's IP address still works. Find the cause and fix it for all Pods with the label `role=client`.
 
 

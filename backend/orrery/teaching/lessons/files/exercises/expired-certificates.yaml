@@ -81,7 +81,9 @@ hints:
       en: "`kubeadm certs renew all` writes new certificates. The running components still have the old ones in memory."
       ko: "`kubeadm certs renew all` 명령은 새 인증서를 파일에 씁니다. 실행 중인 컴포넌트는 여전히 예전 인증서를 메모리에 갖고 있습니다."
   - text:
-      en: "Restart all four static Pods: move the files out of `/etc/kubernetes/manifests`, wait until `crictl ps` no longer shows them, and move them back."
+      en: >-
+        Restart all four static Pods: move the files out of `/etc/kubernetes/manifests`, wait until `crictl ps` no
+        longer shows the containers, then move the files back.
       ko: >-
         스태틱 Pod 네 개를 모두 재시작하세요. `/etc/kubernetes/manifests` 디렉터리의 파일을 다른 곳으로 옮기고, `crictl
         ps` 결과에서 사라지면 되돌려 놓습니다.

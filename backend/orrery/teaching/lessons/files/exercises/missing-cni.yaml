@@ -10,8 +10,8 @@ variants: {fault: [deleted, leftover]}
 task:
   en: >-
     The Deployment `${{ saved.app }}` must run on `${{ saved.node }}`, because it needs a device attached to that node.
-    Since a clean-up script ran there, the new Pod has failed to start, and the Pod `visitor` has had no response from
-    the Service `${{ saved.app }}`.
+    Ever since a clean-up script ran there, the new Pod has failed to start, and the Pod `visitor` has had no response
+    from the Service `${{ saved.app }}`.
 
 
     Repair the node (`ssh ${{ saved.node }}`). The Pod must stay on that node and have its own IP address, so

@@ -105,16 +105,16 @@ hints:
 worked:
   - say:
       en: >-
-        The resolver has three search domains and `ndots:5`. `info.cern.ch` has only two dots, so it is first tried with
-        each domain.
+        The resolver has three search domains and `ndots:5`. The name `info.cern.ch` has only two dots, so it is first
+        tried with each domain.
       ko: >-
         리졸버에 검색 도메인 세 개와 `ndots:5` 설정이 있습니다. `info.cern.ch`에는 점이 두 개뿐이라 도메인을 하나씩
         붙여서 먼저 조회합니다.
     run: kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf
   - say:
       en: >-
-        Set `ndots` to 2 in the Pod template. Names with two dots are then tried as written first, and short names still
-        use the search domains.
+        Set `ndots` to 2 in the Pod template. A name with two dots is now looked up directly first, while short names
+        still use the search domains.
       ko: >-
         Pod 템플릿에서 `ndots` 값을 2로 낮춥니다. 점이 두 개 이상인 이름은 그대로 먼저 조회하고, 짧은 이름에는 여전히
         검색 도메인을 붙입니다.

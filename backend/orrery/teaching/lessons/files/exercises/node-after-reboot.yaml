@@ -14,10 +14,13 @@ task:
 
     Log in with `ssh ${{ saved.node }}` and bring it back. More updates are coming, so the node must also recover from
     the next reboot without manual help.
-  ko: |-
-    `${{ saved.node }}` 노드는 몇 달 동안 문제없이 동작했습니다. 오늘 밤 커널 업데이트로 재부팅한 뒤부터 NotReady 상태입니다.
+  ko: >-
+    `${{ saved.node }}` 노드는 몇 달 동안 문제없이 동작했습니다. 어젯밤 커널 업데이트로 재부팅한 뒤부터 NotReady
+    상태입니다.
 
-    `ssh ${{ saved.node }}` 명령으로 접속해 노드를 복구하세요. 업데이트는 앞으로도 있습니다. 다음 재부팅 뒤에는 아무도 손대지 않아도 Pod가 다시 실행되어야 합니다.
+
+    `ssh ${{ saved.node }}` 명령으로 접속해 노드를 복구하세요. 업데이트는 앞으로도 있습니다. 다음 재부팅 뒤에는 아무도
+    손대지 않아도 Pod가 다시 실행되어야 합니다.
 start: {cluster: small}
 problem:
   - host: ${{ saved.node }}
@@ -56,14 +59,14 @@ hints:
   - when: "!nodes[saved.node].ready"
     text:
       en: >-
-        Start the kubelet. If it exits again, `journalctl -u kubelet -n 10` shows why. `swapon --show` and `swapoff -a`
-        will help.
+        Start the kubelet. If it exits, `journalctl -u kubelet -n 10` shows why. `swapon --show` and `swapoff -a` will
+        help.
       ko: kubelet을 시작해 보세요. 다시 종료된다면 `journalctl -u kubelet -n 10`에 이유가 나옵니다. `swapon --show`와 `swapoff -a`가 도움이 됩니다.
   - when: nodes[saved.node].ready
     text:
       en: >-
-        `systemctl start` and `swapoff` last only until the next boot. What controls which services start at boot, and
-        whether swap is turned on?
+        `systemctl start` and `swapoff` last only until the next boot. How does the machine decide at boot which
+        services to start and whether to turn on swap?
       ko: "`systemctl start`와 `swapoff`의 효과는 다음 부팅 전까지만 유지됩니다. 부팅할 때 어떤 서비스를 시작하고 어떤 스왑을 켤지는 무엇이 정할까요?"
   - text:
       en: Run `systemctl enable kubelet` and remove the swap line from `/etc/fstab`.
@@ -80,7 +83,7 @@ worked:
         뜻입니다.
     run: systemctl status kubelet
   - say:
-      en: Enable and start it. It exits again, and its journal says that it cannot run with swap enabled.
+      en: Enable and start the kubelet. It exits immediately, and its journal says that it cannot run with swap enabled.
       ko: 유닛을 활성화하고 시작합니다. kubelet은 다시 종료되고, 저널에 스왑이 켜져 있으면 실행할 수 없다고 나옵니다.
     run: systemctl enable --now kubelet; sleep 3; journalctl -u kubelet -n 5
   - say:
@@ -112,6 +115,6 @@ debrief:
     added to /etc/fstab. systemd starts only enabled units, and by default the kubelet refuses to start while swap is
     on. Fixing the running system is only half the job; you also have to fix the files that are read at boot.
   ko: >-
-    예전에 한 두 가지 변경이 부팅 전까지는 드러나지 않았습니다. kubelet 유닛이 비활성화되어 있었고, /etc/fstab에 스왑 줄이 있었습니다.
-    systemd는 활성화된 유닛만 시작하고, kubelet은 기본 설정에서 스왑이 켜져 있으면 시작하지 않습니다.
-    실행 중인 시스템뿐 아니라 다음 부팅 때 읽는 파일까지 수정해야 복구가 끝납니다.
+    예전의 변경 두 가지가 부팅 전까지는 드러나지 않았습니다. kubelet 유닛이 비활성화되어 있었고, /etc/fstab에 스왑 줄이
+    있었습니다. systemd는 활성화된 유닛만 시작하고, kubelet은 기본 설정에서 스왑이 켜져 있으면 시작하지 않습니다. 실행
+    중인 시스템뿐 아니라 다음 부팅 때 읽는 파일까지 수정해야 복구가 끝납니다.

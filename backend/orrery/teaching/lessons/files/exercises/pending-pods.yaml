@@ -115,7 +115,7 @@ hints:
       ko: 그 이유 중 하나만 `${{ saved.node }}` 노드에 대한 것입니다. `kubectl describe node` 출력의 레이블, 테인트, CPU를 Pod가 요구하는 것과 비교하세요.
   - when: saved.fault == 'taint'
     text:
-      en: A toleration must match the taint's value too. Change it to `storage` in the Deployment.
+      en: A toleration must match the taint's value too. Change the toleration's value to `storage` in the Deployment.
       ko: 톨러레이션은 테인트의 값까지 일치해야 합니다. Deployment에서 값을 `storage`로 바꾸세요.
   - when: saved.fault == 'selector'
     text:

@@ -104,7 +104,9 @@ worked:
       ko: 클러스터의 데이터는 이제 이 디스크에만 있습니다. 무엇이든 바꾸기 전에 디렉터리를 복사해 둡니다.
     run: cp -r /var/lib/etcd /var/lib/etcd-backup
   - say:
-      en: Add `--force-new-cluster` to etcd's command. etcd restarts as a single-member cluster and keeps its data.
+      en: >-
+        Add `--force-new-cluster` to the etcd command line. This restarts etcd as a single-member cluster with its
+        existing data.
       ko: >-
         etcd의 명령에 `--force-new-cluster` 플래그를 추가합니다. etcd가 데이터를 유지한 채 유일한 멤버로 다시
         시작됩니다.

@@ -171,6 +171,7 @@ debrief:
     empty volume. An administrator makes the old volume available again by removing `claimRef`. With `Delete`, the usual
     policy, the file would have been lost.
   ko: >-
-    반환 정책이 `Retain`이면 클레임이 삭제되어도 볼륨과 데이터는 남습니다. 볼륨은 Released 상태가 되고, 남의 데이터를 우연히 받는 일이 없도록 이전 클레임의
-    uid를 간직합니다. 그래서 같은 이름으로 클레임을 만들어도 새로운 빈 볼륨을 받습니다. 관리자가 `claimRef` 필드를 지워야 다시 쓸 수 있습니다. 흔히 쓰는
-    `Delete` 정책이었다면 파일은 사라졌을 것입니다.
+    반환 정책이 `Retain`이면 클레임이 삭제되어도 볼륨과 데이터는 남습니다. 볼륨은 Released 상태가 되고, 남의 데이터를
+    우연히 받는 일이 없도록 이전 클레임의 UID를 유지합니다. 그래서 같은 이름으로 클레임을 만들어도 새로운 빈 볼륨을
+    받습니다. 관리자가 `claimRef` 필드를 지워야 다시 쓸 수 있습니다. 흔히 쓰는 `Delete` 정책이었다면 파일은 사라졌을
+    것입니다.

@@ -154,22 +154,20 @@ hints:
         The readiness probe runs `true`, which succeeds before the program is listening. Replace `exec` with an
         `httpGet` on port 8080.
       ko: >-
-        readiness 프로브가 실행하는 `true` 명령은 프로그램이 요청을 받기 전에도 성공합니다. `exec` 대신 8080번 포트에
-        대한 `httpGet`을 쓰세요.
+        준비성 프로브가 실행하는 `true` 명령은 프로그램이 요청을 받기 전에도 성공합니다. `exec` 대신 8080번 포트에 대한
+        `httpGet`을 쓰세요.
 worked:
   - when: saved.fault == 'missing'
     say:
       en: >-
         The container has no readiness probe and no `preStop` hook, so requests are lost both when a Pod starts and when
         it stops.
-      ko: >-
-        컨테이너에 readiness 프로브도 `preStop` 훅도 없습니다. 그래서 Pod가 시작할 때와 종료할 때 모두 요청이
-        실패합니다.
+      ko: 컨테이너에 준비성 프로브도 `preStop` 훅도 없습니다. 그래서 Pod가 시작할 때와 종료할 때 모두 요청이 실패합니다.
     run: kubectl get deployment ${{ saved.app }} -o yaml
   - when: saved.fault == 'missing'
     say:
       en: With a readiness probe, a new Pod receives no requests until its program is listening.
-      ko: readiness 프로브가 있으면 새 Pod는 프로그램이 준비된 뒤에만 요청을 받습니다.
+      ko: 준비성 프로브가 있으면 새 Pod는 프로그램이 준비된 뒤에만 요청을 받습니다.
     run: >-
       kubectl patch deployment ${{ saved.app }} -p
       '{"spec":{"template":{"spec":{"containers":[{"name":"${{ saved.app }}",
@@ -188,7 +186,7 @@ worked:
         A `preStop` pause protects the old Pods. But the readiness probe only runs `true`, so a new Pod is marked ready
         before its program is listening.
       ko: >-
-        이전 Pod는 `preStop` 대기로 보호됩니다. 하지만 readiness 프로브가 `true` 명령만 실행하므로 새 Pod는 프로그램이
+        이전 Pod는 `preStop` 대기로 보호됩니다. 하지만 준비성 프로브가 `true` 명령만 실행하므로 새 Pod는 프로그램이
         준비되기 전에 Ready 상태가 됩니다.
     run: kubectl get deployment ${{ saved.app }} -o yaml
   - when: saved.fault == 'probe'
@@ -238,5 +236,5 @@ debrief:
     controller to find out. A readiness probe closes the first window, and a `preStop` pause closes the second.
   ko: >-
     요청이 실패하는 틈은 두 군데입니다. 포트를 검사하는 프로브가 없으면 새 Pod는 프로그램이 요청을 받기도 전에
-    엔드포인트가 됩니다. 또 Pod를 삭제하면 그 소식이 Ingress 컨트롤러에 닿기 전에 kubelet이 컨테이너를 멈춥니다. 둘
-    사이에는 정해진 순서가 없습니다. 첫 번째 틈은 readiness 프로브로, 두 번째 틈은 `preStop` 대기로 막습니다.
+    엔드포인트가 됩니다. 또 Pod를 삭제하면 Ingress 컨트롤러가 이를 알기 전에 kubelet이 컨테이너를 멈춥니다. 둘 사이에는
+    정해진 순서가 없습니다. 첫 번째 틈은 준비성 프로브로, 두 번째 틈은 `preStop` 대기로 막습니다.

@@ -98,7 +98,8 @@ worked:
     run: kubectl run ${{ saved.app }} --image=nginx:1.27
   - when: saved.fault == 'config'
     say:
-      en: Look at the Pod's status. `CreateContainerConfigError` means that something its container needs is missing.
+      en: >-
+        Look at the Pod's status. `CreateContainerConfigError` means that the container needs something that is missing.
       ko: Pod의 상태를 확인합니다. `CreateContainerConfigError`는 컨테이너에 필요한 설정이 없다는 뜻입니다.
     run: kubectl get pods
   - when: saved.fault == 'config'

@@ -109,7 +109,7 @@ hints:
       ko: "`kubectl get pods -o wide` 출력을 보세요. 종료 중인 Pod가 실제로 멈췄다는 것은 누가 확인해 주어야 하나요?"
   - text:
       en: >-
-        A StatefulSet never has two Pods with the same name. It waits until the old object is gone, and the dead kubelet
+        A StatefulSet never has two Pods with the same name. It waits until the old object is gone, but the dead kubelet
         will never confirm that the Pod has stopped. You know something the cluster does not: the machine is off.
       ko: >-
         StatefulSet은 같은 이름의 Pod를 둘 두지 않습니다. 이전 오브젝트가 사라지기를 기다리는데, 죽은 kubelet은 끝내 보고하지 못합니다. 머신이 꺼졌다는

@@ -107,7 +107,7 @@ within: 30s
 debrief:
   en: >-
     The kubelet watches its staticPodPath and runs what it finds there, without involving the scheduler or any
-    controller. What kubectl shows is only a mirror Pod: if you delete it, the container keeps running, and the kubelet
+    controller. kubectl shows only a mirror Pod: if you delete it, the container keeps running, and the kubelet
     recreates the mirror. This is how kubeadm starts etcd and the API server before the API is available.
   ko: >-
     kubelet은 staticPodPath를 지켜보다가 그 안의 Pod를 스케줄러나 컨트롤러 없이 실행합니다. kubectl에 보이는 것은 미러 Pod일 뿐이어서,
