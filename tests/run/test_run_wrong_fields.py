@@ -118,7 +118,7 @@ MISTAKES = [
     Mistake(pod("tag", "image: 'nginx:1.999'"), f"{FIRST}.image=nginx:1.999", "the registry does not have"),
     Mistake(pod("repository", "image: ngnix"), f"{FIRST}.image=ngnix", "repository that does not exist"),
     Mistake(pod("capital", "image: Nginx"), f"{FIRST}.image=Nginx", "must be lowercase"),
-    Mistake(pod("never", "image: redis, imagePullPolicy: Never"), f"{FIRST}.imagePullPolicy=Never", "never pull redis"),
+    Mistake(pod("never", "image: redis, imagePullPolicy: Never"), f"{FIRST}.imagePullPolicy=Never", "to pull redis"),
     Mistake(pod("map", "envFrom: [{configMapRef: {name: no1, optional: true}}, {configMapRef: {name: colors}}]"),
             f"{FIRST}.envFrom[1].configMapRef.name=colors", "does not exist (found: colours"),
     Mistake(pod("key", "env: [{name: P, valueFrom: {secretKeyRef: {name: login, key: pass}}}]"),

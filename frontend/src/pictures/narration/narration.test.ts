@@ -120,7 +120,7 @@ it('says that a leader has exited because it lost its Lease', () => {
   const id = 'cp-1/kube-scheduler';
   const exited = { ...process(id, 'crashed'), leader: false, blocked: words('Its API server cannot answer.') };
   tell(200, { records: [exited as AnyRecord], marks: [mark(12, 'component-crash', id, { reason: 'exited' })] });
-  expect(narration()).toMatch(/could not renew its Lease, and has exited\. Its API server cannot answer\.$/);
+  expect(narration()).toMatch(/could not renew its Lease and has exited\. Its API server cannot answer\.$/);
 });
 
 it('reports a lost message at once, not as received', () => {

@@ -20,7 +20,7 @@ beforeEach(() => void (settings.language = 'en'));
 
 it.each([
   ['abcde', {}, ''],
-  ['hangs', {}, 'hang-container'],
+  ['hung', {}, 'hang-container'],
   ['leaks memory', {}, 'leak-memory'],
   ['no owner', { owner: null }, ''],
   ['Pending', { phase: 'Pending', status: 'Pending', actual: 'stopped', lost: true }, ''],
