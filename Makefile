@@ -26,25 +26,25 @@ export PYTHONDONTWRITEBYTECODE :=
 help: ## list these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-run: $(VENV)/run.stamp ## install what is needed, start the server with the demo shop, open it in a browser (ARGS="--port 8001")
+run: $(VENV)/run.stamp ## install dependencies, start the server with the demo shop, and open it in a browser (ARGS="--port 8001")
 	$(BIN)/orrery serve --open --demo $(ARGS)
 
-test: setup ## the unit tests, and the main job end to end (TESTS=tests/raft for one folder)
+test: setup ## run the unit tests and one end-to-end test of the main workflow (TESTS=tests/raft for one folder)
 	$(PYTEST) -m "not (integration or long)" $(TESTS) $(ARGS)
 
-test-integration: setup browser pythons kubectl ## the tests with browsers, real clients, the site and whole clusters
+test-integration: setup browser pythons kubectl ## run the tests that use browsers, real clients, the site or whole clusters
 	$(PYTEST) -m "integration and not long" $(TESTS) $(ARGS)
 
 # Long tests are too uneven to be dealt out by file.
-test-long: setup browser pythons kubectl ## the sweeps over all content (SHARE=3 for one share)
+test-long: setup browser pythons kubectl ## run the long tests, which cover all content (SHARE=3 for one share)
 	$(PYTEST) --dist worksteal -m long $(if $(SHARE),--share $(SHARE)) $(TESTS) $(ARGS)
 
-test-share: ## the share of the long tests that tests/share.txt names, as CI runs it
+test-share: ## run the share of the long tests named in tests/share.txt, as CI does
 	$(MAKE) --no-print-directory test-long SHARE=$$(cat tests/share.txt)
 
 setup: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## set up for development
 
-check: check-python check-frontend ## format, lint, layers and types, Python and TypeScript
+check: check-python check-frontend ## check formatting, lint, layers and types in Python and TypeScript
 
 check-python: $(VENV)/dev.stamp
 	$(BIN)/ruff check .
@@ -54,52 +54,52 @@ check-python: $(VENV)/dev.stamp
 check-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json
 	$(NPM) run check
 
-pythons: $(VENV)/dev.stamp ## an environment for each other Python that is installed, so that tests can compare digests
+pythons: $(VENV)/dev.stamp ## create an environment for every other installed Python, so that tests can compare digests
 	@$(PY) tests/support/pythons.py
 
 kubectl: $(VENV)/dev.stamp
 	@$(PY) tests/support/real_tools.py
 
-test-python: pythons kubectl ## both tiers without the browser (TESTS=tests/raft for one folder)
+test-python: pythons kubectl ## run the unit and integration tests that need no browser (TESTS=tests/raft for one folder)
 	$(PYTEST) -m "not (long or vitest)" --ignore=tests/browser $(TESTS) $(ARGS)
 
-clients: $(VENV)/dev.stamp ## real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for some)
+clients: $(VENV)/dev.stamp ## test real kubectl 1.32 and 1.37, helm and Python clients against a cluster (FILES="2- 8-" for a subset)
 	$(PY) tests/clients/commands.py $(FILES)
 	$(BIN)/pytest -q -m clients tests/clients
 
-test-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## vitest
+test-frontend: $(VENV)/dev.stamp frontend/node_modules/.package-lock.json ## run the page's unit tests with vitest
 	$(NPM) run test
 
-test-browser: browser kubectl ## the page in a real Chromium (ARGS=--screenshots keeps pictures in artifacts/)
+test-browser: browser kubectl ## test the page in a real Chromium (ARGS=--screenshots saves screenshots in artifacts/)
 	$(PYTEST) -m "not long" tests/browser $(ARGS)
 
 fix: setup ## fix what ruff and Prettier can fix
 	$(BIN)/ruff check --fix .
 	$(NPM) run format
 
-types: setup ## TypeScript types of the records, and the table of routes
+types: setup ## generate the TypeScript record types and the route table
 	mkdir -p build
 	$(PY) -m orrery.records.schema > build/records.schema.json
 	$(NPM) run types
 	$(PY) -m orrery.server.web.routes > frontend/src/generated/routes.ts
 
-bench: setup ## measure, as ratios side by side
+bench: setup ## run the side-by-side benchmarks
 	$(BIN)/orrery bench
 	$(NPM) run bench
 
-bench-release: $(VENV)/dev.stamp ## run the first release and today's code in turns, and compare (ARGS="cluster api" for some)
+bench-release: $(VENV)/dev.stamp ## compare the speed of the current code with the first release (ARGS="cluster api" for a subset)
 	$(PY) tests/compat/release_speed.py $(ARGS)
 
-bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a static site (ARGS="--soak 30" watches its memory for long)
+bench-browser: $(VENV)/dev.stamp browser ## measure the page, lessons and a static site (ARGS="--soak 30" monitors memory for 30 minutes)
 	$(BIN)/orrery bench --only browser $(ARGS)
 	$(BIN)/orrery bench --only clicks $(ARGS)
 	$(BIN)/orrery bench --only lessons $(ARGS)
 	$(BIN)/orrery bench --only site $(ARGS)
 
-bench-scheduler: $(VENV)/dev.stamp ## kube-scheduler's own workloads (ARGS="--check" fails if they are slower than required)
+bench-scheduler: $(VENV)/dev.stamp ## run kube-scheduler's own benchmark workloads (ARGS="--check" fails if they are slower than required)
 	$(BIN)/orrery bench scheduler $(ARGS)
 
-chaos: $(VENV)/dev.stamp ## many test runs of single components and whole clusters with random faults (SEEDS=20000)
+chaos: $(VENV)/dev.stamp ## test individual components and whole clusters under random faults (SEEDS=20000)
 	$(BIN)/orrery chaos --profile raft --seeds $(or $(SEEDS),20000) $(ARGS)
 	$(BIN)/orrery chaos --profile etcd --seeds $$(( $(or $(SEEDS),20000) / 20 + 1 )) $(ARGS)
 	$(BIN)/orrery chaos --profile scheduler --seeds $(or $(SEEDS),20000) $(ARGS)
@@ -116,19 +116,19 @@ mutants-random: $(VENV)/dev.stamp ## count how many of 100 random bugs the tests
 equivalence: $(VENV)/dev.stamp ## compare the scheduler's fast decisions with simple ones (CLUSTERS=10000)
 	PYTHONPATH=backend $(PY) tests/scheduler/equivalence.py $(or $(CLUSTERS),10000)
 
-atlas: $(VENV)/dev.stamp ## play every entry of the atlas and count them (ARGS=--paced: at the page's pace, with durations)
+atlas: $(VENV)/dev.stamp ## play every atlas entry and count how many pass (ARGS=--paced: at the page's pace, with durations)
 	$(BIN)/orrery atlas $(ARGS)
 
 frames: $(VENV)/dev.stamp browser ## save and measure the frame of every step of every scene (ARGS="etcd ipvs --blind")
 	$(PY) tests/browser/scene_frames.py $(ARGS)
 
-film: $(VENV)/dev.stamp browser ## film the steps of lessons and scenes, and write strips (ARGS="lecture --steps 8 10")
+film: $(VENV)/dev.stamp browser ## film the steps of lessons and scenes, and save a strip of frames for each (ARGS="lecture --steps 8 10")
 	$(PY) tests/browser/step_films.py $(ARGS)
 
-docs: $(VENV)/dev.stamp ## write the generated pages of the manual: the scenes, the keys of the configuration
+docs: $(VENV)/dev.stamp ## generate the manual's scene list and configuration reference
 	$(PY) tests/repository/generated_pages.py
 
-pictures: $(VENV)/dev.stamp browser ## make the pictures of the README and the tour
+pictures: $(VENV)/dev.stamp browser ## generate the pictures for the README and the tour
 	$(PY) tests/browser/manual_pictures.py
 
 lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
@@ -142,7 +142,7 @@ lock: $(VENV)/dev.stamp ## update all locked dependencies, Python and npm
 	$(MAKE) --no-print-directory wheels
 
 # yattag has no wheel at all, and needs no compiler.
-wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform and Python that the README names
+wheels: $(VENV)/dev.stamp ## check that the locked packages have wheels for every platform and Python listed in the README
 	$(BIN)/pip install --quiet uv
 	for platform in x86_64-manylinux_2_28 aarch64-manylinux_2_28 x86_64-apple-darwin aarch64-apple-darwin; do \
 	    for version in 3.11 3.12 3.13 3.14; do echo "$$platform, Python $$version"; for lock in run dev; do \
@@ -156,19 +156,19 @@ lowest: $(VENV)/dev.stamp ## start the server with the lowest versions that pypr
 	$(BIN)/uv pip install --quiet --python build/lowest --resolution lowest-direct --only-binary :all: -r pyproject.toml
 	PYTHONPATH=backend:tests/support build/lowest/bin/python tests/compat/lowest_versions.py $(PY)
 
-browser: $(VENV)/dev.stamp ## download a Chromium for the tests, unless one is installed
+browser: $(VENV)/dev.stamp ## download Chromium for the tests, unless it is installed
 	@for b in chromium-headless-shell chromium chromium-browser google-chrome google-chrome-stable; do \
 	    command -v $$b >/dev/null && exit 0; done; $(BIN)/playwright install chromium
 
-clean: ## forget everything that was built or installed here
+clean: ## delete everything that was built or installed here
 	rm -rf $(VENV) build dist artifacts static/build frontend/node_modules backend/orrery/machinery/data
 	find . -name __pycache__ -type d -prune -exec rm -rf {} +
 
 # ---- set-up ----------------------------------------------------------------------------------------------------------
 
 $(PY):
-	@[ -n "$(PYTHON)" ] || { echo "Orrery needs Python 3.11 to 3.14 with its 'venv' and found none: install one (on Debian or Ubuntu 'sudo apt-get install python3-venv'), or name it with 'make PYTHON=/path/to/python3 ...'." >&2; exit 1; }
-	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv': on Debian or Ubuntu run 'sudo apt-get install python3-venv', then make again." >&2; exit 1; }
+	@[ -n "$(PYTHON)" ] || { echo "Orrery needs Python 3.11 to 3.14 with the 'venv' module, but none was found: install one (on Debian or Ubuntu 'sudo apt-get install python3-venv'), or specify it with 'make PYTHON=/path/to/python3 ...'." >&2; exit 1; }
+	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "This Python has no 'venv' module: on Debian or Ubuntu run 'sudo apt-get install python3-venv', then run make again." >&2; exit 1; }
 	$(PYTHON) -m venv $(VENV)
 
 # An environment that an earlier release has made has the same files under the distribution name "orrery".
@@ -180,14 +180,14 @@ REMOVE_OLD_NAME = $(if $(wildcard $(VENV)/lib/*/site-packages/orrery-[0-9]*.dist
 $(VENV)/run.stamp: $(PY) requirements/run.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
 	@[ -e $(VENV)/dev.stamp ] || $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements/run.txt
-	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; making the browser bundle takes about half a minute, once."; $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --editable .; }
+	@[ -e $(VENV)/dev.stamp ] || { echo "Installing Orrery; building the browser bundle takes about half a minute the first time."; $(BIN)/pip install --quiet --disable-pip-version-check --no-deps --editable .; }
 	@[ ! -e $(VENV)/dev.stamp ] || $(MAKE) --no-print-directory $(VENV)/dev.stamp
 	@touch $@
 
 # Developing has the build's requirements at hand (Node too), so that the build needs no environment of its own.
 $(VENV)/dev.stamp: $(PY) requirements/dev.txt $(PACKAGE) $(FRONTEND)
 	@$(REMOVE_OLD_NAME)
-	@echo "Installing Orrery and what its tests need; this takes about two minutes, once."
+	@echo "Installing Orrery and its test dependencies; this takes about two minutes the first time."
 	$(BIN)/pip install --quiet --disable-pip-version-check --no-compile --no-deps --require-hashes -r requirements/dev.txt
 	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation --editable .
 	@touch $@

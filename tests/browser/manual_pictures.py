@@ -1,21 +1,26 @@
 """Makes the pictures of the README and of the manual from the running product: `make pictures`."""
 
+import base64
 import sys
 import tempfile
+from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from PIL import Image
 from playwright.sync_api import Browser, Page
 from scene_frames import ROOT, LiveServer, open_page, present, teach
-from step_films import FRAME_S, film, picture_of
+from step_films import browser_program
 
 from orrery.bench.chromium import chromium
+from orrery.cli.clips.camera import Camera, open_camera
+from orrery.cli.clips.encoding import FORMATS, check_ffmpeg, encode
 
 FOLDER = ROOT / "docs" / "pictures"
 # The file's name, with the scene and the number of its step; -1: the last.
 FRAMES = {"applications": ("network-policy", -1), "present": ("two-writers", 3)}
-SPEED = 2
+SPEED, FPS, LONGEST_S = 2, 10, 90
+CART_HOST = "[...document.querySelectorAll('[data-host]')].find((host) => host.innerText.includes('cart')).dataset.host"
+NARRATION = "document.querySelector('[data-testid=narration]').innerText"
 
 
 def save(page: Page, name: str) -> None:
@@ -78,37 +83,49 @@ def save_question(page: Page, server: LiveServer) -> None:
             return save(page, "question")
 
 
-def save_crash(browser: Browser, state: Path) -> None:
-    """The README's animation: a worker of the shop crashes. It plays SPEED times as fast as the page."""
-    with closing(LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")) as server:
-        page = open_page(browser)
-        page.emulate_media(reduced_motion="no-preference")
-        page.goto(f"{server.address}/?lang=en&theme=dark")
-        page.mouse.move(0, 0)
-        host = page.locator("[data-host]", has_text="cart").get_attribute("data-host")
-        page.wait_for_timeout(3000)
+def crash_frames(camera: Camera, server: LiveServer) -> Iterator[bytes]:
+    """One of the shop's workers crashes. The run's clock and the page's move together, at SPEED times the real rate."""
+    received = {-1}
 
-        def crash() -> None:
-            page.wait_for_timeout(4000)
-            server.post("/api/fault", {"fault": "crash-host", "host": host})
-            page.get_by_test_id("narration").get_by_text("was down").wait_for()
-            page.wait_for_timeout(5000)
+    def on_frame(event) -> None:
+        data, is_text = event["response"]["payloadData"], event["response"]["opcode"] == 1
+        received.add(frame_in(data if is_text else base64.b64decode(data)).get("seq", -1))
 
-        frames = [picture_of(frame) for frame in film(page, crash, format="png")[:: 2 * SPEED]]
-        page.close()
-    sample = Image.new("RGB", (frames[0].width, frames[0].height * 3))
-    for at, frame in enumerate((frames[0], frames[len(frames) // 2], frames[-1])):
-        sample.paste(frame, (0, at * frame.height))
-    palette = sample.quantize(96, Image.Quantize.FASTOCTREE)
-    first, *others = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames)
-    lengths_ms = [*[round(2000 * FRAME_S)] * len(others), 4000]
-    first.save(FOLDER / "crash.gif", save_all=True, append_images=others, duration=lengths_ms, loop=0, optimize=True)
+    def film(seconds: int) -> Iterator[bytes]:
+        for _ in range(seconds * FPS):
+            seq = server.move_clock(real_s=SPEED / FPS)["seq"]
+            camera.tab.wait_until(lambda seq=seq: max(received) >= seq)
+            camera.advance(1000 * SPEED / FPS)
+            yield camera.frame()
+
+    camera.tab.listeners["Network.webSocketFrameReceived"] = on_frame
+    server.move_clock(held=True)
+    camera.open(f"{server.address}/?lang=en&theme=dark")
+    list(film(2))
+    yield from film(2)
+    server.post("/api/fault", {"fault": "crash-host", "host": camera.run(CART_HOST)})
+    for _ in range(LONGEST_S):
+        yield from film(1)
+        if "was down" in camera.run(NARRATION):
+            yield from film(2)
+            yield from [camera.frame()] * 4 * FPS
+            return
+    raise SystemExit(f"The shop did not recover within {LONGEST_S} seconds of film.")
+
+
+def save_crash(state: Path) -> None:
+    """Writes the README's animation."""
+    check_ffmpeg(FORMATS[".gif"])
+    server = LiveServer(state, "--demo", "--no-data", "--checkpoint-memory", "300Mi")
+    with closing(server), open_camera(browser_program()) as camera:
+        encode(crash_frames(camera, server), FPS, FOLDER / "crash.gif")
 
 
 def main() -> int:
     FOLDER.mkdir(exist_ok=True)
+    with tempfile.TemporaryDirectory() as state:
+        save_crash(Path(state))
     with tempfile.TemporaryDirectory() as state, chromium() as browser:
-        save_crash(browser, Path(state))
         save_shop(browser, Path(state))
         server = LiveServer(Path(state), "--no-data", "--checkpoint-memory", "300Mi")
         try:

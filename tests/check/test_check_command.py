@@ -82,7 +82,7 @@ def test_a_file_is_read_as_people_save_it(saved, tmp_path):
     (None, "app.yaml cannot be read"),
     ("", "nothing to check"),
     (f"{CART}  type: [\n", "app.yaml: line"),
-    ("replicaCount: 2\n", "app.yaml:1: this is no Kubernetes object"),
+    ("replicaCount: 2\n", "app.yaml:1: this is not a Kubernetes object"),
     ("metadata:\n  {{- include \"labels\" . }}\n  name: {{ .Release.Name }}\n", "helm template"),
     (f"{CART}---\napiVersion: orrery.dev/v1\nkind: Check\nstartup: {{kart: 5s}}\n", "no workload or image named kart"),
     (f"{CART}---\napiVersion: orrery.dev/v1\nkind: Check\nacept: []\n", "accept"),

@@ -39,7 +39,7 @@ def test_the_demo_shop_is_the_example_and_its_sentences_have_both_languages():
 
 
 @pytest.mark.parametrize(("asked", "said"), [
-    ({}, "nothing to check"), ({"files": "none"}, "no request for a check"),
+    ({}, "nothing to check"), ({"files": "none"}, "not a valid check request"),
     ({"applied": [{"patches": [{"kind": 1}], "running": [], "nodes_like": []}]}, "a fix needs apiVersion"),
 ])
 def test_a_wrong_request_gets_one_sentence(asked, said):

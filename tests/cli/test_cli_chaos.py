@@ -15,7 +15,7 @@ def test_the_summary_reports_speed_injected_faults_and_no_violation(capsys: pyte
     assert run(["chaos", "--seeds", "4", "--first", "10", "--jobs", "2"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert lines[0].startswith("raft: 4 seeds, 3 members: ")
-    assert "a second a core" in lines[0]
+    assert "per second per core" in lines[0]
     assert lines[2].startswith("faults injected    ")
     assert lines[-1] == "violations         0 seeds"
 

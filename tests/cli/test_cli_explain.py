@@ -92,7 +92,7 @@ def test_the_table_shows_which_plugin_rejected_each_node_and_what_would_help(
     assert any(line.split() == ["small", "✓", "✓", "✓", "✗", "Insufficient", "cpu"] for line in lines)
     assert "   1 Uncordon cordoned." in lines
     assert "       $ kubectl uncordon cordoned" in lines
-    assert "2 Pods, in queue order: 1 find a node, 1 stay pending" in lines
+    assert "2 Pods, in queue order: 1 scheduled, 1 pending" in lines
     assert "\x1b" not in out
     assert all(len(line) <= WIDTH and line == line.rstrip() for line in lines)
 
@@ -108,7 +108,7 @@ def test_the_table_shows_evicted_pods_and_why_not_others(tmp_path: Path, capsys:
     at = lines.index("  EVICTS  the cheapest way to make room")
     assert lines[at + 1 : at + 3] == [
         "  small   default/there (0)",
-        "  medium  default/two (3) — not chosen: evicts a Pod of higher priority",
+        "  medium  default/two (3) — not chosen: evicts a higher-priority Pod",
     ]
 
 
@@ -131,7 +131,7 @@ def test_a_shared_domain_is_omitted_from_node_names_except_in_commands(
     assert "   1 Uncordon ip-10-0-3-7." in lines
     assert "       $ kubectl uncordon ip-10-0-3-7.eu-central-1.compute.internal" in lines
     assert any(line.split()[2:] == ["0", "—", "pending", "Uncordon", "ip-10-0-3-7."] for line in lines)
-    assert "All node names end in the following, which is not shown: .eu-central-1.compute.internal" in lines
+    assert "All node names share this suffix, which is omitted: .eu-central-1.compute.internal" in lines
 
 
 def test_the_table_stays_short_and_narrow_with_many_nodes(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

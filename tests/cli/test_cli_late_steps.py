@@ -13,5 +13,5 @@ def test_steps_after_the_end_are_a_warning_with_the_remedy(tmp_path: Path) -> No
     script.write_text("".join(f"- {{at: {at}, fault: heal-all}}\n" for at in ("1s", "30s", "2m")))
     done = CliRunner().invoke(run.command, ["--config", str(config), "--script", str(script), "--for", "1s"])
     assert done.exit_code == 0 and '"digest"' in done.stdout
-    assert "before 2 of the 3 steps of --script, from 30 s on" in done.stderr
+    assert "before 2 of the 3 steps in --script (the first is at 30 s)" in done.stderr
     assert "make --for longer than 120s" in done.stderr

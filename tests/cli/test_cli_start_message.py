@@ -9,7 +9,7 @@ from orrery.server.web.server import ServerOptions
 @pytest.mark.parametrize(("options", "said", "unsaid"), [
     (ServerOptions(), "http://127.0.0.1:8000", "Other machines"),
     (ServerOptions(host="0.0.0.0"), "http://10.0.0.5:8000. Everyone who does can change everything.", "present"),
-    (ServerOptions(host="0.0.0.0", is_class=True), "can watch, and act in branches of their own", "orrery kubeconfig"),
+    (ServerOptions(host="0.0.0.0", is_class=True), "can watch and work in their own branches", "orrery kubeconfig"),
     (ServerOptions(host="10.0.0.6"), "http://10.0.0.6:8000. Everyone", "10.0.0.5"),
     (ServerOptions(host="0.0.0.0", allowed_hosts=("class.example",)), "http://class.example:8000. ", "10.0.0.5"),
 ])

@@ -20,8 +20,8 @@ MAY_USE_REAL_TIME = (
     "support/waiting.py", "browser/page_time.py",
     # They run a simulation in real time, for real programs.
     "apiserver/apiserver_bridge.py", "support/etcd_pair.py", "support/etcd_sides.py", "support/side_by_side.py",
-    # They make pictures, and test nothing.
-    "browser/manual_pictures.py", "browser/step_films.py",
+    # It makes pictures, and tests nothing.
+    "browser/manual_pictures.py",
 )
 
 

@@ -63,7 +63,7 @@ def test_a_folder_that_cannot_be_written_is_named_before_any_work(programs, tmp_
     monkeypatch.setattr(parts, "find_spec", find_spec)
     monkeypatch.setattr("os.access", lambda path, mode: path != tmp_path)  # root may write everywhere
     assert orrery(["site", str(tmp_path / "course")]) == 2
-    assert f"{tmp_path} cannot be written" in capsys.readouterr().err
+    assert f"{tmp_path} is not writable" in capsys.readouterr().err
 
 
 def test_the_docker_image_installs_what_a_site_needs():

@@ -82,7 +82,7 @@ def test_a_failure_prints_the_fewest_mishaps_that_repeat_it(capsys):
         assert run(["chaos", "--profile", "diagnosis", "--first", "6", "--seeds", "1"]) == 1
     printed = capsys.readouterr().out
     assert "seed 6: UpSucceeds: " in printed and "1 of 4 faults are enough" in printed
-    assert "deny-ingress cart" in printed and "again: orrery chaos --profile diagnosis" in printed
+    assert "deny-ingress cart" in printed and "to reproduce: orrery chaos --profile diagnosis" in printed
 
 
 def test_too_many_unknown_causes_or_useless_offers_fail_a_run_of_many_seeds():

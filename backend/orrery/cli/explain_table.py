@@ -331,11 +331,11 @@ def _summary(decided_pods: Sequence[PodDecision], signs: Symbols, end: str) -> I
     placed = sum(1 for decided in decided_pods if decided.decision.selected is not None)
     evicting = sum(1 for decided in decided_pods if decided.decision.preemption is not None)
     refused = sum(1 for decided in decided_pods if not decided.decision.admitted)
-    words = [f"{placed:,} are scheduled", f"{len(decided_pods) - placed - evicting - refused:,} stay pending"]
+    words = [f"{placed:,} scheduled", f"{len(decided_pods) - placed - evicting - refused:,} pending"]
     if refused:
-        words.append(f"{refused:,} are refused")
+        words.append(f"{refused:,} rejected")
     if evicting:
-        words.insert(1, f"{evicting:,} evict others")
+        words.insert(1, f"{evicting:,} evicting others")
     yield click.style(f"{len(decided_pods):,} Pods, in queue order: {', '.join(words)}", bold=True)
     key_width = min(44, max(len(decided.pod.key) for decided in decided_pods))
     for number, decided in enumerate(decided_pods, start=1):
