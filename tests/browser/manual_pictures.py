@@ -7,6 +7,9 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).parents[1] / "support"))
+
+from browser_stage import frame_in
 from playwright.sync_api import Browser, Page
 from scene_frames import ROOT, LiveServer, open_page, present, teach
 from step_films import browser_program
