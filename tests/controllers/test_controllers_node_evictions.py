@@ -118,8 +118,9 @@ def test_a_silent_node_becomes_unknown_after_fifty_seconds_and_its_pods_not_read
     assert lab.events("NodeNotReady") == ["Node n1 status is now: NodeNotReady", "Node is not ready"]
     assert lab.reports()[0][0] == "its Lease has not been renewed for 50 s"
     assert lab.reports()[1][0] == "Ready is Unknown"
-    assert lab.reports()[2][2] == [
-        f"tainted it with {taints.UNREACHABLE}:{effect}" for effect in ("NoSchedule", "NoExecute")
+    assert [actions for _, _, actions in lab.reports()[1:4]] == [
+        [f"tainted it with {taints.UNREACHABLE}:NoSchedule"], ["marked a not ready"],
+        [f"tainted it with {taints.UNREACHABLE}:NoExecute"],
     ]
     lab.change(NODES, "n1", {"status": {"conditions": [condition("Ready", lastHeartbeatTime=at(60))]}})
     assert lab.reports()[-1][2] == [f"removed {taints.UNREACHABLE}:{effect}" for effect in ("NoSchedule", "NoExecute")]

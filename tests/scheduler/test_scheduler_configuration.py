@@ -187,7 +187,7 @@ WRONG_ARGS: list[tuple[str, str, str, str]] = [
      ".scoringStrategy.resources[0].weight", "from 0 to 100"),
     ("NodeResourcesFit", "{scoringStrategy: {type: RequestedToCapacityRatio, requestedToCapacityRatio: {shape: "
      "[{utilization: 50, score: 1}, {utilization: 50, score: 2}]}}}",
-     ".scoringStrategy.requestedToCapacityRatio.shape[1]", "must grow"),
+     ".scoringStrategy.requestedToCapacityRatio.shape[1]", "must increase"),
     ("NodeResourcesBalancedAllocation", "{resources: [{name: cpu, weight: 2}]}", ".resources[0]", "weight must be 1"),
     ("PodTopologySpread", "{defaultConstraints: [{maxSkew: 1, topologyKey: z, whenUnsatisfiable: ScheduleAnyway}]}",
      "", "add it"),
@@ -196,7 +196,7 @@ WRONG_ARGS: list[tuple[str, str, str, str]] = [
      "labelSelector is not allowed"),
     ("DefaultPreemption", "{minCandidateNodesPercentage: 0, minCandidateNodesAbsolute: 0}", "", "cannot both be 0"),
     ("VolumeBinding", "{bindTimeoutSeconds: -1}", ".bindTimeoutSeconds", "0 or more"),
-    ("VolumeBinding", "{shape: [{utilization: 10}, {utilization: 5}]}", ".shape[1]", "must grow"),
+    ("VolumeBinding", "{shape: [{utilization: 10}, {utilization: 5}]}", ".shape[1]", "must increase"),
     ("NodeAffinity", "{addedAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: "
      "[{matchExpressions: [{key: a, operator: In}]}]}}}",
      ".addedAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0]",

@@ -197,7 +197,7 @@ def test_a_pod_with_an_unknown_scheduler_name_stays_pending_and_says_why() -> No
     pods = [a_pod("mine"), a_pod("theirs", schedulerName="other")]
     found = explain_all([node("a"), *pods])
     assert chosen(found) == [("mine", "a"), ("theirs", None)]
-    assert found[1].message == "there is no scheduler named other; there is default-scheduler"
+    assert found[1].message == "there is no scheduler named other; choose from default-scheduler"
     assert [fix.sentence for fix in found[1].fixes] == ["Set the Pod's schedulerName to default-scheduler."]
     assert chosen(explain_all([node("a"), *pods], scheduler="default-scheduler")) == [("mine", "a")]
 
