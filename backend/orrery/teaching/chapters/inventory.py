@@ -69,12 +69,12 @@ def _lost(thing: str) -> str:
         )
     if thing.startswith(FILE):
         return localized("The file `{name}` no longer exists.", "`{name}` 파일이 없어졌습니다.", name=_name(thing))
-    return localized("{thing} no longer exists.", "{thing} 오브젝트가 없어졌습니다.", thing=_subject(thing))
+    return localized("{thing} no longer exists.", "{thing}가 없어졌습니다.", thing=_subject(thing))
 
 
 def _added(thing: str) -> str:
     return localized(
-        "{thing} is not expected at this point.", "{thing} 오브젝트는 이 시점에 없어야 합니다.", thing=_subject(thing)
+        "{thing} is not expected at this point.", "{thing}는 이 시점에 없어야 합니다.", thing=_subject(thing)
     )
 
 
@@ -82,7 +82,7 @@ def _subject(thing: str) -> str:
     kind, name = thing.partition(" ")[0], _name(thing)
     if kind == FILE:
         return localized("The file `{name}`", "`{name}` 파일", name=name)
-    return localized("The {kind} `{name}`", "`{name}` {kind}", kind=kind, name=name)
+    return localized("The {kind} `{name}`", "`{name}` {kind} 오브젝트", kind=kind, name=name)
 
 
 def _name(thing: str) -> str:
