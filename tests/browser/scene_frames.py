@@ -25,7 +25,7 @@ from waiting import HANG_S
 from orrery.bench.chromium import chromium
 
 MEASURES = Path(__file__).with_name("frame_measures.js").read_text()
-MOST_WORDS, MOST_CONTROLS, MOST_SMALL = 70, 4, 0.02
+MOST_WORDS, MOST_CONTROLS = 70, 4
 PER_SHEET = 12
 # The state of a step, once it is on the screen.
 ARRIVED = """(step) => {
@@ -133,10 +133,11 @@ def _measured(page: Page, scene: str, step: int, languages: Sequence[str]) -> It
 def faults_of(frames: Sequence[Frame]) -> list[str]:
     """Where frames miss the targets."""
     found = [f"{frame.name}: {problem}" for frame in frames for problem in frame.problems[:3]]
+    found += [f"{frame.name}: {frame.small} words are under 17 px" for frame in frames if frame.small]
     for language in dict.fromkeys(frame.language for frame in frames):
-        words, controls, small = summary([frame for frame in frames if frame.language == language])
-        if words > MOST_WORDS or controls > MOST_CONTROLS or small > MOST_SMALL:
-            found.append(f"{language}: above {MOST_WORDS} words, {MOST_CONTROLS} controls or {MOST_SMALL:.0%} small")
+        words, controls, _ = summary([frame for frame in frames if frame.language == language])
+        if words > MOST_WORDS or controls > MOST_CONTROLS:
+            found.append(f"{language}: above {MOST_WORDS} words or {MOST_CONTROLS} controls")
     return found
 
 

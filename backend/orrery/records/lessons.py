@@ -59,6 +59,7 @@ class TableRowView(Model):
     results: tuple[bool, ...] = ()  # empty until it was tried
     lasted_s: tuple[int, ...] = ()  # by column: for about how long it held at first; 0: it never did, or never stopped
     is_tried_now: bool = False
+    reasons: tuple[Words, ...] = ()  # by column; a class gets them with the results
 
 
 class TableView(Model):

@@ -1,5 +1,5 @@
 // Made by `make types` from the models in backend/orrery/records: not to be edited.
-// schema sha256 f420f7d77d96b36cc44351eb7a170b68d4fe60b514a9bd828fc8205472aa62c0
+// schema sha256 270a1216f200f892d429add44e587ef64d82516fa7b3922e8e9ddfaa987b9ab5
 
 /**
  * This interface was referenced by `Records`'s JSON-Schema
@@ -4117,6 +4117,7 @@ export interface TableRowView {
   guesses: (boolean | null)[];
   is_tried_now: boolean;
   lasted_s: number[];
+  reasons: Words[];
   results: boolean[];
   title: Words;
 }

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The timer that runs for a node or a Pod, if there is one. */
   import { isUnseen } from './Unseen.svelte';
+  import { shownWait } from '../player/shownWait';
   import { store } from '../state/store.svelte';
   import { localize, t } from '../text/index.svelte';
 
@@ -8,7 +9,7 @@
   const { address, brief = false, onEdge = false }: { address: string; brief?: boolean; onEdge?: boolean } = $props();
   /** Then it takes the room of any timer of the step, at its beginning. */
   const reserves = isUnseen();
-  const wait = $derived(address ? (reserves ? store.stepTables : [store]).map((each) => each.table('wait').get(`wait/${address}`)).findLast(Boolean) : undefined);
+  const wait = $derived(address ? (reserves ? store.stepTables : [store]).map((each) => shownWait(address, each)).findLast(Boolean) : undefined);
 </script>
 
 {#if wait}

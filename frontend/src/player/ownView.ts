@@ -34,6 +34,7 @@ function tableOf({ step: { table, branches }, state }: OwnPosition): TableView |
         guesses: row.guesses.map((_, column) => state.guesses[`${branches[at]} ${column}`] ?? null),
         results: state.results[branches[at]!] ?? [],
         lasted_s: state.lastedS[branches[at]!] ?? [],
+        reasons: state.results[branches[at]!] ? row.reasons : [],
         is_tried_now: state.showing.trying.includes(branches[at]!),
       })),
     }

@@ -79,6 +79,13 @@
     aria-label={t('scene.caption')}
     data-keeps-following
   >
+    {#if playing && lessonSource.playback && lessonSource.switched}<p
+        class="switched absolute on-bar text-brass text-18 weight-650 nowrap"
+        role="status"
+        data-testid="lesson-cluster"
+      >
+        {t(`teach.cluster.${lessonSource.switched}`)}
+      </p>{/if}
     {#if problem}<p class="text-red weight-600 text-20" role="alert" data-testid="scene-reason">
         {localize(problem)}
         {#if !isScene && teaching.leads}{t('teach.failed')}{/if}
@@ -207,6 +214,24 @@
 
   section .say.title {
     font-size: var(--text-32);
+  }
+
+  /* It sits on the strip's upper edge, and takes no room. */
+  .switched {
+    z-index: 10;
+    right: var(--space-8);
+    padding-inline: var(--space-12);
+    border: var(--stroke) solid currentcolor;
+    border-radius: var(--radius-pill);
+    line-height: 1.15;
+    translate: 0 -85%;
+    pointer-events: none;
+  }
+
+  /* The strip scrolls there, and would clip it. */
+  :global([data-phone]) .switched {
+    position: fixed;
+    font-size: var(--text-16);
   }
 
   /* The live cluster needs the room. */

@@ -94,17 +94,16 @@
 
   .listing {
     height: 100%;
-    height: round(down, 100%, 1.3rem);
-    line-height: 1.3rem;
+    height: round(down, 100%, 1.3em);
+    line-height: 1.3;
+  }
+
+  :global([data-presenting='true']:not([data-phone])) .listing {
+    font-size: var(--text-20);
   }
 
   .listing p {
-    min-height: 1.3rem;
-    padding-inline: var(--space-6);
-    white-space: pre;
-  }
-
-  :global([data-upright]) .listing p {
+    min-height: 1.3em;
     padding-left: 2.4em;
     text-indent: -2em;
     white-space: pre-wrap;

@@ -9,13 +9,23 @@
 
   const { table }: { table: TableView } = $props();
   const acts = $derived(teaching.leads && presentation.hasControls);
-  const word = (value: boolean | null | undefined) => t(value == null ? 'teach.open' : value ? 'teach.yes' : 'teach.no');
-  const forAbout = (seconds: number) => (seconds < 120 ? t('teach.forSeconds', { value: seconds }) : t('teach.forMinutes', { value: Math.round(seconds / 60) }));
+  const word = (value: boolean | null | undefined) =>
+    t(value == null ? 'teach.open' : value ? 'teach.yes' : 'teach.no');
+  const forAbout = (seconds: number) =>
+    seconds < 120
+      ? t('teach.forSeconds', { value: seconds })
+      : t('teach.forMinutes', { value: Math.round(seconds / 60) });
 </script>
 
-<Fitted content={table} label={localize(table.title)} most={1.5}>
+<Fitted content={table} label={localize(table.title)} most={table.columns.length > 3 ? 1.15 : 1.4}>
   <table class="w-full" class:presenting={presentation.on} data-testid="lesson-table" data-thing="table">
-    <thead><tr><th class="muted weight-500 text-start">{localize(table.title)}</th>{#each table.columns as title, index (index)}<th class="weight-600">{localize(title)}</th>{/each}</tr></thead>
+    <thead>
+      <tr>
+        <th class="muted weight-500 text-start">
+          {localize(table.title)}
+        </th>{#each table.columns as title, index (index)}<th class="weight-600">{localize(title)}</th>{/each}
+      </tr>
+    </thead>
     <tbody>
       {#each table.rows as row, number (number)}
         {@const isTried = row.results.length > 0}
@@ -23,16 +33,45 @@
           <th class="relative text-start weight-650">
             {localize(row.title)}
             {#if row.is_tried_now}<span class="block text-amber weight-500" role="status">{t('teach.trying')}</span>
-            {:else if acts}<button class="button absolute" data-stays data-testid="try-{number}" onclick={() => teaching.send(isTried ? 'look' : 'try', { number })}>{t(isTried ? 'teach.look' : 'teach.try')}</button>{/if}
+            {:else if acts}<button
+                class="button absolute"
+                data-stays
+                data-testid="try-{number}"
+                onclick={() => teaching.send(isTried ? 'look' : 'try', { number })}
+              >
+                {t(isTried ? 'teach.look' : 'teach.try')}
+              </button>{/if}
           </th>
           {#each row.guesses as guess, column (column)}
             {@const result = row.results[column]}
             {@const lasted = result === false ? row.lasted_s[column] : 0}
-            <td class="relative text-center rounded tinted" class:surprise={isTried && guess !== null && guess !== result} style:--hue="var(--{isTried ? (result ? 'ok' : lasted ? 'amber' : 'red-ink') : 'line-strong'})" data-result={result}>
-              {#if lasted}<span class="block hue weight-650 leading-tight" data-testid="lasted">{forAbout(lasted)}</span>
-              {:else if isTried}<span class="sign centered hue"><svg viewBox="0 0 24 24" aria-hidden="true"><path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} /></svg><span class="sr">{word(result)}</span></span>{/if}
-              {#if guess !== null && guess !== result}<span class="block" class:text-amber={isTried}>{t('teach.guess', { guess: word(guess) })}</span>{:else if !isTried}<span class="centered muted"><Icon name="question" size={1.5} /></span>{/if}
-              {#if acts && !isTried}<button class="cover" aria-label="{localize(row.title)}, {localize(table.columns[column]!)}: {word(guess)}" data-testid="guess-{number}-{column}" onclick={() => teaching.send('guess', { number, column })}></button>{/if}
+            <td
+              data-column={localize(table.columns[column]!)}
+              class="relative text-center rounded tinted"
+              class:surprise={isTried && guess !== null && guess !== result}
+              style:--hue="var(--{isTried ? (result ? 'ok' : lasted ? 'amber' : 'red-ink') : 'line-strong'})"
+              data-result={result}
+            >
+              <div class="flex wrapping middle items-center gap-0-8">
+                {#if lasted}<span class="block hue weight-650 leading-tight" data-testid="lasted">
+                    {forAbout(lasted)}
+                  </span>
+                {:else if isTried}<span class="sign centered hue">
+                    <svg viewBox="0 0 24 24" aria-hidden="true">
+                      <path d={result ? 'M4 13l5 5L20 7' : 'M6 6l12 12M18 6L6 18'} />
+                    </svg><span class="sr">{word(result)}</span>
+                  </span>{/if}
+                {#if guess !== null && guess !== result}<span class="block" class:text-amber={isTried}>
+                    {t('teach.guess', { guess: word(guess) })}
+                  </span>{:else if !isTried}<span class="centered muted"><Icon name="question" size={1.5} /></span>{/if}
+              </div>
+              {#if row.reasons[column]}<p class="reason" data-testid="reason">{localize(row.reasons[column])}</p>{/if}
+              {#if acts && !isTried}<button
+                  class="cover"
+                  aria-label="{localize(row.title)}, {localize(table.columns[column]!)}: {word(guess)}"
+                  data-testid="guess-{number}-{column}"
+                  onclick={() => teaching.send('guess', { number, column })}
+                ></button>{/if}
             </td>
           {/each}
         </tr>
@@ -42,9 +81,12 @@
 </Fitted>
 
 <style>
+  /* Cells keep their size when results and reasons appear. */
   table {
     flex: 1;
-    border-spacing: 0.3em;
+    table-layout: fixed;
+    border-spacing: 0.25em;
+    line-height: 1.2;
   }
 
   /* The presenter's tools appear there. */
@@ -52,17 +94,23 @@
     margin-block: calc(var(--space-32) + var(--space-12));
   }
 
-  .presenting tbody th {
-    padding-right: 3.6em;
+  thead th:first-child {
+    width: 8em;
   }
 
   tbody th {
-    width: 26%;
-    height: 2.6em;
+    height: 3.8em;
+    padding-right: 2.6em;
   }
 
   th .button {
-    inset: calc(50% - 1.2rem) 0 auto auto;
+    inset: auto 0 0 auto;
+    min-height: 0;
+    padding: 0 var(--space-6);
+  }
+
+  .reason {
+    font-size: max(var(--text-16), 0.95em);
   }
 
   .surprise {
@@ -77,7 +125,37 @@
     stroke-linecap: round;
   }
 
-  :global([data-upright]) table {
-    font-size: 0.8em;
+  /* A phone has no room for the columns, so each row becomes a list. */
+  :global([data-phone]) thead {
+    display: none;
+  }
+
+  :global([data-phone]) tr {
+    display: grid;
+    gap: var(--space-4);
+  }
+
+  :global([data-phone]) tbody th {
+    align-content: center;
+    height: 3rem;
+  }
+
+  :global([data-phone]) th .button {
+    top: 0;
+    min-width: 3rem;
+  }
+
+  :global([data-phone]) td {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+    min-height: 4em;
+    padding: var(--space-4) var(--space-8);
+    text-align: start;
+  }
+
+  :global([data-phone]) td::before {
+    content: attr(data-column);
+    font-weight: 600;
   }
 </style>

@@ -26,7 +26,8 @@ const tag = (name: string, text: string) => (text ? `<${name}>${xml(text)}</${na
 function frameOf({ caption, question, desk }: PlayingLesson, hasNotes: boolean): string {
   const picture = `<img alt="" src="data:image/svg+xml,${encodeURIComponent(svgOf(drawingOf(pictureElement())))}">`;
   const options = question?.options.map(({ text, right, why }, index) => tag('li', `${right === null ? '☐' : right ? '✓' : '✗'} ${letterOf(index)}. ${localize(text)}${why ? ` – ${localize(why)}` : ''}`));
-  return `<section>${picture}<p>${tag('b', localize(caption))}</p>${options ? `<ul>${options.join('')}</ul>` : ''}${hasNotes ? tag('p', localize(desk?.explanation ?? '')) : ''}</section>`;
+  const cluster = lessonSource.switched === 'fresh' ? tag('i', t('teach.cluster.fresh')) : '';
+  return `<section>${cluster}${picture}<p>${tag('b', localize(caption))}</p>${options ? `<ul>${options.join('')}</ul>` : ''}${hasNotes ? tag('p', localize(desk?.explanation ?? '')) : ''}</section>`;
 }
 
 /** Waits for the end of the step, with all rows of its table. Throws if the lesson fails, or is ended or moved meanwhile. */

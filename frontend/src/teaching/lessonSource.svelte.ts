@@ -14,6 +14,7 @@ import { expectation } from '../state/expectation.svelte';
 import { t } from '../text/index.svelte';
 import { drawer } from '../state/drawer.svelte';
 import type { PlayingLesson, PreparedStep, Words } from '../wire';
+import { type ClusterSwitch, clusterSwitch } from './clusterSwitch';
 import { loadKeywords } from './keywords';
 import { projector } from '../actions/projector.svelte';
 import { teaching } from '../actions/teaching.svelte';
@@ -46,6 +47,8 @@ class LessonSource implements Source {
   requests = 0;
   /** The live cluster that this page waits for. */
   going = $state.raw<Promise<string> | null>(null);
+  /** Whether the step on the screen has changed clusters. */
+  switched = $state<ClusterSwitch | null>(null);
   private move = '';
   private hasBegun = false;
   /** Whether the lesson is on the screen; a student may be in a branch of their own. */
@@ -137,6 +140,9 @@ class LessonSource implements Source {
     if (route.view === 'exercise') route.go(route.cluster);
     if (projector.shown) projector.tell('');
     if (this.position?.playing.is_live) expectation.clear(); // its Undo was for the live cluster
+    const before = this.position?.playing;
+    if (!before || !this.isHere || !this.position?.playback || stepOf(before) !== stepOf(position.playing))
+      this.switched = playback && clusterSwitch(before, position.playing, playback.step.show.view);
     this.arrive(position);
     if (!playback) return store.goTo(branch);
     drawer.open = false; // a terminal needs the live cluster

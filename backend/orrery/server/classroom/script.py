@@ -83,9 +83,14 @@ def question_of(caption: Caption) -> QuestionView | None:
 
 
 def table_of(caption: Caption) -> TableView | None:
-    """A table without guesses and results."""
+    """A table without guesses and results, and with every cell's reason."""
     table = caption.placed.step.table
     return None if table is None else TableView(
         title=in_both(table.title), columns=tuple(in_both(each.title) for each in table.columns),
-        rows=tuple(TableRowView(title=in_both(row.title), guesses=(None,) * len(table.columns)) for row in table.rows),
+        rows=tuple(
+            TableRowView(
+                title=in_both(row.title), guesses=(None,) * len(table.columns), reasons=tuple(map(in_both, row.reasons))
+            )
+            for row in table.rows
+        ),
     )

@@ -86,6 +86,7 @@ def _table(teaching: Teaching) -> TableView | None:
         row.model_copy(update={
             "results": teaching.table.results.get(at, ()), "is_tried_now": at in teaching.showing.trying,
             "lasted_s": teaching.table.lasted_s.get(at, ()),
+            "reasons": row.reasons if teaching.table.results.get(at) else (),
             "guesses": tuple(map(teaching.table.guesses.get(at, {}).get, range(len(table.columns)))),
         })
         for at, row in enumerate(table.rows)

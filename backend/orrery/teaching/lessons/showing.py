@@ -23,7 +23,7 @@ OF_PICTURES = {
     "services": "service", "persistentvolumeclaims": "claim", "resourcequotas": "quota",
     "horizontalpodautoscalers": "autoscaler",
 }
-PARTS = ("votes", "entries")
+PARTS = ("votes", "entries", "countdowns")
 
 
 def show_of(shown: Shown, cluster: str, *, has_command: bool = False) -> Show:

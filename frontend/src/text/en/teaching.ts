@@ -21,6 +21,8 @@ export const teaching = {
   'teach.partOf': 'Part {number} of {count}',
   'teach.detours': 'Detours',
   'teach.detour': 'Detour: {title}',
+  'teach.cluster.fresh': 'Fresh cluster',
+  'teach.cluster.earlier': 'Back to an earlier cluster',
   'teach.live': 'This is a live cluster. Nothing here changes the lesson.',
   'teach.liveKeys': 'Press Page Down or Q to return.',
   'teach.desk': 'Presenter window',

@@ -21,6 +21,8 @@ export const teaching = {
   'teach.partOf': '전체 {count}부 중 {number}부',
   'teach.detours': '곁가지',
   'teach.detour': '곁가지: {title}',
+  'teach.cluster.fresh': '새 클러스터에서 시작',
+  'teach.cluster.earlier': '이전 클러스터로 돌아옴',
   'teach.live': '라이브 클러스터입니다. 여기서 한 일은 수업에 영향을 주지 않습니다.',
   'teach.liveKeys': 'Page Down이나 Q를 누르면 돌아갑니다.',
   'teach.desk': '발표자 창',

@@ -1737,11 +1737,46 @@ parts:
       title: {en: If this fails, ko: 장애}
       settle: true
       rows:
-      - {title: {en: API server, ko: API 서버}, do: [{fault: crash-process, component: "*/kube-apiserver"}]}
-      - {title: {en: etcd, ko: etcd}, do: [{fault: crash-process, component: "*/etcd"}]}
-      - {title: {en: Scheduler, ko: 스케줄러}, do: [{fault: crash-process, component: "*/kube-scheduler"}]}
-      - {title: {en: Controller manager, ko: 컨트롤러 매니저}, do: [{fault: crash-process, component: "*/kube-controller-manager"}]}
-      - {title: {en: kubelet, ko: kubelet}, do: [{fault: crash-process, component: "*/kubelet"}]}
+      - title: {en: API server, ko: API 서버}
+        do: [{fault: crash-process, component: "*/kube-apiserver"}]
+        reasons:
+        - {en: They run on workers, ko: 워커에서 실행됨}
+        - {en: The rules stay in place, ko: 노드에 규칙이 남음}
+        - {en: No server responds, ko: 응답할 서버가 없음}
+        - {en: No API to create them, ko: 생성할 API가 없음}
+        - {en: Controllers are cut off, ko: 컨트롤러도 API가 필요}
+      - title: {en: etcd, ko: etcd}
+        do: [{fault: crash-process, component: "*/etcd"}]
+        reasons:
+        - {en: They run on workers, ko: 워커에서 실행됨}
+        - {en: The rules stay in place, ko: 노드에 규칙이 남음}
+        - {en: The API needs etcd, ko: API에 etcd가 필요}
+        - {en: They cannot be stored, ko: 저장할 곳이 없음}
+        - {en: No change is saved, ko: 변경을 저장하지 못함}
+      - title: {en: Scheduler, ko: 스케줄러}
+        do: [{fault: crash-process, component: "*/kube-scheduler"}]
+        reasons:
+        - {en: Already scheduled, ko: 이미 노드에 배치됨}
+        - {en: The rules stay in place, ko: 노드에 규칙이 남음}
+        - {en: The API still works, ko: API는 정상}
+        - {en: They stay Pending, ko: Pending으로 남음}
+        - {en: Never scheduled, ko: 대체 Pod 배치 불가}
+      - title: {en: Controller manager, ko: 컨트롤러 매니저}
+        do: [{fault: crash-process, component: "*/kube-controller-manager"}]
+        reasons:
+        - {en: Containers still restart, ko: 컨테이너 재시작도 됨}
+        - {en: Endpoints stay as is, ko: 엔드포인트가 유지됨}
+        - {en: The API still works, ko: API는 정상}
+        - {en: Bare Pods only, ko: 단독 Pod만 가능}
+        - {en: Nothing creates them, ko: 대체 Pod 생성 불가}
+      - title: {en: kubelet, ko: kubelet}
+        do: [{fault: crash-process, component: "*/kubelet"}]
+        reasons:
+        - {en: containerd runs them, ko: 런타임이 계속 실행}
+        - {en: Nodes turn NotReady, ko: 노드가 NotReady가 됨}
+        - {en: The API still works, ko: API는 정상}
+        - {en: Nothing starts them, ko: 시작할 주체가 없음}
+        - {en: Nothing starts them, ko: 대체 Pod 시작 불가}
       columns:
       - {title: {en: Running Pods, ko: 실행 중인 Pod}, check: apps.web.running == 3}
       - {title: {en: Service traffic, ko: 서비스 트래픽}, do: [*requests], check: requests.ok == 6, show: applications, subjects: [service/web]}
@@ -1786,13 +1821,38 @@ parts:
     table:
       title: {en: Component, ko: 컴포넌트}
       rows:
-      - {title: {en: API server, ko: API 서버}, do: [save: {role: "'kube-apiserver'", host: "'cp-2'"}], show: replicas, subjects: ["role:kube-apiserver"]}
-      - {title: {en: etcd, ko: etcd}, do: [save: {role: "'etcd'", host: leaders.etcd}], show: raft, subjects: [entries]}
-      - {title: {en: Scheduler, ko: 스케줄러}, do: [save: {role: "'kube-scheduler'", host: leaders.scheduler}], show: replicas, subjects: ["role:kube-scheduler"]}
+      - title: {en: API server, ko: API 서버}
+        do: [save: {role: "'kube-apiserver'", host: "'cp-2'"}]
+        show: replicas
+        subjects: ["role:kube-apiserver"]
+        reasons:
+        - {en: They are stateless, ko: 무상태라 모두 응답함}
+        - {en: Each handles its own clients, ko: 클라이언트를 나눠 맡음}
+        - {en: Clients reconnect to another, ko: 다른 서버에 다시 연결}
+      - title: {en: etcd, ko: etcd}
+        do: [save: {role: "'etcd'", host: leaders.etcd}]
+        show: raft
+        subjects: [entries]
+        reasons:
+        - {en: Members share the reads, ko: 읽기는 멤버들이 나눠 처리}
+        - {en: Each stores every write, ko: 모두가 모든 쓰기를 저장}
+        - {en: Two out of three is a majority, ko: 셋 중 둘이면 과반}
+      - title: {en: Scheduler, ko: 스케줄러}
+        do: [save: {role: "'kube-scheduler'", host: leaders.scheduler}]
+        show: replicas
+        subjects: ["role:kube-scheduler"]
+        reasons:
+        - {en: Two could overbook a node, ko: 둘이면 노드를 중복 예약}
+        - {en: Only the leader binds Pods, ko: 리더만 Pod를 바인딩}
+        - {en: A standby takes over, ko: 대기하던 쪽이 이어받음}
       - title: {en: Controller manager, ko: 컨트롤러 매니저}
         do: [save: {role: "'kube-controller-manager'", host: leaders.controllerManager}]
         show: replicas
         subjects: ["role:kube-controller-manager"]
+        reasons:
+        - {en: Two could duplicate Pods, ko: 둘이면 Pod를 중복 생성}
+        - {en: Only the leader acts, ko: 리더만 컨트롤러를 실행}
+        - {en: A standby takes over, ko: 대기하던 쪽이 이어받음}
       columns:
       - title: {en: Several are active, ko: 여럿이 동시에 일함}
         do: [scale: {name: web, replicas: 9}, wait: apps.web.ready == 9]

@@ -72,9 +72,12 @@ class TableColumn(Shown):
     check: Expression = Field(description="The condition for a yes.")
 
 
-class TableRow(Shown):
+class TableRow(Shown, ExtendedKeys):
+    later = ("reasons",)
+
     title: Text
     do: Actions = ()
+    reasons: tuple[Text, ...] = Field((), max_length=6, description="A few words per column that explain its result.")
 
 
 class LessonTable(ExtendedKeys):
@@ -88,6 +91,17 @@ class LessonTable(ExtendedKeys):
     settle: bool = Field(
         False, description="Let the cluster settle after a row's actions, and measure how long each check holds."
     )
+
+    @model_validator(mode="after")
+    def _has_a_reason_per_column(self) -> Self:
+        for number, row in enumerate(self.rows, 1):
+            if len(row.reasons) not in (0, len(self.columns)):
+                raise ValueError(localized(
+                    "row {number} needs one entry in 'reasons' for each column, {count} in total",
+                    "{number}번째 행의 'reasons'에는 열마다 하나씩, 모두 {count}개의 항목이 필요합니다",
+                    number=number, count=len(self.columns),
+                ))
+        return self
 
 
 class LessonStep(Shown, ExtendedKeys):

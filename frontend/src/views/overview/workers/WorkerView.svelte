@@ -5,6 +5,7 @@
   import Opener from '../../../pictures/figure/Opener.svelte';
   import Sign from '../../../pictures/figure/Sign.svelte';
   import { hueOf } from '../../../pictures/figure/tones';
+  import { shownWait } from '../../../player/shownWait';
   import { store } from '../../../state/store.svelte';
   import { localize, t } from '../../../text/index.svelte';
   import { traceOf } from '../animation/drawn';
@@ -43,7 +44,7 @@
   /** The next of its timers: NotReady, then the eviction of its Pods. */
   const wait = $derived(
     [`host:${name}`, ...map.seatsOf(name).pods.map(({ uid }) => `pod:${uid}`)]
-      .flatMap((address) => store.table('wait').get(`wait/${address}`) ?? [])
+      .flatMap((address) => shownWait(address) ?? [])
       .filter(({ kind }) => kind !== 'restart')
       .sort((a, b) => a.due_ns - b.due_ns)[0],
   );
