@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from orrery.kernel import localized
 from orrery.teaching.chapters.library import built_in_course
+from orrery.teaching.exercises.library import released_json
 from orrery.teaching.lessons.format import Lesson
 from orrery.teaching.lessons.library import BUILT_IN, COURSE, built_in, exam_names
 from orrery.teaching.lessons.outline import SCENE_PREFIX, scene_lesson
@@ -57,4 +58,8 @@ class LessonLibrary:
 
 
 def id_of(lesson: Lesson) -> str:
-    return hashlib.sha256(lesson.model_dump_json().encode()).hexdigest()[:12]
+    """Returns a hash of the lesson that does not change when a built-in exercise is edited."""
+    text = lesson.model_dump_json()
+    for exercise in lesson.exercises.values():
+        text = text.replace(exercise.model_dump_json(), released_json(exercise))
+    return hashlib.sha256(text.encode()).hexdigest()[:12]

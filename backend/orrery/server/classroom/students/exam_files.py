@@ -1,7 +1,7 @@
 """Copies of the lecturer's exams that somebody has begun. With them, results stay visible and can be handed in after
 the exam's file was changed, or when a server is started without it.
 
-An exam's id is a hash of its text, with the built-in exercises that it names. Another release may compute another.
+An exam's id is a hash of its text, with the built-in exercises that it names. Release 94ab0748 computed other ids.
 """
 
 import logging
