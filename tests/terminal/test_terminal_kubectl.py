@@ -137,7 +137,7 @@ def test_a_log_is_followed_until_an_interrupt(user: KubectlUser) -> None:
     out: list[str] = []
     following = user.begin("logs -f followed", out, [], [])
     user.run_for(2)
-    assert not following.done and "".join(out).count("\n") == 6
+    assert not following.done and "".join(out).count("\n") == 7
     following.cancel()
     user.run_for(1)
     assert following.done

@@ -40,7 +40,7 @@ from orrery.userland.tools.tool import tool
 _CLOSED_PORT = 7  # the other host refuses the connection after one round trip
 _INSTALLED = ("jq", "watch", "less", "rev", "nc", "pgrep", "pkill", "pidof", "killall", "xxd", "hexdump", "strings",
               "lsof", "vi", "vim", "nano", "ping", "dig", "host", "tcpdump", "route", "telnet", "column", "envsubst")
-_HINT = " (if a real machine has it, it is not simulated; type help to list the commands)"
+_HINT = " (if a real machine has it, it is not simulated; to list the commands, type help)"
 
 
 async def _only_in_containers(shell: Shell, words: list[str], io: Io) -> int:
