@@ -186,8 +186,8 @@ glossary:
     name: {en: Log, ko: 로그 (Log)}
     text:
       en: >-
-        A container's log is the output that its program prints; a long log is split into files (rotated), and
-        `kubectl logs` shows only the latest one. Add `--previous` to see the log from before the last restart.
+        A container's log is whatever its program prints. A long log is split into several files (rotated), and
+        `kubectl logs` shows only the latest one; add `--previous` to see the log from before the last restart.
       ko: >-
         컨테이너의 로그는 프로그램이 출력한 내용으로, 길어지면 여러 파일로 나뉘며(로테이션) `kubectl logs`는 가장 최근
         파일만 보여 줍니다. `--previous`를 붙이면 재시작 직전 컨테이너의 로그를 봅니다.
@@ -549,8 +549,8 @@ glossary:
     name: {en: Volume, ko: 볼륨 (Volume)}
     text:
       en: >-
-        A volume is a directory that a Pod attaches to its containers, which is called mounting. An `emptyDir` volume
-        lasts as long as the Pod, whereas a volume backed by a claim outlives the Pod.
+        A volume is a directory that a Pod attaches to (or "mounts" in) its containers. An `emptyDir` volume lasts as
+        long as the Pod, whereas a volume backed by a claim outlives the Pod.
       ko: >-
         볼륨은 Pod가 컨테이너에 연결(마운트)하는 디렉터리입니다. `emptyDir`은 Pod와 수명이 같고, 클레임으로 얻은 볼륨은
         Pod가 사라져도 남습니다.
@@ -585,9 +585,8 @@ glossary:
     name: {en: StorageClass, ko: StorageClass (스토리지 클래스)}
     text:
       en: >-
-        A StorageClass describes a type of storage, and a PersistentVolume is usually created automatically for each
-        claim that requests the class. A claim that does not specify a class gets the cluster's default, if there is
-        one.
+        A StorageClass describes a type of storage; when a claim requests that class, a PersistentVolume is usually
+        created for it automatically. A claim that does not specify a class gets the cluster's default, if there is one.
       ko: >-
         StorageClass는 저장 공간의 종류이며, 보통 이를 요청하는 클레임마다 PersistentVolume이 자동으로 만들어집니다.
         클래스를 적지 않은 클레임에는 기본 클래스가 있으면 그것이 쓰입니다.
@@ -599,7 +598,7 @@ glossary:
     text:
       en: >-
         A namespace is a named group of objects in which no two objects of the same kind can share a name. Namespaces
-        keep names and permissions separate, but they share the same nodes and network.
+        keep names and permissions separate, but all of them use the same nodes and network.
       ko: >-
         네임스페이스는 오브젝트를 묶는 단위이며 이름은 그 안에서 같은 종류끼리만 겹치지 않으면 됩니다. 이름과 권한은
         나누지만 노드나 네트워크를 나누지는 않습니다.
@@ -620,8 +619,8 @@ glossary:
     name: {en: Role, ko: Role (롤)}
     text:
       en: >-
-        A Role lists the verbs that are allowed on each kind of object within one namespace. Roles can only grant
-        permissions, and anything that has not been granted is forbidden.
+        A Role lists the verbs that are allowed on each kind of object within one namespace. Roles have no deny rules:
+        anything that has not been granted is forbidden.
       ko: >-
         Role은 한 네임스페이스에서 어떤 종류에 어떤 동사를 허용할지 나열합니다. Role은 허용만 하며, 어느 Role도 허용하지
         않은 것은 금지됩니다.

@@ -119,9 +119,9 @@ ENTRIES = (
         "API-13", "rest-api",
         localized("OpenAPI", "OpenAPI 스펙"),
         localized(
-            "/openapi/v3 serves a schema document for each API group and version. kubectl explain and client-side "
-            "validation use these schemas.",
-            "/openapi/v3가 그룹과 버전마다 스키마 문서를 제공합니다. kubectl explain과 클라이언트 검증이 이것을 "
+            "/openapi/v3 serves a schema document for each API group and version. kubectl explain and kubectl apply "
+            "use these schemas.",
+            "/openapi/v3가 그룹과 버전마다 스키마 문서를 제공합니다. kubectl explain과 kubectl apply가 이것을 "
             "읽습니다.",
         ),
     ),
@@ -145,8 +145,8 @@ ENTRIES = (
         "API-16", "networking-api",
         localized("Networking API (networking.k8s.io/v1)", "Networking API (networking.k8s.io/v1)"),
         localized(
-            "This group includes Ingress, IngressClass and NetworkPolicy. They are implemented by the network plugin "
-            "and by an ingress controller that you install yourself.",
+            "This group includes Ingress, IngressClass and NetworkPolicy. These kinds are implemented by the network "
+            "plugin and by an ingress controller that you install yourself.",
             "Ingress, IngressClass, NetworkPolicy가 있는 그룹입니다. 직접 설치하는 Ingress 컨트롤러와 네트워크 "
             "플러그인이 처리합니다.",
         ),

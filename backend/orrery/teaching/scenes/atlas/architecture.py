@@ -46,7 +46,8 @@ ENTRIES = (
         "ARCH-06", "worker-crash",
         localized("kubelet", "kubelet"),
         localized(
-            "The agent on each node. It runs Pods, reports their status and renews a Lease to show that it is alive.",
+            "The agent on each node. It runs Pods, reports their status and renews a Lease to show that the node is "
+            "alive.",
             "노드의 에이전트입니다. Pod를 실행하고 상태를 보고하며, Lease로 살아 있음을 알립니다.",
         ),
     ),

@@ -52,7 +52,7 @@ ENTRIES = (
         "CMD-06", "commands",
         localized('tail -f /var/log/audit.log | grep "Pod"', 'tail -f /var/log/audit.log | grep "Pod"'),
         localized(
-            "Follows the audit log that an API server writes on its host. Each server has its own.",
+            "Follows the audit log that an API server writes on its host. Each server has its own log.",
             "API 서버가 자기 호스트의 디스크에 쓰는 감사 로그를 따라갑니다. 서버마다 자기 로그가 따로 있습니다.",
         ),
     ),

@@ -103,8 +103,8 @@ ENTRIES = (
         "ETCD-11", "etcd-store",
         localized("Leader and followers", "리더-팔로워 구조"),
         localized(
-            "The leader puts entries in order and sends them to the followers. Followers forward any writes they "
-            "receive to the leader.",
+            "The leader decides the order of entries and sends them to the followers. Followers forward any writes "
+            "they receive to the leader.",
             "엔트리의 순서를 정하고 나눠 주는 것은 리더뿐입니다. 팔로워가 받은 쓰기는 리더에게 넘깁니다.",
         ),
     ),

@@ -93,8 +93,8 @@ ENTRIES = (
         "RAFT-10", "leader-crash",
         localized("Failover", "장애 조치"),
         localized(
-            "The new leader appends an empty entry for its own term. Committing that entry also commits any left over "
-            "from earlier terms.",
+            "The new leader appends an empty entry for its own term. Committing that entry also commits any entries "
+            "left over from earlier terms.",
             "새 리더는 앞 임기의 엔트리를 자기 임기의 빈 엔트리와 함께 커밋하고 나서 일을 이어받습니다.",
         ),
     ),

@@ -83,7 +83,7 @@ ENTRIES = (
         localized("ServiceAccount tokens", "서비스 어카운트 토큰"),
         localized(
             "A signed ServiceAccount token is mounted into each Pod as a file. The kubelet renews the token before it "
-            "expires, and it becomes invalid when the Pod is deleted.",
+            "expires. The token becomes invalid when the Pod is deleted.",
             "Pod마다 ServiceAccount의 서명된 토큰이 파일로 들어갑니다. 토큰은 만료되기 전에 kubelet이 갱신하고, Pod가 "
             "없어지면 무효가 됩니다.",
         ),

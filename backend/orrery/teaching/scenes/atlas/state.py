@@ -105,8 +105,8 @@ ENTRIES = (
         "STATE-12", "relist",
         localized("Reconnect and resync", "재연결과 재동기화"),
         localized(
-            "An interrupted watch resumes from the last resourceVersion. If that version is too old (410 Gone), the "
-            "client fetches the list again.",
+            "An interrupted watch resumes from the last resourceVersion it saw. If that version is too old (410 "
+            "Gone), the client fetches the list again.",
             "끊긴 watch는 마지막 resourceVersion부터 잇습니다. 너무 오래되어 410 Gone을 받으면 목록부터 다시 읽습니다.",
         ),
     ),

@@ -108,7 +108,7 @@ steps:
     say: {en: The shop is moving to Korea., ko: 쇼핑몰이 한국으로 옮겨 갑니다.}
     question:
       ask:
-        en: You change a value in a ConfigMap. What happens to that variable in the running Pods?
+        en: You change a value in a ConfigMap. What happens to the corresponding variable in the running Pods?
         ko: ConfigMap의 값을 바꾸면 실행 중인 Pod의 환경 변수는 어떻게 될까요?
       options:
         - text: {en: It changes immediately, ko: 곧바로 새 값이 된다}
@@ -182,7 +182,7 @@ steps:
           why:
             en: base64 is not encryption. It has no key, and anybody can reverse it.
             ko: base64는 암호화가 아닙니다. 키가 없고 누구나 되돌릴 수 있습니다.
-        - text: {en: Only an ordinary shell command, ko: 평범한 셸 명령 하나}
+        - text: {en: Just an ordinary shell command, ko: 평범한 셸 명령 하나}
           right: printed.contains('tulip-42')
     task: {en: Try to decode it., ko: 디코딩해 보세요.}
     type: [echo dHVsaXAtNDI= | base64 --decode]
@@ -211,8 +211,8 @@ steps:
     solution: [kubectl apply -f db.yaml, sleep 15, kubectl logs deployment/db]
     then:
       en: >-
-        The program expects the password in the `POSTGRES_PASSWORD` variable. Its advice about Docker applies only when
-        you run it without Kubernetes.
+        The program expects the password in the `POSTGRES_PASSWORD` variable. The log's advice about Docker applies only
+        outside Kubernetes.
       ko: >-
         프로그램은 `POSTGRES_PASSWORD` 환경 변수로 비밀번호를 받으려고 합니다. Docker에 관한 안내는 쿠버네티스 없이
         실행할 때의 이야기입니다.

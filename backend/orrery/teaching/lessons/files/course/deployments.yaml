@@ -58,7 +58,7 @@ steps:
     say:
       en: >-
         In this chapter, the picture shows how the objects are related rather than where the Pods run. Use the four
-        small buttons next to it to switch pictures.
+        small buttons next to the picture to choose a different one.
       ko: >-
         이 장에서 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다. 그림 옆의 작은
         버튼 네 개로 다른 그림을 고를 수 있습니다.
@@ -162,8 +162,8 @@ steps:
         get the vi editor, which you can exit by typing `:q!` and pressing Enter.
 
         The first few lines, including the long one under `annotations`, are Kubernetes' own notes. Scroll past them to
-        `spec:`. If the editor reopens, there is a mistake in your text. Fix it, or quit without making changes to
-        cancel the edit.
+        `spec:`. If the editor reopens, there is a mistake in your text. Fix it, or cancel the edit by quitting without
+        further changes.
       ko: |
         `kubectl edit`로는 다른 필드도 고칠 수 있습니다. 저장된 오브젝트를 편집기로 열고, 저장하고 종료하면 다시
         보냅니다. 앞에 `KUBE_EDITOR=nano`를 쓰면 nano가, 쓰지 않으면 vi 편집기가 열립니다. vi에서는 `:q!`를 입력하고

@@ -56,8 +56,8 @@ steps:
         실제 상태와 함께, 컨트롤 플레인이 알고 있는 상태를 `API:` 뒤에 보여 줍니다.
     task:
       en: >-
-        Switch that machine off using `ssh`, which runs a command on another machine. Then wait or skip ahead until the
-        node is `NotReady`.
+        Switch off the shop's machine using `ssh`, which runs a command remotely. Then wait or skip ahead until the node
+        is `NotReady`.
       ko: >-
         그 머신을 끄세요. `ssh`는 그 머신에서 명령을 실행합니다. 노드가 `NotReady`가 될 때까지 기다리거나 빨리 감기를
         누르세요.
@@ -164,7 +164,7 @@ steps:
     found: *requests
     then:
       en: >-
-        The second replica turned a six-minute outage into less than a minute of partial failures. Failed requests:
+        The second replica turned a six-minute outage into a partial outage of less than a minute. Failed requests:
         ${{ traffic.visitors.failed }}.
       ko: >-
         레플리카 하나를 더 둔 덕분에 6분간의 중단이 1분 미만의 부분 장애로 줄었습니다. 실패한 요청은
@@ -205,9 +205,9 @@ steps:
       ko: 이번에는 Pod가 몇 초 만에 교체되었습니다. `SchedulingDisabled`는 노드가 새 Pod를 받지 않는다는 뜻입니다.
   - id: uncordon
     say:
-      en: The repair is done. A cordoned node stays closed until you open it.
+      en: The repair is done. A cordoned node stays closed until you reopen it.
       ko: 수리가 끝났습니다. 새 Pod가 오지 못하게 막아 둔(cordon) 노드는 직접 열어 줄 때까지 그대로입니다.
-    task: {en: Open the node again., ko: 노드를 다시 여세요.}
+    task: {en: Reopen the node., ko: 노드를 다시 여세요.}
     type: ["kubectl uncordon ${{ saved.node }}"]
     until: "!has(objects['nodes/' + saved.node].spec.unschedulable)"
     then:
@@ -264,7 +264,7 @@ steps:
   - id: repair
     say: {en: The maintenance cannot wait., ko: 정비를 미룰 수는 없습니다.}
     task:
-      en: Drain `${{ saved.other }}` without changing the budget or deleting any Pods yourself.
+      en: Drain `${{ saved.other }}` without changing the budget or manually deleting any Pods.
       ko: "`${{ saved.other }}` 노드를 드레인하세요. 중단 예산은 그대로 두고, Pod를 직접 삭제하지 마세요."
     until: >-
       objects['poddisruptionbudgets/shop'].spec.minAvailable == 2 && objects['deployments/shop'].spec.replicas > 2

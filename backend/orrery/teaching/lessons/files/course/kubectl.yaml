@@ -37,7 +37,7 @@ steps:
     accepts: [[kubectl describe pod shop], [kubectl get pod shop -owide]]
     mistakes:
       - when: last.ok && last.output.contains('RESTARTS')
-        say: {en: That is the short list. Add `-o wide`., ko: 짧은 목록입니다. `-o wide`를 덧붙이세요.}
+        say: {en: That shows only the default columns. Add `-o wide`., ko: 짧은 목록입니다. `-o wide`를 덧붙이세요.}
         example: [kubectl get pods]
     then:
       en: >-
@@ -167,8 +167,8 @@ steps:
     say:
       en: |
         Now break the shop yourself. `kubectl set image` changes a container's image, and `pod/shop` is another way to
-        write the kind and name. The container's name goes before the `=`. It is `shop` too, because `kubectl run` names
-        the container after its Pod.
+        write the kind and name. The container's name goes before the `=`. That name is also `shop`, because
+        `kubectl run` names the container after its Pod.
       ko: |
         이번에는 쇼핑몰을 직접 망가뜨려 봅시다. `kubectl set image`는 이미지를 바꿉니다. `pod/shop`은 종류와 이름을 쓰는
         또 다른 방법입니다. `=` 앞에는 컨테이너 이름을 쓰는데, `kubectl run`은 컨테이너에 Pod와 같은 이름을 붙입니다.

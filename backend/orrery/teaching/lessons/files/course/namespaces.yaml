@@ -2,7 +2,7 @@ format: exercise/1
 id: namespaces
 title: {en: Namespaces and access, ko: 네임스페이스와 접근 권한}
 task:
-  en: Set up a test copy of the shop and give a program access to that copy only.
+  en: Set up a test copy of the shop and give a program access to just that copy.
   ko: 쇼핑몰의 테스트용 복사본을 만들고, 프로그램이 그곳에서만 일하게 합니다.
 topic: architecture
 level: 1
@@ -150,8 +150,8 @@ steps:
   - id: role
     say:
       en: |
-        A [[role]] lists which verbs are allowed on which kinds of object, known here as resources. The verb `get` reads
-        one object, and `list` reads them all. Other verbs include `create`, `update` and `delete`.
+        A [[role]] lists which verbs are allowed on which resources (kinds of object). The verb `get` reads one object,
+        and `list` reads them all. Other verbs include `create`, `update` and `delete`.
       ko: |
         [[role]]은 어떤 종류(여기서는 resource라고 부릅니다)에 어떤 동사를 허용할지 나열합니다. `get`은 오브젝트 하나를,
         `list`는 전체 목록을 읽는 동사입니다. `create`, `update`, `delete` 같은 동사도 있습니다.

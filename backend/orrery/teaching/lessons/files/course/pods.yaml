@@ -76,7 +76,7 @@ steps:
         comes as an [[image|image]]: a package containing the program and all the files it needs. A running copy of an
         image is a [[container|container]].
 
-        Kubernetes always wraps a container in a [[pod]]. The Pod is what you name and what gets placed on a node.
+        Kubernetes always wraps a container in a [[pod]]. You give the Pod a name, and Kubernetes places it on a node.
       ko: |
         쇼핑몰 페이지는 널리 쓰이는 웹 서버인 nginx가 제공합니다. nginx를 노드에 직접 설치하지는 않습니다. 프로그램과
         필요한 파일을 모두 묶은 [[image]]로 받습니다. 이미지를 실행한 것이 [[container]]입니다.
@@ -149,8 +149,8 @@ steps:
         example: [kubectl get nodes]
     then:
       en: |
-        The `1/1` under `READY` means that the Pod has one container and that it is ready for work. `RESTARTS` shows how
-        many times the container has been restarted.
+        The `1/1` under `READY` means that the Pod has one container and that the container is ready. `RESTARTS` shows
+        how many times the container has been restarted.
 
         If you have a mouse, hover over the name `shop` in the terminal to highlight the Pod in the picture.
       ko: |
@@ -216,7 +216,7 @@ steps:
     then:
       en: |
         Every node runs a helper program called the [[kubelet]]. It starts the containers in that node's Pods and, by
-        default, restarts them when they exit. A Pod can change this with its `restartPolicy` setting.
+        default, restarts them when they exit. You can change this with the Pod's `restartPolicy` setting.
         `kubectl get pods` now shows the restart.
       ko: |
         모든 노드에서는 [[kubelet]]이라는 프로그램이 실행됩니다. kubelet은 그 노드에 있는 Pod의 컨테이너를 시작하고,
@@ -254,7 +254,7 @@ steps:
     then:
       en: >-
         A standalone Pod is never replaced. In chapter 4 you will learn how to have Pods replaced automatically. The
-        word `default` in kubectl's output is the name of the group your Pods are in, which chapter 11 explains.
+        word `default` in kubectl's output is the name of the group your Pods are in. Chapter 11 explains these groups.
       ko: >-
         단독으로 만든 Pod는 삭제되면 아무도 다시 만들어 주지 않습니다. 그 일을 해 주는 것은 4장에서 배웁니다. kubectl의
         응답에 나온 `default`는 Pod가 속한 그룹의 이름이며 11장에서 설명합니다.

@@ -54,8 +54,8 @@ steps:
   - id: slow
     say:
       en: |
-        The shop has grown, and it now takes ten seconds to start up before it can respond. To simulate this, the
-        `command` field in `shop.yaml` replaces the image's start command with one that sleeps first.
+        The shop has grown, and now it takes ten seconds to start responding. To simulate this, the `command` field in
+        `shop.yaml` replaces the image's start command with one that sleeps first.
       ko: |
         쇼핑몰이 커져서 이제 컨테이너가 시작된 뒤 응답하기까지 10초가 걸립니다. 이를 흉내 내려고 `shop.yaml`의 `command`
         필드로 이미지의 시작 명령을 바꿔서, 10초 쉰 뒤에 nginx를 시작하게 해 두었습니다.
@@ -149,7 +149,7 @@ steps:
     until: apps.shop.ready < 2 && apps.shop.running == 2
     then:
       en: >-
-        After three failed checks, the Service stopped sending requests to that Pod. The red arrow shows earlier
+        After three failed checks, the Service stopped sending requests to that Pod. The red arrow represents earlier
         requests and will soon disappear. The visitors are being served, but nothing is repairing the Pod.
       ko: >-
         검사가 세 번 실패하자 Service가 그 Pod를 뺐습니다. 빨간 화살표는 그 전에 간 요청이며 곧 사라집니다. 방문자는
@@ -279,7 +279,7 @@ debrief:
     - Without probes, a running container counts as ready and healthy.
     - A failing readiness probe takes a Pod out of its Services and holds up a rollout.
     - A failing liveness probe restarts the container.
-    - `Running` with `0/1` usually means that a probe is not succeeding. The Events explain why.
+    - `Running` with `0/1` usually means that a probe is not passing. The Events explain why.
   ko: |
     - 프로브가 없으면 실행 중인 컨테이너는 준비되었고 정상인 것으로 봅니다.
     - 준비성 프로브가 실패하면 Pod가 Service에서 빠지고 롤아웃이 기다립니다.

@@ -146,7 +146,7 @@ steps:
         example: [kubectl describe deployment shop]
     then:
       en: |
-        The first sentence of the message gives a reason for every node, and you can ignore the rest. Two nodes have
+        The first sentence of the message explains why each node was ruled out. You can ignore the rest. Two nodes have
         `Insufficient cpu`. The third is `cp-1`, which has a [[taint|taint]]: a mark that keeps ordinary Pods away.
 
         The fix is to use fewer replicas, smaller requests or more nodes. Your colleague will scale back to two
@@ -161,8 +161,8 @@ steps:
     do: [scale: {name: shop, replicas: 2}]
     say:
       en: |
-        A request does not stop a container from using more, but a [[limit|limit]] does. A container that reaches its
-        CPU limit is just slowed down.
+        A request does not stop a container from using more than it asked for, but a [[limit|limit]] does. A container
+        that reaches its CPU limit is just slowed down.
 
         `report.yaml` describes a Pod whose program needs 200 megabytes of memory. Its `resources.limits.memory` field
         allows only `100Mi` (one `Mi` is about a megabyte). To set limits on a Deployment, use `kubectl set resources`
@@ -200,8 +200,8 @@ steps:
     then:
       en: >-
         The container keeps being killed and restarted. `kubectl describe pod report` shows the reason under
-        `Last State`: `OOMKilled`, where OOM stands for "out of memory". The picture also shows a request, because the
-        request defaults to the limit if you do not set one.
+        `Last State`: `OOMKilled`, where OOM stands for "out of memory". The picture also shows a request, because a
+        request that you leave out defaults to the limit.
       ko: >-
         컨테이너가 강제 종료되고 재시작을 반복합니다. 이유는 `kubectl describe pod report`의 `Last State`에 메모리
         부족을 뜻하는 `OOMKilled`로 나옵니다. 그림에는 리소스 요청도 보입니다. 요청을 적지 않으면 제한과 같은 값이

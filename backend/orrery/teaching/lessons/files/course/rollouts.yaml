@@ -225,7 +225,7 @@ steps:
       - when: last.output.contains('rolled back') && !last.line.contains('to-revision')
         say:
           en: >-
-            That went back one revision, but that revision is broken too. A second undo would just switch between the
+            You went back one revision, but that revision is broken too. A second undo would just switch between the
             two again.
           ko: 바로 이전 리비전으로 돌아갔는데 그것도 잘못된 버전입니다. undo를 또 하면 둘이 다시 바뀔 뿐입니다.
         example: [kubectl rollout undo deployment/shop]

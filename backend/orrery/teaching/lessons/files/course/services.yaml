@@ -100,7 +100,8 @@ steps:
     say:
       en: |
         Pods can reach a Service by name, as in `http://shop`. The `orrery/visitors` image simulates your customers by
-        requesting an address every two seconds. `kubectl run` passes everything after `--` to the program in the image.
+        sending a request to an address every two seconds. `kubectl run` passes everything after `--` to the program in
+        the image.
       ko: |
         Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 방문자 역할을
         합니다. 주소 하나를 2초마다 요청합니다. `kubectl run`에서 `--` 뒤의 단어는 이미지의 프로그램에 전달됩니다.
@@ -117,7 +118,7 @@ steps:
         example: ["kubectl run visitor --image=orrery/visitors -- http://shop"]
       - when: traffic.visitors.failed > 0 && traffic.visitors.ok == 0
         say:
-          en: The visitors are requesting the wrong address. Press **Undo** and end the command with `http://shop`.
+          en: The visitors are using the wrong address. Press **Undo** and end the command with `http://shop`.
           ko: 방문자가 다른 주소를 요청하고 있습니다. **되돌리기**를 누르고 명령 끝에 `http://shop`을 쓰세요.
         example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
@@ -204,7 +205,7 @@ steps:
   - id: break
     do: [run: "kubectl delete pods -l 'pod-template-hash,app!=shop'"]
     say:
-      en: Now introduce a typo on the Service's side. `kubectl set selector` replaces a Service's entire selector.
+      en: Now introduce a typo in the Service. `kubectl set selector` replaces a Service's entire selector.
       ko: 이번에는 반대쪽인 Service의 셀렉터에 오타를 내 봅시다. `kubectl set selector`는 셀렉터 전체를 바꿉니다.
     question:
       ask:

@@ -56,8 +56,8 @@ steps:
   - id: write
     say:
       en: |
-        In this chapter the shop has a single Pod, and its first order has just come in. It stores orders as files in
-        the `/srv` directory.
+        In this chapter the shop has a single Pod, and its first order has just come in. The shop stores orders as files
+        in the `/srv` directory.
 
         `sh -c` runs the quoted text in a shell inside the container. Without it, your own shell would handle the `>`.
       ko: |
@@ -108,7 +108,7 @@ steps:
       en: |
         Data that you want to keep needs storage outside the Pod. You request that storage with a [[claim]], or claim
         for short. kubectl cannot generate a claim's manifest, so people usually copy an example such as `claim.yaml`.
-        You can come back to this one from the course map.
+        You can find this example again from the course map.
 
         ```
         apiVersion: v1
@@ -289,8 +289,8 @@ steps:
 
         A colleague wants to use that disk for old orders and has applied `archive.yaml`, but the claim is stuck in
         `Pending`. Its Event says that the class was `not found`, which just means that disks of this class are not
-        created automatically. You cannot edit what a pending claim requests, so you have to delete it and create it
-        again.
+        created automatically. You cannot edit what a pending claim requests, so you have to delete the claim and create
+        it again.
       ko: |
         `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 아직 클레임이 없으면 상태가
         `Available`입니다. 클레임은 클래스가 같고, 디스크가 지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을

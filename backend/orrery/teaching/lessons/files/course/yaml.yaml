@@ -27,7 +27,7 @@ steps:
     details: [image]
     say:
       en: |
-        Typed commands are soon forgotten, so teams describe each object in a file that they can keep and share. This
+        Typed commands are soon forgotten, so teams describe each object in a file that they can keep and share. Such a
         file is called a [[manifest|manifest]], and it is written in [[yaml]].
 
         Three rules are enough for now. A field is a line of the form `KEY: VALUE`, with a space after the colon.
@@ -174,7 +174,7 @@ steps:
     say:
       en: |
         Nobody knows all the fields by heart, so let kubectl write the first draft of a manifest. `--dry-run=client`
-        stops a command from creating anything, and `-o yaml` prints the object it would have sent.
+        stops a command from creating anything, and `-o yaml` prints the object that would have been created.
       ko: |
         모든 필드를 외우는 사람은 없습니다. 매니페스트의 초안은 kubectl에게 맡기세요. `--dry-run=client`를 붙이면 명령이
         아무것도 만들지 않고, `-o yaml`을 붙이면 보내려던 오브젝트를 출력합니다.

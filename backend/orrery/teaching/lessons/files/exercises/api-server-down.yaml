@@ -12,8 +12,8 @@ task:
     has failed. There is no backup of the files.
 
 
-    Log in with `ssh cp-1`, find the mistake and fix it. The cluster must be able to start new Pods again, and none of
-    its data (such as the ConfigMap `${{ saved.data }}`) may be lost.
+    Log in with `ssh cp-1`, find the mistake and fix it. The cluster must be able to start new Pods again without losing
+    any of its data (such as the ConfigMap `${{ saved.data }}`).
   ko: |-
     동료가 하나뿐인 컨트롤 플레인 `cp-1`의 설정을 정리하려고 했습니다. 그 뒤로 모든 kubectl 명령이 실패합니다. 파일 백업은 없습니다.
 

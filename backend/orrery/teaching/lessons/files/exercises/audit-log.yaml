@@ -90,7 +90,7 @@ hints:
 worked:
   - say:
       en: >-
-        Read the policy. It logs only metadata for Secrets, the contents as well for ConfigMaps, and nothing for other
+        Read the policy. It logs only metadata for Secrets, the full contents for ConfigMaps, and nothing for other
         resources.
       ko: 정책을 읽어 봅니다. Secret은 내용 없이, ConfigMap은 내용까지 기록하고 나머지는 기록하지 않습니다.
     run: cat /opt/audit/policy.yaml
@@ -152,10 +152,10 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    Giving the API server a file takes three changes: a flag, a volume and a volume mount. If the policy is not mounted,
-    the API server fails to start. If the log directory is not mounted, the log is written inside the container and lost
-    at the next restart. In an audit policy, the first matching rule wins, which is how this one keeps the contents of
-    Secrets out of the log.
+    Making a file available to the API server takes three changes: a flag, a volume and a volume mount. If the policy is
+    not mounted, the API server fails to start. If the log directory is not mounted, the log is written inside the
+    container and lost at the next restart. In an audit policy, the first matching rule wins, which is how this one
+    keeps the contents of Secrets out of the log.
   ko: >-
     파일을 가리키는 플래그를 쓰려면 플래그, 볼륨, 마운트 세 곳을 고쳐야 합니다. 정책의 마운트가 없으면 API 서버가 시작되지 않습니다. 로그의
     마운트가 없으면 실행은 되지만 컨테이너 안에 기록하므로 다음 재시작 때 로그가 사라집니다. 정책은 처음 일치하는 규칙을 적용하기 때문에

@@ -108,7 +108,7 @@ hints:
   - text:
       en: >-
         `kubectl rollout undo deployment/${{ saved.app }}` goes back one revision, and `--to-revision` lets you pick a
-        specific one. You need the one tagged `v2`.
+        specific one. You need the revision whose image is tagged `v2`.
       ko: >-
         `kubectl rollout undo deployment/${{ saved.app }}` 명령은 한 리비전 전으로, `--to-revision` 옵션은 원하는
         리비전으로 되돌립니다. 태그가 `v2`인 리비전이 필요합니다.

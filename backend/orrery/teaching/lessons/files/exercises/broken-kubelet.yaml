@@ -76,7 +76,7 @@ hints:
     text:
       en: >-
         `clientCAFile` in `/var/lib/kubelet/config.yaml` must point to the cluster's CA certificate, which is in
-        `/etc/kubernetes/pki`. Without it, the kubelet rejects the API server's requests for logs.
+        `/etc/kubernetes/pki`. Without that certificate, the kubelet rejects the API server's requests for logs.
       ko: "`/var/lib/kubelet/config.yaml`의 `clientCAFile`은 `/etc/kubernetes/pki`에 있는 클러스터 CA 파일을 가리켜야 합니다. 이 설정이 없으면 kubelet이 API 서버의 로그 요청을 받지 않습니다."
   - when: "!nodes[saved.node].ready && saved.mistake == 'flag'"
     text:

@@ -58,7 +58,7 @@ hints:
   - text:
       en: >-
         `kubectl describe pod` shows no events for the waiting Pods, not even FailedScheduling. Which component should
-        have looked at them? Look for it in `kubectl -n kube-system get pods`.
+        have handled them? Look for it in `kubectl -n kube-system get pods`.
       ko: "기다리는 Pod를 `kubectl describe pod`로 보면 FailedScheduling조차 없이 이벤트가 비어 있습니다. 어느 컴포넌트가 이 Pod를 처리해야 할까요? `kubectl -n kube-system get pods`로 확인해 보세요."
   - text:
       en: >-
@@ -184,8 +184,8 @@ debrief:
   en: >-
     The scheduler assigns Pods to nodes; without it, they stay Pending and have no events at all. It runs as a static
     Pod: the kubelet starts it from a file on the control plane node, and kubectl shows only a mirror Pod. Editing the
-    manifest restarts the scheduler automatically. Editing its kubeconfig does not, and that file is read only at
-    startup.
+    manifest restarts the scheduler automatically. Editing its kubeconfig does not, so the change has no effect until
+    the next restart.
   ko: >-
     Pod에 노드를 배정하는 것은 스케줄러뿐입니다. 스케줄러가 없으면 Pod는 이벤트 하나 없이 Pending 상태에 머뭅니다. 스케줄러는 kubelet이
     컨트롤 플레인의 파일을 보고 실행하는 스태틱 Pod이고, kubectl에 보이는 것은 미러일 뿐입니다. 매니페스트를 바꾸면 자동으로 재시작되지만,

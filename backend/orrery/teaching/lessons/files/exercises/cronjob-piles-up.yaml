@@ -75,7 +75,7 @@ goals:
       - wait: 5s
     check: saved.first == 1 && apps[saved.app].running == 1
     expected:
-      en: two more runs, each starting within two minutes and running alone five seconds later
+      en: two more runs, each of which starts within two minutes and is the only active run five seconds later
       ko: 작업 두 개가 각각 2분 안에 시작되고, 시작 5초 뒤에 혼자 실행 중
     found:
       en: "new runs: ${{ saved.new }}; running at that point: ${{ apps[saved.app].running }}"

@@ -255,9 +255,10 @@ debrief:
   en: >-
     To resolve a Service name, a Pod sends a UDP query to the `kube-dns` Service. CoreDNS watches the cluster's Services
     and answers queries for the zone set in its Corefile. The way a lookup fails tells you where to look. A timeout
-    means that the query never arrived, for example because an egress policy leaves out UDP port 53. NXDOMAIN means that
-    CoreDNS received the query but does not recognize the name.
+    usually means that the query never arrived, for example because an egress policy leaves out UDP port 53. NXDOMAIN
+    means that CoreDNS received the query but does not recognize the name.
   ko: >-
-    Pod는 Service 이름을 조회할 때 `kube-dns` Service로 UDP 질의를 보내고, CoreDNS는 Corefile에 적힌 존에 대해 자신이 watch하는
-    Service 정보로 응답합니다. 실패의 종류를 보면 어디를 봐야 할지 알 수 있습니다. 타임아웃은 이그레스 정책에서 UDP 53번 포트를 빠뜨린 경우처럼 질의가 도착하지
-    못했다는 뜻입니다. NXDOMAIN은 CoreDNS가 질의를 받았지만 그 이름을 모른다는 뜻입니다.
+    Pod는 Service 이름을 조회할 때 `kube-dns` Service로 UDP 질의를 보내고, CoreDNS는 Corefile에 적힌 존에 대해 자신이
+    watch하는 Service 정보로 응답합니다. 실패의 종류를 보면 어디를 봐야 할지 알 수 있습니다. 타임아웃은 보통 이그레스
+    정책에서 UDP 53번 포트를 빠뜨린 경우처럼 질의가 도착하지 못했다는 뜻입니다. NXDOMAIN은 CoreDNS가 질의를 받았지만 그
+    이름을 모른다는 뜻입니다.

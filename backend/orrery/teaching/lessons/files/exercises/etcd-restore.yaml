@@ -94,13 +94,15 @@ worked:
       ko: 무엇이든 바꾸기 전에 스냅샷을 읽을 수 있는지 확인합니다.
     run: etcdutl snapshot status /opt/${{ saved.file }}.db -w table
   - say:
-      en: Restore it into a new directory. The higher revision tells every client that its cache is out of date.
+      en: Restore it into a new directory. Bumping the revision tells every client that its cache is out of date.
       ko: 새 디렉터리에 복원합니다. 리비전을 높여 두면 모든 클라이언트가 자기 캐시가 낡았다는 것을 알게 됩니다.
     run: >-
       etcdutl snapshot restore /opt/${{ saved.file }}.db --data-dir /var/lib/etcd-restored --bump-revision 1000000000
       --mark-compacted
   - say:
-      en: Stop the control plane by moving its manifests elsewhere so that no component keeps the old state in memory.
+      en: >-
+        Stop the control plane by moving its manifests elsewhere. This ensures that no component keeps the old state in
+        memory.
       ko: >-
         매니페스트를 다른 곳으로 옮겨 컨트롤 플레인을 중지합니다. 이전 상태를 메모리에 가진 컴포넌트가 남지 않게 하기
         위해서입니다.

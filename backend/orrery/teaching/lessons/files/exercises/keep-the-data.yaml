@@ -11,8 +11,8 @@ vary: {app: [notes, uploads, diary], folder: [/data, /srv/files, /var/lib/app]}
 variants: {fault: [volume, mount]}
 task:
   en: >-
-    The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. They survive a container restart,
-    but when the Pod was replaced a moment ago, they were all lost.
+    The Deployment `${{ saved.app }}` keeps its users' files in `${{ saved.folder }}`. The files survive a container
+    restart, but when the Pod was replaced a moment ago, they were all lost.
 
 
     Make sure that files written there from now on survive the deletion of the Pod, even if its replacement runs on a

@@ -67,7 +67,7 @@ goals:
         traffic[saved.app].dnsQueries }}회
   - id: lasts
     text:
-      en: A new Pod does the same and can reach `${{ saved.service }}`
+      en: A new Pod behaves the same way and can reach `${{ saved.service }}`
       ko: 새 Pod도 마찬가지이고 `${{ saved.service }}` Service에 접근할 수 있다
     needs: [few]
     after:

@@ -110,8 +110,8 @@ hints:
         출력의 이벤트를 읽어 보세요.
   - text:
       en: >-
-        Only one of these reasons applies to `${{ saved.node }}`. Compare that node's labels, taints and CPUs in
-        `kubectl describe node` with what the Pods ask for.
+        Only one of these reasons applies to `${{ saved.node }}`. Compare what the Pods ask for with that node's labels,
+        taints and CPUs, as shown by `kubectl describe node`.
       ko: 그 이유 중 하나만 `${{ saved.node }}` 노드에 대한 것입니다. `kubectl describe node` 출력의 레이블, 테인트, CPU를 Pod가 요구하는 것과 비교하세요.
   - when: saved.fault == 'taint'
     text:

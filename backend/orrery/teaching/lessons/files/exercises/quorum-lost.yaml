@@ -136,10 +136,10 @@ cheats:
 within: 50s
 debrief:
   en: >-
-    etcd commits a write only once a majority of its members have stored it. A membership change is also a write, so the
-    survivor could never have recovered on its own. A new cluster built from its data has just one member, and one out
-    of one is a majority. Any writes that reached only the other two members are lost. Until you add members, one more
-    failure could destroy everything, so save a snapshot now.
+    etcd commits a write only after a majority of its members have stored it. A membership change is also a write, so
+    the survivor could never have recovered on its own. A new cluster built from its data has just one member, and one
+    out of one is a majority. Any writes that reached only the other two members are lost. Until you add members, one
+    more failure could destroy everything, so save a snapshot now.
   ko: >-
     etcd는 멤버의 과반이 저장한 쓰기만 커밋하고, 멤버 변경도 그런 쓰기입니다. 그래서 남은 멤버는 스스로 복구될 수 없었습니다.
     그 데이터로 만든 새 클러스터는 멤버가 하나라 혼자서 과반이 되며, 나머지 둘에만 있던 쓰기는 사라집니다. 멤버를 추가하기 전에

@@ -146,7 +146,7 @@ worked:
   - when: saved.fault == 'port'
     say:
       en: >-
-        A Service forwards requests to its endpoints. This one has found both Pods and sends traffic to its
+        A Service forwards requests to its endpoints. This Service has found both Pods and sends traffic to its
         `TargetPort`, 8080.
       ko: >-
         Service는 엔드포인트로 요청을 전달합니다. Pod 두 개를 모두 찾았고, `TargetPort`인 8080번 포트로 보내고 있습니다.

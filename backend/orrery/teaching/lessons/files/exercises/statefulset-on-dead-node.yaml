@@ -161,9 +161,9 @@ within: 100s
 debrief:
   en: >-
     The control plane cannot tell a dead node from one that is merely cut off, where the Pod might still be writing to
-    its volume. So it marks the Pod for deletion and waits for the kubelet, and the StatefulSet waits for the name to
-    become free. Only someone who knows that the machine is off can safely end the wait. If you force the deletion while
-    the node is still running, you end up with two Pods that share one identity.
+    its volume. The control plane therefore marks the Pod for deletion and waits for the kubelet, and the StatefulSet
+    waits for the name to become free. Only someone who knows that the machine is off can safely end the wait. If you
+    force the deletion while the node is still running, you end up with two Pods that share one identity.
   ko: >-
     컨트롤 플레인은 죽은 노드와 연결만 끊긴 노드를 구별하지 못합니다. 연결만 끊겼다면 Pod가 아직 볼륨에 쓰고 있을 수 있습니다. 그래서 Pod에 삭제 표시만 하고
     kubelet을 기다리며, StatefulSet은 그 이름이 비기를 기다립니다. 머신이 꺼졌음을 아는 사람만 이 대기를 안전하게 끝낼 수 있습니다. 살아 있는 노드에서

@@ -15,9 +15,9 @@ task:
     `/etc/apt/sources.list.d/kubernetes.list`.
 
 
-    The Deployment `${{ saved.app }}` must stay available. The DaemonSet `visitor` sends it a request every second, and
-    at most two requests may fail. A new `${{ saved.app }}` Pod takes ten seconds to become ready. You may add objects
-    to protect the application.
+    The Deployment `${{ saved.app }}` must stay available. The DaemonSet `visitor` sends a request to it every second,
+    and at most two requests may fail. A new `${{ saved.app }}` Pod takes ten seconds to become ready. You may add
+    objects to protect the application.
 
 
     Move the application's Pods off a worker before you upgrade its kubelet. When you finish, all nodes must be

@@ -78,7 +78,7 @@ SCENE = Scene(
         Wait("the copy has it", lambda run: _color_there(run, b"blue")),
         Expect("the copy has its own revisions", lambda run: (
             _there(run).mod_revision != _there(run, "cp-1/etcd").mod_revision)),  # type: ignore[union-attr]
-        say("The mirror catches up. It has the same versions but uses its own revision numbers.",
+        say("The mirror catches up. Key versions match, but it has its own revision numbers.",
             "미러가 따라잡습니다. 버전은 같지만 리비전 번호는 따로 셉니다.",
             focus.picture("revisions", COPIED, focus.part("standby"))),
         Do("delete it", lambda run: run.actions.delete(CONFIGMAPS.plural, "default", "settings")),

@@ -73,7 +73,7 @@ SCENE = Scene(
     id="etcd-store",
     title=localized("A look inside etcd", "etcd 안 들여다보기"),
     text=localized(
-        "Each object is stored under one key. The leader logs each write, and once a majority has stored it, every "
+        "Each object is stored under one key. The leader logs each write, and once a majority has it on disk, every "
         "member applies it.",
         "오브젝트 하나가 키 하나입니다. 리더가 로그에 적고, 과반이 받으면 모든 멤버가 같은 순서로 적용합니다.",
     ),

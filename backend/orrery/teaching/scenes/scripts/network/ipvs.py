@@ -36,7 +36,7 @@ SCENE = Scene(
             "IPVS 모드에서 Service는 커널의 가상 서버 하나이고, 그 뒤에 Pod가 있습니다.", callers.RULES),
         *callers.asking("turns", 9),
         Expect("the Pods take turns", _in_turn),
-        say("Round robin leaves nothing to chance: nine requests go to the three Pods in turn.",
+        say("Round robin is not random: nine requests go to the three Pods in turn.",
             "라운드 로빈은 확률을 쓰지 않습니다. 요청 아홉 개가 Pod 셋에 차례로 전달됩니다.", callers.RULES),
         Do("close the terminals", lambda run: terminal.close(run, "turns", "servers")),
     ),

@@ -54,7 +54,7 @@ SCENE = Scene(
         Wait("both are ready", _ready, 5 * MINUTE),
         START,
         Expect("each on its system", lambda run: _nodes(run, "site") == {"windows-1"} != _nodes(run, "web")),
-        say("The Pods named site select the Windows node. Its taint keeps out the Linux Pods named web.",
+        say('The "site" Pods select the Windows node. Its taint keeps out the Linux-based "web" Pods.',
             "site의 Pod는 윈도우 노드를 선택합니다. 테인트가 있어 web의 리눅스 Pod는 그 노드에 가지 않습니다.",
             focus.picture("placement", _one_of_each, "show:filters")),
         say("Every node gets the same endpoints. kube-proxy uses iptables on Linux and kernelspace mode on Windows.",

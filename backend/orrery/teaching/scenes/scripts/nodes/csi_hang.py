@@ -47,7 +47,7 @@ SCENE = Scene(
     id="csi-hang",
     title=localized("A Pod waiting for its volume", "볼륨을 기다리는 Pod"),
     text=localized(
-        "If a node's CSI driver hangs, its volumes cannot be mounted on that node. After two minutes, the kubelet "
+        "If a node's CSI driver hangs, the node cannot mount that driver's volumes. After two minutes, the kubelet "
         "reports FailedMount.",
         "CSI 드라이버가 응답하지 않으면 볼륨을 마운트할 수 없습니다. kubelet은 2분 뒤 FailedMount로 알립니다.",
     ),

@@ -89,7 +89,7 @@ SCENE = Scene(
         Expect("on the cool node", lambda run: state.node_of(state.pods(run, "first")[0]) == _cool_node(run)),
         Expect("for the extender refused all others", lambda run: len(_refused_by_extender(run)) == len(
             state.workers(run)) - 1),
-        say("The scheduler calls an extender over HTTP. This extender accepts only the node labelled cool.",
+        say('The scheduler calls an extender over HTTP. This extender accepts only nodes labelled "cool".',
             "스케줄러가 HTTP로 익스텐더에 묻습니다. 이 익스텐더는 cool 레이블이 있는 노드만 허용합니다.",
             focus.picture("schedulers", focus.pod("first"), f"label:{COOL}")),
         Do("delete it", lambda run: run.actions.delete("pods", "default", EXTENDER)),
@@ -103,7 +103,7 @@ SCENE = Scene(
         Do("run it again", _run_extender),
         Wait("the Pod is Ready", lambda run: state.ready_pods(run, "second"), 120 * SECOND),
         Wait("and so is the extender", lambda run: state.ready_pods(run, EXTENDER)),
-        say("The extender is back, and the waiting Pod is also placed on the node labelled cool.",
+        say('The extender is back, and the waiting Pod also goes to the node labelled "cool".',
             "익스텐더가 다시 실행되자 기다리던 Pod도 cool 노드에 배치됩니다.",
             focus.picture("placement", "namespace:default", f"label:{COOL}")),
     ),

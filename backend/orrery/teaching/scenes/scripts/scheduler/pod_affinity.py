@@ -112,7 +112,7 @@ SCENE = Scene(
         Expect("the rules of those that run keep it out", lambda run: (
             f"{len(state.workers(run))} node(s) didn't satisfy existing pods anti-affinity rules"
             in _refused(run, "newcomer"))),
-        say("The newcomer has no rules of its own, but its label matches the other Pods' rules, so it is kept out.",
+        say("The newcomer has no rules of its own, but the other Pods' rules match its label and keep it out.",
             "newcomer에는 규칙이 없습니다. 그러나 레이블이 같아서 기존 Pod의 규칙에 막힙니다.", _LONERS),
     ),
 )

@@ -56,7 +56,7 @@ SCENE = Scene(
     id="scheduler-plugin",
     title=localized("A scheduler plugin", "스케줄러 플러그인"),
     text=localized(
-        "This cluster's scheduler has a plugin written in Python, which keeps Pods off nodes labelled as resting.",
+        'This cluster\'s scheduler has a plugin written in Python, which keeps Pods off nodes labelled "resting".',
         "이 클러스터의 스케줄러에는 파이썬으로 쓴 플러그인이 있습니다. '쉬는 중'인 노드에는 Pod를 보내지 않습니다.",
     ),
     config=_config,
@@ -69,7 +69,7 @@ SCENE = Scene(
         Expect("in the plugin's own words", lambda run: "node(s) are resting" in state.why_pending(run, "sleepless")),
         Expect("every worker by QuietNodes",
                lambda run: set(_refused_by(run, "sleepless")) == {"QuietNodes"}),
-        say("The custom QuietNodes plugin rejects nodes labelled as resting. They all have the label, so the Pod "
+        say('The custom QuietNodes plugin rejects nodes labelled "resting". Every node has the label, so the Pod '
             "waits.",
             "직접 만든 플러그인 QuietNodes는 resting 레이블이 있는 노드를 거부합니다. 모두 거부되어 Pod가 기다립니다.",
             focus.picture("schedulers", focus.pod("sleepless"), f"label:{LABEL}")),

@@ -101,7 +101,7 @@ SCENE = Scene(
              aside=True),
         _create("cart", replicas=1),
         Wait("the write succeeds", lambda run: api.code(run, "cart") == 201),
-        say("Once its configuration is deleted, the webhook is no longer called. Even a single replica is accepted.",
+        say("Once its configuration is deleted, the webhook is no longer called, so even one replica is accepted.",
             "웹훅 설정을 지우면 웹훅을 호출하지 않으므로, 레플리카가 하나여도 통과합니다.",
             _stages("mutating admission")),
     ),

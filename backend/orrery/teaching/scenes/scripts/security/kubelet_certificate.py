@@ -67,7 +67,7 @@ SCENE = Scene(
         Expect("both sides have presented a certificate", lambda run: {
             message.sender for message in _handshakes(run)[0].messages if message.name == "Certificate"
         } == {"client", "server"}),
-        say("Both sides present certificates in the TLS handshake. The API server accepts the kubelet's new one.",
+        say("Both sides present certificates in the TLS handshake. The kubelet's new certificate is accepted.",
             "TLS 핸드셰이크에서 양쪽이 인증서를 제시합니다. API 서버가 kubelet의 새 인증서를 받아들입니다.",
             focus.picture("handshake", lambda run: f"handshake:{_handshakes(run)[0].id}", focus.step("TLS"))),
     ),

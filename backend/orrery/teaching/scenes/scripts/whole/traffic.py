@@ -79,7 +79,7 @@ SCENE = Scene(
         Do("stop kube-proxy", _stop_proxy),
         *callers.asking("without", ASKED_TIMES),
         Expect("all are answered", lambda run: len(callers.who(run, "without")) == ASKED_TIMES),
-        say("kube-proxy is down, but requests still get through, because it is the kernel that applies the rules.",
+        say("kube-proxy is down, but requests still get through, because the kernel itself applies the rules.",
             "kube-proxy가 중단되어도 요청은 도착합니다. 규칙을 적용하는 것은 커널이기 때문입니다.", callers.RULES),
         Do("replace the Pods", _replace_all),
         Wait("other nodes lead to the new ones", _all_new, 3 * MINUTE),
