@@ -22,7 +22,7 @@ from orrery.scheduler.events import SchedulingDecision
 from orrery.teaching.lessons.allowed_traffic import allowed_traffic
 from orrery.teaching.lessons.client_requests import ClientRequests, EndedRequest, PodAnswer, RequestTracker
 from orrery.teaching.lessons.computed_map import ComputedMap
-from orrery.teaching.lessons.placements import Placements
+from orrery.teaching.lessons.placements import SchedulerChoices
 from orrery.teaching.lessons.pod_contents import file_text, last_lines
 from orrery.teaching.lessons.user_rights import gained_rights, is_allowed, rights_of
 from orrery.teaching.scenes import state
@@ -47,7 +47,7 @@ class Observer:
         self.last: Callable[[], dict[str, Any]] = lambda: {"ok": False, "output": "", "line": ""}
         self.printed: Callable[[], str] = lambda: str(self.last()["output"])
         self._tracker = RequestTracker()
-        self._placements = Placements(run.projections.objects)
+        self._placements = SchedulerChoices(run.projections.objects)
         self._stored: dict[str, Any] | None = None  # the objects, until they change
         self.begin_step()
         run.notes["stops"].append(run.kernel.trace.subscribe(self._on_event))

@@ -10,7 +10,7 @@ from orrery.scheduler.events import SchedulingDecision
 PRUNE_EVERY = 10_000  # decisions
 
 
-class Placements:
+class SchedulerChoices:
     """The nodes that a scheduler has selected for each Pod. Pods that already have a node count as scheduled."""
 
     def __init__(self, objects: Objects) -> None:
