@@ -49,7 +49,7 @@ CLUSTER_KEYS: dict[str, tuple[str, object]] = {
         "lease" if _USUAL.etcd_flags.lease_reads else "quorum"),
     "standbyEtcd": (
         f"the number of members in a second, independent etcd cluster (0 to {config.MAX_STANDBY}), for "
-        "[mirrors](../guides/backup.md#a-mirror)", len(_USUAL.standby)),
+        "[mirrors](../guides/backup.md#mirroring)", len(_USUAL.standby)),
     "network.latency": (
         "the one-way latency between machines. Latency plus jitter must be below 100ms", go_duration(_LATENCY.lan_ns)),
     "network.jitter": ("the maximum random delay added to that latency", go_duration(_LATENCY.lan_jitter_ns)),
