@@ -104,8 +104,8 @@
 
   .listing p {
     min-height: 1.3em;
-    padding-left: 2.4em;
-    text-indent: -2em;
+    padding-left: 4em;
+    text-indent: -3.6em;
     white-space: pre-wrap;
   }
 

@@ -17,7 +17,7 @@ parts:
     notes:
       en: >-
         The class already knows why containers need an orchestrator. Today we look inside one. This picture is our map.
-        Each of the six parts opens with it, with the components under discussion highlighted.
+        It opens each of the six parts and highlights the components covered there.
       ko: >-
         오케스트레이션이 왜 필요한지는 이미 배웠고, 오늘은 그 내부를 봅니다. 이 그림이 오늘의 지도입니다. 여섯 부 모두
         이 그림으로 시작하고, 그 부에서 다루지 않는 것은 흐리게 표시됩니다.
@@ -190,11 +190,11 @@ parts:
     only: true
     notes:
       en: >-
-        We build up the cluster one component at a time. The components we have not introduced yet really are stopped.
-        The API server is the only way into the cluster. It serves a REST API, organized into groups such as core, apps,
-        networking, storage and RBAC, and CRDs can add more. It checks who is making the request, whether they have
-        permission, and whether the object is valid. It is stateless, so several instances can run behind a load
-        balancer.
+        We build up the cluster one component at a time. Components that we have not introduced yet are stopped, not
+        just hidden. The API server is the only way into the cluster. It serves a REST API, organized into groups such
+        as core, apps, networking, storage and RBAC, and CRDs can add more. It checks who is making the request, whether
+        they have permission, and whether the object is valid. It is stateless, so several instances can run behind a
+        load balancer.
       ko: >-
         컴포넌트를 하나씩 동작시키며 클러스터를 조립합니다. 나머지는 실제로 멈춰 있습니다. API 서버는 클러스터의
         유일한 입구입니다. Core, Apps, Networking,
@@ -279,10 +279,10 @@ parts:
     only: true
     notes:
       en: >-
-        All that scheduling produces is one field, spec.nodeName, which is written through the API server. Ask why it
-        makes sense to separate choosing a node from starting the Pod. The scheduler needs a view of all nodes, while
-        starting a container involves only one. Since the result is just a field, you can write your own scheduler or
-        set the field yourself.
+        Scheduling sets just one field, spec.nodeName, which is written through the API server. Ask why it makes sense
+        to separate choosing a node from starting the Pod. The scheduler needs a view of all nodes, while starting a
+        container involves only one. Since the result is just a field, you can write your own scheduler or set the field
+        yourself.
       ko: >-
         스케줄링의 결과는 API 서버를 통해 기록하는 spec.nodeName 필드 하나가 전부입니다. 결정과 실행을 왜 나눴을지
         물어봅니다. 스케줄러는 모든 노드를 봐야 하지만 컨테이너 시작은 노드 하나의 일입니다. 결과가 필드 하나뿐이므로 커스텀
@@ -319,7 +319,7 @@ parts:
         컨테이너 런타임 인터페이스(CRI)로 런타임을 호출합니다. 이제야 애플리케이션이 실제로 실행됩니다.
   - do: [run: kubectl expose deployment web --port=80, wait: 2s]
     say:
-      en: kube-proxy writes rules on its node that spread the traffic for one address across the three Pods.
+      en: kube-proxy writes rules on its node. These rules spread the Service's traffic across the three Pods.
       ko: kube-proxy는 자기 노드에 규칙을 씁니다. 규칙이 주소 하나를 Pod 세 개로 분산합니다.
     show: service-rules
     subjects: [service/web, worker-1, worker-1/kube-proxy]
@@ -608,8 +608,8 @@ parts:
     captions: [1, 2, 3]
     notes:
     - en: >-
-        So far we have talked as if there were one API server. In fact there are three, behind a load balancer whose
-        address is all that kubectl and the workers know.
+        So far we have talked as if there were one API server. In fact there are three behind a load balancer. kubectl
+        and the workers know only the load balancer's address.
       ko: >-
         지금까지 API 서버를 하나처럼 말했지만 실제로는 셋입니다. kubectl과 워커는 로드 밸런서의 주소만 압니다.
     - en: >-
@@ -669,7 +669,7 @@ parts:
         right: seconds >= 180
     do: [wait: "apps.web.ready == 3 && !(saved.node in apps.web.nodes)"]
     say:
-      en: "Most of the time is spent waiting: first for the node to respond, then 300 seconds before evicting the Pod."
+      en: "Most of the time is spent waiting: briefly for the node, then another 300 seconds until the Pod is evicted."
       ko: 대부분은 기다리는 시간입니다. 노드를 잠깐 기다린 뒤, Pod를 300초 기다립니다.
     show: story
     subjects: ["pod/${{ apps.web.pods.filter(p, !(p in saved.old))[0] }}"]
@@ -1609,8 +1609,8 @@ parts:
     output: {mark: ["6443"], last: 2, width: 70}
     notes:
       en: >-
-        We leave out the usual filter, as in tcpdump -i any port 6443 -n, because it would hide any other traffic. We
-        can see addresses and packet lengths, but TLS hides the content. Ask which ports need to be open in a firewall.
+        You would normally filter by port (tcpdump -i any port 6443 -n), but that would hide any other traffic. We can
+        see addresses and packet lengths, but TLS hides the content. Ask which ports need to be open in a firewall.
         Workers need to reach port 6443, but not etcd's port 2379. At other times they also pull images, resolve names
         and carry Pod traffic. For kubectl logs and exec, the API server connects to the kubelet on port 10250.
       ko: >-
@@ -1665,7 +1665,7 @@ parts:
         모든 검사를 건너뛰기 때문입니다.
     explanation:
     - en: >-
-        This is a good first check on any cluster. Ready means that the node's kubelet recently reported it as healthy.
+        This is a good first check on any cluster. Ready means that the kubelet recently reported its node as healthy.
         It does not tell you whether the applications on that node are working.
       ko: >-
         클러스터를 점검할 때 가장 먼저 쓰기 좋은 명령입니다. Ready는 그 노드의 kubelet이 최근에 노드가 정상이라고
@@ -1817,7 +1817,7 @@ parts:
         칸마다 어느 컴포넌트가 동작해야 하는지 생각해 보세요. 서비스 트래픽은 준비 상태인 Pod로만 갑니다. '새 Pod'는
         Deployment 없이 kubectl run으로 만드는 단독 Pod이고, '죽은 Pod 교체'는 노드가 죽은 경우입니다. 컨테이너만 죽으면
         kubelet이 혼자 재시작합니다.
-  - say: {en: "If we add replicas, which ones share the work, and which just stand by?", ko: "레플리카를 늘리면 무엇이 확장되고 무엇이 대기만 할까요?"}
+  - say: {en: "If we add replicas, which components share the work, and which just stand by?", ko: "레플리카를 늘리면 무엇이 확장되고 무엇이 대기만 할까요?"}
     table:
       title: {en: Component, ko: 컴포넌트}
       rows:
@@ -1899,7 +1899,7 @@ parts:
     ko: 컴포넌트가 죽으면 일부 변경이 막히지만 Pod는 계속 실행됩니다.
   - en: API servers are stateless, so adding more spreads the load.
     ko: API 서버는 무상태이므로 늘리면 부하가 분산됩니다.
-  - en: Extra etcd members add resilience and share reads, but not writes.
+  - en: More etcd members add resilience and read capacity, not write capacity.
     ko: etcd 멤버를 늘리면 장애에 강해지고 읽기도 분산되지만, 쓰기는 분산되지 않습니다.
   - en: Only one scheduler and one controller manager are active at a time.
     ko: 스케줄러와 컨트롤러 매니저는 리더만 일하고 나머지는 대기합니다.

@@ -24,7 +24,7 @@ parts:
         필터는 노드가 조건 하나를 만족하는지 검사하며, 하나라도 통과하지 못한 노드는 제외됩니다. 여기서는 워커 하나는
         남은 CPU가 부족하고, 다른 하나는 cordon되어 있습니다.
     - en: >-
-        Any of the remaining nodes could run the Pod, so the question is which is best. A plugin is a part of the
+        Any of the remaining nodes could run the Pod, so the scheduler looks for the best one. A plugin is a part of the
         scheduler that scores nodes from 0 to 100 on one factor, such as free capacity.
       ko: >-
         남은 노드는 모두 Pod를 실행할 수 있으므로 이제 가장 알맞은 노드를 찾습니다. 플러그인은 스케줄러의 한 부분으로,
@@ -61,7 +61,7 @@ parts:
     - wait: 6s
     say: {en: "No single node has 3 CPUs, so the Pod waits.", ko: CPU 3개가 있는 노드가 없어 Pod가 기다립니다.}
     subjects: [kubectl, etcd, kube-scheduler, "worker-*", app=big, "until:refused"]
-    notes: {en: Free capacity is of no use to a large Pod if it is scattered across nodes., ko: 잘게 나뉜 여유 리소스는 큰 Pod에 쓸모가 없습니다.}
+    notes: {en: A large Pod cannot use free capacity that is scattered across nodes., ko: 잘게 나뉜 여유 리소스는 큰 Pod에 쓸모가 없습니다.}
     explanation:
       en: >-
         A Pod cannot be split across nodes, so scattered free capacity is of no use to a large Pod. The Pod stays
