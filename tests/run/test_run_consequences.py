@@ -62,7 +62,7 @@ def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
     cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
     assert "Some requests to web may fail" in cluster.closing_line()
     cluster.fault("restart-host", 30, host="worker-2")
-    assert "worker-2 is back" in cluster.closing_line()
+    assert "worker-2 came back" in cluster.closing_line()
     cluster.fault("crash-process", 1, component="worker-3/kube-proxy")
     assert cluster.closing_line() == ""
 
