@@ -1,7 +1,7 @@
 """The command line, `orrery COMMAND`.
 
 Each command is one file in `commands/` and one line of the table in `application.py`. It is imported only when it is
-used, so that `orrery --help` is quick.
+used, so that `orrery --help` is quick. `clips/` renders video clips for `orrery lesson export`.
 
 - A wrong argument or file gives one sentence on stderr that names the place and what to do, and exit code 2. A bug in
   Orrery gives one sentence and exit code 70; ORRERY_TRACEBACK=1 shows the traceback.
