@@ -45,6 +45,8 @@ NEITHER = {
     "daemon off": "a directive of nginx",
     "rewrite name": "a line of a Corefile",
     **dict.fromkeys(("helm template", "kustomize build", "kubectl cluster-info dump"), "makes input for a check"),
+    **dict.fromkeys(("sudo apt install ffmpeg chromium", "brew install ffmpeg google-chrome"),
+                    "installs programs on the real machine"),
     "kill -9": "the sentence is about the process of the server",
     "kubeadm config print init-defaults": "a real kubeadm makes the file that the sentence is about",
     "line 10, scheduler.profiles[0].plugins.score.enabled[0].name: there is no plugin ImageLocalty; did you mean "
@@ -126,6 +128,8 @@ IN_THE_TERMINAL = {
     "dig -b 0.0.0.0#5300 NAME": "kubectl run dig --image=nicolaka/netshoot --restart=Never --attach --rm -- {}",
     "conntrack -D": "ssh worker-1 'curl -sk https://10.96.0.1; {}'",
     "nginx -t": IN_A_CONTAINER,
+    "nginx -v": IN_A_CONTAINER,
+    "curl -v": IN_A_CONTAINER + " http://web",
     "curl -m 2": IN_A_CONTAINER + " http://web",
     "kubectl exec -it": "{} deployment/web -- date",
     "kubectl edit": "KUBE_EDITOR='sed -i s/a:a/b:b/' {} deployment web",
