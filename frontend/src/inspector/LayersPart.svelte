@@ -4,6 +4,7 @@
   import { store } from '../state/store.svelte';
   import { clockText, durationText } from '../text/format';
   import { tryText, t } from '../text/index.svelte';
+  import '../text/later';
   import type { Layer } from '../wire';
 
   const { layers }: { layers: Layer[] } = $props();

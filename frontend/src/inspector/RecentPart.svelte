@@ -4,6 +4,7 @@
   import { store } from '../state/store.svelte';
   import { clockText } from '../text/format';
   import { t } from '../text/index.svelte';
+  import '../text/later';
 
   const flows = $derived(
     [...store.table('flow').values()]

@@ -3,6 +3,7 @@ import { en } from './en';
 import { charts } from './en/charts';
 import { check } from './en/check';
 import { clip } from './en/clip';
+import { events } from './en/events';
 import { explain } from './en/explain';
 import { inside } from './en/inside';
 import { legacy } from './en/legacy';
@@ -12,17 +13,19 @@ import { ko } from './ko';
 import { charts as chartsInKorean } from './ko/charts';
 import { check as checkInKorean } from './ko/check';
 import { clip as clipInKorean } from './ko/clip';
+import { events as eventsInKorean } from './ko/events';
 import { explain as explainInKorean } from './ko/explain';
 import { inside as insideInKorean } from './ko/inside';
 import { legacy as legacyInKorean } from './ko/legacy';
 import { objects as objectsInKorean } from './ko/objects';
 import { rights as rightsInKorean } from './ko/rights';
 
-const english = { ...charts, ...check, ...clip, ...explain, ...inside, ...legacy, ...objects, ...rights };
+const english = { ...charts, ...check, ...clip, ...events, ...explain, ...inside, ...legacy, ...objects, ...rights };
 const korean: Record<keyof typeof english, string> = {
   ...chartsInKorean,
   ...checkInKorean,
   ...clipInKorean,
+  ...eventsInKorean,
   ...explainInKorean,
   ...insideInKorean,
   ...legacyInKorean,

@@ -8,7 +8,7 @@ import type { charts } from './charts';
 import type { check } from './check';
 import type { clip } from './clip';
 import { course } from './course';
-import { events } from './events';
+import type { events } from './events';
 import { exercises } from './exercises';
 import type { explain } from './explain';
 import { faults } from './faults';
@@ -42,7 +42,6 @@ export const en = {
   ...atlas,
   ...branches,
   ...course,
-  ...events,
   ...exercises,
   ...faults,
   ...hops,
@@ -66,4 +65,4 @@ export const en = {
 } as const;
 
 /** With those of `../later.ts`. */
-export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights);
+export type TextKey = keyof typeof en | keyof (typeof charts & typeof check & typeof clip & typeof events & typeof explain & typeof inside & typeof legacy & typeof objects & typeof rights);

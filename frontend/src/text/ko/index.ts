@@ -6,7 +6,6 @@ import { applications } from './applications';
 import { atlas } from './atlas';
 import { branches } from './branches';
 import { course } from './course';
-import { events } from './events';
 import { exercises } from './exercises';
 import { faults } from './faults';
 import { hops } from './hops';
@@ -35,7 +34,6 @@ export const ko: Record<keyof typeof en, string> = {
   ...atlas,
   ...branches,
   ...course,
-  ...events,
   ...exercises,
   ...faults,
   ...hops,

@@ -2,6 +2,7 @@
   import Tabs from '../../parts/Tabs.svelte';
   import { route } from '../../state/route.svelte';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import EventList from './EventList.svelte';
   import Logs from './Logs.svelte';
   import Milestones from './Milestones.svelte';

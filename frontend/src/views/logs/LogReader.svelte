@@ -6,6 +6,7 @@
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { localize, t } from '../../text/index.svelte';
+  import '../../text/later';
   import { byReason, type Reading, readingAfter } from './lines';
   import LogLines from './LogLines.svelte';
 

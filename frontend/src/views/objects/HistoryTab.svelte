@@ -8,6 +8,7 @@
   import { store } from '../../state/store.svelte';
   import { clockText } from '../../text/format';
   import { t } from '../../text/index.svelte';
+  import '../../text/later';
   import type { ObjectHistory, VersionView } from '../../wire';
   import Diff from './Diff.svelte';
 
