@@ -62,7 +62,7 @@ def test_the_line_of_an_incident_that_is_over_goes_with_the_next_fault():
     cluster.fault("crash-process", 1, component="worker-1/kube-proxy")
     assert "Some requests to web may fail" in cluster.closing_line()
     cluster.fault("restart-host", 30, host="worker-2")
-    assert "worker-2 came back" in cluster.closing_line()
+    assert "worker-2 is back" in cluster.closing_line()
     cluster.fault("crash-process", 1, component="worker-3/kube-proxy")
     assert cluster.closing_line() == ""
 
@@ -77,7 +77,7 @@ def test_with_replicas_only_some_requests_fail():
     cluster.wait(70)
     assert cluster.closing_line().startswith("No Service went down. For ")
     cluster.fault("restart-host", 40, host="worker-2")
-    assert cluster.closing_line().endswith("worker-2 came back before anything was evicted, so it keeps its Pods.")
+    assert cluster.closing_line().endswith("worker-2 is back. Nothing was evicted, so it keeps its Pods.")
     assert cluster.records("consequence")[0].improvement is None
 
 
