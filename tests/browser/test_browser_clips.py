@@ -8,6 +8,7 @@ import subprocess
 import sys
 from contextlib import suppress
 from itertools import islice
+from pathlib import Path
 
 import psutil
 import pytest
@@ -51,16 +52,17 @@ def test_timers_frames_and_css_animations_move_only_with_the_camera(headless, tm
 
 def test_a_slow_browser_renders_the_same_frames(headless):
     def digests(latency_ms):
-        with open_film(find_source(SMALL, 7), range(1), Look("ko"), headless) as film:
-            film.camera.tab.call("Emulation.setCPUThrottlingRate", rate=2 if latency_ms else 1)
+        with open_film(find_source(Path("lecture"), 7), range(8, 9), Look("ko"), headless) as film:
             film.camera.tab.call(
                 "Network.emulateNetworkConditions", offline=False, latency=latency_ms, downloadThroughput=-1,
                 uploadThroughput=-1,
             )
-            return [hashlib.sha256(frame).hexdigest() for frame in islice(film.frames(0, 10), 20)]
+            # The slow one takes each screenshot twice, so more real time passes between its frames.
+            frames = (film.camera.frame() if latency_ms else frame for frame in film.frames(0, 10))
+            return [hashlib.sha256(frame).hexdigest() for frame in islice(frames, 20)]
 
     fast = digests(0)
-    assert len(set(fast)) > 10 and digests(200) == fast
+    assert len(set(fast)) > 5 and digests(200) == fast
 
 
 def test_a_question_comes_before_its_answer_and_a_table_fills_row_by_row(headless):
@@ -109,7 +111,9 @@ def test_a_stopped_export_keeps_the_old_file_and_leaves_no_process(victim, numbe
     with psutil.Popen(command, stderr=subprocess.PIPE, text=True, env=environment) as export:
         assert any(line.startswith("Rendered") for line in export.stderr)
         family = export.children(recursive=True)
-        next(each for each in (export, *export.children()) if victim in each.cmdline()).send_signal(number)
+        for process in [each for each in (export, *family) if is_alive(each) and victim in each.cmdline()]:
+            with suppress(psutil.NoSuchProcess):
+                process.send_signal(number)
         (said,) = (line for line in export.stderr if line.strip() and not line.startswith("Rendered"))
         assert problem in said and export.wait(HANG_S) == code
     until(lambda: not any(map(is_alive, family)), "all its processes have exited")

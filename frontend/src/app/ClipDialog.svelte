@@ -61,5 +61,7 @@
     </div>
     <CommandLine line={clipCommand({ source, first, last, count, format, language, theme, seed })} />
   </div>
-  {#snippet actions()}<button class="button" onclick={() => (dialogs.clip = false)}>{t('share.close')}</button>{/snippet}
+  {#snippet actions()}<button class="button" onclick={() => (dialogs.clip = false)}>
+      {t('share.close')}
+    </button>{/snippet}
 </Dialog>

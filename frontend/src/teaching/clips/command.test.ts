@@ -2,7 +2,16 @@ import { expect, it } from 'vitest';
 import type { QuestionView } from '../../wire';
 import { type Clip, clipCommand, stepsAround } from './command';
 
-const WHOLE: Clip = { source: 'raft', first: 1, last: 9, count: 9, format: 'mp4', language: 'ko', theme: 'dark', seed: 1 };
+const WHOLE: Clip = {
+  source: 'raft',
+  first: 1,
+  last: 9,
+  count: 9,
+  format: 'mp4',
+  language: 'ko',
+  theme: 'dark',
+  seed: 1,
+};
 
 it.each<[Partial<Clip>, string]>([
   [{}, 'raft raft.mp4'],
@@ -16,6 +25,7 @@ it.each<[Partial<Clip>, string]>([
 
 it('keeps a question and its answer together', () => {
   const at = (step: number, phase: QuestionView['phase']) => stepsAround({ step, question: { phase } as QuestionView });
-  for (const steps of [at(4, 'voting'), at(4, 'closed'), at(5, 'playing'), at(5, 'answered')]) expect(steps).toEqual([5, 6]);
+  for (const steps of [at(4, 'voting'), at(4, 'closed'), at(5, 'playing'), at(5, 'answered')])
+    expect(steps).toEqual([5, 6]);
   expect(stepsAround({ step: 4, question: null })).toEqual([5, 5]);
 });

@@ -21,7 +21,7 @@ export class Filming {
   async open(first: number, last: number): Promise<Shot[]> {
     const { script, shots } = this;
     const position = new OwnPosition(script, { ...newPosition(false), at: first });
-    document.documentElement.toggleAttribute('data-filming', true);
+    document.documentElement.dataset['filming'] = 'first';
     [teaching.collecting, player.starting] = [true, ''];
     await apiOf('main').control({ action: 'pause' });
     for (let at = first; at <= last; at += 1) {
@@ -34,7 +34,8 @@ export class Filming {
   }
 
   async play(shot: number): Promise<void> {
-    const { row } = this.shots[shot]!;
+    const { step, row } = this.shots[shot]!;
+    if (step !== this.shots[0]!.step) document.documentElement.dataset['filming'] = 'later';
     if (shot === 0) await teaching.request({ action: 'seek', ms: 0, plays: true });
     else await teaching.request(row === undefined ? { action: 'next' } : { action: 'try', number: row });
     await tick();
