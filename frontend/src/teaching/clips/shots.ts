@@ -28,6 +28,11 @@ export function shotsOf(
   // The answer and its reasons do not appear until the step has played.
   if (question) return [shot(movingMs + read(caption, ...question.options.map(({ why }) => why)))];
   if (!table) return [shot(read(caption, ...(steps[step + 1]?.part === part ? [] : lesson.parts[part]!.summary)))];
-  const rows = table.rows.map(({ title }, row) => ({ step, row, movingMs: 0, ms: read(title) + LOOK_MS }));
+  const rows = table.rows.map(({ title, reasons }, row) => ({
+    step,
+    row,
+    movingMs: 0,
+    ms: read(title, ...reasons) + LOOK_MS,
+  }));
   return [shot(read(caption, ...table.columns)), ...rows];
 }
