@@ -270,7 +270,7 @@ parts:
         right: apps.web.pending == 0 && apps.web.running == 0
       - text: {en: Wait until a worker asks, ko: 워커가 요청할 때까지 기다린다}
         right: apps.web.pending == 3
-        why: {en: It watches for unscheduled Pods without being asked., ko: 스케줄러는 노드가 없는 Pod를 스스로 감시합니다.}
+        why: {en: It watches for unscheduled Pods itself., ko: 스케줄러는 노드가 없는 Pod를 스스로 감시합니다.}
     do: [{fault: resume-process, component: "*/kube-scheduler"}, wait: apps.web.pending == 0, wait: 8s]
     say:
       en: The scheduler binds each Pod to a node. The Pods stay Pending because the kubelets are stopped.
