@@ -115,7 +115,7 @@ def _deployment(stored: Stored) -> Box:
     refused = any(each["type"] == "ReplicaFailure" for each in conditions)
     existing = dig(stored.document, "status", "replicas") or 0
     chips = tuple(Line(text="Pod", tone="ok" if at < ready else "wait") for at in range(min(existing, MOST_CHIPS)))
-    missing = localized("{count} never created", "{count}개는 생성되지 않음", count=wanted - existing)
+    missing = localized("{count} never created", "{count}개 생성 안 됨", count=wanted - existing)
     return Box(
         id=stored.id, address=f"object:{stored.id}", kind="Deployment", title=shortened(stored.name, 24), chips=chips,
         state=localized("{ready} of {wanted} running", "{wanted}개 중 {ready}개 실행", ready=ready, wanted=wanted),
