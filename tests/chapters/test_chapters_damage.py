@@ -157,6 +157,15 @@ def test_an_own_chapter_reports_only_what_going_back_would_repair(forks, monkeyp
     assert learner.step.damage is None
 
 
+def test_a_solution_may_use_a_variable_from_an_earlier_step():
+    text = OWN.replace("Hello.", "Hello., task: Name it., type: [A=cm], until: last.ok").replace("get cm", "get $A")
+    learner = Learner(*read(text).lesson.exercises.values()).reach("read")
+    learner.type("kubectl create configmap b")
+    assert learner.checks and learner.step.damage is None
+    learner.type("unset A; false")
+    assert learner.step.damage.back_to == 0
+
+
 def test_a_placeholder_is_noticed_in_a_file_and_in_a_command_that_succeeds():
     (chapter,) = read(OWN.replace("Crash a worker.", '"Write `KEY: VALUE`."')).lesson.exercises.values()
     learner = Learner(chapter).reach("click")

@@ -183,6 +183,12 @@ class Terminal:
         """The text of a file in the run's home folder; "" if there is none."""
         return self._home.get(f"{HOME}/{name}") or ""
 
+    def observe(self, session: int, observer: SessionObserver) -> bool:
+        """Gives a session another observer. Returns False if it has ended."""
+        if session in self._sessions:
+            self._sessions[session].observer = observer
+        return session in self._sessions
+
     def home_files(self) -> dict[str, str]:
         """The files in the run's home folder, by their paths in it."""
         return {path.removeprefix(f"{HOME}/"): text for path, text in self._home.items() if text is not None}

@@ -5,7 +5,7 @@ where the student can go back to, and the difference between the two copies is w
 from every start, such as one that needs a click, is never reported.
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from functools import partial
 
 from orrery.kernel import SECOND, localized
@@ -35,21 +35,20 @@ def damage_of(run: ExerciseRun) -> ChapterDamage | None:
     attempt = run.begun_chapter()
     step, steps, improvised = attempt.current, attempt.exercise.steps, attempt.watch.improvised
     play = partial(_play, step.number, tuple(attempt.actions.written))
-    plays = []
-    for typed in range(1 + len(step.step.commands) * (step.state != "done")):  # the student may be halfway through
-        plays.append(Playthrough.model_validate_json(in_copy(run, partial(play, typed))))
-        if plays[-1].reached == len(steps):
-            return None
-    best = now = max(plays, key=lambda each: each.reached)
+    best = now = _furthest(run, play, session=0)
+    if now.reached == len(steps):
+        return None
     back = step
     for number in dict.fromkeys((*sorted({step.number, *improvised}, reverse=True)[:MOST_STARTS], 0)):
-        earlier = Playthrough.model_validate_json(play(0, copy_at(run, attempt.steps[number].began_ns)))
+        earlier = Playthrough.model_validate_json(play(0, 0, copy_at(run, attempt.steps[number].began_ns)))
         if earlier.reached > best.reached:
             best, back = earlier, attempt.steps[number]
         if best.reached == len(steps):
             break
     if best is now:
         return None
+    if back is not step and _furthest(run, play, attempt.watch.session).reached >= best.reached:
+        return None  # the solutions need what an earlier step left in the student's shell
     present, intact = now.inventories[0], best.inventories[step.state == "done" :]
     causes = differences(present, intact, " ".join(each.model_dump_json() for each in steps[step.number :]))
     causes = causes or [_unnamed_cause(improvised.get(back.number, ""))]
@@ -59,8 +58,19 @@ def damage_of(run: ExerciseRun) -> ChapterDamage | None:
     )
 
 
-def _play(observed: int, written: Collection[ObjectKey], typed: int, copy: ExerciseRun) -> str:
-    """Plays to the end of the chapter, without the first `typed` commands. Returns a Playthrough as JSON."""
+def _furthest(run: ExerciseRun, play: Callable[[int, int, ExerciseRun], str], session: int) -> Playthrough:
+    """Plays on from each command of the current step, since the student may be halfway through it."""
+    attempt, plays = run.begun_chapter(), []
+    for typed in range(1 + len(attempt.current.step.commands) * (attempt.current.state != "done")):
+        plays.append(Playthrough.model_validate_json(in_copy(run, partial(play, session, typed))))
+        if plays[-1].reached == len(attempt.exercise.steps):
+            break
+    return max(plays, key=lambda each: each.reached)
+
+
+def _play(observed: int, written: Collection[ObjectKey], session: int, typed: int, copy: ExerciseRun) -> str:
+    """Plays to the end of the chapter, without the first `typed` commands, in a new terminal if `session` is 0.
+    Returns a Playthrough as JSON."""
     attempt, inventories = copy.begun_chapter(), list[Inventory]()
 
     def observe() -> None:
@@ -68,6 +78,7 @@ def _play(observed: int, written: Collection[ObjectKey], typed: int, copy: Exerc
             inventories.append(inventory_of(copy.simulation, written))
 
     typist = Typist(copy.simulation)
+    typist.take_over(session)
     copy.kernel.run_for(SETTLES_NS)
     while attempt.is_open:
         step, has_begun = attempt.current, begin_task(copy, typist)

@@ -27,7 +27,8 @@ class DamageReport(Model):
 
 
 class DamageWatch:
-    """`improvised`: by the number of a step, the student's last change in it that the step did not suggest."""
+    """`improvised`: by the number of a step, the student's last change in it that the step did not suggest.
+    `session`: the terminal of the student's last command."""
 
     def __init__(
         self, run: Simulation, actions: StudentActions, current: Callable[[], StepProgress], within_ns: int
@@ -35,7 +36,7 @@ class DamageWatch:
         self._run, self._actions, self._current, self._within_ns = run, actions, current, within_ns
         self.damage: ChapterDamage | None = None
         self.improvised: dict[int, str] = {}
-        self.reasons = self._checked = self._reason_ns = self._urgent = 0
+        self.session = self.reasons = self._checked = self._reason_ns = self._urgent = 0
         self._waits_since_ns: int | None = None
         self._suggested: dict[int, str] = {}  # the step's own commands that were typed, by their time
         self._position = (-1, "")
@@ -75,6 +76,7 @@ class DamageWatch:
     def note_command(self, command: TypedCommand) -> None:
         """Takes a command that the student has just started."""
         step, line, now_ns = self._current(), command.line.strip(), self._run.kernel.now_ns
+        self.session = command.session
         if step.state == "working" and line in step.solution:
             self._waits_since_ns = now_ns if line == step.solution[-1] else None
             command.on_change.append(lambda: self._on_suggested(command, step))

@@ -18,6 +18,11 @@ class Typist:
         self._run, self._between, self._screen = run, between, Screen("", "")
         self._session = run.terminal.open(self._screen, shares_home=True, editor=lambda _: None, keeps_others=True)
 
+    def take_over(self, session: int) -> None:
+        """Continues in somebody else's session, if that still exists."""
+        if self._run.terminal.observe(session, self._screen):
+            self._session = session
+
     @property
     def last_words(self) -> str:
         return " ".join(self._screen.text.split())[-SHOWN_OF_OUTPUT:]
