@@ -8,7 +8,7 @@ from orrery.server.web.server import ServerOptions
 
 @pytest.mark.parametrize(("options", "said", "unsaid"), [
     (ServerOptions(), "http://127.0.0.1:8000", "Other machines"),
-    (ServerOptions(host="0.0.0.0"), "http://10.0.0.5:8000. Everyone who does can change everything.", "present"),
+    (ServerOptions(host="0.0.0.0"), "http://10.0.0.5:8000. Everyone who does can change anything.", "present"),
     (ServerOptions(host="0.0.0.0", is_class=True), "can watch and work in their own branches", "orrery kubeconfig"),
     (ServerOptions(host="10.0.0.6"), "http://10.0.0.6:8000. Everyone", "10.0.0.5"),
     (ServerOptions(host="0.0.0.0", allowed_hosts=("class.example",)), "http://class.example:8000. ", "10.0.0.5"),
@@ -30,4 +30,4 @@ def test_the_private_address_has_the_secret_after_the_hash(
     private = tell_presenter(ServerOptions(host="0.0.0.0", is_class=True), "s3cret")
     assert private == "http://127.0.0.1:8000/#present=s3cret"
     err = capsys.readouterr().err
-    assert private in err and "write 10.0.0.5 instead of 127.0.0.1" in err
+    assert private in err and "use 10.0.0.5 instead of 127.0.0.1" in err

@@ -88,8 +88,9 @@ class GradedFile:
             self.notes.append(f"{name}: a rule was broken")
         if places := [f"{name}/{goal}" for goal, points in goals.items() if points is None]:
             reasons = [*dict.fromkeys(filter(None, (each.problem or each.doubt for each in incomplete)))]
-            reason = "; ".join(reasons[:MOST_NAMED]) or "evaluating its condition or testing it on a copy gave no "
-            "result"
+            reason = "; ".join(reasons[:MOST_NAMED]) or (
+                "evaluating its condition or testing it on a copy gave no result"
+            )
             self.notes.append(f"{', '.join(places)} could not be checked: {reason}")
 
 

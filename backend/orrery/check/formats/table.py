@@ -70,8 +70,10 @@ def _grid(rows: Sequence[ServiceRow], paint: Paint) -> Iterator[str]:
     if len(shown) < len(rows):
         yield f"{counted(len(rows) - len(shown), 'more Service')} without a finding; -o json lists them all."
     if any(cell.effect.state == "partly" and not cell.finding for row in shown for cell in row.cells.values()):
-        yield "Cells without # are not findings: a dead node keeps getting requests until it is NotReady, whatever the "
-        "manifest."
+        yield (
+            "Cells without # are not findings: a dead node keeps getting requests until it is NotReady, whatever the "
+            "manifest."
+        )
 
 
 def _finding(

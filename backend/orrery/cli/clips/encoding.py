@@ -13,7 +13,7 @@ import click
 from orrery.cli.headless import last_line, started
 
 
-class Format(NamedTuple):
+class ClipFormat(NamedTuple):
     name: str
     encoder: str
     fps: int
@@ -21,7 +21,7 @@ class Format(NamedTuple):
 
 
 # A GIF counts time in hundredths of a second, so it cannot have 30 frames per second.
-FORMATS = {".mp4": Format("MP4", "libx264", 30, 10), ".gif": Format("GIF", "gif", 20, 3)}
+FORMATS = {".mp4": ClipFormat("MP4", "libx264", 30, 10), ".gif": ClipFormat("GIF", "gif", 20, 3)}
 INSTALL = "'sudo apt install ffmpeg' on Debian or Ubuntu, 'brew install ffmpeg' on macOS"
 H264 = (
     "-vf", "scale=out_color_matrix=bt709:flags=accurate_rnd,format=yuv420p", "-colorspace", "bt709",
@@ -30,7 +30,7 @@ H264 = (
 )
 
 
-def check_ffmpeg(kind: Format) -> None:
+def check_ffmpeg(kind: ClipFormat) -> None:
     """Raises ClickException unless ffmpeg is installed and can write this format."""
     if not shutil.which("ffmpeg"):
         raise click.ClickException(f"ffmpeg was not found: install it to export clips ({INSTALL}).")

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import click
 
 from orrery.cli.clips.camera import Camera, open_camera
-from orrery.cli.clips.encoding import FORMATS, Format, check_ffmpeg, encode
+from orrery.cli.clips.encoding import FORMATS, ClipFormat, check_ffmpeg, encode
 from orrery.cli.exporting import Source
 from orrery.cli.headless import find_browser
 from orrery.cli.progress import Progress
@@ -82,7 +82,7 @@ def open_film(source: Source, steps: range, look: Look, browser: str) -> Iterato
         yield Film(camera, steps)
 
 
-def check_length(shots: list[Shot], kind: Format) -> None:
+def check_length(shots: list[Shot], kind: ClipFormat) -> None:
     """Raises ClickException if the clip would be too long, and suggests a range that fits."""
     total_ms, first = 0.0, shots[0].step
     for shot in shots:

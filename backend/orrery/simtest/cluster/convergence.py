@@ -176,8 +176,9 @@ def rules_match_endpoints(world: ClusterWorld) -> Iterator[str]:
         targets.pop("default/kubernetes", None)
         for service in services.keys() | targets.keys():
             if sorted(targets.get(service, ())) != services.get(service):
-                yield f"{node} sends {service} to {targets.get(service)}, but the ready Pods are "
-                f"{services.get(service)}"
+                yield (
+                    f"{node} sends {service} to {targets.get(service)}, but the ready Pods are {services.get(service)}"
+                )
 
 
 # -- what runs on the workers

@@ -122,8 +122,10 @@ class GroupInvariants:
     def _judge_change(self, member: str, index: int, applied: int) -> None:
         for other, _, content in self.raft.log_of(member):
             if applied < other < index and type(content) is ConfChange:
-                text = f"{member} began a change at {index}, having applied {applied}, before applying the change at "
-                f"{other}"
+                text = (
+                    f"{member} began a change at {index}, having applied {applied}, before applying the change at "
+                    f"{other}"
+                )
                 self.broke("OneChangeAtATime", text)
 
     def _judge_quorum(self, member: str, entry: Entry, hosts: Mapping[str, HasDisk]) -> None:
