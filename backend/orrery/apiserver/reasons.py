@@ -17,11 +17,11 @@ from orrery.machinery.resource import Resource
 
 KEPT = 1024  # sentences: the same users send most requests
 NOT_LIMITED = localized(
-    "not limited: it stays open as long as the client wants", "제한 없음: 클라이언트가 끊을 때까지 유지"
+    "not limited: the request stays open as long as the client needs it", "제한 없음: 클라이언트가 끊을 때까지 유지"
 )
 FROM_CACHE = localized("from the watch cache", "watch 캐시에서 읽음")
 FROM_ETCD = localized("from etcd, using a linearizable read", "etcd에서 선형화 가능한 읽기로 읽음")
-_PATH = localized("one of the API server's own paths, not an object", "오브젝트가 아닌 API 서버 자체의 경로")
+_PATH = localized("a non-resource path served by the API server itself", "오브젝트가 아닌 API 서버 자체의 경로")
 _UNKNOWN = localized("no handler serves this path", "이 경로를 맡은 핸들러가 없음")
 
 

@@ -36,7 +36,7 @@ def unchecked_in(application: OwnApplication, placements: Sequence[TriedPlacemen
                 add(key.replace("/", "/Service/"), service.problem, key.replace("/", "/Service/"))
         for outcome in (each for each in tried.outcomes if each.stopped):
             add(outcome.failure.id, localized(
-                "the check could not complete the case where {when}: {problem}",
+                "the check could not finish simulating what happens when {when}: {problem}",
                 "{when} 도중 검사를 계속할 수 없었습니다: {problem}",
                 when=failure_text(outcome.failure), problem=outcome.stopped,
             ), "")
@@ -71,7 +71,7 @@ def assumptions_of(
         )
     if not application.has_own_nodes:
         yield localized(
-            "The cluster has {nodes} nodes in {zones} zones, with room for everything. Placements: {placements}.",
+            "The cluster has room for every Pod (nodes: {nodes}, zones: {zones}). Placements: {placements}.",
             "클러스터는 존 {zones}개에 노드 {nodes}개가 있고 리소스는 충분합니다. 배치: {placements}",
             nodes=len(layout.nodes), zones=len(layout.zones), placements=[
                 localized("{number}: {text}", number=each.placement, text=placement_text(each.placement))
@@ -80,8 +80,8 @@ def assumptions_of(
         )
     yield from _about_programs(application, layout)
     yield localized(
-        "No autoscaler is running, and dead nodes are not replaced. A cloud provider that replaces them cuts a "
-        "6-minute outage to about 2 minutes and ends most outages that would otherwise need manual repair.",
+        "No autoscaler is running, and dead nodes are not replaced. If your cloud provider replaces them, a 6-minute "
+        "outage lasts about 2 minutes, and most outages that need manual repair here end on their own.",
         "오토스케일러는 실행되지 않고 죽은 노드도 교체되지 않습니다. 노드를 교체해 주는 클라우드에서는 6분이 약 "
         "2분으로 줄고, 복구할 때까지 이어지는 중단도 대부분 끝납니다.",
     )
@@ -124,8 +124,8 @@ def _about_programs(application: OwnApplication, layout: ClusterLayout) -> Itera
     ]
     if unknown:
         yield localized(
-            "Stand-ins replace the programs in {names}. They start in about a second, unless their probes wait longer "
-            "(startup), and stop as soon as they are told to.",
+            "Stand-ins replace the programs in {names}. They stop immediately and start in about a second, or longer "
+            "if their probes have a delay (see the startup setting).",
             "{names}의 프로그램은 대체 프로그램으로 바꿨습니다. 프로브가 더 기다리지 않으면 약 1초 만에 "
             "시작하고(startup), 종료 요청을 받으면 바로 멈춥니다.",
             names=few([*dict.fromkeys(map(short_name, unknown))]),

@@ -20,7 +20,7 @@ CAUSES = {
     ),
     "capacity": FindingCause(localized("The other nodes have no room", "남은 노드에 여유가 없음")),
     "pinned": FindingCause(localized("Pods are tied to one node or zone", "Pod가 한 노드나 존에 묶여 있음")),
-    "bare-pod": FindingCause(localized("Nothing replaces a Pod", "Pod를 다시 만들어 줄 컨트롤러가 없음")),
+    "bare-pod": FindingCause(localized("A Pod is never replaced", "Pod를 다시 만들어 줄 컨트롤러가 없음")),
     "one-replica": FindingCause(localized("Only one replica", "레플리카가 하나뿐임")),
     "named-pod": FindingCause(localized("Clients address one Pod by name", "클라이언트가 특정 Pod만 찾음")),
     "not-spread": FindingCause(localized("The replicas run in one place", "레플리카가 한곳에 모여 있음")),

@@ -14,7 +14,7 @@ from orrery.run.trials.failures import FailureKind, TrialFailure
 from orrery.run.trials.outcome import OutageStretch
 
 NOT_CHECKED = "not-checked"  # for --fail-on
-_BUT_FOR_OTHERS = localized("only other causes remain", "다른 원인만 남음")
+_BUT_FOR_OTHERS = localized("the remaining outages have other causes", "다른 원인만 남음")
 _LEAD_S = 45  # before an outage: more than a grace period, and less than the wait for a new machine
 
 

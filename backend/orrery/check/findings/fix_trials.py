@@ -112,13 +112,13 @@ class FixTrials:
         work = partial(
             try_failures, copier=self._copier, options=replace(self._options, quick=False), kinds=kinds, only=only,
             on_outcome=lambda _, done, count: self._say(localized(
-                "fixes, round {number}: {done} of {count} failures",
+                "testing fixes, round {number}: {done} of {count} failures",
                 "해결책 {number}차 시도: 장애 {count}개 중 {done}개",
                 number=number, done=done, count=count,
             )),
         )
         self._say(localized(
-            "fixes, round {number}: applying {count}", "해결책 {number}차 시도: {count}개 적용 중",
+            "testing fixes, round {number}: applying {count}", "해결책 {number}차 시도: {count}개 적용 중",
             number=number, count=len(chosen),
         ))
         tried = self._copier.changed(self._clusters[placement], change, work)

@@ -71,7 +71,7 @@ class FixSearch:
                 "어느 Pod든 쓸 수 있는 클라이언트라면 Service 이름을 지정하세요.",
             ),
             "pinned": localized(
-                "It needs to be able to run in a second location.", "실행될 수 있는 곳이 하나 더 필요합니다."
+                "The workload must be able to run in a second location.", "실행될 수 있는 곳이 하나 더 필요합니다."
             ),
             "control-plane": localized(
                 "A control plane needs three nodes in three locations to survive this.",

@@ -114,7 +114,7 @@ def _no_budget(it: Wording) -> Said:
             budget=name_of(budgets[0]), name=it.name,
         ), "spec.replicas"
     return localized(
-        "{name} has no disruption budget, so a drain does not wait until its new Pods are ready.",
+        "{name} has no disruption budget, so a drain does not wait until the replacement Pods are ready.",
         "{name}에 중단 예산이 없어서 드레인이 새 Pod가 준비되기를 기다리지 않습니다.", name=it.name,
     ), "spec.replicas"
 
@@ -171,8 +171,8 @@ def _volume_deadlock(it: Wording) -> Said:
             name=it.name,
         ), f"{_POD}.volumes"
     return localized(
-        "The rollout of {name} never finishes: its new Pod waits on another node for a ReadWriteOnce disk, which the "
-        "old Pod keeps until the new one is ready.",
+        "The rollout of {name} never finishes. Its new Pod is on another node and needs a ReadWriteOnce disk, but the "
+        "old Pod keeps that disk until the new Pod is ready.",
         "{name}의 롤아웃이 끝나지 않습니다. 새 Pod는 다른 노드에서 ReadWriteOnce 디스크를 기다리고, 이전 Pod는 새 "
         "Pod가 준비될 때까지 그 디스크를 놓지 않습니다.", name=it.name,
     ), "spec.strategy"

@@ -262,8 +262,8 @@ def _note_placeholders(application: OwnApplication, added: Sequence[Object]) -> 
         f"{obj['kind']} {name_of(obj)}" for obj in added if obj["kind"] in ("ConfigMap", "Secret", "PriorityClass")
     ]:
         application.assumptions.append(localized(
-            "The input lacks {names}. Placeholders are used instead, so dependencies on Services mentioned only there "
-            "are not detected.",
+            "The input lacks {names}. Placeholders are used instead, so any Service dependencies defined in those "
+            "objects are not detected.",
             "입력에 없는 {names}에는 임시 값을 썼습니다. 이들에만 적힌 Service는 의존 대상으로 알 수 없습니다.",
             names=few(names),
         ))

@@ -76,7 +76,7 @@ class CloudNodeController(CloudController):
     Kubernetes compares the addresses of all Nodes every five minutes; this controller only those that have changed."""
 
     name = "cloud-node"
-    compares = localized("each new Node with its machine in the cloud", "새 노드와 클라우드에 있는 그 머신")
+    compares = localized("each new Node vs. its machine in the cloud", "새 노드와 클라우드에 있는 그 머신")
 
     def start(self) -> None:
         super().start()
@@ -142,7 +142,7 @@ class CloudNodeLifecycleController(CloudController):
     name = "cloud-node-lifecycle"
     backoff_ns = (MONITOR_NS, MONITOR_NS)
     compares = localized(
-        "each Node that is not ready with the state of its machine", "준비되지 않은 노드와 그 머신의 상태"
+        "unready Nodes vs. the state of their machines", "준비되지 않은 노드와 그 머신의 상태"
     )
 
     def start(self) -> None:
@@ -185,7 +185,7 @@ class CloudNodeLifecycleController(CloudController):
         self.acted(
             name,
             observed=localized("the machine does not exist", "머신이 없음"),
-            difference=localized("a Node needs a machine", "노드에는 머신이 필요함"),
+            difference=localized("a Node cannot exist without a machine", "노드에는 머신이 필요함"),
             actions=[localized("deleted the Node", "노드 삭제")],
         )
         message = f"Deleting node {name} because it does not exist in the cloud provider"

@@ -25,7 +25,7 @@ class RouteController(CloudController):
     """Keys are Nodes."""
 
     name = "route"
-    compares = localized("each Node's Pod network with the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
+    compares = localized("each Node's Pod network vs. the cloud's routes", "노드의 Pod 네트워크와 클라우드의 라우트")
     component = "route_controller"
     workers = WORKERS
     backoff_ns = (PERIOD_NS, PERIOD_NS)

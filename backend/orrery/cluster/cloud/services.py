@@ -59,7 +59,7 @@ class ServiceController(CloudController):
 
     name = "service"
     compares = localized(
-        "Services of type LoadBalancer with the cloud's load balancers",
+        "Services of type LoadBalancer vs. the cloud's load balancers",
         "LoadBalancer 타입 Service와 클라우드의 로드 밸런서",
     )
     backoff_ns = (5 * SECOND, 300 * SECOND)
@@ -140,7 +140,7 @@ class ServiceController(CloudController):
                 key,
                 observed=localized("no load balancer", "로드 밸런서가 없음"),
                 difference=localized("the type is LoadBalancer", "유형이 LoadBalancer임"),
-                actions=[localized("created one at {ip}", "{ip}에 생성", ip=", ".join(answer["ips"]))],
+                actions=[localized("created a load balancer at {ip}", "{ip}에 생성", ip=", ".join(answer["ips"]))],
             )
         else:
             self._report_update(key, before, wanted)
@@ -173,13 +173,13 @@ class ServiceController(CloudController):
         self.acted(
             key,
             observed=localized(
-                "its load balancer has nodes: {nodes}, ports: {ports}", "로드 밸런서의 노드 {nodes}개, 포트 {ports}개",
-                nodes=len(before["nodes"]), ports=len(before["ports"]),
+                "the load balancer's node count is {nodes} and its port count is {ports}",
+                "로드 밸런서의 노드 {nodes}개, 포트 {ports}개", nodes=len(before["nodes"]), ports=len(before["ports"]),
             ),
             difference=localized("the Service or the nodes have changed", "Service나 노드가 바뀜"),
             actions=[localized(
-                "updated it to nodes: {nodes}, ports: {ports}", "노드 {nodes}개, 포트 {ports}개로 갱신",
-                nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
+                "updated the node count to {nodes} and the port count to {ports}",
+                "노드 {nodes}개, 포트 {ports}개로 갱신", nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
             )],
         )
 

@@ -17,7 +17,7 @@ class PolicyStatusController(Controller):
     """Keys are policies."""
 
     name = "validatingadmissionpolicy-status"
-    compares = localized("a policy's expressions with the kinds it applies to", "정책의 표현식과 대상 리소스의 스키마")
+    compares = localized("a policy's expressions vs. the kinds it applies to", "정책의 표현식과 대상 리소스의 스키마")
 
     def start(self) -> None:
         self._policies = self.informers.of(VALIDATINGADMISSIONPOLICIES)
@@ -35,7 +35,7 @@ class PolicyStatusController(Controller):
             key,
             observed=localized("a new version of the policy", "정책의 새 버전"),
             difference=localized("its expressions have not been checked", "표현식이 검사되지 않음"),
-            actions=[localized("wrote {count} warnings", "경고 {count}개 기록", count=len(found))],
+            actions=[localized("recorded the result (warnings: {count})", "경고 {count}개 기록", count=len(found))],
         )
 
     async def _warnings(self, policy: Document) -> list[Document]:

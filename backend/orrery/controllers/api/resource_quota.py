@@ -34,7 +34,7 @@ class ResourceQuotaController(Controller):
 
     name = "resourcequota"
     compares = localized(
-        "a namespace's usage with the status of its ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
+        "actual resource usage vs. the usage recorded in ResourceQuotas", "네임스페이스의 사용량과 ResourceQuota의 상태"
     )
 
     def start(self) -> None:
@@ -88,7 +88,7 @@ class ResourceQuotaController(Controller):
             return
         self.acted(
             key,
-            observed=localized("{count} objects counted", "오브젝트 {count}개 집계", count=len(objects)),
+            observed=localized("objects counted: {count}", "오브젝트 {count}개 집계", count=len(objects)),
             difference=reports.STATUS_IS_OLD,
             actions=[reports.WROTE_STATUS],
         )

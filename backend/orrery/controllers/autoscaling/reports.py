@@ -28,7 +28,9 @@ def _reading(metric: Document, status: Document) -> LocalizedText:
 
 
 def asked_for(replicas: int) -> LocalizedText:
-    return localized("the metrics call for {count}", "메트릭에 따르면 {count}개가 필요함", count=replicas)
+    return localized(
+        "the metrics call for a replica count of {count}", "메트릭에 따르면 {count}개가 필요함", count=replicas,
+    )
 
 
 def obstacle(status: Document) -> Document | None:

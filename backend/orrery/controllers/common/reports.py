@@ -7,14 +7,14 @@ CLAIM_IS_GONE = localized("the volume's claim is gone", "볼륨의 클레임이 
 DELETED_IT = localized("deleted it", "삭제")
 HAS_NO_VOLUME = localized("the claim has no volume", "클레임에 볼륨이 없음")
 IS_SERVED_HERE = localized("this provisioner serves its class", "이 프로비저너의 StorageClass")
-BEYOND_HISTORY = localized("that is more than revisionHistoryLimit", "revisionHistoryLimit보다 많음")
+BEYOND_HISTORY = localized("the number exceeds revisionHistoryLimit", "revisionHistoryLimit보다 많음")
 NO_CLAIM = localized("it has no claim", "클레임이 없음")
 MUST_BE_DELETED = localized("it must be deleted", "삭제해야 함")
 ONE_IS_NEEDED = localized("one is needed", "하나가 필요함")
-SLICES_DIFFER = localized("its EndpointSlices do not match that", "EndpointSlice가 이와 다름")
+SLICES_DIFFER = localized("its EndpointSlices are out of date", "EndpointSlice가 이와 다름")
 STATUS_IS_OLD = localized("the status is out of date", "상태가 뒤처져 있음")
-WROTE_STATUS = localized("wrote the status", "상태 기록")
-VOLUME_IS_SMALLER = localized("its volume is smaller", "볼륨이 더 작음")
+WROTE_STATUS = localized("updated the status", "상태 기록")
+VOLUME_IS_SMALLER = localized("its volume is smaller than requested", "볼륨이 더 작음")
 REMOVED_FINALIZER = localized("removed the finalizer", "파이널라이저 제거")
 RELEASED_IT = localized("released it", "소유 관계 해제")
 
@@ -32,7 +32,7 @@ def deleted(name: str) -> LocalizedText:
 
 
 def old_revisions(count: int) -> LocalizedText:
-    return localized("{count} old revisions", "이전 리비전 {count}개", count=count)
+    return localized("old revisions: {count}", "이전 리비전 {count}개", count=count)
 
 
 def has_pods(count: int) -> LocalizedText:

@@ -42,7 +42,7 @@ class GarbageCollector(Controller):
 
     name = "garbage-collector"
     compares = localized(
-        "an object's owner references with the owners that exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
+        "owner references vs. existing owners", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
     )
     workers = 20
     account = "generic-garbage-collector"
@@ -161,7 +161,7 @@ class GarbageCollector(Controller):
             self.acted(
                 key_of(obj),
                 observed=localized("owned by {owners}, among others", "여러 소유자 중 {owners}", owners=names),
-                difference=localized("these are gone or being deleted", "소유자가 삭제됐거나 삭제 중"),
+                difference=localized("these owners are gone or being deleted", "소유자가 삭제됐거나 삭제 중"),
                 actions=[localized("removed {owners} from its owners", "소유자에서 {owners} 제거", owners=names)],
             )
             await self._disown(resource, obj, lost)

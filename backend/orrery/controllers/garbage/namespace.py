@@ -29,7 +29,7 @@ class NamespaceController(Controller):
 
     name = "namespace"
     compares = localized(
-        "a namespace that is being deleted with what is left in it", "삭제 중인 네임스페이스와 그 안에 남은 오브젝트"
+        "terminating namespaces vs. the objects left in them", "삭제 중인 네임스페이스와 그 안에 남은 오브젝트"
     )
     workers = 10
     backoff_ns = (5 * MILLISECOND, MINUTE)

@@ -41,7 +41,7 @@ class PodGarbageCollector(Controller):
 
     name = "pod-garbage-collector"
     compares = localized(
-        "Pods with their Nodes, and the number of terminated Pods with its limit",
+        "Pods vs. existing Nodes, and terminated Pods vs. the cleanup threshold",
         "Pod와 그 노드, 끝난 Pod 수와 그 한도"
     )
     account = "pod-garbage-collector"

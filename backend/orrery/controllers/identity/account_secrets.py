@@ -19,7 +19,7 @@ class AccountSecrets(Controller):
     """Keys are Secrets."""
 
     name = "serviceaccount-token"
-    compares = localized("token Secrets with their ServiceAccounts", "토큰 Secret과 그 ServiceAccount")
+    compares = localized("token Secrets vs. their ServiceAccounts", "토큰 Secret과 그 ServiceAccount")
     account = None  # the others' identities depend on it
 
     def start(self) -> None:

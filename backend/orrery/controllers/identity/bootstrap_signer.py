@@ -33,7 +33,7 @@ class BootstrapSigner(Controller):
 
     name = "bootstrap-signer"
     compares = localized(
-        "bootstrap tokens with the signatures in cluster-info", "부트스트랩 토큰과 cluster-info의 서명"
+        "bootstrap tokens vs. the signatures in cluster-info", "부트스트랩 토큰과 cluster-info의 서명"
     )
     account = "bootstrap-signer"
     workers = 1

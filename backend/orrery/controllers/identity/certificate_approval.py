@@ -31,7 +31,7 @@ _KINDS = (
 class CertificateApprover(RequestController):
     name = "certificatesigningrequest-approving"
     compares = localized(
-        "a kubelet's certificate request with what its user may ask for", "kubelet의 인증서 요청과 요청자의 권한"
+        "a kubelet's certificate request vs. its permissions", "kubelet의 인증서 요청과 요청자의 권한"
     )
 
     async def sync(self, key: str) -> None:
@@ -68,7 +68,7 @@ class CertificateApprover(RequestController):
         self.acted(
             key,
             observed=localized("a kubelet is requesting a certificate", "kubelet이 인증서를 요청함"),
-            difference=localized("it is entitled to one", "받을 권한이 있음"),
+            difference=localized("it is authorized to have one", "받을 권한이 있음"),
             actions=[localized("approved the request", "요청 승인")],
         )
 
@@ -78,7 +78,7 @@ class CertificateCleaner(RequestController):
 
     name = "certificatesigningrequest-cleaner"
     compares = localized(
-        "the age of certificate requests with how long they are kept", "인증서 요청의 경과 시간과 보관 기간"
+        "the age of certificate requests vs. their retention period", "인증서 요청의 경과 시간과 보관 기간"
     )
 
     async def sync(self, key: str) -> None:
@@ -94,7 +94,7 @@ class CertificateCleaner(RequestController):
             self.queue.add_after(key, left_ns + SECOND)
             return
         observed = (
-            localized("the request has waited a day without a certificate", "요청에 하루 동안 인증서가 발급되지 않음")
+            localized("the request has been pending for a day", "요청에 하루 동안 인증서가 발급되지 않음")
             if is_open else localized("the request was decided an hour ago", "요청이 처리된 지 1시간 지남")
         )
         self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])

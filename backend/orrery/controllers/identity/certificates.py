@@ -60,7 +60,7 @@ class RequestController(Controller):
 
 class CertificateSigner(RequestController):
     name = "certificatesigningrequest-signing"
-    compares = localized("approved requests with the certificates issued for them", "승인된 요청과 발급된 인증서")
+    compares = localized("approved requests vs. the certificates issued for them", "승인된 요청과 발급된 인증서")
 
     async def sync(self, key: str) -> None:
         found = cached(self._requests.cache, key)

@@ -17,7 +17,7 @@ class ClusterRoleAggregationController(Controller):
 
     name = "clusterrole-aggregation"
     compares = localized(
-        "a ClusterRole's rules with those of the roles that it selects",
+        "an aggregated ClusterRole's rules vs. the rules of the roles it selects",
         "ClusterRole의 규칙과 그것이 선택한 롤들의 규칙",
     )
 
@@ -43,7 +43,7 @@ class ClusterRoleAggregationController(Controller):
             key,
             observed=localized("a ClusterRole that it selects has changed", "레이블이 맞는 ClusterRole이 바뀜"),
             difference=localized("its rules are out of date", "규칙이 최신이 아님"),
-            actions=[localized("wrote {count} rules", "규칙 {count}개 기록", count=len(rules))],
+            actions=[localized("updated its rules ({count} in total)", "규칙 {count}개 기록", count=len(rules))],
         )
 
     def _combined(self, role: Document) -> list[Document]:

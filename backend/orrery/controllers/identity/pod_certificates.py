@@ -20,7 +20,7 @@ class PodCertificateCleaner(Controller):
 
     name = "podcertificaterequest-cleaner"
     compares = localized(
-        "the age of PodCertificateRequests with how long they are kept", "PodCertificateRequest의 경과 시간과 보관 기간"
+        "the age of PodCertificateRequests vs. their retention period", "PodCertificateRequest의 경과 시간과 보관 기간"
     )
     account = "podcertificaterequestcleaner"
     workers = 1

@@ -26,7 +26,7 @@ class RootCaPublisher(Controller):
 
     name = "root-ca-certificate-publisher"
     compares = localized(
-        "the cluster's CA certificate with its copy in each namespace", "클러스터의 CA 인증서와 각 네임스페이스의 사본"
+        "the cluster's CA certificate vs. its copy in each namespace", "클러스터의 CA 인증서와 각 네임스페이스의 사본"
     )
     account = "root-ca-cert-publisher"
     workers = 1
