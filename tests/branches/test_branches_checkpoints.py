@@ -94,7 +94,7 @@ def test_the_number_of_branches_is_limited(tmp_path: Path, monkeypatch: pytest.M
     monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 1)
     manager = RunManager(5, parse(CLUSTER), RunStore(tmp_path), "fastest")
     manager._add("one", 5, BranchOrigin())
-    with pytest.raises(ValueError, match="there are already 1 branches"):
+    with pytest.raises(ValueError, match=r"the branch limit \(1\) has been reached"):
         manager._add("two", 5, BranchOrigin())
     monkeypatch.setattr("orrery.server.branches.run_manager.MAX_BRANCHES", 2)
     monkeypatch.setattr("orrery.server.branches.memory.BRANCH_BYTES", 1 << 60)

@@ -39,7 +39,7 @@ def test_applications_are_drawn_in_full_or_as_cards_that_open(stage: Stage) -> N
 
     stage.apply(f"{DEPLOYMENT.replace('NAME', 'web')}---{GUARDED}")
     stage.wait("the Service leads to both Pods", lambda: arrows.count() == 2)
-    stage.expect(lambda: "allows nothing in" in picture.inner_text())
+    stage.expect(lambda: "allows no incoming traffic" in picture.inner_text())
 
     stage.apply("---".join(DEPLOYMENT.replace("NAME", name) for name in ("cart", "mail", "shop")))
     stage.wait("four cards", lambda: picture.inner_text().count("2 of 2 ready") == 4)

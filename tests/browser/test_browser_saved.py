@@ -163,7 +163,7 @@ def test_a_lesson_is_taught_from_its_file(stage: Stage, chromium: Browser, tmp_p
     arrive("It survives.", "PageDown")
     file.expect(lambda: file.part("option-1").get_attribute("data-right") == "true")
     file.expect(lambda: "keeps it" in file.text("option-0"))
-    desk.get_by_role("button", name="When is this right?").click()
+    desk.get_by_role("button", name="When would this be right?").click()
     arrive("It stops.")
     arrive("It survives.", "PageDown")
     arrive("What works?", "PageDown")

@@ -120,7 +120,7 @@ def test_the_check_finds_each_kind_of_mistake():
 
 
 @pytest.mark.parametrize(("old", "new", "words"), [
-    ("    until: printed.contains('NotFound')\n", "", "line 23: 'task' and 'until' go together"),
+    ("    until: printed.contains('NotFound')\n", "", "line 23: 'task' and 'until' must be used together"),
     ("run: sleep 3; kubectl delete configmap a", "wait: 3s", "cannot wait in 'do'"),
     ("id: repair", "id: create", "line 23: each step needs a unique id"),
     ("debrief: Done.", "hints: [text: Look.]", "a chapter cannot have 'hints'"),

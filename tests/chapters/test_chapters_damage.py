@@ -134,8 +134,8 @@ def test_a_task_is_not_done_without_its_service_and_one_step_back_finishes_the_c
          "The machine `worker-1` is down. `kubelet` is not running on `worker-2`."),
         ("pods", "nodes", "kubectl create quota none --hard=pods=0", "The ResourceQuota `none` is not expected"),
         ("pods", "list", "kubectl exec -it shop -- sh\nrm -r /usr/share/nginx", "because of `rm -r /usr/share/nginx`"),
-        ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not what"),
-        ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not what"),
+        ("services", "labels", "kubectl scale deploy shop --replicas=0", "The Deployment `shop` is not in the state"),
+        ("yaml", "file", "echo > shop.yaml", "The file `shop.yaml` is not in the state"),
     )),
 ])
 def test_the_damage_is_named(chapter, step, line, said):

@@ -255,7 +255,7 @@ def test_endpoints_of_users_are_mirrored_unless_they_say_otherwise(change: Docum
         [{"addresses": ["10.1.0.0"], "conditions": {"ready": True}, "hostname": "h"}],
         [{"addresses": ["fd00::1"], "conditions": {"ready": False}}],
     ]
-    assert lab.reports()[0][0] == "Endpoints with 2 addresses"
+    assert lab.reports()[0][0] == "addresses in the Endpoints: 2"
     lab.remove(ENDPOINTSLICES, lab.names(ENDPOINTSLICES)[0])
     lab.put(change)
     lab.run(1)

@@ -219,7 +219,7 @@ def test_a_deleted_job_creates_nothing_and_lets_its_pods_go() -> None:
 def test_a_met_success_policy_ends_the_other_pods_without_a_failure() -> None:
     spec = {**INDEXED, "completions": 2, "parallelism": 2, "successPolicy": {"rules": [{"succeededCount": 1}]}}
     lab = SyncLab(JobController, pi(**spec), of_job("a", "Succeeded", 0), of_job("b", index=1))
-    assert result(lab) == "SuccessCriteriaMet SuccessPolicy" and lab.reports()[0][1] == "enough have succeeded"
+    assert result(lab) == "SuccessCriteriaMet SuccessPolicy" and lab.reports()[0][1] == "enough Pods have succeeded"
     lab.remove(PODS, "b")
     assert result(lab) == "SuccessCriteriaMet Complete SuccessPolicy" and numbers(lab) == (None, 1, None)
 

@@ -117,7 +117,9 @@ def test_a_client_of_one_pod_depends_on_that_pod():
     for seconds in (10, 60):  # before and after its name is gone
         cluster.fault("crash-host", seconds, host=node)
         assert not succeeds(cluster)
-        assert cluster.closing_line().startswith(f"web is down: {node} is off, and clients ask for the web Pod there.")
+        assert cluster.closing_line().startswith(
+        f"web is down: {node} is off, and clients connect directly to the web Pod there."
+    )
     cluster.fault("heal-all", 30)
     assert succeeds(cluster) and cluster.states() == {"web": "up"}
     cluster.run("kubectl scale statefulset web --replicas=1; sleep 10")

@@ -172,7 +172,7 @@ def test_a_value_is_refused_or_stays_one_word(shop, text):
     try:
         label, manifest = line("label", "host/worker-1", key=text), line("run-custom", "cluster", name=text)
     except ValueError as error:
-        assert str(error).startswith("Key: enter a word")
+        assert str(error).startswith("Key: enter a single word")
         return
     assert shlex.split(label) == ["kubectl", "label", "node/worker-1", f"{text.strip()}=ssd", "--overwrite"]
     assert not text.startswith("-") and manifest.split("\n").count("EOF") == 1

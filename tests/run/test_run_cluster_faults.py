@@ -165,14 +165,14 @@ def test_a_leak_ends_in_an_oom_kill_at_the_limit_and_a_repair_frees_the_memory()
     assert running.memory_bytes() == usual
     cluster.fault("leak-memory", 66, pod=WEB)
     assert container(cluster)["lastState"]["terminated"]["reason"] == "OOMKilled" and faults(cluster) == []
-    assert "leaked memory" in cluster.closing_line()
+    assert "because of a leak" in cluster.closing_line()
 
 
 def test_a_leak_without_a_limit_ends_in_an_eviction():
     cluster = web()
     cluster.fault("leak-memory", 100, pod=WEB)
     assert status(cluster)["reason"] == "Evicted" and faults(cluster) == []
-    assert "leaked memory" in cluster.closing_line()
+    assert "because of a leak" in cluster.closing_line()
 
 
 def test_a_wrong_target_is_refused_in_a_sentence():

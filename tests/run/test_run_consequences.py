@@ -88,7 +88,7 @@ def test_a_stateful_set_does_not_heal_by_itself():
     cluster.fault("crash-host", 380, host=node)
     assert cluster.closing_line() == (
         f"db is down: {node} is off, and the only db Pod runs there. "
-        f"Its StatefulSet does not replace db-0 until {node} is back or its Node is deleted."
+        f"The StatefulSet will not replace db-0 until {node} is back or its Node is deleted."
     )
     cluster.run(f"kubectl delete node {node}; sleep 100", limit_s=110)
     assert cluster.closing_line().startswith("db was down for ") and "StatefulSet" not in cluster.closing_line()

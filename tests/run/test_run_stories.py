@@ -82,8 +82,8 @@ def lab() -> Iterator[Lab]:
 
 
 def test_what_was_there_from_the_start_says_so(lab: Lab) -> None:
-    tells(lab.why("host:worker-2"), "has had worker-2 from the start")
-    tells(lab.why("etcd-cp-1"), "from the start")
+    tells(lab.why("host:worker-2"), "has contained worker-2 since the run started")
+    tells(lab.why("etcd-cp-1"), "since the run started")
     assert lab.why("pod:nothing") is None and lab.why("host:nothing") is None and lab.why("object:x") is None
 
 

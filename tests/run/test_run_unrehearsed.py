@@ -176,7 +176,7 @@ def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster)
 def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
     cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
     assert cluster.closing_line() == "The shop application is down: cart has no selector to keep its endpoints current."
-    assert "for a different reason. Now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
+    assert "The cause has changed, and now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
 
 
 def test_a_cut_in_one_direction_is_told_as_such(cluster):
@@ -233,7 +233,8 @@ def test_a_second_replica_is_offered_only_if_it_can_be_had(cluster, command, is_
 def test_the_boot_that_ends_an_outage_is_not_one_of_its_causes(cluster):
     cluster.fault("crash-host", 30, host="cp-1")
     cluster.fault("restart-host", 40, host="cp-1")
-    assert "were at risk: cp-1 lost power, and CoreDNS ran there." in cluster.closing_line()
+    assert "may have failed over a period of" in cluster.closing_line()
+    assert ": cp-1 lost power, and CoreDNS ran there." in cluster.closing_line()
     assert "requests to frontend have failed." in cluster.closing_line()
 
 

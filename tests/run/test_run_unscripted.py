@@ -143,7 +143,7 @@ def test_a_scheduler_says_that_its_only_api_server_has_no_etcd(shop):
     shop.fault("crash-process", 15, component=f"{leader.host}/etcd")
     (after,) = (each for each in shop.records("component") if each.id == leader.id)
     assert not after.leader and after.blocked.en == (
-        f"It uses only the API server on its own host, which cannot respond: etcd is not running on {leader.host}."
+        f"It depends on the API server on its own host, which is not responding: etcd is not running on {leader.host}."
     )
 
 

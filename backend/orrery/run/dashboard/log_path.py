@@ -20,7 +20,7 @@ from orrery.run.diagnosis.sentences import with_causes
 from orrery.run.simulation import CLIENT, Simulation
 
 NO_PREVIOUS = localized(
-    "There is no previous container. A Pod has one only after a restart.",
+    "There is no previous container because this one has not restarted.",
     "이전 컨테이너가 없습니다. 컨테이너가 재시작된 뒤에만 볼 수 있습니다.",
 )
 NOT_STARTED = localized("The container has not started yet.", "컨테이너가 아직 시작되지 않았습니다.")

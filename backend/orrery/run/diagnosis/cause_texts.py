@@ -37,7 +37,7 @@ FACTS: dict[CauseKind, Forms] = {
         localized("a container in {name} hung", "{name} 컨테이너 응답 없음"),
     ),
     "leak-memory": (
-        localized("a container in {name} leaked memory until it ran out", "{name} 컨테이너의 메모리 누수"),
+        localized("a container in {name} ran out of memory because of a leak", "{name} 컨테이너의 메모리 누수"),
     ),
     "cut-off": (
         localized("{subject} is cut off", "{subject} 격리"),
@@ -259,8 +259,14 @@ EFFECTS: dict[Effect, Forms] = {
         localized("{fact}, and the only {name} Pod ran there", "{fact}(유일한 {name} Pod가 있던 노드)"),
     ),
     "named": (
-        localized("{fact}, and clients ask for the {name} Pod there", "{fact}(클라이언트가 찾는 {name} Pod의 노드)"),
-        localized("{fact}, and clients asked for the {name} Pod there", "{fact}(클라이언트가 찾는 {name} Pod의 노드)"),
+        localized(
+            "{fact}, and clients connect directly to the {name} Pod there",
+            "{fact}(클라이언트가 찾는 {name} Pod의 노드)",
+        ),
+        localized(
+            "{fact}, and clients connected directly to the {name} Pod there",
+            "{fact}(클라이언트가 찾는 {name} Pod의 노드)",
+        ),
     ),
     "all": (
         localized("{fact}, and all {name} Pods run there", "{fact}({name} Pod가 모두 있는 노드)"),
@@ -271,8 +277,8 @@ EFFECTS: dict[Effect, Forms] = {
         localized("{fact}, and {name} ran there", "{fact}({name} Pod가 있던 노드)"),
     ),
     "not-ready": (
-        localized("{fact}, so a node with {name} on it is NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
-        localized("{fact}, so a node with {name} on it became NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
+        localized("{fact}, so a node running {name} is NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
+        localized("{fact}, so a node running {name} became NotReady", "{fact}({name} Pod의 노드가 NotReady)"),
     ),
     "unstarted": (
         localized("{fact}, so a Pod behind {name} cannot become ready", "{fact}({name} Pod가 준비될 수 없음)"),

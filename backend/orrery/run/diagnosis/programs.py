@@ -10,9 +10,9 @@ from orrery.run.stories.settings import container_of, statuses
 
 LINGERS_NS = 30 * SECOND  # for so long after a fault, failed probes are still put down to it
 SYMPTOMS_OF: dict[ContainerFault, str] = {
-    "crash-container": localized("was hit by an injected crash", "주입한 장애로 비정상 종료했습니다"),
-    "crash-loop": localized("was hit by an injected crash loop", "주입한 장애로 비정상 종료를 반복했습니다"),
-    "hang-container": localized("was hit by an injected hang", "주입한 장애로 응답을 멈췄습니다"),
+    "crash-container": localized("crashed because of an injected fault", "주입한 장애로 비정상 종료했습니다"),
+    "crash-loop": localized("kept crashing because of an injected fault", "주입한 장애로 비정상 종료를 반복했습니다"),
+    "hang-container": localized("stopped responding because of an injected fault", "주입한 장애로 응답을 멈췄습니다"),
     "leak-memory": localized("ran out of memory after an injected leak", "주입한 누수로 메모리가 부족해졌습니다"),
 }
 

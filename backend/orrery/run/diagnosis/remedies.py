@@ -170,5 +170,5 @@ def _change(weakness: Weakness) -> tuple[str, dict[str, Any]] | None:
         "maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "ScheduleAnyway",
         "labelSelector": dig(workload, "spec", "selector"), "matchLabelKeys": ["pod-template-hash"],
     }
-    label = localized("Try again with the Pods spread", "Pod를 분산해 다시 해 보기")
+    label = localized("Try again with the Pods spread out", "Pod를 분산해 다시 해 보기")
     return label, {"template": {"spec": {"topologySpreadConstraints": [rule]}}}

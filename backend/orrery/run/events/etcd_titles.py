@@ -92,7 +92,8 @@ def _cast(event: VoteCast) -> str:
     facts: Parts = {"term": event.term, "candidate": host_of(event.candidate), "reason": reason_of(event.reason)}
     if not event.granted:
         return localized(
-            "term {term}: refuses {candidate} ({reason})", "임기 {term}: {candidate}에 반대({reason})", **facts,
+            "term {term}: refuses to vote for {candidate} ({reason})", "임기 {term}: {candidate}에 반대({reason})",
+            **facts,
         )
     if event.pre:
         return localized(

@@ -275,7 +275,7 @@ def _link(event: LinkChanged) -> str:
         )
     if event.slow_ns or event.drop:
         return localized(
-            "link {a} – {b}: {slow:g} ms slower, loses {loss:.0f} %",
+            "link {a} – {b}: {slow:g} ms slower, {loss:.0f} % packet loss",
             "{a} – {b} 링크: {slow:g} ms 느려짐, 손실 {loss:.0f} %",
             slow=event.slow_ns / MILLISECOND, loss=event.drop * 100, **ends,
         )
@@ -427,7 +427,7 @@ TITLES: dict[type[TraceEvent], Callable[[Any], str]] = {
         "{pod} uses cpu {cpu}m, memory {memory}Mi", "{pod} 사용량: cpu {cpu}m, 메모리 {memory}Mi", pod=e.pod,
         cpu=sum(cpu for cpu, _ in e.used.values()), memory=sum(memory for _, memory in e.used.values()) or "<1",
     ),
-    KubeletAnswered: lambda e: localized("{path}: {lines} lines", "{path}: {lines}줄", path=e.path, lines=e.lines),
+    KubeletAnswered: lambda e: localized("{path} (lines: {lines})", "{path}: {lines}줄", path=e.path, lines=e.lines),
     ClientCertificateLoaded: lambda e: localized("uses the certificate of {user}", "{user} 인증서 사용", user=e.user),
     **dict.fromkeys((DevicesChanged, DraDevicesChanged), lambda e: localized(
         "{healthy} of {count} devices are healthy", "장치 {count}개 중 {healthy}개 정상", count=len(e.devices),

@@ -43,7 +43,8 @@ _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tup
         (
             r"its log ends at (\d+) of term (\d+), mine at (\d+) of term (\d+)",
             lambda a, b, c, d: localized(
-                "the candidate's log ends at {its_last} (term {its_term}), its own at {last} (term {term})",
+                "the candidate's log ends at {its_last} (term {its_term}), but the voter's ends at {last} (term "
+                "{term})",
                 "후보의 로그는 {its_last}번(임기 {its_term})까지, 자신의 로그는 {last}번(임기 {term})까지",
                 its_last=a,
                 its_term=b,

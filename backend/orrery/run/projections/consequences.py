@@ -248,7 +248,7 @@ class Consequences:
                 )
             elif owner["kind"] == "StatefulSet" and is_deleting(pod.document):
                 yield localized(
-                    "Its StatefulSet does not replace {pod} until {host} is back or its Node is deleted.",
+                    "The StatefulSet will not replace {pod} until {host} is back or its Node is deleted.",
                     "{host}(이/가) 돌아오거나 그 노드를 삭제하기 전에는 StatefulSet이 {pod}(을/를) 대체하지 않습니다.",
                     pod=pod.name, host=node_name_of(pod.document),
                 )

@@ -90,7 +90,7 @@ def _partial(downtimes: Sequence[Downtime], services: Collection[str]) -> Harm:
         )
     else:
         title = localized(
-            "For {time}, some requests to {names} were at risk",
+            "Some requests to {names} may have failed over a period of {time}",
             "{time} 동안 {names}(으로/로) 가는 요청 일부가 실패할 수 있었습니다",
             time=span_text(span_ns), names=_roots(told, services),
         )

@@ -40,7 +40,7 @@ _NO_API = localized(
 )
 _CANNOT_SERVE = localized("It cannot serve requests", "요청을 처리할 수 없습니다")
 _WITHOUT_SERVER = localized(
-    "It uses only the API server on its own host, which cannot respond",
+    "It depends on the API server on its own host, which is not responding",
     "같은 호스트의 API 서버만 사용하는데, 그 서버가 응답하지 못합니다",
 )
 _UNREACHED = localized("The load balancer cannot reach it", "로드 밸런서가 이 서버에 연결하지 못합니다")

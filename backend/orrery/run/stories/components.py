@@ -26,7 +26,7 @@ class ComponentRules:
             "stood",
             f"component:{event.source}",
             component_name(event.source),
-            localized("lost the leader, started an election", "리더의 소식이 없어 출마했습니다"),
+            localized("lost contact with the leader, started an election", "리더의 소식이 없어 출마했습니다"),
             "wait",
             f"election-timeout={timing.election_ns // MILLISECOND}ms",
         )

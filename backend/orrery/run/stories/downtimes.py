@@ -23,7 +23,7 @@ _STATES = {
 }
 _WITH_CAUSES = (
     localized("{text}: {causes}", "{text}. 원인: {causes}"),
-    localized("{text}, initially for a different reason. Now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
+    localized("{text}. The cause has changed, and now {causes}", "{text}. 처음과 달라진 지금의 원인: {causes}"),
 )
 _NEEDS = (
     localized(
@@ -119,12 +119,12 @@ class DowntimeStories(RunAtInstant):
         causes = self._causes_of(downtime)
         if downtime.is_erring:
             text: str = localized(
-                "had working Pods, but requests failed. The Applications view shows where",
+                "had working Pods, but requests failed. See the Applications view for details",
                 "Pod는 동작했지만 요청이 실패했습니다. 어디에서 끝났는지는 애플리케이션 화면에 있습니다",
             )
         elif downtime.because and downtime.state == "partly" and not downtime.is_assumed:
             text = localized(
-                "depends on {other} and was partly down along with it for {time}",
+                "depends on {other}, so it was also partly down for {time}",
                 "{other}(이/가) 필요해 {time} 동안 함께 일부 중단되었습니다", other=_name(downtime.because), time=time,
             )
         elif downtime.because == DNS:

@@ -57,7 +57,7 @@ class RunAtInstant:
 
     def _beginning(self, name: str, was_there: bool) -> StoryStep:
         text = (
-            localized("has had {name} from the start", "처음부터 {name}(이/가) 있었습니다", name=name)
+            localized("has contained {name} since the run started", "처음부터 {name}(이/가) 있었습니다", name=name)
             if was_there
             else localized(
                 "has no record of how {name} was created", "{name}(이/가) 생긴 경위는 기록에 없습니다", name=name

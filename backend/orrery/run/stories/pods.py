@@ -107,7 +107,8 @@ class PodRules:
                 )
             else:
                 text = localized(
-                    "chose {node} for {pod}, the only fit", "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts
+                    "chose {node} for {pod}, the only node that fits",
+                    "유일하게 맞는 {node}에 {pod}(을/를) 배정했습니다", **parts,
                 )
             self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:

@@ -24,7 +24,7 @@ _REASONS = {
     "untolerated taint": localized("taint", "테인트"),
     "PersistentVolume's node affinity": localized("volume elsewhere", "볼륨이 다른 곳에"),
     "node affinity/selector": localized("no match", "조건 불일치"),
-    "existing pods anti-affinity": localized("their rule", "기존 Pod의 규칙"),
+    "existing pods anti-affinity": localized("other Pod's rule", "기존 Pod의 규칙"),
     "pod anti-affinity": localized("anti-affinity", "안티어피니티"),
     "pod affinity": localized("affinity", "어피니티"),
     "topology spread": localized("too uneven", "차이 초과"),

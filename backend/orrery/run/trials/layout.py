@@ -190,7 +190,7 @@ def _refusal(reach: ServiceReach, key: str) -> str:
     policy = next((each.names[0] for way in ways for each in way.obstacles if each.kind == "policy"), "")
     if policy and not any(way.targets for way in ways):
         return localized(
-            "the NetworkPolicy {name} blocks all Pods that refer to it",
+            "the NetworkPolicy {name} blocks all of its client Pods",
             "NetworkPolicy {name}(이/가) 이 Service를 지정한 Pod를 모두 차단합니다", name=policy,
         )
     if missing := next(filter(reach.is_missing, service.called), ""):
@@ -200,7 +200,7 @@ def _refusal(reach: ServiceReach, key: str) -> str:
         )
     if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):
         return localized(
-            "its clients ask for port {port}, which it does not have",
+            "its clients use port {port}, which it does not expose",
             "클라이언트가 요청하는 {port} 포트가 Service에 없습니다", port=asked[0].port,
         )
     if service.used and service.lacks(member := reach.only_member(key)):

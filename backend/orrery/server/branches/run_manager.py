@@ -330,7 +330,7 @@ class RunManager:
             self.remove(unused.id)
         if len(self.branches) >= self.most:
             raise ValueError(localized(
-                "there are already {count} branches: close one first",
+                "the branch limit ({count}) has been reached: close a branch first",
                 "브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.", count=self.most,
             ))
         if not self._make_room():

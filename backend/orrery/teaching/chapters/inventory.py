@@ -53,8 +53,8 @@ def _differences(now: Inventory, intact: Sequence[Inventory]) -> Iterator[tuple[
     for thing, values in now.items():
         if (expected := [each[thing] for each in intact if thing in each]) and values not in expected:
             yield thing, localized(
-                "{thing} is not what this chapter expects.", "{thing}의 내용이 이 장에서 예상한 것과 다릅니다.",
-                thing=_subject(thing),
+                "{thing} is not in the state that this chapter expects.",
+                "{thing}의 내용이 이 장에서 예상한 것과 다릅니다.", thing=_subject(thing),
             )
 
 

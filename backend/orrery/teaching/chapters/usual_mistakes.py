@@ -64,7 +64,7 @@ _ANSWERS = {
         "`pod shop`이나 `pod/shop` 중 한 가지로 씁니다.",
     ),
     r"already set in map": localized(
-        "A key appears twice at the same level, so nothing was sent. New lines may need more indentation.",
+        "A key appears twice at the same level, so nothing was sent. The lines you added may need more indentation.",
         "파일의 같은 수준에 키가 두 번 나와서 전달되지 않았습니다. 새로 넣은 줄을 더 들여 써 보세요.",
     ),
     r"doesn't have a resource type \"([^\"]+)\"": localized(

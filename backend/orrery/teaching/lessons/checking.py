@@ -165,7 +165,7 @@ def mistakes_of(trial: LessonTrial, by_seed: dict[int, SceneProgress]) -> Iterat
             for at, option in enumerate(question.options):
                 if not first[at] and option.why is None:
                     yield f"{placed.place}.question.options[{at}]", localized(
-                        "this option is wrong, so it needs 'why'", "틀린 선택지이므로 'why'가 필요합니다"
+                        "a wrong option needs an explanation in 'why'", "틀린 선택지이므로 'why'가 필요합니다"
                     )
 
 

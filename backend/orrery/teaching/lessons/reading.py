@@ -101,7 +101,7 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
     written = found[0].document if len(found) == 1 and isinstance(found[0].document, dict) else {}
     if written.get("format") not in ("lesson/1", "exercise/1"):
         raise LessonError(Mistake(0, localized(
-            "this is not a lesson that this release can read: it must be one document with 'format: lesson/1' or "
+            "this release cannot read the file as a lesson: it must be one document with 'format: lesson/1' or "
             "'format: exercise/1'",
             "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이나 'format: exercise/1'이 있는 문서 "
             "하나여야 합니다",
@@ -352,7 +352,7 @@ def _step(step: LessonStep) -> Iterator[tuple[str, str]]:
         yield "scene", unknown[0]
     elif step.scene and not set(step.captions) <= set(range(1, (count := scene_named(step.scene).captions) + 1)):
         yield "captions", localized(
-            "this scene has captions 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
+            "this scene's captions are numbered 1 to {count}", "이 장면의 자막은 1부터 {count}까지입니다", count=count
         )
     else:
         count = len(captions_of(step))

@@ -65,7 +65,7 @@ export const access = {
     '{count} {count|student is|students are} still working. Their time will end now, and reopening the exam will not restore it.',
   'class.sittings': '{count} started · {working} still working',
   'class.notFinal': '{count} not final',
-  'class.mayRise': 'may still rise',
+  'class.mayRise': 'points may still rise',
   'class.dropped':
     'This list is missing {count} {count|student|students} from the previous one ({names}). Their work is kept, but their codes will not work until you load a list that includes them.',
   'class.earlier': '(sitting {number}; previous best: {points})',

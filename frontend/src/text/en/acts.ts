@@ -28,9 +28,9 @@ export const acts = {
   'deploy.deleted': '{object} deleted',
   'deploy.unchanged': '{object} unchanged',
   'deploy.no-quorum':
-    '{object} was not stored: the API server cannot reach a majority of etcd members. kubectl says: {message}',
+    '{object} was not stored: the API server cannot reach a majority of etcd members. kubectl reports: {message}',
   'deploy.unreachable':
-    '{object} was not submitted: no API server is ready. Either etcd has lost its majority or the API servers are down. kubectl says: {message}',
+    '{object} was not submitted: no API server is ready. Either etcd has lost its majority or the API servers are down. kubectl reports: {message}',
   'deploy.failed': '{object}: {message}',
   'act.cluster': 'Cluster',
   'act.clusterMenu': 'Other workloads, workers and zones …',

@@ -16,7 +16,7 @@ export const applications = {
   'apps.volume': 'Volume',
   'apps.claim': 'Claim',
   'apps.admits': 'allows {rules}',
-  'apps.admitsNothing': 'allows nothing in',
+  'apps.admitsNothing': 'allows no incoming traffic',
   'apps.reaches': 'can reach {rules}',
   'apps.reachesNothing': 'cannot reach anything',
   'apps.answered': '{count} answered',
@@ -29,7 +29,7 @@ export const applications = {
   'apps.hint': 'Click an application to see its Pods, Services and requests.',
   'apps.empty':
     'No applications are running here yet. Choose “Run a Deployment”, or type kubectl create deployment in the terminal.',
-  'apps.left': '{count} more: choose a namespace',
+  'apps.left': 'Choose a namespace to see {count} more',
   'apps.rulesInTurn':
     'In {mode} mode, the kernel finds a Service in a single lookup. The round-robin scheduler assigns new connections to the endpoints in turn.',
 } as const;

@@ -1,7 +1,7 @@
 export const check = {
   'check.title': 'What would break your application?',
   'check.intro':
-    'Orrery deploys your manifests to a simulated cluster. It takes down each node and zone, and runs drains, upgrades and rollouts. It then shows which Services go down, why, and which patch helps.',
+    'Orrery deploys your manifests to a simulated cluster. It takes down each node and zone, and runs drains, upgrades and rollouts. It then shows which Services go down, why, and which patch fixes the problem.',
   'check.drop': 'Drop manifests, a folder or a cluster dump',
   'check.chooseFiles': 'Choose files',
   'check.chooseFolder': 'Choose a folder',
@@ -9,7 +9,7 @@ export const check = {
   'check.shop': 'The demo shop',
   'check.staysHere': 'Nothing leaves this browser. Secret values are replaced as the files are read.',
   'check.goesToServer':
-    'The files are sent to this Orrery server, which stores their objects only in runs you choose to watch. Secret values are replaced as the files are read.',
+    'The files are sent to this Orrery server. Their objects are stored only if you choose to watch a run. Secret values are replaced as the files are read.',
   'check.export': 'For a chart, save the output of helm template. To export a running cluster, run:',
   'check.onlyPresenter': 'In a class, only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
@@ -22,7 +22,7 @@ export const check = {
   'check.starting': 'starting the cluster',
   'check.stop': 'Stop',
   'check.again': 'Check again',
-  'check.other': 'Other files',
+  'check.other': 'Check other files',
   'check.unfinished': 'The check is not complete.',
   'check.found': '{name}: {count} findings in {failures} {failures|failure|failures} tested',
   'check.foundOne': '{name}: 1 finding in {failures} {failures|failure|failures} tested',
@@ -30,7 +30,7 @@ export const check = {
   'check.nothing': '{name}: nothing could be checked',
   'check.scope': 'Workloads: {workloads}. Nodes: {nodes}. Placements tested: {placements} (the worst result is shown).',
   'check.leftOut': 'Not checked: {count}.',
-  'check.applied': 'Applied here, but not to your files: {fixes}',
+  'check.applied': 'Fixes applied in this check only (your files are unchanged): {fixes}',
   'check.save': 'Save the patches',
   'check.undo': 'Undo last fix',
   'check.notChecked': 'Not checked',
@@ -52,7 +52,7 @@ export const check = {
     'Until Kubernetes notices that a node is dead, it keeps sending requests to that node’s Pods. No manifest can prevent that, so it is not a finding.',
   'check.cell.other': 'There is no separate finding for this outage. Watch it to see its cause.',
   'check.fixLater': 'Fixes are tested once all the failures have been simulated.',
-  'check.atItsWorst': 'The same cause does the most damage in a different failure:',
+  'check.atItsWorst': 'This problem has its worst effect in another scenario:',
   'check.story': 'What happens when {failure}',
   'check.watch': 'Watch it',
   'check.opening': 'Opening …',
@@ -60,5 +60,5 @@ export const check = {
   'check.fix': 'Fix: {title}',
   'check.before': 'currently ({kind})',
   'check.after': 'with this fix (tested)',
-  'check.afterAll': 'with this fix (tested with other fixes)',
+  'check.afterAll': 'with this and other fixes (tested)',
 } as const;

@@ -3,7 +3,7 @@ export const faults = {
   'faults.break': 'Break …',
   'faults.heal': 'Repair',
   'faults.target': 'Target',
-  'faults.choose': 'choose, or click on the stage',
+  'faults.choose': 'select one, or click it on the stage',
   'faults.hosts': 'Hosts',
   'faults.draw': 'Draw a cut',
   'faults.drawHint':
@@ -31,7 +31,7 @@ export const faults = {
   'faults.count': '{count} so far',
   'faults.now': 'Current faults',
   'faults.nothing': 'None.',
-  'faults.stalled': 'Expected: the cluster cannot recover on its own for now. {what}',
+  'faults.stalled': 'Expected: the cluster cannot recover on its own in this state. {what}',
   'faults.last-node':
     'Expected: the Pods on {node} cannot be rescheduled, because no other worker is ready and schedulable.',
   'faults.last-node.tainted':

@@ -60,7 +60,7 @@ export const hops = {
   'raft.InstallSnapshot.part':
     '{target} is too far behind, so the leader {source} sends it part of a snapshot: {object}.',
   'raft.SnapshotReply': '{source} has received {object} of the snapshot and is waiting for the next part.',
-  'raft.TransferLeader': '{source} forwards a request to {target} to make {object} the leader.',
+  'raft.TransferLeader': '{source} passes a request on to {target}: make {object} the leader.',
   'raft.TimeoutNow': 'The leader {source} tells {target} to start an election now.',
   'hop.cri': 'The kubelet on {host} calls its container runtime: {label}.',
   'hop.cri.done': 'The container runtime on {host} responds: {object}.',
@@ -116,7 +116,7 @@ export const hops = {
   'hop.name.lb': 'the load balancer',
   'hop.ask.exec': '{source} asks the API server to run a command in {object}.',
   'hop.ask.log': '{source} asks the API server for the logs of {object}.',
-  'hop.ask.token': '{source} asks the API server for a token for {object}.',
+  'hop.ask.token': '{source} asks the API server to issue a token for {object}.',
   'hop.kubelet.exec': '{source} asks the kubelet on {there} to run a command in {object}.',
   'hop.kubelet.log': '{source} asks the kubelet on {there} for the logs of {object}.',
   'hop.etcd.refused': 'etcd tells {target} that the value changed in the meantime, so nothing was written.',

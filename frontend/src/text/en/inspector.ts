@@ -62,5 +62,5 @@ export const inspector = {
   'link.cut': 'cut',
   'link.cutOneWay': 'cut one way: {from} to {to}',
   'link.slow': '{time} extra latency',
-  'link.drop': 'loses {percent} %',
+  'link.drop': '{percent} % packet loss',
 } as const;

@@ -3,7 +3,7 @@ export const legacy = {
   'legacy.open': 'Old names: predicates and priorities',
   'legacy.title': 'Predicates and priorities, and the plugins that replaced them',
   'legacy.intro':
-    'Until v1.22, a Policy file listed predicates, which accept or reject a node, and priorities, which score it. Since v1.23, Filter and Score plugins do this, and KubeSchedulerConfiguration lists them.',
+    'Until v1.22, a Policy file listed predicates, which accept or reject a node, and priorities, which score it. In v1.23, they were replaced by the Filter and Score plugins listed in KubeSchedulerConfiguration.',
   'legacy.search': 'Find a name',
   'legacy.close': 'Close',
   'legacy.predicate': 'Predicates, now Filter',
@@ -30,7 +30,7 @@ export const legacy = {
   'legacy.note.most': 'Now scoringStrategy MostAllocated.',
   'legacy.note.ratio': 'Now scoringStrategy RequestedToCapacityRatio.',
   'legacy.note.spread':
-    'First replaced by the SelectorSpread plugin. Now the default constraints of PodTopologySpread spread Pods over nodes and zones.',
+    'This was first replaced by the SelectorSpread plugin. Today, PodTopologySpread’s default constraints distribute Pods across nodes and zones.',
   'legacy.note.spreading': 'An older name for SelectorSpreadPriority.',
   'legacy.note.even': 'Its weight is still 2.',
   'legacy.note.avoid':

@@ -49,7 +49,7 @@ export const narration = {
   'say.scheduled': 'The scheduler has chosen a node for {subject}.',
   'say.scheduled.node': 'The scheduler places {pod} on {node}.',
   'say.scheduled.tie':
-    'The scheduler places {pod} on {node}, picked at random: {ties} nodes tie with a score of {score}.',
+    'The scheduler places {pod} on {node}, picked at random from {ties} nodes tied with a score of {score}.',
   'say.scheduled.score': 'The scheduler places {pod} on {node}: score {score}, the best of {nodes} {nodes|node|nodes}.',
   'say.unschedulable': 'No node fits {subject}.',
   'say.nominated':
@@ -67,7 +67,8 @@ export const narration = {
     'New objects were rejected: this run is limited to {limit}. Delete some, or raise budget.objects in the cluster’s configuration.',
   'say.budget.bytes':
     'A large object was rejected: this run has no room for it. Delete large objects, or raise budget.objects in the cluster’s configuration.',
-  'say.display-error': '{subject} temporarily could not be displayed. The cluster keeps running; see the server’s log.',
+  'say.display-error':
+    '{subject} could not be displayed for a moment. The cluster is still running; see the server’s log.',
   'say.alert': 'Alertmanager notifies {receiver}: {alerts}. {summary}',
   'say.alert-resolved': 'Alertmanager tells {receiver} that {alerts} is resolved.',
   'say.node-not-ready.itself': '{subject} reports that it is not ready.',
@@ -96,6 +97,6 @@ export const narration = {
   'narrator.dismiss': 'Got it',
   'say.rollout': 'Rolling out {name}: {ready} of {count} new Pods ready.',
   'say.rolloutPaused': 'The rollout of {name} is paused until you resume it.',
-  'say.autoscaler': 'An autoscaler manages {summary} (in use/target).',
+  'say.autoscaler': 'Autoscaling {summary} (current/target).',
   'say.outOfMemory': '{subject} ran out of memory and was killed by the kernel: OOMKilled.',
 } as const;

@@ -47,7 +47,7 @@ export const raft = {
   'raft.sizes.open': 'Compare cluster sizes',
   'raft.sizes.title': 'How many members can fail?',
   'raft.sizes.lead':
-    'Clusters of several sizes run the same code as the one on the stage. The leader loses power repeatedly, until no majority is left. Each green mark is an acknowledged write.',
+    'Clusters of several sizes run the same code as the one on the stage. One leader after another is powered off until no majority is left. Each green mark is an acknowledged write.',
   'raft.sizes.back': 'Back to the members',
   'raft.sizes.working': 'Simulating the clusters …',
   'raft.sizes.play': 'Play',
@@ -89,7 +89,7 @@ export const raft = {
   'raft.says.StateMachineSafety':
     'If a member has applied an entry at an index, no other member ever applies a different one there.',
   'raft.holds':
-    'Has held since {since}, through {checks} checks up to {at}. The checker only reads the trace and shares no code with the members.',
+    'No violations between {since} and {at} (checks: {checks}). The checker only reads the trace and shares no code with the members.',
   'raft.broken': 'Violated at {at}:',
 
   'raft.log': 'Members and their logs',
@@ -114,7 +114,7 @@ export const raft = {
   'raft.legend.written': 'not committed yet',
   'raft.legend.missing': 'missing',
   'raft.legend.conflict': 'conflicting',
-  'raft.legend.match': 'the leader knows the log matches up to here',
+  'raft.legend.match': 'known to match the leader’s log up to here',
 
   'raft.messages': 'Messages between members',
   'raft.message.ask': 'vote request',

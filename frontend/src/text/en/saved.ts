@@ -15,7 +15,7 @@ export const saved = {
   'saved.leftOut': 'Left out because of the {size} MB file size limit, or because the data was no longer available:',
   'saved.before': 'Everything before {time}',
   'saved.detail.document': 'The run file, which is needed to resume the run',
-  'saved.detail.steps': 'Details, such as objects, stories and messages, in {percent}% of the steps',
+  'saved.detail.steps': 'Details (objects, stories and messages) for {percent}% of the steps',
   'saved.detail.stories': 'Stories and Why?: {percent}%',
   'saved.detail.flows': 'Flows and sequence diagrams: {percent}%',
   'saved.detail.objects': 'Object versions: {percent}%',
@@ -39,6 +39,6 @@ export const saved = {
   'saved.noExercise': 'This exercise needs a live cluster: open it in Orrery.',
   'saved.missing': 'This is not in the file. Click “Recording” at the top to see what was left out and how to get it.',
   'saved.needsServer': 'This needs a live cluster, but this file is only a recording. Try it in Orrery itself.',
-  'saved.end': 'To the end',
+  'saved.end': 'Skip to the end',
   'saved.pace': 'As recorded',
 } as const;

@@ -4,7 +4,7 @@ export const scenes = {
   'scene.failed': 'failed',
 
   'scene.key.next': 'in a scene: finish this step, then go to the next',
-  'scene.key.previous': 'in a scene: the previous step',
+  'scene.key.previous': 'in a scene: go to the previous step',
 
   'scenes.title': 'Scenes',
   'scenes.lead':

@@ -109,7 +109,7 @@ export const scheduling = {
   'sched.say.Select.tied': '{count} nodes share the highest total, {total}: {nodes}. One is picked at random: {node}.',
   'sched.say.Select.alone': '{node} is the only node that passed, so nothing is scored.',
   'sched.say.PostFilter':
-    'PostFilter: no node passed, so preemption looks for nodes where evicting lower-priority Pods would make room. It finds {candidates}, and {node} is the cheapest, with {count} {count|Pod|Pods} to evict.',
+    'PostFilter: no node passed, so preemption looks for nodes where evicting lower-priority Pods would make room. It finds {candidates} and picks {node} as the least disruptive, with {count} {count|Pod|Pods} to evict.',
   'sched.say.Nominated': 'The Pod is nominated for {node} and waits until the evicted Pods are gone.',
   'sched.say.Refused':
     'No node passed. The Pod moves to the unschedulable queue and is retried when something relevant changes.',
@@ -149,7 +149,7 @@ export const scheduling = {
   'why.title': 'Why the Pod is pending, and what would help',
   'why.back': 'Retried after',
   'why.retry': 'or at {time} at the latest',
-  'why.queued': 'Waiting in the active queue: number {place} of {count}.',
+  'why.queued': 'Waiting in the active queue at position {place} of {count}.',
   'why.inHand': 'The scheduler is working on it now.',
   'why.backoff': 'Backing off after attempt {attempts}; back in the active queue at {time}.',
   'why.unschedulable': 'Unschedulable since attempt {attempts}. Rejected by {plugins}.',

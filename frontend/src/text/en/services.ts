@@ -1,11 +1,11 @@
 export const services = {
   'service.title': 'Service {name}',
   'service.clients': 'clients',
-  'service.lanes': 'When each Service was up',
+  'service.lanes': 'Service availability over time',
   'service.down': 'down',
   'service.partly': 'partly down',
   'service.erring': 'requests failing',
-  'service.partlyBecause': 'partly, because of {name}',
+  'service.partlyBecause': 'partly down due to {name}',
   'service.failing': 'failing because of {name}',
   'service.starting': 'no Pod responds yet',
   'service.waitsFor': 'waiting for {name}',
@@ -21,7 +21,7 @@ export const services = {
   'service.when': 'Time',
   'service.length': 'Duration',
   'service.requests': 'Requests',
-  'service.toBeginning': 'Go to when it started',
+  'service.toBeginning': 'Jump to the start',
   'service.open': 'Open the Service',
   'again.notReady':
     '{name} did not become ready after the change, so the faults were not repeated. Choose “Why?” on one of its Pods to see the reason.',

@@ -51,8 +51,8 @@ export const shell = {
   'key.live': 'back to the present; ends an animation',
   'key.blank': 'blank the screen; any key brings it back',
   'key.lift': 'The screen is blank. Press any key.',
-  'key.beside': 'cluster next to the view',
-  'key.theme': 'dark or light',
+  'key.beside': 'show the cluster beside the view',
+  'key.theme': 'dark or light theme',
   'key.language': 'Korean or English',
   'key.faults': 'inject faults',
   'key.cut': 'draw a cut across the stage',
@@ -64,5 +64,5 @@ export const shell = {
   'key.pan': 'move around the zoomed stage',
   'key.open': 'open the focused card',
   'top.keys': 'Keyboard shortcuts',
-  'top.beside': 'Cluster next to the view',
+  'top.beside': 'Show the cluster alongside',
 } as const;

@@ -11,7 +11,7 @@ export const terminal = {
   'terminal.kind.busy': 'running a command',
   'terminal.kind.lost': 'not connected',
   'terminal.lost': 'Connection lost. Reconnecting …',
-  'terminal.moved': 'A different run is now being shown. This is a new session.',
+  'terminal.moved': 'You are now viewing a different run, so a new session has started.',
   'terminal.paused': 'Paused: commands will wait until you press Play.',
   'terminal.play': 'Play',
   'terminal.branching': 'Replaying the run up to this point to create a branch …',
@@ -90,7 +90,7 @@ export const terminal = {
   'terminal.cmd01': 'Shows the nodes with their status, addresses and container runtime.',
   'terminal.cmd02': 'Shows the control plane’s own Pods. These are static Pods, which the kubelets start directly.',
   'terminal.cmd03':
-    'Checks from inside the etcd Pod that this member is responding and has quorum. The original command uses the host master1; in this cluster it is cp-1.',
+    'Checks from inside the etcd Pod that this member is responding and has quorum. The host master1 in the command is called cp-1 in this cluster.',
   'terminal.cmd04': 'Asks the API server whether it is healthy.',
   'terminal.cmd05': 'Until 1.19, the scheduler leader was recorded here. It is now recorded in a Lease: see below.',
   'terminal.cmd06': "Shows writes to Pods in this API server's audit log. Each API server has its own log.",

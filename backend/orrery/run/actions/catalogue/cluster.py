@@ -55,7 +55,7 @@ ACTIONS = (
         place="usual", need="faults", line=_run, form=_form,
     ),
     MenuAction(
-        "run-too-big", localized("Run one that is too big to fit", "어느 노드에도 들어가지 않는 크기로 실행"), ON,
+        "run-too-big", localized("Run an oversized Deployment", "어느 노드에도 들어가지 않는 크기로 실행"), ON,
         "scheduling", place="usual", need="faults", line=_run_too_big,
     ),
     MenuAction(

@@ -77,7 +77,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
         localized(
-            "has an empty class, so no volume is provisioned for it, and there is no existing volume without a class",
+            "has an empty storageClassName, so it needs an existing volume without a class, but there is none",
             "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
         )
         if volumes.has_class(claim)

@@ -55,7 +55,7 @@ def image(container: PodContainer, obstacle: str) -> Blockage | None:
         message = obstacle
     if reason == "ErrImageNeverPull":
         text = localized(
-            "is set never to pull {image}, and the image is not on its node",
+            "is not allowed to pull {image}, and the image is not on its node",
             "노드에 없는 {image} 이미지를 받지 못하게 했습니다",
             image=name,
         )
@@ -104,7 +104,7 @@ def user(container: PodContainer) -> Blockage | None:
         )
     else:
         text = localized(
-            "forbids root and sets no runAsUser, but {image} runs as root",
+            "must run as non-root, but {image} runs as root and runAsUser is not set",
             "root를 금지했지만 runAsUser가 없고 {image} 이미지는 root로 실행됩니다",
             image=name,
         )

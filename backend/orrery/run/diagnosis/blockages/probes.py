@@ -125,7 +125,7 @@ def _failed(
         return None
     if REFUSED in output and ports is not None:
         problem = localized(
-            "it gives up before the program has opened port {port}",
+            "the probe gives up before the program opens port {port}",
             "프로그램이 {port} 포트를 열기 전에 실패로 판정합니다",
             port=port,
         )

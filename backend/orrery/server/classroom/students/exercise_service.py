@@ -157,7 +157,7 @@ class ExerciseService:
             until_ns = max(t_ns - 1, earlier.progress.begun_ns)
             if until_ns > (await asyncio.to_thread(folder.outline)).until_ns:
                 raise ValueError(localized(
-                    "this attempt has not reached that moment", "이 실습이 아직 지나지 않은 순간입니다."
+                    "this attempt has not reached that point in time yet", "이 실습이 아직 지나지 않은 순간입니다."
                 ))
             name, prepared = earlier.label.name, earlier.prepared.run if earlier.prepared is not None else None
             copy = RunCopy(

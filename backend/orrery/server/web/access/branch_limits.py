@@ -41,7 +41,7 @@ def check_branch_limit(manager: RunManager, person: Person) -> None:
         raise Refusal(
             422,
             localized(
-                "you already have {count} branches: close one first",
+                "you have reached your branch limit ({count}): close a branch first",
                 "내 브랜치가 이미 {count}개입니다. 먼저 하나를 닫으세요.",
                 count=len(own),
             ),
