@@ -51,7 +51,7 @@ def test_the_page_lists_exactly_the_commands_and_options_that_exist() -> None:
 
 def test_the_page_lists_exactly_the_routes_that_exist() -> None:
     listed = {f"{method} {path}" for method, paths in released("HTTP routes").items() for path in paths}
-    not_promised = re.findall(r"not promised: `(.+?)`", DOCS)
+    not_promised = re.findall(r"not covered by this promise: `(.+?)`", DOCS)
     assert sorted([*listed, *not_promised]) == sorted(ROUTES)
 
 

@@ -154,7 +154,7 @@ def test_the_loop_says_what_it_measured_and_why_it_waits(monkeypatch: pytest.Mon
     metric = {"metric": {"name": "jobs"}, "target": {"type": "AverageValue", "averageValue": "10"}}
     lab.apply(autoscaler(metrics=[{"type": "External", "external": metric}]))
     assert reports_within(50) == [
-        "replicas: 3, jobs 20 (target 10) | the metrics call for 6, "
+        "replicas: 3, jobs 20 (target 10) | the metrics call for a replica count of 6, "
         "the desired replica count is more than the maximum replica count | scale to 4"
     ]
     jobs = None
@@ -162,7 +162,9 @@ def test_the_loop_says_what_it_measured_and_why_it_waits(monkeypatch: pytest.Mon
     assert blind.startswith("replicas: 4 | ") and "the adapter is down | left the replicas" in blind
     jobs = 8
     (waiting,) = reports_within(50)
-    assert waiting.startswith("replicas: 4, jobs 2 (target 10) | the metrics call for 1, recent recommendations")
+    assert waiting.startswith(
+        "replicas: 4, jobs 2 (target 10) | the metrics call for a replica count of 1, recent recommendations"
+    )
 
 
 def test_a_missing_target_is_reported() -> None:

@@ -100,7 +100,9 @@ def test_each_type_of_metric_scales_by_its_ratio(source: Document, replicas: int
     lab = AutoscalerLab()
     lab.put(autoscaler(source))
     assert lab.events("SuccessfulRescale") == [f"New size: {replicas}; reason: {name} above target"]
-    assert lab.reports() == [(f"replicas: 2, {reading}", f"the metrics call for {replicas}", [f"scale to {replicas}"])]
+    assert lab.reports() == [
+        (f"replicas: 2, {reading}", f"the metrics call for a replica count of {replicas}", [f"scale to {replicas}"])
+    ]
     status = lab.status(AUTOSCALERS)
     assert (
         lab.replicas, status["desiredReplicas"], status["currentReplicas"], status["observedGeneration"]

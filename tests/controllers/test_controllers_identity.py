@@ -121,7 +121,7 @@ def test_the_request_of_a_kubelet_is_approved_by_the_permissions_of_its_user(
 def test_requests_are_deleted_an_hour_after_their_answer_or_after_a_day(one: Document, seconds: int) -> None:
     lab = SyncLab(CertificateCleaner, one)
     lab.run(90000)
-    assert lab.times("delete") == [seconds + 1] and ("waited a day" in lab.reports()[0][0]) == (seconds > 3600)
+    assert lab.times("delete") == [seconds + 1] and ("pending for a day" in lab.reports()[0][0]) == (seconds > 3600)
 
 
 def test_requests_of_pods_are_deleted_after_fifteen_minutes() -> None:

@@ -36,7 +36,7 @@ POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"
     ("  - say: yes", 7, "put it in quotes"),
     ("  - {say: a, scene: job}", 7, "exactly one of these keys: scene, say"),
     ("  - scene: worker-crsh", 7, "did you mean 'worker-crash'"),
-    ("  - scene: job\n    captions: [40]", 8, "captions 1 to"),
+    ("  - scene: job\n    captions: [40]", 8, "captions are numbered 1 to"),
     ("  - scene: job\n    do: []", 8, "'do' is not allowed"),
     ("  - say: a\n    show: overveiw", 8, "did you mean 'overview'"),
     ("  - say: a\n    do:\n    - wait: apps.web.ready =", 9, "not a CEL expression"),

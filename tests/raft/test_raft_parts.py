@@ -231,9 +231,9 @@ def test_each_violation_is_told_with_its_facts() -> None:
     checkers.saw_role("e", "leader", 4)
     checkers.saw_applied("e", (3, 0, "x"))
     assert [violation.text for violation in checkers.violations] == [
-        "a leads term 1 and overwrote entry 3",
-        "a leads term 1 and truncated its log at 3",
-        "a leads term 1 and truncated its log at 1",
+        "a, the leader in term 1, overwrote entry 3",
+        "a, the leader in term 1, truncated its log at 3",
+        "a, the leader in term 1, truncated its log at 1",
         "a and c were both elected in term 1",
         "b holds 'y' of term 1 at 1 after term 0; elsewhere 'x' of that term follows term 0",
         "b holds 'x' of term 2 at 3 after term 2; elsewhere 'x' of that term follows term 1",

@@ -69,7 +69,7 @@ def test_the_document_has_each_plugins_result_for_each_node() -> None:
     for name, total in found["total"].items():
         assert total == sum(each["weighted"] for each in found["score"][name].values())
         assert all(0 <= each["normalized"] <= MAX_NODE_SCORE for each in found["score"][name].values())
-    assert found["why"].startswith("large has the highest total")
+    assert "nodes that pass, large has the highest total" in found["why"]
     assert found["why"].count(".") == 1
 
 
@@ -154,7 +154,7 @@ def test_objects_that_an_api_server_would_reject_are_still_explained() -> None:
 def test_equal_totals_are_reported_and_the_first_node_is_selected() -> None:
     decision = explain([node("a"), node("b")], a_pod())
     assert (decision.selected, decision.tied) == ("a", ("a", "b"))
-    assert decision.document()["why"].endswith("b got the same total; the scheduler picks one of them at random.")
+    assert decision.document()["why"].endswith("tied with b; the scheduler picks one of them at random.")
 
 
 def test_a_refusal_in_pre_filter_is_listed_for_every_node() -> None:

@@ -43,11 +43,11 @@ SENTENCES: Mapping[str, tuple[str, str]] = {
         "임기 {term}에 {other} 멤버와 {member} 멤버가 모두 선출되었습니다",
     ),
     "leader-cut": (
-        "{member} leads term {term} and truncated its log at {index}",
+        "{member}, the leader in term {term}, truncated its log at {index}",
         "임기 {term}의 리더 {member} 멤버가 자기 로그를 {index}번부터 잘라 냈습니다",
     ),
     "leader-overwrote": (
-        "{member} leads term {term} and overwrote entry {index}",
+        "{member}, the leader in term {term}, overwrote entry {index}",
         "임기 {term}의 리더 {member} 멤버가 {index}번 엔트리를 덮어썼습니다",
     ),
     "logs-part": (

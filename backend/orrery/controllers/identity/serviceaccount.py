@@ -17,7 +17,7 @@ class ServiceAccountController(Controller):
     """Keys are namespaces."""
 
     name = "serviceaccount"
-    compares = localized("namespaces with their default ServiceAccounts", "네임스페이스와 그 default ServiceAccount")
+    compares = localized("namespaces vs. their default ServiceAccounts", "네임스페이스와 그 default ServiceAccount")
     account = "service-account-controller"
     workers = 1
 

@@ -26,7 +26,7 @@ class TokenCleaner(Controller):
 
     name = "token-cleaner"
     compares = localized(
-        "the expiry of bootstrap tokens with the current time", "부트스트랩 토큰의 만료 시각과 현재 시각"
+        "bootstrap token expiry times vs. the current time", "부트스트랩 토큰의 만료 시각과 현재 시각"
     )
     account = "token-cleaner"
     workers = 1

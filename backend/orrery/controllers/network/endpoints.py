@@ -45,7 +45,7 @@ class EndpointsController(ServicePodsController):
     """Keys are Services."""
 
     name = "endpoints"
-    compares = localized("the Pods that a Service selects with its Endpoints", "Service가 선택한 Pod와 그 Endpoints")
+    compares = localized("a Service's Pods vs. its Endpoints", "Service가 선택한 Pod와 그 Endpoints")
     account = "endpoint-controller"
     component = "endpoint-controller"
 
@@ -80,8 +80,8 @@ class EndpointsController(ServicePodsController):
             return
         self.acted(
             key, observed=reports.behind_service(len(pods), sum(map(pod_is_ready, pods))),
-            difference=localized("its Endpoints do not match that", "Endpoints가 이와 다름"),
-            actions=[localized("wrote its Endpoints", "Endpoints 기록")],
+            difference=localized("its Endpoints are out of date", "Endpoints가 이와 다름"),
+            actions=[localized("updated its Endpoints", "Endpoints 기록")],
         )
         if there is None:
             metadata = {"name": name_of(service), "namespace": namespace_of(service), "labels": labels}

@@ -49,7 +49,7 @@ class EndpointSliceController(ServicePodsController):
 
     name = "endpointslice"
     compares = localized(
-        "the Pods that a Service selects with its EndpointSlices", "Service가 선택한 Pod와 그 EndpointSlice"
+        "a Service's Pods vs. its EndpointSlices", "Service가 선택한 Pod와 그 EndpointSlice"
     )
     component = "endpoint-slice-controller"
 

@@ -42,7 +42,7 @@ class EndpointSliceMirroringController(Controller):
 
     name = "endpointslicemirroring"
     compares = localized(
-        "user-managed Endpoints with their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
+        "user-managed Endpoints vs. their EndpointSlices", "사용자가 쓴 Endpoints와 그 EndpointSlice"
     )
     component = "endpoint-slice-mirroring-controller"
 
@@ -106,7 +106,7 @@ class EndpointSliceMirroringController(Controller):
         count = sum(len(_addresses(subset)) for subset in (source or {}).get("subsets") or ())
         self.acted(
             key,
-            observed=localized("Endpoints with {count} addresses", "주소가 {count}개인 Endpoints", count=count),
+            observed=localized("addresses in the Endpoints: {count}", "주소가 {count}개인 Endpoints", count=count),
             difference=reports.SLICES_DIFFER,
             actions=found.actions,
         )

@@ -50,10 +50,11 @@ class SliceChanges:
         """A short text for each change."""
         return [
             *(localized(
-                "created a slice of {count}", "엔드포인트 {count}개의 슬라이스 생성", count=len(new["endpoints"])
+                "created a slice (endpoints: {count})", "엔드포인트 {count}개의 슬라이스 생성",
+                count=len(new["endpoints"]),
             ) for new in self.create),
             *(localized(
-                "updated {name} to {count}", "{name}의 엔드포인트를 {count}개로 변경",
+                "updated {name} (endpoints: {count})", "{name}의 엔드포인트를 {count}개로 변경",
                 name=name_of(new), count=len(new["endpoints"]),
             ) for new in self.update),
             *(reports.deleted(name_of(old)) for old in self.delete),

@@ -58,7 +58,7 @@ class DeviceTaintEvictionController(Controller):
 
     name = "device-taint-eviction"
     compares = localized(
-        "device taints with the tolerations of their claims", "장치의 테인트와 클레임의 톨러레이션"
+        "device taints vs. the tolerations in ResourceClaims", "장치의 테인트와 클레임의 톨러레이션"
     )
 
     def start(self) -> None:
@@ -163,7 +163,7 @@ class DeviceTaintEvictionController(Controller):
         self.acted(
             key,
             observed=localized("it uses a device that is tainted NoExecute", "NoExecute 테인트가 있는 장치를 사용함"),
-            difference=localized("its claim does not tolerate that", "클레임에 톨러레이션이 없음"),
+            difference=localized("its claim does not tolerate the taint", "클레임에 톨러레이션이 없음"),
             actions=[reports.DELETED_IT],
         )
         self.recorder.event(pod, "Normal", "DeviceTaintManagerEviction", "Marking for deletion")

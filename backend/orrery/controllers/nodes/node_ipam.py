@@ -25,7 +25,7 @@ class NodeIpamController(Controller):
     may have failed."""
 
     name = "node-ipam"
-    compares = localized("Nodes with their assigned Pod networks", "노드와 노드에 할당된 Pod 네트워크")
+    compares = localized("Nodes vs. their assigned Pod networks", "노드와 노드에 할당된 Pod 네트워크")
     account = "node-controller"
     component = "cidrAllocator"
     workers = 1

@@ -62,7 +62,7 @@ class NodeLifecycleController(Controller):
     """Keys are nodes."""
 
     name = "node-lifecycle"
-    compares = localized("a Node's heartbeats with its conditions and taints", "노드의 하트비트와 그 컨디션·테인트")
+    compares = localized("a Node's heartbeats vs. its conditions and taints", "노드의 하트비트와 그 컨디션·테인트")
     account = "node-controller"
     component = "node-controller"
     workers = 1
@@ -255,7 +255,7 @@ class NodeLifecycleController(Controller):
         self.acted(
             name,
             observed=_readiness(node),
-            difference=localized("its taints do not match that", "테인트가 이와 다름"),
+            difference=localized("its taints are out of date", "테인트가 이와 다름"),
             actions=[
                 *(
                     localized("tainted it with {taint}", "테인트 {taint} 추가", taint=f"{taint[0]}:{taint[2]}")

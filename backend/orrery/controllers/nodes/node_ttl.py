@@ -20,7 +20,9 @@ class NodeTtlController(Controller):
     """Keys are Nodes."""
 
     name = "ttl"
-    compares = localized("each Node's cache TTL with the number of Nodes", "각 노드의 캐시 시간과 노드 수")
+    compares = localized(
+        "each Node's cache TTL vs. the right TTL for the cluster's size", "각 노드의 캐시 시간과 노드 수",
+    )
 
     def start(self) -> None:
         self._step = 0

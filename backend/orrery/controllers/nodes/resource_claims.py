@@ -50,7 +50,7 @@ class ResourceClaimController(Controller):
 
     name = "resource-claim"
     compares = localized(
-        "the devices that Pods ask for with their ResourceClaims", "Pod가 요청한 장치와 그 ResourceClaim"
+        "Pods' device requests vs. their ResourceClaims", "Pod가 요청한 장치와 그 ResourceClaim"
     )
     component = "resource_claim"
 

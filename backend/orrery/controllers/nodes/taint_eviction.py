@@ -32,7 +32,7 @@ class TaintEvictionController(Controller):
 
     name = "taint-eviction"
     compares = localized(
-        "a node's NoExecute taints with the tolerations of its Pods", "노드의 NoExecute 테인트와 Pod의 톨러레이션"
+        "a node's NoExecute taints vs. the tolerations of its Pods", "노드의 NoExecute 테인트와 Pod의 톨러레이션"
     )
     account = "node-controller"
 

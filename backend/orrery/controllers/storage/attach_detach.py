@@ -72,7 +72,7 @@ class AttachDetachController(Controller):
 
     name = "attachdetach"
     compares = localized(
-        "the volumes that a node's Pods use with those attached to it", "노드의 Pod가 쓰는 볼륨과 그 노드에 연결된 볼륨"
+        "the volumes needed on a node vs. the volumes attached to it", "노드의 Pod가 쓰는 볼륨과 그 노드에 연결된 볼륨"
     )
     component = "attachdetach-controller"
     workers = 1
@@ -228,7 +228,9 @@ class AttachDetachController(Controller):
         self._disks[key] = before | disks  # until the write is known to have succeeded
         if node is not None and (disks != before or disks != attached_to(node)):
             self.acted(
-                key, observed=localized("its Pods use {count} disks", "Pod가 디스크 {count}개 사용", count=len(disks)),
+                key, observed=localized(
+                    "disks used by its Pods: {count}", "Pod가 디스크 {count}개 사용", count=len(disks),
+                ),
                 difference=reports.STATUS_IS_OLD,
                 actions=[localized("listed them as attached", "연결된 디스크로 기록")],
             )

@@ -25,7 +25,7 @@ class EphemeralVolumeController(Controller):
     """Keys are Pods."""
 
     name = "ephemeral-volume"
-    compares = localized("the ephemeral volumes of Pods with their claims", "Pod의 임시 볼륨과 그 클레임")
+    compares = localized("Pods' ephemeral volumes vs. existing claims", "Pod의 임시 볼륨과 그 클레임")
     component = "ephemeral_volume"
 
     def start(self) -> None:

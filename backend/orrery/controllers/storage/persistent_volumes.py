@@ -67,7 +67,7 @@ class PersistentVolumeBinder(Controller):
 
     name = "persistentvolume-binder"
     compares = localized(
-        "claims with the volumes that fit them or are bound to them", "클레임과, 그에 맞거나 바인딩된 볼륨"
+        "claims vs. available and bound volumes", "클레임과, 그에 맞거나 바인딩된 볼륨"
     )
     account = "persistent-volume-binder"
     component = "persistentvolume-controller"
@@ -133,7 +133,7 @@ class PersistentVolumeBinder(Controller):
         self.acted(
             key, observed=localized("{plugin} provisioned it", "{plugin}(이/가) 프로비저닝함", plugin=plugin.name),
             difference=localized("a CSI driver has replaced that plugin", "그 플러그인은 CSI 드라이버로 대체됨"),
-            actions=[localized("left it to {driver}", "{driver}에 맡김", driver=plugin.driver)],
+            actions=[localized("handed it over to {driver}", "{driver}에 맡김", driver=plugin.driver)],
         )
         changed = annotated(obj, {MIGRATED_TO_ANNOTATION: plugin.driver})
         await self.api.update(PERSISTENTVOLUMECLAIMS if is_claim else PERSISTENTVOLUMES, changed)

@@ -21,7 +21,7 @@ class VolumeProtection(Controller):
 
     name = "volume-protection"
     compares = localized(
-        "claims and volumes that are being deleted with those in use", "삭제 중인 클레임·볼륨과 사용 중인 클레임·볼륨"
+        "claims and volumes marked for deletion vs. those still in use", "삭제 중인 클레임·볼륨과 사용 중인 클레임·볼륨"
     )
     account = "pvc-protection-controller"
     workers = 1

@@ -44,7 +44,7 @@ class CronJobController(Controller):
     """Keys are CronJobs."""
 
     name = "cronjob"
-    compares = localized("a CronJob's schedule with the Jobs that it has started", "CronJob의 일정과 이미 시작한 Job")
+    compares = localized("a CronJob's schedule vs. the Jobs that it has started", "CronJob의 일정과 이미 시작한 Job")
 
     def start(self) -> None:
         self._cron_jobs = self.informers.of(CRONJOBS)

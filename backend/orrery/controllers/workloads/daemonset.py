@@ -38,7 +38,7 @@ class DaemonSetController(Controller):
 
     name = "daemonset"
     compares = localized(
-        "the nodes that match a DaemonSet with those that run its Pod",
+        "the nodes that need a DaemonSet's Pod vs. the nodes that run it",
         "DaemonSet에 맞는 노드와 그 Pod가 실행 중인 노드",
     )
     workers = 2
@@ -131,7 +131,7 @@ class DaemonSetController(Controller):
             key,
             observed=reports.has_pods(len(pods)),
             difference=localized(
-                "each matching node needs one with the current template",
+                "each matching node needs an up-to-date Pod",
                 "노드마다 현재 템플릿의 Pod가 하나씩 있어야 함",
             ),
             actions=actions,

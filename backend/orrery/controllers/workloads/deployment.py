@@ -41,7 +41,7 @@ class DeploymentController(Controller):
 
     name = "deployment"
     compares = localized(
-        "a Deployment's template and replicas with its ReplicaSets", "Deployment의 템플릿·레플리카 수와 그 ReplicaSet"
+        "a Deployment's template and replicas vs. its ReplicaSets", "Deployment의 템플릿·레플리카 수와 그 ReplicaSet"
     )
 
     def start(self) -> None:
@@ -240,7 +240,7 @@ class DeploymentController(Controller):
             difference=reports.ONE_IS_NEEDED,
             actions=[
                 localized(
-                    "created {name} with {count} replicas",
+                    "created {name} (replicas: {count})",
                     "레플리카 {count}개로 {name} 생성",
                     name=name,
                     count=size,
@@ -277,7 +277,7 @@ class DeploymentController(Controller):
         self.acted(
             key,
             observed=localized(
-                "{name} has {count} replicas", "{name}의 레플리카가 {count}개", name=name_of(rs), count=before
+                "{name} has a replica count of {count}", "{name}의 레플리카가 {count}개", name=name_of(rs), count=before
             ),
             difference=localized(
                 "this step of the rollout needs {count}",

@@ -64,7 +64,7 @@ class DisruptionController(Controller):
 
     name = "disruption"
     compares = localized(
-        "a budget's healthy Pods with the number it requires",
+        "healthy Pods vs. the minimum required by a disruption budget",
         "정상 Pod 수와 PodDisruptionBudget이 요구하는 수",
     )
     component = "controllermanager"
@@ -224,7 +224,7 @@ class DisruptionController(Controller):
             ),
             difference=reports.STATUS_IS_OLD if now == before
             else localized(
-                "{now} may be evicted, but the status says {before}",
+                "the budget allows {now} to be evicted, but its status shows {before}",
                 "축출 허용 {before}개 → {now}개",
                 now=now, before=before,
             ),

@@ -47,7 +47,7 @@ class JobController(Controller):
 
     name = "job"
     compares = localized(
-        "a Job's running and finished Pods with the number it needs", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
+        "a Job's running and finished Pods vs. the number required", "Job의 실행 중이거나 끝난 Pod 수와 필요한 수"
     )
 
     def start(self) -> None:
@@ -105,8 +105,10 @@ class JobController(Controller):
         """Removes the finalizer of a Pod."""
         self.acted(
             key,
-            observed=localized("the Job is done with {pod}", "Job에 더는 필요 없는 {pod}", pod=name_of(pod)),
-            difference=localized("a finalizer holds it until it is counted", "집계용 파이널라이저가 남아 있음"),
+            observed=localized("the Job no longer needs {pod}", "Job에 더는 필요 없는 {pod}", pod=name_of(pod)),
+            difference=localized(
+                "a finalizer keeps the Pod until it has been counted", "집계용 파이널라이저가 남아 있음",
+            ),
             actions=[reports.REMOVED_FINALIZER],
         )
         patch = {"metadata": {"uid": uid_of(pod), "$deleteFromPrimitiveList/finalizers": [plan.FINALIZER]}}
@@ -197,7 +199,7 @@ class _Sync:
 
     def _why(self, verdict: plan.JobEnd) -> Any:
         if verdict.final == "Complete":
-            return localized("enough have succeeded", "충분히 성공함")
+            return localized("enough Pods have succeeded", "충분히 성공함")
         return localized("the Job has failed: {reason}", "Job 실패: {reason}", reason=verdict.reason)
 
     # -- creating and deleting Pods

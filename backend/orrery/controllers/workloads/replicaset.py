@@ -45,7 +45,7 @@ class ReplicaSetController(Controller):
 
     name = "replicaset"
     compares = localized(
-        "a ReplicaSet's desired replicas with its actual Pods", "ReplicaSet의 레플리카 수와 실제 Pod 수"
+        "a ReplicaSet's desired replicas vs. its actual Pods", "ReplicaSet의 레플리카 수와 실제 Pod 수"
     )
     resource: Resource = REPLICASETS
 
@@ -185,7 +185,7 @@ class ReplicationController(ReplicaSetController):
 
     name = "replication"
     compares = localized(
-        "a ReplicationController's desired replicas with its actual Pods",
+        "a ReplicationController's desired replicas vs. its actual Pods",
         "ReplicationController의 레플리카 수와 실제 Pod 수",
     )
     resource = REPLICATIONCONTROLLERS

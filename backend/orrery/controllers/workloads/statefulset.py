@@ -52,7 +52,7 @@ class StatefulSetController(Controller):
 
     name = "statefulset"
     compares = localized(
-        "a StatefulSet's replicas and template with its Pods and claims",
+        "a StatefulSet's replicas and template vs. its Pods and claims",
         "StatefulSet의 레플리카 수·템플릿과 그 Pod·클레임",
     )
 
@@ -121,7 +121,7 @@ class StatefulSetController(Controller):
             key,
             observed=reports.has_pods(len(pods)),
             difference=localized(
-                "it needs {count} with the current template",
+                "up-to-date Pods needed: {count}",
                 "현재 템플릿의 Pod {count}개가 필요함",
                 count=len(plan.ordinals(stateful_set)),
             ),

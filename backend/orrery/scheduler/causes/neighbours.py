@@ -30,7 +30,7 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
         alike = [(node, other) for node, other in inquiry.placed() if term.selector.matches(other.labels)]
         if chosen := [node.name for node, other in alike if _picks(inquiry, term, other)]:
             yield Diagnosis("pod-affinity", localized(
-                "The Pod's affinity ties it to the {key} of a Pod with {labels}; such Pods run only on {nodes}.",
+                "The Pod's affinity requires the same {key} as a Pod with {labels}; such Pods run only on {nodes}.",
                 "Pod 어피니티 때문에 {labels} Pod와 같은 {key}에 있어야 하는데, 그런 Pod는 {nodes}에만 있습니다.",
                 key=term.topology_key, labels=labels, nodes=few(chosen),
             ))

@@ -52,7 +52,7 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         return
     sentence = localized(
         "The rolling update of the Deployment {name} is deadlocked: its old Pods ({pods}) stay until the new one is "
-        "ready, and the new one needs the place of an old one.",
+        "ready, but the new one cannot be scheduled until an old one is gone.",
         "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
         "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",
         name=name, pods=keys,
@@ -85,7 +85,7 @@ def terminating_pods(inquiry: Inquiry) -> Iterator[Diagnosis]:
     leaving = [other.key for _, other in inquiry.placed() if other.is_deleting]
     if leaving:
         sentence = localized(
-            "Terminating Pods keep their place until they are gone: {pods}.",
+            "Terminating Pods still take up room until they are gone: {pods}.",
             "종료 중인 Pod는 완전히 사라질 때까지 자리를 차지합니다: {pods}.",
             pods=few(leaving),
         )

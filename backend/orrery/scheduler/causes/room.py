@@ -72,8 +72,8 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
         key=lambda other: -other.requests[resource],
     )
     return Diagnosis("full", localized(
-        "The Pod requests {asked} {resource}, and the requests of {pods} leave at most {most} on a node that it can "
-        "use. The scheduler counts requests, not actual usage.",
+        "The Pod requests {asked} {resource}, but the requests of {pods} leave at most {most} free on any eligible "
+        "node. The scheduler counts requests, not actual usage.",
         "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
         "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),

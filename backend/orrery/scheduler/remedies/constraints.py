@@ -42,7 +42,7 @@ class TolerateRole(Tolerate):
 
     name = "tolerate-role"
     text = localized(
-        "add a toleration for {taint} to the Pod, which is meant for such nodes",
+        "add a toleration for {taint} to the Pod, since it is meant to run on these nodes",
         "이런 노드에서 실행하려는 Pod이므로 {taint} 톨러레이션 추가하기",
     )
     effort = 200
@@ -213,8 +213,7 @@ class AllowSkew(RemedyKind):
 class HonorTaints(RemedyKind):
     name = "honor-taints"
     text = localized(
-        "set nodeTaintsPolicy: Honor for the spread across {key}, so that nodes whose taints keep the Pod off do not "
-        "count",
+        "set nodeTaintsPolicy: Honor for the spread across {key}, so that nodes with untolerated taints are ignored",
         "{key} 분산에 nodeTaintsPolicy: Honor를 지정해, 테인트 때문에 갈 수 없는 노드는 세지 않기",
     )
     effort = 90

@@ -286,7 +286,7 @@ def labels_for(selector: LabelSelector) -> dict[str, str] | None:
 
 class GrowNode(RemedyKind):
     name = "grow-node"
-    text = localized("give {node} {text} more {resource}", "{node}의 {resource}(을/를) {text} 늘리기")
+    text = localized("add {text} of {resource} to {node}", "{node}의 {resource}(을/를) {text} 늘리기")
     effort = 1200
     replaces = _REQUESTS
 

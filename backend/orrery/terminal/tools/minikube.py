@@ -37,7 +37,8 @@ _INSTEAD: dict[str, LocalizedText] = {
     ),
 }
 _KNOWN = localized(
-    "only ip, service and addons (list, enable, disable) work, with the add-ons metrics-server and ingress",
+    "the supported commands are ip, service and addons (list, enable, disable); the available add-ons are "
+    "metrics-server and ingress",
     "ip, service, addons(list, enable, disable)만 동작하며, 애드온은 metrics-server와 ingress입니다",
 )
 

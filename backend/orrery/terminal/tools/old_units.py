@@ -33,7 +33,7 @@ def note_old_units(shell: ShellState, invocation: Invocation, names: Iterable[st
     asked = dict.fromkeys(names)
     if kube_proxy.NAME in asked and _proxy_on(shell) is not None:
         invocation.stderr(shell.translated(localized(
-            "-- A real node has no such unit: kube-proxy. It is a DaemonSet in kube-system --",
+            "-- A real node has no such unit: kube-proxy. It runs as a DaemonSet in kube-system --",
             "-- 실제 노드에는 kube-proxy 유닛이 없습니다. kube-system의 DaemonSet으로 실행됩니다 --",
         )) + "\n")
     if old := [name for name in asked if name in components_on(shell)]:

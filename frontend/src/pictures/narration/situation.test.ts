@@ -35,5 +35,5 @@ it.each([
 
 it('tells what an autoscaler measures', () => {
   const table = only('object', { kind: 'HorizontalPodAutoscaler', summary: 'web: 70%/50%' });
-  expect(calmSentence(table, false, 0)).toContain('An autoscaler manages web: 70%/50%');
+  expect(calmSentence(table, false, 0)).toContain('Autoscaling web: 70%/50%');
 });

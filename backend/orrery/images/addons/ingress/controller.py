@@ -73,7 +73,7 @@ class IngressController:
         self._process.spawn(self._backends.sync_every(_BACKENDS_SYNC_NS), name="sync backends")
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
-            compares=localized("the Ingresses of its class with nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
+            compares=localized("the Ingresses of its class vs. nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
         ), follow=False)
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)

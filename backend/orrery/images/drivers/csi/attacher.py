@@ -37,7 +37,7 @@ class Attacher(Controller):
 
     name = "csi-attacher"
     compares = localized(
-        "VolumeAttachments with what the driver has attached", "VolumeAttachment와 드라이버가 연결한 볼륨"
+        "VolumeAttachments vs. the volumes actually attached", "VolumeAttachment와 드라이버가 연결한 볼륨"
     )
     driver = ""
     ask: Ask

@@ -28,7 +28,7 @@ class Modifier(Controller):
 
     name = "csi-modifier"
     compares = localized(
-        "a claim's VolumeAttributesClass with its volume's", "클레임과 볼륨의 VolumeAttributesClass"
+        "the requested VolumeAttributesClass vs. the volume's current class", "클레임과 볼륨의 VolumeAttributesClass"
     )
     driver = ""
     ask: Ask

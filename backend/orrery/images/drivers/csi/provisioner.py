@@ -99,7 +99,7 @@ class Provisioner(Controller):
 
     name = "csi-provisioner"
     compares = localized(
-        "its driver's claims with the existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
+        "claims for this driver vs. existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
     )
     driver = ""
     fs_type = ""

@@ -63,7 +63,7 @@ class VolumeResizer(Controller):
 
     name = "csi-resizer"
     compares = localized(
-        "a claim's requested size with its volume's size", "클레임이 요청한 크기와 볼륨의 크기"
+        "a claim's requested size vs. its volume's size", "클레임이 요청한 크기와 볼륨의 크기"
     )
     driver = ""
     ask: Ask

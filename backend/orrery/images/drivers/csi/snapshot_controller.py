@@ -90,7 +90,7 @@ class SnapshotController(Controller):
     workers = 10
     backoff_ns = RETRY_NS
     compares = localized(
-        "VolumeSnapshots with their VolumeSnapshotContents", "VolumeSnapshot과 그 VolumeSnapshotContent"
+        "VolumeSnapshots vs. their VolumeSnapshotContents", "VolumeSnapshot과 그 VolumeSnapshotContent"
     )
 
     def start(self) -> None:
@@ -374,7 +374,7 @@ class SnapshotController(Controller):
             return obj
         self.acted(
             key_of(obj),
-            observed=localized("{kind} with {count} finalizers", "파이널라이저가 {count}개인 {kind}", kind=kind.kind,
+            observed=localized("{kind} (finalizers: {count})", "파이널라이저가 {count}개인 {kind}", kind=kind.kind,
                                count=len(before)),
             difference=localized("a snapshot depends on it", "스냅샷에 필요함") if more
             else localized("it is no longer needed by any snapshot", "더는 스냅샷에 필요하지 않음"),

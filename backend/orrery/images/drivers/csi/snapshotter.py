@@ -34,7 +34,7 @@ class Snapshotter(Controller):
 
     name = "csi-snapshotter"
     compares = localized(
-        "VolumeSnapshotContents with the driver's snapshots", "VolumeSnapshotContent와 드라이버의 스냅샷"
+        "VolumeSnapshotContents vs. the driver's snapshots", "VolumeSnapshotContent와 드라이버의 스냅샷"
     )
     driver = ""
     ask: Ask

@@ -51,7 +51,7 @@ class Translations(Keys):
     @model_validator(mode="after")
     def _has_one(self) -> Self:
         if not self.en and not self.ko:
-            raise ValueError(localized("a text needs en or ko", "글에는 en이나 ko가 있어야 합니다"))
+            raise ValueError(localized("text must have an 'en' or 'ko' version", "글에는 en이나 ko가 있어야 합니다"))
         return self
 
 

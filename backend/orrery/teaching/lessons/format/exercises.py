@@ -105,7 +105,7 @@ class Exercise(ExtendedKeys):
     def _has_goals_or_steps(self) -> Self:
         if not self.graded:
             raise ValueError(localized(
-                "an exercise needs 'goals', or as a chapter 'steps' with at least one 'task'",
+                "an exercise needs 'goals'; a chapter needs 'steps' with at least one 'task'",
                 "실습에는 'goals'가 필요합니다. 장이라면 'steps'에 'task'가 하나 이상 있어야 합니다",
             ))
         if self.steps and self.steps[0].do:

@@ -95,7 +95,7 @@ async def renew(call: KubeadmCall) -> None:
 def _require_control_plane(call: KubeadmCall) -> None:
     if call.control_plane is None:
         raise InputError(call.shell.translated(localized(
-            "this host is not a control plane; run ssh {host} first",
+            "this host is not a control-plane node; run ssh {host} first",
             "컨트롤 플레인이 아닙니다. 먼저 ssh {host}를 실행하세요",
             host=call.config.control_planes[0].name,
         )))
