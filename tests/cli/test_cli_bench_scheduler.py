@@ -62,7 +62,7 @@ def test_each_line_has_a_verdict_and_check_fails_if_one_is_bad(monkeypatch: pyte
     good = measured(monkeypatch, 6800, 680, 2 << 30)
     assert good.exit_code == 0, good.output
     assert "fast enough" in good.output
-    assert "2,048 MiB of at most 2,048  little enough" in good.output
+    assert "2,048 MiB of at most 2,048  within the limit" in good.output
     bad = measured(monkeypatch, 6799, 679, (2 << 30) + 1)
     assert bad.exit_code == 1
     assert "too slow: decisions, path" in bad.output
@@ -72,7 +72,7 @@ def test_each_line_has_a_verdict_and_check_fails_if_one_is_bad(monkeypatch: pyte
 def test_check_works_only_for_the_scheduler() -> None:
     ran = CliRunner().invoke(application, ["bench", "kernel", "--check"])
     assert ran.exit_code == 2
-    assert "only kernel is measured" in ran.output
+    assert "only kernel is being measured" in ran.output
 
 
 def test_an_unknown_workload_is_rejected_with_the_list_of_workloads() -> None:
