@@ -43,7 +43,7 @@ def test_percentages_are_rounded_up_and_only_ready_pods_that_stay_are_healthy(sp
         DisruptionController, SET, budget(**spec), *(pod(f"p{n}", each, owner=SET) for n, each in enumerate(states))
     )
     assert counts(lab) == wanted and lab.events() == [] and len(lab.writes()) == 1
-    assert lab.reports()[0][0] == f"3 of {wanted[0]} Pods are healthy, {wanted[1]} must be"
+    assert lab.reports()[0][0] == f"3 of {wanted[0]} Pods are healthy; the minimum is {wanted[1]}"
     assert (f"allows {wanted[3]} to be evicted, but its status shows 0" in lab.reports()[0][1]) == (wanted[3] > 0)
 
 

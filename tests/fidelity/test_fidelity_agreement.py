@@ -4,5 +4,6 @@ import agreement
 
 
 def test_a_case_counts_as_agreeing_only_if_orrery_gives_its_result():
-    cases = [{"input": "two", "invalid": True}, {"input": "2Gi", "invalid": True}]
-    assert [verdict for verdict, _ in agreement.machinery.quantities(lambda name: cases)] == [True, False]
+    cases = [{"input": "2000m", "canonical": text} for text in ("2", "3")]
+    files = {"quantity.json": cases, "canonical.json": []}
+    assert [verdict for verdict, _ in agreement.machinery.quantities(files.get)] == [True, False]

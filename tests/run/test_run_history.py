@@ -118,7 +118,7 @@ def test_controllers_and_kubelets_report_what_they_observed(played: PlayedRun) -
     observations = played.live_run.projections.observations
     (seen,) = observed(DEPLOYMENTS, WEB, observations, played.now_ns)
     assert (seen.by, seen.source.partition("/")[2]) == ("deployment", "kube-controller-manager")
-    assert "replicas" in all_text(seen.saw) and seen.actions and seen.looked_ns is not None and seen.t_ns is not None
+    assert "replica" in all_text(seen.saw) and seen.actions and seen.looked_ns is not None and seen.t_ns is not None
     assert observed(DEPLOYMENTS, WEB, observations, played.begun_ns) == []
     pod = next(matching(played.inventory.rows(played.now_ns), resource="pods", search="app=web"))
     document = {"metadata": {"name": pod.name, "namespace": "default"}}

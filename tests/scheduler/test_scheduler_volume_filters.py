@@ -111,7 +111,7 @@ def test_removing_the_user_of_a_read_write_once_pod_claim_frees_all_nodes() -> N
     without = check.without_pod(PodInfo(user), node.without_pod("uid-user", 9))
     assert [without.filter(each).code for each in snapshot.nodes] == [Code.SUCCESS, Code.SUCCESS]
     assert without.with_pod(PodInfo(user), node).filter(snapshot.nodes[1]).reasons == (IN_USE,)
-    assert [text_of(each, "a") for each in check.remedies(node)] == ["wait for default/user to end"]
+    assert [text_of(each, "a") for each in check.remedies(node)] == ["wait for default/user to terminate"]
 
 
 @pytest.mark.parametrize("plugin", [VolumeRestrictions(), VolumeBinding(), VolumeZone()], ids=lambda each: each.name)

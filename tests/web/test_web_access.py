@@ -341,7 +341,7 @@ def test_everybody_can_have_one_branch_before_others_have_several() -> None:
     eager, late = (Person(name, ClassRole.PARTICIPANT, "10.0.0.1", 0.0) for name in ("eager", "late"))
     presenter = Person("presenter", ClassRole.PRESENTER, "10.0.0.1", 0.0)
     runs: Any = FakeRuns("b1", "b2", "b3")
-    vars(runs.branches["b1"]).update(owner="eager", pages=1)
+    vars(runs.branches["b1"]).update(owner="eager", is_in_use=True)
     runs.branches["b1"].usage.give_to("eager", eager.address)
     runs.branches["b1"].usage.note_use()
     runs.most = 8 + FOR_PRESENTER

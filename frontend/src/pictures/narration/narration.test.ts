@@ -113,7 +113,7 @@ it('says after a repair what an edit has left broken', () => {
 });
 
 it('calls a tie a tie', () => {
-  expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain('picked at random: 3 nodes tie');
+  expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain('picked at random from 3 nodes tied');
 });
 
 it('says that a leader has exited because it lost its Lease', () => {
