@@ -20,7 +20,7 @@ def test_rules_connections_and_refusals_can_be_looked_up() -> None:
     assert '-m comment --comment "default/web cluster IP"' in on_node.run("iptables -t nat -S KUBE-SERVICES")
     assert on_node.run("iptables -t nat -S KUBE-NONE") == "iptables: No chain/target/match by that name.\n"
     assert "TIME_WAIT src=10.244." in on_node.run("conntrack -L") and f"dst={address} " in on_node.run("conntrack -L")
-    assert "mode iptables here: iptables-save" in on_node.run("ipvsadm -Ln")
+    assert "iptables mode here: iptables-save" in on_node.run("ipvsadm -Ln")
     assert on_node.run("iptables-save").count("COMMIT") == 3
     listed = on_node.run("iptables -t nat -nL KUBE-POSTROUTING --line-numbers").splitlines()
     assert listed[0] == "Chain KUBE-POSTROUTING (1 references)"
