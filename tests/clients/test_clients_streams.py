@@ -87,7 +87,7 @@ def test_port_forward_reaches_the_server_in_a_pod(kubectl: Kubectl) -> None:
     for path, status in (("/", 200), ("/missing", 404), ("/", 200)):
         connection.request("GET", path)
         response = connection.getresponse()
-        assert (response.status, response.getheader("server")) == (status, "nginx")
+        assert (response.status, response.getheader("server")) == (status, "nginx/1.27.5")
         response.read()
     connection.close()
     with socket.create_connection(("127.0.0.1", port), timeout=HANG_S) as half:

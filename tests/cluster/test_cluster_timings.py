@@ -202,7 +202,7 @@ JITTER_S = 0.005  # by which two such writes differ
     [
         (renewals("leases/kube-system/kube-controller-manager"), [2] * 4, 0),
         (silence, [50], 1),
-        (startup, [60], 1),
+        (startup, [60], 2),  # both Nodes are marked at once, and one write may wait for the other
         (eviction_rate, [10], 1),
         (toleration, [300], 2),
         (orphans, [20], 0),

@@ -259,7 +259,7 @@ class Branch:
     @property
     def is_in_use(self) -> bool:
         """Whether a page shows it, or somebody is waiting for it."""
-        has_request = self.state == "ready" and not self.connection.is_idle
+        has_request = self.process is not None and not self.process.connection.is_idle
         return self.state == "making" or bool(self.pages) or has_request
 
     @property
