@@ -74,7 +74,8 @@ def test_a_student_enters_their_code_and_the_lecturer_opens_and_closes_the_exam(
 
         (tmp_path / "shorter.csv").write_text("id,name\n71,김하나\n", encoding="utf-8")
         desk.get_by_test_id("class-list-file").set_input_files(tmp_path / "shorter.csv")
-        expect(desk.get_by_test_id("class-dropped")).to_contain_text("1 student from the previous one (0072 Bo O'Neil)")
+        dropped = desk.get_by_test_id("class-dropped")
+        expect(dropped).to_contain_text("1 student from the previous list (0072 Bo O'Neil)")
     finally:
         laptop.close()
         phone.close()

@@ -74,7 +74,7 @@ def test_a_used_up_budget_is_shown_and_its_cause_can_be_read_and_deleted(stage: 
     stage.expect(lambda: not stage.shown("run-budget"))
     unplaced = WEB.replace("replicas: 1", "replicas: 1000000").replace("spec: {c", "spec: {schedulerName: none, c")
     assert stage.server.post(f"/api/apply?branch={branch}", {"text": unplaced})[0] == 200
-    stage.wait("the notice names the limit", lambda: "this run is limited to 50" in stage.shown("run-budget"))
+    stage.wait("the notice names the limit", lambda: "run has reached its limit of 50" in stage.shown("run-budget"))
     stage.part("object-deployments-shop").click()
     stage.wait("the refusal is shown", lambda: "orrery-budget" in stage.shown("object-standing"))
     count = stage.part("object-standing").get_by_role("cell", name="1000000", exact=True).first

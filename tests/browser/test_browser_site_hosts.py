@@ -72,7 +72,7 @@ def test_a_site_goes_live_on_nginx_with_its_default_types(chromium, site_folder,
     (WASM, broken_off, f"{WASM}: the download was interrupted"),
     (WASM, lambda data: ("application/wasm", bytes(len(data))), f"{WASM}: the file is incomplete or damaged"),
     ("pyodide-lock", lambda data: ("text/plain", data[:99].ljust(len(data))), "lock.json: the file is incomplete"),
-    ("worker-", without_type, "the host serves it as application/octet-stream"),
+    ("worker-", without_type, "the web host serves the file as application/octet-stream"),
 ], is_row=True), ids=["broken-off", "damaged", "half-json", "script-without-type"])
 def test_a_start_that_cannot_succeed_ends_with_its_cause(chromium, site_folder, name, fault, told):
     with faulty_host(site_folder, name, [fault]) as address:

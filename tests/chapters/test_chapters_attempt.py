@@ -121,7 +121,7 @@ def test_the_check_finds_each_kind_of_mistake():
 
 @pytest.mark.parametrize(("old", "new", "words"), [
     ("    until: printed.contains('NotFound')\n", "", "line 23: 'task' and 'until' must be used together"),
-    ("run: sleep 3; kubectl delete configmap a", "wait: 3s", "cannot wait in 'do'"),
+    ("run: sleep 3; kubectl delete configmap a", "wait: 3s", "actions in 'do' cannot wait"),
     ("id: repair", "id: create", "line 23: each step needs a unique id"),
     ("debrief: Done.", "hints: [text: Look.]", "a chapter cannot have 'hints'"),
     ("printed.contains('NotFound')", "printed.contains(", "line 28: 'printed.contains(' is not a CEL expression"),

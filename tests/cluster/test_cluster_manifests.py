@@ -103,7 +103,7 @@ def test_only_the_kubelet_restarts_a_stopped_container(terminal: TerminalClient)
 def test_old_unit_names_work_but_are_not_listed(terminal: TerminalClient) -> None:
     assert "etcd" not in terminal.run("systemctl list-units")
     note, state = terminal.run("systemctl is-active etcd").splitlines()
-    assert "A real node has no such unit: etcd" in note and state == "active"
+    assert "A real node has no systemd unit for etcd" in note and state == "active"
 
 
 def test_the_api_server_fails_and_comes_back_without_an_api(terminal: TerminalClient) -> None:

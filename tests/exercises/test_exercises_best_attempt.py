@@ -163,7 +163,7 @@ def test_reading_the_attempts_again_keeps_them_on_the_disk(tmp_path):
 def test_a_hand_in_that_takes_too_long_is_refused_with_a_remedy(tmp_path, monkeypatch):
     async def work():
         async with a_class(tmp_path) as room:
-            with pytest.raises(ValueError, match=r"200 of this hand-in's attempts.*your own copy of Orrery"):
+            with pytest.raises(ValueError, match=r"200 of the attempts in this hand-in.*your own copy of Orrery"):
                 await hand_ins.resume(room.exercises, "ann", hand_in_of(*[2] * 200))
 
     monkeypatch.setattr("orrery.server.classroom.students.hand_ins.RESUME_S", -1.0)

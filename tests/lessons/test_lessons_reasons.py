@@ -25,7 +25,7 @@ def test_every_cell_of_the_lecture_has_a_reason_that_the_class_gets_with_its_res
 
 def test_a_row_needs_as_many_reasons_as_there_are_columns() -> None:
     table = "{title: t, rows: [{title: r, reasons: [a, b]}], columns: [{title: c, check: 'true'}]}"
-    with pytest.raises(ValueError, match="row 1 needs one entry in 'reasons' for each column, 1 in total"):
+    with pytest.raises(ValueError, match=r"row 1 needs one entry in 'reasons' for each column \(1 in total\)"):
         read(f"{{format: lesson/1, title: t, parts: [{{title: p, minutes: 1, steps: [{{say: s, table: {table}}}]}}]}}")
 
 

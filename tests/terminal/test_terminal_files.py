@@ -54,5 +54,5 @@ def test_etcd_starts_from_a_data_directory_that_was_packed_and_moved_back() -> N
     terminal = fresh()
     terminal.run("etcdctl put k v; systemctl stop etcd; tar czf /mnt/e.tgz -C /var/lib etcd; rm -r /var/lib/etcd")
     back = "tar xf /mnt/e.tgz -C /srv; cp -a /srv/etcd /opt/copy; mv /opt/copy /var/lib/etcd"
-    assert terminal.run(f"{back}; systemctl start etcd 2>&1 | grep -v 'no such unit'; sleep 10") == ""
+    assert terminal.run(f"{back}; systemctl start etcd 2>&1 | grep -v 'no systemd unit'; sleep 10") == ""
     assert terminal.run("etcdctl get k --consistency=s --print-value-only") == "v\n"

@@ -30,7 +30,7 @@ def test_the_pod_starts_and_ends_the_process() -> None:
     assert "1/1" in _replace_pod(terminal, "daemonset", "proxy.conf", "config.conf") and process.alive
     terminal.run(f"{KUBECTL} delete daemonset kube-proxy")
     terminal.wait(5)
-    assert "A real node has no such unit" in terminal.run("systemctl start kube-proxy")
+    assert "A real node has no systemd unit" in terminal.run("systemctl start kube-proxy")
     terminal.wait(1)
     assert not process.alive
 

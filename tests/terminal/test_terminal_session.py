@@ -132,7 +132,7 @@ def test_a_crashed_host_closes_its_shells_with_a_message() -> None:
     terminal.simulation.actions.fault("crash-host", host="cp-1")
     terminal.wait(0.01)
     assert terminal.kind == "ready" and "Connection to cp-1 closed by remote host." in terminal.printed
-    assert "No route to host\n-- this terminal is on" in terminal.run("hostname")
+    assert "No route to host\n-- this terminal is logged in to" in terminal.run("hostname")
 
 
 def test_a_new_terminal_opens_on_a_host_that_is_up() -> None:

@@ -96,7 +96,7 @@ def test_journalctl_filters_by_unit_time_priority_and_text(terminal: TerminalCli
     assert terminal.run("journalctl -u nothing-of-the-kind") == "-- No entries --\n"
     assert terminal.run("journalctl --since '-1s' -p err") == "-- No entries --\n"
     note, *lines = plain(terminal.run("journalctl --merge -u kube-scheduler -g leader"))
-    assert "no such unit" in note and all("leader" in line for line in lines)
+    assert "no systemd unit" in note and all("leader" in line for line in lines)
     first = orjson.loads(terminal.run("journalctl -u kube-apiserver -o json -n 1 2>/dev/null"))
     assert first["_HOSTNAME"] == "cp-1" and first["_SYSTEMD_UNIT"] == "kube-apiserver.service"
     assert "Failed to parse timestamp: soon" in terminal.run("journalctl --since soon")
@@ -130,7 +130,7 @@ def test_crictl_queries_the_container_runtime_over_cri() -> None:
     assert len(terminal.run("crictl pods -q").split()) == len(rows)
     assert "nginx" in terminal.run("crictl images")
     terminal.run("ssh lb")
-    assert "has no container runtime: ssh cp-1" in terminal.run("crictl ps")
+    assert "has no container runtime; try ssh cp-1" in terminal.run("crictl ps")
 
 
 def test_ls_lists_the_etcd_files_on_the_simulated_disk(terminal: TerminalClient) -> None:

@@ -52,7 +52,7 @@ _NOT_ON_HOST = localized(
     "이 시점에는 {host} 호스트가 꺼져 있어서 터미널은 {other}에 접속해 있습니다.", host="{host}", other="{other}",
 )
 _OUT_OF_MEMORY = localized(
-    "Killed: out of memory. In this terminal, a command is limited to {size} MiB and about 40 nested calls; check for "
+    "Killed: out of memory. In this terminal, a command is limited to {size} MiB and about 40 nested calls. Check for "
     "an infinite loop or recursion.",
     "Killed: 메모리가 부족합니다. 이 터미널의 명령은 {size} MiB까지 쓰고 호출을 40단계쯤까지 중첩할 수 "
     "있습니다. 끝나지 않는 반복이나 재귀가 있는지 확인하세요.",

@@ -156,7 +156,7 @@ class HostSurroundings:
             io.err(f"{shell.name}: {error}\n")
             if host == shell.context.hostname:
                 io.err(self._state.translated(localized(
-                    "-- this terminal is on {host}: go back with exit, or open another terminal --\n",
+                    "-- this terminal is logged in to {host}: type exit to go back, or open another terminal --\n",
                     "-- 이 터미널은 {host}에 접속해 있습니다. exit로 돌아가거나 다른 터미널을 여세요 --\n", host=host,
                 )))
                 raise Abort(1) from None

@@ -24,7 +24,7 @@ from orrery.server.classroom.ballots import MAX_VOTERS, Ballot
 from orrery.server.classroom.teaching import ClassroomState, Detour, Showing, Teaching
 from orrery.teaching.lessons.outline import LinkTarget, Section
 
-NOT_NOW = localized("this cannot be done at this step of the lesson", "수업의 이 단계에서는 할 수 없습니다.")
+NOT_NOW = localized("that is not possible at this step of the lesson", "수업의 이 단계에서는 할 수 없습니다.")
 
 Results = dict[str, tuple[bool, ...]]
 

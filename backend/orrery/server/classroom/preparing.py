@@ -34,11 +34,11 @@ UNKNOWN = localized(
 )
 NO_STEP = localized("the section has no such step", "구간에 그런 단계가 없습니다.")
 TOO_SLOW = localized(
-    "its cluster was not prepared within {limit} seconds", "클러스터가 {limit}초 안에 준비되지 않았습니다",
+    "preparing the cluster took longer than {limit} seconds", "클러스터가 {limit}초 안에 준비되지 않았습니다",
     limit=round(LONGEST_STEP_S),
 )
 INTERRUPTED = localized(
-    "the process preparing it exited, possibly because it ran out of memory; return to this step to try again",
+    "the preparation stopped unexpectedly and may have run out of memory; return to this step to try again",
     "준비하던 프로세스가 종료되었습니다. 메모리가 부족했을 수 있습니다. 이 단계로 다시 이동하면 한 번 더 시도합니다",
 )
 

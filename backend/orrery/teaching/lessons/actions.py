@@ -68,7 +68,7 @@ def _waiting(what: str, place: str, within: str) -> tuple[Step, ...]:
         )
 
     late = localized(
-        "this did not become true within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
+        "this condition was not met within {limit}: {condition}", "{limit} 안에 참이 되지 않았습니다: {condition}",
         limit=within, condition=what,
     )
     holds = explained(lambda run: observer_of(run).holds_yet(what))

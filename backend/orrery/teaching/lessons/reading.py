@@ -101,8 +101,8 @@ def read(text: str, folder: Path | None = None) -> LessonFile:
     written = found[0].document if len(found) == 1 and isinstance(found[0].document, dict) else {}
     if written.get("format") not in ("lesson/1", "exercise/1"):
         raise LessonError(Mistake(0, localized(
-            "this release cannot read the file as a lesson: it must be one document with 'format: lesson/1' or "
-            "'format: exercise/1'",
+            "this release cannot read the file as a lesson: the file must be a single document with 'format: "
+            "lesson/1' or 'format: exercise/1'",
             "이 릴리스가 읽을 수 있는 수업이 아닙니다. 'format: lesson/1'이나 'format: exercise/1'이 있는 문서 "
             "하나여야 합니다",
         )))
@@ -140,7 +140,7 @@ def _cut_texts(text: str) -> Iterator[Mistake]:
     for number, line in enumerate(text.splitlines(), 1):
         if _PASTED_INDENT.match(line):
             yield Mistake(number, localized(
-                "this line is indented with no-break or wide spaces: replace them with ordinary ones",
+                "this line is indented with non-breaking or full-width spaces: replace them with ordinary spaces",
                 "들여쓰기에 줄 바꿈 없는 공백이나 전각 공백이 있습니다. 보통 공백으로 바꾸세요",
             ))
         elif _CUT_TEXT.match(line):
@@ -173,7 +173,7 @@ class _Files:
         self._size += len(value) if isinstance(value, str) else 1
         if self._size > MAX_BYTES:
             raise LessonError(_at(self._lines, place, localized(
-                "the lesson is larger than 1 MiB, including its files and aliases: split it",
+                "the lesson is larger than 1 MiB once its files and YAML aliases are expanded: split it",
                 "파일과 별칭을 합치면 수업이 1 MiB보다 큽니다. 나누세요",
             )))
         if isinstance(value, dict):
@@ -233,7 +233,7 @@ def _wording(error: ErrorDetails, place: str) -> str:
     key = str(error["loc"][-1]) if error["loc"] else ""
     if error["type"] == "extra_forbidden" and error["input"] is None:
         return localized(
-            "'{key}' is read as a key: if it is part of text that contains a comma, put the text in quotes",
+            "'{key}' is read as a key: if your text contains a comma, put the text in quotes",
             "'{key}'(이/가) 키로 읽힙니다. 쉼표가 있는 글의 일부라면 글을 따옴표로 감싸세요", key=key[:60],
         )
     if error["type"] == "extra_forbidden":
@@ -279,7 +279,7 @@ def _own_mistakes(model: BaseModel) -> Iterator[tuple[str, str]]:
         step.exercise is not None and step.exercise.steps for part in model.parts for step in part.steps
     )):
         yield "course", localized(
-            "a course cannot be an exam, and each of its steps must be an 'exercise' that has 'steps'",
+            "a course cannot be an exam, and it can contain only chapters (a chapter is an 'exercise' with 'steps')",
             "코스는 시험일 수 없고, 코스의 각 단계는 'steps'가 있는 'exercise'여야 합니다",
         )
     if isinstance(model, LessonPart):
@@ -336,7 +336,7 @@ def _detours(part: LessonPart) -> Iterator[tuple[str, str]]:
                 )
             if part.steps[min(group)].detour is not None and (step.question or step.table):
                 yield f"steps[{index}]", localized(
-                    "a detour cannot have a question or a table; it ends at the next 'start' or 'scene'",
+                    "a detour cannot have a question or a table (the detour lasts until the next 'start' or 'scene')",
                     "곁가지에는 질문이나 표를 넣을 수 없습니다. 곁가지는 다음 'start'나 'scene'에서 끝납니다",
                 )
     if all(part.steps[min(group)].detour is not None for group in groups):
@@ -382,7 +382,7 @@ def _action(action: LessonAction) -> Iterator[tuple[str, str]]:
     documents = [action.apply] if isinstance(action.apply, dict | str) else action.apply
     if documents is not None and not (documents and all(map(_is_object, documents))):
         yield "apply", localized(
-            "apply needs objects with apiVersion, kind and metadata.name, or the name of a file",
+            "apply needs either a file name or objects that have apiVersion, kind and metadata.name",
             "apply에는 apiVersion, kind, metadata.name이 있는 오브젝트나 파일 이름이 필요합니다",
         )
 

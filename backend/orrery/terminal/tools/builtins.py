@@ -20,11 +20,11 @@ _CLUSTER = {
         "중지된 etcd의 파일 관리: snapshot status, snapshot restore",
     ),
     "etcd-backup": localized(
-        "incremental backups: a snapshot and every later revision (run, list, build)",
+        "backs up etcd incrementally, saving a snapshot and every later revision: run, list, build",
         "증분 백업: 스냅샷과 그 뒤의 모든 리비전 (run, list, build)",
     ),
     "kubeadm": localized(
-        "upgrades, removes and adds nodes, and renews certificates: upgrade, reset, join, token, certs",
+        "manages nodes and their certificates: upgrade, reset, join, token, certs",
         "노드 업그레이드·초기화·추가, 인증서 갱신: upgrade, reset, join, token, certs",
     ),
     "curl": localized(
@@ -41,7 +41,7 @@ _CLUSTER = {
         "클라우드의 명령: cloud instances, load-balancers, routes, delete worker-2",
     ),
     "minikube": localized(
-        "for tutorials: minikube ip, minikube service NAME --url",
+        "runs the minikube commands used in tutorials: minikube ip, minikube service NAME --url",
         "튜토리얼용: minikube ip, minikube service 이름 --url",
     ),
 }
@@ -58,7 +58,7 @@ _HOST = {
     "apt-cache": localized("shows package versions: apt-cache madison kubeadm", "버전 보기: apt-cache madison kubeadm"),
     "apt-mark": localized("pins package versions: hold, unhold, showhold", "버전 고정: hold, unhold, showhold"),
     "dpkg": localized("shows the installed versions: dpkg -l", "설치된 버전 보기: dpkg -l"),
-    "swapon": localized("shows swap, or turns it on: swapon --show", "스왑 보기, 켜기: swapon --show"),
+    "swapon": localized("lists or enables swap space: swapon --show", "스왑 보기, 켜기: swapon --show"),
     "swapoff": localized("turns swap off: swapoff -a", "스왑 끄기: swapoff -a"),
     "sysctl": localized("shows and sets kernel parameters", "커널 파라미터 보기, 설정"),
     "reboot": localized("restarts this node", "이 노드 재부팅"),
@@ -84,7 +84,7 @@ _HOST = {
         "prints the nftables rules: nft list ruleset", "nftables 모드의 규칙 보기: nft list ruleset",
     ),
     "conntrack": localized(
-        "prints the connections that this host has translated: conntrack -L",
+        "lists this host's NAT connections: conntrack -L",
         "이 호스트가 주소를 바꾼 연결 보기: conntrack -L",
     ),
     "hnsdiag": localized("prints the load balancers of a Windows node", "윈도우 노드의 로드 밸런서 보기"),
@@ -93,7 +93,7 @@ _HOST = {
         "컨테이너 런타임 조회·제어(CRI): ps, pods, images, pull, stop, version",
     ),
     "docker": localized(
-        "queries Docker Engine, on a node that has it: ps, images, logs, inspect, info, version",
+        "queries Docker Engine, if the node runs it: ps, images, logs, inspect, info, version",
         "Docker Engine이 있는 노드에서 조회: ps, images, logs, inspect, info, version",
     ),
     "ping": localized("measures the round-trip time to another host", "다른 호스트까지의 왕복 시간 측정"),
@@ -119,7 +119,7 @@ _FILES = {
         "shows a file, or writes one: cat > web.yaml <<EOF", "파일 내용 보기, 파일 쓰기: cat > web.yaml <<EOF",
     ),
     "vi": localized(
-        "edits a file: i inserts text, Esc and :wq save and quit, :q! discards",
+        "edits a file (press i to type; press Esc, then :wq to save and quit or :q! to discard)",
         "파일 편집: i로 입력, Esc 다음 :wq로 저장 후 종료, :q!로 버리고 종료",
     ),
     "vim": localized("the same as vi", "vi와 같음"),
@@ -145,7 +145,7 @@ _FILES = {
     "find": localized("finds files: find . -name '*.yaml'", "파일 찾기: find . -name '*.yaml'"),
     "sha256sum": localized("prints a checksum", "체크섬 출력"),
     "xargs": localized("passes lines as arguments to a command", "줄을 명령의 인수로 전달"),
-    "tee": localized("also writes the output to a file", "출력을 파일에도 저장"),
+    "tee": localized("copies its input to both the output and a file", "출력을 파일에도 저장"),
     "chmod": localized("changes file permissions", "파일 권한 바꾸기"),
     "mkdir": localized("makes a directory", "디렉터리 만들기"),
     "touch": localized("creates an empty file", "빈 파일 만들기"),
@@ -183,7 +183,7 @@ _GROUPS = (
 LISTED = tuple(name for _, summaries in _GROUPS for name in summaries)
 _TRAILER = localized(
     "You can use |, &&, ||, ;, >, >>, <, <<EOF, $(…), for, while and if. Tab completes, Ctrl-C interrupts, Ctrl-R "
-    "searches the history.\nCommands run on the cluster as it is now. While the clock is paused, they wait.",
+    "searches the history.\nCommands run on the cluster as it is now. While the clock is paused, commands wait.",
     "|, &&, ||, ;, >, >>, <, <<EOF, $(…), for, while, if를 쓸 수 있습니다. Tab은 자동 완성, Ctrl-C는 중단, Ctrl-R은 "
     "기록 검색입니다.\n명령은 현재의 클러스터에서 실행됩니다. 시계가 멈춰 있으면 명령도 기다립니다.",
 )

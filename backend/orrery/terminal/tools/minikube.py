@@ -24,7 +24,7 @@ _ADDONS = {
 }
 _OWN_ADDRESS = '[{"op": "add", "path": "/spec/template/spec/containers/0/args/-", "value": "--publish-service="}]'
 _RUNNING = localized(
-    "this cluster is already running; kubectl get nodes shows it",
+    "this cluster is already running; to see it, run kubectl get nodes",
     "이 클러스터는 이미 실행 중입니다. kubectl get nodes로 확인하세요",
 )
 _INSTEAD: dict[str, LocalizedText] = {
@@ -105,7 +105,7 @@ async def _service(shell: ShellState, invocation: Invocation, given: ParsedOptio
     invocation.stderr("".join(f"service {name} has no node port\n" for name in without))
     if "url" not in given and (url := next((url for *_, url in rows if url), "")):
         invocation.stderr(shell.translated(localized(
-            "-- your browser cannot reach the simulated cluster: curl {url} --\n",
+            "-- your browser cannot reach the simulated cluster; use curl {url} --\n",
             "-- 브라우저는 시뮬레이션된 클러스터에 접속할 수 없습니다: curl {url} --\n", url=url,
         )))
     return 0

@@ -48,7 +48,7 @@ def host_network(shell: ShellState, host: Host, downloads: DownloadLink | None) 
         if words[0] in ("curl", "wget"):
             if host.name not in services.pods.nodes and any(_is_service(shell, host, word) for word in words[1:]):
                 err(shell.translated(localized(
-                    "-- {host} does not run kube-proxy, so it has no rules for Service addresses: ssh {node} --",
+                    "-- {host} does not run kube-proxy, so it has no rules for Service addresses; try ssh {node} --",
                     "-- {host}에는 kube-proxy가 없어 Service 주소로 가는 규칙도 없습니다: ssh {node} --",
                     host=host.name, node=next(iter(services.pods.nodes), ""),
                 )) + "\n")

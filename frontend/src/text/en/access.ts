@@ -21,7 +21,8 @@ export const access = {
   'class.lost':
     'The class server is not responding. You can keep working: your work will be sent when the server is back.',
   'class.unsent': 'The server did not accept your latest actions: {reason}',
-  'class.elsewhere': 'This exercise has moved to another browser or to the server. Open it again to bring it here.',
+  'class.elsewhere':
+    'This exercise has moved to another browser or to the server. Reopen the exercise to continue here.',
   'class.toServer': 'Move to the server',
   'class.toBrowser': 'Move to this browser',
   'class.moving': 'Moving your cluster: your actions are being replayed.',
@@ -47,14 +48,14 @@ export const access = {
   'class.codes': 'Save the codes (CSV)',
   'class.remove': 'Remove the list',
   'class.removeAsk':
-    'Anyone will be able to vote and take exams without a code. The students’ work is kept, and loading the list again restores their codes.',
+    'Anyone will be able to vote and take exams without a code. The students’ work is kept. If you load the list again, their codes will be restored.',
   'class.count': '{count} {count|student|students} · {entered} signed in',
   'class.id': 'ID',
   'class.name': 'Name',
   'class.entered': 'signed in',
   'class.newCode': 'New code',
   'class.newCodeAsk':
-    '{name}: the old code will stop working and their devices will be signed out. Their work is kept.',
+    '{name} will be signed out on all devices, and the old code will stop working. Their work is kept.',
   'class.points': 'Save the points (CSV)',
   'class.exams': 'Exams',
   'class.isOpen': 'open',
@@ -62,12 +63,12 @@ export const access = {
   'class.open': 'Open the exam',
   'class.close': 'Close the exam',
   'class.closeAsk':
-    '{count} {count|student is|students are} still working. Their time will end now, and reopening the exam will not restore it.',
+    '{count} {count|student is|students are} still working. Their exam will end now. They will not get the time back if you reopen it.',
   'class.sittings': '{count} started · {working} still working',
   'class.notFinal': '{count} not final',
   'class.mayRise': 'points may still rise',
   'class.dropped':
-    'This list is missing {count} {count|student|students} from the previous one ({names}). Their work is kept, but their codes will not work until you load a list that includes them.',
+    'The new list leaves out {count} {count|student|students} from the previous list ({names}). Their work is kept, but their codes will not work until these students are on the list again.',
   'class.earlier': '(sitting {number}; previous best: {points})',
   'access.name': 'Your name',
 } as const;

@@ -8,11 +8,12 @@ export const acts = {
   'purpose.worker': 'A worker node runs Pods. Its kubelet starts them and reports their state to the API server.',
   'purpose.control-plane':
     'A control-plane host runs the API server, the scheduler and the controllers, and often an etcd member.',
-  'purpose.load-balancer': 'Provides a single address for the API servers and sends each connection to a healthy one.',
+  'purpose.load-balancer':
+    'Provides a single address for the API servers and sends each connection to a healthy server.',
   'purpose.client': 'A machine outside the cluster where users run kubectl.',
   'purpose.kubectl': 'The command-line client. It sends the user’s requests to the API server.',
   'purpose.outside': 'The image registry, outside the cluster. Container runtimes pull images from it.',
-  'purpose.registry': 'Stores container images. The runtimes on the nodes pull them from here.',
+  'purpose.registry': 'Stores container images. Each node’s container runtime pulls images from here.',
   'purpose.cloud-api':
     'The cloud provider’s API. It manages the machines, load balancers and routes that cloud-controller-manager uses.',
 
@@ -20,7 +21,7 @@ export const acts = {
   'deploy.hint': 'Works like kubectl apply. Separate multiple documents with ---.',
   'deploy.image': 'Define an image',
   'deploy.imageHint':
-    'Defines how this image behaves in the simulation. It only affects new containers, so restart any that are already running.',
+    'Defines how this image behaves in the simulation. The definition only affects new containers, so restart any that are already running.',
   'deploy.apply': 'Apply',
   'deploy.cancel': 'Cancel',
   'deploy.created': '{object} created',

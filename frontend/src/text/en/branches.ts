@@ -16,7 +16,7 @@ export const branches = {
   'branch.making': 'being created, {percent} %',
   'branch.stopped': 'stopped: {message}',
   'branch.failed': 'could not be created: {message}',
-  'branch.stored': 'saved before the restart; resumes when you open it',
+  'branch.stored': 'saved before the server restarted; open it to resume',
   'branch.clients': 'kubectl is connected here',
   'branch.attach': 'Move kubectl here',
   'branch.rename': 'Rename',
@@ -25,7 +25,7 @@ export const branches = {
   'branch.looking': 'on screen',
   'branch.name': 'Branch name',
   'branch.elsewhere': 'Real clients are on branch {name}',
-  'run.silent': 'The run is not responding. If it has hung, the server will restart it from the same point.',
+  'run.silent': 'The run is not responding. If the run is stuck, the server will restart it from the same point.',
   'run.timeLeft': 'About {seconds} s left.',
   'run.restoring': 'Preparing to resume the run: {percent} %. You can browse its history in the meantime.',
   'run.continued': 'The run has resumed.',
@@ -36,7 +36,7 @@ export const branches = {
   'site.elsewhere': 'Your cluster is now running in another tab.',
   'site.here': 'Continue here',
   'site.failed':
-    'The cluster has stopped: {reason}. Close other tabs, or try an up-to-date browser. If it stops in every browser, one of the site’s files is damaged.',
+    'The cluster has stopped: {reason}. Close other tabs, or try an up-to-date browser. If this happens in every browser, one of the site’s files is damaged.',
   'site.notLoaded':
     'A download failed ({reason}). Check your connection. If it fails again, tell the owner of this site.',
   'site.missing':
@@ -53,10 +53,10 @@ export const branches = {
   'site.download.stalled': 'no data is arriving',
   'site.download.damaged': 'the file is incomplete or damaged',
   'site.download.page': 'a web page was returned instead, such as the network’s login page',
-  'site.download.type': 'the host serves it as {detail}, not as JavaScript',
+  'site.download.type': 'the web host serves the file as {detail} instead of JavaScript',
   'site.fromDisk': 'This site cannot run from a local disk. Upload its folder to a web host.',
   'site.kubectl':
-    'This cluster runs in your browser, where your own kubectl cannot reach it. To use kubectl, install Orrery, start orrery serve, and continue there from your hand-in.',
+    'This cluster runs in your browser, where your own kubectl cannot reach it. To use kubectl, install Orrery and start orrery serve. Then open your hand-in there.',
   'site.again': 'Try again',
   'site.unsaved': 'This browser cannot store your run ({reason}). Before you leave, save it as a file.',
   'run.restored': 'The server was restarted. The run has resumed where it left off.',
@@ -70,7 +70,7 @@ export const branches = {
   'runs.beginAnyway': 'Start anyway',
   'runs.beginHint': 'The new run replaces the main branch. The current run stays in this list.',
   'runs.others':
-    'Also in use: {pages} other {pages|page|pages}, {branches} other {branches|branch|branches}. Pages showing the main branch will switch to the new run. The other branches will keep running.',
+    'This server also has {pages} other {pages|page|pages} and {branches} other {branches|branch|branches} open. Pages showing the main branch will switch to the new run. The other branches will keep running.',
   'runs.earlier': 'Earlier runs',
   'runs.name': 'Name',
   'runs.unnamed': 'unnamed',
@@ -85,7 +85,7 @@ export const branches = {
   'runs.none': 'There are no runs yet.',
   'runs.disk': '{used} of {most} used. When the limit is reached, the oldest runs are deleted. Renamed runs are kept.',
   'runs.clients':
-    'A real client, such as kubectl, used the main branch in the last few minutes; it will be connected to the new run.',
+    'A real client, such as kubectl, used the main branch in the last few minutes. That client will be connected to the new run.',
   'runs.kept': 'kept',
   'runs.keptNote': 'Renamed runs are never deleted automatically',
 

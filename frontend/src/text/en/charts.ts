@@ -1,6 +1,6 @@
 export const charts = {
   'chart.requests': 'Requests from curl, wget and load generators',
-  'chart.request': 'Time to response or failure',
+  'chart.request': 'Time until a request completes or fails',
   'chart.commits': 'etcd commits',
   'chart.commit': 'etcd commit latency',
   'chart.raft': 'Raft round trip',

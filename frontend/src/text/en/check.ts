@@ -1,7 +1,7 @@
 export const check = {
   'check.title': 'What would break your application?',
   'check.intro':
-    'Orrery deploys your manifests to a simulated cluster. It takes down each node and zone, and runs drains, upgrades and rollouts. It then shows which Services go down, why, and which patch fixes the problem.',
+    'Orrery deploys your manifests to a simulated cluster. It takes down each node and each zone in turn. It also runs drains, upgrades and rollouts. It then shows which Services go down and why, and suggests a patch for the problem.',
   'check.drop': 'Drop manifests, a folder or a cluster dump',
   'check.chooseFiles': 'Choose files',
   'check.chooseFolder': 'Choose a folder',
@@ -9,11 +9,11 @@ export const check = {
   'check.shop': 'The demo shop',
   'check.staysHere': 'Nothing leaves this browser. Secret values are replaced as the files are read.',
   'check.goesToServer':
-    'The files are sent to this Orrery server. Their objects are stored only if you choose to watch a run. Secret values are replaced as the files are read.',
-  'check.export': 'For a chart, save the output of helm template. To export a running cluster, run:',
+    'The files are sent to this Orrery server. The objects in the files are stored only if you choose to watch a run. Secret values are replaced as the files are read.',
+  'check.export': 'For a Helm chart, save the output of helm template. To export a running cluster, run:',
   'check.onlyPresenter': 'In a class, only the presenter can check files. On your own machine, use orrery check.',
   'check.noFiles': 'The folder has no files ending in .yaml, .yml or .json.',
-  'check.tooLarge': 'This page accepts up to {files} files totalling {most} MiB; for more, use orrery check.',
+  'check.tooLarge': 'This page accepts up to {files} files totalling {most} MiB. For larger inputs, use orrery check.',
   'check.notText': '{name} is not a text file; unpack it, or leave it out.',
   'check.andMore': '{name} and {count} more',
   'check.noServer': 'The server is not responding; check that it is still running.',
@@ -43,16 +43,16 @@ export const check = {
   'check.accepted': 'accepted',
   'check.details': 'Finding',
   'check.allClear':
-    'None of the tested failures revealed a problem that the manifests could prevent. This result depends on the assumptions listed on this page.',
+    'The failure tests found no problems that you could fix in the manifests. This result depends on the assumptions listed on this page.',
   'check.seeBelow': 'No workload became ready. See “Not checked” for the reasons.',
-  'check.cell.ok': 'The Service answered every request in all tests of this kind of failure.',
+  'check.cell.ok': 'The Service answered every request whenever this kind of failure was tested.',
   'check.cell.not-tried': 'This kind of failure was not tested for this Service.',
-  'check.cell.unknown': 'It depends on a Service that could not be checked, so the result is unknown.',
+  'check.cell.unknown': 'This Service depends on another that could not be checked, so the result is unknown.',
   'check.cell.unavoidable':
-    'Until Kubernetes notices that a node is dead, it keeps sending requests to that node’s Pods. No manifest can prevent that, so it is not a finding.',
-  'check.cell.other': 'There is no separate finding for this outage. Watch it to see its cause.',
+    'Until Kubernetes notices that a node is dead, it keeps sending requests to that node’s Pods. No manifest can prevent this, so it is not reported as a finding.',
+  'check.cell.other': 'There is no separate finding for this outage. Watch the run to see the cause.',
   'check.fixLater': 'Fixes are tested once all the failures have been simulated.',
-  'check.atItsWorst': 'This problem has its worst effect in another scenario:',
+  'check.atItsWorst': 'This problem is most severe in another scenario:',
   'check.story': 'What happens when {failure}',
   'check.watch': 'Watch it',
   'check.opening': 'Opening …',
@@ -60,5 +60,5 @@ export const check = {
   'check.fix': 'Fix: {title}',
   'check.before': 'currently ({kind})',
   'check.after': 'with this fix (tested)',
-  'check.afterAll': 'with this and other fixes (tested)',
+  'check.afterAll': 'with this fix and others (tested)',
 } as const;

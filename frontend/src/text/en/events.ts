@@ -39,7 +39,7 @@ export const events = {
   'events.toInstant': 'Go to the moment shown',
   'events.follow': 'Follow new events',
   'events.following': 'following',
-  'events.keys': '↑ ↓ or J K: select a match to show it on the stage, on the timeline and in the panel',
+  'events.keys': '↑ ↓ or J K: select a match (shown on the stage, timeline and panel)',
 
   'logs.all': 'All components',
   'logs.none': 'No log lines yet.',

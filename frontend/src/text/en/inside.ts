@@ -84,7 +84,7 @@ export const inside = {
   'inside.compacted': 'Compacted: revisions before {revision} have been deleted.',
 
   'inside.queue.active': 'scheduled next, by priority',
-  'inside.queue.backoff': 'failed before; retried after an increasing delay',
+  'inside.queue.backoff': 'failed earlier; retried with increasing delays',
   'inside.queue.unschedulable': 'no node fits; retried when something relevant changes',
   'inside.cycle': 'Scheduling',
   'inside.lastCycle': 'last: {pod}',
@@ -97,7 +97,7 @@ export const inside = {
   'inside.bindingCycle': 'Binding cycle',
   'inside.bindingCycleHint': 'runs in parallel',
   'inside.openScheduling': 'Open the Scheduling view',
-  'inside.standby': 'Standby: it keeps trying to acquire the lease and does nothing else until it succeeds.',
+  'inside.standby': 'Standby: this instance does nothing but try to acquire the lease.',
   'inside.openLeader': 'Open {name}',
 
   'inside.noLoops': 'Its control loops have not had any work to do yet.',
@@ -126,10 +126,10 @@ export const inside = {
 
   'inside.podWorkers': 'Pod workers',
   'inside.noWorkers': 'No Pods.',
-  'inside.withoutIt': 'Pods on this node. While the host is up, their containers keep running without the kubelet:',
-  'inside.notTaken': 'Pods that are bound to this node but not yet seen by its kubelet:',
+  'inside.withoutIt': 'Pods on this node. Their containers keep running without the kubelet as long as the host is up:',
+  'inside.notTaken': 'The kubelet has not yet seen these Pods, which are bound to its node:',
   'inside.staticPods':
-    'Static Pods, which the kubelet runs from files on this host. The API server only stores their mirror Pods:',
+    'The kubelet runs these static Pods from files on this host. The API server only stores their mirror Pods:',
   'inside.probes': 'Probes',
   'inside.probe.liveness': 'liveness',
   'inside.probe.readiness': 'readiness',
@@ -144,17 +144,17 @@ export const inside = {
   'inside.rulesWritten': 'written {time} ago',
   'inside.affinity': 'ClientIP · {time}',
   'inside.rulesHint':
-    'Packets to a Service go to one of its endpoints. A rule’s probability applies to the packets that no earlier rule matched.',
+    'Packets to a Service go to one of its endpoints. Each probability applies only to packets that did not match an earlier rule.',
   'inside.rulesHintUserspace':
-    'In {mode} mode, kube-proxy itself accepts each connection and forwards it to the endpoints in turn.',
+    'In {mode} mode, kube-proxy accepts connections itself and distributes them to the endpoints in turn.',
   'inside.rulesHintLeast':
     'In {mode} mode, the kernel finds a Service in a single lookup. This scheduler chooses the endpoint with the fewest connections.',
   'inside.rulesHintHash':
     'In {mode} mode, the kernel finds a Service in a single lookup. This scheduler chooses the endpoint by hashing an address.',
   'inside.rulesHintOther':
-    'In {mode} mode, the kernel finds a Service in a single lookup, and every endpoint is equally likely.',
+    'In {mode} mode, the kernel finds a Service in a single lookup. Every endpoint is equally likely to be chosen.',
   'inside.lookup': 'Lookup cost on a node',
-  'inside.lookupNote': 'rules checked for a packet to the last Service (calculated, not measured)',
+  'inside.lookupNote': 'rules checked to reach the last Service in the list (calculated, not measured)',
   'inside.refused': 'No endpoints: connections fail.',
   'inside.noRules': 'No rules: either they were deleted, or kube-proxy has not written any since it started.',
   'inside.services': 'Services',
@@ -195,9 +195,9 @@ export const inside = {
   'inside.askedBy': '{types}, queried by {client}',
   'inside.dashboard': 'Dashboard pages',
   'inside.noPages': 'No pages have been opened yet.',
-  'inside.pageByToken': 'for {client}, using their token’s permissions',
+  'inside.pageByToken': 'for {client}, using that client’s token',
   'inside.pageByAccount': 'for {client}, using the dashboard’s own ServiceAccount',
-  'inside.openDashboard': 'To open it, run this with your own kubectl, then visit {address}',
+  'inside.openDashboard': 'To open the page, run this command with your own kubectl and visit {address}',
   'inside.alerts': 'Alerts',
   'inside.alertRules': '{count} {count|rule|rules}',
   'inside.noAlerts': 'No alert is pending or firing.',
@@ -236,7 +236,7 @@ export const inside = {
   'inside.cloud.internal': 'internal IP',
   'inside.cloud.external': 'external IP',
   'inside.cloud.balancers': 'Load balancers',
-  'inside.cloud.noBalancers': 'None. Each Service of type LoadBalancer gets one.',
+  'inside.cloud.noBalancers': 'None. A load balancer is created for each Service of type LoadBalancer.',
   'inside.cloud.service': 'Service',
   'inside.cloud.address': 'address',
   'inside.cloud.ports': 'ports',
@@ -247,7 +247,7 @@ export const inside = {
   'inside.backends': 'API servers',
   'inside.backendsNote': '{up} of {all} up',
   'inside.backendsHint':
-    'Connections go to the healthy servers in turn. Health is checked every {every}. A server is removed after {fall} failed checks in a row and restored after {rise} successful ones.',
+    'Connections go to the healthy servers in turn. Health is checked every {every}. A server is removed after {fall} failed checks in a row. It is restored after {rise} successful checks.',
   'inside.backendDown': 'down',
   'inside.requestsOf': '{count} {count|request|requests} handled',
 
@@ -262,7 +262,7 @@ export const inside = {
   'inside.grace': 'grace period',
   'inside.cni': 'network set up by the CNI plugin in {time}',
   'inside.volumes': 'Volumes',
-  'inside.volume.staged': 'mounted on the node, not in the Pod',
+  'inside.volume.staged': 'mounted on the node but not in the Pod',
   'inside.volume.published': 'mounted in the Pod by its CSI driver',
   'inside.notMounted': 'not mounted',
   'inside.inRuntime': 'runtime',

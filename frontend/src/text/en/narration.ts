@@ -49,12 +49,13 @@ export const narration = {
   'say.scheduled': 'The scheduler has chosen a node for {subject}.',
   'say.scheduled.node': 'The scheduler places {pod} on {node}.',
   'say.scheduled.tie':
-    'The scheduler places {pod} on {node}, picked at random from {ties} nodes tied with a score of {score}.',
-  'say.scheduled.score': 'The scheduler places {pod} on {node}: score {score}, the best of {nodes} {nodes|node|nodes}.',
+    'The scheduler places {pod} on {node}, picked at random from {ties} nodes that all scored {score}.',
+  'say.scheduled.score':
+    'The scheduler places {pod} on {node}, which scored {score}, the best of {nodes} {nodes|node|nodes}.',
   'say.unschedulable': 'No node fits {subject}.',
   'say.nominated':
     'The scheduler evicts {victims} lower-priority {victims|Pod|Pods} from {node} to make room for {subject}.',
-  'say.permit-wait': '{subject} has room reserved on {node} and is waiting for {plugin} to permit the binding.',
+  'say.permit-wait': 'Room is reserved for {subject} on {node}, but {plugin} has not permitted the binding yet.',
   'say.pod-running': '{subject} is running.',
   'say.pod-running.node': '{pod} is running on {node}.',
   'say.heal.left': '{said} Still broken: {left}',
@@ -62,9 +63,9 @@ export const narration = {
   'say.component-exit': '{subject} has exited and is being restarted.',
   'say.component-crash': '{subject} has crashed and is being restarted.',
   'say.budget.pods':
-    'New Pods were rejected: this run is limited to {limit}. Scale down or delete some, or raise budget.pods in the cluster’s configuration.',
+    'New Pods were rejected: this run has reached its limit of {limit}. Scale down, delete some Pods, or raise budget.pods in the cluster’s configuration.',
   'say.budget.objects':
-    'New objects were rejected: this run is limited to {limit}. Delete some, or raise budget.objects in the cluster’s configuration.',
+    'New objects were rejected: this run has reached its limit of {limit}. Delete some objects, or raise budget.objects in the cluster’s configuration.',
   'say.budget.bytes':
     'A large object was rejected: this run has no room for it. Delete large objects, or raise budget.objects in the cluster’s configuration.',
   'say.display-error':

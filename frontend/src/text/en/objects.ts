@@ -28,7 +28,7 @@ export const objects = {
   'objects.newer': 'the latest version is {revision}',
   'objects.editHint': 'Type to edit. Ctrl-S previews the changes.',
   'objects.merged':
-    'The object changed while you were editing, and those changes have been merged in (version {revision}). Check the result, then press Ctrl-S again.',
+    'The object changed while you were editing. Those changes have been merged with yours (version {revision}). Check the result, then press Ctrl-S again.',
   'objects.conflict':
     'Someone else changed the same fields (version {revision}). Press Ctrl-S again to keep your changes.',
   'objects.both': '{by} changed this to {value} while you were editing (version {revision})',
@@ -39,7 +39,7 @@ export const objects = {
   'objects.line': 'line {line}',
   'objects.would': 'The API server accepts this (dry run). Nothing has been stored yet. Press Ctrl-S to apply it.',
   'objects.unasked':
-    'The cluster is paused and cannot validate your edits, so they are shown as typed. They will not be applied until you press Play.',
+    'Your edits are shown as typed, because the cluster cannot validate them while it is paused. They will not be applied until you press Play.',
   'objects.nothingChanges': 'Applying this would change nothing.',
   'objects.waits': 'The cluster has not responded yet. Your edits have been kept.',
   'objects.unchanged': '$ unchanged lines',
@@ -74,7 +74,7 @@ export const objects = {
   'podLogs.moreLines': 'Older lines not shown: {count}. The search includes them.',
   'podLogs.morePods': 'Pods not included: {count}. Open their logs one by one.',
   'podLogs.stale': 'The lines above were read earlier.',
-  'podLogs.past': 'Logs up to {time}. They may not have been accessible to kubectl at the time.',
+  'podLogs.past': 'Logs up to {time}. At that time, kubectl may not have been able to read these logs.',
 
   'objectStatus.title': 'Desired and actual state',
   'objectStatus.what': 'property',

@@ -1,7 +1,7 @@
 export const pictures = {
   'top.present': 'Present',
   'present.leave': 'Leave',
-  'key.present': 'present: show only the picture and its caption',
+  'key.present': 'presentation mode: show only the picture and its caption',
   'key.picture': 'next cluster picture',
   'picture.switch': 'Picture of the cluster',
   'overview.kube-scheduler': 'Scheduler',
@@ -26,7 +26,7 @@ export const pictures = {
   'election.noWrites': 'Writes are blocked',
   'election.waiting': '{count} {count|write|writes} waiting',
   'election.writes': 'Writes succeed again',
-  'election.newWrites': 'New writes succeed; {count} older {count|one is|ones are} still waiting',
+  'election.newWrites': 'New writes succeed; {count} earlier {count|write is|writes are} still waiting',
   'animation.again': 'Show again',
   'animation.catchUp': 'Catch up',
   'animation.behind': '{time} behind',

@@ -47,7 +47,7 @@ export const raft = {
   'raft.sizes.open': 'Compare cluster sizes',
   'raft.sizes.title': 'How many members can fail?',
   'raft.sizes.lead':
-    'Clusters of several sizes run the same code as the one on the stage. One leader after another is powered off until no majority is left. Each green mark is an acknowledged write.',
+    'These clusters differ in size, but run the same code as the cluster on the stage. Leaders are powered off one after another until no majority is left. Each green mark is an acknowledged write.',
   'raft.sizes.back': 'Back to the members',
   'raft.sizes.working': 'Simulating the clusters …',
   'raft.sizes.play': 'Play',
@@ -84,12 +84,11 @@ export const raft = {
   'raft.says.LeaderAppendOnly': 'A leader never overwrites or deletes entries in its own log: it only appends.',
   'raft.says.LogMatching':
     'If two logs hold an entry with the same index and term, they are identical up to that entry.',
-  'raft.says.LeaderCompleteness':
-    'An entry committed in one term is present in the log of every leader of a later term.',
+  'raft.says.LeaderCompleteness': 'Once an entry is committed, it appears in the logs of all leaders in later terms.',
   'raft.says.StateMachineSafety':
-    'If a member has applied an entry at an index, no other member ever applies a different one there.',
+    'Once a member has applied an entry, no other member ever applies a different entry at the same index.',
   'raft.holds':
-    'No violations between {since} and {at} (checks: {checks}). The checker only reads the trace and shares no code with the members.',
+    'No violations between {since} and {at} (checks: {checks}). The checker only reads the trace. It shares no code with the etcd members.',
   'raft.broken': 'Violated at {at}:',
 
   'raft.log': 'Members and their logs',

@@ -12,7 +12,7 @@ export const saved = {
   'saved.noRecording': 'there is no recording.',
   'saved.sectionFailed': '“{title}” could not be played: {reason}',
   'saved.tooLarge': 'the lesson is larger than {size} MB. Split it into shorter lessons.',
-  'saved.leftOut': 'Left out because of the {size} MB file size limit, or because the data was no longer available:',
+  'saved.leftOut': 'The following data was no longer available or did not fit within the {size} MB file size limit:',
   'saved.before': 'Everything before {time}',
   'saved.detail.document': 'The run file, which is needed to resume the run',
   'saved.detail.steps': 'Details (objects, stories and messages) for {percent}% of the steps',
@@ -30,9 +30,9 @@ export const saved = {
   'saved.badge': 'Recording',
   'saved.about': 'About this file',
   'saved.about.run':
-    'This file is a recording: you can play it and inspect it, but not change the cluster. To continue with a live cluster, save the run file and open it under Share in Orrery.',
+    'This file is a recording: you can play it and inspect it, but not change the cluster. To continue with a live cluster, save the run file. Then choose Share in Orrery and open the file.',
   'saved.about.lesson':
-    'This file is a recording of the lesson. Page Down advances, Page Up goes back, and W opens your notes. Voting from phones, exercises, detours to other scenes and the live cluster require Orrery itself.',
+    'This file is a recording of the lesson. Page Down advances, Page Up goes back, and W opens your notes. You need Orrery itself for exercises, phone voting, the live cluster and detours to other scenes.',
   'saved.document': 'Save the run file',
   'saved.licences': 'Licences',
   'saved.noView': 'This view needs a live cluster',

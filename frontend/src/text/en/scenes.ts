@@ -8,7 +8,7 @@ export const scenes = {
 
   'scenes.title': 'Scenes',
   'scenes.lead':
-    'Guided demonstrations. Each one performs an action, waits for the result and tells you what to look for. If you break something, the scene switches to a live cluster.',
+    'Guided demonstrations. Each scene performs an action, waits for the result and tells you what to look for. If you break something, the scene switches to a live cluster.',
   'scenes.steps': '{count} {count|step|steps}',
   'scenes.live': 'Play it live on my cluster',
   'scenes.liveOwn': 'Play it live on a separate cluster',

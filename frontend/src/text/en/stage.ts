@@ -55,9 +55,9 @@ export const stage = {
   'truth.pod.off': 'the host is down, so nothing is running',
   'truth.why.host': 'The host is powered off: nothing is running on it, and it sends no status updates.',
   'truth.why.kubelet':
-    'The kubelet is down: containers keep running, but their status is not reported and no new ones are started.',
+    'The kubelet is down: containers keep running, but their status is not reported. No new containers start.',
   'truth.why.kubeletHangs':
-    'The kubelet is hung: containers keep running, but their status is not reported and no new ones are started.',
+    'The kubelet is hung: containers keep running, but their status is not reported. No new containers start.',
   'truth.why.link': 'The link to the load balancer is cut: containers keep running, but no status updates get through.',
   'truth.why.runtime': 'The container runtime is not working: containers cannot be started or stopped.',
 

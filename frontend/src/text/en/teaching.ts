@@ -52,7 +52,7 @@ export const teaching = {
   'teach.again': 'Discuss and vote again',
   'teach.reset': 'Reset the votes',
   'teach.resetAsk':
-    'This deletes the votes on this question, including those in the CSV file, so that the class can vote again.',
+    'This deletes the votes on this question so that the class can vote again. They are also removed from the CSV file.',
   'teach.csv': 'Save the votes (CSV)',
   'teach.right': 'right',
   'teach.wrong': 'wrong',
@@ -62,7 +62,7 @@ export const teaching = {
   'teach.phase.closed': 'closed',
   'teach.phase.playing': 'running',
   'teach.phase.answered': 'answered',
-  'teach.phone.voting': 'Tap your prediction. It is anonymous, and you can change it.',
+  'teach.phone.voting': 'Tap your prediction. Your vote is anonymous, and you can change it.',
   'teach.phone.again': 'Discuss with your neighbour, then vote again.',
   'teach.phone.closed': 'Voting is closed. Watch what happens.',
   'teach.yes': 'yes',

@@ -36,7 +36,7 @@ export const terminal = {
     'This address points to a web page, not to the file itself. Cancel and use the link from the page’s Raw button.',
   'download.more': 'Do not ask again in this tab for files from {place}',
   'download.refused':
-    'The file could not be fetched: there is no connection, or the site does not let other pages read it.',
+    'The file could not be fetched. Either there is no connection, or the site blocks access from other pages.',
   'download.status': 'The site responded with error {status}. Check the address.',
   'download.tooLarge': 'The file is larger than {size} KiB. Use only the part that you need.',
   'download.binary': 'This is not a text file. Programs and archives cannot be used here.',
@@ -66,7 +66,7 @@ export const terminal = {
   'editor.askName': 'File Name to Write:',
   'editor.askSearch': 'Search:',
   'editor.noKey': '[ {key} is not simulated ]',
-  'editor.replace.help': 'Enter replaces one · Alt-A replaces all · Esc closes',
+  'editor.replace.help': 'Enter: replace one · Alt-A: replace all · Esc: close',
   'editor.replace.find': 'Search (to replace)',
   'editor.replace.with': 'Replace with',
   'editor.replace.next': 'Next',
@@ -77,7 +77,7 @@ export const terminal = {
   'editor.replace.regexp': 'Regular expression',
   'editor.replace.word': 'Whole words',
   'editor.replace.close': 'Close',
-  'editor.viHelp': 'i starts typing · Esc, then :wq saves and quits · :q! quits without saving',
+  'editor.viHelp': 'i: start typing · Esc, then :wq to save and quit or :q! to quit without saving',
   'editor.tooLarge': 'Not saved: the editor is limited to {size} KiB. Shorten the text.',
   'editor.cutOff':
     'This editor’s session has ended, but your text has been kept. Quit, reopen the file and choose Restore.',
@@ -90,10 +90,11 @@ export const terminal = {
   'terminal.cmd01': 'Shows the nodes with their status, addresses and container runtime.',
   'terminal.cmd02': 'Shows the control plane’s own Pods. These are static Pods, which the kubelets start directly.',
   'terminal.cmd03':
-    'Checks from inside the etcd Pod that this member is responding and has quorum. The host master1 in the command is called cp-1 in this cluster.',
+    'Runs inside the etcd Pod to check that the member is responding and has quorum. The command refers to master1, which is called cp-1 in this cluster.',
   'terminal.cmd04': 'Asks the API server whether it is healthy.',
-  'terminal.cmd05': 'Until 1.19, the scheduler leader was recorded here. It is now recorded in a Lease: see below.',
-  'terminal.cmd06': "Shows writes to Pods in this API server's audit log. Each API server has its own log.",
+  'terminal.cmd05':
+    'Until Kubernetes 1.19, the scheduler leader was recorded here. It is now recorded in a Lease: see below.',
+  'terminal.cmd06': "Searches this API server's audit log for changes to Pods. Each API server has its own log.",
   'terminal.cmd07': 'Shows what the kubelet logs when it starts and stops containers.',
   'terminal.cmd08': 'Shows every message on port {api} in real time.',
   'terminal.cmd09':
@@ -102,7 +103,7 @@ export const terminal = {
   'terminal.more.watch': 'Shows Pods as they change. Ctrl-C stops it.',
   'terminal.more.status': 'Shows the leader, term and progress of the etcd members.',
   'terminal.more.keys': 'Lists every key that Kubernetes stores.',
-  'terminal.more.files': "Lists the member's write-ahead log on its disk.",
+  'terminal.more.files': "Lists the write-ahead log files on this member's disk.",
   'terminal.more.lease': 'Shows the Lease that records the current scheduler leader.',
   'terminal.more.crictl': 'Lists the containers known to a worker’s runtime.',
   'terminal.more.help': 'Lists every command available in this shell.',

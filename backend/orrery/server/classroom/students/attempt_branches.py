@@ -127,8 +127,7 @@ class AttemptBranches:
         unused = [each for each in own if not self._is_in_use(each)]
         if student and len(own) - len(unused) >= MOST_IN_USE:
             raise ValueError(localized(
-                "you have reached the limit of open chapters and exercises ({count}): close one of their tabs and try "
-                "again",
+                "too many chapters and exercises are open (limit: {count}): close one of their tabs and try again",
                 "장이나 실습이 이미 {count}개 열려 있습니다. 그중 한 탭을 닫고 다시 시도하세요.", count=MOST_IN_USE,
             ))
         leaving = unused[: max(0, len(own) + 1 - MOST_PLAYING)]

@@ -23,7 +23,7 @@ from orrery.teaching.lessons.clusters import cluster_of
 from orrery.teaching.lessons.format import Exercise
 
 ELSEWHERE = localized(
-    "this exercise has moved to another browser or to the server: open it again to bring it here",
+    "this exercise has moved to another browser or to the server: reopen it to continue here",
     "이 실습은 지금 다른 브라우저나 서버에서 이어지고 있습니다. 여기로 가져오려면 다시 여세요.",
 )
 

@@ -176,7 +176,7 @@ class ExerciseService:
             found = await _ask(source, "failed-copy", goal=goal)
             if found is None:
                 raise ValueError(localized(
-                    "this goal has not failed in a copy of the cluster", "이 목표가 실패한 복사본이 없습니다."
+                    "there is no copy of the cluster in which this goal failed", "이 목표가 실패한 복사본이 없습니다."
                 ))
             document = await asyncio.to_thread(RunDocument.model_validate_json, found[0])
             name = f"{attempt.label.name[:50]} ({goal[:20]})"
@@ -191,7 +191,7 @@ class ExerciseService:
         attempt = self.branches.attempt_in(branch, or_copy=aid is not None)
         if attempt is None:
             raise ValueError(localized(
-                "hints and aids are only available in the attempt itself: open it under Exercises",
+                "hints and other help are only available inside your attempt: open it under Exercises",
                 "힌트와 도움은 실습 자체에서만 받을 수 있습니다. 실습 목록에서 여세요.",
             ))
         if attempt.key.exam or self.clocks.is_sitting(attempt.key.student):
@@ -214,7 +214,7 @@ class ExerciseService:
         attempt = self.branches.attempt_in(branch)
         if attempt is None:
             raise ValueError(localized(
-                "you can only continue a chapter in your own attempt: open it under Course",
+                "to continue this chapter, open your own attempt under Course",
                 "장은 자신의 실습에서만 진행할 수 있습니다. 코스 화면에서 여세요.",
             ))
         async with self.turn(attempt.key.student):
@@ -353,7 +353,8 @@ class ExerciseService:
             return self.branches.wake(attempt, self.ends_s(attempt.key))
         except LookupError:
             raise ValueError(localized(
-                "this attempt's files are missing: restart it", "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
+                "this attempt's files are missing: restart the exercise",
+                "이 실습의 파일이 없어졌습니다. 다시 시작하세요."
             )) from None
 
     def _make_room(self, student: str, attempt: KeptAttempt | None, check_place: Callable[[], object]) -> None:

@@ -60,6 +60,6 @@ async def resume(service: ExerciseService, student: str, hand_in: HandIn) -> Non
             problems.append(error_message(error))
     if problems:
         raise ValueError(joined(localized(
-            "{count} of this hand-in's attempts could not be resumed",
+            "{count} of the attempts in this hand-in could not be resumed",
             "제출 파일의 실습 {count}개를 이어 가지 못했습니다.", count=len(problems),
         ), *problems[:3]))

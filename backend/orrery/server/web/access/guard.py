@@ -27,7 +27,7 @@ COOKIE_S = 30 * 24 * 3600
 REFUSALS = {
     ClassRole.PRESENTER: "",
     ClassRole.PARTICIPANT: localized(
-        "you can only do this in your own branch; choose it at the top",
+        "you can only do this in your own branch; select your branch at the top of the page",
         "내 브랜치에서만 할 수 있습니다. 위에서 내 브랜치를 선택하세요.",
     ),
     ClassRole.VIEWER: localized(
@@ -208,7 +208,7 @@ def _check_origin(connection: HTTPConnection, *, needs_cookies: bool = False) ->
             "{url} 페이지에서 온 요청이 아닙니다. 그 주소로 접속하세요.", url=str(public),
         ), "Origin")
     raise Refusal(403, localized(
-        "this request did not come from a page on this server; behind a proxy, start the server with --public-url",
+        "this request did not come from a page on this server; if you use a proxy, start the server with --public-url",
         "이 서버의 페이지에서 온 요청이 아닙니다. 프록시를 쓴다면 서버를 --public-url 옵션으로 시작하세요.",
     ), "Origin")
 

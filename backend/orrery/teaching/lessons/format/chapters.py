@@ -65,7 +65,7 @@ class ChapterStep(Keys):
             raise ValueError(localized("'{key}' needs a 'task'", "'{key}' 키에는 'task'가 필요합니다", key=keys[0]))
         if any(action.wait is not None or action.expect is not None for action in self.do):
             raise ValueError(localized(
-                "a chapter step cannot wait in 'do': put the condition in 'begins'",
+                "in a chapter, the actions in 'do' cannot wait: put the condition in 'begins'",
                 "장의 단계는 'do'에서 기다릴 수 없습니다. 조건은 'begins'에 쓰세요",
             ))
         if sum(action.run is not None for action in self.do) > 1:

@@ -115,7 +115,7 @@ class Exercise(ExtendedKeys):
             ))
         if self.steps and (keys := [key for key in _NOT_WITH_STEPS if getattr(self, key)]):
             raise ValueError(localized(
-                "a chapter cannot have '{key}': each of its steps has a task, hints and a solution",
+                "a chapter cannot have '{key}': put the task, hints and solution in each step",
                 "장에는 '{key}' 키를 쓸 수 없습니다. 과제, 힌트, 풀이는 단계마다 씁니다", key=keys[0],
             ))
         return self

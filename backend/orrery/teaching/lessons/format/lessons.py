@@ -97,7 +97,7 @@ class LessonTable(ExtendedKeys):
         for number, row in enumerate(self.rows, 1):
             if len(row.reasons) not in (0, len(self.columns)):
                 raise ValueError(localized(
-                    "row {number} needs one entry in 'reasons' for each column, {count} in total",
+                    "row {number} needs one entry in 'reasons' for each column ({count} in total)",
                     "{number}번째 행의 'reasons'에는 열마다 하나씩, 모두 {count}개의 항목이 필요합니다",
                     number=number, count=len(self.columns),
                 ))

@@ -86,7 +86,7 @@ async def renew(call: KubeadmCall) -> None:
         client = call.host.kernel.hosts[call.config.client.name]
         client.disk.install(KUBECONFIG_PATH, call.host.disk.read(ADMIN_PATH) or b"")
         call.warn(call.shell.translated(localized(
-            "-- copied to {host}:{path}, which kubectl uses here --",
+            "-- copied to {host}:{path} for kubectl to use --",
             "-- kubectl이 쓰는 {host}:{path}에도 복사했습니다 --",
             host=call.config.client.name, path=KUBECONFIG_PATH,
         )))
