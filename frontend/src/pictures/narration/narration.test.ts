@@ -11,56 +11,13 @@ import { markSentence } from './sentences';
 import { readingMs } from '../../model/reading';
 
 const MS = 1e6;
-const PACE: Pace = {
-  mode: 'cinematic',
-  paused: false,
-  factor: 1,
-  rate: 0.01,
-  focus: 7,
-  waiting_requests: 0,
-  every_message: false,
-};
-const host = (name: string, up = true) =>
-  ({
-    type: 'host',
-    id: `host/${name}`,
-    name,
-    role: name === 'cp-1' ? 'control-plane' : 'worker',
-    order: 1,
-    ip: '',
-    up,
-    clock_skew_ns: 0,
-    disk_slow_ns: 0,
-  }) as AnyRecord;
-const process = (id: string, state = 'running') =>
-  ({ type: 'component', id, host: id.split('/')[0], name: id.split('/')[1], state, since_ns: 0 }) as AnyRecord;
-const down = (name: string) =>
-  ({
-    type: 'fault',
-    id: `fault/crash-host/${name}`,
-    fault: 'crash-host',
-    subject: name,
-    arguments: { host: name },
-  }) as AnyRecord;
-const crashed = (id: string) =>
-  ({
-    type: 'fault',
-    id: `fault/crash-process/${id}`,
-    fault: 'crash-process',
-    subject: id,
-    arguments: { component: id },
-  }) as AnyRecord;
-const raft = (role: string) =>
-  ({ type: 'raft', id: 'raft/cp-1/etcd', component: 'cp-1/etcd', member: 'cp-1/etcd', role, term: 2 }) as AnyRecord;
-const CALM = [
-  host('cp-1'),
-  host('worker-1'),
-  process('cp-1/kube-apiserver'),
-  process('cp-1/etcd'),
-  process('worker-1/kubelet'),
-  process('outside/load-balancer'),
-  raft('leader'),
-];
+const PACE: Pace = { mode: 'cinematic', paused: false, factor: 1, rate: 0.01, focus: 7, waiting_requests: 0, every_message: false };
+const host = (name: string, up = true) => ({ type: 'host', id: `host/${name}`, name, role: name === 'cp-1' ? 'control-plane' : 'worker', order: 1, ip: '', up, clock_skew_ns: 0, disk_slow_ns: 0 }) as AnyRecord;
+const process = (id: string, state = 'running') => ({ type: 'component', id, host: id.split('/')[0], name: id.split('/')[1], state, since_ns: 0 }) as AnyRecord;
+const down = (name: string) => ({ type: 'fault', id: `fault/crash-host/${name}`, fault: 'crash-host', subject: name, arguments: { host: name } }) as AnyRecord;
+const crashed = (id: string) => ({ type: 'fault', id: `fault/crash-process/${id}`, fault: 'crash-process', subject: id, arguments: { component: id } }) as AnyRecord;
+const raft = (role: string) => ({ type: 'raft', id: 'raft/cp-1/etcd', component: 'cp-1/etcd', member: 'cp-1/etcd', role, term: 2 }) as AnyRecord;
+const CALM = [host('cp-1'), host('worker-1'), process('cp-1/kube-apiserver'), process('cp-1/etcd'), process('worker-1/kubelet'), process('outside/load-balancer'), raft('leader')];
 
 let now = 0;
 let seq = 0;
@@ -68,34 +25,12 @@ const stop = narrator.start();
 afterAll(stop);
 
 /** The server's next batch: `ms` of virtual time shown in `ms` of real time. */
-function tell(
-  ms: number,
-  what: {
-    records?: AnyRecord[];
-    gone?: AnyRecord[];
-    messages?: MessageView[];
-    outcomes?: MessageOutcome[];
-    marks?: Mark[];
-    pace?: Partial<Pace>;
-  } = {},
-): void {
+function tell(ms: number, what: { records?: AnyRecord[]; gone?: AnyRecord[]; messages?: MessageView[]; outcomes?: MessageOutcome[]; marks?: Mark[]; pace?: Partial<Pace> } = {}): void {
   seq += 1;
   const from = now;
   now += ms * MS;
-  const changes = [
-    ...(what.records ?? []).map((record) => ({ t_ns: from + 1, id: record.id, record })),
-    ...(what.gone ?? []).map(({ id }) => ({ t_ns: from + 1, id, record: null })),
-  ];
-  const batch = {
-    type: 'batch',
-    seq,
-    stretch: { from_ns: from, to_ns: now, wall_ms: ms },
-    changes,
-    messages: what.messages ?? [],
-    outcomes: what.outcomes ?? [],
-    marks: what.marks ?? [],
-    pace: { ...PACE, ...what.pace },
-  };
+  const changes = [...(what.records ?? []).map((record) => ({ t_ns: from + 1, id: record.id, record })), ...(what.gone ?? []).map(({ id }) => ({ t_ns: from + 1, id, record: null }))];
+  const batch = { type: 'batch', seq, stretch: { from_ns: from, to_ns: now, wall_ms: ms }, changes, messages: what.messages ?? [], outcomes: what.outcomes ?? [], marks: what.marks ?? [], pace: { ...PACE, ...what.pace } };
   store.take(batch as Batch);
   pass(ms);
 }
@@ -105,38 +40,9 @@ function pass(ms: number): void {
 }
 
 const narration = () => narrator.current.text;
-const mark = (id: number, kind: Mark['kind'], subject: string, args: Mark['args'] = {}, over: number[] = []): Mark => ({
-  id,
-  kind,
-  subject,
-  args,
-  over,
-  t_ns: now + 10 * MS,
-  flow: 0,
-  prominent: true,
-});
-const message = (
-  id: number,
-  source: string,
-  target: string,
-  protocol: MessageView['protocol'],
-  label: string,
-  tookMs = 400,
-): MessageView => ({
-  id,
-  event: id,
-  source,
-  target,
-  protocol,
-  label,
-  sent_ns: now + MS,
-  arrives_ns: now + tookMs * MS,
-  flow: 7,
-  cause: 0,
-  count: 1,
-  quiet: false,
-  kind: label,
-});
+const mark = (id: number, kind: Mark['kind'], subject: string, args: Mark['args'] = {}, over: number[] = []): Mark => ({ id, kind, subject, args, over, t_ns: now + 10 * MS, flow: 0, prominent: true });
+const message = (id: number, source: string, target: string, protocol: MessageView['protocol'], label: string, tookMs = 400): MessageView =>
+  ({ id, event: id, source, target, protocol, label, sent_ns: now + MS, arrives_ns: now + tookMs * MS, flow: 7, cause: 0, count: 1, quiet: false, kind: label });
 
 beforeEach(() => {
   route.view = 'stage';
@@ -145,23 +51,7 @@ beforeEach(() => {
   now += 1000 * MS;
   seq = 0;
   store.take({
-    type: 'snapshot',
-    seq,
-    run: {
-      id: `run-${now}`,
-      branch: 'main',
-      horizon_ns: now,
-      digest: '',
-      seed: 1,
-      cluster: 'c',
-      kinds: { pods: 'Pod' },
-    },
-    now_ns: now,
-    records: CALM,
-    messages: [],
-    marks: [],
-    pace: PACE,
-    branches: [],
+    type: 'snapshot', seq, run: { id: `run-${now}`, branch: 'main', horizon_ns: now, digest: '', seed: 1, cluster: 'c', kinds: { pods: 'Pod' } }, now_ns: now, records: CALM, messages: [], marks: [], pace: PACE, branches: [],
   } as unknown as RecordSnapshot);
   pass(200);
 });
@@ -170,11 +60,7 @@ it('reports an idle cluster only while nothing is broken', () => {
   expect(narration()).toContain('ready');
   tell(6000, { records: [host('worker-1', false), down('worker-1')], pace: { focus: null } });
   expect(narration()).toBe('Host worker-1 is down.');
-  tell(6000, {
-    records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')],
-    gone: [down('worker-1')],
-    pace: { focus: null },
-  });
+  tell(6000, { records: [host('worker-1'), process('cp-1/etcd', 'crashed'), crashed('cp-1/etcd')], gone: [down('worker-1')], pace: { focus: null } });
   expect(narration()).toBe('etcd has no leader: writes must wait.');
   expect(narrator.problems).toBe(2);
   tell(6000, { records: [process('cp-1/etcd')], gone: [crashed('cp-1/etcd')], pace: { focus: null } });
@@ -183,33 +69,13 @@ it('reports an idle cluster only while nothing is broken', () => {
 
 it('says what the cluster cannot do at present', () => {
   const what = { en: 'Nobody schedules Pods', ko: 'Pod를 스케줄링하지 않습니다' };
-  tell(6000, {
-    records: [
-      {
-        type: 'outage',
-        id: 'outage/scheduler',
-        kind: 'scheduler',
-        what,
-        why: { en: 'because none runs.', ko: '' },
-      } as AnyRecord,
-    ],
-    pace: { focus: null },
-  });
+  tell(6000, { records: [{ type: 'outage', id: 'outage/scheduler', kind: 'scheduler', what, why: { en: 'because none runs.', ko: '' } } as AnyRecord], pace: { focus: null } });
   expect(narration()).toBe(`${what.en} because none runs.`);
 });
 
 const words = (en: string) => ({ en, ko: en });
 const problem = (id: string, about: string, text: string, more = {}) =>
-  ({
-    type: 'problem',
-    id,
-    about,
-    address: '',
-    downtime: '',
-    title: words(text),
-    text: words(text),
-    ...more,
-  }) as AnyRecord;
+  ({ type: 'problem', id, about, address: '', downtime: '', title: words(text), text: words(text), ...more }) as AnyRecord;
 
 it('puts an outage before a fault, and a fault before a Pod', () => {
   const rest = { pace: { focus: null } };
@@ -223,15 +89,7 @@ it('puts an outage before a fault, and a fault before a Pod', () => {
 
 it('tells what to expect, then the outage, and its summary until the next action', () => {
   const rest = { pace: { focus: null } };
-  const consequence = (tone: string, text: string) =>
-    ({
-      type: 'consequence',
-      id: 'consequence',
-      began_ns: 0,
-      hosts: [],
-      text: words(text),
-      tone,
-    }) as unknown as AnyRecord;
+  const consequence = (tone: string, text: string) => ({ type: 'consequence', id: 'consequence', began_ns: 0, hosts: [], text: words(text), tone }) as unknown as AnyRecord;
   expectation.set(() => 'Expected: trouble.');
   tell(500, rest);
   expect(narration()).toBe('Expected: trouble.');
@@ -255,9 +113,7 @@ it('says after a repair what an edit has left broken', () => {
 });
 
 it('calls a tie a tie', () => {
-  expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain(
-    'picked at random from 3 nodes that all scored 480',
-  );
+  expect(markSentence(mark(13, 'scheduled', 'web-1', { node: 'worker-1', score: 480, nodes: 4, ties: 3 }))).toContain('picked at random from 3 nodes that all scored 480');
 });
 
 it('says that a leader has exited because it lost its Lease', () => {
@@ -271,80 +127,36 @@ it('reports a lost message at once, not as received', () => {
   const news = message(1, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'MODIFIED web-1');
   tell(200, { messages: [news] });
   expect(narration()).toBe('The load balancer forwards a watch event to kubelet: web-1 was modified.');
-  const lost: MessageOutcome = {
-    message: 1,
-    state: 'dropped',
-    where: 'target',
-    reason: 'the process is down',
-    t_ns: now + 50 * MS,
-    arrives_ns: null,
-  };
+  const lost: MessageOutcome = { message: 1, state: 'dropped', where: 'target', reason: 'the process is down', t_ns: now + 50 * MS, arrives_ns: null };
   tell(300, { outcomes: [lost] });
-  expect([narration(), narrator.current.tone]).toEqual([
-    'A watch event about web-1 does not reach kubelet: the process is down.',
-    'bad',
-  ]);
+  expect([narration(), narrator.current.tone]).toEqual(['A watch event about web-1 does not reach kubelet: the process is down.', 'bad']);
 });
 
 it('says why a message is delayed until it arrives', () => {
   tell(200, { messages: [message(2, 'outside/load-balancer', 'worker-1/kubelet', 'watch', 'ADDED web-1')] });
-  tell(300, {
-    outcomes: [
-      {
-        message: 2,
-        state: 'delayed',
-        where: 'target',
-        reason: 'the receiver is hung',
-        t_ns: now + 50 * MS,
-        arrives_ns: null,
-      },
-    ],
-  });
+  tell(300, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: null }] });
   expect(narration()).toBe('A watch event about web-1 is delayed on its way to kubelet: the receiver is hung.');
-  tell(400, {
-    outcomes: [
-      {
-        message: 2,
-        state: 'delayed',
-        where: 'target',
-        reason: 'the receiver is hung',
-        t_ns: now + 50 * MS,
-        arrives_ns: now + 60 * MS,
-      },
-    ],
-  });
+  tell(400, { outcomes: [{ message: 2, state: 'delayed', where: 'target', reason: 'the receiver is hung', t_ns: now + 50 * MS, arrives_ns: now + 60 * MS }] });
   expect(narration()).not.toContain('held up');
 });
 
 it('describes a command for a container with its sender and receiver', () => {
-  tell(200, {
-    messages: [message(3, 'cp-1/kube-apiserver', 'worker-1/kubelet', 'api', 'POST exec/default/web-1/nginx')],
-  });
+  tell(200, { messages: [message(3, 'cp-1/kube-apiserver', 'worker-1/kubelet', 'api', 'POST exec/default/web-1/nginx')] });
   expect(narration()).toBe('The API server on cp-1 asks the kubelet on worker-1 to run a command in Pod web-1.');
 });
 
 it('keeps a sentence until it has been read, unless it is no longer true', () => {
-  tell(200, {
-    marks: [mark(1, 'fault', 'worker-1', { fault: 'crash-host' })],
-    records: [host('worker-1', false), down('worker-1')],
-  });
+  tell(200, { marks: [mark(1, 'fault', 'worker-1', { fault: 'crash-host' })], records: [host('worker-1', false), down('worker-1')] });
   const before = narration();
   expect(before).toContain('worker-1 is down');
   tell(readingMs(before) - 600, { messages: [message(4, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Range web')] });
   expect(narration()).toBe(before);
-  tell(300, {
-    marks: [mark(2, 'heal', 'worker-1', { fault: 'restart-host' }, [1])],
-    records: [host('worker-1')],
-    gone: [down('worker-1')],
-  });
+  tell(300, { marks: [mark(2, 'heal', 'worker-1', { fault: 'restart-host' }, [1])], records: [host('worker-1')], gone: [down('worker-1')] });
   expect(narration()).toBe('Host worker-1 boots again.');
 });
 
 it('does not show a past event for minutes', () => {
-  tell(200, {
-    marks: [mark(3, 'scale', 'default/web', { replicas: 5 })],
-    records: [{ type: 'object', id: 'object/deployments/default/web', resource: 'deployments' } as AnyRecord],
-  });
+  tell(200, { marks: [mark(3, 'scale', 'default/web', { replicas: 5 })], records: [{ type: 'object', id: 'object/deployments/default/web', resource: 'deployments' } as AnyRecord] });
   expect(narration()).toBe('Scaling web to 5 replicas.');
   // Much real time passes, but hardly any virtual time.
   pass(12000);
@@ -352,20 +164,14 @@ it('does not show a past event for minutes', () => {
 });
 
 it('does not call the cluster idle while clients send requests', () => {
-  tell(1000, {
-    records: [{ type: 'load', id: 'load', server: 'web', until_ns: now + 5000 * MS }],
-    pace: { focus: null },
-  });
+  tell(1000, { records: [{ type: 'load', id: 'load', server: 'web', until_ns: now + 5000 * MS }], pace: { focus: null } });
   expect(narration()).toBe('Clients are sending requests, most recently to web.');
   tell(6000, { pace: { focus: null } });
   expect(narration()).toBe('The cluster is ready.');
 });
 
 it('reports faults before other events', () => {
-  tell(300, {
-    marks: [mark(4, 'no-leader', 'cp-1/etcd'), mark(5, 'pod-running', 'default/web-1')],
-    records: [raft('follower')],
-  });
+  tell(300, { marks: [mark(4, 'no-leader', 'cp-1/etcd'), mark(5, 'pod-running', 'default/web-1')], records: [raft('follower')] });
   expect(narration()).toBe('etcd has no leader: writes must wait.');
 });
 
@@ -390,13 +196,7 @@ it('changes the language of the current sentence at once', () => {
 });
 
 const story = (steps: number, text: string, setting = '') =>
-  ({
-    type: 'story',
-    id: 'story/7',
-    flow: 7,
-    steps,
-    latest: { actor: 'Scheduler', text, setting, tone: 'blue', event: steps, start_ns: now, end_ns: now + 1 },
-  }) as AnyRecord;
+  ({ type: 'story', id: 'story/7', flow: 7, steps, latest: { actor: 'Scheduler', text, setting, tone: 'blue', event: steps, start_ns: now, end_ns: now + 1 } }) as AnyRecord;
 
 it('follows the story of the flow in focus, and its messages only on request', () => {
   const hop = (id: number) => [message(id, 'cp-1/kube-apiserver', 'cp-1/etcd', 'etcd', 'Txn web', 2900)];
@@ -411,10 +211,7 @@ it('follows the story of the flow in focus, and its messages only on request', (
 
 it('reports what happens at the very instant that the page is waiting at', () => {
   pass(1000);
-  tell(300, {
-    marks: [{ ...mark(1, 'heal', 'worker-1', { fault: 'restart-host' }), t_ns: now }],
-    pace: { focus: null },
-  });
+  tell(300, { marks: [{ ...mark(1, 'heal', 'worker-1', { fault: 'restart-host' }), t_ns: now }], pace: { focus: null } });
   expect(narration()).toContain('worker-1');
 });
 
