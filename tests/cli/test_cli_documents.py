@@ -155,7 +155,7 @@ COPIED: dict[str, Callable[[str], str]] = {
     "spaces at the ends": lambda text: text.replace("\n", "\u00a0 \n"),
     "an escaped apostrophe": lambda text: text if text.startswith("{") else text.replace("'s", "\\'s"),
 }
-FENCED = "line 1 is outside the ``` lines"
+FENCED = "line 1 is outside the code block"
 UNREADABLE: dict[str, tuple[Callable[[str], str], str, str]] = {  # with our error message, and kubectl's
     "text around a code fence": (lambda text: f"Try this:\n```\n{text}```\n", FENCED, FENCED),
     "a tab that indents": (

@@ -65,7 +65,7 @@ def test_a_load_balancer_uses_healthy_nodes_and_goes_with_its_service() -> None:
     assert curl(lab, "-m", "1", f"http://{ip}")[0] == 28
     acts = {one.actions[0] for one in seen if one.TYPE == "Reconciled"}
     assert {"deleted the route", "deleted the load balancer"} <= acts
-    assert "updated the node count to 2 and the port count to 1" in acts
+    assert "updated the load balancer (nodes: 2, ports: 1)" in acts
 
 
 @pytest.mark.integration

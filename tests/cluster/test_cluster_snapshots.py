@@ -83,7 +83,7 @@ def test_a_snapshot_becomes_a_new_volume_with_the_old_data(lab: Lab) -> None:
     assert {*lab.actions_of("csi-snapshotter")} == {
         "asked the driver to take a snapshot", "asked the driver to delete the snapshot",
     }
-    assert "asked the driver to detach it" in lab.actions_of("csi-attacher")
+    assert "asked the driver to detach the volume" in lab.actions_of("csi-attacher")
 
 
 def test_a_snapshot_that_exists_can_be_imported(lab: Lab) -> None:

@@ -127,7 +127,7 @@ def test_a_volume_is_attached_to_the_node_before_its_pod_starts(lab: Lab) -> Non
         "source": {"persistentVolumeName": lab.claim()["spec"]["volumeName"]},
     }
     assert attachment["status"] == {"attached": True}
-    assert lab.actions_of("csi-attacher") == ["asked the driver to attach it"]
+    assert lab.actions_of("csi-attacher") == ["asked the driver to attach the volume"]
     reasons = list(lab.events_of("web"))
     assert reasons.index("SuccessfulAttachVolume") < reasons.index("Started")
     assert "FailedMount" not in reasons

@@ -44,7 +44,7 @@ def test_percentages_are_rounded_up_and_only_ready_pods_that_stay_are_healthy(sp
     )
     assert counts(lab) == wanted and lab.events() == [] and len(lab.writes()) == 1
     assert lab.reports()[0][0] == f"3 of {wanted[0]} Pods are healthy; the minimum is {wanted[1]}"
-    assert (f"allows {wanted[3]} to be evicted, but its status shows 0" in lab.reports()[0][1]) == (wanted[3] > 0)
+    assert (f"is now {wanted[3]}, but the status still shows 0" in lab.reports()[0][1]) == (wanted[3] > 0)
 
 
 def test_the_sets_of_one_deployment_count_once_and_pods_without_a_controller_not_at_all() -> None:
@@ -122,4 +122,4 @@ def test_resetting_the_condition_is_repeated_unless_the_pod_is_gone(code: int) -
 
 def test_the_page_says_when_fewer_pods_may_be_evicted() -> None:
     lab = SyncLab(DisruptionController, budget({"disruptionsAllowed": 2}, minAvailable=0), pod("a"))
-    assert lab.reports()[0][1] == "the budget allows 1 to be evicted, but its status shows 2"
+    assert lab.reports()[0][1] == "the number of allowed evictions is now 1, but the status still shows 2"

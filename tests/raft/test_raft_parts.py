@@ -235,11 +235,13 @@ def test_each_violation_is_told_with_its_facts() -> None:
         "a, the leader in term 1, truncated its log at 3",
         "a, the leader in term 1, truncated its log at 1",
         "a and c were both elected in term 1",
-        "b holds 'y' of term 1 at 1 after term 0; elsewhere 'x' of that term follows term 0",
-        "b holds 'x' of term 2 at 3 after term 2; elsewhere 'x' of that term follows term 1",
-        "'x' of term 1 was committed at 3 by term 1, but b, elected in term 2, has 'x' of term 2",
-        "'x' of term 1 was committed at 3 by term 1, but d, elected in term 3, lacks it",
-        "e applied 'x' of term 0 at 3, where 'x' of term 1 had been applied",
+        "the logs disagree at index 1: on b, 'y' of term 1 follows an entry from term 0, but on another member, "
+        "'x' (same term) follows one from term 0",
+        "the logs disagree at index 3: on b, 'x' of term 2 follows an entry from term 2, but on another member, "
+        "'x' (same term) follows one from term 1",
+        "'x' of term 1 was committed at index 3 by term 1, but the leader in term 2 (b) has 'x' of term 2 there",
+        "'x' of term 1 was committed at index 3 by term 1, but is missing on d, the leader in term 3",
+        "e applied 'x' of term 0 at index 3, but 'x' of term 1 had already been applied at that index",
     ]
 
 

@@ -129,7 +129,7 @@ def test_a_wrong_target_port_is_down():
     assert cluster.closing_line() == "lone is down: no lone Pod listens on port 81."
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'; sleep 1""")
     cluster.run("""kubectl patch service lone -p '{"spec": {"ports": [{"port": 80, "targetPort": "w"}]}}'; sleep 1""")
-    assert cluster.closing_line().endswith("has the port named in targetPort.")
+    assert cluster.closing_line().endswith("have no port whose name matches targetPort.")
 
 
 @pytest.mark.integration

@@ -121,7 +121,7 @@ def test_an_election_shows_each_vote_and_its_reason(driver: RunDriver) -> None:
     voters = [driver.record(f"raft/{member}") for member in driver.followers() if member != old]
     voter: RaftRecord = voters[0]
     assert voter.cast is not None and voter.cast.granted and voter.cast.candidate == leader.member
-    assert voter.cast.reason.en == "the candidate's log is at least as up-to-date as its own"
+    assert voter.cast.reason.en == "the candidate's log is at least as up-to-date as the voter's"
     match = {peer.member: peer for peer in leader.peers}
     assert match[voter.member].match == leader.last_index and match[voter.member].state == "replicating"
     assert match[old].match == 0

@@ -77,7 +77,7 @@ def test_with_replicas_only_some_requests_fail():
     cluster.wait(70)
     assert cluster.closing_line().startswith("No Service went down. Some requests to web may have failed over")
     cluster.fault("restart-host", 40, host="worker-2")
-    assert cluster.closing_line().endswith("worker-2 is back. Nothing was evicted, so it keeps its Pods.")
+    assert cluster.closing_line().endswith("worker-2 is back. Nothing was evicted, so the node keeps its Pods.")
     assert cluster.records("consequence")[0].improvement is None
 
 

@@ -70,7 +70,7 @@ def test_a_rule_is_blamed_only_if_a_repair_would_not_help():
     assert problems(cluster) == []
     cluster.run("kubectl scale deployment apart --replicas=4; sleep 2")
     ((text, needs_edit),) = problems(cluster)
-    assert "anti-affinity requires a kubernetes.io/hostname that has no Pod with app=apart" in text and needs_edit
+    assert "forbids it to share a kubernetes.io/hostname with any Pod that matches app=apart" in text and needs_edit
 
 
 def test_a_pod_that_is_not_ready_is_a_problem_only_with_a_reason():

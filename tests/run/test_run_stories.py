@@ -196,8 +196,8 @@ def test_a_preempted_pod_leads_back_to_the_pod_that_took_its_place(lab: Lab) -> 
     lab.apply(
         manifests.pod("vip", priorityClassName="high", container={"resources": {"requests": {"cpu": cpu}}}), then_s=8
     )
-    tells(lab.why("low"), "You applied Pod vip", "chose victims", "preempted low-", "had 3 of 4", "Insufficient cpu")
-    tells(lab.why("vip"), "You applied Pod vip", "chose victims", "preempted low-", "Scheduler chose", "started")
+    tells(lab.why("low"), "You applied Pod vip", "Pods to evict", "preempted low-", "had 3 of 4", "Insufficient cpu")
+    tells(lab.why("vip"), "You applied Pod vip", "Pods to evict", "preempted low-", "Scheduler chose", "started")
     lab.type("kubectl delete deployment/low pod/vip", 3)
 
 

@@ -69,7 +69,7 @@ def test_the_recovery_after_a_reboot_does_not_replace_the_line_about_the_outage(
 
 def test_calls_that_go_round_fail_and_end(cluster):
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"frontend"}}}'; sleep 6""")
-    assert cluster.closing_line() == "The shop application is down: calls form a loop through api, cart."
+    assert cluster.closing_line() == "The shop application is down: requests go around in a loop through api, cart."
     assert "status 500" in cluster.run("kubectl -n shop logs deployment/visitors --tail=1")
     cluster.run("""kubectl -n shop patch service cart -p '{"spec":{"selector":{"app":"cart"}}}'; sleep 6""")
     assert cluster.states() == ALL_UP
@@ -175,7 +175,9 @@ def test_a_service_without_its_selector_works_until_its_pod_is_replaced(cluster)
 
 def test_removing_a_wrong_selector_does_not_end_the_outage(cluster):
     cluster.run(selecting("cart", '{"app":"typo"}') + f"; sleep 5; {selecting('cart', 'null')}; sleep 5")
-    assert cluster.closing_line() == "The shop application is down: cart has no selector to keep its endpoints current."
+    assert cluster.closing_line() == (
+        "The shop application is down: cart has no selector, so its endpoints are not updated."
+    )
     assert "The cause has changed, and now cart has" in " ".join(cluster.why(cluster.downtimes("cart")[-1].id))
 
 
@@ -189,8 +191,8 @@ def test_a_cut_in_one_direction_is_told_as_such(cluster):
 def test_separate_circles_are_named_separately(cluster):
     cluster.run(selecting("api", '{"app":"frontend"}') + "; " + selecting("cart", '{"app":"api"}') + "; sleep 4")
     assert sorted(each.text.en for each in cluster.records("problem")) == [
-        "api and frontend are down: calls form a loop through api.",
-        "cart is down: calls form a loop through cart.",
+        "api and frontend are down: requests go around in a loop through api.",
+        "cart is down: requests go around in a loop through cart.",
     ]
 
 

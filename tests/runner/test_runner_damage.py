@@ -124,7 +124,7 @@ def test_no_time_is_claimed_for_a_line_that_was_removed(folder: RunFolder) -> No
     path = folder.path / "inputs"
     path.write_bytes(path.read_bytes().partition(b"\n")[2])
     said = folder.find_damage()
-    assert "has no timestamp for 1 of them, and its last action is 'apply' at 00:00:03.000" in said
+    assert "has no timestamp for 1 of the lost actions; the last surviving action is 'apply' at 00:00:03.000" in said
     assert "after" not in said
     branch = RunFolder(folder.path.with_name("branch"))
     branch.create_until(folder, 2 * SECOND, "")

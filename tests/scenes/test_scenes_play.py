@@ -61,7 +61,7 @@ IN_THE_PIPELINE = {
     "SEC-08": 'ServiceAccount token: user "system:serviceaccount:default:robot"',
     "SEC-09": 'OIDC token of https://issuer.default.svc: user "oidc:jane"',
     "SEC-10": 'token webhook authn: user "lee"',
-    "SEC-11": 'authenticating proxy, header X-Remote-User: user "kim"',
+    "SEC-11": 'authenticating proxy (X-Remote-User header): user "kim"',
     "SEC-14": 'allowed by ABAC: {"user": "jane"',
     "SEC-15": "allowed by Webhook",
     "SEC-17": "allowed by AlwaysAllow",

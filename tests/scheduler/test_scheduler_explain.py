@@ -154,7 +154,8 @@ def test_objects_that_an_api_server_would_reject_are_still_explained() -> None:
 def test_equal_totals_are_reported_and_the_first_node_is_selected() -> None:
     decision = explain([node("a"), node("b")], a_pod())
     assert (decision.selected, decision.tied) == ("a", ("a", "b"))
-    assert decision.document()["why"].endswith("tied with b; the scheduler picks one of them at random.")
+    why = decision.document()["why"]
+    assert "ties with b for" in why and why.endswith("; the scheduler picks one of them at random.")
 
 
 def test_a_refusal_in_pre_filter_is_listed_for_every_node() -> None:

@@ -50,7 +50,7 @@ def test_fixes_for_volumes_make_the_pod_schedulable(objects: list[Object], first
 def test_the_fix_says_what_to_do() -> None:
     decision = explain([A, a_claim(), STATIC], POD)
     assert decision.message.startswith("0/1 nodes are available: 1 node(s) didn't find available persistent volumes")
-    assert decision.fixes[0].sentence == "Create a PersistentVolume of class fast with 1Gi that a can use."
+    assert decision.fixes[0].sentence == "Create a 1Gi PersistentVolume of class fast that a can use."
     decision = explain([A, *FULL], POD)
     assert any(f"Raise the limit of {DRIVER} volumes on a by 1." == fix.sentence for fix in decision.fixes)
 

@@ -332,7 +332,7 @@ def test_several_reasons_are_listed_in_the_order_of_kubernetes() -> None:
     check = VolumeBinding().pre_filter(PodInfo(pod), snapshot)
     assert not isinstance(check, Status)
     assert [text_of(each, "a") for each in check.remedies(snapshot.nodes[0])] == [
-        "make volume pv available on a", "create a PersistentVolume of class fast with 1Gi that a can use",
+        "make volume pv available on a", "create a 1Gi PersistentVolume of class fast that a can use",
     ]
 
 

@@ -67,7 +67,7 @@ def authorized(decision: AuthorizationDecision, modes: Sequence[str]) -> str:
 def undecided(error: str) -> str:
     """Why authorization has failed with an error."""
     return localized(
-        "no authorizer allows it, and the webhook has failed: {error}",
+        "no authorizer allows the request, and the webhook has failed: {error}",
         "허용하는 권한 부여 방식이 없고 웹훅 호출은 실패함: {error}", error=error,
     )
 
@@ -102,7 +102,7 @@ def handler(info: RequestInfo, silent: Sequence[tuple[str, ...]]) -> str:
     if resource.custom.webhook is None:
         return localized("{text}; stored as {stored}", "{text}. 저장은 {stored}", text=text, stored=stored)
     return localized(
-        "{text}; stored as {stored}, converted by a webhook", "{text}. 저장은 {stored}, 웹훅이 변환",
+        "{text}; converted by a webhook and stored as {stored}", "{text}. 저장은 {stored}, 웹훅이 변환",
         text=text, stored=stored,
     )
 

@@ -36,7 +36,7 @@ def unchecked_in(application: OwnApplication, placements: Sequence[TriedPlacemen
                 add(key.replace("/", "/Service/"), service.problem, key.replace("/", "/Service/"))
         for outcome in (each for each in tried.outcomes if each.stopped):
             add(outcome.failure.id, localized(
-                "the check could not finish simulating what happens when {when}: {problem}",
+                "the check could not finish the simulation in which {when}: {problem}",
                 "{when} 도중 검사를 계속할 수 없었습니다: {problem}",
                 when=failure_text(outcome.failure), problem=outcome.stopped,
             ), "")
@@ -45,7 +45,8 @@ def unchecked_in(application: OwnApplication, placements: Sequence[TriedPlacemen
             add(key, localized("the API server rejects it", "API 서버가 거부합니다"), key)
     for key in application.ignored_budgets:
         add(key, localized(
-            "it was skipped because nothing replaces its Pods here; in your cluster it may block drains and upgrades",
+            "this budget was skipped because its Pods are not recreated in the simulation; in your cluster it may "
+            "block drains and upgrades",
             "대상 Pod가 여기에서는 다시 만들어지지 않아 제외했습니다. 실제 클러스터에서는 드레인과 업그레이드를 막을 "
             "수 있습니다",
         ), key)
@@ -66,7 +67,7 @@ def assumptions_of(
     layout = placements[0].layout
     if options.quick:
         yield localized(
-            "Only a sample of the failures was tried (--quick), so an ok result is less conclusive.",
+            "Only a sample of the failures was tried (--quick), so a passing result is less conclusive.",
             "장애의 일부만 표본으로 시도했으므로(--quick) 정상이라는 결과의 의미가 약합니다.",
         )
     if not application.has_own_nodes:
@@ -80,25 +81,27 @@ def assumptions_of(
         )
     yield from _about_programs(application, layout)
     yield localized(
-        "No autoscaler is running, and dead nodes are not replaced. If your cloud provider replaces them, a 6-minute "
-        "outage lasts about 2 minutes, and most outages that need manual repair here end on their own.",
+        "No autoscaler is running, and dead nodes are not replaced. If your cloud provider replaces dead nodes, an "
+        "outage of 6 minutes here lasts only about 2 minutes there. Most outages that need manual repair here would "
+        "also end on their own.",
         "오토스케일러는 실행되지 않고 죽은 노드도 교체되지 않습니다. 노드를 교체해 주는 클라우드에서는 6분이 약 "
         "2분으로 줄고, 복구할 때까지 이어지는 중단도 대부분 끝납니다.",
     )
     yield localized(
-        "Every Pod can resolve DNS names, and routes change within about a second. A load balancer outside the cluster "
-        "may take 30 s, which requires a longer preStop hook.",
+        "Every Pod can resolve DNS names, and routes change within about a second. An external load balancer may take "
+        "30 s to update, so the Pods behind it need a longer preStop hook.",
         "모든 Pod가 이름을 조회할 수 있고, 라우팅 규칙은 약 1초 안에 바뀝니다. 클러스터 밖의 로드 밸런서는 30초까지 "
         "걸릴 수 있어 더 긴 preStop이 필요합니다.",
     )
     if scaled := [short_name(key) for key in application.autoscalers if not application.has_own_placement]:
         yield localized(
-            "These workloads run with the minimum number of replicas their autoscalers allow: {names}.",
+            "These workloads run at their autoscaler's minimum replica count: {names}.",
             "다음 워크로드의 레플리카는 오토스케일러가 허용하는 최소 개수입니다: {names}", names=few(scaled),
         )
     yield localized(
-        "A Service counts as up as long as one of its Pods works, regardless of load (leastReady). It is assumed to "
-        "depend on every Service that its Pods refer to (needs, doesNotNeed).",
+        "A Service counts as up as long as one of its Pods works, regardless of load (see the leastReady setting). A "
+        "Service is assumed to depend on every Service that its Pods refer to (see the needs and doesNotNeed "
+        "settings).",
         "Service는 부하와 관계없이 Pod 하나만 동작해도 정상이고(leastReady), Pod에 이름이 적힌 Service 없이는 동작하지 "
         "않는다고 가정합니다(needs, doesNotNeed).",
     )
@@ -108,7 +111,7 @@ def assumptions_of(
     for each in application.settings.accepted:
         if not any(one.accepted == each.reason for one in findings):
             yield localized(
-                "{place} accepts a finding for {name}, but no such finding was reported.",
+                "{place} lists a finding for {name} as accepted, but the check did not report that finding.",
                 "{place}에서 {name}의 문제를 허용하지만 그런 문제는 없습니다.",
                 place=str(each.name.place), name=each.name.text,
             )
@@ -124,8 +127,8 @@ def _about_programs(application: OwnApplication, layout: ClusterLayout) -> Itera
     ]
     if unknown:
         yield localized(
-            "Stand-ins replace the programs in {names}. They stop immediately and start in about a second, or longer "
-            "if their probes have a delay (see the startup setting).",
+            "Stand-ins replace the programs in {names}. A stand-in stops immediately and takes about a second to "
+            "start. It takes longer if its probes have a delay (see the startup setting).",
             "{names}의 프로그램은 대체 프로그램으로 바꿨습니다. 프로브가 더 기다리지 않으면 약 1초 만에 "
             "시작하고(startup), 종료 요청을 받으면 바로 멈춥니다.",
             names=few([*dict.fromkeys(map(short_name, unknown))]),
@@ -159,7 +162,7 @@ def _about_workloads(application: OwnApplication, layout: ClusterLayout) -> Iter
         )
     if any(each.document["kind"] in ("Job", "CronJob") for each in application.given.values()):
         yield localized(
-            "Jobs are not checked. CronJobs do not run, and neither do Jobs from a dump.",
+            "Jobs are not checked. CronJobs do not run, and neither do Jobs exported from a cluster.",
             "CronJob과 덤프의 Job은 실행하지 않으며, Job은 검사하지 않습니다.",
         )
     if any(each.document["kind"] in ("Ingress", "HTTPRoute") for each in application.given.values()):

@@ -51,22 +51,24 @@ SENTENCES: Mapping[str, tuple[str, str]] = {
         "임기 {term}의 리더 {member} 멤버가 {index}번 엔트리를 덮어썼습니다",
     ),
     "logs-part": (
-        "{member} holds {entry} at {index} after term {before}; elsewhere {known!r} of that term follows term "
-        "{known_before}",
+        "the logs disagree at index {index}: on {member}, {entry} follows an entry from term {before}, but on another "
+        "member, {known!r} (same term) follows one from term {known_before}",
         "{member} 멤버의 {index}번은 임기 {before} 다음의 {entry}인데, 다른 멤버의 같은 임기 {index}번은 임기 "
         "{known_before} 다음의 {known!r}입니다",
     ),
     "entry-lacking": (
-        "{entry} was committed at {index} by term {commit_term}, but {member}, elected in term {term}, lacks it",
+        "{entry} was committed at index {index} by term {commit_term}, but is missing on {member}, the leader in term "
+        "{term}",
         "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 없습니다",
     ),
     "entry-replaced": (
-        "{entry} was committed at {index} by term {commit_term}, but {member}, elected in term {term}, has {mine}",
+        "{entry} was committed at index {index} by term {commit_term}, but the leader in term {term} ({member}) has "
+        "{mine} there",
         "{index}번 {entry}: 임기 {commit_term}에 커밋되었는데, 임기 {term}에 선출된 {member} 멤버에는 다른 엔트리가 "
         "있습니다: {mine}",
     ),
     "applied-otherwise": (
-        "{member} applied {entry} at {index}, where {known} had been applied",
+        "{member} applied {entry} at index {index}, but {known} had already been applied at that index",
         "이미 적용된 {index}번 {known} 자리에 {member} 멤버가 다른 엔트리를 적용했습니다: {entry}",
     ),
 }

@@ -92,7 +92,7 @@ class JournalSummary(NamedTuple):
         if not self.unplaced or self.last is None:
             return ""
         return localized(
-            "the file has no timestamp for {count} of them, and its last action is {last}",
+            "the file has no timestamp for {count} of the lost actions; the last surviving action is {last}",
             "그중 {count}개는 시각을 알 수 없으며, 마지막으로 남은 것은 {last}입니다.",
             count=self.unplaced, last=self.last.name(),
         )

@@ -74,8 +74,8 @@ def _check(found: dict[str, Any], number: int) -> None:
             raise PasteError(wrong, f"document {number}: {key}")
     if found["kind"] == "Cluster" and found["apiVersion"].startswith("orrery.dev/"):
         wrong = localized(
-            "document {number} configures a cluster, which is only possible at startup: see the guide Configure a "
-            "cluster. To define an image now, paste a document of kind Image",
+            "document {number} configures a cluster, which is only possible at startup: see the guide “Configure a "
+            "cluster”. To define an image now, paste a document of kind Image",
             "{number}번째 문서는 클러스터 설정이며, 클러스터를 시작할 때만 적용할 수 있습니다. Configure a cluster "
             "가이드를 참고하세요. 지금 이미지를 정의하려면 kind가 Image인 문서를 붙여 넣으세요.",
             number=number,

@@ -47,12 +47,13 @@ def read_header(path: Path, recording: Path) -> tuple[RunHeader, str]:
     header = _from_recording(text, recording)
     if header is None:
         raise ValueError(localized(
-            "the run's file run.json is damaged, so its cluster configuration is unknown: restore the file from a "
+            "the file run.json is damaged, so the run's cluster configuration is unknown: restore the file from a "
             "backup, or delete the run",
             "실행의 run.json 파일이 손상되어 클러스터 설정을 알 수 없습니다. 백업에서 복원하거나 실행을 삭제하세요.",
         ))
     return header, localized(
-        "the run's file run.json was damaged and has been restored from the recording: only its name may be missing",
+        "the file run.json was damaged and has been restored from the recording: nothing was lost, except possibly "
+        "the run's name",
         "실행의 run.json 파일이 손상되어 기록에서 복구했습니다. 실행의 이름만 없어졌을 수 있습니다.",
     )
 

@@ -29,7 +29,7 @@ _ANONYMOUS = localized("no credentials", "자격 증명 없음")
 _ACCOUNT = localized("ServiceAccount token", "ServiceAccount 토큰")
 _BOOTSTRAP = localized("bootstrap token", "부트스트랩 토큰")
 _UNKNOWN_TOKEN = localized("bearer token", "베어러 토큰")
-_PROXY = localized("authenticating proxy, header X-Remote-User", "인증 프록시의 X-Remote-User 헤더")
+_PROXY = localized("authenticating proxy (X-Remote-User header)", "인증 프록시의 X-Remote-User 헤더")
 
 
 def certificate(request: ApiRequest) -> str:

@@ -159,7 +159,7 @@ def _without_a_failure(application: OwnApplication, layout: ClusterLayout) -> It
             kind=key.split("/")[1], name=short_name(key), fields=few(fields),
         )
         advice = localized(
-            "Check their spelling and indentation. The check continued without them.",
+            "Check their spelling and indentation. The check continued without these fields.",
             "철자와 들여쓰기를 확인하세요. 이 필드 없이 검사를 계속했습니다.",
         )
         place = application.place_of(key, fields[0])

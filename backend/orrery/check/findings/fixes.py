@@ -59,8 +59,8 @@ class FixSearch:
         cause = self._worst.cause
         if cause in ("one-replica", "rollout-strategy") and keeps_data(self._document):
             return localized(
-                "No fix was found. This workload stores data, which would be split between two Pods. Use the "
-                "application's own replication, or accept the outage.",
+                "No fix was found. This workload stores data, and a second replica would split that data between two "
+                "Pods. Use the application's own replication, or accept the outage.",
                 "해결책을 찾지 못했습니다. 데이터를 보관하는 워크로드여서 Pod가 둘이면 데이터가 갈라집니다. 자체 복제 "
                 "기능을 쓰거나 중단을 감수하세요.",
             )
@@ -224,7 +224,7 @@ class FixSearch:
     def _readiness_probe(self) -> Iterator[SuggestedFix]:
         """Without the wait, as many requests would fail at the end of a Pod as did at its start."""
         title = localized(
-            "Add a readiness probe, and wait before the server stops", "준비성 프로브를 추가하고 서버 중지 전에 대기"
+            "Add a readiness probe, and delay the server's shutdown", "준비성 프로브를 추가하고 서버 중지 전에 대기"
         )
         yield from self._of_servers(title, probes=True)
 

@@ -93,7 +93,7 @@ def _pinned(it: Wording) -> Said:
     if it.is_refused_by("VolumeBinding") or (field == "volumes" and has_writable_claim(it.workload.document)):
         field = "volumes"
         text = localized(
-            "A Pod of {name} can run only where its volume is, and no other node can reach that volume.",
+            "A Pod of {name} needs a volume that no other node can reach, so the Pod cannot move.",
             "{name}의 Pod는 볼륨이 있는 곳에서만 실행되는데, 그 볼륨에 접근할 수 있는 다른 노드가 없습니다.",
             name=it.name,
         )
@@ -131,16 +131,16 @@ def _budget_blocks(it: Wording) -> Said:
         ), "spec.selector"
     if (condition := find_condition(budgets[0], "DisruptionAllowed") or {}).get("reason") == "SyncFailed":
         return localized(
-            "The disruption budget {budget} also selects Pods that it cannot count ({message}), so it blocks every "
-            "eviction of {name}, and a drain never finishes.",
+            "The disruption budget {budget} also selects Pods that it cannot count ({message}). It therefore blocks "
+            "every eviction of {name}, and a drain never finishes.",
             "중단 예산 {budget}(이/가) 개수를 셀 수 없는 Pod도 선택하므로({message}) {name}의 축출을 허용하지 않고, "
             "드레인이 끝나지 않습니다.",
             budget=name_of(budgets[0]), message=str(condition.get("message")), name=it.name,
         ), "spec.selector"
     field = "minAvailable" if "minAvailable" in budgets[0]["spec"] else "maxUnavailable"
     return localized(
-        "The disruption budget {budget} ({field}: {value}, with {healthy} of {count} Pods ready) blocks every eviction "
-        "of {name}, so a drain never finishes.",
+        "The disruption budget {budget} ({field}: {value}, with {healthy} of {count} Pods ready) blocks every "
+        "eviction of {name}, so a drain never finishes.",
         "중단 예산 {budget}({field}: {value}, Pod {count}개 중 {healthy}개 준비됨)(이/가) {name}의 축출을 허용하지 "
         "않아 드레인이 끝나지 않습니다.",
         budget=name_of(budgets[0]), field=field, value=str(budgets[0]["spec"].get(field, 0)), name=it.name,
@@ -171,8 +171,8 @@ def _volume_deadlock(it: Wording) -> Said:
             name=it.name,
         ), f"{_POD}.volumes"
     return localized(
-        "The rollout of {name} never finishes. Its new Pod is on another node and needs a ReadWriteOnce disk, but the "
-        "old Pod keeps that disk until the new Pod is ready.",
+        "The rollout of {name} never finishes. The new Pod needs a ReadWriteOnce disk that the old Pod is using on "
+        "another node. The old Pod keeps the disk until the new Pod is ready.",
         "{name}의 롤아웃이 끝나지 않습니다. 새 Pod는 다른 노드에서 ReadWriteOnce 디스크를 기다리고, 이전 Pod는 새 "
         "Pod가 준비될 때까지 그 디스크를 놓지 않습니다.", name=it.name,
     ), "spec.strategy"
@@ -199,8 +199,8 @@ def _no_readiness_probe(it: Wording) -> Said:
 def _no_prestop(it: Wording) -> Said:
     if any(dig(each, "lifecycle", "preStop") for each in dig(it.spec, "template", "spec", "containers", default=())):
         return localized(
-            "A Pod of {name} stops while nodes are still sending it requests. Its preStop hook returns immediately in "
-            "the simulation; if the real hook waits, accept this finding.",
+            "A Pod of {name} stops while nodes are still sending it requests. The Pod's preStop hook returns "
+            "immediately in the simulation. If the real hook delays the shutdown, you can accept this finding.",
             "노드가 아직 요청을 보내는 동안 {name}의 Pod가 종료됩니다. preStop 훅이 여기에서는 바로 끝납니다. 실제 "
             "훅이 기다린다면 이 문제를 허용 목록(accept)에 넣으세요.", name=it.name,
         ), f"{_POD}.containers"
@@ -212,7 +212,7 @@ def _no_prestop(it: Wording) -> Said:
 
 def _probe_follows(it: Wording) -> Said:
     return localized(
-        "The failure leaves enough Pods running, but they stop being ready: the probes of {name} depend on other Pods, "
+        "Enough Pods survive the failure, but they become unready because the probes of {name} depend on other Pods "
         "or on DNS.",
         "장애 뒤에도 Pod는 충분히 남지만 준비 상태가 해제됩니다. {name}의 프로브가 다른 Pod나 DNS에 의존합니다.",
         name=it.name,
@@ -221,8 +221,8 @@ def _probe_follows(it: Wording) -> Said:
 
 def _webhook_deadlock(it: Wording) -> Said:
     return localized(
-        "The webhook configuration {webhook} rejects Pods while its server is down, so the Pods of these workloads "
-        "cannot be replaced: {names}.",
+        "The webhook configuration {webhook} rejects Pods while its server is down. As a result, these workloads "
+        "cannot replace their Pods: {names}.",
         "웹훅 설정 {webhook}(은/는) 서버가 중단된 동안 Pod를 거부하므로 다음 워크로드의 Pod를 교체할 수 없습니다: "
         "{names}",
         webhook=short_name(it.worst.subject), names=_workloads(it),
@@ -243,8 +243,8 @@ def _workloads(it: Wording) -> str:
 
 def _control_plane(it: Wording) -> Said:
     return localized(
-        "At least half of the control plane is in one place, {place}. If it is lost, no Pods are replaced, and dead "
-        "Pods keep getting requests.",
+        "At least half of the control plane is in one place, {place}. If that location fails, no Pods are replaced, "
+        "and dead Pods keep getting requests.",
         "컨트롤 플레인의 절반 이상이 한곳({place})에 있습니다. 이곳을 잃으면 Pod가 교체되지 않고, 죽은 Pod에도 요청이 "
         "계속 전달됩니다.", place=it.worst.occasion.failure.name,
     ), ""
@@ -268,8 +268,8 @@ def _no_place(it: Wording) -> Said:
 def _no_recovery(it: Wording) -> Said:
     if it.worst.stuck is not None and it.worst.stuck.obstacle == "not-replaced":
         return localized(
-            "The Pods of {name} on a dead node are never replaced: either they tolerate its taints indefinitely, or "
-            "too many nodes are down for evictions to proceed.",
+            "When a node dies, its {name} Pods are never replaced. Either the Pods tolerate the node's taints "
+            "indefinitely, or evictions have stopped because too many nodes are down.",
             "죽은 노드에 있는 {name}의 Pod가 교체되지 않습니다. 시간 제한 없는 톨러레이션이 있거나, 중단된 노드가 너무 "
             "많아 축출이 멈췄습니다.", name=it.name,
         ), f"{_POD}.tolerations"

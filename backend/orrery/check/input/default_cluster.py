@@ -145,12 +145,12 @@ def placement_text(placement: int) -> str:
         return localized("all nodes are empty", "모든 노드가 비어 있음")
     if placement == 2:
         return localized(
-            "other applications use {share} % of two zones", "다른 애플리케이션이 두 존의 {share}%를 사용",
-            share=BUSY_ZONES
+            "other applications use {share} % of the capacity in two zones",
+            "다른 애플리케이션이 두 존의 {share}%를 사용", share=BUSY_ZONES,
         )
     if placement == 3:
         return localized(
-            "other applications use {share} % of all nodes but one",
+            "other applications use {share} % of the capacity on all but one node",
             "다른 애플리케이션이 한 노드를 뺀 모든 노드의 {share}%를 사용",
             share=BUSY_NODES,
         )

@@ -67,8 +67,8 @@ def prepare(
     _note_skipped(application, reading)
     if saved:
         application.assumptions.append(localized(
-            "The patches in {files} were applied for this check. They will not reach your cluster until you add them "
-            "to your manifests.",
+            "The patches in {files} were applied for this check. The patches will not reach your cluster until you "
+            "add them to your manifests.",
             "{files}의 패치를 적용해 검사했습니다. 실제 클러스터에 반영하려면 매니페스트에 옮겨야 합니다.",
             files=few([each.name for each in saved]),
         ))
@@ -122,7 +122,7 @@ def _namespace_of_the_rest(application: OwnApplication, found: Sequence[GivenObj
     if len(others) != 1:
         return ""
     application.assumptions.append(localized(
-        "Objects without a namespace were placed in {namespace}, which contains what their Pods need.",
+        "Objects without a namespace were placed in {namespace}, because their Pods depend on objects there.",
         "네임스페이스가 없는 오브젝트는 그 Pod에 필요한 것이 있는 {namespace}에 두었습니다.", namespace=others[0],
     ))
     return others[0]
@@ -262,8 +262,8 @@ def _note_placeholders(application: OwnApplication, added: Sequence[Object]) -> 
         f"{obj['kind']} {name_of(obj)}" for obj in added if obj["kind"] in ("ConfigMap", "Secret", "PriorityClass")
     ]:
         application.assumptions.append(localized(
-            "The input lacks {names}. Placeholders are used instead, so any Service dependencies defined in those "
-            "objects are not detected.",
+            "The input lacks {names}. The check uses placeholders instead, so it cannot detect which Services the "
+            "real objects refer to.",
             "입력에 없는 {names}에는 임시 값을 썼습니다. 이들에만 적힌 Service는 의존 대상으로 알 수 없습니다.",
             names=few(names),
         ))

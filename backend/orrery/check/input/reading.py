@@ -110,8 +110,8 @@ def _documents(source: SourceText, *, every_line: bool) -> list[Located]:
             )) from None
         if error.parser is not None and re.search("alias|anchor|tag", error.parser.problem):  # it quotes the value
             raise UnusableInput(localized(
-                "{file}: line {line} has an alias or a tag that cannot be read; put text that begins with *, & or ! in "
-                "quotes",
+                "{file}: line {line} has an alias or a tag that cannot be read; if a value begins with *, & or !, put "
+                "it in quotes",
                 "{file}: {line}행의 별칭이나 태그를 읽을 수 없습니다. *, &, !로 시작하는 텍스트는 따옴표로 묶으세요",
                 file=source.name, line=error.parser.line,
             )) from None

@@ -72,7 +72,7 @@ def sort_out(application: OwnApplication, kinds: Collection[str]) -> list[Docume
     _find_unchecked(application, objects, kinds)
     if exported and not is_complete and not any(kind in kinds for kind in WEBHOOKS):
         application.assumptions.append(localized(
-            "The input was exported without webhooks, so none can block a recovery here.",
+            "The input was exported without webhooks, so the check cannot tell whether a webhook would block recovery.",
             "입력을 내보낼 때 웹훅이 빠졌으므로, 여기에서는 웹훅이 복구를 막지 않습니다.",
         ))
     return _without_operators_budgets(application, objects)
@@ -162,7 +162,7 @@ def _keep_own_webhooks(application: OwnApplication, objects: Sequence[Object]) -
         configuration["webhooks"] = kept
     if outside:
         application.assumptions.append(localized(
-            "The servers for these webhooks are not in the input, so they never fail here: {names}.",
+            "These webhooks never fail in the simulation, because their servers are not in the input: {names}.",
             "다음 웹훅의 서버는 입력에 없으므로 여기에서는 실패하지 않습니다: {names}", names=few(outside),
         ))
 
@@ -191,8 +191,8 @@ def _find_unchecked(
             application.unchecked[key] = _why_ownerless(owner)
         elif claim := next((name for name in storage.claims_named_by(obj) if (namespace_of(obj), name) in unbound), ""):
             application.unchecked[key] = localized(
-                "the input lacks the claim {claim} or its volume", "입력에 {claim} 클레임이나 그 볼륨이 없습니다",
-                claim=claim
+                "the claim {claim} or its volume is missing from the input",
+                "입력에 {claim} 클레임이나 그 볼륨이 없습니다", claim=claim,
             )
 
 

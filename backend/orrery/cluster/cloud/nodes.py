@@ -118,7 +118,7 @@ class CloudNodeController(CloudController):
         self.acted(
             name_of(node),
             observed=localized("a new Node", "새 노드"),
-            difference=localized("its zone and addresses are missing", "존과 주소가 없음"),
+            difference=localized("the Node's zone and addresses are missing", "존과 주소가 없음"),
             actions=[localized("set zone {zone}", "존 {zone} 설정", zone=machine["zone"])],
         )
         node = await self._set_addresses(node, machine)

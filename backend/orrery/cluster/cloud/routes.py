@@ -82,8 +82,8 @@ class RouteController(CloudController):
             raise
         self.acted(
             name,
-            observed=localized("no route to its Pods", "Pod로 가는 경로가 없음"),
-            difference=localized("packets to them are lost", "Pod로 가는 패킷이 유실됨"),
+            observed=localized("there is no route to the node's Pods", "Pod로 가는 경로가 없음"),
+            difference=localized("packets sent to those Pods are lost", "Pod로 가는 패킷이 유실됨"),
             actions=[localized("created a route to {cidr}", "{cidr} 경로 생성", cidr=cidr)],
         )
 

@@ -173,12 +173,12 @@ class ServiceController(CloudController):
         self.acted(
             key,
             observed=localized(
-                "the load balancer's node count is {nodes} and its port count is {ports}",
+                "the current load balancer (nodes: {nodes}, ports: {ports})",
                 "로드 밸런서의 노드 {nodes}개, 포트 {ports}개", nodes=len(before["nodes"]), ports=len(before["ports"]),
             ),
             difference=localized("the Service or the nodes have changed", "Service나 노드가 바뀜"),
             actions=[localized(
-                "updated the node count to {nodes} and the port count to {ports}",
+                "updated the load balancer (nodes: {nodes}, ports: {ports})",
                 "노드 {nodes}개, 포트 {ports}개로 갱신", nodes=len(wanted["nodes"]), ports=len(wanted["ports"]),
             )],
         )

@@ -17,7 +17,9 @@ class PolicyStatusController(Controller):
     """Keys are policies."""
 
     name = "validatingadmissionpolicy-status"
-    compares = localized("a policy's expressions vs. the kinds it applies to", "정책의 표현식과 대상 리소스의 스키마")
+    compares = localized(
+        "a policy's expressions vs. the schemas of the resources it matches", "정책의 표현식과 대상 리소스의 스키마",
+    )
 
     def start(self) -> None:
         self._policies = self.informers.of(VALIDATINGADMISSIONPOLICIES)

@@ -42,7 +42,7 @@ class GarbageCollector(Controller):
 
     name = "garbage-collector"
     compares = localized(
-        "owner references vs. existing owners", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
+        "objects' owner references vs. the owners that still exist", "오브젝트에 적힌 소유자와 실제로 있는 소유자"
     )
     workers = 20
     account = "generic-garbage-collector"
@@ -170,7 +170,7 @@ class GarbageCollector(Controller):
         self.acted(
             key_of(obj),
             observed=localized("owned by {owners}", "소유자: {owners}", owners=names),
-            difference=localized("the owner is waiting for it to be deleted", "소유자가 이것의 삭제를 기다림")
+            difference=localized("the owner is waiting for this object to be deleted", "소유자가 이것의 삭제를 기다림")
             if waiting
             else localized("the owner is gone", "소유자가 삭제됨"),
             actions=[reports.deleted(f"{resource.singular} {name_of(obj)}")],

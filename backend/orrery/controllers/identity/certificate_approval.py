@@ -31,7 +31,7 @@ _KINDS = (
 class CertificateApprover(RequestController):
     name = "certificatesigningrequest-approving"
     compares = localized(
-        "a kubelet's certificate request vs. its permissions", "kubelet의 인증서 요청과 요청자의 권한"
+        "a kubelet's certificate request vs. that kubelet's permissions", "kubelet의 인증서 요청과 요청자의 권한"
     )
 
     async def sync(self, key: str) -> None:
@@ -68,7 +68,7 @@ class CertificateApprover(RequestController):
         self.acted(
             key,
             observed=localized("a kubelet is requesting a certificate", "kubelet이 인증서를 요청함"),
-            difference=localized("it is authorized to have one", "받을 권한이 있음"),
+            difference=localized("the kubelet is authorized to have this certificate", "받을 권한이 있음"),
             actions=[localized("approved the request", "요청 승인")],
         )
 
@@ -95,7 +95,7 @@ class CertificateCleaner(RequestController):
             return
         observed = (
             localized("the request has been pending for a day", "요청에 하루 동안 인증서가 발급되지 않음")
-            if is_open else localized("the request was decided an hour ago", "요청이 처리된 지 1시간 지남")
+            if is_open else localized("the request was processed an hour ago", "요청이 처리된 지 1시간 지남")
         )
         self.acted(key, observed=observed, difference=reports.MUST_BE_DELETED, actions=[reports.DELETED_IT])
         await self.api.delete(CERTIFICATESIGNINGREQUESTS, key)

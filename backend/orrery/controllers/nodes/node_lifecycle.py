@@ -157,7 +157,9 @@ class NodeLifecycleController(Controller):
             self.acted(
                 key,
                 observed=localized("OS and architecture labels", "운영체제와 아키텍처 레이블이 있음"),
-                difference=localized("their beta labels are missing or differ", "베타 레이블이 없거나 값이 다름"),
+                difference=localized(
+                    "the beta versions of these labels are missing or different", "베타 레이블이 없거나 값이 다름",
+                ),
                 actions=[localized("set {labels}", "{labels} 설정", labels=[*labels])],
             )
             node = await self.api.patch(NODES, key, {"metadata": {"labels": labels}}, type="merge")

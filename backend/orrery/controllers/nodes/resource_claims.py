@@ -149,8 +149,8 @@ class ResourceClaimController(Controller):
             if claim is not None and allocation_of(claim) is not None and not is_reserved_for(claim, pod):
                 self.acted(
                     key_of(pod),
-                    observed=localized("it is scheduled and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
-                    difference=localized("the claim is not reserved for it", "클레임이 이 Pod에 예약되지 않음"),
+                    observed=localized("the Pod is scheduled and uses {claim}", "노드가 있고 {claim} 사용", claim=name),
+                    difference=localized("the claim is not reserved for this Pod", "클레임이 이 Pod에 예약되지 않음"),
                     actions=[localized("reserved it", "예약")],
                 )
                 reserved = [*consumers_of(claim), consumer(pod)]
@@ -186,7 +186,9 @@ class ResourceClaimController(Controller):
         if valid:
             self.acted(
                 CLAIM + key_of(claim), observed=_POD_IS_DONE,
-                difference=localized("the claim is still reserved for it", "클레임이 아직 그 Pod에 예약되어 있음"),
+                difference=localized(
+                    "the claim is still reserved for that Pod", "클레임이 아직 그 Pod에 예약되어 있음",
+                ),
                 actions=[localized("removed the reservation", "예약 해제")],
             )
             return await self.api.update(RESOURCECLAIMS, put(claim, "status", "reservedFor", value=valid), "status")

@@ -67,7 +67,7 @@ class PersistentVolumeBinder(Controller):
 
     name = "persistentvolume-binder"
     compares = localized(
-        "claims vs. available and bound volumes", "클레임과, 그에 맞거나 바인딩된 볼륨"
+        "volume claims vs. the volumes that are available or bound", "클레임과, 그에 맞거나 바인딩된 볼륨"
     )
     account = "persistent-volume-binder"
     component = "persistentvolume-controller"
@@ -422,7 +422,7 @@ class PersistentVolumeBinder(Controller):
         """Frees a volume. If a user has reserved it for a claim, it stays reserved for a claim of that name."""
         self.acted(
             name_of(volume), observed=observed,
-            difference=localized("it is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
+            difference=localized("the volume is still reserved for that claim", "아직 그 클레임에 예약되어 있음"),
             actions=[localized("made it available", "사용 가능으로 변경")],
         )
         freed = annotated(volume, {BOUND_BY_CONTROLLER_ANNOTATION: None})

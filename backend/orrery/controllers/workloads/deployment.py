@@ -280,7 +280,7 @@ class DeploymentController(Controller):
                 "{name} has a replica count of {count}", "{name}의 레플리카가 {count}개", name=name_of(rs), count=before
             ),
             difference=localized(
-                "this step of the rollout needs {count}",
+                "this rollout step needs a replica count of {count}",
                 "롤아웃 단계상 {count}개여야 함",
                 count=size,
             ),

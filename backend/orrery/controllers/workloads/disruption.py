@@ -224,7 +224,7 @@ class DisruptionController(Controller):
             ),
             difference=reports.STATUS_IS_OLD if now == before
             else localized(
-                "the budget allows {now} to be evicted, but its status shows {before}",
+                "the number of allowed evictions is now {now}, but the status still shows {before}",
                 "축출 허용 {before}개 → {now}개",
                 now=now, before=before,
             ),
@@ -243,7 +243,7 @@ class DisruptionController(Controller):
         self.acted(
             key,
             observed=localized(
-                "still running two minutes after DisruptionTarget ({reason}) was set",
+                "the Pod is still running two minutes after being marked as a DisruptionTarget ({reason})",
                 "중단 예고({reason}) 2분 뒤에도 실행 중",
                 reason=condition.get("reason", ""),
             ),

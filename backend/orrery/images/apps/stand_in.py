@@ -59,7 +59,7 @@ def stand_in(
         image=reference.name.removeprefix("docker.io/").removeprefix("library/"),
     )
     if namesake is not None and _is_rebuilt(namesake, use):
-        note = localized("{unknown} An imitation of {name} runs in place of its server.",
+        note = localized("{unknown} The container runs a simulated {name} server instead.",
                          "{unknown} 서버는 {name}의 모방 구현으로 대신합니다.", unknown=unknown, name=name)
         image = replace(namesake, name=reference.name, conditions=StartConditions(), needs=(), note=note)
     else:
@@ -95,14 +95,15 @@ def standing_in(image: ContainerImage, use: ContainerPurpose, reason: str = "") 
         instead = localized("In an init container or a Job, a stand-in does nothing and exits successfully.",
                             "초기화 컨테이너와 Job에서는 대체 프로그램이 아무 일도 하지 않고 성공으로 종료합니다.")
     elif ports:
-        instead = localized("A stand-in replaces its server. It responds to HTTP on port {ports} and does nothing "
-                            "else.",
-                            "서버 대신 대체 프로그램이 {ports} 포트에서 HTTP 요청에 응답하며, 다른 일은 하지 않습니다.",
-                            ports=[*map(str, ports)])
+        instead = localized(
+            "A stand-in server runs instead. It responds to HTTP on port {ports} and does nothing else.",
+            "서버 대신 대체 프로그램이 {ports} 포트에서 HTTP 요청에 응답하며, 다른 일은 하지 않습니다.",
+            ports=[*map(str, ports)],
+        )
     else:
         instead = localized(
-            "A stand-in replaces its server. Since no port is declared, it responds to HTTP on every free port and "
-            "does nothing else.",
+            "A stand-in server runs instead. Since no port is declared, the stand-in responds to HTTP on every free "
+            "port and does nothing else.",
             "선언된 포트가 없어서 서버 대신 대체 프로그램이 비어 있는 모든 포트에서 HTTP 요청에 응답하며, "
             "다른 일은 하지 않습니다.",
         )

@@ -115,7 +115,7 @@ def _nothing_to_corrupt(host: "Host", path: str = "", at: float = 0) -> str:
     if _files(host, path):
         return ""
     return localized(
-        "there is no file {path}* on {host} to corrupt",
+        "there is nothing to corrupt: no file on {host} matches {path}*",
         "{host}에 손상시킬 파일이 없습니다({path}*).",
         path=path, host=host.name,
     )

@@ -151,7 +151,7 @@ def _without_fences(text: str) -> str:
             lines[number] = "---" if inside and number > fences[0] else ""
         elif not inside and line.strip():
             raise DocumentError(localized(
-                "line {line} is outside the ``` lines; paste only the text between them",
+                "line {line} is outside the code block; paste only the text between the ``` lines",
                 "{line}행이 ``` 줄 바깥에 있습니다. ``` 줄 사이의 내용만 붙여 넣으세요.",
                 line=number + 1,
             ))
@@ -190,7 +190,7 @@ def _explained(text: str, error: ParseError) -> DocumentError:
         )
     elif "mapping values are not allowed" in problem:
         message = localized(
-            "line {line}: a key is not allowed here; check the indentation, and put text that contains ': ' in quotes",
+            "line {line}: a key is not allowed here; check the indentation, and quote any value that contains ': '",
             "{line}행: 여기에는 키가 올 수 없습니다. 들여쓰기를 확인하고, ': '이 든 텍스트는 따옴표로 묶으세요.",
             line=line,
         )
@@ -239,8 +239,8 @@ def _check_keys(document: Any, text: str) -> None:
     for key in _keys(document):
         if _ODD_KEY.search(key):
             raise DocumentError(localized(
-                "line {line}: the key {key} contains typographic quotes or special spaces, as copied text often does; "
-                "retype them",
+                "line {line}: the key {key} contains typographic quotes or special spaces (common in copied text); "
+                "retype the key",
                 "{line}행: {key} 키에 둥근 따옴표나 특수 공백이 있습니다. 복사한 텍스트에 흔한 문제이니 그 문자를 다시 "
                 "입력하세요.",
                 line=_line_at(text, max(text.find(key), 0)), key=key,

@@ -20,25 +20,27 @@ PROCESSES = {
         ),
         watch_at={
             "etcd": localized(
-                "Expected: if it was the leader and a majority remains, the others elect a leader with a higher term. "
-                "Writes wait until then.",
+                "Expected: if this member was the leader, the others elect a new one in a higher term. They need a "
+                "majority to do so. Writes wait until then.",
                 "예상 결과: 리더였고 과반이 남아 있다면 나머지 멤버가 더 높은 임기의 리더를 뽑습니다. 그동안 쓰기는 "
                 "기다립니다.",
             ),
             "kube-apiserver": localized(
-                "Expected: the load balancer removes it, and its clients reopen their watches on another API server.",
+                "Expected: the load balancer stops using this API server, and clients reopen their watches on another "
+                "one.",
                 "예상 결과: 로드 밸런서가 이 서버를 빼고, 끊긴 watch는 다른 API 서버에서 다시 열립니다.",
             ),
             "kube-scheduler": localized(
-                "Expected: if it was the leader, Pods stay Pending until another scheduler acquires the lease.",
+                "Expected: if this scheduler was the leader, Pods stay Pending until another one acquires the lease.",
                 "예상 결과: 리더였다면 다른 스케줄러가 Lease를 얻을 때까지 Pod가 Pending에 머뭅니다.",
             ),
             "kube-controller-manager": localized(
-                "Expected: if it was the leader, nothing is reconciled until another controller manager takes over.",
+                "Expected: if this controller manager was the leader, nothing is reconciled until another one takes "
+                "over.",
                 "예상 결과: 리더였다면 다른 컨트롤러 매니저가 Lease를 얻을 때까지 아무것도 조정되지 않습니다.",
             ),
             "kubelet": localized(
-                "Expected: its Pods keep running, but the node becomes NotReady when its lease expires.",
+                "Expected: the node's Pods keep running, but the node becomes NotReady when its lease expires.",
                 "예상 결과: Pod는 계속 실행되지만, Lease가 만료되면 노드가 NotReady가 됩니다.",
             ),
             "kube-proxy": localized(
@@ -50,7 +52,7 @@ PROCESSES = {
                 "예상 결과: 컨테이너는 계속 실행되지만 kubelet이 새로 시작하지 못하고 오류를 보고합니다.",
             ),
             "dockerd": localized(
-                "Expected: its containers stop with it and restart when it comes back.",
+                "Expected: the containers stop along with dockerd and restart when dockerd comes back.",
                 "예상 결과: 컨테이너도 함께 종료되고, dockerd가 돌아오면 다시 시작됩니다.",
             ),
             "load-balancer": localized(
@@ -73,7 +75,8 @@ PROCESSES = {
         ),
         watch_at={
             "etcd": localized(
-                "Expected: a hung leader is replaced. When it resumes, it sees the higher term and steps down.",
+                "Expected: a hung leader is replaced. When the old leader resumes, it sees the higher term and steps "
+                "down.",
                 "예상 결과: 응답 없는 리더는 교체되고, 다시 응답하면 더 높은 임기를 보고 물러납니다.",
             ),
         },
@@ -101,7 +104,7 @@ HOSTS = {
         title=localized("a GPU on {subject} is broken", "{subject} GPU 고장"),
         sentence=localized("A GPU on {subject} is broken.", "{subject}의 GPU가 고장 났습니다."),
         watch=localized(
-            "Expected: the driver that provides the GPU reports the fault. Pods that claim it are evicted.",
+            "Expected: the driver that provides the GPU reports the fault. Pods that claim the GPU are evicted.",
             "예상 결과: GPU를 제공하는 드라이버가 고장을 알립니다. 그 GPU를 클레임으로 쓰는 Pod는 축출됩니다.",
         ),
     ),
@@ -145,8 +148,8 @@ HOSTS = {
         ),
         watch_at={
             "worker": localized(
-                "Expected: the kubelet terminates its Pods first, so they are replaced right away. A real node needs "
-                "shutdownGracePeriod for that.",
+                "Expected: the kubelet terminates its Pods first, so they are replaced right away. A real node does "
+                "this only if shutdownGracePeriod is set.",
                 "예상 결과: kubelet이 Pod를 먼저 종료하므로 곧바로 대체됩니다. 실제 노드에서는 shutdownGracePeriod를 "
                 "설정해야 이렇게 됩니다.",
             ),
@@ -183,12 +186,13 @@ DISKS = {
         title=localized("the disk on {subject} is slow", "{subject} 디스크 느림"),
         sentence=localized("The disk on {subject} is slow.", "{subject}의 디스크가 느립니다."),
         watch=localized(
-            "Expected: nothing is acknowledged until it is on disk.",
+            "Expected: writes take longer, because they must reach the disk before they are acknowledged.",
             "예상 결과: 디스크에 쓰이기 전에는 아무것도 승인되지 않습니다.",
         ),
         watch_at={
             "etcd": localized(
-                "Expected: a slow leader slows every write. A slow follower does not: the others form a majority.",
+                "Expected: a slow leader slows every write. A slow follower causes no delay, because the other "
+                "members form a majority.",
                 "예상 결과: 느린 리더는 모든 쓰기를 늦춥니다. 팔로워가 느릴 때는 나머지가 과반이라 영향이 없습니다.",
             ),
         },
@@ -211,12 +215,12 @@ DISKS = {
         ),
         watch_at={
             "etcd": localized(
-                "Expected: a member that cannot write its log stops. The others continue.",
+                "Expected: an etcd member stops if it cannot write to its log. The others continue.",
                 "예상 결과: 로그를 쓸 수 없는 멤버는 멈추고, 나머지는 계속됩니다.",
             ),
             "worker": localized(
-                "Expected: the node reports DiskPressure and accepts no new Pods, and its kubelet evicts the existing "
-                "ones.",
+                "Expected: the node reports DiskPressure and accepts no new Pods. Its kubelet evicts the existing "
+                "Pods.",
                 "예상 결과: 노드가 DiskPressure를 보고해 새 Pod를 받지 않고, kubelet이 기존 Pod를 축출합니다.",
             ),
         },
@@ -236,7 +240,7 @@ DISKS = {
             "{subject}의 디스크가 쓰지 않고도 썼다고 응답합니다.",
         ),
         watch=localized(
-            "Expected: the disk acknowledges writes, but they are gone after a power loss.",
+            "Expected: the disk acknowledges writes, but loses them if the power fails.",
             "예상 결과: 디스크는 썼다고 응답하지만, 전원이 나가면 그 내용이 사라집니다.",
         ),
     ),
@@ -257,7 +261,7 @@ DISKS = {
             "전원이 나가면 {subject}의 디스크에는 쓰던 내용의 일부만 남습니다.",
         ),
         watch=localized(
-            "Expected: after a power loss, the member repairs the torn end of its log and continues.",
+            "Expected: after a power loss, the member repairs the half-written end of its log and continues.",
             "예상 결과: 정전 뒤에 멤버는 일부만 기록된 로그 끝부분을 고치고 계속합니다.",
         ),
     ),
@@ -292,7 +296,8 @@ DISKS = {
         action=localized("Restore the flipped bits", "뒤집힌 비트 되돌리기"),
         title=localized("the files on {subject} are restored", "{subject} 파일 복원"),
         sentence=localized(
-            "The flipped bits on {subject}'s disk have been restored, and the processes that read them are restarting.",
+            "The flipped bits on {subject}'s disk have been restored. The processes that read those files are "
+            "restarting.",
             "{subject}의 디스크에서 뒤집힌 비트를 되돌렸습니다. 그 파일을 읽은 프로세스는 다시 시작합니다.",
         ),
     ),
@@ -335,7 +340,7 @@ NETWORK = {
         title=localized("link {subject} is slow", "{subject} 링크 느림"),
         sentence=localized("The link {subject} is slow.", "{subject} 링크가 느립니다."),
         watch=localized(
-            "Expected: responses arrive late. Anything slower than a timeout counts as lost.",
+            "Expected: responses arrive late. A message that arrives after the timeout counts as lost.",
             "예상 결과: 응답이 늦습니다. 타임아웃보다 느리면 잃은 것과 같습니다.",
         ),
         watch_at={

@@ -11,7 +11,7 @@ CONTAINERS = {
         sentence=localized("The program in {subject} has crashed.", "{subject}의 프로그램이 비정상 종료했습니다."),
         watch=localized(
             "Expected: the kubelet restarts the container in the same Pod, unless restartPolicy is Never. After "
-            "further crashes, it waits 10 s, then 20 s, and so on.",
+            "further crashes, the kubelet waits 10 s before restarting it, then 20 s, and so on.",
             "예상 결과: restartPolicy가 Never가 아니면 kubelet이 같은 Pod에서 컨테이너를 다시 시작합니다. 또 "
             "종료되면 10초, 20초로 대기 시간이 늘어납니다.",
         ),
@@ -54,7 +54,7 @@ CONTAINERS = {
         sentence=localized("The program in {subject} is hung.", "{subject}의 프로그램이 응답하지 않습니다."),
         watch=localized(
             "Expected: requests and HTTP probes time out, but TCP probes pass. The container is restarted only if a "
-            "liveness probe fails, and only after the grace period.",
+            "liveness probe fails. Even then, the kubelet first waits out the grace period.",
             "예상 결과: 요청과 HTTP 프로브는 타임아웃되지만 TCP 프로브는 성공합니다. liveness 프로브가 실패해야만 "
             "유예 기간 뒤에 다시 시작됩니다.",
         ),
@@ -74,8 +74,8 @@ CONTAINERS = {
             "{subject}의 프로그램에서 메모리가 누수되고 있습니다.",
         ),
         watch=localized(
-            "Expected: its memory usage grows for about a minute. With a limit, it is then OOMKilled; without one, "
-            "the node runs short of memory and evicts the Pod.",
+            "Expected: its memory usage grows for about a minute. If the container has a memory limit, it is then "
+            "OOMKilled. Otherwise, the node runs short of memory and evicts the Pod.",
             "예상 결과: 약 1분 동안 메모리가 늘어납니다. 제한이 있으면 OOMKilled되고, 없으면 노드의 메모리가 "
             "부족해져 Pod가 축출됩니다.",
         ),
@@ -97,8 +97,8 @@ ZONES = {
         title=localized("{subject} has lost power", "{subject} 존 정전"),
         sentence=localized("{subject} has lost power.", "{subject} 존의 전원이 나갔습니다."),
         watch=localized(
-            "Expected: its nodes become NotReady together. Their Pods are evicted later and recreated in other "
-            "zones, if there is room.",
+            "Expected: all nodes in the zone become NotReady together. Their Pods are evicted later and recreated in "
+            "other zones, if there is room.",
             "예상 결과: 존의 노드가 함께 NotReady가 됩니다. Pod는 나중에 축출되고, 다른 존에 자리가 있으면 그곳에 "
             "다시 만들어집니다.",
         ),
@@ -118,8 +118,8 @@ ZONES = {
             "{subject} 존이 격리되어 존 안의 머신끼리만 통신할 수 있습니다.",
         ),
         watch=localized(
-            "Expected: its nodes become NotReady, as if they had crashed, but their Pods keep running and can still "
-            "reach each other.",
+            "Expected: the zone's nodes become NotReady, as if they had crashed. Their Pods keep running and can "
+            "still reach each other.",
             "예상 결과: 존의 노드는 꺼졌을 때처럼 NotReady가 되지만, Pod는 계속 실행되고 서로 통신할 수 있습니다.",
         ),
     ),

@@ -70,7 +70,7 @@ class UserActions:
         # Only new actions are refused: a stored run may contain such a partition, and must still be replayed.
         if name == "partition" and sum(1 for group in arguments["groups"] if group) < 2:
             raise BadArgument(localized(
-                "a partition needs at least two groups of hosts: it only cuts the links between them",
+                "a partition needs at least two groups of hosts, because it cuts the links between groups",
                 "네트워크 분할에는 호스트 그룹이 둘 이상 필요합니다. 그룹 사이의 링크만 끊기 때문입니다.",
             ), "groups")
         host = self._kernel.hosts.get(str(arguments.get("host") or arguments.get("component")).partition("/")[0])

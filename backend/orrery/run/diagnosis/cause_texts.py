@@ -18,12 +18,12 @@ FACTS: dict[CauseKind, Forms] = {
     ),
     "host-removed": (localized("{subject} was removed from the cluster", "{subject} 클러스터에서 제거됨"),),
     "zone-off": (
-        localized("all of {subject} has lost power", "{subject} 존 정전"),
-        localized("all of {subject} lost power", "{subject} 존 정전"),
+        localized("the zone {subject} has lost power", "{subject} 존 정전"),
+        localized("the zone {subject} lost power", "{subject} 존 정전"),
     ),
     "zone-cut-off": (
-        localized("all of {subject} is cut off", "{subject} 존 격리"),
-        localized("all of {subject} was cut off", "{subject} 존 격리"),
+        localized("the zone {subject} is cut off", "{subject} 존 격리"),
+        localized("the zone {subject} was cut off", "{subject} 존 격리"),
     ),
     "crash-container": (
         localized("a container in {name} crashed", "{name} 컨테이너의 비정상 종료"),
@@ -97,10 +97,12 @@ FACTS: dict[CauseKind, Forms] = {
     ),
     "port-name": (
         localized(
-            "no {name} Pod has the port named in targetPort", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+            "the {name} Pods have no port whose name matches targetPort",
+            "{name} Pod에 targetPort와 이름이 같은 포트 없음",
         ),
         localized(
-            "no {name} Pod had the port named in targetPort", "{name} Pod에 targetPort와 이름이 같은 포트 없음"
+            "the {name} Pods had no port whose name matched targetPort",
+            "{name} Pod에 targetPort와 이름이 같은 포트 없음",
         ),
     ),
     "no-match": (
@@ -108,8 +110,12 @@ FACTS: dict[CauseKind, Forms] = {
         localized("no Pod matched the selector of {name}", "{name}의 셀렉터에 맞는 Pod 없음"),
     ),
     "no-selector": (
-        localized("{name} has no selector to keep its endpoints current", "{name}에 엔드포인트를 갱신할 셀렉터 없음"),
-        localized("{name} had no selector to keep its endpoints current", "{name}에 엔드포인트를 갱신할 셀렉터 없음"),
+        localized(
+            "{name} has no selector, so its endpoints are not updated", "{name}에 엔드포인트를 갱신할 셀렉터 없음",
+        ),
+        localized(
+            "{name} had no selector, so its endpoints were not updated", "{name}에 엔드포인트를 갱신할 셀렉터 없음",
+        ),
     ),
     "no-replicas": (
         localized("{subject} is scaled to 0", "{subject}의 레플리카 0개"),
@@ -152,8 +158,8 @@ FACTS: dict[CauseKind, Forms] = {
     "no-owner": (localized("the workload behind {name} was deleted", "{name}의 워크로드 삭제"),),
     "no-namespace": (localized("the namespace {subject} was deleted", "{subject} 네임스페이스 삭제"),),
     "circle": (
-        localized("calls form a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
-        localized("calls formed a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+        localized("requests go around in a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
+        localized("requests went around in a loop through {detail}", "호출이 {detail}(을/를) 거쳐 끝없이 순환"),
     ),
     "errors": (
         localized("{name} returns errors", "{name}의 오류 응답"),
@@ -307,7 +313,7 @@ EFFECTS: dict[Effect, Forms] = {
     ),
     "unnoticed": (
         localized(
-            "{fact}, and no liveness probe detects this, so nothing restarts it",
+            "{fact}, and nothing restarts it because no liveness probe detects this",
             "{fact}(감지할 liveness 프로브가 없어 재시작되지 않음)",
         ),
         localized("{fact}, and no liveness probe detected this", "{fact}(감지할 liveness 프로브가 없었음)"),

@@ -324,7 +324,7 @@ def _disk(event: DiskChanged) -> str:
     if event.full:
         return localized("disk full", "디스크가 가득 참")
     if event.lies:
-        return localized("disk confirms syncs without writing", "디스크가 쓰지 않고 썼다고 함")
+        return localized("disk acknowledges writes without saving them", "디스크가 쓰지 않고 썼다고 함")
     if event.tears:
         return localized("disk writes may be torn on power loss", "전원이 꺼지면 디스크에 일부만 기록됨")
     if event.slow_ns:

@@ -22,7 +22,7 @@ _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tup
         (
             r"a lease may count on me from before I started",
             lambda: localized(
-                "it may have confirmed a leader's lease before it restarted",
+                "it has just restarted, and a leader's lease may still depend on it",
                 "재시작 전에 리더의 리스에 응답했을 수 있음",
             ),
         ),
@@ -55,7 +55,7 @@ _REASONS: tuple[tuple[re.Pattern[str], Callable[..., LocalizedText]], ...] = tup
         (
             r"its log is at least as up-to-date as mine",
             lambda: localized(
-                "the candidate's log is at least as up-to-date as its own",
+                "the candidate's log is at least as up-to-date as the voter's",
                 "후보의 로그가 자신의 것만큼 최신임",
             ),
         ),

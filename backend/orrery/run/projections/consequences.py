@@ -312,7 +312,7 @@ def _return(crash: _Crash, objects: Objects) -> str:
         return localized("{host} is back.", "{host}(이/가) 돌아왔습니다.", host=crash.host)
     if not crash.evicted:
         return localized(
-            "{host} is back. Nothing was evicted, so it keeps its Pods.",
+            "{host} is back. Nothing was evicted, so the node keeps its Pods.",
             "{host}(이/가) 축출 전에 돌아와 Pod가 그대로 남습니다.", host=crash.host,
         )
     if any(is_deleting(pod.document) for pod in crash.pods.values()):

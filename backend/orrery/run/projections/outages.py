@@ -184,8 +184,8 @@ class Outages:
             )
         if self._elections_fail(quorum):
             return localized(
-                "etcd has no leader: its members can reach one another, but every election fails. Votes arrive too "
-                "late because of slow disks or links, or the election timeout is too short. Running Pods keep running.",
+                "etcd has no leader: its members can reach one another, but every election fails. Either slow disks "
+                "or links are delaying the votes, or the election timeout is too short. Running Pods keep running.",
                 "etcd에 리더가 없습니다. 멤버끼리 연결되지만 선거가 계속 실패합니다. 느린 디스크나 링크 때문에 표가 "
                 "늦게 도착하거나 선거 타임아웃이 너무 짧은 경우입니다. 이 때문에 실행 중인 Pod가 멈추지는 않습니다.",
             )

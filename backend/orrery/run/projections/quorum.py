@@ -134,23 +134,23 @@ def _verdict(
                 leader=name, reached=reached, size=size, needed=needed,
             )
         return localized(
-            "{leader} is still the leader but can reach only {reached} of the {needed} members needed for a quorum, "
-            "including itself. It cannot commit anything and will step down at its next quorum check.",
+            "{leader} is still the leader but can reach only {reached} of the {needed} members needed for a quorum "
+            "(counting itself). It cannot commit anything and will step down at its next quorum check.",
             "아직 리더는 {leader}이지만, 자신을 포함해 {reached}개와만 연결되어 쿼럼 {needed}개에 못 미칩니다. "
             "아무것도 커밋하지 못하고, 다음 쿼럼 확인 때 물러납니다.",
             leader=name, reached=reached, needed=needed,
         )
     if state == "open":
         return localized(
-            "There is no leader. Members that can be elected: {names}. Whichever times out first will start an "
+            "There is no leader. Members that can be elected: {names}. The first member to time out will start an "
             "election.",
             "리더가 없습니다. 선출될 수 있는 멤버: {names}. 선거 타이머가 먼저 끝난 멤버가 출마합니다.",
             names=winners,
         )
     if together >= needed:
         return localized(
-            "There is no leader, and none can be elected: {together} members can reach one another, but none has a "
-            "log recent enough to get {needed} votes.",
+            "There is no leader, and none can be elected. Although {together} members can reach one another, no "
+            "member's log is recent enough to win {needed} votes.",
             "리더가 없고 새로 선출할 수도 없습니다. 멤버 {together}개가 서로 연결되지만, {needed}표를 얻을 만큼 로그가 "
             "최신인 멤버가 없습니다.",
             together=together, needed=needed,
@@ -205,7 +205,7 @@ def _why_leader(reached: int, needed: int, held: bool) -> str:
             reached=reached, needed=needed,
         )
     return localized(
-        "It is the leader but can reach only {reached} of the {needed} members it needs, including itself. It will "
+        "It is the leader but can reach only {reached} of the {needed} members it needs (counting itself). It will "
         "step down.",
         "리더이지만 자신을 포함해 {reached}개와만 연결됩니다(쿼럼 {needed}개). 곧 물러납니다.",
         reached=reached, needed=needed,

@@ -41,7 +41,7 @@ STARTS_WITHIN_NS = 120 * SECOND
 EXAMINED_FOR_NS = 15 * SECOND  # so long a diagnosis holds, unless its object changes
 _FAILURES = ("BackOff", "Err", "OOMKilled", "Invalid")  # in a Pod's status
 _PRESSURE_STAYS = localized(
-    "Its kubelet keeps reporting that condition for a while after the shortage has ended.",
+    "The kubelet keeps reporting the pressure condition for a while after the shortage has ended.",
     "kubelet은 부족이 해소된 뒤에도 한동안 이 컨디션을 유지합니다.",
 )
 _NO_IMAGES = localized("The registry is not responding", "레지스트리가 응답하지 않습니다")

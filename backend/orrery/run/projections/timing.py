@@ -43,20 +43,20 @@ WARNINGS: Mapping[str, Callable[[dict[str, str]], str]] = {
         **facts,
     ),
     "heartbeat-above-round-trips": lambda facts: localized(
-        "The heartbeat interval ({heartbeat}) is long for a round trip of {round_trip}, so lost messages take longer "
-        "to detect.",
+        "The heartbeat interval ({heartbeat}) is long compared with a round trip ({round_trip}), so lost messages "
+        "take longer to detect.",
         "왕복 시간이 {round_trip}인 네트워크에서 하트비트 간격({heartbeat})이 깁니다. 유실을 늦게 알아챕니다.",
         **facts,
     ),
     "sync-above-heartbeat": lambda facts: localized(
-        "A disk takes {sync} to sync, longer than the heartbeat interval ({heartbeat}), so its member is slow to "
-        "respond.",
+        "A disk sync takes {sync}, which is longer than the heartbeat interval ({heartbeat}). The member with that "
+        "disk is slow to respond.",
         "디스크 동기화가 {sync} 걸려 하트비트 간격({heartbeat})보다 깁니다. 이 멤버는 응답이 늦습니다.",
         **facts,
     ),
     "members-differ": lambda facts: localized(
         "The members have different settings: heartbeat intervals from {shortest_heartbeat} to {longest_heartbeat}, "
-        "election timeouts from {shortest_election} to {longest_election}. They should all be the same.",
+        "election timeouts from {shortest_election} to {longest_election}. All members should use the same settings.",
         "멤버마다 설정이 다릅니다. 하트비트 간격 {shortest_heartbeat}~{longest_heartbeat}, 선거 타임아웃 "
         "{shortest_election}~{longest_election}. 모두 같아야 합니다.",
         **facts,

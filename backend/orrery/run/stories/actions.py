@@ -12,7 +12,7 @@ from orrery.run.stories.steps import StepLog, StoryStep
 _FAULTS = {
     "crash-host": localized("turned off {subject}", "{subject}의 전원을 껐습니다", subject=""),
     "shutdown-host": localized("shut down {subject}", "{subject}(을/를) 정상 종료했습니다", subject=""),
-    "crash-zone": localized("turned off all of {subject}", "{subject} 존의 전원을 껐습니다", subject=""),
+    "crash-zone": localized("turned off the zone {subject}", "{subject} 존의 전원을 껐습니다", subject=""),
     "isolate-zone": localized("isolated {subject}", "{subject} 존을 격리했습니다", subject=""),
     "restart-host": localized("turned on {subject}", "{subject}의 전원을 켰습니다", subject=""),
     "crash-process": localized("killed {subject}", "{subject}(을/를) 강제 종료했습니다", subject=""),

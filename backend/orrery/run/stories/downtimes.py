@@ -53,7 +53,7 @@ class DowntimeStories(RunAtInstant):
             )
         elif downtime.is_starting:
             title = localized(
-                "{name}: not up for the first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
+                "{name}: unavailable for the first {time}", "{name}: 처음 {time} 동안 준비 중", name=name, time=time
             )
         else:
             title = localized("{name}: down for {time}", "{name}: {time} 동안 중단", name=name, time=time)

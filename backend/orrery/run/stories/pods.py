@@ -113,7 +113,7 @@ class PodRules:
             self._follow(_step("scheduled", pod, SCHEDULER, text, part=event.selected), event)
         elif event.preemption is not None and event.preemption.victims:
             text = localized(
-                "found no room for {pod}, chose victims on {node}",
+                "found no room for {pod}, chose Pods to evict from {node}",
                 "{pod}의 자리가 없어 {node}에서 선점 대상을 골랐습니다",
                 pod=name,
                 node=event.preemption.node,

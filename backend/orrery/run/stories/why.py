@@ -244,7 +244,7 @@ class WhyStories(UnmetNeeds, StoryEndings, DowntimeStories):
             yield self._running(names.NODE_CONTROLLER, text, since)
         if any(condition_is_true(node, each) for each in PRESSURES):
             text = localized(
-                "evicts Pods while resources are low, and keeps the condition set for a while afterwards",
+                "evicts Pods while resources are low, and keeps reporting pressure for a while afterwards",
                 "여유가 부족한 동안 Pod를 축출하고, 그 뒤에도 한동안 컨디션을 유지합니다",
             )
             yield self._running("kubelet", text, since)

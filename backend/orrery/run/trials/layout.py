@@ -195,7 +195,7 @@ def _refusal(reach: ServiceReach, key: str) -> str:
         )
     if missing := next(filter(reach.is_missing, service.called), ""):
         return localized(
-            "its image calls the Service {name}, which is not in the input",
+            "its program calls the Service {name}, which is not in the input",
             "이미지가 호출하는 {name} Service가 입력에 없습니다", name=missing,
         )
     if service.cluster_ip and asked and not any(need.member or service.port_for(need) for need in asked):

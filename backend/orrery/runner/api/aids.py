@@ -7,7 +7,7 @@ from orrery.runner.refusals import NO_HELP_IN_EXAM, Refusal
 
 _NOT_TAKEN: dict[Aid, str] = {
     "why": localized(
-        "using Why? or stories counts as a hint in this exercise: unlock this aid in the exercise panel first",
+        "opening “Why?” or a story counts as a hint in this exercise: unlock this aid in the exercise panel first",
         "이 실습에서는 '왜?'와 스토리가 힌트로 계산됩니다. 먼저 실습 패널에서 이 도움을 받으세요.",
     ),
     "pictures": localized(
@@ -16,7 +16,7 @@ _NOT_TAKEN: dict[Aid, str] = {
     ),
 }
 _PREPARATION = localized(
-    "this is part of the exercise's setup: to see it, unlock the Why? aid or solve the exercise",
+    "this is part of the exercise's setup: to see it, unlock the “Why?” aid or solve the exercise",
     "실습을 준비하는 과정에 속한 내용입니다. '왜?' 도움을 받거나 실습을 풀면 볼 수 있습니다.",
 )
 

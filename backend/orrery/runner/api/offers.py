@@ -74,7 +74,7 @@ def stop(live_run: LiveRun, number: int) -> None:
 def _find(live_run: LiveRun, number: int) -> Click:
     if number not in live_run.clicks:
         raise Refusal(404, localized(
-            "this command's output is no longer available: check in Objects whether it took effect",
+            "this command's output is no longer available: open Objects to see whether the command took effect",
             "이 명령의 출력이 더 이상 남아 있지 않습니다. 반영되었는지 오브젝트에서 확인하세요.",
         ), "number")
     return live_run.clicks[number]

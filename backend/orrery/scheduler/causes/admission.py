@@ -61,8 +61,8 @@ def low_limit(pod: PodInfo) -> Diagnosis:
         if quantity.compare(amount, dig(container, "resources", "limits", name, default=amount)) > 0
     ]
     return Diagnosis("limit-range", localized(
-        "The Pod is never created: a request is above its limit. A container without a limit gets the default from the "
-        "namespace's LimitRange.",
+        "The Pod is never created: a resource request exceeds the corresponding limit. A container without a limit "
+        "gets the default from the namespace's LimitRange.",
         "Pod가 생성되지 않습니다. 요청이 limit보다 큽니다. limit이 없는 컨테이너에는 네임스페이스의 LimitRange "
         "기본값이 적용됩니다.",
     ), _set_resources(pod, changes), path=_first_field(changes))
@@ -111,8 +111,8 @@ def insecure(pod: PodInfo, level: pod_security.SecurityLevel) -> Diagnosis:
         ]
         helps = remedy("lower-pod-security", namespace=pod.namespace, level=passed[-1])
     return Diagnosis("pod-security", localized(
-        "The Pod is never created: the namespace {namespace} enforces the Pod Security level {level}, which it "
-        "violates ({controls}).",
+        "The Pod is never created: it violates the Pod Security level {level}, which the namespace {namespace} "
+        "enforces ({controls}).",
         "Pod가 생성되지 않습니다. {namespace} 네임스페이스가 강제하는 Pod 보안 수준 {level}(을/를) "
         "위반합니다({controls}).",
         namespace=pod.namespace, level=level.level,

@@ -140,7 +140,7 @@ def _missing(wanted: WantedLabel, known: LabelValues) -> Diagnosis:
         ), (close[1],))
     if wanted.key in known:
         return Diagnosis("label", localized(
-            "No node has the label {label} required by the Pod's {field}; the nodes have {others}.",
+            "No node has the label {label} required by the Pod's {field}. The nodes have {others} instead.",
             "Pod의 {field}에 있는 {label} 레이블을 가진 노드가 없습니다. 노드에 있는 것은 {others}입니다.",
             label=str(wanted), field=wanted.field, others=few(_label(wanted.key, each) for each in known[wanted.key]),
         ))

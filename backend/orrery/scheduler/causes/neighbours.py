@@ -30,7 +30,8 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
         alike = [(node, other) for node, other in inquiry.placed() if term.selector.matches(other.labels)]
         if chosen := [node.name for node, other in alike if _picks(inquiry, term, other)]:
             yield Diagnosis("pod-affinity", localized(
-                "The Pod's affinity requires the same {key} as a Pod with {labels}; such Pods run only on {nodes}.",
+                "The Pod's affinity requires it to run in the same {key} as a Pod that matches {labels}. Such Pods "
+                "run only on {nodes}.",
                 "Pod 어피니티 때문에 {labels} Pod와 같은 {key}에 있어야 하는데, 그런 Pod는 {nodes}에만 있습니다.",
                 key=term.topology_key, labels=labels, nodes=few(chosen),
             ))
@@ -40,8 +41,8 @@ def missing_neighbours(inquiry: Inquiry) -> Iterator[Diagnosis]:
             namespace = alike[0][1].namespace
             patch = patch_text([setting((*path, "namespaces"), [*term.namespaces, namespace])])
             yield Diagnosis("pod-affinity", localized(
-                "The Pod's affinity needs a Pod with {labels}, but does not look in the namespace {namespace}, where "
-                "one is running.",
+                "The Pod's affinity needs a Pod with {labels}. One is running in the namespace {namespace}, but the "
+                "rule does not cover that namespace.",
                 "Pod 어피니티에 {labels} Pod가 필요한데, 그런 Pod가 있는 {namespace} 네임스페이스는 대상이 아닙니다.",
                 labels=labels, namespace=namespace,
             ), (remedy("add-namespace", namespace=namespace, patch=patch),), path=(*path, "namespaces"))
@@ -76,7 +77,8 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
         avoided.update(dict.fromkeys(others))
         if others:
             yield Diagnosis("anti-affinity", localized(
-                "The Pod's anti-affinity requires a {key} that has no Pod with {labels}. It is blocked by {pods}.",
+                "The Pod's anti-affinity forbids it to share a {key} with any Pod that matches {labels}. It is "
+                "blocked by {pods}.",
                 "Pod 안티어피니티 때문에 {labels} Pod가 없는 {key}(이/가) 필요합니다. 막고 있는 Pod: {pods}.",
                 key=key, labels=str(term.selector) or "*", pods=few(others),
             ), path=("spec", "affinity", "podAntiAffinity", REQUIRED, index, "topologyKey"))
@@ -87,8 +89,8 @@ def anti_affinity(inquiry: Inquiry) -> Iterator[Diagnosis]:
                 rejecting.setdefault((term.topology_key, str(term.selector) or "*"), []).append(other.key)
     for (key, labels), others in rejecting.items():
         yield Diagnosis("anti-affinity-of-others", localized(
-            "Anti-affinity works in both directions: the rule on {pods} keeps Pods with {labels}, such as this one, "
-            "out of the same {key}.",
+            "Anti-affinity works in both directions. The rule on {pods} keeps this Pod out of the same {key}, because "
+            "this Pod matches {labels}.",
             "안티어피니티는 양방향으로 적용됩니다. {pods}의 안티어피니티가 이 Pod 같은 {labels} Pod를 같은 {key}에 "
             "들이지 않습니다.",
             pods=few(others), labels=labels, key=key,
@@ -122,8 +124,8 @@ def uneven_spread(inquiry: Inquiry) -> Iterator[Diagnosis]:
     ]
     if allowed and inquiry.rejected_only_by(plugin):
         yield Diagnosis("spread", localized(
-            "The Pod's topology spread allows only {nodes}, where it is rejected by {plugins}. Nodes that cannot take "
-            "the Pod still count towards the skew.",
+            "The Pod's topology spread allows only {nodes}, but the Pod is rejected there by {plugins}. Nodes that "
+            "cannot take the Pod still count towards the skew.",
             "토폴로지 분산 때문에 {nodes}에만 갈 수 있는데, 그곳에서는 {plugins}(이/가) 거부합니다. Pod를 받을 수 없는 "
             "노드도 skew 계산에 들어갑니다.",
             nodes=few(node.name for node in allowed),

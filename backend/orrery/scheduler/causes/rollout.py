@@ -41,8 +41,8 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
     keys = few(each.key for each in old)
     if spare > 0:
         sentence = localized(
-            "Old Pods of the Deployment {name} are in the way ({pods}), but its rollout removes old Pods without "
-            "waiting for this one.",
+            "Old Pods of the Deployment {name} are in the way ({pods}). The rollout will remove old Pods without "
+            "waiting for the new Pod.",
             "Deployment {name}의 이전 Pod({pods})가 자리를 차지하고 있지만, 롤아웃이 이 Pod를 기다리지 않고 이전 Pod를 "
             "제거합니다.",
             name=name, pods=keys,
@@ -51,8 +51,8 @@ def old_replicas(inquiry: Inquiry) -> Iterator[Diagnosis]:
         yield Diagnosis("rollout-proceeds", sentence, waiting, tentative=True)
         return
     sentence = localized(
-        "The rolling update of the Deployment {name} is deadlocked: its old Pods ({pods}) stay until the new one is "
-        "ready, but the new one cannot be scheduled until an old one is gone.",
+        "The rolling update of the Deployment {name} is deadlocked. The old Pods ({pods}) stay until the new Pod is "
+        "ready, but the new Pod cannot be scheduled until an old one is gone.",
         "Deployment {name}의 롤링 업데이트가 스스로를 막고 있습니다. 이전 Pod({pods})는 새 Pod가 준비될 때까지 남아 "
         "있는데, 새 Pod에는 이전 Pod의 자리가 필요합니다.",
         name=name, pods=keys,

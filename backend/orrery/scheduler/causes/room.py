@@ -38,7 +38,8 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
     yield from (_short_of(inquiry, nodes, name, asked[name]) for name in everywhere)
     if nodes and not everywhere and all(short):
         yield Diagnosis("resources-apart", localized(
-            "No single node has enough of all these resources, although each is available somewhere: {resources}.",
+            "Each of these resources is available on some node, but no single node has enough of them all: "
+            "{resources}.",
             "{resources} 각각은 여유가 있는 노드가 있지만, 모두 충분한 노드는 없습니다.",
             resources=few(name for each in short for name in each),
         ))
@@ -47,7 +48,7 @@ def lack_of_room(inquiry: Inquiry) -> Iterator[Diagnosis]:
 def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked: int) -> Diagnosis:
     if resource == PODS:
         return Diagnosis("pod-limit", localized(
-            "The Pod limit has been reached on {nodes}, regardless of any free resources.",
+            "The Pod limit has been reached on {nodes}, so no more Pods fit there even if resources are free.",
             "다른 리소스의 여유와 관계없이 {nodes}의 Pod 수가 한도에 도달했습니다.",
             nodes=few(node.name for node in nodes),
         ))
@@ -61,8 +62,8 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
     wanted, most, total = (amount_text(resource, each) for each in (asked, max(free), sum(free)))
     if sum(free) >= asked:
         return Diagnosis("fragmentation", localized(
-            "The nodes that the Pod can use have {total} {resource} free in total, but it needs {asked} on one node, "
-            "and none has more than {most} free.",
+            "The eligible nodes have {total} {resource} free in total. However, the Pod needs {asked} on one node, "
+            "and no node has more than {most} free.",
             "Pod가 쓸 수 있는 노드에 남은 {resource}(은/는) 모두 합해 {total}입니다. 하지만 한 노드에 {asked}(이/가) "
             "필요하고, 가장 많이 남은 노드도 {most}뿐입니다.",
             total=total, resource=resource, asked=wanted, most=most,
@@ -72,8 +73,8 @@ def _short_of(inquiry: Inquiry, nodes: Sequence[NodeInfo], resource: str, asked:
         key=lambda other: -other.requests[resource],
     )
     return Diagnosis("full", localized(
-        "The Pod requests {asked} {resource}, but the requests of {pods} leave at most {most} free on any eligible "
-        "node. The scheduler counts requests, not actual usage.",
+        "The Pod requests {asked} {resource}, but no eligible node has more than {most} free because of the requests "
+        "made by {pods}. The scheduler counts requests, not actual usage.",
         "Pod는 {resource} {asked}(을/를) 요청하지만, {pods}의 요청을 빼면 쓸 수 있는 노드에 많아야 {most}만 남습니다. "
         "기준은 실제 사용량이 아니라 요청입니다.",
         asked=wanted, resource=resource, most=most, pods=few(other.key for other in others),
@@ -137,8 +138,8 @@ def hidden_requests(inquiry: Inquiry) -> Iterator[Diagnosis]:
             free_on(node, resource) >= own.get(resource, 0) for node in nodes
         ):
             yield Diagnosis("more-than-containers", localized(
-                "The Pod's containers request only {own} {resource}; init containers, overhead or the Pod's own "
-                "resources raise that to {asked}.",
+                "The Pod's containers request only {own} {resource}. The total rises to {asked} because of init "
+                "containers, overhead or Pod-level resources.",
                 "Pod의 컨테이너가 요청하는 {resource}(은/는) {own}뿐이지만, 초기화 컨테이너, 오버헤드 또는 Pod 수준 "
                 "리소스 때문에 {asked}(이/가) 됩니다.",
                 own=amount_text(resource, own.get(resource, 0)), resource=resource,

@@ -89,7 +89,7 @@ def _taken(inquiry: Inquiry, claim: Document) -> Iterator[Diagnosis]:
         if owner and by_hand and not is_meant_for(volume, claim) and not differences(volume, claim):
             yield Diagnosis("volume-taken", localized(
                 "The volume {volume} would match, but it is taken by the claim {owner}. A volume serves only one "
-                "claim; a claimRef reserves it in advance.",
+                "claim. To reserve a volume in advance, set its claimRef.",
                 "볼륨 {volume}(이/가) 맞지만 클레임 {owner}(이/가) 쓰고 있습니다. 볼륨 하나는 클레임 하나에만 "
                 "바인딩되며, claimRef로 미리 예약할 수 있습니다.",
                 volume=name_of(volume), owner=owner,
@@ -110,8 +110,8 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
     if provisioner not in ("", NO_PROVISIONER) and not named:
         if is_delayed(claim, volumes) and (places := _allowed_places(storage_class)):
             return Diagnosis("storage-class", localized(
-                "The StorageClass {name} can create the volume for the claim {claim} only on nodes with {places} "
-                "(allowedTopologies), and none of them suits the Pod.",
+                "The claim {claim} uses the StorageClass {name}, whose allowedTopologies restrict volumes to "
+                "{places}. The Pod cannot run on any node there.",
                 "StorageClass {name}(은/는) 클레임 {claim}의 볼륨을 {places}인 곳에만 만드는데(allowedTopologies), "
                 "그곳에는 Pod에 맞는 노드가 없습니다.",
                 claim=name, name=wanted, places=few(places),
@@ -146,7 +146,7 @@ def _unbound(inquiry: Inquiry, claim: Document) -> Diagnosis | None:
             claim=name, name=wanted,
         ), tuple(remedy("change-class", claim=name, name=each) for each in classes[:1]))
     return Diagnosis("no-volume", localized(
-        "No free volume matches the claim {claim}, and it has no StorageClass that creates volumes.",
+        "No free volume matches the claim {claim}, and the claim has no StorageClass that creates volumes.",
         "클레임 {claim}에 맞는 빈 볼륨이 없고, 볼륨을 만들어 줄 StorageClass도 없습니다.",
         claim=name,
     ))
@@ -218,7 +218,7 @@ def _out_of_reach(inquiry: Inquiry, volume: Document) -> Diagnosis | None:
     if not obstacles or len(nodes) == len(inquiry.nodes):
         return None
     return Diagnosis("volume-place", localized(
-        "The volume {volume} ({place}) ties the Pod to {nodes}, where it cannot run because of {obstacles}.",
+        "The volume {volume} ({place}) ties the Pod to {nodes}, but the Pod cannot run there because of {obstacles}.",
         "볼륨 {volume}({place}) 때문에 Pod는 {nodes}에만 갈 수 있는데, {obstacles} 때문에 실행할 수 없습니다.",
         volume=name_of(volume), place=_place(volume), nodes=few(node.name for node in nodes),
         obstacles=[_OBSTACLES.get(each, each) for each in obstacles],

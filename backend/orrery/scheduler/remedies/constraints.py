@@ -42,7 +42,7 @@ class TolerateRole(Tolerate):
 
     name = "tolerate-role"
     text = localized(
-        "add a toleration for {taint} to the Pod, since it is meant to run on these nodes",
+        "add a toleration for {taint} to the Pod, since the Pod is meant to run on these nodes",
         "이런 노드에서 실행하려는 Pod이므로 {taint} 톨러레이션 추가하기",
     )
     effort = 200
@@ -255,7 +255,7 @@ class SpreadSoftly(RemedyKind):
 class RemoveGates(RemedyKind):
     name = "ungate"
     text = localized(
-        "remove the scheduling gates {gates} from the Pod; the controller that set them is responsible for this",
+        "remove the scheduling gates {gates} from the Pod (normally done by the controller that set them)",
         "스케줄링 게이트 {gates} 해제하기(게이트를 건 컨트롤러가 해야 합니다)",
     )
     effort = 150

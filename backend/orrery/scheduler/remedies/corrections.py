@@ -81,7 +81,8 @@ class CorrectField(RemedyKind):
 class AddAffinityNamespace(CorrectField):
     name = "add-namespace"
     text = localized(
-        "add {namespace} to the namespaces of the Pod's affinity", "Pod 어피니티의 namespaces에 {namespace} 추가하기",
+        "add {namespace} to the namespace list in the Pod's affinity rule",
+        "Pod 어피니티의 namespaces에 {namespace} 추가하기",
     )
     effort = 80
 

@@ -74,8 +74,8 @@ class LowerPodSecurity(RemedyKind):
 
     name = "lower-pod-security"
     text = localized(
-        "if the Pod really needs these privileges, lower the level enforced in the namespace {namespace} to {level}; "
-        "this affects all its Pods",
+        "lower the Pod Security level of the whole namespace {namespace} to {level}, but only if the Pod really needs "
+        "these privileges",
         "이 권한이 꼭 필요하다면 {namespace} 네임스페이스의 enforce 수준을 {level}(으로/로) 낮추기(그 안의 모든 Pod에 "
         "적용됩니다)",
     )

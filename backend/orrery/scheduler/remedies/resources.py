@@ -308,7 +308,8 @@ class GrowNode(RemedyKind):
 class InstallDevicePlugin(RemedyKind):
     name = "install-device-plugin"
     text = localized(
-        "install the device plugin for {resource} on nodes that have such devices: no node offers any",
+        "install the device plugin for {resource} on the nodes that have the hardware (no node currently offers this "
+        "resource)",
         "장치가 있는 노드에 {resource} 장치 플러그인 설치하기(지금은 제공하는 노드가 없습니다)",
     )
     effort = 300

@@ -146,7 +146,7 @@ class CreateVolume(RemedyKind):
 class OfferVolume(RemedyKind):
     name = "offer-volume"
     text = localized(
-        "create a PersistentVolume of class {name} with {size} that {node} can use",
+        "create a {size} PersistentVolume of class {name} that {node} can use",
         "{node}에서 쓸 수 있는 {name} 클래스의 {size} PersistentVolume 만들기",
     )
     effort = 400
@@ -179,7 +179,7 @@ class ChangeClass(RemedyKind):
 class MatchVolume(RemedyKind):
     name = "match-volume"
     text = localized(
-        "recreate the claim {claim} with {fields}, if the volume {volume} is meant for it",
+        "if the claim {claim} is meant to use the volume {volume}, recreate the claim with {fields}",
         "볼륨 {volume}(을/를) 쓰려는 것이라면 클레임 {claim}(을/를) {fields}(으로/로) 다시 만들기",
     )
     effort = 130
@@ -202,7 +202,7 @@ class MatchVolume(RemedyKind):
 class ReuseVolume(MatchVolume):
     name = "reuse-volume"
     text = localized(
-        "remove the claimRef from the volume {volume}, if the claim {claim} should have access to its data",
+        "if the claim {claim} should have access to the data on the volume {volume}, remove the volume's claimRef",
         "클레임 {claim}(이/가) 남은 데이터를 받아도 된다면 볼륨 {volume}의 claimRef 제거하기",
     )
     effort = 200
@@ -211,8 +211,8 @@ class ReuseVolume(MatchVolume):
 class CopyVolume(RemedyKind):
     name = "copy-volume"
     text = localized(
-        "copy the data of the volume {volume} to a new one that {node} can use (a StorageClass with "
-        "WaitForFirstConsumer creates volumes where their Pod runs)",
+        "copy the data from the volume {volume} to a new volume that {node} can use (with WaitForFirstConsumer, a "
+        "StorageClass creates the volume where the Pod runs)",
         "볼륨 {volume}의 데이터를 {node}에서 쓸 수 있는 새 볼륨으로 복사하기(WaitForFirstConsumer인 StorageClass는 "
         "Pod가 실행되는 곳에 볼륨을 만듭니다)",
     )

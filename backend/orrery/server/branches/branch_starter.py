@@ -139,8 +139,8 @@ class BranchStarter:
         if branch.process is not None and (most_bytes := branch.process.watchdog.exceeded_bytes):
             log.error("The run of branch '%s' reached its memory limit and was stopped.", branch.name)
             branch.status.change("failed", localized(
-                "the run needed more than {size} of memory and was stopped: go back to a moment before the problem "
-                "began and create a branch there, or start the server with a larger --run-memory",
+                "the run needed more than {size} of memory and was stopped. Create a branch from a moment before the "
+                "problem began, or start the server with a larger --run-memory",
                 "실행이 메모리를 {size} 넘게 써서 중지했습니다. 원인이 생기기 전 순간으로 돌아가 브랜치를 만들거나, "
                 "--run-memory 값을 늘려 서버를 시작하세요.",
                 size=format_bytes(most_bytes),

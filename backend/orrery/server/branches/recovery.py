@@ -78,8 +78,8 @@ class Recovery:
         if left_out is not None:
             self._ends, self._step, self.has_left_out = 0, None, True
             return localized(
-                "the run's process crashed twice at the same step, so the last action ({kind}) was dropped and the "
-                "run now stops just before it",
+                "the run's process crashed twice at the same step, so the last action ({kind}) was dropped. The run "
+                "now stops just before that action",
                 "실행의 프로세스가 같은 단계에서 두 번 종료되었습니다. 마지막 작업({kind})을 빼고 그 직전에서 "
                 "멈췄습니다.",
                 kind=left_out.kind,
@@ -90,7 +90,7 @@ class Recovery:
                 self._folder.write_position(position._replace(paused=True))
                 return localized(
                     "the run's process crashed several times around this point, so the run is paused with all its "
-                    "actions intact: press play to try again, or create a branch from an earlier moment",
+                    "actions intact. Press play to try again, or create a branch from an earlier moment",
                     "이 무렵에 실행의 프로세스가 여러 번 종료되어 모든 작업을 유지한 채 일시 정지했습니다. "
                     "재생해서 다시 시도하거나 더 이른 순간에서 브랜치를 만드세요.",
                 )

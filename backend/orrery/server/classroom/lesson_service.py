@@ -27,7 +27,7 @@ log = logging.getLogger("orrery.server.classroom")
 
 FOLLOW_AFTER_S = 1.0  # a presenter who pages through the steps needs no live copy of each
 WITHHELD = localized(
-    "the class has not reached this part of the lesson: follow the presenter, or study it after the lesson",
+    "the class has not reached this part of the lesson: follow the presenter, or come back to this part afterwards",
     "수업에서 아직 다루지 않은 부분입니다. 발표자를 따라가거나 수업이 끝난 뒤에 혼자 공부하세요.",
 )
 

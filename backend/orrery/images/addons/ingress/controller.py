@@ -73,7 +73,10 @@ class IngressController:
         self._process.spawn(self._backends.sync_every(_BACKENDS_SYNC_NS), name="sync backends")
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[kind.kind for kind in (INGRESSES, INGRESSCLASSES, SERVICES, ENDPOINTSLICES)],
-            compares=localized("the Ingresses of its class vs. nginx's rules", "담당 클래스의 Ingress와 nginx의 규칙"),
+            compares=localized(
+                "the rules in this controller's Ingresses vs. the nginx configuration",
+                "담당 클래스의 Ingress와 nginx의 규칙",
+            ),
         ), follow=False)
         self._launch.serve(HTTP, self._plain)
         self._launch.serve(HTTPS, self._secure)
@@ -131,7 +134,7 @@ class IngressController:
             self._synced[uid] = generation
             self._acted(
                 ingress, localized("generation {number} is new", "{number}세대는 새 버전임", number=generation),
-                localized("reload nginx with its rules", "이 규칙으로 nginx 다시 로드"),
+                localized("reload nginx with this Ingress's rules", "이 규칙으로 nginx 다시 로드"),
             )
             self._events.event(ingress, "Normal", "Sync", "Scheduled for sync")
         addresses = self._addresses()
@@ -139,7 +142,7 @@ class IngressController:
             return
         shown = ", ".join(str(one.get("ip") or one.get("hostname")) for one in addresses) or "<none>"
         self._acted(
-            ingress, localized("its status shows a different address", "status의 주소가 다름"),
+            ingress, localized("the Ingress status shows a different address", "status의 주소가 다름"),
             localized("set the address to {address}", "주소 설정: {address}", address=shown),
         )
         try:

@@ -80,7 +80,9 @@ class GatewayController:
             await informer.synced()
         self._process.emit(LoopStarted(
             controller=_LOOP, watches=[informer.resource.kind for informer in informers],
-            compares=localized("Gateways and routes vs. their status", "Gateway, 라우트와 그 status"),
+            compares=localized(
+                "the configuration of Gateways and routes vs. their reported status", "Gateway, 라우트와 그 status",
+            ),
         ), follow=False)
         while True:
             self._wake.clear()

@@ -84,8 +84,8 @@ class Attacher(Controller):
         self.acted(
             name_of(attachment),
             observed=localized("the volume is needed on {node}", "{node}에 볼륨이 필요함", node=node),
-            difference=localized("it is not attached there", "그 노드에 연결되어 있지 않음"),
-            actions=[localized("asked the driver to attach it", "드라이버에 연결 요청")],
+            difference=localized("the volume is not attached to that node", "그 노드에 연결되어 있지 않음"),
+            actions=[localized("asked the driver to attach the volume", "드라이버에 연결 요청")],
         )
         if self.finalizer not in finalizers:
             attachment = await self._write(annotated(attachment, {NODE_ID: node_id}), [*finalizers, self.finalizer])
@@ -97,8 +97,10 @@ class Attacher(Controller):
         self.acted(
             name_of(attachment),
             observed=localized("the volume is no longer needed on {node}", "{node}에 볼륨이 더는 필요 없음", node=node),
-            difference=localized("it may still be attached there", "그 노드에 아직 연결되어 있을 수 있음"),
-            actions=[localized("asked the driver to detach it", "드라이버에 연결 해제 요청")],
+            difference=localized(
+                "the volume may still be attached to that node", "그 노드에 아직 연결되어 있을 수 있음",
+            ),
+            actions=[localized("asked the driver to detach the volume", "드라이버에 연결 해제 요청")],
         )
 
     def _node_id(self, attachment: Document) -> str:

@@ -99,7 +99,7 @@ class Provisioner(Controller):
 
     name = "csi-provisioner"
     compares = localized(
-        "claims for this driver vs. existing volumes", "이 드라이버의 클레임과 실제로 있는 볼륨"
+        "the claims that this driver handles vs. the volumes that exist", "이 드라이버의 클레임과 실제로 있는 볼륨"
     )
     driver = ""
     fs_type = ""
@@ -274,7 +274,7 @@ class Provisioner(Controller):
                 difference=localized(
                     "no volume can be created for {node}", "{node}에서 쓸 볼륨을 만들 수 없음", node=node
                 ),
-                actions=[localized("removed the selected node, so that the scheduler chooses again",
+                actions=[localized("cleared the node selection so that the scheduler chooses again",
                                    "스케줄러가 다시 고르도록 선택된 노드를 지움")],
             )
 

@@ -181,7 +181,7 @@ class SnapshotController(Controller):
             observed=localized(
                 "a VolumeSnapshotContent references this snapshot", "이 스냅샷을 가리키는 콘텐츠가 있음"
             ),
-            difference=localized("the content is not bound to it", "콘텐츠가 바인딩되지 않음"),
+            difference=localized("the VolumeSnapshotContent is not bound to the snapshot", "콘텐츠가 바인딩되지 않음"),
             actions=[localized("bound the content", "콘텐츠 바인딩")],
         )
         failed = "Snapshot failed to bind VolumeSnapshotContent"
@@ -292,7 +292,7 @@ class SnapshotController(Controller):
         self.recorder.event(snapshot, "Normal", "CreatingSnapshot", waits)
         self.acted(
             key_of(snapshot),
-            observed=localized("there is no content yet", "아직 내용이 없음"),
+            observed=localized("there is no VolumeSnapshotContent yet", "아직 내용이 없음"),
             difference=localized("the driver has to take the snapshot", "드라이버가 스냅샷을 만들어야 함"),
             actions=[reports.created(name)],
         )
@@ -329,7 +329,7 @@ class SnapshotController(Controller):
     def _report_deletion(self, snapshot: Document, action: str) -> None:
         self.acted(
             key_of(snapshot), observed=localized("the snapshot is being deleted", "스냅샷 삭제 중"),
-            difference=localized("its content is still there", "콘텐츠가 남아 있음"), actions=[action],
+            difference=localized("its VolumeSnapshotContent still exists", "콘텐츠가 남아 있음"), actions=[action],
         )
 
     async def _delete(self, snapshot: Document) -> None:

@@ -57,7 +57,7 @@ class Snapshotter(Controller):
                 return  # its VolumeSnapshot still needs it
             if handle and dig(content, "spec", "deletionPolicy") == "Delete":
                 self.acted(
-                    key, observed=localized("the content is being deleted", "콘텐츠가 삭제되는 중"),
+                    key, observed=localized("the VolumeSnapshotContent is being deleted", "콘텐츠가 삭제되는 중"),
                     difference=localized("its snapshot must be deleted too", "스냅샷도 삭제해야 함"),
                     actions=[localized("asked the driver to delete the snapshot", "드라이버에 스냅샷 삭제 요청")],
                 )
@@ -78,7 +78,9 @@ class Snapshotter(Controller):
         given, source = dig(content, "spec", "source", "snapshotHandle"), dig(content, "spec", "source", "volumeHandle")
         self.acted(
             name_of(content),
-            observed=localized("the content is bound to a VolumeSnapshot", "콘텐츠가 VolumeSnapshot에 바인딩됨"),
+            observed=localized(
+                "the VolumeSnapshotContent is bound to a VolumeSnapshot", "콘텐츠가 VolumeSnapshot에 바인딩됨",
+            ),
             difference=localized("its status does not reference a snapshot", "상태에 스냅샷이 없음"),
             actions=[
                 localized("asked the driver to find the snapshot", "드라이버에 스냅샷 조회 요청") if given

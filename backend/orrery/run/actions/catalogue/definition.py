@@ -41,7 +41,7 @@ AMOUNT = ValueRule(
 WORD = ValueRule(
     re.compile(r"(?!-)[^\s=,]+(?<!-)").fullmatch,
     localized(
-        "enter a single word that has no spaces, commas or = signs and does not start or end with a dash",
+        "enter a single word without spaces, commas or = signs; it must not start or end with a dash",
         "공백, =, 쉼표가 없고 -로 시작하거나 끝나지 않는 값을 입력하세요.",
     ),
 )

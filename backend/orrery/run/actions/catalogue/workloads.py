@@ -104,11 +104,11 @@ def _autoscale(it: MenuSubject, form: Values) -> str:
 def _autoscale_note(it: MenuSubject) -> str:
     notes = [
         localized(
-            "An autoscaler needs the metrics-server add-on, so that will be installed too. ",
+            "The metrics-server add-on will be installed too, because an autoscaler needs it. ",
             "오토스케일러에는 metrics-server 애드온이 필요하므로 함께 설치합니다. ",
         ) if lacks_metrics(it) else "",
         "" if _amount(it, "requests", "cpu") or _amount(it, "limits", "cpu") else localized(
-            "It cannot work until these Pods request CPU: set their requests first.",
+            "The autoscaler cannot work until these Pods request CPU: set their requests first.",
             "이 Pod에 CPU 요청량이 없으면 동작하지 않습니다. 먼저 요청량을 설정하세요.",
         ),
     ]

@@ -77,7 +77,7 @@ def of_claim(evidence: Evidence, claim: Object) -> Blockage | None:
         return Blockage(claim, CLASS, missing("StorageClass", name, classes))
     text = (
         localized(
-            "has an empty storageClassName, so it needs an existing volume without a class, but there is none",
+            "has an empty storageClassName, but there is no volume without a class for it to use",
             "클래스가 빈 문자열이라 볼륨이 자동으로 만들어지지 않고, 클래스 없는 볼륨도 없습니다",
         )
         if volumes.has_class(claim)
@@ -124,21 +124,27 @@ def _demands(claim: Object) -> Iterator[tuple[FieldPath, str, Callable[[Object],
     yield (
         ("spec", "accessModes"),
         localized(
-            "needs an access mode that no suitable volume supports", "요청한 접근 모드를 지원하는 볼륨이 없습니다",
+            "needs an access mode that none of the candidate volumes supports",
+            "요청한 접근 모드를 지원하는 볼륨이 없습니다",
         ),
         lambda volume: volumes.has_modes(volume, claim),
         lambda volume: "+".join(dig(volume, "spec", "accessModes", default=())),
     )
     yield (
         ("spec", "volumeMode"),
-        localized("needs a volume mode that no suitable volume has", "요청한 볼륨 모드와 같은 볼륨이 없습니다"),
+        localized(
+            "needs a volume mode that none of the candidate volumes has", "요청한 볼륨 모드와 같은 볼륨이 없습니다",
+        ),
         lambda volume: volumes.has_volume_mode(volume, claim),
         lambda volume: str(dig(volume, "spec", "volumeMode")),
     )
     if selector is not None and not volumes.volume_name_of(claim):
         yield (
             ("spec", "selector"),
-            localized("selects labels that no suitable volume has", "셀렉터에 맞는 레이블을 가진 볼륨이 없습니다"),
+            localized(
+                "has a selector that matches none of the candidate volumes",
+                "셀렉터에 맞는 레이블을 가진 볼륨이 없습니다",
+            ),
             lambda volume: from_object(selector).matches(labels_of(volume)),
             lambda volume: str(from_labels(labels_of(volume))) or "{}",
         )

@@ -133,7 +133,7 @@ def command(container: PodContainer) -> Blockage | None:
         )
     elif end.get("exitCode") == 0 and container.waiting.get("reason") == "CrashLoopBackOff" and not may_be_stopped:
         text = localized(
-            "runs a program that finishes, but its restart policy expects one that keeps running",
+            "runs a program that exits, but the restart policy expects it to keep running",
             "프로그램이 정상 종료하지만 재시작 정책 때문에 계속 다시 시작됩니다",
         )
     else:
