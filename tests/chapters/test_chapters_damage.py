@@ -31,7 +31,7 @@ within: 10s
 start: {cluster: small, do: [run: kubectl create configmap a]}
 steps:
   - {id: hello, say: Hello.}
-  - {id: read, say: There is a., task: List it., type: [kubectl get cm a], until: last.ok}
+  - {id: read, say: There is a., task: List it., type: [kubectl get cm a], until: printed.contains('DATA')}
   - {id: click, say: Use the mouse., task: Crash a worker., until: "!nodes['worker-1'].ready"}
 """
 
@@ -162,7 +162,7 @@ def test_a_solution_may_use_a_variable_from_an_earlier_step():
     learner = Learner(*read(text).lesson.exercises.values()).reach("read")
     learner.type("kubectl create configmap b")
     assert learner.checks and learner.step.damage is None
-    learner.type("unset A; false")
+    learner.type("unset A")
     assert learner.step.damage.back_to == 0
 
 
