@@ -101,6 +101,6 @@ def test_only_pages_of_this_server_can_connect(server: LiveServer) -> None:
         async with websockets.connect(_url(server, "?branch=none")) as socket:
             with pytest.raises(ConnectionClosed) as closed:
                 await socket.recv()
-            assert closed.value.rcvd is not None and "there is no branch 'none'" in closed.value.rcvd.reason
+            assert closed.value.rcvd is not None and "branch 'none' no longer exists" in closed.value.rcvd.reason
 
     asyncio.run(visit())
