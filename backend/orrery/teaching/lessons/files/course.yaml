@@ -97,7 +97,7 @@ glossary:
     text:
       en: >-
         A container is a program that is started from an image and runs in isolation from other programs on the same
-        machine. Files written inside a container are lost when it is replaced, unless they are on a volume.
+        machine. When a container is replaced, the files it wrote are lost unless they are on a volume.
       ko: >-
         컨테이너는 이미지로 시작해 같은 머신의 다른 프로그램과 격리되어 실행되는 프로그램입니다. 볼륨이 아닌 곳에 쓴
         파일은 컨테이너가 교체되면 사라집니다.
@@ -186,8 +186,9 @@ glossary:
     name: {en: Log, ko: 로그 (Log)}
     text:
       en: >-
-        A container's log is whatever its program prints. A long log is split into several files (rotated), and
-        `kubectl logs` shows only the latest one; add `--previous` to see the log from before the last restart.
+        A container's log is whatever its program prints, and a long log is split (rotated) into several files.
+        `kubectl logs` shows only the latest file, and `kubectl logs --previous` shows the log from before the last
+        restart.
       ko: >-
         컨테이너의 로그는 프로그램이 출력한 내용으로, 길어지면 여러 파일로 나뉘며(로테이션) `kubectl logs`는 가장 최근
         파일만 보여 줍니다. `--previous`를 붙이면 재시작 직전 컨테이너의 로그를 봅니다.
@@ -220,8 +221,8 @@ glossary:
     name: CrashLoopBackOff
     text:
       en: >-
-        This status means that a container keeps exiting, so the kubelet waits before restarting it, doubling the delay
-        each time up to five minutes. You can usually find the cause in the container's log.
+        This status means that a container keeps exiting, and you can usually find the cause in its log. The kubelet
+        waits before each restart and doubles the delay every time, up to five minutes.
       ko: >-
         컨테이너가 계속 종료되어 kubelet이 재시작 전에 기다리는 상태로, 대기 시간은 최대 5분까지 매번 두 배로
         늘어납니다. 원인은 대개 컨테이너의 로그에 있습니다.
@@ -295,8 +296,8 @@ glossary:
     name: {en: Deployment, ko: Deployment (디플로이먼트)}
     text:
       en: >-
-        A Deployment keeps a set number of identical Pods running. When you change its template, it replaces them, by
-        default a few at a time.
+        A Deployment keeps a set number of identical Pods running. When you change the Deployment's template, the Pods
+        are replaced (a few at a time by default).
       ko: >-
         Deployment는 똑같은 Pod를 정해진 개수만큼 유지합니다. 템플릿을 바꾸면 Pod를 교체하며, 기본 설정에서는 몇 개씩
         차례로 바꿉니다.
@@ -398,8 +399,8 @@ glossary:
     name: {en: Rollout, ko: 롤아웃 (Rollout)}
     text:
       en: >-
-        A rollout replaces the Pods of a Deployment after its template has changed. By default it replaces a few at a
-        time and waits for the new ones to become ready, so the application stays available.
+        A rollout replaces the Pods of a Deployment after its template has changed. By default it replaces a few Pods at
+        a time and waits for the new ones to become ready, so the application stays available.
       ko: >-
         롤아웃은 템플릿이 바뀐 뒤 Deployment의 Pod를 교체하는 과정입니다. 기본 설정에서는 몇 개씩 교체하며 새 Pod가
         준비되기를 기다리므로 애플리케이션이 계속 응답합니다.
@@ -444,8 +445,8 @@ glossary:
     text:
       en: >-
         A Secret is like a ConfigMap, but is meant for passwords and keys, and access to it can be restricted
-        separately. Its values are only encoded, so they are visible to anyone who can read the Secret or create Pods in
-        its namespace.
+        separately. Its values are merely encoded, so anyone who can read the Secret or create Pods in its namespace can
+        see them.
       ko: >-
         Secret은 ConfigMap과 비슷하지만 비밀번호와 키를 담아 접근 권한을 따로 제한할 수 있게 한 것입니다. 값은 인코딩만
         되어 있어서 Secret을 읽거나 같은 네임스페이스에 Pod를 만들 권한이 있으면 누구나 알아낼 수 있습니다.
@@ -525,8 +526,8 @@ glossary:
     name: {en: Taint, ko: 테인트 (Taint)}
     text:
       en: >-
-        A taint is a mark on a node that keeps Pods away. With the effect `NoSchedule`, only Pods that tolerate it are
-        placed there.
+        A taint is a mark on a node that keeps Pods away. If the taint's effect is `NoSchedule`, only Pods that tolerate
+        the taint are placed on that node.
       ko: >-
         테인트는 Pod가 오지 못하게 노드에 붙이는 표시입니다. 효과가 `NoSchedule`이면 이를 허용하는 Pod만 그 노드에
         배치됩니다.
@@ -537,8 +538,8 @@ glossary:
     name: {en: Toleration, ko: 톨러레이션 (Toleration)}
     text:
       en: >-
-        A toleration in a Pod's spec allows it onto nodes with a matching taint. It does not send the Pod there; a node
-        selector does that.
+        A toleration is an entry in a Pod's spec that allows the Pod to run on nodes with a matching taint. It does not
+        send the Pod there; a node selector does that.
       ko: >-
         톨러레이션은 일치하는 테인트가 있는 노드에도 Pod가 배치될 수 있게 합니다. Pod를 그 노드로 보내지는 않으며, 그
         일은 노드 셀렉터가 합니다.
@@ -549,8 +550,8 @@ glossary:
     name: {en: Volume, ko: 볼륨 (Volume)}
     text:
       en: >-
-        A volume is a directory that a Pod attaches to (or "mounts" in) its containers. An `emptyDir` volume lasts as
-        long as the Pod, whereas a volume backed by a claim outlives the Pod.
+        A volume is a directory that is attached to a Pod's containers, or "mounted" in them. An `emptyDir` volume lasts
+        as long as the Pod, whereas a volume backed by a claim outlives the Pod.
       ko: >-
         볼륨은 Pod가 컨테이너에 연결(마운트)하는 디렉터리입니다. `emptyDir`은 Pod와 수명이 같고, 클레임으로 얻은 볼륨은
         Pod가 사라져도 남습니다.
@@ -585,8 +586,9 @@ glossary:
     name: {en: StorageClass, ko: StorageClass (스토리지 클래스)}
     text:
       en: >-
-        A StorageClass describes a type of storage; when a claim requests that class, a PersistentVolume is usually
-        created for it automatically. A claim that does not specify a class gets the cluster's default, if there is one.
+        A StorageClass describes a type of storage that claims can request, and the cluster usually creates their
+        PersistentVolumes automatically. A claim that does not specify a class gets the cluster's default, if there is
+        one.
       ko: >-
         StorageClass는 저장 공간의 종류이며, 보통 이를 요청하는 클레임마다 PersistentVolume이 자동으로 만들어집니다.
         클래스를 적지 않은 클레임에는 기본 클래스가 있으면 그것이 쓰입니다.
@@ -598,7 +600,7 @@ glossary:
     text:
       en: >-
         A namespace is a named group of objects in which no two objects of the same kind can share a name. Namespaces
-        keep names and permissions separate, but all of them use the same nodes and network.
+        keep names and permissions separate, but all namespaces share the same nodes and network.
       ko: >-
         네임스페이스는 오브젝트를 묶는 단위이며 이름은 그 안에서 같은 종류끼리만 겹치지 않으면 됩니다. 이름과 권한은
         나누지만 노드나 네트워크를 나누지는 않습니다.
@@ -664,8 +666,8 @@ glossary:
     text:
       en: >-
         A PodDisruptionBudget specifies how many of an application's Pods must stay available during planned work, such
-        as a drain. It does not protect against crashes, or against evictions when a node runs out of memory or disk
-        space.
+        as a drain. The budget does not prevent crashes, nor does it stop a node that runs out of memory or disk space
+        from evicting Pods.
       ko: >-
         PodDisruptionBudget은 계획된 작업 중에 애플리케이션의 Pod가 몇 개는 남아 있어야 하는지 정합니다. 드레인은 이를
         지키며 기다리지만, 장애나 노드의 메모리·디스크 부족으로 인한 축출은 막지 못합니다.

@@ -3,7 +3,7 @@ exam: true
 passMark: 66
 title: {en: CKA practice exam, ko: CKA 모의시험}
 text:
-  en: Fourteen tasks in two hours, weighted like the CKA exam.
+  en: You have two hours for fourteen tasks, with topics weighted as in the CKA exam.
   ko: CKA 시험과 같은 비중으로 구성한 14개 과제를 두 시간 안에 풉니다.
 parts:
   - title: {en: All tasks, ko: 전체 과제}

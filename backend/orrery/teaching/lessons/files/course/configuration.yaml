@@ -136,7 +136,9 @@ steps:
       ko: 그림을 보면 ConfigMap은 `KRW`인데 Pod는 아직 `EUR`입니다.
   - id: restart
     say:
-      en: Only new containers pick up the new value. `kubectl rollout restart` starts a rollout to replace the old ones.
+      en: >-
+        Only new containers pick up the new value. To replace the old containers, start a rollout with
+        `kubectl rollout restart`.
       ko: 새 값은 새로 시작한 컨테이너만 읽습니다. `kubectl rollout restart`는 이럴 때 롤아웃을 시작합니다.
     task: {en: Replace the Pods., ko: Pod를 교체하세요.}
     type: [kubectl rollout restart deployment/shop]
@@ -220,8 +222,8 @@ steps:
     say:
       en: |
         This is how a manifest sets a container's variable from a Secret. Replace `NAME` with the Secret's name and
-        `KEY` with one of its keys. Your file already has the `image` line, so add only the lines below it. Line up
-        `env` with `image`, which is indented by eight spaces in `db.yaml`.
+        `KEY` with one of its keys. Your file already has the `image` line, so add only the lines below it. In
+        `db.yaml`, indent `env` by eight spaces so that it lines up with `image`.
 
         ```
         image: postgres:17

@@ -46,7 +46,8 @@ steps:
     then:
       en: |
         - `replicas` is the number of Pods you want.
-        - `template` is the [[template]]. It describes a Pod just as in the last chapter, but without a name.
+        - `template` is the [[template]]. It describes a Pod as your manifest did in the last chapter, but leaves out
+          the name.
         - `labels` gives each Pod the [[label|label]] `app: shop`, which works like a sticker. The [[selector|selector]]
           tells the Deployment that Pods with this label belong to it. Chapter 5 covers labels and selectors.
       ko: |
@@ -57,8 +58,8 @@ steps:
   - id: apply
     say:
       en: >-
-        In this chapter, the picture shows how the objects are related rather than where the Pods run. Use the four
-        small buttons next to the picture to choose a different one.
+        In this chapter, the picture shows how the objects are related rather than where the Pods run. To switch to
+        another picture, use the four small buttons next to this one.
       ko: >-
         이 장에서 그림은 Pod가 어느 노드에 있는지가 아니라 어느 오브젝트가 어디에 속하는지를 보여 줍니다. 그림 옆의 작은
         버튼 네 개로 다른 그림을 고를 수 있습니다.

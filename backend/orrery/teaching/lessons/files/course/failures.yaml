@@ -105,8 +105,8 @@ steps:
             ko: 컨트롤 플레인이 스스로 하지만 기본 설정에서는 5분이 지나야 합니다.
     task:
       en: >-
-        There is nothing to type. The picture counts down to the Pod's [[eviction|eviction]], when the control plane
-        gives up on it. Press **Skip 300 s** and watch until the shop is running again.
+        There is nothing to type. The picture counts down to the Pod's [[eviction|eviction]], the moment when the
+        control plane stops waiting. Press **Skip 300 s** and watch until the shop is running again.
       ko: >-
         아무것도 입력하지 마세요. 컨트롤 플레인이 Pod를 포기하는 것을 [[eviction]]이라고 합니다. 그림에 그때까지 남은
         시간이 나옵니다. **300초 빨리 감기**를 누르고 쇼핑몰이 다시 실행될 때까지 지켜보세요.
@@ -125,7 +125,7 @@ steps:
     say:
       en: |
         The machine has been switched back on. No Pods move back to it, because the scheduler only places new Pods. When
-        it does place them, it prefers to spread a Deployment's replicas across different nodes.
+        placing new Pods, the scheduler prefers to spread a Deployment's replicas across different nodes.
       ko: |
         머신을 다시 켰습니다. 스케줄러는 새 Pod만 배치하므로 Pod가 그 머신으로 돌아가지는 않습니다. 스케줄러는 한
         Deployment의 레플리카를 되도록 서로 다른 노드에 놓습니다.
@@ -177,7 +177,7 @@ steps:
     say:
       en: |
         The machine is running again, but it needs a proper repair. Before planned work, you [[drain|drain]] the node.
-        Draining closes the node to new Pods, which is called cordoning, and then immediately evicts the Pods running
+        Draining first closes the node to new Pods, a step called cordoning. It then immediately evicts the Pods running
         there.
 
         A few of Kubernetes' own Pods must run on every node, and they are managed by objects called DaemonSets.
@@ -216,8 +216,8 @@ steps:
   - id: budget
     say:
       en: |
-        A [[budget]], or `pdb` for short, prevents that. It uses a selector to pick a group of Pods and specifies how
-        many of them must stay ready during a drain.
+        A [[budget]], or `pdb` for short, prevents that. The budget's selector picks a group of Pods, and you specify
+        how many of them must stay ready during a drain.
       ko: |
         이를 막는 것이 [[budget]](중단 예산), 줄여서 `pdb`입니다. 드레인이 Pod를 축출하는 동안 셀렉터로 찾은 Pod 중 몇
         개가 준비된 상태로 남아야 하는지 정합니다.

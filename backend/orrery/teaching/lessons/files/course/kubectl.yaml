@@ -30,7 +30,7 @@ steps:
         kubectl은 [[api-server]]에서 오브젝트를 읽어 옵니다. API 서버는 모든 요청을 받는 컨트롤 플레인의 창구입니다.
         `-o` 옵션은 출력 형식을 정하며, `-o wide`는 열을 더 보여 줍니다.
     task:
-      en: "Find the Pod's node and its IP address, the number that identifies it on the network."
+      en: "Find the Pod's node and IP address. The address identifies the Pod on the network."
       ko: Pod가 있는 노드와 Pod의 IP 주소(네트워크에서 쓰는 번호)를 알아보세요.
     type: [kubectl get pods -o wide]
     until: printed.contains(objects['pods/shop'].status.podIP)
@@ -199,8 +199,8 @@ steps:
       en: |
         kubectl printed `image updated`. That only means the request was stored, not that it worked.
 
-        You may see `CrashLoopBackOff` here as well as `ErrImagePull`, because the old container has exited and the
-        kubelet is waiting before it starts another. The status alone does not always tell you the cause.
+        You may see `CrashLoopBackOff` here as well as `ErrImagePull`. That is because the old container has exited and
+        the kubelet is waiting before it starts another. The status alone does not always tell you the cause.
       ko: |
         kubectl은 `image updated`라고 답했습니다. 요청이 저장되었다는 뜻일 뿐, 성공했다는 뜻은 아닙니다.
 

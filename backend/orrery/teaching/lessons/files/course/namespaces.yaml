@@ -220,7 +220,7 @@ steps:
   - id: repair
     say:
       en: >-
-        The tester is locked out. On top of that, its latest test needs to delete a Pod to see whether the shop
+        The tester is locked out. It also needs a new permission: its latest test deletes a Pod to see whether the shop
         recovers.
       ko: tester가 아무것도 못 하게 되었습니다. 게다가 새 테스트는 쇼핑몰이 회복하는지 보려고 Pod를 삭제하기도 합니다.
     task:

@@ -215,8 +215,8 @@ steps:
     accepts: [[kubectl exec shop -- kill 1]]
     then:
       en: |
-        Every node runs a helper program called the [[kubelet]]. It starts the containers in that node's Pods and, by
-        default, restarts them when they exit. You can change this with the Pod's `restartPolicy` setting.
+        Every node runs a helper program called the [[kubelet]]. The kubelet starts the containers on its node. By
+        default, it also restarts any container that exits. You can change this with the Pod's `restartPolicy` setting.
         `kubectl get pods` now shows the restart.
       ko: |
         모든 노드에서는 [[kubelet]]이라는 프로그램이 실행됩니다. kubelet은 그 노드에 있는 Pod의 컨테이너를 시작하고,

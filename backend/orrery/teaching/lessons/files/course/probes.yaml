@@ -88,7 +88,8 @@ steps:
       en: |
         You can tell Kubernetes what to look for with a [[probe|probe]], a check that the kubelet runs on a container at
         regular intervals. With a [[readiness|readiness probe]], the Pod is ready only while the check succeeds.
-        `readiness.yaml` adds these lines to the shop's manifest to fetch the page at `/` every two seconds:
+        `readiness.yaml` adds these lines to the shop's manifest. They tell the kubelet to fetch the page at `/` every
+        two seconds:
 
         ```
         readinessProbe:
@@ -181,7 +182,7 @@ steps:
     say:
       en: |
         For a container that will not recover on its own, use a [[liveness|liveness probe]]. `liveness.yaml` adds one.
-        It waits 15 seconds before the first check, so that it does not mistake a slow start for a failure.
+        The first check is delayed by 15 seconds so that a slow start is not mistaken for a failure.
 
         ```
         livenessProbe:

@@ -147,7 +147,7 @@ steps:
     then:
       en: |
         The first sentence of the message explains why each node was ruled out. You can ignore the rest. Two nodes have
-        `Insufficient cpu`. The third is `cp-1`, which has a [[taint|taint]]: a mark that keeps ordinary Pods away.
+        `Insufficient cpu`. The third node is `cp-1`, which has a [[taint|taint]]: a mark that keeps ordinary Pods away.
 
         The fix is to use fewer replicas, smaller requests or more nodes. Your colleague will scale back to two
         replicas.
@@ -199,9 +199,9 @@ steps:
     until: objects['pods/report'].status.containerStatuses[0].lastState.terminated.reason == 'OOMKilled'
     then:
       en: >-
-        The container keeps being killed and restarted. `kubectl describe pod report` shows the reason under
-        `Last State`: `OOMKilled`, where OOM stands for "out of memory". The picture also shows a request, because a
-        request that you leave out defaults to the limit.
+        The container keeps being killed and restarted. `kubectl describe pod report` shows the reason `OOMKilled` under
+        `Last State`. OOM stands for "out of memory". The picture also shows a memory request. If you set only a limit,
+        the request defaults to the same value.
       ko: >-
         컨테이너가 강제 종료되고 재시작을 반복합니다. 이유는 `kubectl describe pod report`의 `Last State`에 메모리
         부족을 뜻하는 `OOMKilled`로 나옵니다. 그림에는 리소스 요청도 보입니다. 요청을 적지 않으면 제한과 같은 값이
@@ -220,8 +220,8 @@ steps:
           disk: ssd
         ```
 
-        Nodes have labels too, but no node has this one, so the Pod's Event says "didn't match Pod's node
-        affinity/selector". Node affinity is a more flexible way to express the same kind of requirement.
+        Nodes have labels too, but none of them is labelled `disk: ssd`. That is why the Pod's Event says "didn't match
+        Pod's node affinity/selector". Node affinity is a more flexible way to express the same kind of requirement.
         `kubectl get nodes --show-labels` lists the labels on each node.
       ko: |
         동료가 report를 없애고, 자주 찾는 페이지를 잠시 저장해 두는 프로그램인 캐시를 `cache.yaml`로 실행했습니다. 빠른
@@ -255,8 +255,8 @@ steps:
   - id: taint
     say:
       en: |
-        A selector steers a Pod to a node, while a taint keeps other Pods off it. A taint has a key, a value and an
-        effect. Here they are `for`, `cache` and `NoSchedule`.
+        A selector steers a Pod to a node, while a taint keeps other Pods off that node. A taint has a key, a value and
+        an effect. Here they are `for`, `cache` and `NoSchedule`.
       ko: |
         셀렉터는 Pod를 노드로 이끌고, 테인트는 다른 Pod가 그 노드에 오지 못하게 합니다. 테인트는 키, 값, 효과로
         이루어지며 여기서는 각각 `for`, `cache`, `NoSchedule`입니다.

@@ -87,8 +87,8 @@ steps:
         example: ["kubectl set image pod/${{ apps.shop.pods[0] }} web=nginx:1.28"]
     then:
       en: |
-        At least three Pods were ready the whole time, so the shop stayed open. This Deployment is set to wait five
-        seconds after each new Pod so that you can follow along.
+        At least three Pods were ready the whole time, so the shop stayed open. So that you can follow along, this
+        Deployment pauses for five seconds after each new Pod becomes ready.
       ko: |
         어느 순간에도 Pod 세 개가 준비되어 있어서 쇼핑몰은 계속 열려 있었습니다. 과정을 볼 수 있도록 이 Deployment는 새
         Pod마다 5초씩 기다리게 해 두었습니다.
@@ -195,8 +195,8 @@ steps:
     then:
       en: >-
         The template is back to 1.28. The three old Pods already match it, so only the broken one had to go. kubectl
-        also prints a warning about `apply`: a rollback changes only the cluster, so you have to keep your file up to
-        date yourself.
+        also prints a warning about `apply`. A rollback changes only the cluster, so you have to update your manifest
+        yourself.
       ko: >-
         템플릿이 다시 1.28이 되었습니다. 기존 Pod 세 개는 이미 이와 일치하므로 고장 난 Pod만 없어졌습니다. `apply`에
         관한 경고도 나옵니다. undo는 클러스터만 바꾸므로 파일은 직접 맞춰 두세요.
@@ -225,13 +225,14 @@ steps:
       - when: last.output.contains('rolled back') && !last.line.contains('to-revision')
         say:
           en: >-
-            You went back one revision, but that revision is broken too. A second undo would just switch between the
-            two again.
+            You went back one revision, but that revision is broken too. Undoing again would just return you to the
+            other broken revision.
           ko: 바로 이전 리비전으로 돌아갔는데 그것도 잘못된 버전입니다. undo를 또 하면 둘이 다시 바뀔 뿐입니다.
         example: [kubectl rollout undo deployment/shop]
       - when: last.output.matches('pod .* deleted')
         say:
-          en: The ReplicaSet used the same template to replace what you deleted. Change the Deployment instead.
+          en: >-
+            The ReplicaSet replaced what you deleted, but the template is still the same. Change the Deployment instead.
           ko: 삭제한 Pod를 ReplicaSet이 같은 템플릿으로 다시 만들었습니다. Deployment를 바꾸세요.
         example: ["kubectl delete pod ${{ apps.shop.pods[0] }}"]
     then:

@@ -69,7 +69,7 @@ steps:
         the same. It forwards each connection to one of the ready Pods that match its selector.
 
         `kubectl expose` creates a Service that uses the Deployment's selector. You need to give it a [[port|port]], the
-        number on which a program accepts connections. nginx uses port 80.
+        number that identifies which program to connect to. nginx uses port 80.
       ko: |
         방문자가 바뀌는 주소를 따라다닐 수는 없습니다. [[service]]에는 변하지 않는 이름과 주소가 하나 있습니다.
         Service는 각 연결을 셀렉터에 맞는 준비된 Pod 중 하나로 전달합니다.
@@ -99,9 +99,9 @@ steps:
   - id: visitors
     say:
       en: |
-        Pods can reach a Service by name, as in `http://shop`. The `orrery/visitors` image simulates your customers by
-        sending a request to an address every two seconds. `kubectl run` passes everything after `--` to the program in
-        the image.
+        Pods can reach a Service by name, as in `http://shop`. The `orrery/visitors` image simulates your customers.
+        Every two seconds, it sends a request to the address you give it. `kubectl run` passes everything after `--` to
+        the program in the image.
       ko: |
         Pod에서는 `http://shop`처럼 이름으로 Service에 접속할 수 있습니다. `orrery/visitors` 이미지가 방문자 역할을
         합니다. 주소 하나를 2초마다 요청합니다. `kubectl run`에서 `--` 뒤의 단어는 이미지의 프로그램에 전달됩니다.
@@ -123,8 +123,9 @@ steps:
         example: ["kubectl run visitors --image=orrery/visitors -- http://shpo"]
     then:
       en: |
-        `200 OK` is how a web server reports success, and the number after `×` counts recent requests. Each request goes
-        to a randomly chosen Pod, so the counts differ. A line turns grey if it has had no requests lately.
+        `200 OK` is how a web server reports success. The number after `×` shows how many requests were sent recently.
+        Each request goes to a randomly chosen Pod, so the counts differ. A line in the picture turns grey when no
+        requests have travelled along it for a while.
 
         There are several types of Service. Yours has the default type, `ClusterIP`, which works only inside the
         cluster. Other types also accept connections from outside.
@@ -279,7 +280,7 @@ steps:
       ko: 엔드포인트는 있었지만 그 포트에서 연결을 받는 프로그램이 없었습니다.
 debrief:
   en: |
-    - Labels mark objects, and a selector finds the objects that have all the labels it lists.
+    - Labels mark objects. An object matches a selector if it has every label in that selector.
     - A Service provides a stable name and address for the ready Pods that match its selector.
     - When a Service does not respond, describe it. If it has no endpoints, check the selector and whether the Pods are
       ready. If it does have endpoints, check `targetPort`.

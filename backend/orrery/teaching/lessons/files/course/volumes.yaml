@@ -148,8 +148,8 @@ steps:
     until: objects['persistentvolumeclaims/orders'].status.phase == 'Bound'
     then:
       en: |
-        The cluster has created a disk for the claim, represented by a [[persistent-volume]] (`Volume` in the picture).
-        `Bound` means that the claim and the disk are now linked.
+        The cluster has created a disk for the claim. The disk is represented by a [[persistent-volume]] (`Volume` in
+        the picture). `Bound` means that the claim and the disk are now linked.
 
         The type of disk depends on the claim's [[storage-class]]. This claim does not set the `storageClassName` field,
         so it got the cluster's default class. Not every cluster has a default, and some classes do not create the disk
@@ -178,9 +178,9 @@ steps:
   - id: mount
     say:
       en: |
-        A Pod accesses storage through a [[volume|volume]]. `volumes` specifies where the storage comes from, and
-        `volumeMounts` specifies the directory where it appears (is "mounted") in the container. `shop-with-volume.yaml`
-        adds both to the template's `spec`:
+        A Pod accesses storage through a [[volume|volume]]. `volumes` specifies where the storage comes from.
+        `volumeMounts` "mounts" the storage, which makes it appear as a directory in the container.
+        `shop-with-volume.yaml` adds both fields to the template's `spec`:
 
         ```
         containers:
@@ -284,13 +284,13 @@ steps:
     say:
       en: |
         Some disks are set up by hand, such as the PersistentVolume `old-disk`. It is `Available`, which means that it
-        has not been claimed yet. A claim can bind to a disk only if their classes match, the disk supports the
-        requested access mode, and the disk is large enough.
+        has not been claimed yet. A claim can bind only to a disk of the same class. The disk must also be large enough
+        and support the requested access mode.
 
         A colleague wants to use that disk for old orders and has applied `archive.yaml`, but the claim is stuck in
-        `Pending`. Its Event says that the class was `not found`, which just means that disks of this class are not
-        created automatically. You cannot edit what a pending claim requests, so you have to delete the claim and create
-        it again.
+        `Pending`. The claim's Event says that the class was `not found`. This just means that disks of this class are
+        not created automatically. To change a pending claim's requirements, you have to delete the claim and create it
+        again.
       ko: |
         `old-disk` PersistentVolume처럼 사람이 직접 준비해 둔 디스크도 있습니다. 아직 클레임이 없으면 상태가
         `Available`입니다. 클레임은 클래스가 같고, 디스크가 지원하는 접근 모드를 요청하고, 크기가 디스크보다 크지 않을
@@ -325,15 +325,17 @@ steps:
         example: [sed -i s/5Gi/2Gi/ archive.yaml, kubectl apply -f archive.yaml]
       - when: objects['persistentvolumes/old-disk'].spec.capacity.storage != '2Gi'
         say:
-          en: A larger number in the object does not make the real disk larger. Press **Undo** and change the claim.
+          en: >-
+            Increasing the size in the PersistentVolume does not make the real disk any larger. Press **Undo** and
+            change the claim.
           ko: 오브젝트의 숫자를 키워도 실제 디스크는 커지지 않습니다. **되돌리기**를 누르고 클레임을 바꾸세요.
         example: ["kubectl patch pv old-disk -p '{\"spec\":{\"capacity\":{\"storage\":\"5Gi\"}}}'"]
     then:
-      en: A Pod that uses a pending claim stays `Pending` too, so check a Pod's claims if it is not being scheduled.
+      en: A Pod that uses a pending claim stays `Pending` too. If a Pod is not being scheduled, check its claims.
       ko: 대기 중인 클레임을 쓰는 Pod도 `Pending`이 됩니다. Pod가 노드에 배정되지 못하면 클레임도 확인하세요.
 debrief:
   en: |
-    - A container's own files are lost when it is replaced.
+    - When a container is replaced, its own files are lost.
     - A claim requests storage and is bound to a PersistentVolume. Both outlive Pods.
     - A Pod lists the claim under `volumes`, and its container mounts it with `volumeMounts`.
     - If a claim stays `Pending`, check its size, access mode and class against the available disks.

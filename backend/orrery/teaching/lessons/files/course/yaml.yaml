@@ -31,8 +31,8 @@ steps:
         file is called a [[manifest|manifest]], and it is written in [[yaml]].
 
         Three rules are enough for now. A field is a line of the form `KEY: VALUE`, with a space after the colon.
-        Indented lines belong to the key above them. A dash starts a list item, and it does not have to be indented
-        under its key.
+        Indented lines belong to the key above them. A dash starts a list item. The dash may line up with the key above
+        it instead of being indented.
       ko: |
         입력한 명령은 금방 잊힙니다. 그래서 팀에서는 오브젝트를 파일에 적어 보관하고 공유합니다. 이런 파일을
         [[manifest]]라고 하며 형식은 [[yaml]]입니다.

@@ -42,7 +42,7 @@ goals:
       en: "${{ components['cp-1/kube-apiserver'].running ? 'a container is running' : 'no container is running' }}"
       ko: "${{ components['cp-1/kube-apiserver'].running ? '컨테이너 실행 중' : '실행 중인 컨테이너 없음' }}"
   - id: works
-    text: {en: "The data is still there, and a new Deployment gets its Pod", ko: 데이터가 남아 있고 새 Deployment의 Pod가 시작된다}
+    text: {en: "The data is intact, and a new Deployment can start a Pod", ko: 데이터가 남아 있고 새 Deployment의 Pod가 시작된다}
     needs: [answers]
     after:
       - run: >-
@@ -60,16 +60,16 @@ hints:
       ko: "API 서버가 없을 때는 `cp-1`의 컨테이너 런타임에 물어보세요. `crictl ps -a`는 종료된 컨테이너도 보여 줍니다."
   - text:
       en: >-
-        If there is a container, read its log with `crictl logs CONTAINER` or in `/var/log/pods`. If not, the kubelet
-        never got that far, so try `journalctl -u kubelet | grep manifest`.
+        If there is a container, read its log with `crictl logs CONTAINER`, or look in `/var/log/pods`. If there is no
+        container, the kubelet failed before creating one, so try `journalctl -u kubelet | grep manifest`.
       ko: >-
         컨테이너가 있으면 `crictl logs CONTAINER` 또는 `/var/log/pods`에 마지막 로그가 있습니다. 컨테이너가 아예 없다면
         kubelet이 그 전 단계에서 막힌 것입니다. `journalctl -u kubelet | grep manifest`를 실행해 보세요.
   - when: saved.mistake == 'flag'
     text:
       en: >-
-        A flag in `/etc/kubernetes/manifests/kube-apiserver.yaml` is misspelled. It takes a list of servers, so its name
-        is `--etcd-servers`.
+        A flag in `/etc/kubernetes/manifests/kube-apiserver.yaml` is misspelled. The flag takes a list of servers, so
+        its name is plural: `--etcd-servers`.
       ko: "`/etc/kubernetes/manifests/kube-apiserver.yaml`의 그 플래그는 서버 목록을 받으며, 이름은 `--etcd-servers`입니다."
   - when: saved.mistake == 'port'
     text:
@@ -186,10 +186,10 @@ cheats:
 within: 40s
 debrief:
   en: >-
-    The kubelet runs the API server from a manifest file, without using the API, so you will find the evidence on the
-    node. An unreadable manifest shows up in the kubelet's journal, and a wrong flag, file or address shows up in the
-    container's log. Paths in flags refer to the container's filesystem, which includes only the host directories
-    mounted into it. The data was safe in etcd the whole time.
+    The kubelet runs the API server from a manifest file, without using the API. When the API server fails, look for the
+    cause on the node. If the manifest is unreadable, the error appears in the kubelet's journal. If a flag, file or
+    address is wrong, the error appears in the container's log. Paths in flags refer to the container's filesystem. A
+    host directory is visible there only if it is mounted. The data was safe in etcd the whole time.
   ko: >-
     kubelet은 파일을 보고 API 서버를 실행하며, 이때 API는 필요하지 않습니다. 그래서 단서도 노드에 있습니다. 읽을 수 없는 매니페스트는
     kubelet의 저널에, 잘못된 플래그나 파일, 주소는 컨테이너 로그에 나타납니다. 플래그의 경로는 컨테이너 안의 경로이고, 컨테이너는 볼륨으로

@@ -60,7 +60,7 @@ goals:
         mayFail: true
     check: last.output.matches('^[1-9] 0 0\\s*$')
     expected:
-      en: 1 0 0 (the number of lines with ConfigMap contents, Secret contents and anything else)
+      en: 1 0 0 (one line with ConfigMap data, none with Secret data, none for other resources)
       ko: "ConfigMap 내용, Secret 내용, 그 밖의 요청이 기록된 줄 수: 1 0 0"
     found: {en: "${{ last.output }}", ko: "${{ last.output }}"}
 hints:
@@ -81,11 +81,13 @@ hints:
         `journalctl -u kubelet`을 보세요.
   - text:
       en: >-
-        The paths in these flags are inside the container. The API server needs volumes to read the policy from the host
-        and write its log there.
+        The paths in these flags refer to the container's filesystem. The API server needs volumes to read the policy
+        from the host and write its log there.
       ko: 플래그의 경로는 컨테이너 안의 경로입니다. 볼륨이 있어야 컨테이너가 정책 파일을 읽을 수 있고 로그도 호스트에 남습니다.
   - text:
-      en: "Add two `hostPath` volumes like `k8s-certs`, each with an entry in `volumeMounts`: one for `/opt/audit`, and one for `/var/log/kubernetes` without `readOnly`."
+      en: >-
+        Using `k8s-certs` as a model, add `hostPath` volumes for `/opt/audit` and `/var/log/kubernetes`. Each volume
+        needs an entry in `volumeMounts`. Do not set `readOnly` on the log directory.
       ko: "`k8s-certs`처럼 `hostPath` 볼륨 두 개를 추가하고 각각 `volumeMounts`에도 넣으세요. 하나는 `/opt/audit`용이고, 다른 하나는 `readOnly` 없이 `/var/log/kubernetes`용입니다."
 worked:
   - say:
@@ -95,7 +97,7 @@ worked:
       ko: 정책을 읽어 봅니다. Secret은 내용 없이, ConfigMap은 내용까지 기록하고 나머지는 기록하지 않습니다.
     run: cat /opt/audit/policy.yaml
   - say:
-      en: Back up the manifest and work on a copy. Both must be outside the directory that the kubelet watches.
+      en: Back up the manifest and work on a copy. Keep both files outside the directory that the kubelet watches.
       ko: 매니페스트를 백업하고 복사본에서 작업합니다. 둘 다 kubelet이 watch하는 디렉터리 밖에 두어야 합니다.
     run: cp /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/backup.yaml; cp /tmp/backup.yaml /tmp/new.yaml
   - say:
@@ -105,7 +107,8 @@ worked:
       sed -i -e 's,^    - kube-apiserver$,&\n    - --audit-policy-file=/opt/audit/policy.yaml,' -e 's,-
       --audit-policy-file=.*,&\n    - --audit-log-path=/var/log/kubernetes/${{ saved.log }}.log,' /tmp/new.yaml
   - say:
-      en: The paths in these flags are inside the container. Add a volume for each of the two host directories.
+      en: >-
+        The paths in these flags refer to the container's filesystem. Add a volume for each of the two host directories.
       ko: 플래그의 경로는 컨테이너 안의 경로입니다. 호스트의 두 디렉터리를 각각 볼륨으로 추가합니다.
     run: >-
       sed -i -e 's|^  volumes:|&\n  - {name: policy, hostPath: {path: /opt/audit}}|' -e 's|^  volumes:|&\n  - {name:
@@ -154,7 +157,7 @@ debrief:
   en: >-
     Making a file available to the API server takes three changes: a flag, a volume and a volume mount. If the policy is
     not mounted, the API server fails to start. If the log directory is not mounted, the log is written inside the
-    container and lost at the next restart. In an audit policy, the first matching rule wins, which is how this one
+    container and lost at the next restart. In an audit policy, the first matching rule wins. That is how this policy
     keeps the contents of Secrets out of the log.
   ko: >-
     파일을 가리키는 플래그를 쓰려면 플래그, 볼륨, 마운트 세 곳을 고쳐야 합니다. 정책의 마운트가 없으면 API 서버가 시작되지 않습니다. 로그의

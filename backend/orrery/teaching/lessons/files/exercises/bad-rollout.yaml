@@ -62,7 +62,7 @@ problem:
 goals:
   - id: answers
     text:
-      en: The previous version serves the visitor
+      en: The visitor gets the previous version
       ko: 직전 버전이 visitor의 요청에 응답한다
     check: traffic.visitor.working && traffic.visitor.image.endsWith('course/' + saved.app + ':v2')
     holds: 15s
@@ -84,7 +84,7 @@ goals:
     check: >-
       apps[saved.app].pods.all(p, objects['pods/' + p].spec.containers[0].image.endsWith('course/' + saved.app + ':v2'))
     expected:
-      en: two ready Pods of the previous version after all Pods are deleted
+      en: two ready Pods of the previous version replace the deleted Pods
       ko: Pod를 모두 삭제한 뒤에도 직전 버전의 Pod 두 개가 Ready 상태
     found:
       en: >-
@@ -135,8 +135,8 @@ worked:
   - when: saved.fault == 'restarted'
     say:
       en: >-
-        There are four revisions because someone restarted `v3`. Rolling back by one would still leave you on `v3`; the
-        revision with `v2` is number 2.
+        There are four revisions because someone restarted `v3`. Rolling back one revision would still leave you on
+        `v3`. You need revision 2, which uses `v2`.
       ko: 누군가 `v3`를 재시작해서 리비전이 네 개입니다. 하나만 되돌리면 다시 `v3`이고, `v2`는 2번 리비전입니다.
     run: >-
       kubectl rollout history deployment/${{ saved.app }}; kubectl rollout history deployment/${{ saved.app }}

@@ -125,8 +125,8 @@ hints:
   - when: saved.fault == 'replicas'
     text:
       en: >-
-        The budget is doing its job: evicting the only Pod would cause an outage. What would have to change for it to
-        allow one disruption?
+        The budget is doing its job: evicting the only Pod would cause an outage. What would have to change for the
+        budget to allow one disruption?
       ko: >-
         PodDisruptionBudget의 판단은 옳습니다. 하나뿐인 Pod를 축출하면 애플리케이션이 중단됩니다. 어떻게 하면 중단 한
         번이 허용될까요?
@@ -189,9 +189,9 @@ within: 30s
 debrief:
   en: >-
     A drain requests evictions rather than deleting Pods directly, and the API server refuses any eviction that would
-    violate a disruption budget. A budget that requires every Pod (`100%`, or `minAvailable: 1` with a single replica)
-    blocks the drain forever, because Kubernetes does not start a replacement in advance. You need more ready Pods than
-    the budget requires.
+    violate a disruption budget. A budget that requires every Pod to stay available blocks the drain forever, because
+    Kubernetes does not start a replacement in advance. This happens if `minAvailable` is `100%`, or if it is `1` and
+    there is only one replica. You need more ready Pods than the budget requires.
   ko: >-
     드레인은 Pod를 바로 삭제하지 않고 축출을 요청하며, API 서버는 PodDisruptionBudget을 어기는 축출을 거부합니다.
     레플리카가 하나인데 `minAvailable: 1`이거나 값이 `100%`이면 축출은 영영 허용되지 않고, 대신할 Pod가 먼저 시작되지도

@@ -87,7 +87,9 @@ hints:
         대상 노드를 확인하세요.
   - when: saved.fault == 'selector' && apps['kube-proxy'].ready < 3
     text:
-      en: "No node has the label in the DaemonSet's `nodeSelector`. The selector should be `kubernetes.io/os: linux`."
+      en: >-
+        The DaemonSet's `nodeSelector` requires a label that no node has. The selector should be
+        `kubernetes.io/os: linux`.
       ko: "DaemonSet의 `nodeSelector`에 적힌 레이블을 가진 노드가 없습니다. `kubernetes.io/os: linux`여야 합니다."
 worked:
   - say:

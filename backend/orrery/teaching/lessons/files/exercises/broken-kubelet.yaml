@@ -60,7 +60,7 @@ hints:
     text:
       en: >-
         `journalctl -u kubelet -n 20` shows the cause. `systemctl cat kubelet` shows the kubelet's command line and all
-        the files it reads. Compare them with the files on the other worker.
+        the files it reads. Compare these files with the ones on the other worker.
       ko: "`journalctl -u kubelet -n 20`에 원인이 나옵니다. `systemctl cat kubelet`은 실행 명령과 kubelet이 읽는 파일을 보여 줍니다. 다른 워커의 파일과 비교해 보세요."
   - when: "!nodes[saved.node].ready && saved.mistake == 'program'"
     text:
@@ -97,8 +97,8 @@ worked:
   - when: saved.mistake == 'program'
     say:
       en: >-
-        The status `203/EXEC` means that systemd cannot run the program. It looks in `/usr/local/bin`, but the kubelet
-        is in `/usr/bin`.
+        The status `203/EXEC` means that systemd cannot run the program. systemd looks for the program in
+        `/usr/local/bin`, but the kubelet is in `/usr/bin`.
       ko: >-
         `203/EXEC` 상태는 systemd가 프로그램을 실행하지 못했다는 뜻입니다. `/usr/local/bin`에서 찾고 있지만 kubelet은
         `/usr/bin`에 있습니다.
@@ -188,10 +188,10 @@ cheats:
 within: 30s
 debrief:
   en: >-
-    The kubelet is not a Pod. systemd starts it using the command in its unit and drop-in files, and it reads
-    kubelet.conf and config.yaml only at startup. If any of these files is wrong, the kubelet exits or cannot reach the
-    API server, so the node's Lease is not renewed. The API shows only that the kubelet has stopped reporting; to learn
-    why, you need the node's journal.
+    The kubelet is not a Pod. It is a systemd service, and its command line comes from a unit file and drop-in files.
+    The kubelet reads kubelet.conf and config.yaml only at startup. If any of these files is wrong, the kubelet exits or
+    cannot reach the API server, so the node's Lease is not renewed. The API shows only that the kubelet has stopped
+    reporting; to learn why, you need the node's journal.
   ko: >-
     kubelet은 Pod가 아닙니다. systemd가 유닛과 드롭인에 적힌 명령으로 실행하고, kubelet은 시작할 때만 kubelet.conf와
     config.yaml을 읽습니다. 이 중 하나라도 잘못되면 kubelet이 종료되거나 API에 접속하지 못해 노드의 Lease가 갱신되지

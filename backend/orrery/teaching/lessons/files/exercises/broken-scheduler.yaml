@@ -68,12 +68,14 @@ hints:
   - when: saved.mistake == 'file'
     text:
       en: >-
-        `--kubeconfig` points to a file that does not exist. Compare it with `ls /etc/kubernetes` and with the Pod's
-        volume.
+        `--kubeconfig` points to a file that does not exist. Compare that path with the output of `ls /etc/kubernetes`
+        and with the path of the Pod's volume.
       ko: "`--kubeconfig` 플래그가 없는 파일을 가리킵니다. `ls /etc/kubernetes` 결과, 그리고 Pod의 볼륨과 비교해 보세요."
   - when: saved.mistake == 'image'
     text:
-      en: "The registry has no such tag. Compare it with the other images: `grep image: /etc/kubernetes/manifests/*`."
+      en: >-
+        The registry has no such tag. Compare the tag with those of the other images:
+        `grep image: /etc/kubernetes/manifests/*`.
       ko: "레지스트리에 그런 태그가 없습니다. `grep image: /etc/kubernetes/manifests/*` 명령으로 다른 이미지와 비교해 보세요."
   - when: saved.mistake == 'command'
     text:
@@ -87,7 +89,7 @@ hints:
     text:
       en: >-
         The API server listens on port 6443. Correct `server` in `/etc/kubernetes/scheduler.conf`. The scheduler reads
-        this file only at startup, so stop its container with `crictl stop`.
+        this file only at startup, so restart the scheduler by stopping its container with `crictl stop`.
       ko: "API 서버의 포트는 6443입니다. `/etc/kubernetes/scheduler.conf`의 `server`를 수정하세요. 스케줄러는 시작할 때만 이 파일을 읽으므로 `crictl stop`으로 컨테이너를 중지해야 합니다."
 worked:
   - when: saved.mistake != 'port'
@@ -112,7 +114,7 @@ worked:
     run: sed -i 's/kube-scheduler.conf/scheduler.conf/' /etc/kubernetes/manifests/kube-scheduler.yaml
   - when: saved.mistake == 'image'
     say:
-      en: Its image cannot be pulled. The tag is missing the leading `v` that the other Kubernetes components have.
+      en: Its image cannot be pulled. The tag should start with `v`, like the tags of the other Kubernetes components.
       ko: 이미지를 받지 못하고 있습니다. 다른 쿠버네티스 컴포넌트와 달리 태그에 `v`가 빠져 있습니다.
     run: "grep image: /etc/kubernetes/manifests/*"
   - when: saved.mistake == 'image'
@@ -184,7 +186,7 @@ debrief:
   en: >-
     The scheduler assigns Pods to nodes; without it, they stay Pending and have no events at all. It runs as a static
     Pod: the kubelet starts it from a file on the control plane node, and kubectl shows only a mirror Pod. Editing the
-    manifest restarts the scheduler automatically. Editing its kubeconfig does not, so the change has no effect until
+    manifest restarts the scheduler automatically. A change to the scheduler's kubeconfig, however, has no effect until
     the next restart.
   ko: >-
     Pod에 노드를 배정하는 것은 스케줄러뿐입니다. 스케줄러가 없으면 Pod는 이벤트 하나 없이 Pending 상태에 머뭅니다. 스케줄러는 kubelet이
