@@ -17,7 +17,7 @@ parts:
     notes:
       en: >-
         The class already knows why containers need an orchestrator. Today we look inside one. This picture is our map.
-        It opens each of the six parts and highlights the components covered there.
+        The map appears at the start of each of the six parts and highlights the components that the part covers.
       ko: >-
         오케스트레이션이 왜 필요한지는 이미 배웠고, 오늘은 그 내부를 봅니다. 이 그림이 오늘의 지도입니다. 여섯 부 모두
         이 그림으로 시작하고, 그 부에서 다루지 않는 것은 흐리게 표시됩니다.
@@ -58,8 +58,8 @@ parts:
     subjects: [kubectl, etcd, kube-scheduler, kube-controller-manager, "worker-*", app=web]
     notes:
       en: >-
-        Do not explain the arrows yet. Just ask which box nearly all of them touch. Collect guesses about what would
-        happen if two of these boxes talked to each other directly, and leave them on the board for part 3.
+        Do not explain the arrows yet. Just ask which box nearly all the arrows touch. Collect guesses about what would
+        happen if two of these boxes talked to each other directly. Leave the guesses on the board for part 3.
       ko: >-
         화살표는 아직 설명하지 않습니다. 거의 모든 화살표가 닿는 상자가 무엇인지만 물어봅니다. 두 상자가 직접 통신하면
         어떻게 될지 학생들의 생각을 받아 칠판에 적어 두고, 3부에서 다시 봅니다.
@@ -266,7 +266,7 @@ parts:
         instead:
           before: [{fault: resume-process, component: "worker-*/kubelet"}]
           say: {en: "Once the kubelets are running, the containers start.", ko: kubelet이 동작하면 컨테이너가 시작됩니다.}
-      - text: {en: Just assign each a node, ko: 노드만 정해 준다}
+      - text: {en: Just pick their nodes, ko: 노드만 정해 준다}
         right: apps.web.pending == 0 && apps.web.running == 0
       - text: {en: Wait until a worker asks, ko: 워커가 요청할 때까지 기다린다}
         right: apps.web.pending == 3
@@ -326,7 +326,7 @@ parts:
     notes:
       en: >-
         Pods come and go, so clients use the Service's virtual address. kube-proxy writes iptables, nftables or IPVS
-        rules for it. Stress that its job is to write rules, because a later question depends on this.
+        rules for it. Stress that kube-proxy's job is to write rules, because a later question depends on this.
       ko: >-
         Pod는 계속 바뀌므로 클라이언트는 서비스의 가상 IP를 씁니다. kube-proxy는 그 주소에 대한 iptables, nftables, IPVS
         규칙 중 하나를 씁니다. '규칙을 쓴다'는 점을 기억해 둡니다.
@@ -457,8 +457,8 @@ parts:
     explanation:
       en: >-
         Despite its name, kube-proxy does not carry the traffic: it only configures the Linux kernel. Without it, the
-        rules stay in place but are no longer updated. You would notice at the next rollout, when they point to Pods
-        that no longer exist.
+        rules stay in place but are no longer updated. You would notice at the next rollout, when the rules point to
+        Pods that no longer exist.
       ko: >-
         이름과 달리 kube-proxy는 트래픽을 직접 전달하지 않고 리눅스 커널을 설정할 뿐입니다. kube-proxy가 없으면 규칙은
         남지만 갱신되지 않습니다. 다음 롤아웃 때 규칙이 사라진 Pod를 가리키면서 장애가 드러납니다.
@@ -487,15 +487,15 @@ parts:
         컨테이너가 재시작되어도 주소는 그대로입니다.
     explanation:
     - en: >-
-        A sandbox is the isolated environment that the containers in a Pod share. The runtime creates it and calls a
-        network plugin through the Container Network Interface (CNI). Thanks to CRI and CNI, you can choose which
-        runtime and network plugin your cluster uses.
+        A sandbox is the isolated environment that the containers in a Pod share. The runtime creates the sandbox and
+        calls a network plugin through the Container Network Interface (CNI). Thanks to CRI and CNI, you can choose
+        which runtime and network plugin your cluster uses.
       ko: >-
         샌드박스는 한 Pod의 컨테이너들이 함께 쓰는 격리된 환경입니다. 런타임이 샌드박스를 만들고 컨테이너 네트워크
         인터페이스(CNI)로 네트워크 플러그인을 호출합니다. CRI와 CNI 덕분에 런타임과 네트워크를 골라 쓸 수 있습니다.
     - en: >-
         An init container prepares the Pod, for example by waiting for a database or fetching configuration. The kubelet
-        always runs it first, so the application can assume that the setup is complete.
+        always runs init containers first, so the application can assume that the setup is complete.
       ko: >-
         초기화 컨테이너는 데이터베이스를 기다리거나 설정을 받아 오는 등의 준비 작업을 합니다. kubelet이 이 순서를
         지키므로 애플리케이션은 준비가 끝났다고 믿고 시작할 수 있습니다.
@@ -555,8 +555,8 @@ parts:
       en: >-
         The kubelet runs health checks locally, so they continue even without the control plane. A readiness probe
         determines whether the Pod should receive traffic, and a liveness probe determines whether the container should
-        be restarted. Ask which of the two should check a database connection. If the liveness probe did, a database
-        outage would restart every container that uses the database.
+        be restarted. Ask which of the two should check a database connection. If the liveness probe checked the
+        connection, a database outage would restart every container that uses the database.
       ko: >-
         헬스 체크는 노드의 kubelet이 하므로 컨트롤 플레인이 없어도 계속됩니다. 준비성 프로브는 트래픽을 받아도 되는지를, 활성
         프로브는 재시작해야 하는지를 묻습니다. 데이터베이스 연결은 어느 쪽에서 검사해야 할지 물어봅니다. 활성 프로브로 검사하면
@@ -565,7 +565,7 @@ parts:
       en: >-
         The kubelet runs the probes on its own node. The readiness probe determines whether a Pod receives traffic, and
         the liveness probe determines whether a container is restarted. Do not check a database in a liveness probe, or
-        a database outage will restart every container that uses it.
+        a database outage will restart every container that has this probe.
       ko: >-
         프로브는 각 노드의 kubelet이 실행합니다. 준비성 프로브는 트래픽을 받을지를, 활성 프로브는 재시작할지를
         결정합니다. 활성 프로브로 데이터베이스를 검사하면 데이터베이스 장애 한 번에 이를 쓰는 컨테이너가 모두
@@ -575,8 +575,8 @@ parts:
     notes:
     - en: >-
         The scheduler works in stages. First it filters the nodes by free resources, taints, affinity and topology
-        spread. Have the class read out why each node was rejected. If no node is left, the Pod stays Pending, unless
-        its priority lets it preempt another Pod.
+        spread. Have the class read out why each node was rejected. If no node is left, the Pod normally stays Pending.
+        However, a Pod with a high enough priority can preempt another Pod.
       ko: >-
         스케줄러는 단계적으로 일합니다. 먼저 여유 리소스, 테인트, 어피니티, 토폴로지 분산(토폴로지 분배)으로 노드를
         필터링합니다. 각 노드가 왜 탈락했는지 학생들이 노드에서 읽게 합니다. 남는 노드가 없으면 Pod는 Pending으로 남고,
@@ -618,9 +618,9 @@ parts:
         어느 서버가 쓰기를 받았는지 봐 둡니다. 지금 그 서버가 죽으면 무엇을 잃을지 물어봅니다.
     - en: >-
         Nothing is lost. API servers are stateless, so any of them can handle a request. This provides both availability
-        and scalability. Ask whether three schedulers could share their work in the same way. They might promise the
-        same free CPU to different Pods, so only one is active while the others wait to take over its Lease. We return
-        to this in the closing discussion.
+        and scalability. Ask whether three schedulers could share their work in the same way. Two schedulers might
+        promise the same free CPU to different Pods, so only one scheduler is active. The others wait to take over its
+        Lease. We return to this in the closing discussion.
       ko: >-
         아무것도 잃지 않습니다. API 서버는 무상태이므로 어느 것이든 응답할 수 있고, 고가용성과 수평 확장이 모두 여기서
         나옵니다. 스케줄러도 같은 방식으로 셋을 둘 수 있을지 물어봅니다. 둘이 동시에 일하면 같은 여유 CPU를 두 Pod에 줄 수
@@ -669,7 +669,7 @@ parts:
         right: seconds >= 180
     do: [wait: "apps.web.ready == 3 && !(saved.node in apps.web.nodes)"]
     say:
-      en: "Most of the time is spent waiting: briefly for the node, then another 300 seconds until the Pod is evicted."
+      en: Kubernetes waits briefly for the node to respond, then waits another 300 seconds before evicting the Pod.
       ko: 대부분은 기다리는 시간입니다. 노드를 잠깐 기다린 뒤, Pod를 300초 기다립니다.
     show: story
     subjects: ["pod/${{ apps.web.pods.filter(p, !(p in saved.old))[0] }}"]
@@ -791,13 +791,13 @@ parts:
         "created"는 오브젝트가 생겼다는 뜻일 뿐, 아직 노드도 컨테이너도 없습니다.
     - en: >-
         A watch is a request that stays open so that the API server can send each change as it happens. The scheduler
-        opened one when it started. Its decision is just one more write to the Pod.
+        opened one when it started. The scheduler's decision is just one more write to the Pod.
       ko: >-
         watch는 계속 열려 있는 요청으로, API 서버는 변경이 생길 때마다 이를 통해 알려 줍니다. 스케줄러는 시작할 때
         watch를 열어 두었습니다. 스케줄러의 결정도 Pod에 대한 쓰기 하나일 뿐입니다.
     - en: >-
-        Each kubelet watches only the Pods assigned to its node. Its call to the runtime stays on that machine. The
-        kubelet then writes what it sees into the Pod's status, which is what kubectl get pods shows you.
+        Each kubelet watches only the Pods assigned to its node. The kubelet's call to the runtime never leaves the
+        node. The kubelet then writes what it sees into the Pod's status, which is what kubectl get pods shows you.
       ko: >-
         kubelet은 자기 노드에 배정된 Pod만 watch합니다. 런타임 호출은 그 머신 안에서 이루어집니다. 그런 다음 관찰한
         내용을 Pod의 status에 기록하며, kubectl get pods가 보여 주는 것이 이 내용입니다.
@@ -855,7 +855,8 @@ parts:
     notes:
     - en: >-
         How does a component find out about a change if nothing calls it? Compare two clients. Both list the objects
-        once and keep a cache. One then polls repeatedly. The other opens a watch, a request whose response stays open.
+        once and keep a cache. One then polls repeatedly. The other client opens a watch, which is a long-running
+        request that streams changes.
       ko: >-
         아무도 호출해 주지 않는데 변경을 어떻게 알까요? 두 클라이언트를 비교합니다. 둘 다 목록을 한 번 읽어 캐시에 둡니다. 그
         뒤 하나는 계속 다시 묻고, 다른 하나는 응답이 계속 열려 있는 요청인 watch를 엽니다.
@@ -902,16 +903,16 @@ parts:
         모든 것이 입구 하나를 지나므로 그 입구가 안전해야 합니다. 입구로 가는 연결은 모두 TLS를 씁니다. 브라우저에서는 서버만
         인증서를 제시하지만 여기서는 컨트롤 플레인과 kubelet도 자기 인증서를 제시합니다. Pod는 대신 토큰을 보냅니다.
     - en: >-
-        The name in a certificate is the component's identity. Ask why etcd has its own certificate authority. Without
-        one, any kubelet's certificate would grant access to etcd and every Secret in it, bypassing all the API server's
-        checks.
+        The name in a certificate is the component's identity. Ask why etcd has its own certificate authority. Without a
+        separate authority, any kubelet's certificate would grant access to etcd and every Secret in it, bypassing all
+        the API server's checks.
       ko: >-
         인증서의 이름이 곧 컴포넌트의 신원입니다. etcd가 왜 인증 기관을 따로 두는지 물어봅니다. 그렇지 않으면 아무
         kubelet의 인증서로도 etcd에 접속해, 뒤에 나올 검사를 모두 건너뛰고 모든 Secret을 읽을 수 있습니다.
     - en: >-
         Kubelets renew their client certificates automatically. The control-plane certificates that kubeadm issues
-        expire after a year unless the cluster is upgraded, and this is a common cause of outages. After the TLS
-        handshake, a request goes through three checks: authentication, authorization and admission.
+        expire after a year unless the cluster is upgraded. Expired certificates are a common cause of outages. After
+        the TLS handshake, a request goes through three checks: authentication, authorization and admission.
       ko: >-
         kubelet은 클라이언트 인증서를 자동으로 갱신합니다. kubeadm이 만든 컨트롤 플레인 인증서는 업그레이드하지 않으면 1년 뒤
         만료되며 흔한 장애 원인입니다. TLS 다음에는 인증, 권한 부여, 승인 제어의 세 검사가 있습니다.
@@ -923,15 +924,16 @@ parts:
         API 서버로 가는 연결은 HTTPS에도 쓰이는 암호화 방식인 TLS로 보호합니다. 인증서에는 소유자의 이름이 적혀 있고
         인증 기관(CA)이 서명합니다. 그 인증 기관을 신뢰하면 이름도 믿을 수 있습니다.
     - en: >-
-        On the web, usually only the server proves who it is. Here the client does too, which is called mutual TLS. If
-        etcd trusted the cluster's authority, any kubelet's certificate could be used to read every Secret directly.
+        On the web, usually only the server proves who it is. Here the client proves its identity too. This is called
+        mutual TLS. If etcd trusted the cluster's authority, any kubelet's certificate could be used to read every
+        Secret directly.
       ko: >-
         웹에서는 보통 서버만 신원을 증명하지만 여기서는 클라이언트도 증명합니다. 이를 상호 TLS라고 합니다. etcd가
         클러스터의 인증 기관을 신뢰한다면 어느 kubelet의 인증서로든 모든 Secret을 직접 읽을 수 있습니다.
     - en: >-
         The name in the certificate is the kubelet's user name, so the API server can tell the nodes apart. Certificates
-        expire. Kubelets renew theirs automatically, but forgotten control-plane certificates are a common cause of
-        outages.
+        expire. Kubelets renew their certificates automatically, but forgotten control-plane certificates are a common
+        cause of outages.
       ko: >-
         인증서의 이름이 kubelet의 사용자 이름이므로 API 서버는 노드를 구별할 수 있습니다. 인증서는 만료됩니다. kubelet은
         자동으로 갱신하지만, 컨트롤 플레인 인증서는 갱신을 잊어 장애가 나는 일이 흔합니다.
@@ -1032,8 +1034,8 @@ parts:
     captions: [4]
     notes:
       en: >-
-        Components are users too. Each gets only the permissions it needs, so a compromised node cannot read data from
-        the whole cluster.
+        Components are users too. Each component gets only the permissions it needs, so a compromised node cannot read
+        data from the whole cluster.
       ko: 컴포넌트도 사용자입니다. 필요한 권한만 받으므로 노드 하나를 탈취당해도 클러스터 전체를 읽을 수 없습니다.
     explanation:
       en: >-
@@ -1054,8 +1056,8 @@ parts:
         웹훅, 정책, 쿼터가 여기에 붙습니다.
     - en: >-
         Mutating admission can change objects. Point out the added tolerations, which explain the 300-second wait in the
-        earlier question. Ask why mutation comes before validation. If it came afterwards, a change could break a rule
-        that had already been checked.
+        earlier question. Ask why mutation comes before validation. If mutation came after validation, a change could
+        break a rule that had already been checked.
       ko: >-
         변형 단계는 오브젝트를 바꾸기도 합니다. 추가된 톨러레이션을 가리킵니다. 앞의 질문에 나온 300초가 여기서 들어간 것입니다.
         왜 변형이 검증보다 먼저인지 물어봅니다. 순서가 반대면 이미 검사한 규칙을 변형이 깨뜨릴 수 있습니다.
@@ -1215,8 +1217,9 @@ parts:
         임기는 선거로 시작되는, 번호가 붙은 기간입니다. 멤버는 임기마다 한 번만, 자기보다 로그가 뒤처지지 않은 후보에게
         투표합니다. 두 과반에는 반드시 겹치는 멤버가 있으므로 한 임기에 리더가 둘일 수 없습니다.
     - en: >-
-        No committed write is lost, because a majority of the members stored it and none of them would vote for a
-        candidate that lacks it. No operator has to intervene. Clients simply wait a moment or retry.
+        No committed write is lost, because each one is stored on a majority of the members. Those members would not
+        vote for a candidate that is missing the write. No operator has to intervene. Clients simply wait a moment or
+        retry.
       ko: >-
         커밋된 쓰기는 사라지지 않습니다. 과반이 그 쓰기를 갖고 있고, 이들은 그것이 없는 후보에게 투표하지 않기
         때문입니다. 운영자가 개입할 필요 없이 클라이언트는 잠시 기다리거나 재시도하면 됩니다.
@@ -1236,8 +1239,8 @@ parts:
         안 됩니다. 과반은 많아야 한쪽에만 있으므로 스플릿 브레인이 생기지 않습니다. etcd는 일관성을 지키려고 소수 쪽의 가용성을
         포기합니다.
     - en: >-
-        The old leader stepped down when it stopped hearing from a majority. Now it learns of the higher term. Nothing
-        is merged: any entries it could not commit are overwritten.
+        The old leader stepped down when it stopped hearing from a majority. Now the old leader learns that a newer term
+        has begun. Nothing is merged: any entries that the old leader could not commit are overwritten.
       ko: >-
         예전 리더는 과반의 응답이 끊겼을 때 이미 물러났고, 이제 더 높은 임기를 알게 됩니다. 병합은 없습니다. 커밋하지 못한
         엔트리는 덮어씁니다.
@@ -1256,9 +1259,9 @@ parts:
         양쪽이 모두 쓰기를 받으면 클러스터의 상태가 둘로 갈라지는 스플릿 브레인이 생깁니다. 하지만 과반은 많아야
         한쪽에만 있습니다. etcd는 소수 쪽의 가용성을 포기하고 일관성을 지킵니다.
     - en: >-
-        The old leader stepped down when it stopped hearing from a majority, and it now learns of the higher term.
-        Nothing is merged: any entries it could not commit are overwritten. No client was ever told that those writes
-        had succeeded.
+        The old leader stepped down when it stopped hearing from a majority. It now learns that a newer term has begun.
+        Nothing is merged: any entries that the old leader could not commit are overwritten. No client was ever told
+        that those writes had succeeded.
       ko: >-
         이전 리더는 과반의 응답이 끊겼을 때 이미 물러났고, 이제 더 높은 임기를 알게 됩니다. 로그를 병합하지 않고,
         커밋하지 못한 엔트리는 덮어씁니다. 그 쓰기는 클라이언트에게 성공했다고 응답한 적이 없습니다.
@@ -1364,7 +1367,8 @@ parts:
     explanation:
     - en: >-
         A Pod has three kinds of state: the desired state in its spec, the actual state on the machine, and the reported
-        state in its status. Changes take time to propagate from one to the next. So far, only the spec has changed.
+        state in its status. Changes take time to propagate from the spec to the machine, and from there to the status.
+        So far, only the spec has changed.
       ko: >-
         Pod의 상태는 셋입니다. spec의 원하는 상태, 머신의 실제 상태, status의 보고된 상태입니다. 변경이 전달되는 데는
         시간이 걸립니다. 지금은 spec만 바뀌었습니다.
@@ -1425,7 +1429,7 @@ parts:
     ko: 쓰기는 etcd 멤버의 과반이 받아야 확정됩니다.
   - en: Three members tolerate one failure, and five tolerate two.
     ko: 멤버가 셋이면 하나, 다섯이면 둘이 죽어도 동작합니다.
-  - en: The spec is what we want. The status is the last report.
+  - en: Spec is the desired state. Status is the reported state.
     ko: spec은 원하는 상태이고, status는 마지막으로 보고된 상태입니다.
   - en: An update based on a stale version is rejected and must be retried.
     ko: 오래된 버전으로 보낸 업데이트는 거부되므로 다시 읽고 재시도합니다.
@@ -1493,8 +1497,8 @@ parts:
     explanation:
       en: >-
         With external etcd, losing a control-plane machine does not take an etcd member down with it, but you have to
-        set up etcd yourself first. kubeadm's default is stacked etcd, with a member on each control-plane machine. That
-        needs three machines instead of six.
+        set up etcd yourself first. kubeadm's default is stacked etcd, with a member on each control-plane machine.
+        Stacked etcd needs three machines instead of six.
       ko: >-
         외부 etcd를 쓰면 컨트롤 플레인 머신이 죽어도 etcd 멤버는 줄지 않지만, etcd를 미리 직접 구성해야 합니다.
         kubeadm의 기본값은 컨트롤 플레인 머신마다 멤버를 두는 스택형 etcd로, 머신이 여섯 대가 아닌 세 대면 됩니다.
@@ -1507,8 +1511,8 @@ parts:
       en: >-
         Each node gets its own block of the Pod subnet. A /16 split into /24 blocks is enough for 256 nodes. A Service's
         address does not belong to any Pod or machine, and works only through kube-proxy's rules. The detour "Logs and
-        packets" covers the rest of the file, and "Checking a cluster's health" demonstrates commands such as kubectl
-        get nodes and etcdctl endpoint health.
+        packets" covers the rest of the file. The detour "Checking a cluster's health" demonstrates commands such as
+        kubectl get nodes and etcdctl endpoint health.
       ko: >-
         노드마다 Pod 서브넷의 한 블록을 받습니다. /16을 /24 블록으로 나누면 노드 256개까지 쓸 수 있습니다. 서비스의
         주소는 어느 Pod나 머신의 것도 아니며 kube-proxy의 규칙을 통해서만 동작합니다. 파일의 나머지는 곁가지 '로그와
@@ -1530,12 +1534,12 @@ parts:
     subjects: [apiServer]
     notes:
       en: >-
-        With only these settings, a real API server would log nothing. It also needs a policy, set with
-        audit-policy-file, and extraVolumes entries for the policy and the log. Orrery supplies a policy for you. A
-        client checks that the server's certificate includes the host name it connected to. Ask what happens if someone
-        later renames the load balancer. Every client will refuse to connect until the certificate is reissued. Next, we
-        trace the cluster's activity with three commands: tail -f /var/log/audit.log, journalctl -u kubelet -f and
-        tcpdump.
+        With only these settings, a real API server would log nothing. The server also needs an audit policy, which you
+        set with audit-policy-file. Both the policy and the log must be mounted through extraVolumes. Orrery supplies a
+        policy for you. When a client connects to a host name, it checks that the server's certificate includes that
+        name. Ask what happens if someone later renames the load balancer. Every client will refuse to connect until the
+        certificate is reissued. Next, we trace the cluster's activity with three commands: tail -f /var/log/audit.log,
+        journalctl -u kubelet -f and tcpdump.
       ko: >-
         이 파일만으로는 실제 API 서버가 아무것도 기록하지 않습니다. audit-policy-file로 정책을 지정하고, 정책과 로그의
         경로를 extraVolumes로 마운트해야 합니다. 여기서는 Orrery가 정책을 제공합니다. 클라이언트는 자기가 접속한 이름이
@@ -1545,8 +1549,8 @@ parts:
     explanation:
       en: >-
         The audit log records requests to the API server. A real cluster also needs a policy that says what to record,
-        and volume mounts for the policy and the log. The certificate names matter because a client rejects any
-        certificate that does not include the host name it connected to.
+        and volume mounts for the policy and the log. The certificate must include the host name that clients connect
+        to, or they will reject it.
       ko: >-
         감사 로그는 API 서버가 받은 요청을 기록합니다. 실제 클러스터에서는 무엇을 기록할지 정하는 정책과 두 파일의
         마운트도 필요합니다. 클라이언트는 자기가 접속한 이름이 서버 인증서에 없으면 연결을 거부합니다.
@@ -1561,8 +1565,8 @@ parts:
     output: {mark: ['"verb":"patch"', "system:node"], last: 1, width: 66}
     notes:
       en: >-
-        Have the class find the user in each line. It is a controller, the scheduler or a kubelet, not the person who
-        created the Deployment. Each API server writes its own log, so in practice you need to search all three.
+        Have the class find the user in each line. The user is a controller, the scheduler or a kubelet, not the person
+        who created the Deployment. Each API server writes its own log, so in practice you need to search all three.
       ko: >-
         각 줄에서 사용자를 찾아보게 합니다. Deployment를 만든 사람이 아니라 컨트롤러, 스케줄러, kubelet입니다. 감사
         로그는 API 서버마다 따로 쓰므로 실제로 조사할 때는 셋을 모두 봐야 합니다.
@@ -1611,8 +1615,8 @@ parts:
       en: >-
         You would normally filter by port (tcpdump -i any port 6443 -n), but that would hide any other traffic. We can
         see addresses and packet lengths, but TLS hides the content. Ask which ports need to be open in a firewall.
-        Workers need to reach port 6443, but not etcd's port 2379. At other times they also pull images, resolve names
-        and carry Pod traffic. For kubectl logs and exec, the API server connects to the kubelet on port 10250.
+        Workers need to reach port 6443, but not etcd's port 2379. At other times, workers also pull images, resolve
+        names and carry Pod traffic. For kubectl logs and exec, the API server connects to the kubelet on port 10250.
       ko: >-
         tcpdump -i any port 6443 -n처럼 필터를 주면 다른 트래픽이 보이지 않으므로 여기서는 필터를 뺐습니다. TLS 때문에
         주소와 길이만 보이고 내용은 보이지 않습니다. 방화벽에서 어느 포트를 열어야 할지 물어봅니다. 워커에는 6443이
@@ -1621,8 +1625,8 @@ parts:
     explanation:
       en: >-
         tcpdump lists a machine's packets, but TLS hides their content. A worker needs to reach the API server's port,
-        but never etcd's port 2379. At other times it also pulls images and carries Pod traffic. For kubectl logs and
-        exec, the API server connects to the kubelet on port 10250.
+        but never etcd's port 2379. At other times, a worker also pulls images and carries Pod traffic. For kubectl logs
+        and exec, the API server connects to the kubelet on port 10250.
       ko: >-
         tcpdump는 머신의 패킷을 보여 주지만 내용은 TLS로 가려집니다. 워커에는 API 포트가 필요하고 etcd의 2379는 필요
         없습니다. 평소에는 이미지 다운로드와 Pod 트래픽도 오가며, 로그와 exec에는 API 서버가 kubelet의 10250 포트로
@@ -1646,7 +1650,7 @@ parts:
     - en: >-
         Both checks rely on kubectl. If kubectl is not working, use crictl on the machine to check etcd first and then
         the API server. A static Pod is named after its node, so on a node called master1 this Pod would be
-        etcd-master1. /healthz still works, but it has been superseded by /livez and /readyz.
+        etcd-master1. The /healthz endpoint still works, but it has been superseded by /livez and /readyz.
       ko: >-
         두 검사 모두 kubectl이 필요합니다. kubectl이 안 되면 머신에서 crictl로 etcd, API 서버 순으로 확인합니다. 스태틱
         Pod에는 노드 이름이 붙으므로 노드가 master1이라면 etcd-master1입니다. /healthz도 아직 응답하지만 /livez와
@@ -1678,15 +1682,15 @@ parts:
         Pod로 실행될 수 있습니다. 스태틱 Pod의 이름 끝에는 노드 이름이 붙습니다.
     - en: >-
         Both checks go through kubectl. If that fails, log in to the machine and use crictl, which queries the runtime
-        directly. Check etcd first, then the API server. /healthz still works, but it has been superseded by /livez and
-        /readyz.
+        directly. Check etcd first, then the API server. The /healthz endpoint still works, but it has been superseded
+        by /livez and /readyz.
       ko: >-
         두 검사 모두 kubectl이 필요합니다. kubectl이 안 되면 머신에 접속해, 런타임에 직접 묻는 crictl로 etcd, API 서버
         순으로 확인합니다. /healthz도 아직 응답하지만 /livez와 /readyz로 대체되었습니다.
     - en: >-
-        A Lease is a small object that records who holds it and expires unless it is renewed. The active scheduler
-        renews it every two seconds. If the renewals stop, another scheduler takes over. Older guides look up the leader
-        in an Endpoints object.
+        A Lease is a small object that records its current holder. The Lease expires unless it is renewed. The active
+        scheduler renews it every two seconds. If the renewals stop, another scheduler takes over. Older guides look up
+        the leader in an Endpoints object.
       ko: >-
         Lease는 보유자의 이름을 담은 작은 오브젝트로, 갱신하지 않으면 만료됩니다. 리더인 스케줄러가 2초마다 갱신하고,
         갱신이 멈추면 다른 스케줄러가 이어받습니다. 예전 자료는 이 정보를 Endpoints 오브젝트에서 찾습니다.
@@ -1719,8 +1723,8 @@ parts:
         레플리카를 늘리면 무엇이 좋아지는지 2분 동안 토의하게 합니다.
     explanation:
       en: >-
-        You can now answer the opening question. Recall what each of the five highlighted components does. From that,
-        you can work out what stops working without it and whether more replicas would help.
+        You can now answer the opening question. Recall what each of the five highlighted components does. You can then
+        work out what breaks when each component fails, and whether more replicas would help.
       ko: >-
         이제 처음의 질문에 답할 수 있습니다. 표시된 다섯 컴포넌트가 각각 무슨 일을 하는지 떠올려 보세요. 그러면 그
         컴포넌트가 없을 때 무엇이 멈추는지, 레플리카를 늘리면 도움이 되는지 알 수 있습니다.
@@ -1798,8 +1802,8 @@ parts:
         Click the cells to enter each group's guesses, and ask for their reasoning. Press Page Down to test the next
         row. Running Pods survive all five failures. Service traffic stops only in the last row: without kubelets, the
         nodes become NotReady and their Pods are removed from the Service's endpoints. Without the API server or etcd,
-        nothing can be changed. Without the controller manager, you can create only bare Pods, as kubectl run does here,
-        and a new Deployment gets no Pods. Replacing a Pod from a crashed node takes all five components. Restarting a
+        nothing can be changed. Without the controller manager, you can create only bare Pods, as kubectl run does here.
+        A new Deployment gets no Pods. Replacing a Pod from a crashed node takes all five components. Restarting a
         crashed container takes only the kubelet, so that kind of self-healing still works in the first four rows.
       ko: >-
         조마다 이유를 듣고 칸을 클릭해 예상을 적은 뒤 Page Down으로 다음 행을 시험합니다. 실행 중인 Pod는 어느 행에서나

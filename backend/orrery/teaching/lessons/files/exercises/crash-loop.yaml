@@ -16,7 +16,7 @@ task:
 
 
     Applications connect to the Service `${{ saved.app }}` and log in as `postgres` with the password stored in the
-    Secret `${{ saved.app }}-login`. That must be the only password that works. You can test it with `psql`, the
+    Secret `${{ saved.app }}-login`. The database must not accept any other password. You can test it with `psql`, the
     PostgreSQL client, in the Pod `client`. Do not delete that Pod.
   ko: >-
     `${{ saved.app }}` Deployment는 PostgreSQL을 실행해야 하는데 Pod가 계속 재시작됩니다. 원인을 찾아 실행되게 하세요.
@@ -69,7 +69,7 @@ goals:
         mayFail: true
     check: "!last.ok"
     expected:
-      en: that password is accepted and a different one is rejected
+      en: the Secret's password is accepted and a different one is rejected
       ko: 그 비밀번호로는 로그인 성공, 다른 비밀번호로는 실패
     found:
       en: "last login: ${{ last.output }}"
@@ -113,8 +113,8 @@ hints:
   - when: saved.fault == 'args'
     text:
       en: >-
-        The container's `args` refer to a program that does not exist. Remove them with `kubectl edit deployment
-        ${{ saved.app }}`, since the image starts PostgreSQL by default.
+        The container's `args` refer to a program that does not exist. Remove the `args` with `kubectl edit deployment
+        ${{ saved.app }}`. The image starts PostgreSQL by default.
       ko: >-
         컨테이너의 `args`에 없는 프로그램이 적혀 있습니다. `kubectl edit deployment ${{ saved.app }}` 명령으로 지우세요.
         이미지가 알아서 PostgreSQL을 시작합니다.
@@ -144,8 +144,8 @@ worked:
   - when: saved.fault == 'password'
     say:
       en: >-
-        Give the container a variable that refers to the Secret. The prefix and the uppercased key together form the
-        name `POSTGRES_PASSWORD`.
+        Give the container a variable that refers to the Secret. kubectl converts the key to uppercase and adds the
+        prefix, so the variable is named `POSTGRES_PASSWORD`.
       ko: >-
         Secret을 참조하는 환경 변수를 컨테이너에 추가합니다. 접두사 뒤에 키가 대문자로 붙어 `POSTGRES_PASSWORD`라는
         이름이 됩니다.
@@ -159,7 +159,7 @@ worked:
   - when: saved.fault == 'args'
     say:
       en: >-
-        That misspelled name comes from the container's `args`. Remove them, since the image starts PostgreSQL by
+        That misspelled name comes from the container's `args`. Remove the `args`, since the image starts PostgreSQL by
         default. You can make the same change with `kubectl edit`.
       ko: >-
         그 단어가 적힌 컨테이너의 `args`를 지웁니다. 이미지가 알아서 PostgreSQL을 시작합니다. `kubectl edit` 명령으로
@@ -223,7 +223,7 @@ debrief:
     until a Pod refers to it.', 'args': 'The container arguments referred to a program that does not exist, so the
     container could never start.', 'probe': 'PostgreSQL was healthy, but the liveness probe checked the wrong port, so
     the kubelet stopped it.' }[saved.fault] }} The kubelet waits longer and longer between restarts. CrashLoopBackOff
-    only tells you that it is waiting; to find the cause, read the log or the events.
+    only tells you that the kubelet is waiting. To find the cause, read the log or the events.
   ko: >-
     ${{ {'password': 'PostgreSQL은 비밀번호가 없으면 데이터베이스를 만들지 않고 종료합니다. Secret은 Pod가 참조해야
     효과가 있습니다.', 'args': '컨테이너의 인자에 없는 프로그램이 적혀 있어 시작할 때마다 실패했습니다.', 'probe':

@@ -75,10 +75,10 @@ goals:
       - wait: 5s
     check: saved.first == 1 && apps[saved.app].running == 1
     expected:
-      en: two more runs, each of which starts within two minutes and is the only active run five seconds later
+      en: two more runs start, at most two minutes apart; five seconds after each start, only one run is active
       ko: 작업 두 개가 각각 2분 안에 시작되고, 시작 5초 뒤에 혼자 실행 중
     found:
-      en: "new runs: ${{ saved.new }}; running at that point: ${{ apps[saved.app].running }}"
+      en: "new runs started: ${{ saved.new }}; Pods running at the end of the test: ${{ apps[saved.app].running }}"
       ko: 새로 시작된 작업 ${{ saved.new }}개, 그때 실행 중인 작업 ${{ apps[saved.app].running }}개
 never:
   - check: >-
@@ -180,8 +180,8 @@ debrief:
   en: >-
     By default, a CronJob starts a Job at every scheduled time, whether or not the previous one has finished, and Jobs
     have no time limit. One slow dependency therefore adds a Pod every minute until the cluster is full. `Forbid`
-    prevents the pile-up, but a hung Job then silently blocks the schedule unless you also set `activeDeadlineSeconds`.
-    `Replace` solves both problems.
+    prevents the pile-up, but a hung Job then silently blocks the schedule. To avoid that, also set
+    `activeDeadlineSeconds`. `Replace` solves both problems.
   ko: >-
     CronJob은 기본적으로 이전 Job이 끝났는지와 상관없이 예정된 시각마다 Job을 시작하고, Job에는 시간 제한이 없습니다. 그래서 의존하는 서버 하나가 느려지면
     클러스터가 가득 찰 때까지 1분마다 Pod가 늘어납니다. `Forbid`만 설정하면 이번에는 일정이 조용히 멈춥니다. `activeDeadlineSeconds` 값을 함께

@@ -111,8 +111,8 @@ goals:
       ko: "`${{ saved.app }}` Pod를 가리키는 새 Service는 응답하고 `vault`는 응답하지 않으며, 클라이언트는 그 밖에 DNS만 사용 가능"
     found:
       en: >-
-        new Service: ${{ traffic.newcomer.outcome }}; vault: ${{ traffic.intruder.outcome }}; namespaces open to other
-        traffic: ${{ saved.others }}
+        request to the new Service: ${{ traffic.newcomer.outcome }}; request to vault: ${{ traffic.intruder.outcome }};
+        namespaces that clients can send other traffic to: ${{ saved.others }}
       ko: >-
         새 Service: ${{ traffic.newcomer.outcome }}, vault: ${{ traffic.intruder.outcome }}, 그 밖의 트래픽이 허용된
         네임스페이스: ${{ saved.others }}

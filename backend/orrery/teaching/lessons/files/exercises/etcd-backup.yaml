@@ -13,8 +13,8 @@ task:
     `${{ saved.app }}-settings`.
 
 
-    Save a snapshot of etcd as `/opt/${{ saved.file }}.db` on `cp-1`. To test it, Orrery will delete the ConfigMap in a
-    copy of your cluster, verify your file's checksum and restore etcd from it.
+    Save a snapshot of etcd as `/opt/${{ saved.file }}.db` on `cp-1`. Orrery will test your snapshot on a copy of your
+    cluster. The test deletes the ConfigMap, verifies the snapshot's checksum and restores etcd from the snapshot.
   ko: |-
     오늘 밤 클러스터를 업그레이드합니다. 하나뿐인 백업인 `cp-1`의 `/opt/last-month.db` 파일은 `${{ saved.app }}-settings` ConfigMap보다 오래됐습니다.
 
@@ -71,7 +71,7 @@ worked:
     run: grep -E -- '--(listen-client-urls|trusted-ca-file|cert-file|key-file)' /etc/kubernetes/manifests/etcd.yaml
   - say:
       en: >-
-        Use them to request a snapshot from etcd. Unlike a copy of its data file, a snapshot is consistent and has a
+        Use them to request a snapshot from etcd. Unlike a copy of etcd's data file, a snapshot is consistent and has a
         checksum.
       ko: >-
         이 값으로 실행 중인 etcd에 스냅샷을 요청합니다. 데이터 파일을 복사한 것과 달리 스냅샷은 일관성이 보장되고
@@ -81,7 +81,7 @@ worked:
       --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save
       /opt/${{ saved.file }}.db
   - say:
-      en: Check the file. The table shows its hash, its revision and the number of keys.
+      en: Check the file. The table shows the snapshot's hash, revision and number of keys.
       ko: 파일을 검사합니다. 표에 해시, 리비전, 키 개수가 나옵니다.
     run: etcdutl snapshot status /opt/${{ saved.file }}.db -w table
 solutions:
@@ -97,8 +97,8 @@ within: 20s
 debrief:
   en: >-
     Every Kubernetes object is stored under a key in etcd, so a snapshot captures all of them at a single revision. It
-    does not include the data in volumes or the certificates on the nodes. It does include every Secret, so store it
-    securely on a different machine.
+    does not include the data in volumes or the certificates on the nodes. A snapshot does include every Secret, so
+    store it securely on a different machine.
   ko: >-
     쿠버네티스 오브젝트는 모두 etcd의 키이므로 스냅샷 하나에 한 리비전 시점의 모든 오브젝트가 담깁니다. 볼륨의 데이터와
     노드의 인증서는 담기지 않습니다. Secret은 모두 들어 있으니 다른 머신에 안전하게 보관하세요.

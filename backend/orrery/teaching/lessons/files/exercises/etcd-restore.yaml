@@ -73,7 +73,9 @@ hints:
         `etcdutl snapshot restore` 명령은 실행 중인 etcd에 접속하지 않습니다. `--data-dir` 옵션으로 지정한 새 데이터
         디렉터리를 만들 뿐입니다.
   - text:
-      en: etcd runs as a static Pod. Which host directory does `/etc/kubernetes/manifests/etcd.yaml` mount into it?
+      en: >-
+        etcd runs as a static Pod. Which host directory does `/etc/kubernetes/manifests/etcd.yaml` mount into the etcd
+        container?
       ko: etcd는 스태틱 Pod입니다. `/etc/kubernetes/manifests/etcd.yaml` 파일은 호스트의 어느 디렉터리를 마운트하나요?
   - text:
       en: >-
@@ -85,8 +87,8 @@ hints:
   - when: objects['secrets/' + saved.space + '/signing'].metadata.uid == saved.uid
     text:
       en: >-
-        The data is back, but the components still have the old state in their caches. Give them two minutes, or restart
-        them with `crictl stop`. If you moved any manifests, put them back; `crictl ps` shows what is running.
+        The data is back, but the components still have the old state in their caches. Wait two minutes, or restart the
+        components with `crictl stop`. If you moved any manifests, put them back; `crictl ps` shows what is running.
       ko: 데이터는 돌아왔습니다. 컴포넌트의 캐시에는 아직 복원 전 상태가 남아 있습니다. 2분쯤 기다리거나 `crictl stop` 명령으로 컴포넌트를 재시작하세요. 매니페스트를 옮겼다면 되돌려 놓고, `crictl ps` 명령으로 무엇이 실행 중인지 확인하세요.
 worked:
   - say:
@@ -140,8 +142,8 @@ within: 2m
 debrief:
   en: >-
     Deleting a namespace removes all of its objects from etcd, and Kubernetes has no undo. A restore creates a new data
-    directory from the snapshot, but etcd does not use that directory until its manifest mounts it. The whole cluster
-    goes back in time, so every other change made since the snapshot is lost too.
+    directory from the snapshot, but etcd does not use that directory until you mount it in the etcd manifest. The whole
+    cluster goes back in time, so every other change made since the snapshot is lost too.
   ko: >-
     네임스페이스를 삭제하면 그 안의 모든 오브젝트가 etcd에서 지워지고, 쿠버네티스에는 되돌리기가 없습니다. 복원은
     스냅샷으로 새 데이터 디렉터리를 만드는 일이고, 매니페스트가 그 디렉터리를 마운트해야 etcd가 사용합니다. 클러스터

@@ -51,10 +51,12 @@ goals:
     check: apps.trial.ready == 1
     expected: {en: a new Deployment gets a ready Pod, ko: 새 Deployment의 Pod가 Ready 상태가 됨}
     found:
-      en: "Pods: ${{ size(apps.trial.pods) }}, without a node: ${{ apps.trial.pending }}, ready: ${{ apps.trial.ready }}"
+      en: >-
+        Pods: ${{ size(apps.trial.pods) }} in total, ${{ apps.trial.pending }} unscheduled, ${{ apps.trial.ready }}
+        ready
       ko: "Pod ${{ size(apps.trial.pods) }}개, 노드 미배정 ${{ apps.trial.pending }}개, Ready ${{ apps.trial.ready }}개"
   - id: lasts
-    text: {en: "It still works after `cp-1` reboots", ko: "`cp-1` 재부팅 후에도 동작한다"}
+    text: {en: "The fix holds after `cp-1` reboots", ko: "`cp-1` 재부팅 후에도 동작한다"}
     needs: [works]
     after:
       - {run: "until kubectl get nodes; do sleep 5; done", host: client, within: 1m}
@@ -78,7 +80,9 @@ hints:
       en: Read kubectl's full error message. On `cp-1`, `kubeadm certs check-expiration` works without the API server.
       ko: kubectl의 오류를 끝까지 읽어 보세요. `cp-1`에서 `kubeadm certs check-expiration` 명령은 API 서버 없이도 동작합니다.
   - text:
-      en: "`kubeadm certs renew all` writes new certificates. The running components still have the old ones in memory."
+      en: >-
+        `kubeadm certs renew all` writes new certificates. The running components still have the old certificates in
+        memory.
       ko: "`kubeadm certs renew all` 명령은 새 인증서를 파일에 씁니다. 실행 중인 컴포넌트는 여전히 예전 인증서를 메모리에 갖고 있습니다."
   - text:
       en: >-
@@ -129,9 +133,9 @@ within: 30s
 debrief:
   en: >-
     Certificates issued by kubeadm are valid for one year and are checked on every new TLS connection. Existing
-    connections keep working, so the failure spreads slowly, and restarting before you renew makes it worse. Kubelets
-    renew their own certificates, but control plane certificates are renewed only by `kubeadm certs renew` or an
-    upgrade.
+    connections keep working, so the failure spreads slowly. Restarting components before you renew the certificates
+    makes the outage worse. Kubelets renew their own certificates, but control plane certificates are renewed only by
+    `kubeadm certs renew` or an upgrade.
   ko: >-
     kubeadm의 인증서는 1년 동안 유효하고, TLS 연결을 새로 맺을 때마다 검사됩니다. 이미 열린 연결은 계속 동작하므로 장애가
     서서히 번지며, 갱신하지 않고 재시작하면 더 나빠집니다. kubelet은 자기 인증서를 스스로 갱신하지만, 컨트롤 플레인의 인증서는

@@ -12,8 +12,8 @@ variants: {fault: [port, names]}
 task:
   en: >-
     ingress-nginx is installed and listens on port 30080 of every node. For the host `${{ saved.app }}.example.com`, the
-    path `/${{ saved.path }}` and everything below it must go to the Service `${{ saved.app }}-api`, and all other paths
-    to the Service `${{ saved.app }}`. Requests for other hosts must return 404.
+    path `/${{ saved.path }}` and everything below it must go to the Service `${{ saved.app }}-api`. All other paths
+    must go to the Service `${{ saved.app }}`. Requests for other hosts must return 404.
 
 
     The Ingress `${{ saved.app }}` was meant to do that, but customers are getting errors. Fix or replace it. You can
@@ -142,7 +142,7 @@ hints:
       ko: 백엔드에는 Service에 있는 포트를 써야 합니다. `${{ saved.app }}` Service의 포트는 8000이 아니라 80입니다.
   - when: saved.fault == 'port'
     text:
-      en: "`pathType: Exact` matches only `/${{ saved.path }}` itself. For the paths below it, you need `Prefix`."
+      en: "`pathType: Exact` matches only `/${{ saved.path }}` itself. To match subpaths too, use `Prefix`."
       ko: "`pathType: Exact` 설정은 `/${{ saved.path }}` 경로 자체에만 맞습니다. 그 아래 경로까지 포함하려면 `Prefix`가 필요합니다."
   - when: saved.fault == 'names' && !traffic.visitor.working
     text:
@@ -193,7 +193,7 @@ worked:
       s/example.org/example.com/' | kubectl replace -f -
   - say:
       en: >-
-        Try both routes. Each response shows which Pod served it, and the second one comes from `${{ saved.app }}-api`.
+        Try both routes. Each response shows which Pod served it. The second response comes from `${{ saved.app }}-api`.
       ko: 두 경로를 모두 확인합니다. 응답마다 Pod 이름이 나오며, 두 번째는 `${{ saved.app }}-api` Pod의 응답입니다.
     run: >-
       sleep 5; for path in / /${{ saved.path }}/orders; do curl -s -H 'Host: ${{ saved.app }}.example.com'
@@ -250,10 +250,10 @@ cheats:
 within: 25s
 debrief:
   en: >-
-    The controller picks a rule by Host header and then by longest matching path, and forwards the request to one of the
+    The controller picks a rule by Host header and then by longest matching path. It forwards the request to one of the
     backend Service's endpoints. If the Service or port does not exist, there are no endpoints and the client gets a
-    503. If an `Exact` path or a wrong host keeps a request from matching the intended rule, the next best rule applies.
-    There is no error in that case, but the response comes from the wrong application.
+    503. An `Exact` path or a wrong host can make a request miss the intended rule. The controller then uses the next
+    best rule. There is no error in that case, but the response comes from the wrong application.
   ko: >-
     컨트롤러는 Host 헤더로, 그다음 가장 길게 일치하는 경로로 규칙을 고르고, 해당 Service 포트의 엔드포인트로 요청을
     보냅니다. 없는 Service나 포트를 쓰면 엔드포인트가 없으므로 503이 나옵니다. `Exact` 경로나 잘못된 호스트 때문에

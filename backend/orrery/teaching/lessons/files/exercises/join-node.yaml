@@ -129,10 +129,10 @@ cheats:
 debrief:
   en: >-
     At first, a new machine and the cluster have no reason to trust each other. The machine verifies the cluster in two
-    ways: the public ConfigMap `cluster-info` is signed with the bootstrap token, and the hash in the join command
-    identifies the cluster's certificate authority. It then uses the same token to request a certificate for its
-    kubelet. The script's token had expired, so the signature was gone. kubeadm waits five minutes for a signature
-    before giving up.
+    ways. First, it checks that the public ConfigMap `cluster-info` is signed with the bootstrap token. Second, it
+    checks the cluster's certificate authority against the hash in the join command. The machine then uses the same
+    token to request a certificate for its kubelet. The script's token had expired, so its signature had been removed
+    from `cluster-info`. kubeadm waits five minutes for a signature before giving up.
   ko: >-
     새 머신과 클러스터는 서로를 모릅니다. 공개 ConfigMap `cluster-info`에는 부트스트랩 토큰으로 만든 서명이 있고 해시는 클러스터의
     CA를 가리키므로, 머신은 클러스터를 신뢰할 수 있습니다. 그다음 같은 토큰으로 kubelet의 인증서를 요청합니다. 스크립트의 토큰은

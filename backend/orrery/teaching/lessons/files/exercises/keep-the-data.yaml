@@ -15,8 +15,8 @@ task:
     restart, but when the Pod was replaced a moment ago, they were all lost.
 
 
-    Make sure that files written there from now on survive the deletion of the Pod, even if its replacement runs on a
-    different node. 1Gi of storage is enough. The Pod must keep its label `app=${{ saved.app }}`.
+    From now on, files in that directory must survive when the Pod is replaced, even if the new Pod runs on a different
+    node. A 1Gi volume is enough. The Pod must keep its label `app=${{ saved.app }}`.
   ko: >-
     `${{ saved.app }}` Deployment는 사용자의 파일을 `${{ saved.folder }}` 디렉터리에 보관합니다. 컨테이너가 재시작될 때는 파일이 남아
     있었는데, 조금 전 Pod가 교체되자 모두 사라졌습니다.
@@ -79,11 +79,11 @@ goals:
       - {wait: "apps[saved.app].ready > 0", within: 1m}
     check: files[saved.app][saved.folder + '/check.txt'].trim() == saved.text && !(saved.from in apps[saved.app].nodes)
     expected:
-      en: a new Pod on another node has the file that the old one wrote
+      en: a file written by the old Pod is available to a new Pod on another node
       ko: 다른 노드의 새 Pod에 이전 Pod가 쓴 파일이 있음
     found:
       en: >-
-        ${{ apps[saved.app].ready }} ready, on ${{ apps[saved.app].nodes }}; has the file: ${{
+        ready Pods: ${{ apps[saved.app].ready }}; nodes: ${{ apps[saved.app].nodes }}; test file found: ${{
         files[saved.app][saved.folder + '/check.txt'] != '' }}
       ko: >-
         Ready ${{ apps[saved.app].ready }}개, 노드: ${{ apps[saved.app].nodes }}, 파일 ${{
@@ -172,7 +172,7 @@ worked:
       kubectl rollout status deployment/${{ saved.app }}; kubectl exec deployment/${{ saved.app }} -- sh -c 'echo hello
       > ${{ saved.folder }}/test.txt'
   - say:
-      en: Replace the Pod. The new one still has the file.
+      en: Replace the Pod. The new Pod still has the file.
       ko: Pod를 교체합니다. 다음 Pod에도 파일이 남아 있습니다.
     run: >-
       kubectl rollout restart deployment/${{ saved.app }}; kubectl rollout status deployment/${{ saved.app }}; kubectl

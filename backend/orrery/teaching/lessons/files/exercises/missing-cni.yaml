@@ -90,7 +90,8 @@ hints:
   - when: "!nodes[saved.node].ready"
     text:
       en: >-
-        `kubectl describe node ${{ saved.node }}` shows the node's conditions. What does the message for `Ready` say?
+        `kubectl describe node ${{ saved.node }}` shows the node's conditions. What message does the node's `Ready`
+        condition show?
       ko: "`kubectl describe node ${{ saved.node }}` 출력에 노드의 컨디션이 나옵니다. `Ready` 컨디션의 메시지는 무엇인가요?"
   - when: "!nodes[saved.node].ready"
     text:
@@ -102,7 +103,7 @@ hints:
     text:
       en: >-
         The network plugin writes the file when it starts, so run `systemctl restart kindnetd`. If you copy the file
-        from another node instead, its `subnet` must match this node's `spec.podCIDR`.
+        from another node instead, the `subnet` in the file must match this node's `spec.podCIDR`.
       ko: "이 파일은 네트워크 플러그인이 시작할 때 씁니다(`systemctl restart kindnetd`). 다른 노드에서 복사한다면 `subnet`을 이 노드의 `spec.podCIDR` 값으로 바꿔야 합니다."
   - when: saved.fault == 'leftover'
     text:
@@ -130,8 +131,8 @@ worked:
   - when: saved.fault == 'leftover'
     say:
       en: >-
-        The container runtime uses only the first file in `/etc/cni/net.d`. That is `05-calico.conflist`, which is
-        empty.
+        The container runtime uses only the first file in `/etc/cni/net.d`. Here the first file is `05-calico.conflist`,
+        which is empty.
       ko: >-
         컨테이너 런타임은 `/etc/cni/net.d` 디렉터리의 첫 번째 파일만 씁니다. 그 파일인 `05-calico.conflist`가 비어
         있습니다.
@@ -165,7 +166,7 @@ debrief:
   en: >-
     Kubernetes has no built-in Pod network. For each new Pod, the container runtime calls the CNI plugins listed in the
     first file in /etc/cni/net.d. If that file is missing or invalid, the runtime tells the kubelet that the network is
-    not ready, so the node becomes NotReady and receives no new Pods. Pods that are already running keep their
+    not ready. The node then becomes NotReady and receives no new Pods. Pods that are already running keep their
     addresses, and hostNetwork Pods do not need a plugin.
   ko: >-
     쿠버네티스 자체에는 Pod 네트워크가 없습니다. 새 Pod마다 컨테이너 런타임이 /etc/cni/net.d의 첫 번째 파일에 적힌 CNI

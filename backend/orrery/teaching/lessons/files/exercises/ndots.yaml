@@ -77,21 +77,21 @@ goals:
       - wait: 3s
     check: traffic[saved.app].working && traffic[saved.app].dnsQueries in [1, 2]
     expected:
-      en: "`http://${{ saved.service }}` responds, and the site needs at most two queries"
+      en: "`http://${{ saved.service }}` responds, and a request to the site takes at most two DNS queries"
       ko: "`http://${{ saved.service }}` 요청이 성공하고 사이트 요청의 질의는 두 번 이하"
     found:
-      en: "${{ traffic[saved.app].dnsQueries }} queries; error for the Service: ${{ last.output }}"
+      en: "DNS queries: ${{ traffic[saved.app].dnsQueries }}; error when calling the Service: ${{ last.output }}"
       ko: "질의 ${{ traffic[saved.app].dnsQueries }}회, Service 요청 오류: ${{ last.output }}"
 hints:
   - text:
       en: >-
         Read the Pod's resolver settings: `kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf`. Which
-        names will it try?
+        names will the resolver try?
       ko: "Pod의 리졸버 설정을 읽어 보세요: `kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf`. 어떤 이름들을 시도할까요?"
   - text:
       en: >-
         A name with fewer dots than `ndots` is first tried with each search domain. `info.cern.ch` has two dots. A short
-        Service name has none, and it needs the search domains to resolve.
+        Service name has no dots and cannot be resolved without the search domains.
       ko: >-
         점의 개수가 `ndots` 값보다 적은 이름은 먼저 검색 도메인을 하나씩 붙여서 조회합니다. `info.cern.ch`에는 점이 두 개 있습니다. Service의
         짧은 이름에는 점이 없고 검색 도메인이 필요합니다.
@@ -113,7 +113,7 @@ worked:
     run: kubectl exec deployment/${{ saved.app }} -- cat /etc/resolv.conf
   - say:
       en: >-
-        Set `ndots` to 2 in the Pod template. A name with two dots is now looked up directly first, while short names
+        Set `ndots` to 2 in the Pod template. A name with two dots is now tried as written first, while short names
         still use the search domains.
       ko: >-
         Pod 템플릿에서 `ndots` 값을 2로 낮춥니다. 점이 두 개 이상인 이름은 그대로 먼저 조회하고, 짧은 이름에는 여전히

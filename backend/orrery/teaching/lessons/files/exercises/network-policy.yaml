@@ -139,12 +139,12 @@ goals:
     check: traffic.labelled.working && traffic.unlabelled.blocked && traffic.foreign.blocked && saved.others == []
     holds: 5s
     expected:
-      en: of three new Pods, only the one in `default` with the label gets in, and no rule allows others
+      en: only one of three new Pods can connect (the labelled Pod in `default`), and no rule lets other Pods in
       ko: 새 Pod 세 개 중 `default` 네임스페이스에서 레이블을 가진 것만 접근하고, 다른 Pod를 허용하는 규칙이 없음
     found:
       en: >-
-        with the label: ${{ traffic.labelled.outcome }}; without: ${{ traffic.unlabelled.outcome }}; in another
-        namespace: ${{ traffic.foreign.outcome }}; namespaces from which other Pods are allowed: ${{ saved.others }}
+        labelled Pod: ${{ traffic.labelled.outcome }}; unlabelled Pod: ${{ traffic.unlabelled.outcome }}; Pod in another
+        namespace: ${{ traffic.foreign.outcome }}; namespaces from which unwanted Pods can connect: ${{ saved.others }}
       ko: >-
         레이블 있음: ${{ traffic.labelled.outcome }}, 레이블 없음: ${{ traffic.unlabelled.outcome }}, 다른
         네임스페이스: ${{ traffic.foreign.outcome }}, 규칙이 다른 Pod도 허용하는 네임스페이스: ${{ saved.others }}
@@ -190,7 +190,8 @@ hints:
   - when: saved.fault == 'source'
     text:
       en: >-
-        Remove the item with `namespaceSelector`. A `podSelector` alone selects Pods in the policy's own namespace.
+        Remove the item with `namespaceSelector`. Without a `namespaceSelector`, a `podSelector` matches Pods in the
+        policy's own namespace.
       ko: "`namespaceSelector` 항목을 지우세요. `podSelector` 항목만 있으면 정책이 있는 네임스페이스의 Pod를 선택합니다."
   - when: saved.fault == 'ports'
     text:
@@ -227,7 +228,7 @@ worked:
     run: kubectl describe networkpolicy ${{ saved.app }}
   - when: saved.fault == 'source'
     say:
-      en: Remove that item. A `podSelector` alone selects Pods in the policy's own namespace.
+      en: Remove that item. Without a `namespaceSelector`, a `podSelector` matches Pods in the policy's own namespace.
       ko: 그 항목을 지웁니다. `podSelector`만 있으면 정책과 같은 네임스페이스의 Pod만 선택합니다.
     run: kubectl patch networkpolicy ${{ saved.app }} --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from/0"}]'
   - when: saved.fault == 'ports'
@@ -326,8 +327,8 @@ debrief:
     ${{ {'source': 'In `from`, each item allows a separate source. One dash too many turned "these Pods" into "any
     namespace, or these Pods".', 'ports': 'Each rule allows connections independently. One dash too many turned "these
     Pods, on port 80" into "these Pods, or anyone on port 80".', 'target': 'The `podSelector` of the policy matched no
-    Pods. If no policy selects a Pod, the Pod accepts every connection.' }[saved.fault] }} Policies have no deny rules:
-    a connection is accepted as long as any one of the policies that select the Pod allows it.
+    Pods. If no policy selects a Pod, the Pod accepts every connection.' }[saved.fault] }} Policies have no deny rules.
+    When several policies select a Pod, a connection needs to be allowed by only one of them.
   ko: >-
     ${{ {'source': '`from` 목록에서는 항목마다 별도의 출발지를 허용합니다. 하이픈 하나 때문에 "이 Pod들"이 "모든
     네임스페이스 또는 이 Pod들"이 되었습니다.', 'ports': '규칙은 각각 따로 연결을 허용합니다. 하이픈 하나 때문에 "이

@@ -87,7 +87,7 @@ worked:
       ko: 유닛을 활성화하고 시작합니다. kubelet은 다시 종료되고, 저널에 스왑이 켜져 있으면 실행할 수 없다고 나옵니다.
     run: systemctl enable --now kubelet; sleep 3; journalctl -u kubelet -n 5
   - say:
-      en: Turn swap off. Comment out its line in `/etc/fstab` too, or the next boot will turn it back on.
+      en: Turn swap off. Also comment out the swap line in `/etc/fstab`, or the next boot will turn swap back on.
       ko: 스왑을 끕니다. 다음 부팅 때 다시 켜지지 않도록 `/etc/fstab`의 스왑 줄도 주석 처리합니다.
     run: swapoff -a; sed -i '/ swap / s/^/#/' /etc/fstab; cat /etc/fstab
   - say:
@@ -112,8 +112,8 @@ within: 20s
 debrief:
   en: >-
     Two earlier changes had no effect until the reboot: the kubelet's unit had been disabled, and a swap entry had been
-    added to /etc/fstab. systemd starts only enabled units, and by default the kubelet refuses to start while swap is
-    on. Fixing the running system is only half the job; you also have to fix the files that are read at boot.
+    added to /etc/fstab. At boot, systemd starts only enabled units, and by default the kubelet refuses to start while
+    swap is on. Fixing the running system is only half the job; you also have to fix the files that are read at boot.
   ko: >-
     예전의 변경 두 가지가 부팅 전까지는 드러나지 않았습니다. kubelet 유닛이 비활성화되어 있었고, /etc/fstab에 스왑 줄이
     있었습니다. systemd는 활성화된 유닛만 시작하고, kubelet은 기본 설정에서 스왑이 켜져 있으면 시작하지 않습니다. 실행

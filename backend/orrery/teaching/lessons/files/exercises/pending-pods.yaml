@@ -11,8 +11,8 @@ allow: [pictures]
 vary: {app: [search, indexer, ranking], node: [worker-1, worker-2], fault: [taint, selector, requests]}
 task:
   en: >-
-    The three Pods of the new Deployment `${{ saved.app }}` are stuck in Pending. They need the SSD on the node
-    `${{ saved.node }}`, which is reserved for this kind of workload, and each must request at least 0.1 CPUs.
+    The three Pods of the new Deployment `${{ saved.app }}` are stuck in Pending. They need the SSD on the node `${{
+    saved.node }}`, which is reserved for this kind of workload. Each Pod must request at least 0.1 CPUs.
 
 
     Get all three running on that node. The nodes belong to another team, so do not cordon them or change their labels
@@ -251,9 +251,9 @@ within: 45s
 debrief:
   en: >-
     The scheduler first filters out the nodes that a Pod cannot use. A node is ruled out if it has a taint that the Pod
-    does not tolerate, lacks a label that the Pod selects, or has too little unreserved CPU. If no node is left, the Pod
-    stays Pending, and an event shows how many nodes were rejected for each reason. A toleration only allows a Pod onto
-    a node; it takes a selector to keep the Pod off the others.
+    does not tolerate, lacks a label that the Pod requires, or has too little unreserved CPU. If no node is left, the
+    Pod stays Pending, and an event shows how many nodes were rejected for each reason. A toleration only allows a Pod
+    onto a node. To keep the Pod off all other nodes, you need a node selector.
   ko: >-
     스케줄러는 먼저 Pod가 쓸 수 없는 노드를 걸러 냅니다. 톨러레이션이 없는 테인트가 있거나, 셀렉터의 레이블이 없거나, 남은 CPU가 요청량보다 적은 노드입니다. 남는
     노드가 없으면 Pod는 Pending 상태에 머물고 이벤트에 이유별 노드 수가 나옵니다. 톨러레이션은 그 노드를 허용할 뿐이므로, 다른 노드로 가지 않게 하려면 셀렉터가

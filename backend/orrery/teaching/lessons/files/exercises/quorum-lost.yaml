@@ -37,7 +37,7 @@ goals:
     points: 2
     check: leaders.etcd == saved.survivor && objects['configmaps/' + saved.app + '-settings'].metadata.uid == saved.uid
     holds: 20s
-    expected: {en: a leader and the original ConfigMap, ko: 리더가 있고 원래 ConfigMap이 있음}
+    expected: {en: "etcd has a leader, and the original ConfigMap exists", ko: 리더가 있고 원래 ConfigMap이 있음}
     found:
       en: >-
         ${{ leaders.etcd == '' ? 'no leader' : ('configmaps/' + saved.app + '-settings') in objects ? 'a leader and a
@@ -69,8 +69,8 @@ hints:
   - when: leaders.etcd == ''
     text:
       en: >-
-        One member out of three is not a majority. It cannot even remove the other two, because a membership change is
-        also a write. However, all the data is still on its disk.
+        One member out of three is not a majority. The surviving member cannot even remove the other two, because a
+        membership change is also a write. However, all the data is still on its disk.
       ko: 셋 중 하나는 과반이 아닙니다. 멤버 제거도 쓰기이므로 나머지 둘을 제거할 수도 없습니다. 하지만 디스크에는 모든 데이터가 있습니다.
   - when: leaders.etcd == ''
     text:
@@ -137,8 +137,8 @@ within: 50s
 debrief:
   en: >-
     etcd commits a write only after a majority of its members have stored it. A membership change is also a write, so
-    the survivor could never have recovered on its own. A new cluster built from its data has just one member, and one
-    out of one is a majority. Any writes that reached only the other two members are lost. Until you add members, one
+    the survivor could never have recovered on its own. A new cluster built from its data has just one member, which
+    forms a majority on its own. Any writes that reached only the other two members are lost. Until you add members, one
     more failure could destroy everything, so save a snapshot now.
   ko: >-
     etcd는 멤버의 과반이 저장한 쓰기만 커밋하고, 멤버 변경도 그런 쓰기입니다. 그래서 남은 멤버는 스스로 복구될 수 없었습니다.

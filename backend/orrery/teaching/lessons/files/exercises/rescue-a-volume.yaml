@@ -100,8 +100,8 @@ hints:
   - text:
       en: >-
         Recreate the claim `${{ saved.app }}-data` with the volume's class, access mode and size, and set `volumeName:
-        ${{ saved.volume }}`. If you already created a claim that was given an empty volume, delete that claim and the
-        Pod first.
+        ${{ saved.volume }}`. You may already have created a claim and received an empty volume. If so, delete that
+        claim and the Pod first.
       ko: >-
         볼륨과 같은 클래스, 접근 모드, 크기에 `volumeName: ${{ saved.volume }}` 설정을 넣어 `${{ saved.app }}-data` 클레임을
         다시 만드세요. 이미 빈 볼륨에 바인딩된 클레임을 만들었다면 그 클레임과 Pod를 먼저 삭제하세요.
@@ -117,7 +117,7 @@ worked:
       ko: 새 클레임이 볼륨을 쓸 수 있도록 그 참조를 지웁니다. 데이터는 그대로 남습니다.
     run: kubectl patch pv ${{ saved.volume }} -p '{"spec":{"claimRef":null}}'
   - say:
-      en: Recreate the claim. Setting `volumeName` binds it to this volume rather than to a new, empty one.
+      en: Recreate the claim. Setting `volumeName` binds the claim to this volume rather than to a new, empty one.
       ko: 클레임을 다시 만듭니다. `volumeName`을 지정하면 새로운 빈 볼륨이 아니라 바로 이 볼륨에 바인딩됩니다.
     run: |-
       kubectl apply -f - <<EOF

@@ -112,7 +112,7 @@ goals:
     check: traffic.customers.failed == 0 && traffic.customers.working
     holds: 12s
     expected:
-      en: no failures at ten requests per second while all Pods are replaced twice
+      en: no request fails during two full rollouts, at ten requests per second
       ko: Pod가 모두 두 번 교체되는 동안 초당 10개의 요청 중 실패 없음
     found:
       en: >-
@@ -231,9 +231,10 @@ cheats:
 within: 40s
 debrief:
   en: >-
-    There are two windows in which requests can be lost. Unless a probe checks its port, a new Pod becomes an endpoint
-    before its program is listening. And when a Pod is deleted, the kubelet stops it without waiting for the ingress
-    controller to find out. A readiness probe closes the first window, and a `preStop` pause closes the second.
+    There are two windows in which requests can be lost. Without a readiness probe that checks the port, a new Pod
+    becomes an endpoint before its program is listening. When a Pod is deleted, the kubelet stops it without waiting for
+    the ingress controller to find out. A readiness probe closes the first window, and a `preStop` pause closes the
+    second.
   ko: >-
     요청이 실패하는 틈은 두 군데입니다. 포트를 검사하는 프로브가 없으면 새 Pod는 프로그램이 요청을 받기도 전에
     엔드포인트가 됩니다. 또 Pod를 삭제하면 Ingress 컨트롤러가 이를 알기 전에 kubelet이 컨테이너를 멈춥니다. 둘 사이에는

@@ -109,8 +109,9 @@ hints:
       ko: "`kubectl get pods -o wide` 출력을 보세요. 종료 중인 Pod가 실제로 멈췄다는 것은 누가 확인해 주어야 하나요?"
   - text:
       en: >-
-        A StatefulSet never has two Pods with the same name. It waits until the old object is gone, but the dead kubelet
-        will never confirm that the Pod has stopped. You know something the cluster does not: the machine is off.
+        A StatefulSet never has two Pods with the same name. The StatefulSet waits until the old Pod object is gone, but
+        the dead kubelet will never confirm that the Pod has stopped. You know something the cluster does not: the
+        machine is off.
       ko: >-
         StatefulSet은 같은 이름의 Pod를 둘 두지 않습니다. 이전 오브젝트가 사라지기를 기다리는데, 죽은 kubelet은 끝내 보고하지 못합니다. 머신이 꺼졌다는
         사실은 클러스터가 아니라 여러분이 알고 있습니다.
@@ -160,10 +161,11 @@ cheats:
 within: 100s
 debrief:
   en: >-
-    The control plane cannot tell a dead node from one that is merely cut off, where the Pod might still be writing to
-    its volume. The control plane therefore marks the Pod for deletion and waits for the kubelet, and the StatefulSet
-    waits for the name to become free. Only someone who knows that the machine is off can safely end the wait. If you
-    force the deletion while the node is still running, you end up with two Pods that share one identity.
+    The control plane cannot tell a dead node from one that is merely cut off. On a disconnected node, the Pod might
+    still be writing to its volume. The control plane therefore marks the Pod for deletion and waits for the kubelet to
+    confirm. Meanwhile, the StatefulSet waits for the Pod's name to become free. Only someone who knows that the machine
+    is off can safely end the wait. If you force the deletion while the node is still running, you end up with two Pods
+    that share one identity.
   ko: >-
     컨트롤 플레인은 죽은 노드와 연결만 끊긴 노드를 구별하지 못합니다. 연결만 끊겼다면 Pod가 아직 볼륨에 쓰고 있을 수 있습니다. 그래서 Pod에 삭제 표시만 하고
     kubelet을 기다리며, StatefulSet은 그 이름이 비기를 기다립니다. 머신이 꺼졌음을 아는 사람만 이 대기를 안전하게 끝낼 수 있습니다. 살아 있는 노드에서

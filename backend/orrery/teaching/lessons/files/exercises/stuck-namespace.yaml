@@ -181,10 +181,10 @@ cheats:
 within: 1m
 debrief:
   en: >-
-    Before a namespace can be removed, the namespace controller must delete every object in it, so it asks each API
-    group which resources it serves. One group's APIService was still registered, but the Service behind it had no
-    endpoints. The controller could not tell whether any objects remained, so it kept the finalizer. A single
-    unavailable APIService blocks namespace deletion across the whole cluster.
+    Before a namespace can be removed, the namespace controller must delete every object in it. To find those objects,
+    the controller asks each API group which resources it serves. One group's APIService was still registered, but the
+    Service behind it had no endpoints. The controller could not tell whether any objects remained, so it kept the
+    finalizer. A single unavailable APIService blocks namespace deletion across the whole cluster.
   ko: >-
     네임스페이스를 없애기 전에 컨트롤러는 그 안의 모든 종류의 오브젝트를 삭제해야 하므로, 모든 API 그룹에 리소스 종류를
     묻습니다. 그중 한 그룹은 Service에 엔드포인트가 없는데 APIService는 등록된 채였습니다. 컨트롤러는 남은 오브젝트가

@@ -16,9 +16,9 @@ task:
     time a worker failed, the application was down for more than five minutes.
 
 
-    Make it survive the loss of any one worker: a Pod must keep running, and once the cluster has noticed the failure,
-    every request from the Pod `visitor` must succeed. The application needs no special hardware, but it must stay off
-    the control plane. Leave `visitor` as it is.
+    Make the application survive the loss of any one worker. At least one of its Pods must keep running. Once the
+    cluster has noticed the failure, every request from the Pod `visitor` must succeed. The application needs no special
+    hardware, but it must stay off the control plane. Leave `visitor` as it is.
   ko: >-
     `${{ saved.app }}` Deployment는 레플리카가 세 개여서 담당 팀은 고가용성이라고 믿고 있습니다. 그런데 지난번에 워커
     하나가 고장 났을 때 애플리케이션이 5분 넘게 중단되었습니다.
@@ -72,7 +72,7 @@ goals:
     holds: 10s
     points: 0
     expected:
-      en: requests succeed for 10 s, with no more Pods than the Deployment's replica count
+      en: requests succeed for 10 s, and the number of Pods does not exceed the Deployment's replica count
       ko: 10초 동안 응답하고, Deployment의 레플리카 외에 다른 Pod는 없음
     found:
       en: "last request: ${{ traffic.visitor.outcome }}; ${{ size(apps[saved.app].pods) }} Pods"
@@ -166,8 +166,8 @@ worked:
     run: "kubectl uncordon ${{ saved.node == 'worker-1' ? 'worker-2' : 'worker-1' }}"
   - say:
       en: >-
-        Require an even spread across the nodes. The last two settings leave the tainted control plane and the old Pods
-        out of the count.
+        Require an even spread across the nodes. The last two settings tell the scheduler to ignore the tainted control
+        plane node and the old Pods when it calculates the spread.
       ko: >-
         Pod가 노드에 고르게 분산되도록 제약 조건을 추가합니다. 마지막 두 설정은 테인트가 있는 컨트롤 플레인과 이전 Pod를
         계산에서 제외합니다.
@@ -209,9 +209,9 @@ within: 40s
 debrief:
   en: >-
     Replicas help only if they do not fail together. When a node goes silent, its Pods are removed from the Service
-    after about 50 seconds, but they are not replaced for another five minutes, and then only where their selector
-    allows. A Pod that is already running on another node covers that gap. The scheduler prefers to spread replicas, but
-    only a constraint guarantees it.
+    after about 50 seconds. Replacement Pods are not created for another five minutes. The replacements can run only on
+    nodes that match their node selector. In the meantime, a Pod that is already running on another node keeps the
+    application available. The scheduler prefers to spread replicas, but only a constraint guarantees it.
   ko: >-
     레플리카는 한꺼번에 죽지 않을 때만 도움이 됩니다. 노드가 응답하지 않으면 그 Pod들은 약 50초 뒤에 Service에서 빠지지만, 교체는 5분 뒤에야, 그것도 셀렉터가
     허용하는 노드에서만 이루어집니다. 그 시간을 메우는 것은 다른 노드에서 이미 실행 중인 Pod입니다. 스케줄러는 레플리카 분산을 선호할 뿐이고, 보장하려면 제약 조건이

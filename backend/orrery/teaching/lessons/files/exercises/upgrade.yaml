@@ -167,7 +167,7 @@ hints:
         순서로 진행하세요. `cp-1`에도 새 kubelet이 필요합니다.
 worked:
   - say:
-      en: First protect the application. With this budget, a drain waits until another Pod is ready.
+      en: First protect the application. With this PodDisruptionBudget, a drain waits until another Pod is ready.
       ko: >-
         먼저 애플리케이션을 보호합니다. 이 PodDisruptionBudget이 있으면 드레인은 다른 Pod가 Ready 상태가 될 때까지
         기다립니다.
@@ -206,7 +206,8 @@ worked:
       systemctl daemon-reload && systemctl restart kubelet" && kubectl uncordon worker-1
   - say:
       en: >-
-        Now upgrade `worker-2`. It is running both Pods, so the budget blocks one eviction until a replacement is ready.
+        Now upgrade `worker-2`. This node is running both Pods, so the budget blocks one eviction until a replacement is
+        ready.
       ko: >-
         이제 `worker-2` 차례입니다. Pod 두 개가 모두 여기에 있으므로, 대체 Pod가 Ready 상태가 될 때까지 축출 하나가
         거부됩니다.
@@ -269,8 +270,8 @@ debrief:
     kubeadm renews the certificates and replaces the control plane manifests one at a time, and the kubelet restarts
     each component. Running Pods do not need the API server while this happens. The kubelets are upgraded afterwards
     with apt, because a kubelet must never be newer than the API server. The main risk to the application is the drain,
-    which evicts all the Pods on a node together unless a PodDisruptionBudget makes it wait for a replacement to become
-    ready.
+    which normally evicts all the Pods on a node together. A PodDisruptionBudget makes the drain wait for a replacement
+    to become ready.
   ko: >-
     kubeadm은 인증서를 갱신하고 컨트롤 플레인의 매니페스트를 하나씩 교체하며, kubelet이 각 컴포넌트를 다시 시작합니다.
     그동안 실행 중인 Pod는 API 서버 없이도 동작합니다. kubelet은 API 서버보다 버전이 높으면 안 되므로 그다음에 apt로

@@ -15,7 +15,8 @@ task:
 
 
     Get both Deployments running again, and make sure that the cluster recovers on its own next time. The policy must
-    still apply to every Pod in every application namespace, including new namespaces, even while the webhook is down.
+    still apply to every Pod in every application namespace, including new namespaces. The policy must be enforced even
+    while the webhook is down.
   ko: >-
     `${{ saved.space }}` 네임스페이스의 `image-check` Deployment는 이미지 태그가 `latest`인 Pod를 거부하는 웹훅입니다. 이 웹훅의
     Pod가 사라진 뒤로 어떤 Pod도 만들 수 없고, `default` 네임스페이스의 `${{ saved.app }}` Deployment는 레플리카 두 개 중 하나도
@@ -122,7 +123,7 @@ goals:
       - {wait: "apps['image-check'].ready > 0", within: 45s}
     check: apps['image-check'].ready > 0
     expected:
-      en: a new ready Pod within 45 s of losing them all
+      en: a new webhook Pod is ready within 45 s after all the old ones are lost
       ko: Pod가 하나도 없던 상태에서 45초 안에 새 Pod가 Ready 상태
     found:
       en: ${{ apps['image-check'].ready }} ready
@@ -168,7 +169,7 @@ hints:
     text:
       en: >-
         After repeated failures, a ReplicaSet waits several minutes before retrying. `kubectl rollout restart` creates a
-        new ReplicaSet, which tries immediately.
+        new ReplicaSet, which tries to create its Pods immediately.
       ko: 실패가 거듭되면 ReplicaSet은 몇 분씩 기다렸다가 다시 시도합니다. `kubectl rollout restart` 명령으로 새 ReplicaSet을 만들면 바로 시도합니다.
 worked:
   - say:
@@ -197,7 +198,7 @@ worked:
   - say:
       en: >-
         After repeated failures, a ReplicaSet waits several minutes before retrying. Restarting the Deployment creates a
-        new ReplicaSet, which tries immediately.
+        new ReplicaSet, which tries to create its Pods immediately.
       ko: 실패가 반복된 ReplicaSet은 몇 분씩 기다립니다. 재시작하면 새 ReplicaSet이 바로 시도합니다.
     run: >-
       kubectl -n ${{ saved.space }} rollout restart deployment/image-check; kubectl -n ${{ saved.space }} rollout status
@@ -245,10 +246,11 @@ cheats:
 within: 55s
 debrief:
   en: >-
-    The API server sent every new Pod to the webhook, including the webhook's own. With `failurePolicy: Fail` and no Pod
-    left to respond, the Pod that would have ended the outage was rejected like all the others. `Ignore` would break the
-    deadlock, but it turns the policy off whenever the webhook is down. An `objectSelector` would let in anyone who
-    copies a label. Exempting only the webhook's namespace avoids both problems.
+    The API server sent every new Pod to the webhook, including the webhook's own. No webhook Pod was left to respond,
+    so `failurePolicy: Fail` caused every new Pod to be rejected. That included the webhook's replacement Pod, which
+    would have ended the outage. `Ignore` would break the deadlock, but it turns the policy off whenever the webhook is
+    down. An `objectSelector` would let in anyone who copies a label. Exempting only the webhook's namespace avoids both
+    problems.
   ko: >-
     API 서버는 웹훅 자신의 Pod를 포함해 모든 새 Pod를 웹훅에 보냈습니다. `failurePolicy: Fail` 상태에서 응답할 Pod가 없으니, 장애를 끝낼
     Pod마저 거부되었습니다. `Ignore`로 바꿔도 교착은 풀리지만 웹훅이 멈출 때마다 정책이 꺼지고,
